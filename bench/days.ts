@@ -2,8 +2,8 @@
  * What a node costs after days: ten real nodes with everyday traffic at ten times the speed, in one process, and one in a process of its
  * own, which tells the memory that it needs once all garbage is collected: what ten keep of the contest grows ten times as fast.
  * `node bench/days.ts [--minutes 60] [--speed 10] [--trouble] [--json]`. Memory, open files and listeners at the end stand beside those of
- * the tenth minute (of the first sixth, where it is shorter); processor time for each message beside that of ten nodes that have just
- * begun, in the same minutes. `--trouble`: two further nodes are killed again and again, and have a full disk (needs the right to mount one).
+ * the tenth minute (of the first sixth, where it is shorter); processor time for each message beside that of a control group, which
+ * is in that minute then. `--trouble`: two further nodes are killed again and again, and have a full disk (needs the right to mount one).
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,7 +16,7 @@ import { run } from "../test/support/command.ts";
 import { eventually } from "../test/support/eventually.ts";
 import { LiveNetwork } from "../test/support/live-network.ts";
 import { PACKAGE, writeTree } from "../test/support/trees.ts";
-import { costOfFresh, FRESH_MINUTES } from "./days/fresh-nodes.ts";
+import { costsOfControl } from "./days/control-group.ts";
 import { type Held, held } from "./days/measures.ts";
 import { end, join, memoryOf } from "./days/processes.ts";
 import { Trouble } from "./days/trouble.ts";
@@ -28,8 +28,8 @@ const { values } = parseArgs({
     speed: { type: "string", default: "10" },
     trouble: { type: "boolean", default: false },
     json: { type: "boolean", default: false },
-    /** For a run beside which these are the nodes that have just begun. */
-    fresh: { type: "boolean", default: false },
+    /** These nodes are the control group of another run. */
+    control: { type: "boolean", default: false },
   },
 });
 const minutes = Number(values.minutes);
@@ -55,6 +55,8 @@ interface Sample {
 const EARLY_MINUTE = Math.min(10, Math.ceil(minutes / 6));
 /** Of some samples, so that one busy moment of the machine does not decide. */
 const SAMPLES = minutes < 30 ? 1 : 5;
+/** The early samples are complete then. */
+const EARLY_END = EARLY_MINUTE + (SAMPLES - 1) / 2;
 
 const directory = mkdtempSync(path.join(tmpdir(), "dikast-days-"));
 const files = Object.fromEntries(Object.entries(PACKAGE).map(([name, content]) => [`hello/${name}`, content]));
@@ -119,8 +121,9 @@ const samples: Sample[] = [];
 const beganMs = Date.now();
 const minutesGone = (): number => (Date.now() - beganMs) / MINUTE_MS;
 /** Asked for once, so that it ends with this run. */
-let fresh: Promise<number> | undefined;
-const hasFresh = !values.fresh && minutes >= 3 * FRESH_MINUTES;
+let control: Promise<readonly number[]> | undefined;
+/** The first minute is that of code that is not optimized yet. */
+const hasControl = !values.control && EARLY_MINUTE > 1;
 /** Once, when the early samples are there: the ten nodes stand still meanwhile. */
 let heldEarly: Held | undefined;
 let before = { cpu: process.cpuUsage(), messages: messagesSoFar() };
@@ -138,10 +141,10 @@ while (minutesGone() < minutes - 0.5) {
     judged: network.node("sage").status().judged,
   });
   if (!values.json) console.log(JSON.stringify(samples.at(-1)));
-  if (!values.fresh && minutesGone() >= EARLY_MINUTE + (SAMPLES - 1) / 2) heldEarly ??= held();
-  if (hasFresh && minutesGone() >= minutes - FRESH_MINUTES - 1) {
+  if (!values.control && minutesGone() >= EARLY_END) heldEarly ??= held();
+  if (hasControl && minutesGone() >= minutes - EARLY_END - 0.5) {
     // It has said why: the hour's other figures are worth having.
-    fresh ??= costOfFresh(speed).catch(() => Number.NaN);
+    control ??= costsOfControl(EARLY_END, speed, values.trouble).catch(() => [Number.NaN]);
   }
   if (trouble !== undefined && minutesGone() < minutes - 2) {
     await trouble.kill();
@@ -174,7 +177,11 @@ rmSync(directory, { recursive: true, force: true });
 const earliest = samples.findIndex(({ minute }) => minute >= EARLY_MINUTE) - (SAMPLES - 1) / 2;
 const early = samples.slice(Math.max(0, earliest)).slice(0, SAMPLES);
 const late = samples.slice(-SAMPLES);
-const costNow = median(samples.slice(1 - FRESH_MINUTES).map(({ microsPerMessage }) => microsPerMessage));
+const costs = {
+  early: early.map(({ microsPerMessage }) => microsPerMessage),
+  late: late.map(({ microsPerMessage }) => microsPerMessage),
+  control: (await control)?.slice(-SAMPLES) ?? null,
+};
 const growth = (of: (sample: Sample) => number): number => round3(median(late.map(of)) / median(early.map(of)));
 const between = (of: (sample: Sample) => number): number => median(late.map(of)) - median(early.map(of));
 const result = {
@@ -186,11 +193,12 @@ const result = {
   failed: failed.length,
   ...(trouble === undefined ? {} : trouble.counted),
   growth: {
-    perMessage: round3(costNow / (await (fresh ?? costNow))),
+    perMessage: round3(median(costs.late) / median(costs.control ?? costs.early)),
     memory: growth((sample) => sample.nodeMib),
     files: round3((heldLate.files ?? 1) / (heldEarly?.files ?? 1)),
     listeners: round3(heldLate.listeners / (heldEarly?.listeners ?? 1)),
   },
+  microsPerMessage: costs,
   held: [heldEarly, heldLate],
   /** The log is kept: what its objects take, at a node, for each verdict. */
   kibPerVerdict: round3((between((sample) => sample.nodeHeapMib) * 1024) / between((sample) => sample.judged)),
