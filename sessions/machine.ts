@@ -29,7 +29,7 @@ import { restoring } from "./restore.ts";
 import { ROUTES } from "./routes.ts";
 import { ignore, reject, type Validity } from "./routing.ts";
 import { onTimer } from "./timer.ts";
-import { DEFAULT_TIMING } from "./timing.ts";
+import { timingWith } from "./timing.ts";
 
 export type { ParticipantEffect, ParticipantEvent } from "./state.ts";
 /** Opaque to drivers: read it through the views. */
@@ -49,7 +49,7 @@ export function restoreParticipant(config: ParticipantConfig, records: Iterable<
 export function* participantRestoring(config: ParticipantConfig): Restoring<ParticipantState> {
   const m: Machine = {
     config,
-    timing: { ...DEFAULT_TIMING, ...config.timing },
+    timing: timingWith(config.timing),
     contest: config.contest,
     self: config.signer.id,
     random: randomFrom(config.seed),
@@ -81,6 +81,10 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
   return m;
 }
 
+/** Nothing has effects between steps. A list of its own would live until the node's next step, and be moved by the collector. */
+const BETWEEN_STEPS: ParticipantEffect[] = [];
+Object.freeze(BETWEEN_STEPS);
+
 /** Handles one event; `state` is updated in place. */
 export function handleEvent(state: ParticipantState, event: ParticipantEvent): StepResult<ParticipantEffect> {
   const m = state;
@@ -91,7 +95,7 @@ export function handleEvent(state: ParticipantState, event: ParticipantEvent): S
   else dispatch(m, event);
   drainInternalQueue(m);
   const { effects } = m;
-  m.effects = [];
+  m.effects = BETWEEN_STEPS;
   return { effects, validity };
 }
 
@@ -156,7 +160,7 @@ function onMessageReceived(
 }
 
 function receive(m: Machine, from: Machine["self"], message: Machine["local"][number]): Validity {
-  const route = ROUTES[message.kind];
+  const route = ROUTES.get(message.kind);
   if (route === undefined) return ignore("unknown-kind");
   if (message.body.length > route.bytesMax) return reject("too-large");
   return route.receive(m, from, message);

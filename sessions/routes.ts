@@ -297,4 +297,4 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
 };
 
 /** By the kind that a stranger wrote. */
-export const ROUTES: Readonly<Partial<Record<string, Route>>> = ALL;
+export const ROUTES: ReadonlyMap<string, Route> = new Map(Object.entries(ALL));

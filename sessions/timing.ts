@@ -88,3 +88,14 @@ export const DEFAULT_TIMING: Timing = {
   recoveryMs: 120_000,
   progressMs: 250,
 };
+
+/** Nodes of a simulation read the same object at every step, which then stays in the processor's cache. */
+const timings = new WeakMap<Partial<Timing>, Timing>();
+
+export function timingWith(given: Partial<Timing> = {}): Timing {
+  const wanted = { ...DEFAULT_TIMING, ...given };
+  const known = timings.get(given);
+  if (known !== undefined && JSON.stringify(known) === JSON.stringify(wanted)) return known;
+  timings.set(given, wanted);
+  return wanted;
+}
