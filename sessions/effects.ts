@@ -91,11 +91,19 @@ export function backOff(m: Machine, attempts: number): number {
   return bound / 2 + randomWait(m, bound / 2);
 }
 
+/** Before every instant. V8 writes a field that only holds numbers in place; with null it would allocate at every message. */
+export const NEVER = Number.NEGATIVE_INFINITY as Instant;
+
+export function lastHeardAt(m: Machine, node: NodeId): Instant | null {
+  const heardAt = m.peers.get(node)?.heardAt ?? NEVER;
+  return heardAt === NEVER ? null : heardAt;
+}
+
 /** The record of a peer, made when first needed. Bounded by the roster: strangers get none. */
 export function peerOf(m: Machine, id: NodeId): Peer {
   let peer = m.peers.get(id);
   if (peer === undefined) {
-    peer = { connected: false, heardAt: null, echoedAt: null, rttMs: null };
+    peer = { connected: false, heardAt: NEVER, echoedAt: NEVER, rttMs: null };
     m.peers.set(id, peer);
   }
   return peer;

@@ -122,9 +122,10 @@ export interface Joining {
 
 export interface Peer {
   connected: boolean;
-  heardAt: Instant | null;
+  /** `NEVER` at first. */
+  heardAt: Instant;
   /** When one of its heartbeats was last echoed. */
-  echoedAt: Instant | null;
+  echoedAt: Instant;
   /** Smoothed round trip, in ms; null until measured. */
   rttMs: number | null;
 }

@@ -1,5 +1,6 @@
 /** Makes the read-only pictures of `views.ts`. */
 import { type Board, boardOf as boardOfStandings, endOf, isOver, isPaused } from "../src/contest/index.ts";
+import { lastHeardAt } from "./effects.ts";
 import {
   type Hash,
   type Instant,
@@ -118,7 +119,7 @@ function peerView(m: Machine, live: Live | null, peer: NodeId, sages: readonly N
     displayName: member?.displayName ?? (isSage ? "sage" : ""),
     role: member?.role ?? (isSage ? "sage" : "unknown"),
     connected: m.peers.get(peer)?.connected ?? false,
-    lastHeardAt: m.peers.get(peer)?.heardAt ?? null,
+    lastHeardAt: lastHeardAt(m, peer),
     cluster,
     isClusterLeader: live !== null && cluster !== null && leaderOf(live, cluster)?.leader === peer,
     isCentralLeader: live?.leader?.leader === peer,

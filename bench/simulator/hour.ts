@@ -37,6 +37,7 @@ function simulate(nodes: number, minutes: number, perSecond: number): void {
   const random = new Randomness(21).stream(-1, "hour");
   const scenario = plainScenario({
     joining: "given",
+    attended: "sages",
     participants: nodes,
     clusterSize: 5,
     sessionMs: 10 * MINUTE_MS,

@@ -75,9 +75,11 @@ function tell(m: Machine, body: AdministrationReply | Failed, id: Hash): void {
   for (const request of dropRequest(m, id)) m.effects.push({ type: "reply", request, body, final: true });
 }
 
+const NO_CHANGES: readonly LedgerChange[] = [];
+
 /** After the changes of one block. */
 export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void {
-  for (const change of collects(m) ? changes : []) {
+  for (const change of collects(m) ? changes : NO_CHANGES) {
     if (change.type !== "received") continue;
     const isFirst = live.uncollected.size === 0;
     live.uncollected.set(change.submission.id, 0);

@@ -22,7 +22,7 @@ import {
   submissionIdOf,
   termOfCertificate,
 } from "../../src/model/index.ts";
-import { clearTimer, forward, emit, buggify, notify, setTimer, signed } from "../effects.ts";
+import { buggify, clearTimer, emit, forward, NEVER, notify, setTimer, signed } from "../effects.ts";
 import { nextRound } from "../election/central-election.ts";
 import { roundBound } from "../election/pace.ts";
 import { endOf, moveCommitted } from "../../src/ledger/chain.ts";
@@ -142,7 +142,7 @@ const VOTES_PER_BLOCK_MAX = 3000;
 export function deadNodes(m: Machine, live: Live): ReadonlySet<NodeId> {
   const dead = new Set(live.reportedDead.keys());
   for (const [id, peer] of m.peers) {
-    const isSilent = peer.heardAt !== null && !peer.connected && m.now - peer.heardAt > m.timing.deadMs;
+    const isSilent = peer.heardAt !== NEVER && !peer.connected && m.now - peer.heardAt > m.timing.deadMs;
     if (isSilent && !isSpokenFor(m, live, id)) dead.add(id);
   }
   dead.delete(m.self);

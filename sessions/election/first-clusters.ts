@@ -17,9 +17,11 @@ export function standsFirst({ timing }: Machine, { clusters }: ClusterMap, clust
 /** Leaders that stand first, as far as this node knows them. */
 export function firstLeaders(m: Machine, view: SessionView | undefined): readonly NodeId[] {
   if (view === undefined) return [];
-  return [...view.leaders]
-    .filter(([cluster]) => standsFirst(m, view.drawn.map, cluster))
-    .map(([, { leader }]) => leader);
+  const first: NodeId[] = [];
+  for (const cluster of view.leaders.keys()) {
+    if (standsFirst(m, view.drawn.map, cluster)) first.push((view.leaders.get(cluster) as LeaderCertificate).leader);
+  }
+  return first;
 }
 
 /** This node's cluster is none of the first. */

@@ -3,6 +3,7 @@
  * leader logs who is there now, and they join the cluster at once instead of with the next session (protocol.md §3).
  */
 import type { NodeId } from "../../src/model/index.ts";
+import { lastHeardAt } from "../effects.ts";
 import { mapOf } from "../../src/ledger/clusters/history.ts";
 import { deadNodes, enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
@@ -33,6 +34,6 @@ export function refillCluster(m: Machine, live: Live): void {
 
 function isThere(m: Machine, node: NodeId): boolean {
   if (node === m.self) return true;
-  const heardAt = m.peers.get(node)?.heardAt ?? null;
+  const heardAt = lastHeardAt(m, node);
   return heardAt !== null && m.now - heardAt <= HEARD_WITHIN * m.timing.deadMs;
 }

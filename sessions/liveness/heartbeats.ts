@@ -180,7 +180,7 @@ export function onHeartbeat(m: Machine, live: Live, body: Heartbeat, signer: Nod
 /** Not every heartbeat needs an echo: a leader that misses one still hears the next before it suspects anybody. */
 function isEchoDue(m: Machine, leader: NodeId): boolean {
   const peer = peerOf(m, leader);
-  if (peer.echoedAt !== null && m.now - peer.echoedAt < m.timing.suspectMs / ECHOES_PER_SUSPICION) return false;
+  if (m.now - peer.echoedAt < m.timing.suspectMs / ECHOES_PER_SUSPICION) return false;
   peer.echoedAt = m.now;
   return true;
 }

@@ -62,8 +62,8 @@ function follow(
   from: NodeId,
   message: SignedMessage | null,
 ): Validity {
-  const followed = followings.get(body);
-  if (followed !== undefined && isSamePlace(followed, live)) {
+  const followed = followings.get(body)?.find((each) => isSamePlace(each, live));
+  if (followed !== undefined) {
     moveCommitted(live.chain, followed.blocks);
     followOn(m, live, groups, followed.blocks, body, from, message);
     return ACCEPT;
@@ -91,7 +91,7 @@ function follow(
   const behind = live.chain.tail.length === 0 ? live.chain.committed : undefined;
   const done = commit(live.rules, live.chain, tail, body.acks);
   if (typeof done === "string") return reject(done);
-  if (behind !== undefined) followings.set(body, { behind, verifier: live.rules.verifier, blocks: done });
+  if (behind !== undefined) noteFollowing(body, { behind, verifier: live.rules.verifier, blocks: done });
   followOn(m, live, groups, done, body, from, message);
   return ACCEPT;
 }
@@ -107,7 +107,13 @@ interface Following {
   readonly blocks: readonly LinkedBlock[];
 }
 
-const followings = memo<Committed, Following>();
+const followings = memo<Committed, readonly Following[]>();
+/** Nodes that were told of some blocks ahead are at other ends than the rest. */
+const FOLLOWINGS_MAX = 32;
+
+function noteFollowing(body: Committed, following: Following): void {
+  followings.set(body, [following, ...(followings.get(body) ?? [])].slice(0, FOLLOWINGS_MAX));
+}
 
 function isSamePlace({ behind, verifier }: Following, { chain, rules }: Live): boolean {
   return chain.committed === behind && chain.tail.length === 0 && rules.verifier === verifier;
@@ -134,6 +140,8 @@ function followOn(
 }
 
 interface News {
+  /** A group that ends with this block is stored under it. */
+  readonly key: string;
   readonly isPartlyVoid: boolean;
   readonly effect: ParticipantEffect;
   readonly event: Extract<InternalEvent, { readonly type: "block-committed" }>;
@@ -148,6 +156,7 @@ function newsOf(block: LinkedBlock, changes: readonly LedgerChange[]): News {
   const { index, term, entries } = block.block;
   const notice = { type: "block-committed", index, hash: block.hash, term, entries: entries.length } as const;
   const made: News = {
+    key: logKey(index),
     isPartlyVoid: changes.some((change) => change.type === "void"),
     effect: { type: "notify", notice },
     event: { type: "block-committed", block, changes },
@@ -186,21 +195,21 @@ function settle(
   const end = blocks.at(-1);
   const [first] = blocks;
   if (end === undefined || first === undefined) return;
-  const writes: StoreWrite[] = [{ key: logKey(end.block.index), value: encoded }];
+  const told = blocks.map((block, position) => newsOf(block, changes[from + position] ?? []));
+  const writes: StoreWrite[] = [{ key: (told.at(-1) as News).key, value: encoded }];
   for (const index of live.storedTail) {
     if (index <= end.block.index) {
       writes.push({ key: tailKey(index), value: undefined });
       live.storedTail.delete(index);
     }
   }
-  const told = blocks.map((block, position) => newsOf(block, changes[from + position] ?? []));
   if (told.some(({ isPartlyVoid }) => isPartlyVoid)) {
     writes.push({ key: VOID_KEY_PREFIX + String(end.block.index), value: new Uint8Array(0) });
   }
-  store(m, ...writes);
+  m.effects.push({ type: "store", writes });
   remember(live, first.block.index, end.block.index, encoded);
   for (const { effect, event } of told) {
-    m.effects.push(effect);
+    if (m.config.isUnattended !== true) m.effects.push(effect);
     emit(m, event);
   }
   onProgress(m, live, end.block.index);

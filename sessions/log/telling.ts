@@ -2,7 +2,7 @@
  * What a node tells its people of submissions in the log. Every node tells the same, so that it is made once for all nodes of a simulation;
  * and most blocks of a large contest concern other nodes, which have nothing else to do with them.
  */
-import { type Hash, memo } from "../../src/model/index.ts";
+import { type Hash, memo, type NodeId } from "../../src/model/index.ts";
 import type { LedgerChange } from "../../src/ledger/state.ts";
 import { collects } from "../administration/collecting.ts";
 import { submissionIn } from "../evaluation/task.ts";
@@ -16,6 +16,7 @@ type Told = ChangeOf<"received" | "assigned" | "settled">;
 const effects = memo<Told, readonly ParticipantEffect[]>();
 
 export function tell(m: Machine, change: Told, index: number): void {
+  if (m.config.isUnattended === true && change.submission.submitter !== m.self) return;
   for (const effect of effectsOf(change, index)) m.effects.push(effect);
 }
 
@@ -55,6 +56,7 @@ function noticesOf(change: Told, index: number): readonly Notice[] {
 interface Outline {
   readonly effects: readonly ParticipantEffect[];
   readonly submissions: ReadonlySet<Hash>;
+  readonly submitters: ReadonlySet<NodeId>;
 }
 
 const outlines = memo<readonly LedgerChange[], { readonly outline: Outline | null }>();
@@ -69,6 +71,7 @@ function outlineOf(changes: readonly LedgerChange[], index: number): Outline | n
       : {
           effects: plain.flatMap((change) => effectsOf(change, index)),
           submissions: new Set(plain.map(({ submission }) => submission.id)),
+          submitters: new Set(plain.map(({ submission }) => submission.submitter)),
         };
   outlines.set(changes, { outline });
   return outline;
@@ -84,25 +87,29 @@ export function passBy(m: Machine, live: Live, changes: readonly LedgerChange[],
   if (changes.length === 0 || live.leading !== null || live.evaluator.queue.size > 0) return false;
   if (m.guests.pages.length > 0 || collects(m)) return false;
   const outline = outlineOf(changes, index);
-  if (outline === null || hasPartIn(m, live, outline.submissions)) return false;
-  for (const effect of outline.effects) m.effects.push(effect);
+  if (outline === null || hasPartIn(m, live, outline)) return false;
+  if (m.config.isUnattended !== true) for (const effect of outline.effects) m.effects.push(effect);
   return true;
 }
 
 /** It handed one of them in, judges it, keeps its source or waits for news of it. */
-function hasPartIn(m: Machine, live: Live, submissions: ReadonlySet<Hash>): boolean {
+function hasPartIn(m: Machine, live: Live, { submissions, submitters }: Outline): boolean {
   const { running, done, unsigned } = live.evaluator;
-  if (m.details.size + m.outbox.size + m.watches.size + live.bodies.size > 0) {
-    for (const id of submissions)
-      if (m.details.has(id) || m.outbox.has(id) || m.watches.has(id) || live.bodies.has(id)) return true;
-  }
   return (
+    submitters.has(m.self) ||
+    hasOneOf(m.outbox, submissions) ||
+    hasOneOf(m.watches, submissions) ||
+    hasOneOf(live.bodies, submissions) ||
     hasTaskOf(live.tasks, submissions) ||
     hasTaskOf(live.standby, submissions) ||
     hasTaskOf(running, submissions) ||
     hasTaskOf(done, submissions) ||
     hasTaskOf(unsigned, submissions)
   );
+}
+
+function hasOneOf(kept: ReadonlyMap<Hash, unknown>, submissions: ReadonlySet<Hash>): boolean {
+  return kept.size > 0 && !submissions.isDisjointFrom(kept);
 }
 
 function hasTaskOf(tasks: ReadonlyMap<string, unknown>, submissions: ReadonlySet<Hash>): boolean {

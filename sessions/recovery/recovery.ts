@@ -19,7 +19,7 @@ import {
   recoveryStatement,
 } from "../../src/model/index.ts";
 import { bySortition } from "../../src/ledger/clusters/cluster-map.ts";
-import { notify, publish, sendAll, setTimer, signed, store } from "../effects.ts";
+import { lastHeardAt, notify, publish, sendAll, setTimer, signed, store } from "../effects.ts";
 import { watchOrStand } from "../election/central-election.ts";
 import { isSage, sagesOf } from "../joining/joining.ts";
 import { sayHello } from "../liveness/heartbeats.ts";
@@ -78,7 +78,7 @@ function lookAround(m: Machine, live: Live): void {
 
 function isHeard(m: Machine, node: NodeId): boolean {
   if (node === m.self) return true;
-  const heardAt = m.peers.get(node)?.heardAt ?? null;
+  const heardAt = lastHeardAt(m, node);
   return heardAt !== null && m.now - heardAt < m.timing.recoveryMs;
 }
 

@@ -1,14 +1,17 @@
 /** The production machines as nodes of the world: a participant or juror, or a sage with its session machine beside it. */
 import { beaconChain, type SageConfig } from "../../sage/index.ts";
-import type { NodeRole, ParticipantConfig, ParticipantState } from "../../sessions/index.ts";
+import { checkInvariants, type NodeRole, type ParticipantConfig, type ParticipantState } from "../../sessions/index.ts";
 import { type NodeMachine, nodeMachine, SAGE_STARTED } from "../../src/core/index.ts";
 import {
   contestIdOf,
+  type Event,
   type Hash,
+  InvariantError,
   type NodeId,
   type RosterCertificate,
   type SignedMessage,
   type Signer,
+  type StepResult,
   type Verifier,
 } from "../../src/model/index.ts";
 import { Randomness } from "../engine/random.ts";
@@ -78,6 +81,7 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
     ...(role === "sage" || parts.roster !== undefined ? { manifest: parts.manifest } : {}),
     ...(parts.roster === undefined ? {} : { roster: parts.roster }),
     timing: scenario.timing,
+    isUnattended: scenario.attended === "sages" && !isSage(scenario, node),
     ...(parts.ledgers === undefined ? {} : { folding: parts.ledgers.foldingOf(host) }),
     ...(scenario.maybe > 0 ? { buggify: () => rarePaths.chance(scenario.maybe) } : {}),
   };
@@ -87,39 +91,60 @@ function roleOf({ node, scenario }: NodeParts): NodeRole {
   return node < scenario.sages + scenario.participants ? "participant" : "juror";
 }
 
-/** A twin meets blocks that its own name signed and it did not make: what it believes of itself need not hold. */
-function check(parts: NodeParts, machine: NodeMachine): void {
-  if (parts.node !== parts.scenario.twin) machine.checkInvariants();
-}
-
 function bootParticipant(parts: NodeParts, boot: Boot, role: NodeRole = roleOf(parts)): ContestMachine {
   const records = boot.records.map(([key, value]) => ({ key, value }));
+  const asSage = sageConfig(parts, boot, []);
   const wasSage = records.some(({ key }) => key.startsWith("sage/"));
-  const machine = nodeMachine(configOf(parts, boot, role), wasSage ? sageConfig(parts, boot, []) : null, records);
-  const { participant } = machine;
-  return {
-    participant,
-    step: (event) => {
-      const result = machine.step(event);
-      if (machine.sage() !== null || !holdsSeat(participant, parts.signer.id)) return result;
-      // A seat was signed over to this node. What a real node fetches beside it is the keys, of which there are none here.
-      machine.attachSage(sageConfig(parts, boot, []), []);
-      const request = "attached";
-      const started = machine.step({
-        type: "command-received",
-        at: event.at,
-        request,
-        command: { type: SAGE_STARTED },
-      });
-      const effects = [...result.effects, ...started.effects.filter((effect) => effect.type !== "reply")];
-      return { effects, validity: result.validity };
-    },
-    checkInvariants: () => check(parts, machine),
-  };
+  const machine = nodeMachine(configOf(parts, boot, role), wasSage ? asSage : null, records);
+  return new SimulatedNode(parts, machine, wasSage ? null : asSage);
 }
 
-function holdsSeat({ joining }: ParticipantState, node: NodeId): boolean {
-  return (joining.seats?.chain.length ?? 0) > 0 && (joining.seats?.heldBy(node).length ?? 0) > 0;
+/** A class, since a step of one node among thousands waits for memory: each closure on its way would be two more places to read. */
+class SimulatedNode implements ContestMachine {
+  readonly participant: ParticipantState;
+  readonly #machine: NodeMachine;
+  /** A twin meets blocks that its own name signed and it did not make: what it believes of itself need not hold. */
+  readonly #isTwin: boolean;
+  /** What it becomes when it gets a seat; null: it is a sage. */
+  #asSage: SageConfig | null;
+
+  constructor(parts: NodeParts, machine: NodeMachine, asSage: SageConfig | null) {
+    this.participant = machine.participant;
+    this.#machine = machine;
+    this.#isTwin = parts.node === parts.scenario.twin;
+    this.#asSage = asSage;
+  }
+
+  step(event: Event): StepResult {
+    const result = this.#machine.step(event);
+    if (this.#asSage === null || !mayHaveSeat(event, result) || !holdsSeat(this.participant)) return result;
+    // A seat was signed over to this node. What a real node fetches beside it is the keys, of which there are none here.
+    this.#machine.attachSage(this.#asSage, []);
+    this.#asSage = null;
+    const started = this.#machine.step({
+      type: "command-received",
+      at: event.at,
+      request: "attached",
+      command: { type: SAGE_STARTED },
+    });
+    const effects = [...result.effects, ...started.effects.filter((effect) => effect.type !== "reply")];
+    return { effects, validity: result.validity };
+  }
+
+  checkInvariants(): void {
+    const broken = checkInvariants(this.participant);
+    if (broken.length > 0 && !this.#isTwin) throw new InvariantError(broken.join("; "));
+  }
+}
+
+function mayHaveSeat({ type }: Event, { effects }: StepResult): boolean {
+  return (
+    type === "started" || effects.some((each) => each.type === "notify" && each.notice.type === "authority-passed")
+  );
+}
+
+function holdsSeat({ joining, self }: ParticipantState): boolean {
+  return (joining.seats?.chain.length ?? 0) > 0 && (joining.seats?.heldBy(self).length ?? 0) > 0;
 }
 
 function sageConfig(parts: NodeParts, boot: Boot, chain: readonly Hash[]): SageConfig {
@@ -139,11 +164,7 @@ function sageConfig(parts: NodeParts, boot: Boot, chain: readonly Hash[]): SageC
 function bootSage(parts: NodeParts, boot: Boot, chain: readonly Hash[]): ContestMachine {
   const records = boot.records.map(([key, value]) => ({ key, value }));
   const machine = nodeMachine(configOf(parts, boot, "sage"), sageConfig(parts, boot, chain), records);
-  return {
-    participant: machine.participant,
-    step: (event) => machine.step(event),
-    checkInvariants: () => check(parts, machine),
-  };
+  return new SimulatedNode(parts, machine, null);
 }
 
 export function sageNodes(scenario: Scenario): number[] {

@@ -91,6 +91,8 @@ export interface Scenario {
   readonly guests?: readonly PlannedGuest[];
   /** Who disputes verdicts: no submitter · those whose verdict is wrong · they, and many whose verdict is right. */
   readonly disputers: "none" | "wronged" | "quarrelsome";
+  /** Nodes that tell observers of every block and submission; the others tell of their own. Absent: all. It changes no run. */
+  readonly attended?: "all" | "sages";
   readonly faults: readonly Fault[];
   /** Faults stop here; the network heals and everything must settle within `livenessMs`. */
   readonly safetyMs: number;

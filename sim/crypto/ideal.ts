@@ -28,22 +28,40 @@ interface Key {
 /** Which signatures were made by a signer: those need not be made again to be checked. */
 class Minted extends PrivateFieldHost {
   #digest: Uint8Array;
-  #key: Key;
+  #signer: NodeId;
 
-  constructor(signature: Uint8Array, digest: Uint8Array, key: Key) {
+  constructor(signature: Uint8Array, digest: Uint8Array, signer: NodeId) {
     super(signature);
     this.#digest = digest;
-    this.#key = key;
+    this.#signer = signer;
   }
 
-  static isOf(signature: Uint8Array, digest: Uint8Array, key: Key): boolean {
-    if (!(#key in signature)) return false;
+  static isOf(signature: Uint8Array, digest: Uint8Array, signer: NodeId): boolean {
+    if (!(#signer in signature)) return false;
     const minted = signature as unknown as Minted;
-    return minted.#key === key && (minted.#digest === digest || equalBytes(minted.#digest, digest));
+    return minted.#signer === signer && (minted.#digest === digest || equalBytes(minted.#digest, digest));
   }
 
-  static note(signature: Uint8Array, digest: Uint8Array, key: Key): void {
-    void new Minted(signature, digest, key);
+  static note(signature: Uint8Array, digest: Uint8Array, signer: NodeId): void {
+    void new Minted(signature, digest, signer);
+  }
+}
+
+class IdealSigner implements Signer {
+  readonly id: NodeId;
+  readonly #k0: number;
+  readonly #k1: number;
+
+  constructor(id: NodeId, { k0, k1 }: Key) {
+    this.id = id;
+    this.#k0 = k0;
+    this.#k1 = k1;
+  }
+
+  sign(digest: Uint8Array): Uint8Array {
+    const signature = mix(this.#k0, this.#k1, digest, new Uint8Array(SIGNATURE_BYTES));
+    Minted.note(signature, digest, this.id);
+    return signature;
   }
 }
 
@@ -55,9 +73,9 @@ export function idealKeys(seed: number): IdealKeys {
     verifier: {
       isCheap: true,
       verify(digest, signature, signer) {
+        if (Minted.isOf(signature, digest, signer)) return true;
         const key = keys.get(signer);
         if (key === undefined || signature.length !== SIGNATURE_BYTES) return false;
-        if (Minted.isOf(signature, digest, key)) return true;
         return equalBytes(signature, mix(key.k0, key.k1, digest, new Uint8Array(SIGNATURE_BYTES)));
       },
     },
@@ -68,14 +86,7 @@ export function idealKeys(seed: number): IdealKeys {
       const key: Key = { k0: random.integer(2 ** 32) | 0, k1: random.integer(2 ** 32) | 0 };
       const publicKey = random.bytes(33);
       publicKey[0] = 2 + ((publicKey[0] as number) & 1);
-      const signer: Signer = {
-        id: nodeIdOfPublicKey(publicKey),
-        sign(digest) {
-          const signature = mix(key.k0, key.k1, digest, new Uint8Array(SIGNATURE_BYTES));
-          Minted.note(signature, digest, key);
-          return signature;
-        },
-      };
+      const signer = new IdealSigner(nodeIdOfPublicKey(publicKey), key);
       keys.set(signer.id, key);
       signers.set(index, signer);
       return signer;

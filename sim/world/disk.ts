@@ -13,12 +13,14 @@ export interface DiskOptions {
 
 export const INSTANT_DISK: DiskOptions = { syncMicros: 0, stallEvery: 0, stallMicros: 0 };
 
+const NO_WRITES: readonly (readonly StoreWrite[])[] = [];
+
 export class VirtualDisk {
   readonly options: DiskOptions;
   readonly #random: RandomStream;
   readonly #records: Records;
   /** Handed over, not yet durable, in order; one element is one atomic write. */
-  #pending: (readonly StoreWrite[])[] = [];
+  #pending = NO_WRITES;
   /** Added to every write while a fault lasts. */
   slowdownMicros = 0;
   /** How many atomic writes became durable. */
@@ -31,11 +33,6 @@ export class VirtualDisk {
     this.#records = new Records(common);
   }
 
-  /** Whether writes are durable at once. */
-  get isInstant(): boolean {
-    return this.options.syncMicros === 0 && this.slowdownMicros === 0;
-  }
-
   /** How long the next write takes, in microseconds. */
   drawSyncMicros(): number {
     const { syncMicros, stallEvery, stallMicros } = this.options;
@@ -46,12 +43,14 @@ export class VirtualDisk {
   }
 
   write(writes: readonly StoreWrite[]): void {
-    this.#pending.push(writes);
+    this.#pending = [...this.#pending, writes];
   }
 
   /** The oldest `count` pending writes are durable now. */
   sync(count: number): void {
-    for (const writes of this.#pending.splice(0, count)) this.#apply(writes);
+    const pending = this.#pending;
+    this.#pending = count < pending.length ? pending.slice(count) : NO_WRITES;
+    for (const writes of pending.slice(0, count)) this.#apply(writes);
   }
 
   /** Power is gone: a random prefix of what was on its way had reached the platter. Returns how many writes were lost. */

@@ -28,16 +28,13 @@ export interface Timer {
   queuedMicros: number;
 }
 
-/** What waits for the disk. */
-type Waiting = Exclude<Effect, { type: "set-timer" | "clear-timer" }>;
-type Deferred = Exclude<Waiting, { type: "store" }>;
-
 export type HostStatus = "up" | "paused" | "down";
 
 /** Reading a range of records back takes so long. */
 const READ_MICROS = 200;
 /** A machine that sets more timers than this has lost count of them. */
 const TIMERS_MAX = 100_000;
+const NO_INTERCEPTORS: readonly Interceptor[] = [];
 
 /** What a host does to the world around it. */
 export interface HostWorld {
@@ -57,11 +54,12 @@ export interface HostWorld {
 
 export class Host {
   readonly index: number;
+  readonly id: NodeId;
   readonly blueprint: Blueprint;
   readonly clock: VirtualClock;
   readonly disk: VirtualDisk;
   evaluator: EvaluatorModel;
-  interceptors: readonly Interceptor[] = [];
+  interceptors: readonly Interceptor[] = NO_INTERCEPTORS;
   /** Microseconds of processor time that an event takes; events wait for each other. Undefined: none takes any. */
   costOf: ((event: Event) => number) | undefined;
   /** The processor's work is done then. */
@@ -74,7 +72,7 @@ export class Host {
   readonly #random: RandomStream;
   #timers = new Map<TimerKey, Timer>();
   /** Effects that wait for the disk. */
-  #waiting: Waiting[] = [];
+  #waiting: Effect[] | undefined;
   #diskBusy = false;
   /** Events that came while the process was stopped. */
   #backlog: (() => void)[] = [];
@@ -88,6 +86,7 @@ export class Host {
   ) {
     this.#world = world;
     this.index = index;
+    this.id = blueprint.id;
     this.blueprint = blueprint;
     this.clock = parts.clock;
     this.disk = parts.disk;
@@ -101,10 +100,6 @@ export class Host {
       },
       parts.random,
     );
-  }
-
-  get id(): NodeId {
-    return this.blueprint.id;
   }
 
   get timerCount(): number {
@@ -137,7 +132,7 @@ export class Host {
     this.status = "down";
     this.machine = undefined;
     this.#timers = new Map();
-    this.#waiting = [];
+    this.#waiting = undefined;
     this.#diskBusy = false;
     this.#backlog = [];
     this.#evaluations.clear();
@@ -195,56 +190,16 @@ export class Host {
     this.#world.stepped(this, event, effects, validity);
     // As the real driver does it: timers and the verdict on a message take effect at once, all else waits for the disk.
     let others = 0;
-    let stores = 0;
-    for (let index = 0; index < effects.length; index += 1) {
-      const effect = effects[index] as Effect;
-      // Most of what nodes of a large contest do.
-      if (effect.type === "notify") others += 1;
-      else if (effect.type === "set-timer")
-        this.#setTimer(effect.timer, this.clock.microsAt(effect.at, this.#world.now));
+    for (const effect of effects) {
+      if (effect.type === "set-timer") this.#setTimer(effect.timer, this.clock.microsAt(effect.at, this.#world.now));
       else if (effect.type === "clear-timer") this.#clearTimer(effect.timer);
-      else {
-        others += 1;
-        if (effect.type === "store") stores += 1;
-      }
+      else others += 1;
     }
     if (validity?.outcome === "accept" && gossip !== undefined) this.#world.forward(this, gossip);
     if (others === 0) return;
-    if (this.#diskBusy || (stores > 0 && !this.disk.isInstant)) this.#await(effects);
-    else this.#performAll(effects, stores);
-  }
-
-  /** Nothing is on its way to the disk, and what goes there is durable at once. */
-  #performAll(effects: readonly Effect[], stores: number): void {
-    let unstored = stores;
-    for (let index = 0; index < effects.length; index += 1) {
-      const effect = effects[index] as Effect;
-      if (effect.type === "notify") this.#world.noticed(this, effect.notice);
-      else if (effect.type === "store") {
-        // With the first one all of them are written.
-        if (unstored > 0) this.#storeAll(effects, index);
-        unstored = 0;
-      } else if (effect.type !== "set-timer" && effect.type !== "clear-timer") this.#perform(effect);
-    }
-  }
-
-  #storeAll(effects: readonly Effect[], from: number): void {
-    let stores = 0;
-    for (let index = from; index < effects.length; index += 1) {
-      const effect = effects[index] as Effect;
-      if (effect.type !== "store") continue;
-      this.disk.write(effect.writes);
-      stores += 1;
-    }
-    this.disk.sync(stores);
-  }
-
-  #await(effects: readonly Effect[]): void {
-    for (const effect of effects) {
-      if (effect.type === "set-timer" || effect.type === "clear-timer") continue;
-      this.#waiting.push(effect);
-    }
-    if (!this.#diskBusy) this.#carryOut();
+    if (!this.#diskBusy) return this.#carryOut(effects);
+    this.#waiting ??= [];
+    for (const effect of effects) this.#waiting.push(effect);
   }
 
   #intercepted(given: Event): Event | undefined {
@@ -273,48 +228,40 @@ export class Host {
   }
 
   /** All stores that wait at one moment share one synced write; nothing behind a store is done before it is durable. */
-  #carryOut(): void {
-    while (this.#waiting.length > 0) {
-      const batch = this.#waiting;
-      this.#waiting = [];
-      let stores = 0;
-      let first = batch.length;
-      for (let index = 0; index < batch.length; index += 1) {
-        const effect = batch[index] as Waiting;
-        if (effect.type === "store") {
-          this.disk.write(effect.writes);
-          stores += 1;
-          first = Math.min(first, index);
-        } else if (stores === 0) this.#perform(effect);
-      }
-      if (stores === 0) continue;
-      // Mostly a store comes first, with all else behind it.
-      const behind: Deferred[] = [];
-      for (let index = first; index < batch.length; index += 1) {
-        const effect = batch[index] as Waiting;
-        if (effect.type !== "store") behind.push(effect);
-      }
-      const micros = this.disk.drawSyncMicros();
-      if (micros === 0) this.#durable(stores, behind);
-      else {
-        this.#diskBusy = true;
-        this.#world.afterOn(this, micros, () => {
-          this.#durable(stores, behind);
-          this.#diskBusy = false;
-          this.#carryOut();
-        });
-        return;
-      }
+  #carryOut(batch: readonly Effect[]): void {
+    let stores = 0;
+    let first = batch.length;
+    for (let index = 0; index < batch.length; index += 1) {
+      const effect = batch[index] as Effect;
+      if (effect.type === "store") {
+        this.disk.write(effect.writes);
+        stores += 1;
+        first = Math.min(first, index);
+      } else if (stores === 0) this.#perform(effect);
     }
+    if (stores === 0) return;
+    const micros = this.disk.drawSyncMicros();
+    if (micros === 0) return this.#durable(stores, batch, first);
+    this.#diskBusy = true;
+    this.#world.afterOn(this, micros, () => {
+      this.#durable(stores, batch, first);
+      this.#diskBusy = false;
+      const waiting = this.#waiting;
+      this.#waiting = undefined;
+      if (waiting !== undefined) this.#carryOut(waiting);
+    });
   }
 
-  #durable(stores: number, behind: readonly Deferred[]): void {
+  /** @param first the place of the batch's first store */
+  #durable(stores: number, batch: readonly Effect[], first: number): void {
     this.disk.sync(stores);
-    for (const effect of behind) this.#perform(effect);
+    for (let index = first + 1; index < batch.length; index += 1) this.#perform(batch[index] as Effect);
   }
 
-  #perform(effect: Deferred): void {
+  #perform(effect: Effect): void {
     switch (effect.type) {
+      case "notify":
+        return this.#world.noticed(this, effect.notice);
       case "send":
         return this.#world.send(this, effect.to, effect.message);
       case "publish":
@@ -325,10 +272,12 @@ export class Host {
         return this.#evaluations.cancel(effect.task);
       case "read":
         return this.#read(effect);
+      // Timers and stores were seen to before.
+      case "set-timer":
+      case "clear-timer":
+      case "store":
       case "remember-peer":
         return;
-      case "notify":
-        return this.#world.noticed(this, effect.notice);
       case "reply":
         return this.#world.replied(this, effect.request, effect.body, effect.final);
       default:

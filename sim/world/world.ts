@@ -56,13 +56,11 @@ const RESET_MICROS = 1_000;
 /** A started node has dialled its neighbours within this time. */
 const RECONNECT_MICROS = 20_000;
 
-const NO_HOSTS: readonly Host[] = [];
-
 /** All have the same fields in the same order: the loop that serves them meets one form of object. */
-interface ActionOf<Type extends string, On extends Host | undefined, Item> {
+interface ActionOf<Type extends string, Item> {
   readonly type: Type;
-  /** Whom it happens to. */
-  readonly host: On;
+  /** The host that it happens to; −1: none. */
+  readonly node: number;
   /** That host's incarnation when the action was made; −1 where it does not matter. */
   readonly incarnation: number;
   /** The node that a message comes from; −1 where none does. */
@@ -71,11 +69,11 @@ interface ActionOf<Type extends string, On extends Host | undefined, Item> {
 }
 
 type Action =
-  | ActionOf<"call", undefined, () => void>
-  | ActionOf<"call-on", Host, () => void>
-  | ActionOf<"timer", Host, Timer>
-  | ActionOf<"direct", Host, SignedMessage>
-  | ActionOf<"hop", Host, GossipRecord>;
+  | ActionOf<"call", () => void>
+  | ActionOf<"call-on", () => void>
+  | ActionOf<"timer", Timer>
+  | ActionOf<"direct", SignedMessage>
+  | ActionOf<"hop", GossipRecord>;
 
 export interface Counters {
   /** Queue entries served. */
@@ -102,8 +100,13 @@ export class World implements HostWorld {
   #sequence = 0;
   readonly #actions: (Action | undefined)[] = [];
   readonly #freeActions: number[] = [];
-  /** Several for twins: they answer to one name. */
-  readonly #hostsOf = new Map<NodeId, Host[]>();
+  /** The first host of each name. Here and below numbers side by side stand for hosts, which lie all over memory. */
+  readonly #named = new Map<NodeId, number>();
+  /** The next host that answers to the same name, a twin; −1: none. */
+  readonly #namesakes: Int32Array;
+  readonly #ids: readonly NodeId[];
+  /** 1 while the host's status is `up`. */
+  readonly #up: Uint8Array;
   readonly #overlay: readonly Int32Array[];
   readonly #gossip: GossipTable;
   /** Pairs a < b that are connected, as a · nodes + b. */
@@ -129,10 +132,12 @@ export class World implements HostWorld {
           random: this.randomness.stream(node, "host"),
         }),
     );
-    for (const host of this.hosts) {
-      const named = this.#hostsOf.get(host.id);
-      if (named === undefined) this.#hostsOf.set(host.id, [host]);
-      else named.push(host);
+    this.#ids = blueprints.map(({ id }) => id);
+    this.#up = new Uint8Array(nodes);
+    this.#namesakes = new Int32Array(nodes);
+    for (const { id, index } of this.hosts.toReversed()) {
+      this.#namesakes[index] = this.#named.get(id) ?? -1;
+      this.#named.set(id, index);
     }
   }
 
@@ -165,17 +170,18 @@ export class World implements HostWorld {
   }
 
   at(micros: number, run: () => void): void {
-    this.#push(micros, { type: "call", host: undefined, incarnation: -1, from: -1, item: run });
+    this.#push(micros, { type: "call", node: -1, incarnation: -1, from: -1, item: run });
   }
 
   after(micros: number, run: () => void): void {
-    this.#push(this.now + micros, { type: "call", host: undefined, incarnation: -1, from: -1, item: run });
+    this.#push(this.now + micros, { type: "call", node: -1, incarnation: -1, from: -1, item: run });
   }
 
   start(node: number): void {
     const host = this.#host(node);
     if (host.status !== "down") return;
     this.trace.add(hashText("start") ^ node);
+    this.#up[node] = 1;
     host.start();
     this.#checkLinksOf(node, RECONNECT_MICROS);
   }
@@ -184,6 +190,7 @@ export class World implements HostWorld {
     const host = this.#host(node);
     if (host.status === "down") return;
     this.trace.add(hashText("crash") ^ node);
+    this.#up[node] = 0;
     host.crash();
     if (disk === "wipe") host.disk.wipe();
     this.network.forget(node);
@@ -199,11 +206,14 @@ export class World implements HostWorld {
   }
 
   pause(node: number): void {
+    this.#up[node] = 0;
     this.#host(node).pause();
   }
 
   resume(node: number): void {
-    this.#host(node).resume();
+    const host = this.#host(node);
+    if (host.status === "paused") this.#up[node] = 1;
+    host.resume();
   }
 
   /** Cuts or heals changed: connections notice after a while. */
@@ -225,12 +235,12 @@ export class World implements HostWorld {
 
   send(from: Host, to: NodeId, message: SignedMessage): void {
     for (const observer of this.observers) observer.sent?.(from, message);
-    for (const host of this.#hostsOf.get(to) ?? NO_HOSTS) {
-      if (host === from) continue;
-      this.carried?.(from.index, host.index, message, bytesOf(message));
-      const arrival = this.network.deliverDirect(from.index, host.index, bytesOf(message), this.now);
+    for (let node = this.#named.get(to) ?? -1; node >= 0; node = this.#namesakes[node] as number) {
+      if (node === from.index) continue;
+      this.carried?.(from.index, node, message, bytesOf(message));
+      const arrival = this.network.deliverDirect(from.index, node, bytesOf(message), this.now);
       if (arrival === undefined) continue;
-      const action = { type: "direct", host, incarnation: -1, from: from.index, item: message } as const;
+      const action = { type: "direct", node, incarnation: -1, from: from.index, item: message } as const;
       this.#push(arrival, action);
       if (this.network.duplicates()) this.#push(arrival, action);
     }
@@ -250,12 +260,18 @@ export class World implements HostWorld {
   }
 
   timer(host: Host, timer: Timer): void {
-    this.#push(timer.micros, { type: "timer", host, incarnation: host.incarnation, from: -1, item: timer });
+    this.#push(timer.micros, { type: "timer", node: host.index, incarnation: host.incarnation, from: -1, item: timer });
   }
 
   /** Runs unless the node has crashed meanwhile. */
   afterOn(host: Host, micros: number, run: () => void): void {
-    this.#push(this.now + micros, { type: "call-on", host, incarnation: host.incarnation, from: -1, item: run });
+    this.#push(this.now + micros, {
+      type: "call-on",
+      node: host.index,
+      incarnation: host.incarnation,
+      from: -1,
+      item: run,
+    });
   }
 
   noticed(host: Host, notice: { readonly type: string }): void {
@@ -273,7 +289,10 @@ export class World implements HostWorld {
     if (validity?.outcome === "reject") this.counters.rejected += 1;
     const { trace } = this;
     trace.addInteger(this.now);
-    trace.add((host.index << 8) ^ eventWord(event.type) ^ ((effects.length + (validity === null ? 0 : 1)) << 24));
+    // Notices change nothing in the world, and nodes that no observer attends leave most of them out.
+    let deeds = validity === null ? 0 : 1;
+    for (const { type } of effects) if (type !== "notify") deeds += 1;
+    trace.add((host.index << 8) ^ eventWord(event.type) ^ (deeds << 24));
     if (event.type === "message-received") trace.add(fingerprint(event.message.signature));
     host.machine?.checkInvariants();
     for (const observer of this.observers) observer.stepped?.(host, event, effects, validity);
@@ -294,20 +313,20 @@ export class World implements HostWorld {
   }
 
   #act(action: Action): void {
+    if (action.type === "call") return action.item();
+    const host = this.#host(action.node);
     switch (action.type) {
-      case "call":
-        return action.item();
       case "call-on":
-        if (action.host.incarnation === action.incarnation && action.host.status !== "down") action.item();
+        if (host.incarnation === action.incarnation && host.status !== "down") action.item();
         return;
       case "timer":
-        if (action.host.incarnation === action.incarnation) action.host.timerDue(action.item);
+        if (host.incarnation === action.incarnation) host.timerDue(action.item);
         return;
       case "direct":
-        if (this.network.blocked(action.from, action.host.index)) return;
-        return action.host.receive(this.#host(action.from).id, "direct", action.item);
+        if (this.network.blocked(action.from, action.node)) return;
+        return host.receive(this.#ids[action.from] as NodeId, "direct", action.item);
       case "hop":
-        return this.#arrive(action.host, action.from, action.item);
+        return this.#arrive(action.node, action.from, action.item);
     }
   }
 
@@ -322,11 +341,10 @@ export class World implements HostWorld {
     const arrival = this.network.deliverGossip(from, to, record.bytes, this.now);
     if (arrival !== undefined) {
       // What a node has seen already arrives without a trace.
-      const host = this.#host(to);
       if (hasSeen(record, to)) return;
       // The first copy may be lost yet where the receiver fails or a cut falls.
-      if (!isFirstCopy(record, to, arrival) && host.status === "up" && this.network.cutCount === 0) return;
-      this.#push(arrival, { type: "hop", host, incarnation: -1, from, item: record });
+      if (!isFirstCopy(record, to, arrival) && this.#up[to] === 1 && this.network.cutCount === 0) return;
+      this.#push(arrival, { type: "hop", node: to, incarnation: -1, from, item: record });
       return;
     }
     if (tries >= LAZY_PULLS_MAX) return;
@@ -335,9 +353,11 @@ export class World implements HostWorld {
     });
   }
 
-  #arrive(host: Host, from: number, record: GossipRecord): void {
+  #arrive(node: number, from: number, record: GossipRecord): void {
+    if (hasSeen(record, node)) return;
+    const host = this.#host(node);
     if (host.status === "down" || this.network.blocked(from, host.index) || !markSeen(record, host.index)) return;
-    host.receive(this.#host(from).id, "gossip", record.message, { record, from });
+    host.receive(this.#ids[from] as NodeId, "gossip", record.message, { record, from });
   }
 
   #checkLinksOf(node: number, delayMicros: number, onlyAbove = false): void {

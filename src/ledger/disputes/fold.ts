@@ -210,7 +210,7 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
     const isOpen =
       disputes.open.has(id) || submission.rejudging !== null || decisionOn(ledger, submission) !== undefined;
     if (!deterministic || administration.finalized !== null || verdict === null || isOpen) continue;
-    if (changes.length >= CHECKS_MAX || disputes.open.size >= HEARINGS_OPEN_MAX) continue;
+    if (checksPercent === 0 || changes.length >= CHECKS_MAX || disputes.open.size >= HEARINGS_OPEN_MAX) continue;
     const lot = hashOfText(`${beacon}/check/${id}`);
     if (Number.parseInt(lot.slice(0, 8), 16) % 100 >= checksPercent) continue;
     const hearing = newHearing(submission, verdict, at, session);
