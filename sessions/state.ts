@@ -231,6 +231,8 @@ export interface Live {
   ended: boolean;
   /** administration/collecting, at sages: submissions whose sources are not in the store, with how often they were asked for. */
   readonly uncollected: Map<Hash, number>;
+  /** So many of the sources that were asked for last have not come. */
+  awaitedSources: number;
 }
 
 /** council/distrust */

@@ -35,23 +35,30 @@ export function scheduleCollecting(m: Machine, live: Live): void {
 
 export function onCollectTimer(m: Machine, live: Live): void {
   const wanted = new Map<NodeId, Hash[]>();
-  let count = 0;
-  for (const [id, attempts] of live.uncollected) {
-    if (count >= COLLECTED_MAX) break;
-    count += 1;
+  const next = nextInLine(live);
+  for (const [id, attempts] of next) {
     const submission = live.ledger.submissions.get(id);
     const sources = submission === undefined ? [] : sourcesOf(m, live, submission);
-    const source = sources[attempts % Math.max(1, sources.length)];
+    // One node as a rule; where that failed, as many as there is room for.
+    const count = Math.min(sources.length, attempts === 0 ? 1 : Math.floor(COLLECTED_MAX / next.length));
     // Behind the others, so that a lost source does not hold them up.
     live.uncollected.delete(id);
-    live.uncollected.set(id, attempts + 1);
-    if (source === undefined) continue;
-    const asked = wanted.get(source);
-    if (asked === undefined) wanted.set(source, [id]);
-    else asked.push(id);
+    live.uncollected.set(id, attempts + count);
+    for (let attempt = attempts; attempt < attempts + count; attempt += 1) {
+      const source = sources[attempt % sources.length] as NodeId;
+      wanted.set(source, [...(wanted.get(source) ?? []), id]);
+    }
   }
+  live.awaitedSources = next.length;
   for (const [source, submissions] of wanted) send(m, source, "submission-request", { submissions });
   scheduleCollecting(m, live);
+}
+
+/** A copy: a loop over the map itself would meet again what it has put at the end. */
+function nextInLine({ uncollected }: Live): readonly (readonly [id: Hash, attempts: number])[] {
+  const next: (readonly [Hash, number])[] = [];
+  for (const entry of uncollected) if (next.push(entry) === COLLECTED_MAX) break;
+  return next;
 }
 
 /** Sources that came; only what is missing, and only what its submitter signed. */
@@ -62,5 +69,8 @@ export function collect(m: Machine, live: Live, messages: readonly SignedMessage
     if (!live.uncollected.has(id) || !verifyMessage(m.config.verifier, m.contest, message)) continue;
     live.uncollected.delete(id);
     store(m, { key: BODY_KEY_PREFIX + id, value: encodeMessage(message) });
+    live.awaitedSources -= 1;
+    // With a pause after each answer a sage would fall behind from 43 submissions a second on.
+    if (live.awaitedSources === 0 && live.uncollected.size >= COLLECTED_MAX) setTimer(m, COLLECT_TIMER, 0);
   }
 }

@@ -88,5 +88,6 @@ export function newLive(m: Machine, manifest: Manifest, certificate: RosterCerti
     accused: new Map(),
     ended: false,
     uncollected: new Map(),
+    awaitedSources: 0,
   };
 }
