@@ -4,16 +4,25 @@
  *
  *     node bench/simulator/hour.ts [--nodes 10000] [--minutes 60] [--per-second 50]
  *
- * A line for each minute, with memory, and how fast it is by the clock and by the processor time of all threads: V8 collects garbage on
- * others. The last line counts what was settled a minute after the last submission.
+ * A line for each minute, with the most memory so far, and how fast it is by the clock and by the processor time of all threads: V8 collects garbage on
+ * others. The last line counts a minute after the last submission; the exit code is 1 unless every submission is settled then, and all
+ * living nodes have one log.
  */
 import { spawnSync } from "node:child_process";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { ContestWorld, type Fault, idealKeys, plainScenario, Randomness, withShortCuts } from "../../sim/index.ts";
+import {
+  ContestWorld,
+  type Fault,
+  idealKeys,
+  plainScenario,
+  Randomness,
+  V8_FLAGS,
+  withShortCuts,
+} from "../../sim/index.ts";
 import { FaultInjector } from "../../sim/faults/injector.ts";
-import { cpuMs, ROOMY } from "./scale.ts";
+import { cpuMs } from "./scale.ts";
 
 const MINUTE_MS = 60_000;
 const BEGIN_MS = 10_000;
@@ -72,14 +81,23 @@ function simulate(nodes: number, minutes: number, perSecond: number): void {
       minute,
       timesRealTime: speed(minute, performance.now() - start.atMs),
       timesProcessorTime: speed(minute, cpuMs() - start.cpuMs),
-      memoryMb: Math.round(process.memoryUsage().rss / 1e6),
+      memoryMb: Math.round((process.resourceUsage().maxRSS * 1024) / 1e6),
       submissions: contest.taken.length,
       settled: settled.size,
       leaders,
       restarts: world.hosts.reduce((sum, { incarnation }) => sum + incarnation, 0),
+      logEnds: logEndsOf(contest),
     };
     process.stdout.write(`${JSON.stringify(line)}\n`);
   }
+  const isSettled = contest.taken.every(({ submission }) => settled.has(submission));
+  process.exitCode = isSettled && logEndsOf(contest) === 1 ? 0 : 1;
+}
+
+/** How many different last blocks the living nodes have. */
+function logEndsOf(contest: ContestWorld): number {
+  const ends = contest.world.hosts.flatMap((host) => contest.stateOf(host)?.live?.chain.committed.head.hash ?? []);
+  return new Set(ends).size;
 }
 
 const { values } = parseArgs({
@@ -89,10 +107,16 @@ const { values } = parseArgs({
     "per-second": { type: "string", default: "50" },
   },
 });
-if (process.execArgv.includes(ROOMY[0] as string)) {
+if (process.execArgv.includes(V8_FLAGS[0] as string)) {
   withShortCuts({}, () => simulate(Number(values.nodes), Number(values.minutes), Number(values["per-second"])));
 } else {
-  // All of it in 4 GB.
-  const args = [...ROOMY, "--max-old-space-size=3600", fileURLToPath(import.meta.url), ...process.argv.slice(2)];
+  // Where memory is plenty, V8 lets garbage grow to three times what lives.
+  const args = [
+    ...V8_FLAGS,
+    "--max-old-space-size=3600",
+    "--heap-growing-percent=30",
+    fileURLToPath(import.meta.url),
+    ...process.argv.slice(2),
+  ];
   process.exitCode = spawnSync(process.execPath, args, { stdio: "inherit" }).status ?? 1;
 }

@@ -9,7 +9,7 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { ContestWorld, idealKeys, plainScenario, withShortCuts } from "../../sim/index.ts";
+import { ContestWorld, idealKeys, plainScenario, V8_FLAGS, withShortCuts } from "../../sim/index.ts";
 import type { Event } from "../../src/model/index.ts";
 
 /** When contests with a given roster begin. */
@@ -37,13 +37,10 @@ export interface ScaleLine extends Scale {
   readonly exponent: number | null;
 }
 
-/** What thousands of nodes have under way at a moment stays among the young objects: moving it costs a fifth more. */
-export const ROOMY = ["--max-old-space-size=12000", "--min-semi-space-size=64", "--max-semi-space-size=128"];
-
 export function* scaleOf(sizes: readonly number[], options: readonly string[] = []): Generator<ScaleLine> {
   let first: Scale | undefined;
   for (const nodes of sizes) {
-    const args = [...ROOMY, fileURLToPath(import.meta.url), String(nodes), ...options];
+    const args = [...V8_FLAGS, "--max-old-space-size=12000", fileURLToPath(import.meta.url), String(nodes), ...options];
     const { stdout, stderr, status } = spawnSync(process.execPath, args, { encoding: "utf8" });
     if (status !== 0) throw new Error(`${nodes} nodes: ${stderr}`);
     const scale = JSON.parse(stdout) as Scale;

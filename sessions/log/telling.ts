@@ -109,7 +109,9 @@ function hasPartIn(m: Machine, live: Live, { submissions, submitters }: Outline)
 }
 
 function hasOneOf(kept: ReadonlyMap<Hash, unknown>, submissions: ReadonlySet<Hash>): boolean {
-  return kept.size > 0 && !submissions.isDisjointFrom(kept);
+  if (kept.size === 0) return false;
+  for (const id of submissions) if (kept.has(id)) return true;
+  return false;
 }
 
 function hasTaskOf(tasks: ReadonlyMap<string, unknown>, submissions: ReadonlySet<Hash>): boolean {

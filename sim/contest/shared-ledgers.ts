@@ -152,7 +152,12 @@ export class SharedLedgers {
     if (this.#blocks.has(block.hash)) return;
     this.#blocks.set(block.hash, { block, verifier });
     const [oldest] = this.#blocks.keys();
-    if (this.#blocks.size > BLOCKS_MAX && oldest !== undefined) this.#blocks.delete(oldest);
+    if (this.#blocks.size <= BLOCKS_MAX || oldest === undefined) return;
+    // A free ledger that ends before the oldest block cannot be brought on any more.
+    const lost = this.#blocks.get(oldest)?.block.block.previous;
+    this.#blocks.delete(oldest);
+    this.#free = this.#free.filter(({ head }) => head !== lost);
+    if (lost !== undefined && this.#byHead.get(lost)?.users === 0) this.#byHead.delete(lost);
   }
 
   #genesis(basis: LedgerBasis): Shared {

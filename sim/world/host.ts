@@ -34,6 +34,8 @@ export type HostStatus = "up" | "paused" | "down";
 const READ_MICROS = 200;
 /** A machine that sets more timers than this has lost count of them. */
 const TIMERS_MAX = 100_000;
+/** A cleared timer whose queue entry comes up so soon is kept for the next one of its key. Each task has one that would stay for minutes. */
+const REUSED_MICROS = 10_000_000;
 const NO_INTERCEPTORS: readonly Interceptor[] = [];
 
 /** What a host does to the world around it. */
@@ -287,7 +289,9 @@ export class Host {
 
   #clearTimer(key: TimerKey): void {
     const timer = this.#timers.get(key);
-    if (timer !== undefined) timer.micros = Number.POSITIVE_INFINITY;
+    if (timer === undefined) return;
+    timer.micros = Number.POSITIVE_INFINITY;
+    if (timer.queuedMicros - this.#world.now > REUSED_MICROS) this.#timers.delete(key);
   }
 
   #setTimer(key: TimerKey, micros: number): void {

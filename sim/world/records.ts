@@ -7,8 +7,8 @@ import { Places } from "./places.ts";
 
 /** Values under one key that are kept at a time: some nodes are told of a block before the others, with other blocks around it. */
 const VARIANTS_MAX = 8;
-/** Records that were read last: who reads them next finds what was noted about them. */
-const READ_MAX = 128;
+/** Records that were read last: who reads them next finds what was noted about them. A council stores so many in a busy minute. */
+const READ_MAX = 512;
 
 interface Entry {
   readonly key: string;
@@ -135,6 +135,8 @@ export class CommonRecords {
 export class Records {
   readonly #own = new Map<string, Uint8Array>();
   readonly #shelves: readonly { readonly shelf: Shelf; readonly held: Places }[];
+  /** A shelf had no room for one of its values. */
+  #hasOwnVariants = false;
 
   constructor(common?: CommonRecords) {
     this.#shelves = (common?.shelves ?? []).map((shelf) => ({ shelf, held: new Places() }));
@@ -158,12 +160,14 @@ export class Records {
     if (common === undefined || entry === undefined) {
       this.delete(key);
       this.#own.set(key, value);
+      this.#hasOwnVariants ||= common !== undefined;
       return;
     }
     if (common.held.has(entry.place)) return;
     // Counted before another value of the key is let go.
     entry.holders += 1;
-    this.delete(key);
+    // Mostly there is none: the key is new, and this disk has nothing of its own among these records.
+    if (this.#hasOwnVariants || common.shelf.variantsOf(key).length > 1) this.delete(key);
     common.held.add(entry.place);
   }
 

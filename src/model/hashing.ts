@@ -42,13 +42,15 @@ const TEXTS_MAX = 4096;
 const TEXT_LENGTH_MAX = 300;
 const texts = new Map<string, Hash>();
 const encoder = new TextEncoder();
+/** A buffer of its own costs more than the hash. A UTF-16 unit takes three bytes at most. */
+const textBytes = new Uint8Array(3 * TEXT_LENGTH_MAX);
 
 /** Hashes the text's UTF-8. */
 export function hashOfText(text: string): Hash {
   const known = texts.get(text);
   if (known !== undefined) return known;
-  const hash = hashOf(encoder.encode(text));
-  if (text.length > TEXT_LENGTH_MAX) return hash;
+  if (text.length > TEXT_LENGTH_MAX) return hashOf(encoder.encode(text));
+  const hash = hashOf(textBytes.subarray(0, encoder.encodeInto(text, textBytes).written));
   if (texts.size >= TEXTS_MAX) texts.clear();
   texts.set(text, hash);
   return hash;

@@ -56,9 +56,11 @@ async function runUntilDone<Task extends object, Answer>({
   report,
   stop,
 }: Work<Task, Answer>): Promise<{ readonly task: Task | undefined; readonly how: string } | undefined> {
+  const { V8_FLAGS } = await import("../../../sim/index.ts");
+  if (stop?.aborted === true) return undefined;
   const child: ChildProcess = fork(workerFile(worker), {
     env: { ...process.env, ...environment },
-    execArgv: [`--max-old-space-size=${memoryMax}`],
+    execArgv: [...V8_FLAGS, `--max-old-space-size=${memoryMax}`],
   });
   return await new Promise((resolve, reject) => {
     let running: Task | undefined;

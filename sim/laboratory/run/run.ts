@@ -46,7 +46,11 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     ...Object.keys(extension.roles),
   ];
   const cast = castOf(point, seed, roles);
-  const contest = new ContestWorld(scenarioOf(point, seed, cast, matrix), idealKeys(seed));
+  // The gauges here hear of a submission from a sage or its submitter; a researcher's own code and a replay may listen to any node.
+  const isHeard =
+    listeners.prepared !== undefined || Object.keys({ ...extension.measures, ...extension.roles }).length > 0;
+  const attended = isHeard ? "all" : "sages";
+  const contest = new ContestWorld({ ...scenarioOf(point, seed, cast, matrix), attended }, idealKeys(seed));
   const { world } = contest;
   playRoles(contest, cast, extension.roles);
   const dishonest = new Set(
