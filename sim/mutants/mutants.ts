@@ -102,7 +102,7 @@ export const MUTANTS: readonly Mutant[] = [
     "log-not-stored",
     "committed blocks are gone after a crash",
     "sessions/log/following.ts",
-    "[{ key: logKey(end.block.index), value: encoded }]",
+    "[{ key: (told.at(-1) as News).key, value: encoded }]",
     "[]",
   ),
   {
