@@ -1,4 +1,6 @@
 /** Languages a contest may allow. The ids are the ones of the Kattis problem package format (2025-09) where it names them. */
+import { lookUp } from "./lookup.ts";
+
 export const LANGUAGES = ["c", "cpp", "python3", "javascript", "typescript", "java", "kotlin", "go", "rust"] as const;
 export type Language = (typeof LANGUAGES)[number];
 
@@ -26,7 +28,7 @@ export function languageOfFile(filename: string): Language | undefined {
   const dot = filename.lastIndexOf(".");
   if (dot < 0) return undefined;
   const ending = filename.slice(dot + 1).trim();
-  return EXTENSIONS[ending] ?? EXTENSIONS[ending.toLowerCase()];
+  return lookUp(EXTENSIONS, ending) ?? lookUp(EXTENSIONS, ending.toLowerCase());
 }
 
 export function isLanguage(text: string): text is Language {
@@ -76,6 +78,6 @@ export function languageNamed(text: string): Language | undefined {
   // What stands in brackets is a detail: a compiler, a word size.
   const [, plain = "", version = ""] =
     /^([a-z.+]+?)\.?([0-9][0-9a-z.]*)?$/.exec(name.replaceAll(/\([^)]*\)|[\s_-]/g, "")) ?? [];
-  const language = Object.hasOwn(NAMES, plain) ? NAMES[plain] : undefined;
+  const language = lookUp(NAMES, plain);
   return language === "python3" && version.startsWith("2") ? undefined : language;
 }

@@ -2,6 +2,7 @@
  * What example submissions must get: by their folder (formats legacy and 2025-09, "Example submissions", and DOMjudge's names), and
  * by `@EXPECTED_RESULTS@:` tags in the source (DOMjudge, "problem format").
  */
+import { lookUp } from "../model/lookup.ts";
 import type { Verdict } from "../model/verdict.ts";
 import type { Expectation } from "./model.ts";
 
@@ -70,7 +71,7 @@ const TAGS: Readonly<Record<string, readonly Verdict[]>> = {
 
 /** `undefined` for folders that say nothing (`mixed`) or that are unknown. */
 export function expectationOfFolder(folder: string): Expectation | undefined {
-  const verdicts = FOLDERS[folder.toLowerCase().replaceAll("-", "_")];
+  const verdicts = lookUp(FOLDERS, folder.toLowerCase().replaceAll("-", "_"));
   if (verdicts === undefined) return undefined;
   const partial = folder === "partially_accepted";
   return { verdicts, source: `folder ${folder}`, ...(partial ? { partial } : {}) };

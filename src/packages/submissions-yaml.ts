@@ -2,6 +2,7 @@
  * `submissions/submissions.yaml` (format 2025-09, "Example submissions"): glob patterns over submissions with the verdicts
  * they permit and require, of all tests or of those that a further pattern names.
  */
+import { lookUp } from "../model/lookup.ts";
 import { isLanguage, type Language } from "../model/language.ts";
 import type { Verdict } from "../model/verdict.ts";
 import type { Warning } from "./errors.ts";
@@ -106,7 +107,7 @@ function readTestRule(
 
 function verdicts(value: YamlValue | undefined): readonly Verdict[] | undefined {
   if (value === undefined) return undefined;
-  return value.strings().flatMap((name) => VERDICTS[name] ?? value.expected("a list of AC, WA, TLE, RTE"));
+  return value.strings().flatMap((name) => lookUp(VERDICTS, name) ?? value.expected("a list of AC, WA, TLE, RTE"));
 }
 
 function readScore(value: YamlValue): { min: number; max: number } {
@@ -135,7 +136,7 @@ const FOLDERS: Readonly<Record<string, Pick<SubmissionRule, "permitted" | "requi
 
 /** A rule that has the name of a default folder replaces that folder's, but for what it leaves out. */
 export function withDefaults(rule: SubmissionRule): SubmissionRule {
-  const byDefault = FOLDERS[rule.pattern];
+  const byDefault = lookUp(FOLDERS, rule.pattern);
   if (byDefault === undefined) return rule;
   return {
     ...rule,
@@ -147,7 +148,7 @@ export function withDefaults(rule: SubmissionRule): SubmissionRule {
 /** What the rules that hold for a submission in `folder` say of the time limit. */
 export function timeBoundsOf(folder: string, rules: readonly SubmissionRule[]): readonly TimeBound[] {
   const own = rules.some(({ pattern }) => pattern === folder);
-  const byFolder = FOLDERS[folder];
+  const byFolder = lookUp(FOLDERS, folder);
   const all = own || byFolder === undefined ? rules : [{ ...NO_RULE, ...byFolder, pattern: folder }, ...rules];
   return all.flatMap((rule) =>
     [{ ...rule, pattern: undefined }, ...rule.tests].flatMap((each): readonly TimeBound[] => {

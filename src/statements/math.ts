@@ -119,7 +119,7 @@ const NAMED: Readonly<Record<string, string>> = {
 function asText(tex: string): string {
   return tex
     .replaceAll(/\\(?:text|mathrm|mathit|mathbf|operatorname|texttt)\b/g, "")
-    .replaceAll(/\\([A-Za-z]+) ?/g, (_, name: string) => NAMED[name] ?? name)
+    .replaceAll(/\\([A-Za-z]+) ?/g, (_, name: string) => (Object.hasOwn(NAMED, name) ? (NAMED[name] as string) : name))
     .replaceAll(/\\(.)/g, "$1")
     .replaceAll(/[{}]/g, "");
 }

@@ -1,4 +1,5 @@
 /** Converts a Polygon package into one of ours (2025-09 layout). */
+import { lookUp } from "../../model/lookup.ts";
 import { createHash } from "node:crypto";
 import { copyFile, mkdir, open, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
@@ -273,7 +274,7 @@ class Conversion {
   async #solutions(): Promise<void> {
     const taken = new Set<string>();
     for (const { path, tag } of this.#problem.solutions) {
-      const place = FOLDERS[tag];
+      const place = lookUp(FOLDERS, tag);
       if (tag === "do-not-run") continue;
       if (place === undefined || !this.#tree.has(path) || languageOfFile(path) === undefined) {
         const reason =

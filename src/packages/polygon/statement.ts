@@ -1,4 +1,5 @@
 /** Statements: Polygon keeps them in sections of TeX. */
+import { lookUp } from "../../model/lookup.ts";
 import type { PackageTree } from "../tree.ts";
 import type { PolygonProblem } from "./problem-xml.ts";
 
@@ -72,7 +73,7 @@ const SECTIONS: readonly (readonly [string, string])[] = [
 const IMAGE = /\.(?:png|jpe?g|pdf|eps|svg|gif)$/i;
 
 export function languageCode(name: string): string | undefined {
-  return LANGUAGES[name.toLowerCase()];
+  return lookUp(LANGUAGES, name.toLowerCase());
 }
 
 export async function convertStatements(

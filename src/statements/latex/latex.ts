@@ -233,19 +233,19 @@ export class Latex implements LatexParser {
       return [];
     }
     if (/^[A-Za-z@]/.test(name) && name !== "verb") this.reader.spaces();
-    const symbol = SYMBOLS[name];
+    const symbol = Object.hasOwn(SYMBOLS, name) ? SYMBOLS[name] : undefined;
     if (symbol !== undefined) {
       this.reader.take("{}");
       return [symbol];
     }
-    if (ACCENTS[name] !== undefined) return [accented(name, this.reader)];
+    if (Object.hasOwn(ACCENTS, name)) return [accented(name, this.reader)];
     if (this.macros.define(name, this.reader)) return [];
     if (name === "begin") return this.#environment(this.reader.argument().trim(), place);
     if (name === "end") {
       this.reader.argument();
       return [];
     }
-    const ignored = IGNORED[name];
+    const ignored = Object.hasOwn(IGNORED, name) ? IGNORED[name] : undefined;
     if (ignored !== undefined) {
       this.reader.take("*");
       this.reader.option();
