@@ -38,6 +38,7 @@ const MINUTE_MS = 60_000;
 const PARTICIPANTS = 9;
 /** What a contestant does on an ordinary day, in milliseconds between one time and the next. */
 const EVERYDAY = { submission: 10 * MINUTE_MS, board: MINUTE_MS, question: 60 * MINUTE_MS } as const;
+const SESSION_MS = 10 * MINUTE_MS;
 const SETTLED_MS = 3 * MINUTE_MS;
 
 interface Sample {
@@ -72,6 +73,8 @@ const network = await LiveNetwork.start({
   participants: PARTICIPANTS,
   clusterSize: 5,
   sandbox: new FakeSandbox(),
+  // A node that came late is drawn with the next session: by the tenth minute each has had the roles that it has at the end.
+  sessionMs: Math.round(SESSION_MS / speed),
   timing: { heartbeatMs },
   onNotice: (_, notice) => {
     if (notice.type === "submission-accepted") receipts.add((notice as { submission?: string }).submission ?? "");
