@@ -92,7 +92,7 @@ export function backOff(m: Machine, attempts: number): number {
 }
 
 /** Before every instant. V8 writes a field that only holds numbers in place; with null it would allocate at every message. */
-export const NEVER = Number.NEGATIVE_INFINITY as Instant;
+const NEVER = Number.NEGATIVE_INFINITY as Instant;
 
 export function lastHeardAt(m: Machine, node: NodeId): Instant | null {
   const heardAt = m.peers.get(node)?.heardAt ?? NEVER;

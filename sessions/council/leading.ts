@@ -22,7 +22,8 @@ import {
   submissionIdOf,
   termOfCertificate,
 } from "../../src/model/index.ts";
-import { buggify, clearTimer, emit, forward, NEVER, notify, setTimer, signed } from "../effects.ts";
+import { buggify, clearTimer, emit, forward, notify, setTimer, signed } from "../effects.ts";
+import { deadNodes } from "../liveness/dead-nodes.ts";
 import { nextRound } from "../election/central-election.ts";
 import { roundBound } from "../election/pace.ts";
 import { endOf, moveCommitted } from "../../src/ledger/chain.ts";
@@ -137,27 +138,6 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
 
 /** The others follow in later blocks. */
 const VOTES_PER_BLOCK_MAX = 3000;
-
-/** Nodes that this node believes dead: what cluster leaders reported, and who is silent here and has no leader to speak for it. */
-export function deadNodes(m: Machine, live: Live): ReadonlySet<NodeId> {
-  const dead = new Set(live.reportedDead.keys());
-  for (const [id, peer] of m.peers) {
-    const isSilent = peer.heardAt !== NEVER && !peer.connected && m.now - peer.heardAt > m.timing.deadMs;
-    if (isSilent && !isSpokenFor(m, live, id)) dead.add(id);
-  }
-  dead.delete(m.self);
-  return dead;
-}
-
-/** Its cluster's leader hears its members, and reports to this node: no node is connected to all others. */
-function isSpokenFor(m: Machine, live: Live, node: NodeId): boolean {
-  const view = live.sessions[0];
-  const cluster = view?.drawn.map.clusterOf.get(node);
-  const leader = cluster === undefined ? undefined : view?.leaders.get(cluster)?.leader;
-  if (leader === undefined || leader === node || leader === m.self) return false;
-  const toldAt = live.clusterTold.get(leader);
-  return toldAt !== undefined && m.now - toldAt <= m.timing.deadMs;
-}
 
 /** A member of the council died: another one takes its seat, so that the next loss is survived too (§5). */
 export function replaceDeadMembers(m: Machine, live: Live): void {

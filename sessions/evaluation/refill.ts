@@ -5,7 +5,8 @@
 import type { NodeId } from "../../src/model/index.ts";
 import { lastHeardAt } from "../effects.ts";
 import { mapOf } from "../../src/ledger/clusters/history.ts";
-import { deadNodes, enqueue } from "../council/leading.ts";
+import { enqueue } from "../council/leading.ts";
+import { deadNodes } from "../liveness/dead-nodes.ts";
 import type { Live, Machine } from "../state.ts";
 
 /** A node without a cluster says hello to the leader twice in `deadMs`. */

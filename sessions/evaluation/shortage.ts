@@ -9,7 +9,7 @@ import { mapOf } from "../../src/ledger/clusters/history.ts";
 import { electorate } from "../../src/ledger/disputes/quarantine.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import { notify, send, setTimer } from "../effects.ts";
-import { deadNodes } from "../council/leading.ts";
+import { deadNodes, isDead } from "../liveness/dead-nodes.ts";
 import type { Live, Machine, Shortage } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { refillCluster } from "./refill.ts";
@@ -56,14 +56,13 @@ export function onShortageTimer(m: Machine, live: Live): void {
 export function shortageOf(m: Machine, live: Live, submission: LedgerSubmission): Shortage | null {
   const { ledger, chain } = live;
   const clusters = mapOf(ledger.maps, ledger.scheduler.session)?.map.clusters ?? [];
-  const away = new Set<NodeId>([...deadNodes(m, live), ...live.dead]);
   let least: Shortage | null = null;
   for (const members of clusters) {
     const able = electorate(ledger, members, submission.submitter, chain.committed.head.index + 1).filter((member) =>
       canJudge(live, member, submission.language),
     );
     const needed = majorityOf(members.length);
-    const there = able.filter((member) => !away.has(member)).length;
+    const there = able.filter((member) => !live.dead.has(member) && !isDead(m, live, member)).length;
     if (there >= needed) return null;
     if (least === null || needed - there < least.needed - least.there) least = { there, needed };
   }

@@ -95,8 +95,11 @@ export function passBy(m: Machine, live: Live, changes: readonly LedgerChange[],
 /** It handed one of them in, judges it, keeps its source or waits for news of it. */
 function hasPartIn(m: Machine, live: Live, { submissions, submitters }: Outline): boolean {
   const { running, done, unsigned } = live.evaluator;
+  if (submitters.has(m.self)) return true;
+  // In one sum, so that the processor fetches them all from memory at once.
+  const kept = m.outbox.size + m.watches.size + live.bodies.size + live.tasks.size + live.standby.size;
+  if (kept + running.size + done.size + unsigned.size === 0) return false;
   return (
-    submitters.has(m.self) ||
     hasOneOf(m.outbox, submissions) ||
     hasOneOf(m.watches, submissions) ||
     hasOneOf(live.bodies, submissions) ||

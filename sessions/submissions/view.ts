@@ -4,7 +4,7 @@ import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
 import type { LedgerSubmission } from "../../src/ledger/state.ts";
-import { deadNodes } from "../council/leading.ts";
+import { isDead } from "../liveness/dead-nodes.ts";
 import type { Machine, OutboxItem, SubmissionDetail } from "../state.ts";
 import { LEADERLESS, shortageText, shortageTold } from "../evaluation/shortage.ts";
 import type { SubmissionView } from "../views.ts";
@@ -28,9 +28,8 @@ function isLeaderless(m: Machine): boolean {
   const { live, now, timing } = m;
   if (live === null || now < live.basis.startsAt) return false;
   if (live.leading !== null) {
-    const dead = deadNodes(m, live);
     const { councils } = live.chain.committed;
-    return !majorityOfEach(councils, new Set(councils.flat().filter((member) => !dead.has(member))));
+    return !majorityOfEach(councils, new Set(councils.flat().filter((member) => !isDead(m, live, member))));
   }
   return now - Math.max(live.heardLeaderAt, live.basis.startsAt) > LEADERLESS_AFTER * timing.deadMs;
 }

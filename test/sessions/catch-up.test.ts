@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { deadNodes } from "../../sessions/council/leading.ts";
+import { deadNodes } from "../../sessions/liveness/dead-nodes.ts";
 import { type ParticipantState, statusOf, step } from "../../sessions/index.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../sim/index.ts";
 import {

@@ -1,0 +1,27 @@
+/** Whom the central leader believes dead: what cluster leaders reported, and who is silent here and has no leader to speak for it. */
+import type { NodeId } from "../../src/model/index.ts";
+import { lastHeardAt } from "../effects.ts";
+import type { Live, Machine } from "../state.ts";
+
+/** It looks at every peer, of which a leader has thousands: code that asks about a few nodes uses {@link isDead}. */
+export function deadNodes(m: Machine, live: Live): ReadonlySet<NodeId> {
+  return new Set([...live.reportedDead.keys(), ...m.peers.keys()].filter((node) => isDead(m, live, node)));
+}
+
+export function isDead(m: Machine, live: Live, node: NodeId): boolean {
+  if (node === m.self) return false;
+  if (live.reportedDead.has(node)) return true;
+  const heardAt = lastHeardAt(m, node);
+  const isSilent = heardAt !== null && m.now - heardAt > m.timing.deadMs && m.peers.get(node)?.connected === false;
+  return isSilent && !isSpokenFor(m, live, node);
+}
+
+/** Its cluster's leader hears its members, and reports to this node: no node is connected to all others. */
+function isSpokenFor(m: Machine, live: Live, node: NodeId): boolean {
+  const view = live.sessions[0];
+  const cluster = view?.drawn.map.clusterOf.get(node);
+  const leader = cluster === undefined ? undefined : view?.leaders.get(cluster)?.leader;
+  if (leader === undefined || leader === node || leader === m.self) return false;
+  const toldAt = live.clusterTold.get(leader);
+  return toldAt !== undefined && m.now - toldAt <= m.timing.deadMs;
+}
