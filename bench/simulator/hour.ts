@@ -113,8 +113,8 @@ if (process.execArgv.includes(V8_FLAGS[0] as string)) {
   // Where memory is plenty, V8 lets garbage grow to three times what lives.
   const args = [
     ...V8_FLAGS,
-    "--max-old-space-size=3600",
-    "--heap-growing-percent=30",
+    "--max-old-space-size=3000",
+    "--heap-growing-percent=50",
     fileURLToPath(import.meta.url),
     ...process.argv.slice(2),
   ];

@@ -51,12 +51,13 @@ export class SharedLedgers {
   /** The oldest first. */
   #free: Shared[] = [];
   /** What each host holds, or held when it died: its disk brings it back there. */
-  readonly #held = new Map<number, Shared>();
+  readonly #held: (Shared | undefined)[] = [];
 
   /** For one life of a host. */
   foldingOf(host: number): Folding {
-    let before = this.#held.get(host);
-    this.#held.delete(host);
+    let before = this.#held[host];
+    while (this.#held.length <= host) this.#held.push(undefined);
+    this.#held[host] = undefined;
     const forget = (): void => {
       if (before !== undefined) this.#leave(before);
       before = undefined;
@@ -91,17 +92,17 @@ export class SharedLedgers {
   }
 
   #hold(host: number, shared: Shared): void {
-    const held = this.#held.get(host);
+    const held = this.#held[host];
     if (held === shared) return;
     // First held, then let go: it may be the only one that the host's own comes from.
     if (shared.users === 0) this.#free = this.#free.filter((each) => each !== shared);
     shared.users += 1;
     if (held !== undefined) this.#leave(held);
-    this.#held.set(host, shared);
+    this.#held[host] = shared;
   }
 
   #fold(host: number, ledger: Ledger, blocks: readonly LinkedBlock[], verifier: Verifier): ReturnType<Folding["fold"]> {
-    const held = this.#held.get(host);
+    const held = this.#held[host];
     const end = blocks.at(-1);
     if (held === undefined || held.ledger !== ledger || end === undefined)
       throw new InvariantError("a ledger of another node");

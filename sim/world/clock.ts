@@ -16,7 +16,8 @@ export const PERFECT_CLOCK: ClockOptions = { offsetMs: 0, driftPpm: 0 };
 export class VirtualClock {
   #offsetMs: number;
   readonly #rate: number;
-  #lastMs = 0;
+  /** Counted from `EPOCH_MS`: V8 keeps a small integer inside the object. */
+  #lastMs: number | undefined;
 
   constructor(options: ClockOptions) {
     this.#offsetMs = options.offsetMs;
@@ -25,9 +26,9 @@ export class VirtualClock {
 
   /** What the node reads at virtual `micros`; it never runs backwards, as the real driver's does not. */
   read(micros: number): Instant {
-    const localMs = Math.floor((micros * this.#rate) / 1000 + this.#offsetMs) + EPOCH_MS;
-    this.#lastMs = Math.max(this.#lastMs, localMs);
-    return instant(this.#lastMs);
+    const localMs = Math.floor((micros * this.#rate) / 1000 + this.#offsetMs);
+    this.#lastMs = Math.max(this.#lastMs ?? localMs, localMs);
+    return instant(EPOCH_MS + this.#lastMs);
   }
 
   /** The first virtual microsecond, not before `nowMicros`, at which a timer for local `at` fires. */

@@ -73,6 +73,8 @@ export class Host {
   readonly #world: HostWorld;
   readonly #random: RandomStream;
   #timers = new Map<TimerKey, Timer>();
+  /** The one of them that was put off last: each heartbeat puts the same one off. */
+  #lastTimer: Timer | undefined;
   /** Effects that wait for the disk. */
   #waiting: Effect[] | undefined;
   #diskBusy = false;
@@ -134,6 +136,7 @@ export class Host {
     this.status = "down";
     this.machine = undefined;
     this.#timers = new Map();
+    this.#lastTimer = undefined;
     this.#waiting = undefined;
     this.#diskBusy = false;
     this.#backlog = [];
@@ -213,14 +216,14 @@ export class Host {
   }
 
   timerDue(timer: Timer): void {
-    if (this.#timers.get(timer.key) !== timer) return;
+    if (this.#timerOf(timer.key) !== timer) return;
     const now = this.#world.now;
     if (timer.micros > now) {
-      if (timer.micros === Number.POSITIVE_INFINITY) this.#timers.delete(timer.key);
+      if (timer.micros === Number.POSITIVE_INFINITY) this.#dropTimer(timer.key);
       else this.#queueTimer(timer);
       return;
     }
-    this.#timers.delete(timer.key);
+    this.#dropTimer(timer.key);
     if (this.status === "up") this.step({ type: "timer-fired", at: this.#at(), timer: timer.key });
     else this.handle(() => ({ type: "timer-fired", at: this.#at(), timer: timer.key }));
   }
@@ -287,20 +290,30 @@ export class Host {
     }
   }
 
+  #timerOf(key: TimerKey): Timer | undefined {
+    return this.#lastTimer?.key === key ? this.#lastTimer : this.#timers.get(key);
+  }
+
+  #dropTimer(key: TimerKey): void {
+    if (this.#lastTimer?.key === key) this.#lastTimer = undefined;
+    this.#timers.delete(key);
+  }
+
   #clearTimer(key: TimerKey): void {
     const timer = this.#timers.get(key);
     if (timer === undefined) return;
     timer.micros = Number.POSITIVE_INFINITY;
-    if (timer.queuedMicros - this.#world.now > REUSED_MICROS) this.#timers.delete(key);
+    if (timer.queuedMicros - this.#world.now > REUSED_MICROS) this.#dropTimer(key);
   }
 
   #setTimer(key: TimerKey, micros: number): void {
-    const existing = this.#timers.get(key);
+    const existing = this.#timerOf(key);
     if (existing !== undefined) {
       existing.micros = micros;
+      if (this.#lastTimer !== existing) this.#lastTimer = existing;
       if (existing.queuedMicros <= micros) return;
       // Sooner than its entry comes up: that entry is orphaned by a new timer of the same key.
-      this.#timers.delete(key);
+      this.#dropTimer(key);
     }
     if (this.#timers.size >= TIMERS_MAX) throw new RangeError(`node ${this.index} set more than ${TIMERS_MAX} timers`);
     const timer: Timer = { key, micros, queuedMicros: micros };

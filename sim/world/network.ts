@@ -4,6 +4,7 @@
  */
 import type { RandomStream, Randomness } from "../engine/random.ts";
 import { drawLatency, type LatencyModel } from "./latency.ts";
+import { Streams } from "./streams.ts";
 
 export interface NetworkOptions {
   readonly latency: LatencyModel;
@@ -56,8 +57,7 @@ export class Network {
   #nextCut = 0;
   /** What each node has sent, headers included. */
   readonly sentBytes: Float64Array;
-  /** By sender, for each receiver that it is connected to: when the last message arrives. */
-  readonly #lastArrivals: readonly Map<number, number>[];
+  readonly #streams: Streams;
   readonly #uplinkFreeAt: Float64Array;
 
   constructor(nodes: number, options: NetworkOptions, randomness: Randomness) {
@@ -67,7 +67,7 @@ export class Network {
     this.#faultRandom = randomness.stream(-1, "network/faults");
     this.#uplinkFreeAt = new Float64Array(nodes);
     this.sentBytes = new Float64Array(nodes);
-    this.#lastArrivals = Array.from({ length: nodes }, () => new Map<number, number>());
+    this.#streams = new Streams(nodes);
   }
 
   cut(cut: Cut): number {
@@ -106,25 +106,22 @@ export class Network {
 
   /** The pair's streams are gone; the next message dials anew. */
   disconnect(a: number, b: number): void {
-    this.#lastArrivals[a]?.delete(b);
-    this.#lastArrivals[b]?.delete(a);
+    this.#streams.close(a, b);
   }
 
   /** All streams of a node that crashed are gone. */
   forget(node: number): void {
-    this.#lastArrivals[node]?.clear();
-    for (const arrivals of this.#lastArrivals) arrivals.delete(node);
+    for (let peer = 0; peer < this.nodes; peer += 1) this.#streams.close(node, peer);
   }
 
   /** Arrival of a message on the stream from → to, or undefined when it is lost. */
   deliverDirect(from: number, to: number, bytes: number, now: number): number | undefined {
     const departure = this.#transmit(from, bytes, now);
     if (this.#drops(from, to)) return undefined;
-    const arrivals = this.#lastArrivals[from] as Map<number, number>;
-    const last = arrivals.get(to);
+    const last = this.#streams.lastArrival(from, to);
     const latency = this.#drawLatency(from, to) * (last === undefined ? 1 + DIAL_LATENCIES : 1);
     const arrival = Math.max(departure + latency, (last ?? 0) + 1);
-    arrivals.set(to, arrival);
+    this.#streams.note(from, to, arrival);
     return arrival;
   }
 

@@ -4,6 +4,7 @@
  */
 import { equalBytes, memo } from "../../src/model/index.ts";
 import { Places } from "./places.ts";
+import { SortedKeys } from "./sorted-keys.ts";
 
 /** Values under one key that are kept at a time: some nodes are told of a block before the others, with other blocks around it. */
 const VARIANTS_MAX = 8;
@@ -26,8 +27,7 @@ const stored = memo<Uint8Array, Entry>();
 /** Records of one kind, which several disks of a world hold alike. */
 class Shelf {
   readonly prefix: string;
-  /** In order. */
-  readonly #keys: string[] = [];
+  readonly #keys = new SortedKeys();
   readonly #variants = new Map<string, Entry[]>();
   readonly #entries: (Entry | undefined)[] = [];
   readonly #free: number[] = [];
@@ -56,8 +56,7 @@ class Shelf {
     if (variants !== undefined) variants.push(entry);
     else {
       this.#variants.set(key, [entry]);
-      if ((this.#keys.at(-1) ?? "") < key) this.#keys.push(key);
-      else this.#keys.splice(this.#firstNotBelow(key), 0, key);
+      this.#keys.add(key);
     }
     return entry;
   }
@@ -81,7 +80,7 @@ class Shelf {
     if (left.length > 0) this.#variants.set(entry.key, left);
     else {
       this.#variants.delete(entry.key);
-      this.#keys.splice(this.#firstNotBelow(entry.key), 1);
+      this.#keys.delete(entry.key);
     }
   }
 
@@ -98,22 +97,10 @@ class Shelf {
 
   /** Those of the keys from ≤ key < to, in order. */
   *entriesIn(from: string, to: string): Generator<Entry> {
-    for (let index = this.#firstNotBelow(from); index < this.#keys.length; index += 1) {
-      const key = this.#keys[index] as string;
+    for (const key of this.#keys.from(from)) {
       if (key >= to) return;
       yield* this.variantsOf(key);
     }
-  }
-
-  #firstNotBelow(wanted: string): number {
-    let low = 0;
-    let high = this.#keys.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#keys[middle] as string) < wanted) low = middle + 1;
-      else high = middle;
-    }
-    return low;
   }
 }
 
@@ -132,22 +119,43 @@ export class CommonRecords {
   }
 }
 
+/** The places on a shelf that one disk holds. */
+class Share extends Places {
+  readonly shelf: Shelf;
+
+  constructor(shelf: Shelf) {
+    super();
+    this.shelf = shelf;
+  }
+
+  entryAt(key: string): Entry | undefined {
+    for (const entry of this.shelf.variantsOf(key)) if (this.has(entry.place)) return entry;
+    return undefined;
+  }
+
+  release(entry: Entry | undefined): void {
+    if (entry !== undefined && this.delete(entry.place)) this.shelf.release(entry);
+  }
+}
+
 export class Records {
   readonly #own = new Map<string, Uint8Array>();
-  readonly #shelves: readonly { readonly shelf: Shelf; readonly held: Places }[];
-  /** A shelf had no room for one of its values. */
+  readonly #shares: readonly Share[];
+  /** The share that was used last: the log's, as a rule. */
+  #last: Share | undefined;
+  /** A shelf had no room for one of this disk's values. */
   #hasOwnVariants = false;
 
   constructor(common?: CommonRecords) {
-    this.#shelves = (common?.shelves ?? []).map((shelf) => ({ shelf, held: new Places() }));
+    this.#shares = (common?.shelves ?? []).map((shelf) => new Share(shelf));
   }
 
   get size(): number {
-    return this.#shelves.reduce((sum, { held }) => sum + held.size, this.#own.size);
+    return this.#shares.reduce((sum, { size }) => sum + size, this.#own.size);
   }
 
   get(key: string): Uint8Array | undefined {
-    return this.#own.get(key) ?? this.#heldAt(key)?.entry.value;
+    return this.#own.get(key) ?? this.#shareOf(key)?.entryAt(key)?.value;
   }
 
   has(key: string): boolean {
@@ -155,46 +163,39 @@ export class Records {
   }
 
   set(key: string, value: Uint8Array): void {
-    const common = this.#shelves.find(({ shelf }) => key.startsWith(shelf.prefix));
-    const entry = common?.shelf.entryOf(key, value);
-    if (common === undefined || entry === undefined) {
-      this.delete(key);
+    const share = this.#shareOf(key);
+    const entry = share?.shelf.entryOf(key, value);
+    const before = share?.entryAt(key);
+    if (share === undefined || entry === undefined) {
+      share?.release(before);
       this.#own.set(key, value);
-      this.#hasOwnVariants ||= common !== undefined;
+      this.#hasOwnVariants ||= share !== undefined;
       return;
     }
-    if (common.held.has(entry.place)) return;
-    // Counted before another value of the key is let go.
+    if (before === entry) return;
     entry.holders += 1;
-    // Mostly there is none: the key is new, and this disk has nothing of its own among these records.
-    if (this.#hasOwnVariants || common.shelf.variantsOf(key).length > 1) this.delete(key);
-    common.held.add(entry.place);
+    share.add(entry.place);
+    share.release(before);
+    if (this.#hasOwnVariants) this.#own.delete(key);
   }
 
   delete(key: string): void {
     if (this.#own.delete(key)) return;
-    const found = this.#heldAt(key);
-    if (found === undefined) return;
-    found.held.delete(found.entry.place);
-    found.shelf.release(found.entry);
+    const share = this.#shareOf(key);
+    share?.release(share.entryAt(key));
   }
 
   clear(): void {
     this.#own.clear();
-    for (const { shelf, held } of this.#shelves) {
-      for (const place of held) {
-        held.delete(place);
-        shelf.release(shelf.at(place));
-      }
-    }
+    for (const share of this.#shares) for (const place of share) share.release(share.shelf.at(place));
   }
 
   /** In no order. */
   *entries(): Generator<readonly [string, Uint8Array]> {
     yield* this.#own;
-    for (const { shelf, held } of this.#shelves) {
-      for (const place of held) {
-        const { key, value } = shelf.at(place);
+    for (const share of this.#shares) {
+      for (const place of share) {
+        const { key, value } = share.shelf.at(place);
         yield [key, value];
       }
     }
@@ -203,23 +204,20 @@ export class Records {
   /** Those with from ≤ key < to, in order. Keys are ASCII, so that the order of UTF-16 units is the bytewise one. */
   *range(from: string, to: string): Generator<readonly [string, Uint8Array]> {
     const own = [...this.#own].filter(([key]) => key >= from && key < to).sort(byKey);
-    for (const { shelf, held } of this.#shelves) {
-      for (const entry of shelf.entriesIn(from, to)) {
-        if (!held.has(entry.place)) continue;
+    for (const share of this.#shares) {
+      for (const entry of share.shelf.entriesIn(from, to)) {
+        if (!share.has(entry.place)) continue;
         while (own[0] !== undefined && own[0][0] < entry.key) yield own.shift() as readonly [string, Uint8Array];
-        yield [entry.key, shelf.read(entry)];
+        yield [entry.key, share.shelf.read(entry)];
       }
     }
     yield* own;
   }
 
-  #heldAt(key: string): { readonly shelf: Shelf; readonly held: Places; readonly entry: Entry } | undefined {
-    for (const { shelf, held } of this.#shelves) {
-      if (held.size === 0 || !key.startsWith(shelf.prefix)) continue;
-      const entry = shelf.variantsOf(key).find(({ place }) => held.has(place));
-      return entry && { shelf, held, entry };
-    }
-    return undefined;
+  #shareOf(key: string): Share | undefined {
+    if (this.#last === undefined || !key.startsWith(this.#last.shelf.prefix))
+      this.#last = this.#shares.find(({ shelf }) => key.startsWith(shelf.prefix));
+    return this.#last;
   }
 }
 
