@@ -5,6 +5,9 @@ import { languageOfFile } from "../../src/model/index.ts";
 import { expectationOfFolder } from "../../src/packages/expectations.ts";
 import { statement } from "../statements/render.ts";
 
+const shown = (name: string): string =>
+  JSON.stringify(statement({ "statement/problem.en.tex": `a \\${name}{b} c` })).replaceAll(name, "");
+
 test("a file ending named constructor: no language", () => {
   assert.equal(languageOfFile("main.constructor"), undefined);
 });
@@ -14,7 +17,5 @@ test("a folder of submissions named constructor: no expectation", () => {
 });
 
 test("a LaTeX command named toString: as any unknown one", () => {
-  const shown = (name: string): string =>
-    JSON.stringify(statement({ "statement/problem.en.tex": `a \\${name}{b} c` })).replaceAll(name, "");
   assert.equal(shown("toString"), shown("toStrong"));
 });
