@@ -30,7 +30,7 @@ export function thriftyYamux(): () => StreamMuxerFactory {
   return () => {
     const factory = make();
     const createMuxer = factory.createStreamMuxer.bind(factory);
-    factory.createStreamMuxer = (connection: MessageStream) => withThrift(createMuxer(connection));
+    factory.createStreamMuxer = (connection: MessageStream) => withQuietEnd(withThrift(createMuxer(connection)));
     return factory;
   };
 }
@@ -40,6 +40,35 @@ function withThrift(muxer: Muxer): Muxer {
   const accept = muxer.onRemoteStream.bind(muxer);
   muxer.onCreateStream = () => renewingLate(create());
   muxer.onRemoteStream = (stream) => accept(renewingLate(stream));
+  return muxer;
+}
+
+/**
+ * A write to a dead connection throws. js-yamux makes two where nobody catches that, which ends the process: it opens a stream in a
+ * microtask, and says goodbye in a listener.
+ */
+function withQuietEnd(muxer: Muxer): Muxer {
+  const create = muxer.onCreateStream.bind(muxer);
+  const abort = muxer.abort.bind(muxer);
+  muxer.abort = (reason) => {
+    try {
+      abort(reason);
+    } catch {
+      // The goodbye comes last: all streams have ended.
+    }
+  };
+  muxer.onCreateStream = () => {
+    const stream = create();
+    const renew = stream.sendWindowUpdate.bind(stream);
+    stream.sendWindowUpdate = () => {
+      try {
+        renew();
+      } catch (error) {
+        muxer.abort(error as Error);
+      }
+    };
+    return stream;
+  };
   return muxer;
 }
 

@@ -1,8 +1,9 @@
 /** What the network asks of js-yamux beyond its interface. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import type { MessageStream, Stream } from "@libp2p/interface";
-import { multiaddrConnectionPair } from "@libp2p/utils";
+import { type AbstractMultiaddrConnection, multiaddrConnectionPair } from "@libp2p/utils";
 import { type ContestId, hashOf } from "../../../src/model/index.ts";
 import { createLibp2pNetwork } from "../../../src/node/network/index.ts";
 import { pingOver, thriftyYamux } from "../../../src/node/network/muxer.ts";
@@ -45,6 +46,34 @@ test("muxer: small messages renew no window; many of them do, also where the rea
     reader.pause();
     await send(2, 60 * 1024);
   }
+});
+
+test("muxer: the connection dies while a stream is opened: the stream ends, not the process", async () => {
+  const [near] = multiaddrConnectionPair();
+  const opening = thriftyYamux()().createStreamMuxer(near).createStream();
+  near.abort(new Error("the peer was killed"));
+  const stream = await opening;
+  // What is thrown meanwhile fails this test.
+  await setImmediate();
+  assert.equal(stream.writeStatus, "closed");
+});
+
+test("muxer: the connection died before it began: its streams end, not the process", async () => {
+  const [near] = multiaddrConnectionPair();
+  near.abort(new Error("the peer was killed"));
+  const stream = await thriftyYamux()().createStreamMuxer(near).createStream();
+  assert.equal(stream.status, "aborted");
+});
+
+test("muxer: the last words of a dead peer ask for an answer: the muxer ends, not the process", async (t) => {
+  const [near, far] = multiaddrConnectionPair();
+  t.after(() => far.abort(new Error("done")));
+  // It pings at once.
+  thriftyYamux()().createStreamMuxer(far);
+  await eventually("the ping waits to be read", () => near.readBufferLength > 0);
+  (near as AbstractMultiaddrConnection).onTransportClosed();
+  const muxer = thriftyYamux()().createStreamMuxer(near);
+  await eventually("it is closed", () => muxer.status === "closed");
 });
 
 test("muxer: a connection is pinged without a stream", async (t) => {
