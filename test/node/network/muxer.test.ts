@@ -48,12 +48,17 @@ test("muxer: small messages renew no window; many of them do, also where the rea
   }
 });
 
-test("muxer: the connection dies while a stream is opened: the stream ends, not the process", async () => {
-  const [near] = multiaddrConnectionPair();
-  const opening = thriftyYamux()().createStreamMuxer(near).createStream();
+test("muxer: the connection dies while a stream is opened: the stream ends, not the process", async (t) => {
+  const [near, far] = multiaddrConnectionPair({ delay: 20 });
+  t.after(() => far.abort(new Error("done")));
+  thriftyYamux()().createStreamMuxer(far);
+  const muxer = thriftyYamux()().createStreamMuxer(near);
+  // Once the round trip is known, even a stream that has ended announces a larger window.
+  await (muxer as unknown as { ping(): Promise<number> }).ping();
+  const opening = muxer.createStream();
   near.abort(new Error("the peer was killed"));
   const stream = await opening;
-  // What is thrown meanwhile fails this test.
+  // What is thrown meanwhile fails this file.
   await setImmediate();
   assert.equal(stream.writeStatus, "closed");
 });
