@@ -4,26 +4,32 @@
  */
 import { statusOf, submissionOf } from "../../sessions/index.ts";
 import { mayHaveJury } from "../../src/ledger/disputes/jury.ts";
+import { HEARINGS_MAX } from "../../src/ledger/disputes/state.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerContext, type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "7-liveness";
+/** The session in which it is logged, the next if its beacon is known by then, and one for each jury. */
+const DISPUTE_SESSIONS = 2 + HEARINGS_MAX;
 
 export const liveness: CheckerMaker = (context) => ({
   name: NAME,
   settled() {
-    const missing = unsettled(context);
+    const missing = unsettled(context, true);
     if (missing !== undefined) throw new Violation(NAME, missing);
   },
 });
 
-/** What has not settled yet, in words; undefined when all has. */
-export function unsettled({ contest, isHonest }: CheckerContext): string | undefined {
+/**
+ * What has not settled yet, in words; undefined when all has. `isTimeUp`: a dispute that is younger than its sessions is not missed,
+ * since a liar may bring one at any time.
+ */
+export function unsettled({ contest, isHonest }: CheckerContext, isTimeUp = false): string | undefined {
   const ofGuests = contest.guests.unsettled();
   if (ofGuests !== undefined) return ofGuests;
   const watched = contest.world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
   for (const host of watched) {
-    const missing = unsettledAt(host, contest);
+    const missing = unsettledAt(host, contest, isTimeUp);
     if (missing !== undefined) return `node ${host.index}: ${missing}`;
   }
   for (const { submission, planned } of contest.taken) {
@@ -46,7 +52,7 @@ function isWatched(node: number, watched: readonly Host[]): boolean {
   return watched.some((host) => host.index === node);
 }
 
-function unsettledAt(host: Host, contest: CheckerContext["contest"]): string | undefined {
+function unsettledAt(host: Host, contest: CheckerContext["contest"], isTimeUp: boolean): string | undefined {
   const state = contest.stateOf(host);
   if (state === undefined) return undefined;
   const status = statusOf(state);
@@ -64,6 +70,7 @@ function unsettledAt(host: Host, contest: CheckerContext["contest"]): string | u
   const { ledger } = state.live ?? {};
   // Where nearly everybody had a part in it, nobody is left to hear it.
   const heard = [...(ledger?.disputes.open.values() ?? [])].filter((each) => ledger && mayHaveJury(ledger, each));
-  if (heard.length > 0 && sessionMs < livenessMs) return `${heard.length} disputes are open`;
+  const due = heard.filter(({ at }) => !isTimeUp || state.now - at > DISPUTE_SESSIONS * sessionMs);
+  if (due.length > 0 && sessionMs < livenessMs) return `${due.length} disputes are open`;
   return undefined;
 }

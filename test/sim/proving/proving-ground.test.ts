@@ -23,6 +23,7 @@ describe("simulator: proving ground", () => {
     [51626, "a node that caught up told the jury's verdict as the cluster's"],
     [202_639, "a successor committed receipts whose sources only the former leader had"],
     [970_030_959, "a node stayed away for ever before the sage had heard of it"],
+    [1_225_061_968, "a liar brought a dispute too late for its three juries"],
   ] as const) {
     it(`seed ${seed}, where ${what}: holds`, () => {
       const result = runScenario(drawScenario(seed));
