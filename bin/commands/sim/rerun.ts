@@ -19,7 +19,7 @@ export function registerRerun(sim: Command): void {
     .command("rerun")
     .summary("do one run of a study again; exit code 1 if it went otherwise")
     .description(
-      `Do one run of a study again, from the manifest beside its results. Exit code 1 if it went otherwise: the code, or a file
+      `Do one run of a study again, from the manifest beside its results. Exit code 1 if it went otherwise: the code, or a file \
 beside the scenario, has changed.`,
     )
     .argument("<manifest>", "manifest.json")

@@ -27,7 +27,7 @@ export function registerStudy(sim: Command): void {
     .command("run")
     .summary("run a study: every combination of its values with every seed")
     .description(
-      `Run a study: every combination of its values with every seed. Results lie in a folder beside the scenario. Runs that have
+      `Run a study: every combination of its values with every seed. Results lie in a folder beside the scenario. Runs that have \
 ended are kept: after Ctrl-C, or with more seeds, the same command does only what is missing.`,
     )
     .argument("<file>", "the scenario")
