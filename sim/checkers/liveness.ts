@@ -21,7 +21,7 @@ export const liveness: CheckerMaker = (context) => ({
 });
 
 /**
- * What has not settled yet, in words; undefined when all has. `isTimeUp`: a dispute that is younger than its sessions is not missed,
+ * What has not settled yet, in words; undefined when all has. `isTimeUp`: a dispute may stay open until it has had its sessions,
  * since a liar may bring one at any time.
  */
 export function unsettled({ contest, isHonest }: CheckerContext, isTimeUp = false): string | undefined {
