@@ -332,6 +332,11 @@ export function onTaskTimer(m: Machine, live: Live, id: string): void {
     setTimer(m, TASK_TIMER_PREFIX + id, wait);
     return;
   }
+  if (held.task.cluster === JURY && live.leader?.leader !== m.self) {
+    // Jurors answer the central leader only, and the next one asks them anew.
+    live.tasks.delete(id);
+    return;
+  }
   remindLate(m, live, held);
   advance(m, live, held);
   tellNoVerdictReason(m, live, held);

@@ -59,6 +59,29 @@ function clusterMates(count: number): readonly number[] {
 }
 
 describe("disputes", () => {
+  it("the central leader is replaced while a jury is at work: it asks no juror any more, and the next one ends the hearing", () => {
+    const workload = [{ atMs: 4000, node: SAGES, problem: 0, verdict: "WA" as const, costMs: 20_000 }];
+    const timing = { evaluationSilentMs: 2000, progressMs: 500 };
+    const contest = new ContestWorld(
+      { ...contestOf({}, "none"), checksPercent: 100, sessionMs: 60_000, workload, timing },
+      idealKeys(1),
+    );
+    const { world } = contest;
+    contest.begin();
+    world.runUntil(65_000_000);
+    const former = world.hosts.find((host) => contest.stateOf(host)?.live?.leading);
+    const live = former && contest.stateOf(former)?.live;
+    assert.ok(former && live);
+    assert.equal(live.tasks.size, 1);
+    world.pause(former.index);
+    world.runUntil(71_000_000);
+    world.resume(former.index);
+    world.runUntil(74_000_000);
+    assert.deepEqual([live.leading, live.ledger.disputes.open.size, live.tasks.size], [null, 1, 0]);
+    world.runUntil(100_000_000);
+    assert.equal(live.ledger.disputes.open.size, 0);
+  });
+
   it("a majority of a cluster colludes: a jury overturns its verdicts and excludes it", () => {
     const liars = clusterMates(2);
     assert.equal(liars.length, 2);
