@@ -93,7 +93,9 @@ describe("bin: sim run", () => {
     assert.deepEqual([status, JSON.parse(lines[0] ?? "").trace], [0, manifest.traces[1]]);
     manifest.traces[1] = manifest.traces[0];
     writeFileSync(file, JSON.stringify(manifest));
-    assert.equal(sim("rerun", file, "--run", "2").status, 1);
+    const other = sim("rerun", file, "--run", "2");
+    assert.equal(other.status, 1);
+    assert.match(other.lines.join("\n"), /^verdictLatency\.p50: [\d.]{1,7} m?s\nwrongVerdicts: 0 %$/m);
   });
 
   it("results of other code or of another scenario: refused", () => {

@@ -33,7 +33,7 @@ beside the scenario, has changed.`,
 }
 
 async function rerun(file: string, options: Options): Promise<number> {
-  const { codeHash, keptScenario, readManifest } = await import("../../../sim/laboratory/index.ts");
+  const { amountText, codeHash, keptScenario, readManifest, unitOf } = await import("../../../sim/laboratory/index.ts");
   const { run, json } = options;
   const manifest = readManifest(file);
   if (manifest === undefined)
@@ -48,12 +48,18 @@ async function rerun(file: string, options: Options): Promise<number> {
   const isOtherCode = manifest.code !== codeHash();
   if (json === true) printJson({ type: "rerun", ...record, expected, same: isSame, otherCode: isOtherCode });
   else {
-    for (const name of inputs.study.measures) print(`${name}: ${record.values[name] ?? "nothing to measure"}`);
+    for (const name of inputs.study.measures) {
+      const value = record.values[name] ?? null;
+      print(`${name}: ${value === null ? "nothing to measure" : amountText(rounded(value), unitOf(inputs, name))}`);
+    }
     print(isSame ? `the same trace (${record.trace})` : `another trace: ${record.trace}, not ${expected}`);
     if (!isSame && isOtherCode) print(`the results were made by version ${manifest.version} (${manifest.code})`);
   }
   return isSame ? 0 : EXIT_FAILURE;
 }
+
+/** Counts stay exact; `--json` has every digit. */
+const rounded = (value: number): number => (Number.isInteger(value) ? value : Number(value.toPrecision(3)));
 
 async function perform(inputs: Inputs, { run, replay, traffic }: Options): Promise<RunRecord> {
   const { csvLine, recordRun, replayRun } = await import("../../../sim/laboratory/index.ts");

@@ -16,4 +16,4 @@ export {
 export { replayRun } from "./replay.ts";
 export { type Written, writeReport } from "./report.ts";
 export { studyNames, studyText } from "./studies.ts";
-export type { Comparison, Finding, Summary } from "./summary.ts";
+export { type Comparison, type Finding, type Summary, unitOf } from "./summary.ts";
