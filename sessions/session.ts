@@ -5,6 +5,7 @@ import { sessionAt, sessionStart } from "../src/ledger/clusters/session-clock.ts
 import { mapOf } from "../src/ledger/clusters/history.ts";
 import { clearTimer, emit, notify, setTimerAt } from "./effects.ts";
 import { enqueue } from "./council/leading.ts";
+import { leftOut } from "./evaluation/stand-ins.ts";
 import { deadNodes } from "./liveness/dead-nodes.ts";
 import { beginCentralElection } from "./election/central-election.ts";
 import { concernsNode } from "./election/first-clusters.ts";
@@ -78,16 +79,13 @@ export function onMapTimer(m: Machine, live: Live): void {
   const reveals = [...live.reveals.values()]
     .filter((shown) => shown.session === session)
     .sort((a, b) => (a.sage < b.sage ? -1 : 1));
-  const dead = deadMembers(m, live);
+  const dead = leftOut(live.ledger, session, deadMembers(m, live)).slice(0, DEAD_MAX);
   enqueue(m, live, { type: "entry", entry: { type: "map", session, epoch: live.roster.epoch, reveals, dead } });
 }
 
 function deadMembers(m: Machine, live: Live): readonly NodeId[] {
   const { members } = live.ledger.maps;
-  return [...deadNodes(m, live)]
-    .filter((id) => members.has(id))
-    .sort()
-    .slice(0, DEAD_MAX);
+  return [...deadNodes(m, live)].filter((id) => members.has(id));
 }
 
 /** The end may move, and a pause hides it. */

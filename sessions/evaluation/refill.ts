@@ -8,6 +8,7 @@ import { mapOf } from "../../src/ledger/clusters/history.ts";
 import { enqueue } from "../council/leading.ts";
 import { deadNodes } from "../liveness/dead-nodes.ts";
 import type { Live, Machine } from "../state.ts";
+import { leftOut } from "./stand-ins.ts";
 
 /** A node without a cluster says hello to the leader twice in `deadMs`. */
 const HEARD_WITHIN = 2;
@@ -29,7 +30,8 @@ export function refillCluster(m: Machine, live: Live): void {
   // As many nodes must join as are left out.
   const gone = new Set([...members].filter((node) => away.has(node)).slice(0, come.length));
   const stay = new Set([...[...members].filter((node) => !gone.has(node)), ...come]);
-  const dead = [...ledger.maps.members.keys()].filter((node) => !stay.has(node)).sort();
+  const absent = [...ledger.maps.members.keys()].filter((node) => !stay.has(node));
+  const dead = leftOut(ledger, session, absent);
   enqueue(m, live, { type: "entry", entry: { type: "map", session, epoch: roster.epoch, reveals: [], dead } });
 }
 

@@ -72,7 +72,7 @@ export function clusterSizes(nodes: number, wanted: number): readonly number[] {
 }
 
 /** Who may evaluate: a node with a language, of a role that the manifest lets evaluate; jurors alone where enough are there. */
-function evaluatorsOf(inputs: ClusterMapInputs): readonly RosterMember[] {
+export function evaluatorsOf(inputs: Omit<ClusterMapInputs, "beacon">): readonly RosterMember[] {
   const able = inputs.members.filter(
     ({ id, capabilities }) =>
       !inputs.away.has(id) && capabilities.languages.length > 0 && capabilities.judgeProfile === inputs.judgeProfile,

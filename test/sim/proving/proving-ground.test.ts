@@ -24,6 +24,7 @@ describe("simulator: proving ground", () => {
     [202_639, "a successor committed receipts whose sources only the former leader had"],
     [970_030_959, "a node stayed away for ever before the sage had heard of it"],
     [1_225_061_968, "a liar brought a dispute too late for its three juries"],
+    [1_225_070_819, "excluded nodes were drawn into a cluster of their own, which nobody could lead"],
   ] as const) {
     it(`seed ${seed}, where ${what}: holds`, () => {
       const result = runScenario(drawScenario(seed));

@@ -1,0 +1,20 @@
+/**
+ * Where fewer than three nodes in good standing are left, the log's map draws excluded nodes too (protocol.md §3). The central leader
+ * leaves out those that are not needed for three: they would outvote the others, or form a cluster that nobody may lead.
+ */
+import { bySortition, CLUSTER_SIZE_MIN, evaluatorsOf } from "../../src/ledger/clusters/cluster-map.ts";
+import { beaconOf } from "../../src/ledger/clusters/history.ts";
+import type { Ledger } from "../../src/ledger/state.ts";
+import type { NodeId } from "../../src/model/index.ts";
+
+/** Whom the inputs of a session's map name, sorted: these dead members, and the excluded ones that need not stand in. */
+export function leftOut({ maps, excluded }: Ledger, session: number, dead: readonly NodeId[]): readonly NodeId[] {
+  if (maps.members.size - new Set([...dead, ...excluded]).size >= CLUSTER_SIZE_MIN) return dead.toSorted();
+  const members = [...maps.members.values()];
+  const drawn = evaluatorsOf({ ...maps.manifest, members, away: new Set(dead) }).map(({ id }) => id);
+  const standIns = drawn.filter((node) => excluded.has(node));
+  const needed = CLUSTER_SIZE_MIN - (drawn.length - standIns.length);
+  // By lot, so that one that refuses to judge holds the contest up for a session only.
+  const spare = bySortition(beaconOf(maps, session) ?? maps.rosterHash, standIns).slice(needed);
+  return [...dead, ...spare].sort();
+}
