@@ -12,6 +12,9 @@ import type { Gauge, MeterPort } from "./meter-port.ts";
 
 const PAGE_BYTES = 65_536;
 
+/** Goes up when a prepared module has other bytes that count the same: caches on disk are made anew, the judge profile stays. */
+const LAYOUT_VERSION = 2;
+
 /** The model of caches starts empty with each instance: QuickJS's are used again. */
 const METERING = {
   python: { caches: true, copies: false, costs: PYTHON_COST_TABLE },
@@ -26,7 +29,7 @@ export function meterPort(stackBytes: number, language: keyof typeof METERING): 
   const options = METERING[language];
   const table = createHash("sha256").update(JSON.stringify(options)).digest("hex");
   return {
-    version: `${METER_VERSION} ${table}`,
+    version: `${METER_VERSION} ${LAYOUT_VERSION} ${table}`,
     instrument: (module) => meterModule(module, options).bytes,
     imports: {},
     gauge: (instance) => gaugeOf(instance, BigInt(stackBytes)),

@@ -1,9 +1,11 @@
 /**
  * Makes a trusted interpreter's module lighter to instantiate: unused exports cost a wrapper each, and data
- * that a snapshot overwrites need not be copied first. Not for modules of contestants: it validates nothing.
+ * that a snapshot overwrites need not be copied first. Of custom sections only the meter's hints stay: without them
+ * V8 takes each of its checks for a likely branch. Not for modules of contestants: it validates nothing.
  *
  * WebAssembly core specification 2.0, §5.5.
  */
+import { BRANCH_HINTS } from "../meter/index.ts";
 import { type Cursor, HEADER_BYTES, leb128, SECTION, sectionsOf } from "./binary.ts";
 
 export interface Slimming {
@@ -18,7 +20,7 @@ export function slim(module: Uint8Array, slimming: Slimming): Uint8Array {
   for (const { id, cursor, whole } of sectionsOf(module)) {
     const isData = id === SECTION.data || id === SECTION.dataCount;
     if (id === SECTION.export) parts.push(...exportSection(cursor, slimming.keepExport));
-    else if (id !== SECTION.custom && !(isData && slimming.dropData)) parts.push(whole);
+    else if (id === SECTION.custom ? cursor.name() === BRANCH_HINTS : !(isData && slimming.dropData)) parts.push(whole);
   }
   return Buffer.concat(parts);
 }

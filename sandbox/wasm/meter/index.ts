@@ -23,6 +23,7 @@ export {
 export { STOP } from "./added-functions.ts";
 export { MeterError } from "./errors.ts";
 export {
+  BRANCH_HINTS,
   METER_EXPORT,
   METER_VERSION,
   meterModule,

@@ -43,6 +43,9 @@ export const METER_EXPORT = {
 /** Part of the judge profile: goes up whenever the same module would be rewritten to count differently. */
 export const METER_VERSION = 10;
 
+/** The custom section that tells the engine which of the meter's branches are hardly ever taken. */
+export const BRANCH_HINTS = "metadata.code.branch_hint";
+
 const RESERVED_PREFIX = "dikast.";
 /** Sixteen times Pyodide's module would do; bounds memory and time of metering. */
 export const MODULE_BYTES_MAX = 192 * 1024 * 1024;
@@ -286,7 +289,7 @@ function writeCode(
     code.block(body);
   }
   const hintSection = new Writer(hints.length + 64);
-  hintSection.name("metadata.code.branch_hint");
+  hintSection.name(BRANCH_HINTS);
   hintSection.u32(hinted);
   hintSection.raw(hints.view());
   return {
