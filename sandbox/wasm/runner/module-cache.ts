@@ -1,12 +1,7 @@
 /** Metered and compiled modules by content, so that the tests of one task (and the next task's) share one compilation. */
 import { createHash } from "node:crypto";
-import { type MeteredModule, meterModule } from "../meter/index.ts";
-
-export interface PreparedModule {
-  readonly module: WebAssembly.Module;
-  readonly memory: MeteredModule["memory"];
-  readonly hasStart: boolean;
-}
+import { meterModule } from "../meter/index.ts";
+import { PreparedModule } from "./prepared-module.ts";
 
 /** Compiled code takes several times the module's size; these bound it to some hundred MiB. */
 const MODULES_MAX = 32;
@@ -40,11 +35,7 @@ export class ModuleCache {
       return known.prepared;
     }
     const metered = meterModule(bytes);
-    const prepared = {
-      module: new WebAssembly.Module(metered.bytes),
-      memory: metered.memory,
-      hasStart: metered.hasStart,
-    };
+    const prepared = new PreparedModule(metered);
     this.#byHash.set(hash, { prepared, sizeBytes: metered.bytes.length });
     this.#sizeBytes += metered.bytes.length;
     for (const [oldest, entry] of this.#byHash) {

@@ -13,6 +13,7 @@ export interface RunnerOptions extends EngineOptions {
 }
 
 const NO_INPUT: RunInput = { args: [], stdin: new Uint8Array(0) };
+const SILENCE: ProgramIo = { read: () => NO_INPUT.stdin, write: () => undefined };
 const MIB = 1024 * 1024;
 const WARMING_LIMITS: RunLimits = {
   costMax: 1e9,
@@ -45,7 +46,9 @@ export class WasmRunner implements Runner {
   /** With an ordinary program: the first runs of those that people wait for then take as long as any other. */
   async warm(program: ProgramOf<"wasi">): Promise<void> {
     warmMeter(program.module);
-    await this.run(program, { args: [], stdin: new Uint8Array(0) }, WARMING_LIMITS);
+    this.#options.onRun?.(WARMING_LIMITS.costMax);
+    // A conversation runs optimized code, which validators and interactors are worth.
+    runWith(this.engines, program, NO_INPUT, WARMING_LIMITS, SILENCE);
   }
 
   async interact(

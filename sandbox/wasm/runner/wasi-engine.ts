@@ -4,9 +4,10 @@ import type { ProgramIo } from "../interpreter/program-io.ts";
 import { dropMemory } from "../interpreter/reclaim.ts";
 import { METER_EXPORT, MeterError } from "../meter/index.ts";
 import { STACK_BYTES } from "../clang/index.ts";
-import { GuestMemory, PAGE_BYTES, RunMeter, WasiSystem } from "../wasi/index.ts";
+import { GuestMemory, PAGE_BYTES, RunMeter, type SystemOptions, WasiSystem } from "../wasi/index.ts";
 import type { ProgramEngine, ProgramOf } from "./program-engine.ts";
-import { ModuleCache, type PreparedModule } from "./module-cache.ts";
+import { ModuleCache } from "./module-cache.ts";
+import type { PreparedModule } from "./prepared-module.ts";
 
 export class WasiEngine implements ProgramEngine<ProgramOf<"wasi">> {
   readonly #modules = new ModuleCache();
@@ -23,32 +24,43 @@ export class WasiEngine implements ProgramEngine<ProgramOf<"wasi">> {
     // It gets none of what it wants, so what it used is told as for one that grew until the limit.
     if (initialBytes > limits.memoryBytesMax) return notStarted({ type: "memory-exceeded" }, limits.memoryBytesMax);
 
-    const system = new WasiSystem({ input, limits, io });
-    let instance: WebAssembly.Instance;
-    try {
-      instance = new WebAssembly.Instance(prepared.module, system.imports());
-    } catch (error) {
-      return notStarted(instantiationFailure(error), initialBytes);
-    }
-    const { exports } = instance;
-    const meter = new RunMeter(instance, limits, STACK_BYTES);
-    const memory = exports[METER_EXPORT.memory] as WebAssembly.Memory | undefined;
-    if (memory !== undefined) system.attach(new GuestMemory(memory), meter);
-    const returned = meter.statusAfter(callEntry(exports));
-    const ended = returned.type === "exited" && memory !== undefined && wroteToNull(memory) ? WROTE_TO_NULL : returned;
-    const memoryBytes = memory === undefined ? 0 : usedBytes(memory);
-    dropMemory(memoryBytes);
-    return {
-      // Growth beyond the limit ends a run at once; a stack that made it too much shows at the end, unless another
-      // limit came first.
-      status: hitNoLimit(ended) && memoryBytes > limits.memoryBytesMax ? { type: "memory-exceeded" } : ended,
-      cost: meter.cost,
-      memoryBytes,
-      stdout: system.stdout,
-      stderr: system.stderr,
-      writtenFiles: system.writtenFiles,
-    };
+    const run = (module: WebAssembly.Module, costMax: number): ValidatorOutcome =>
+      runOnce(module, { input, limits: { ...limits, costMax }, io }, initialBytes);
+    // What was said to another program cannot be taken back.
+    return (
+      (io === undefined ? prepared.runShort(run, limits.costMax) : undefined) ??
+      run(prepared.optimized(), limits.costMax)
+    );
   }
+}
+
+function runOnce(module: WebAssembly.Module, options: SystemOptions, initialBytes: number): ValidatorOutcome {
+  const { limits } = options;
+  const system = new WasiSystem(options);
+  let instance: WebAssembly.Instance;
+  try {
+    instance = new WebAssembly.Instance(module, system.imports());
+  } catch (error) {
+    return notStarted(instantiationFailure(error), initialBytes);
+  }
+  const { exports } = instance;
+  const meter = new RunMeter(instance, limits, STACK_BYTES);
+  const memory = exports[METER_EXPORT.memory] as WebAssembly.Memory | undefined;
+  if (memory !== undefined) system.attach(new GuestMemory(memory), meter);
+  const returned = meter.statusAfter(callEntry(exports));
+  const ended = returned.type === "exited" && memory !== undefined && wroteToNull(memory) ? WROTE_TO_NULL : returned;
+  const memoryBytes = memory === undefined ? 0 : usedBytes(memory);
+  dropMemory(memoryBytes);
+  return {
+    // Growth beyond the limit ends a run at once; a stack that made it too much shows at the end, unless another
+    // limit came first.
+    status: hitNoLimit(ended) && memoryBytes > limits.memoryBytesMax ? { type: "memory-exceeded" } : ended,
+    cost: meter.cost,
+    memoryBytes,
+    stdout: system.stdout,
+    stderr: system.stderr,
+    writtenFiles: system.writtenFiles,
+  };
 }
 
 function hitNoLimit(status: RunStatus): boolean {

@@ -64,7 +64,7 @@ export class RunFiles {
   /** Puts files of an earlier run into the writable directory. */
   restore(files: Readonly<Record<string, Uint8Array>>): void {
     for (const [path, bytes] of Object.entries(files)) {
-      this.#files.set(path, { bytes: bytes.slice(), length: bytes.length, writable: true });
+      this.#files.set(path, { bytes: new Uint8Array(bytes), length: bytes.length, writable: true });
       this.#writtenBytes += bytes.length;
     }
   }

@@ -9,4 +9,5 @@
  */
 export { GuestMemory } from "./guest-memory.ts";
 export { ENGINE_STACK_MIB, PAGE_BYTES, RunMeter, STACK_BYTES_MAX } from "./run-meter.ts";
+export type { SystemOptions } from "./streams.ts";
 export { WASI_MODULE, WASI_VERSION, WasiSystem } from "./system.ts";

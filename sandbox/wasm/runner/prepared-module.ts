@@ -1,0 +1,44 @@
+/**
+ * A metered module in two tiers of machine code. To optimize what a C++ program calls takes V8 many times as long as a short run, but it
+ * cannot replace a running loop. So runs begin with quick code and little fuel, and the first that needs more begins again with
+ * optimized code. Runs are deterministic: the tier changes no result.
+ */
+import type { ValidatorOutcome } from "../../engine.ts";
+import { withQuickStart } from "../interpreter/tiering.ts";
+import { COST_PER_VIRTUAL_MS, type MeteredModule } from "../meter/index.ts";
+
+/** What a longer program does in vain, once. */
+export const SHORT_RUN_COST = 2 * COST_PER_VIRTUAL_MS;
+/** A custom section without name or content: V8 shares machine code between modules of equal bytes. */
+const EMPTY_SECTION = Uint8Array.of(0, 1, 0);
+
+export class PreparedModule {
+  readonly memory: MeteredModule["memory"];
+  #module: WebAssembly.Module;
+  /** Kept as long as the code is quick. */
+  #bytes: Uint8Array | undefined;
+
+  /** @throws WebAssembly.CompileError */
+  constructor({ bytes, memory }: MeteredModule) {
+    this.memory = memory;
+    this.#bytes = bytes;
+    this.#module = withQuickStart(() => new WebAssembly.Module(Buffer.concat([bytes, EMPTY_SECTION])));
+  }
+
+  /** The outcome, if the program exits by itself after a short run; every other end is left to optimized code. */
+  runShort(
+    run: (module: WebAssembly.Module, costMax: number) => ValidatorOutcome,
+    costMax: number,
+  ): ValidatorOutcome | undefined {
+    if (this.#bytes === undefined || costMax <= SHORT_RUN_COST) return undefined;
+    const outcome = withQuickStart(() => run(this.#module, SHORT_RUN_COST));
+    return outcome.status.type === "exited" && outcome.cost < SHORT_RUN_COST ? outcome : undefined;
+  }
+
+  /** For all runs from now on. */
+  optimized(): WebAssembly.Module {
+    if (this.#bytes !== undefined) this.#module = new WebAssembly.Module(this.#bytes);
+    this.#bytes = undefined;
+    return this.#module;
+  }
+}
