@@ -26,6 +26,8 @@ export class Child<To extends object, From extends { readonly type: string }> {
   #lastWords = "";
   #onMessage: (message: From) => void = () => undefined;
   #onDeath: (reason: string) => void = () => undefined;
+  /** Ends the wait for its start, which would keep this process alive for a minute. */
+  #onKill: () => void = () => undefined;
   #ended = false;
   /** Reason of a death that had no listener yet. */
   #diedOf: string | undefined;
@@ -86,6 +88,7 @@ export class Child<To extends object, From extends { readonly type: string }> {
           () => resolve(),
           (reason) => reject(new SandboxError("DIKAST_SANDBOX_PROCESS", `a sandbox process did not start: ${reason}`)),
         );
+        this.#onKill = () => reject(new SandboxError("DIKAST_SANDBOX_CLOSED", "the sandbox is closed"));
       });
     } finally {
       clearInterval(timer);
@@ -117,6 +120,7 @@ export class Child<To extends object, From extends { readonly type: string }> {
   /** Kills it, at once and without further events; resolves when it is gone. */
   async kill(): Promise<void> {
     this.#ended = true;
+    this.#onKill();
     if (this.#process.pid === undefined || this.#process.exitCode !== null || this.#process.signalCode !== null) return;
     this.#process.ref();
     this.#process.kill("SIGKILL");

@@ -32,3 +32,10 @@ test("child process: killed before it is spoken to: told by its death", () => {
     await new Promise((resolve) => setTimeout(resolve, 100));`);
   assert.equal(said, "DIKAST_SANDBOX_PROCESS\nlives on\n");
 });
+
+test("child process: killed while it starts: the wait for it ends", () => {
+  const said = run(`
+    const child = new Child({ entry: "./compile-process", execArgv: [], arguments: ["/nowhere"] });
+    await Promise.all([child.started().catch((error) => console.log(error.code)), child.kill()]);`);
+  assert.equal(said, "DIKAST_SANDBOX_CLOSED\nlives on\n");
+});
