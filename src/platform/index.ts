@@ -5,4 +5,4 @@
 export { commandLine, quoted } from "./command-line.ts";
 export { expandHome, expandPatterns } from "./paths.ts";
 export { isPipe, pipeOf, socketIn, socketOf } from "./sockets.ts";
-export { threadStackMib } from "./threads.ts";
+export { lowerBackgroundPriority, threadStackMib } from "./threads.ts";

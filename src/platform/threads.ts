@@ -1,4 +1,6 @@
-/** Stacks of threads that run deep recursion. */
+/** Stacks and priorities of threads. */
+import { readdirSync, readFileSync } from "node:fs";
+import { setPriority } from "node:os";
 
 /** Windows commits a thread's whole stack when it starts: three of a GiB are more than many laptops have to give. */
 const WINDOWS_STACK_MIB_MAX = 256;
@@ -9,4 +11,20 @@ const WINDOWS_STACK_MIB_MAX = 256;
  */
 export function threadStackMib(wantedMib: number, platform: NodeJS.Platform = process.platform): number {
   return platform === "win32" ? Math.min(wantedMib, WINDOWS_STACK_MIB_MAX) : wantedMib;
+}
+
+/** Low, yet with a share of a busy machine. */
+const BACKGROUND_NICENESS = 15;
+
+/** V8's background threads of this process give way to other work. Only Linux lets a thread be named as a process is. */
+export function lowerBackgroundPriority(platform: NodeJS.Platform = process.platform): void {
+  if (platform !== "linux") return;
+  try {
+    for (const thread of readdirSync("/proc/self/task")) {
+      const name = readFileSync(`/proc/self/task/${thread}/comm`, "utf8");
+      if (name.includes("V8Worker")) setPriority(Number(thread), BACKGROUND_NICENESS);
+    }
+  } catch {
+    // No /proc, or the process is nicer already: only speed depends on it.
+  }
 }

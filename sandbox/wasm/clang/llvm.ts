@@ -16,8 +16,9 @@ import { PAGE_BYTES, ToolInstance } from "./tool-instance.ts";
 /**
  * After these numbers of compiles V8's machine code is kept: it optimizes what is often called, and ordinary programs reach
  * most of that within some dozens. Code learnt from 40 compiles saves a new process a quarter of the time of its first ones.
+ * A process that ends before the next number has learnt in vain: so the first hundred come in short steps.
  */
-const KEPT_AFTER: ReadonlySet<number> = new Set([1, 5, 16, 40, 120]);
+const KEPT_AFTER: ReadonlySet<number> = new Set([1, 5, 16, 28, 40, 52, 64, 76, 88, 100, 200, 400]);
 
 /** What LLVM says before it aborts. */
 const OUT_OF_MEMORY = /LLVM ERROR: out of memory/;

@@ -1,6 +1,6 @@
 /** Entry of a compile process: like a run process, with compilers instead of programs. */
 import { Worker } from "node:worker_threads";
-import { threadStackMib } from "../../../src/platform/index.ts";
+import { lowerBackgroundPriority, threadStackMib } from "../../../src/platform/index.ts";
 import type { FromCompileProcess, ToCompileProcess } from "./messages.ts";
 
 /** More than clang can need: what it does without end, its own stack or a count of its depth ends first. */
@@ -9,6 +9,9 @@ const COMPILER_STACK_MIB = 1024;
 const [cacheDirectory = ""] = process.argv.slice(2);
 
 process.on("disconnect", () => process.exit(0));
+
+// V8 goes on optimizing clang after a compilation, just when its program is to run.
+lowerBackgroundPriority();
 
 const ending = import.meta.url.endsWith(".ts") ? ".ts" : ".js";
 const thread = new Worker(new URL(`./compile-thread${ending}`, import.meta.url), {

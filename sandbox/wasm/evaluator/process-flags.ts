@@ -7,6 +7,8 @@ export const RUN_PROCESS_FLAGS: readonly string[] = [
   // A memory that grows counts as new each time, and by default some 64 MiB of that start a collection: with a deep call
   // stack, which a collection reads as a whole, a run would take a hundred times as long.
   "--external-memory-accounted-in-global-limit",
+  // Otherwise the few untouched stacks of each submission start a collection. Windows would commit them while they wait for one.
+  ...(process.platform === "win32" ? [] : ["--initial-old-space-size=8192"]),
 ];
 
 /**
@@ -16,4 +18,5 @@ export const RUN_PROCESS_FLAGS: readonly string[] = [
  */
 export const RUN_THREAD_HEAP_MIB = 65_536;
 
-export const COMPILE_PROCESS_FLAGS: readonly string[] = [];
+/** clang spreads its time over thousands of functions, many of which never use up V8's usual budget of 13 million. */
+export const COMPILE_PROCESS_FLAGS: readonly string[] = ["--wasm-tiering-budget=2000000"];

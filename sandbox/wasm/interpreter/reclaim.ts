@@ -13,15 +13,25 @@ const collector = runInNewContext("gc") as () => void;
 const GATHERED_BYTES_MAX = 128 * 2 ** 20;
 
 let gathered = 0;
+/** The least that the process held since the last collection. */
+let residentLeast = Infinity;
 
 /** Frees the memories of ended runs at once; V8 sees only their small handles and would let them pile up. */
 export function collectGarbage(): void {
   gathered = 0;
   collector();
+  residentLeast = Infinity;
 }
 
 /** To be called between runs, with the size of a memory that is not used any more. */
 export function dropMemory(bytes: number): void {
   gathered += bytes;
   if (gathered >= GATHERED_BYTES_MAX) collectGarbage();
+}
+
+/** To be called between runs, for what nobody counts: inputs, outputs, stacks of which only the far end was used. */
+export function collectIfGrown(): void {
+  const resident = process.memoryUsage.rss();
+  if (resident - residentLeast >= GATHERED_BYTES_MAX) collectGarbage();
+  residentLeast = Math.min(residentLeast, resident);
 }

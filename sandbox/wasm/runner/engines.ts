@@ -1,6 +1,7 @@
 /** The engines of one thread: one per kind of program, made when the first program of that kind comes. */
 import type { Program, RunInput, RunLimits, ValidatorOutcome } from "../../engine.ts";
 import type { ProgramIo } from "../interpreter/program-io.ts";
+import { collectIfGrown } from "../interpreter/reclaim.ts";
 import { createJavaScriptEngine, type JavaScriptEngine } from "../javascript/index.ts";
 import { createPythonEngine, type PythonEngine } from "../python/index.ts";
 import type { ProgramEngine, ProgramOf } from "./program-engine.ts";
@@ -37,6 +38,7 @@ export function runWith(
   limits: RunLimits,
   io?: ProgramIo,
 ): ValidatorOutcome {
+  collectIfGrown();
   switch (program.type) {
     case "wasi":
       return engines.wasi().run(program, input, limits, io);
