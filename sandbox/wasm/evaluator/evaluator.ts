@@ -37,6 +37,8 @@ export class JobLost extends Error {
 interface Waiting {
   readonly job: Job;
   readonly options: JobOptions;
+  /** The process that it is meant for, while that lives. */
+  readonly child: RunChild | undefined;
   readonly resolve: (result: JobResult) => void;
   readonly reject: (error: unknown) => void;
   /** Set while it runs: ends it. */
@@ -71,22 +73,22 @@ export class Evaluator {
     });
   }
 
-  /** Starts the run processes. @throws SandboxError when they do not start. */
+  /** Starts the run processes that are missing. @throws SandboxError when they do not start. */
   async start(): Promise<void> {
-    this.#idle.push(...(await Promise.all(Array.from({ length: this.#options.workers }, () => this.#spawn()))));
+    await Promise.all(Array.from({ length: this.#options.workers - this.#children.size }, () => this.#addIdle()));
   }
 
   /**
    * Carries out a job when it is the client's turn.
    * @throws the signal's reason; JobLost; SandboxError when closed or when the client has too much waiting.
    */
-  async carryOut(client: string, job: Job, options: JobOptions = {}): Promise<JobResult> {
+  async carryOut(client: string, job: Job, options: JobOptions = {}, child?: RunChild): Promise<JobResult> {
     options.signal?.throwIfAborted();
     if (this.#closed) throw new SandboxError("DIKAST_SANDBOX_CLOSED", "the sandbox is closed");
     let onAbort: (() => void) | undefined;
     try {
       return await new Promise<JobResult>((resolve, reject) => {
-        const waiting: Waiting = { job, options, resolve, reject, stop: undefined };
+        const waiting: Waiting = { job, options, child, resolve, reject, stop: undefined };
         const isTrial = options.isTrial === true;
         if (!(isTrial ? this.#trials : this.#queue).push(client, waiting)) {
           const message = `more than ${isTrial ? TRIALS_WAITING_MAX : QUEUE_MAX} submissions wait already`;
@@ -107,8 +109,10 @@ export class Evaluator {
       const job: Job = { type: "warm", languages: some };
       // What is made once on a machine is made by one; the others find it.
       await this.carryOut(client, job, options);
-      if (this.#options.workers > 1)
-        await Promise.all(Array.from({ length: this.#options.workers }, () => this.carryOut(client, job, options)));
+      if (this.#options.workers === 1 || this.#closed) return;
+      await this.start();
+      // Each by name: one that is warm already would take the jobs of those that are busy.
+      await Promise.all([...this.#children].map((child) => this.carryOut(client, job, options, child)));
     };
     const compiled = languages.filter((language) => sampleOf(language) !== undefined);
     const interpreted = languages.filter((language) => sampleOf(language) === undefined);
@@ -133,7 +137,7 @@ export class Evaluator {
 
   #dispatch(): void {
     while (this.#working < this.#options.workers) {
-      const waiting = this.#queue.shift();
+      const waiting = this.#queue.shift(({ child }) => child === undefined || !this.#isBusy(child));
       if (waiting === undefined) break;
       this.#working++;
       void this.#carryOut(waiting).finally(() => {
@@ -151,6 +155,10 @@ export class Evaluator {
         this.#next();
       });
     }
+  }
+
+  #isBusy(child: RunChild): boolean {
+    return this.#children.has(child) && !this.#idle.includes(child);
   }
 
   #next(): void {
@@ -176,20 +184,24 @@ export class Evaluator {
   #refill(): void {
     const { workers, lazy } = this.#options;
     if (lazy || this.#children.size >= workers) return;
-    this.#spawn().then(
-      (child) => {
-        if (this.#closed) void this.#discard(child);
-        else this.#idle.push(child);
-      },
-      // The next job says what is wrong.
-      () => undefined,
-    );
+    // The next job says what is wrong.
+    this.#addIdle().catch(() => undefined);
+  }
+
+  async #addIdle(): Promise<void> {
+    try {
+      const child = await this.#spawn();
+      if (this.#closed) void this.#discard(child);
+      else this.#idle.push(child);
+    } finally {
+      this.#dispatch();
+    }
   }
 
   async #carryOut(waiting: Waiting): Promise<void> {
     let child: RunChild | undefined;
     try {
-      child = this.#takeIdle() ?? (await this.#spawn());
+      child = this.#takeIdle(waiting.child) ?? (await this.#spawn());
       const { result, residentBytes } = await this.#converse(child, waiting);
       const isOneTooMany = this.#children.size > this.#options.workers;
       if (residentBytes > RECYCLE_BYTES || isOneTooMany) void this.#discard(child);
@@ -203,7 +215,8 @@ export class Evaluator {
   }
 
   /** Processes die while they wait, too: of the memory guard, or when the system runs out of memory. */
-  #takeIdle(): RunChild | undefined {
+  #takeIdle(wanted: RunChild | undefined): RunChild | undefined {
+    this.#idle.sort((a, b) => Number(a === wanted) - Number(b === wanted));
     for (let child = this.#idle.pop(); child !== undefined; child = this.#idle.pop()) {
       if (child.isAlive) return child;
       void this.#discard(child);

@@ -21,9 +21,12 @@ export class FairQueue<T> {
     return true;
   }
 
-  shift(): T | undefined {
+  /** Items that are not ready keep their place. */
+  shift(isReady: (item: T) => boolean = () => true): T | undefined {
     for (const [client, waiting] of this.#clients) {
-      const item = waiting.shift();
+      const index = waiting.findIndex(isReady);
+      if (index < 0) continue;
+      const [item] = waiting.splice(index, 1);
       this.#clients.delete(client);
       // Served: to the end of the line.
       if (waiting.length > 0) this.#clients.set(client, waiting);

@@ -147,3 +147,26 @@ test("evaluator: the same program in different processes: the same cost and memo
   }
   assert.equal(seen.size, 1, [...seen].join("\n"));
 });
+
+test("evaluator: warming up while a process is busy: other jobs pass, and it ends only after that process had its turn", async (t) => {
+  const sandbox = await createWasmSandbox({ workers: 2, cacheDirectory });
+  t.after(() => sandbox.close());
+  const controller = new AbortController();
+  const busy = sandbox.run(task(ENDLESS, "", 3_600_000), { signal: controller.signal });
+  let isWarm = false;
+  const warming = sandbox.warm(["javascript"]).then(() => (isWarm = true));
+  for (let round = 0; round < 4; round++) assert.equal((await sandbox.run(task(ECHO))).verdict, "AC");
+  assert.equal(isWarm, false);
+  controller.abort(new Error("enough"));
+  await assert.rejects(busy, /enough/);
+  await warming;
+});
+
+test("evaluator: large inputs, one after the other: they are freed, and the process is not replaced", async (t) => {
+  const sandbox = await createWasmSandbox({ workers: 1, cacheDirectory });
+  t.after(() => sandbox.close());
+  const before = runProcesses(process.pid);
+  const large = { ...task("1"), stdin: new Uint8Array(32 * 2 ** 20).fill(49) };
+  for (let round = 0; round < 40; round++) assert.equal((await sandbox.run(large)).verdict, "AC");
+  assert.deepEqual(runProcesses(process.pid), before);
+});

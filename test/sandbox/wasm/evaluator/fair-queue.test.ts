@@ -39,3 +39,13 @@ test("fair queue: any sequence: everything comes out once, each client's in orde
     }),
   );
 });
+
+test("fair queue: what is not ready holds nothing up, and keeps its place", () => {
+  const queue = new FairQueue<string>(10);
+  for (const item of ["a1", "a2", "a3"]) queue.push("a", item);
+  assert.equal(
+    queue.shift(() => false),
+    undefined,
+  );
+  assert.deepEqual([queue.shift((item) => item !== "a1"), queue.shift(), queue.shift()], ["a2", "a1", "a3"]);
+});
