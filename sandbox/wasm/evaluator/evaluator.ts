@@ -60,6 +60,8 @@ export class Evaluator {
   #trialTimer: NodeJS.Timeout | undefined;
   readonly #idle: RunChild[] = [];
   readonly #children = new Set<RunChild>();
+  /** Processes that will be idle in a moment. */
+  #starting = 0;
   #working = 0;
   #closed = false;
 
@@ -137,6 +139,8 @@ export class Evaluator {
 
   #dispatch(): void {
     while (this.#working < this.#options.workers) {
+      // A job would start a process of its own beside the one that is on its way.
+      if (this.#idle.length === 0 && this.#starting > 0) return;
       const waiting = this.#queue.shift(({ child }) => child === undefined || !this.#isBusy(child));
       if (waiting === undefined) break;
       this.#working++;
@@ -189,11 +193,13 @@ export class Evaluator {
   }
 
   async #addIdle(): Promise<void> {
+    this.#starting++;
     try {
       const child = await this.#spawn();
       if (this.#closed) void this.#discard(child);
       else this.#idle.push(child);
     } finally {
+      this.#starting--;
       this.#dispatch();
     }
   }
