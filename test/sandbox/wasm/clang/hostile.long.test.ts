@@ -28,6 +28,23 @@ describe("clang, hostile sources", () => {
     });
   }
 
+  for (const [what, rest] of [
+    ["of initialized data", "int main() { return a[5]; }"],
+    [
+      "beside text that looks like the compiler's own",
+      'const char* s = " global { ] zeroinitializer";\nint main() { return a[5] + s[3]; }',
+    ],
+  ]) {
+    test(`clang: a gigabyte ${what}: ends for want of memory, and the next compile is as ever`, async () => {
+      const files = { "a.cc": `int a[250000000] = {1};\n${rest}` };
+      const outcome = await worker.run({ files, compileLimits: { timeMs: 20_000, memoryMiB: 512 } });
+      assert.equal(outcome.type === "ran" ? outcome.status.type : outcome.log, "memory-exceeded");
+      assert.ok(outcome.compileMs < WALL_MS_MAX);
+      const next = await worker.run({ files: PROGRAM });
+      assert.equal(next.type === "ran" ? next.stdout : next.log, "ok\n");
+    });
+  }
+
   test("clang: names of the build: nothing tells of the machine", async () => {
     const files = {
       "a.cc": '#include <cstdio>\nint main() { puts(__DATE__ " " __TIME__ " " __FILE__ " " __BASE_FILE__); }\n',

@@ -92,20 +92,6 @@ export const HOSTILE: readonly HostileCase[] = [
     log: /took too long|too much memory|error: /,
   },
   {
-    id: "a gigabyte of initialized data",
-    files: cc("int a[250000000] = {1};\nint main() { return a[5]; }"),
-    compileLimits: { timeMs: 20_000, memoryMiB: 512 },
-    log: /error: /,
-  },
-  {
-    id: "a gigabyte beside text that looks like the compiler's own",
-    files: cc(
-      'int a[250000000] = {1};\nconst char* s = " global { ] zeroinitializer";\nint main() { return a[5] + s[3]; }',
-    ),
-    compileLimits: { timeMs: 20_000, memoryMiB: 512 },
-    log: /error: /,
-  },
-  {
     id: "deep parentheses",
     files: cc(`int main() { return ${"(".repeat(100_000)}1${")".repeat(100_000)}; }`),
     log: /error: /,

@@ -41,7 +41,7 @@ describe("clang, as a part of the evaluator", () => {
     }
   });
 
-  test("clang: cached header, machine code and places of loops damaged: made anew, the same bytes", {
+  test("clang: cached header and machine code damaged: made anew, the same bytes", {
     timeout: 600_000,
   }, async () => {
     const reference = new ClangWorker();
@@ -49,7 +49,7 @@ describe("clang, as a part of the evaluator", () => {
     await reference.close();
     cpSync(CACHE_DIRECTORY, directory, { recursive: true });
     const entries = readdirSync(directory).filter((name) => name.startsWith("clang-"));
-    for (const kind of ["clang-stdc++.pch-", "clang-code-", "clang-sites-"])
+    for (const kind of ["clang-stdc++.pch-", "clang-code-"])
       assert.ok(
         entries.some((name) => name.startsWith(kind)),
         kind,
