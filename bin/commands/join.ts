@@ -11,6 +11,7 @@ import { printReadiness } from "../support/readiness.ts";
 import { contestsIn, placeOfContest, rootOf } from "../../src/node/config/index.ts";
 import { contestNamed } from "../support/contests.ts";
 import { type Membership, type Prepared, runDaemon, type Served } from "../support/daemon.ts";
+import type { Follow } from "../support/follow.ts";
 import { inviteText, openInvite } from "../support/invites.ts";
 import { printGuests } from "../support/guests-address.ts";
 import { Window } from "../support/window/index.ts";
@@ -73,7 +74,7 @@ Examples:
           return { ...membership, ...(await authorityOf(settings.dataDirectory, membership)) };
         },
         opensPage: options.open !== false && options.json !== true,
-        onReady: (node, end, served) => onReady(node, end, options, sages, served),
+        onReady: (node, end, served, follow) => onReady(node, end, options, sages, served, follow),
       });
     });
 }
@@ -155,11 +156,12 @@ function onReady(
   options: JoinOptions,
   sages: Membership["sages"],
   { page, api, guests }: Served,
+  follow: Follow,
 ): void {
-  node.subscribe((notice) => endIfRejected(notice, end));
+  follow((notice) => endIfRejected(notice, end));
   if (options.json === true) {
     printJson({ type: "ready", node: node.id, contest: node.contest, addresses: node.addresses(), page, api, guests });
-    node.subscribe((notice) => printJson({ at: Date.now(), ...notice }));
+    follow((notice) => printJson({ at: Date.now(), ...notice }));
     void tellIfUnanswered(node, (asked) => printJson({ at: Date.now(), type: "unanswered", asked }), sages);
     return;
   }
@@ -177,6 +179,7 @@ function onReady(
         ? problemLine(notice as unknown as ProblemStatus, node, window.progress)
         : undefined,
   });
+  follow((notice) => window.hear(notice));
   const asked = addressesOf(sages).join(", ");
   if (!isAnswered(node)) window.say(`asking ${sages.length === 1 ? "the sage" : "the sages"} at ${asked} …`);
   void tellIfUnanswered(node, () => window.say(styled("yellow", unansweredText(node, sages))), sages);

@@ -20,6 +20,7 @@ import { formatWarning, readContest, type Warning } from "../../src/packages/ind
 import { commandLine } from "../../src/platform/index.ts";
 import { secondsOrDuration } from "../support/durations.ts";
 import { type DaemonContext, type Prepared, runDaemon, type Served } from "../support/daemon.ts";
+import type { Follow } from "../support/follow.ts";
 import { noticeLine } from "../support/notices.ts";
 import { NodeNames } from "../support/window/names.ts";
 import { Window } from "../support/window/index.ts";
@@ -114,8 +115,8 @@ Examples:
           };
         },
         opensPage: options.open !== false && !json,
-        onReady: (node, _end, places) => {
-          onReady(node, json, options.verbose === true, places);
+        onReady: (node, _end, places, follow) => {
+          onReady(node, json, options.verbose === true, places, follow);
           if (served === undefined || source === null) return;
           const compared = { source, keys: options.keys, organized: served, overrides: overridesOf(options) };
           void tellChanges(node, compared, json);
@@ -256,7 +257,13 @@ function overridesOf({
   };
 }
 
-function onReady(node: RunningNode, json: boolean, verbose: boolean, { page, api, guests }: Served): void {
+function onReady(
+  node: RunningNode,
+  json: boolean,
+  verbose: boolean,
+  { page, api, guests }: Served,
+  follow: Follow,
+): void {
   const manifest = node.organized && openManifest(fastVerifier, node.contest, node.organized.manifest);
   const invite = inviteOf(node);
   if (json) {
@@ -271,7 +278,7 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, { page, api
       api,
       guests,
     });
-    node.subscribe((notice) => printJson({ at: Date.now(), ...notice }));
+    follow((notice) => printJson({ at: Date.now(), ...notice }));
     return;
   }
   print(styled("bold", manifest?.name ?? "contest"));
@@ -294,6 +301,7 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, { page, api
       return ORGANIZING.has(notice.type) ? noticeLine(notice as Parameters<typeof noticeLine>[0], names) : undefined;
     },
   });
+  follow((notice) => window.hear(notice));
   if (manifest?.startsAt === null && node.status().phase !== "running" && node.status().phase !== "ended")
     window.say("Start it when everybody is there: dikast open\n");
 }

@@ -16,6 +16,7 @@ import { type Log, openLog, openSandbox, type RunningNode, startNode } from "../
 import { type Lock, lockDirectory, openStore, type Store } from "../../src/node/store/index.ts";
 import type { ToolsServer } from "../../src/tools/index.ts";
 import type { Guests, Helpers, PageServer } from "../../src/web/index.ts";
+import { type Follow, keepNotices } from "./follow.ts";
 import { reportError } from "./output.ts";
 import { startTelling } from "./nearby.ts";
 import type { ToolsOptions } from "./tools.ts";
@@ -59,7 +60,7 @@ export interface DaemonOptions {
   /** Decides what to take part in; the data directory is locked and the key is there. */
   readonly prepare: (context: DaemonContext) => Promise<Prepared>;
   /** `end` stops the node: with an error it becomes the command's failure. */
-  readonly onReady: (node: RunningNode, end: (reason: unknown) => void, served: Served) => void;
+  readonly onReady: (node: RunningNode, end: (reason: unknown) => void, served: Served, follow: Follow) => void;
   /** Whether the page may be opened in the browser of a person who sits here. */
   readonly opensPage?: boolean;
   /** Ends when standard input does: the parent has died or wants it to stop. */
@@ -153,6 +154,7 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
     sandbox,
     onFatal: (error) => end(error instanceof Error ? error : new Error(String(error))),
   });
+  const { follow, forget } = keepNotices(parts.node);
   parts.api = await serveApi({
     node: parts.node,
     dataDirectory: settings.dataDirectory,
@@ -173,7 +175,7 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
     parts.helpers = await Helpers.open({ node: parts.guests, directory, client: pageClient() });
     parts.page.setBackend(parts.helpers);
   }
-  await keepMembership(parts, parts.node, settings, prepared);
+  await keepMembership(parts, parts.node, settings, prepared, follow);
   const { api } = settings;
   if (api !== "off")
     parts.tools = await openTools({ node: parts.node, service: parts.api.service, at: api, root, logger });
@@ -184,11 +186,13 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
   }
   parts.telling = await startTelling(parts.node, settings, logger);
   logger.info({ cpuMs: cpuMs() }, "the node is up");
-  options.onReady(parts.node, end, {
+  const served = {
     page: parts.page?.addressWithToken ?? null,
     api: parts.tools?.url ?? null,
     guests: parts.guests?.addresses ?? [],
-  });
+  };
+  options.onReady(parts.node, end, served, follow);
+  forget();
 }
 
 /** Loaded where somebody asks for it. */
@@ -201,20 +205,26 @@ async function openTools(options: ToolsOptions): Promise<ToolsServer> {
 const MISTYPED: ReadonlySet<string> = new Set(["wrong-token", "expired"]);
 
 /** Saved at once, so that a machine that loses power goes on; and again with the contest's name when a sage has told it. */
-async function keepMembership(parts: Parts, node: RunningNode, settings: Settings, prepared: Prepared): Promise<void> {
+async function keepMembership(
+  parts: Parts,
+  node: RunningNode,
+  settings: Settings,
+  prepared: Prepared,
+  follow: Follow,
+): Promise<void> {
   const save = async (): Promise<void> => {
     const name = node.manifest()?.name ?? null;
     parts.isKept ||= name !== null;
     const displayName = settings.name === "" ? null : settings.name;
     await saveMembership(settings.dataDirectory, { ...prepared, name, displayName, usedAt: Date.now() });
   };
-  node.subscribe((notice) => {
+  await save();
+  follow((notice) => {
     if (notice.type === "contest-known") void save().catch(() => undefined);
     // A rejected participant comes back with the same key.
     if (notice.type === "registration-rejected")
       parts.isKept ||= !MISTYPED.has((notice as { readonly code?: string }).code ?? "");
   });
-  await save();
 }
 
 /** The page is there before the node is; a node without a page does not load it. */

@@ -7,6 +7,7 @@ import { pathToFileURL } from "node:url";
 import { run, type Running, start } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
+import { changedInvite } from "../support/invites.ts";
 import { PACKAGE, writeTree } from "../support/trees.ts";
 
 const FAKE = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" };
@@ -233,12 +234,17 @@ test("joining: what people do wrong: one sentence with the way out, exit code 1,
   };
   await fails(
     "wrong token",
-    invite.replace(/token=.*/, "token=nope"),
+    changedInvite(invite, { token: "nope" }),
     "DIKAST_REJECTED_WRONG_TOKEN",
     /ask the organizer for the invite/,
   );
   await fails("name taken", invite, "DIKAST_REJECTED_NAME_TAKEN", /choose another one with --name/, { name: "ＡＤＡ" });
-  await fails("newer version", invite.replace("v=1", "v=2"), "DIKAST_BAD_INVITE", /this invite is of version 2/);
+  await fails(
+    "newer version",
+    changedInvite(invite, { protocol: 99 }),
+    "DIKAST_BAD_INVITE",
+    /this invite is of version 99/,
+  );
   const environment = { NODE_OPTIONS: `--import ${pathToFileURL(clock).href}` };
   await fails("clock off", invite, "DIKAST_REJECTED_CLOCK", /your clock is 300 s off/, { environment });
   await fails(

@@ -75,7 +75,6 @@ const SUBMISSION = hashOf(new Uint8Array());
 const node: WindowNode = {
   id: ME,
   status: () => assert.fail(),
-  subscribe: () => () => undefined,
   problems: () => [{ id: "sum", label: "A", name: "Sum" }] as unknown as ReturnType<WindowNode["problems"]>,
   command: ({ type }, reply) => {
     if (type === "peers") reply({ type: "peers", peers: [{ peer: BOB, displayName: "Bob" }] }, true);

@@ -32,7 +32,6 @@ export class Window {
   constructor(options: WindowOptions) {
     this.#options = options;
     this.#names = new NodeNames(options.node);
-    options.node.subscribe((notice) => this.#hear(notice));
     this.#look();
     setInterval(() => this.#look(), LOOK_MS).unref();
   }
@@ -42,7 +41,7 @@ export class Window {
     print(text);
   }
 
-  #hear(notice: NodeNotice): void {
+  hear(notice: NodeNotice): void {
     const { node, verbose, line, isSilent } = this.#options;
     this.#names.hear(notice);
     if (isSilent?.(notice) === true) return;

@@ -4,7 +4,7 @@ import type { NodeId } from "../../../src/model/index.ts";
 import type { NodeNotice, RunningNode } from "../../../src/node/runtime/index.ts";
 import { type NoticeNames, plainNames } from "../notices.ts";
 
-export type WindowNode = Pick<RunningNode, "id" | "command" | "subscribe" | "problems" | "status">;
+export type WindowNode = Pick<RunningNode, "id" | "command" | "problems" | "status">;
 
 /** One answer of the node's machine; undefined: it has too much to do. */
 export async function askNode<T>(node: WindowNode, body: { readonly type: string }): Promise<T | undefined> {

@@ -1,0 +1,26 @@
+/** A sage may answer before the page and the API are up, and so before the command listens. */
+import type { NodeNotice, RunningNode } from "../../src/node/runtime/index.ts";
+
+/** Subscribes to a node's notices, beginning with those that came while it started. */
+export type Follow = (listener: (notice: NodeNotice) => void) => void;
+
+/** What concerns joining comes first; the rest of a long log that is fetched meanwhile need not be told. */
+const MISSED_MAX = 10_000;
+
+/** Keeps notices until `forget` is called. */
+export function keepNotices(node: RunningNode): { readonly follow: Follow; readonly forget: () => void } {
+  const missed: NodeNotice[] = [];
+  const unsubscribe = node.subscribe((notice) => {
+    if (missed.length < MISSED_MAX) missed.push(notice);
+  });
+  return {
+    follow(listener) {
+      for (const notice of missed) listener(notice);
+      node.subscribe(listener);
+    },
+    forget() {
+      unsubscribe();
+      missed.length = 0;
+    },
+  };
+}
