@@ -1,6 +1,6 @@
 /**
  * How the engine compiles an interpreter. The run processes make every function optimal at its first call, which suits a
- * contestant's module; an interpreter has thousands of functions, of which a program uses few for long, so it starts
+ * contestant's long run; an interpreter has thousands of functions, of which a program uses few for long, so it starts
  * with quick code and optimizes what is used. None of this changes a result.
  */
 import { setFlagsFromString } from "node:v8";
