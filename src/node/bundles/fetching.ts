@@ -4,8 +4,8 @@
  */
 import type { Connection, Stream } from "@libp2p/interface";
 import { setTimeout as delay } from "node:timers/promises";
-import { lpStream } from "@libp2p/utils";
 import { codec, type Hash, type NodeId } from "../../model/index.ts";
+import { type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS } from "../network/limits.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
@@ -245,14 +245,14 @@ function isDiskFault(error: unknown): error is Error {
 /** One stream to one peer: a question, an answer, its chunks. */
 class Source {
   readonly #stream: Stream;
-  readonly #frames: ReturnType<typeof lpStream>;
+  readonly #frames: Frames;
   readonly #signal: AbortSignal;
 
   private constructor(stream: Stream, signal: AbortSignal) {
     this.#stream = stream;
     this.#signal = signal;
     const largest = Math.max(ANSWER_BYTES_MAX, BUNDLE_CHUNK_BYTES);
-    this.#frames = lpStream(stream, { maxDataLength: largest, maxBufferSize: 8 * largest });
+    this.#frames = framesOf(stream, { maxDataLength: largest, maxBufferSize: 8 * largest });
   }
 
   static async open(peer: NodeId, { host, signal }: FetchOptions): Promise<Source> {

@@ -1,7 +1,7 @@
 /** How much a peer has of bundles: what it answers to those who fetch, without fetching. */
 import type { Stream } from "@libp2p/interface";
-import { lpStream } from "@libp2p/utils";
 import { codec, type Hash, type NodeId } from "../../model/index.ts";
+import { framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_READ_TIMEOUT_MS } from "../network/limits.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
@@ -19,7 +19,7 @@ export async function askForHolding(
   try {
     const signal = AbortSignal.timeout(BUNDLE_READ_TIMEOUT_MS);
     stream = await connection.newStream(BUNDLE_PROTOCOL, { signal, runOnLimitedConnection: true });
-    const frames = lpStream(stream, { maxDataLength: ANSWER_BYTES_MAX });
+    const frames = framesOf(stream, { maxDataLength: ANSWER_BYTES_MAX });
     const counts: number[] = [];
     for (const bundle of bundles) {
       await frames.write(codec.encode(question, { bundle, index: false, wanted: [], insist: false }), { signal });

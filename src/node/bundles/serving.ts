@@ -4,8 +4,8 @@
  * left to those who got it, so that a hundred peers cost a sage little more than one.
  */
 import type { Connection, Stream } from "@libp2p/interface";
-import { lpStream } from "@libp2p/utils";
 import { codec, type Hash } from "../../model/index.ts";
+import { type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
 import type { BundleFiles, Holding } from "./bundle-files.ts";
@@ -55,7 +55,7 @@ class Serving {
   }
 
   async serve(stream: Stream, _connection: Connection): Promise<void> {
-    const frames = lpStream(stream, { maxDataLength: QUESTION_BYTES_MAX });
+    const frames = framesOf(stream, { maxDataLength: QUESTION_BYTES_MAX });
     try {
       for (;;) {
         const frame = await frames.read({ signal: AbortSignal.timeout(IDLE_MS_MAX) });
@@ -70,11 +70,7 @@ class Serving {
     }
   }
 
-  async #answer(
-    frames: ReturnType<typeof lpStream>,
-    asked: codec.ShapeOf<typeof question>,
-    holding: Holding | undefined,
-  ): Promise<void> {
+  async #answer(frames: Frames, asked: codec.ShapeOf<typeof question>, holding: Holding | undefined): Promise<void> {
     if (holding === undefined) {
       const nothing = { index: new Uint8Array(), have: new Uint8Array(), chunks: [] };
       return await frames.write(codec.encode(answer, nothing), limited());

@@ -3,8 +3,8 @@
  * length-prefixed. The other direction is the peer's own stream.
  */
 import type { Stream } from "@libp2p/interface";
-import { lpStream } from "@libp2p/utils";
 import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../model/index.ts";
+import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import {
   FRAME_BYTES_MAX,
@@ -162,7 +162,7 @@ export class DirectMessages {
 
   async #read(stream: Stream, from: NodeId | undefined): Promise<void> {
     if (from === undefined) return stream.abort(new Error("not a node of this protocol"));
-    const frames = lpStream(stream, { maxDataLength: FRAME_BYTES_MAX, maxBufferSize: STREAM_READ_BUFFER_BYTES_MAX });
+    const frames = framesOf(stream, { maxDataLength: FRAME_BYTES_MAX, maxBufferSize: STREAM_READ_BUFFER_BYTES_MAX });
     try {
       while (!this.#stopped) {
         const frame = await frames.read();

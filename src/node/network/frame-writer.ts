@@ -4,19 +4,19 @@
  * that overflows: so this waits until there is room.
  */
 import type { Stream } from "@libp2p/interface";
-import { lpStream } from "@libp2p/utils";
+import { type Frames, framesOf } from "./frames.ts";
 import { FRAME_BYTES_MAX, STREAM_WRITE_BUFFER_BYTES_MAX, WRITE_STALL_MS_MAX } from "./limits.ts";
 import type { Waiting } from "./outbox.ts";
 
 export class FrameWriter {
   readonly #stream: Stream;
-  readonly #frames: ReturnType<typeof lpStream>;
+  readonly #frames: Frames;
   /** Handed to the stream since its buffer was last seen empty. */
   #unsent: Waiting[] = [];
 
   constructor(stream: Stream) {
     this.#stream = stream;
-    this.#frames = lpStream(stream, { maxDataLength: FRAME_BYTES_MAX });
+    this.#frames = framesOf(stream, { maxDataLength: FRAME_BYTES_MAX });
   }
 
   get isOpen(): boolean {

@@ -4,8 +4,8 @@
  * the node that is dialled proves its identity.
  */
 import type { Connection, Stream } from "@libp2p/interface";
-import { lpStream } from "@libp2p/utils";
 import { codec, type NodeId } from "../../model/index.ts";
+import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import { ADDRESS_CHARACTERS_MAX, ADDRESSES_PER_PEER_MAX, PEERS_TOLD_MAX } from "./limits.ts";
 import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
@@ -29,7 +29,7 @@ export async function answerPeerRequests(
   const answer = async (stream: Stream, connection: Connection): Promise<void> => {
     try {
       const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
-      const frames = lpStream(stream, { maxDataLength: ASK_BYTES_MAX });
+      const frames = framesOf(stream, { maxDataLength: ASK_BYTES_MAX });
       const question = codec.decode(addressList, (await frames.read({ signal })).subarray(), ASK_BYTES_MAX);
       const asker = nodeIdOf(connection.remotePeer);
       if (asker === undefined || question === undefined) throw new Error("malformed question");
@@ -55,7 +55,7 @@ export async function askForPeers(host: Host, peer: NodeId, own: readonly string
   let stream: Stream | undefined;
   try {
     stream = await connection.newStream(PEERS_PROTOCOL, { signal, runOnLimitedConnection: true });
-    const frames = lpStream(stream, { maxDataLength: ANSWER_BYTES_MAX });
+    const frames = framesOf(stream, { maxDataLength: ANSWER_BYTES_MAX });
     const usable = own.filter((address) => address.length <= ADDRESS_CHARACTERS_MAX);
     await frames.write(codec.encode(addressList, usable.slice(0, ADDRESSES_PER_PEER_MAX)), { signal });
     const answer = await frames.read({ signal });

@@ -4,9 +4,9 @@
  * be the one that the question came from.
  */
 import type { Connection, Stream } from "@libp2p/interface";
-import { lpStream } from "@libp2p/utils";
 import { multiaddr } from "@multiformats/multiaddr";
 import { codec, type NodeId } from "../../model/index.ts";
+import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import { peerIdOf } from "./peer-ids.ts";
 
@@ -33,7 +33,7 @@ export async function answerReachability(host: Host): Promise<void> {
   const reply = async (stream: Stream, connection: Connection): Promise<void> => {
     try {
       const signal = AbortSignal.timeout(TIMEOUT_MS);
-      const frames = lpStream(stream, { maxDataLength: BYTES_MAX });
+      const frames = framesOf(stream, { maxDataLength: BYTES_MAX });
       const ports = codec.decode(question, (await frames.read({ signal })).subarray(), BYTES_MAX);
       const asker = connection.remotePeer.toString();
       const ip = ipOf(connection.remoteAddr.toString());
@@ -83,7 +83,7 @@ export async function askReachability(
   try {
     const signal = AbortSignal.timeout(TIMEOUT_MS);
     stream = await connection.newStream(REACH_PROTOCOL, { signal });
-    const frames = lpStream(stream, { maxDataLength: BYTES_MAX });
+    const frames = framesOf(stream, { maxDataLength: BYTES_MAX });
     await frames.write(codec.encode(question, [...new Set(ports)].slice(0, PORTS_MAX)), { signal });
     return codec.decode(answer, (await frames.read({ signal })).subarray(), BYTES_MAX);
   } catch {

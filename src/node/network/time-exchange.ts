@@ -1,7 +1,7 @@
 /** What time is it at a peer (`/dikast/time/1`): for telling people that their clock is off. The answer is eight bytes, milliseconds since 1970. */
 import type { Stream } from "@libp2p/interface";
-import { lpStream } from "@libp2p/utils";
 import type { NodeId } from "../../model/index.ts";
+import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import { peerIdOf } from "./peer-ids.ts";
 
@@ -14,7 +14,7 @@ export async function tellTime(host: Host, now: () => number = Date.now): Promis
   const answer = async (stream: Stream): Promise<void> => {
     try {
       const signal = AbortSignal.timeout(TIMEOUT_MS);
-      const frames = lpStream(stream, { maxDataLength: QUESTION.length });
+      const frames = framesOf(stream, { maxDataLength: QUESTION.length });
       await frames.read({ signal });
       const bytes = new Uint8Array(ANSWER_BYTES);
       new DataView(bytes.buffer).setBigUint64(0, BigInt(Math.round(now())));
@@ -46,7 +46,7 @@ export async function readClockOf(host: Host, peer: NodeId): Promise<ClockReadin
   try {
     const signal = AbortSignal.timeout(TIMEOUT_MS);
     stream = await connection.newStream(TIME_PROTOCOL, { signal, runOnLimitedConnection: true });
-    const frames = lpStream(stream, { maxDataLength: ANSWER_BYTES });
+    const frames = framesOf(stream, { maxDataLength: ANSWER_BYTES });
     const askedMs = performance.now();
     await frames.write(QUESTION, { signal });
     const frame = (await frames.read({ signal })).subarray();

@@ -1,6 +1,5 @@
 /** `/dikast/sage/1`: one question and one answer a stream. Noise proves who asks; only holders of a seat are told secrets. */
 import type { Connection, Stream } from "@libp2p/interface";
-import { lpStream } from "@libp2p/utils";
 import {
   AUTHORITIES_MAX,
   codec,
@@ -13,6 +12,7 @@ import {
   signedMessage,
 } from "../../model/index.ts";
 import { type Desk, DESK_BYTES_MAX, type DeskEntry, deskShape } from "../desk/desk.ts";
+import { framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { nodeIdOf, peerIdOf } from "../network/peer-ids.ts";
 
@@ -75,7 +75,7 @@ export async function serveSages(host: Host, contest: ContestId, source: SageSou
   const answer = async (stream: Stream, connection: Connection): Promise<void> => {
     try {
       const signal = AbortSignal.timeout(TIMEOUT_MS);
-      const frames = lpStream(stream, { maxDataLength: QUESTION_BYTES_MAX });
+      const frames = framesOf(stream, { maxDataLength: QUESTION_BYTES_MAX });
       const asked = codec.decode(question, (await frames.read({ signal })).subarray(), QUESTION_BYTES_MAX);
       const asker = nodeIdOf(connection.remotePeer);
       if (asked?.contest !== contest || asker === undefined) throw new Error("malformed question");
@@ -170,7 +170,7 @@ async function ask<T>(
   try {
     const signal = AbortSignal.timeout(TIMEOUT_MS);
     stream = await connection.newStream(SAGE_PROTOCOL, { signal, runOnLimitedConnection: true });
-    const frames = lpStream(stream, { maxDataLength: bytesMax });
+    const frames = framesOf(stream, { maxDataLength: bytesMax });
     await frames.write(codec.encode(question, { contest, ask: what }), { signal });
     return codec.decode(shape, (await frames.read({ signal })).subarray(), bytesMax);
   } catch {

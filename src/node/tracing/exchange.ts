@@ -1,7 +1,7 @@
 /** `/dikast/trace/1`: when did this submission come by? One question and one answer a stream. Noise proves who asks. */
 import type { Connection, Stream } from "@libp2p/interface";
-import { lpStream } from "@libp2p/utils";
 import { codec, type ContestId, type Hash, type NodeId } from "../../model/index.ts";
+import { framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { nodeIdOf, peerIdOf } from "../network/peer-ids.ts";
 import { type Step, STEPS, STEPS_MAX } from "./steps.ts";
@@ -30,7 +30,7 @@ export async function tellSteps(
   const answer = async (stream: Stream, connection: Connection): Promise<void> => {
     try {
       const signal = AbortSignal.timeout(TIMEOUT_MS);
-      const frames = lpStream(stream, { maxDataLength: QUESTION_BYTES_MAX });
+      const frames = framesOf(stream, { maxDataLength: QUESTION_BYTES_MAX });
       const asked = codec.decode(question, (await frames.read({ signal })).subarray(), QUESTION_BYTES_MAX);
       const asker = nodeIdOf(connection.remotePeer);
       if (asked?.contest !== contest || asker === undefined) throw new Error("malformed question");
@@ -59,7 +59,7 @@ export async function askForSteps(
   try {
     const signal = AbortSignal.timeout(TIMEOUT_MS);
     stream = await host.dialProtocol(peerIdOf(peer), TRACE_PROTOCOL, { signal, runOnLimitedConnection: true });
-    const frames = lpStream(stream, { maxDataLength: ANSWER_BYTES_MAX });
+    const frames = framesOf(stream, { maxDataLength: ANSWER_BYTES_MAX });
     await frames.write(codec.encode(question, { contest, submission }), { signal });
     return codec.decode(answerShape, (await frames.read({ signal })).subarray(), ANSWER_BYTES_MAX);
   } catch {

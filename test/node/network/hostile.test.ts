@@ -68,6 +68,27 @@ test("network: a frame that says it is larger than allowed: the stream is cut be
   assert.equal(good.network.counters().malformed, 1);
 });
 
+test("network: a frame's length that never ends: the stream is cut", async (context) => {
+  const [good, evil] = [await started(context, "victim 4"), await started(context, "evil 4")];
+  const stream = await rawStream(evil, good);
+  stream.send(new Uint8Array(64).fill(0x80));
+  await eventually("cut", () => stream.status !== "open");
+  assert.equal(good.network.counters().malformed, 1);
+});
+
+test("network: short and long frames whose lengths arrive byte by byte: all are read", async (context) => {
+  const [reader, writer] = [await started(context, "patient"), await started(context, "halting")];
+  const stream = await rawStream(writer, reader);
+  const texts = [0, 200, 20_000].map((length) => "x".repeat(length));
+  for (const text of texts) {
+    const frame = encodeMessage(messageOf(writer, text));
+    for (let rest = frame.length; rest > 0; rest >>= 7) stream.send(Uint8Array.of(rest > 0x7f ? rest | 0x80 : rest));
+    stream.send(frame);
+  }
+  await eventually("all have arrived", () => reader.recorder.messages.length === texts.length);
+  assert.deepEqual(reader.recorder.messages.map(textOf), texts);
+});
+
 test("network: garbage in gossip: rejected, not handed on, the handler is not asked", async (context) => {
   const [good, evil] = [await started(context, "victim 3"), await started(context, "evil 3")];
   evil.network.remember(good.network.id, good.network.addresses(), true);

@@ -1,0 +1,33 @@
+/** Frames on a stream: each is its length as a varint, then as many bytes. */
+import type { Stream } from "@libp2p/interface";
+import { InvalidDataLengthLengthError, type LengthPrefixedStream, lpStream } from "@libp2p/utils";
+
+export type Frames = LengthPrefixedStream<Stream>;
+
+export interface FrameLimits {
+  /** Of one frame, in bytes. */
+  readonly maxDataLength: number;
+  /** Bytes that may wait unread. */
+  readonly maxBufferSize?: number;
+}
+
+/** Enough for 32 GiB. */
+const LENGTH_BYTES_MAX = 5;
+/** Asks libp2p for another byte. Made once: nearly every frame needs it, and a stack trace is dear. */
+const INCOMPLETE = new RangeError("the frame's length is not complete");
+
+export function framesOf(stream: Stream, limits: FrameLimits): Frames {
+  return lpStream(stream, { ...limits, lengthDecoder: decodeLength });
+}
+
+/** With libp2p's own decoder, a length that never ends is read and kept without bound. */
+function decodeLength(bytes: { readonly byteLength: number; get(index: number): number }): number {
+  let length = 0;
+  for (let index = 0; index < LENGTH_BYTES_MAX; index += 1) {
+    if (index === bytes.byteLength) throw INCOMPLETE;
+    const byte = bytes.get(index);
+    length += (byte & 0x7f) * 2 ** (7 * index);
+    if (byte < 0x80) return length;
+  }
+  throw new InvalidDataLengthLengthError(`a frame's length has more than ${LENGTH_BYTES_MAX} bytes`);
+}
