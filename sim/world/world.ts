@@ -12,6 +12,7 @@ import { hashText, Randomness } from "../engine/random.ts";
 import { fingerprint, TraceHash } from "../engine/trace.ts";
 import { TimingWheel } from "../engine/wheel.ts";
 import { type ClockOptions, PERFECT_CLOCK, VirtualClock } from "./clock.ts";
+import { Connections } from "./connections.ts";
 import { type DiskOptions, INSTANT_DISK, VirtualDisk } from "./disk.ts";
 import { type EvaluatorModel, NO_EVALUATOR } from "./evaluator.ts";
 import {
@@ -50,11 +51,6 @@ export interface Observer {
   readonly noticed?: (host: Host, notice: { readonly type: string }) => void;
   readonly crashed?: (host: Host) => void;
 }
-
-/** Peers hear so soon that a process died. */
-const RESET_MICROS = 1_000;
-/** A started node has dialled its neighbours within this time. */
-const RECONNECT_MICROS = 20_000;
 
 /** All have the same fields in the same order: the loop that serves them meets one form of object. */
 interface ActionOf<Type extends string, Item> {
@@ -109,8 +105,7 @@ export class World implements HostWorld {
   readonly #up: Uint8Array;
   readonly #overlay: readonly Int32Array[];
   readonly #gossip: GossipTable;
-  /** Pairs a < b that are connected, as a · nodes + b. */
-  readonly #connected = new Set<number>();
+  readonly #connections: Connections;
   readonly #linkRandom;
   readonly #replies = new Map<string, (body: unknown, final: boolean) => void>();
   #requests = 0;
@@ -122,6 +117,7 @@ export class World implements HostWorld {
     this.#overlay = drawOverlay(nodes, options.degree ?? 8, this.randomness.stream(-1, "overlay"));
     this.#gossip = new GossipTable(nodes);
     this.#linkRandom = this.randomness.stream(-1, "links");
+    this.#connections = new Connections(this, this.#overlay, this.#linkRandom);
     const common = options.commonPrefixes === undefined ? undefined : new CommonRecords(options.commonPrefixes);
     this.hosts = blueprints.map(
       (blueprint, node) =>
@@ -183,7 +179,7 @@ export class World implements HostWorld {
     this.trace.add(hashText("start") ^ node);
     this.#up[node] = 1;
     host.start();
-    this.#checkLinksOf(node, RECONNECT_MICROS);
+    this.#connections.started(node);
   }
 
   crash(node: number, disk: "keep" | "wipe" = "keep"): void {
@@ -194,14 +190,7 @@ export class World implements HostWorld {
     host.crash();
     if (disk === "wipe") host.disk.wipe();
     this.network.forget(node);
-    for (const peer of this.#overlay[node] as Int32Array) {
-      if (!this.#connected.delete(this.#pair(node, peer))) continue;
-      const other = this.#host(peer);
-      // The kernel resets the connections of a dead process at once; a fast restart connects only afterwards.
-      this.after(RESET_MICROS, () => {
-        other.handle(() => ({ type: "peer-disconnected", at: other.clock.read(this.now), peer: host.id }));
-      });
-    }
+    this.#connections.crashed(node);
     for (const observer of this.observers) observer.crashed?.(host);
   }
 
@@ -218,9 +207,7 @@ export class World implements HostWorld {
 
   /** Cuts or heals changed: connections notice after a while. */
   linksChanged(): void {
-    for (let node = 0; node < this.hosts.length; node += 1) {
-      this.#checkLinksOf(node, this.network.options.detectionMicros, true);
-    }
+    this.#connections.cutsChanged();
   }
 
   /** Asks a node's own machine; `onReply` hears every answer. */
@@ -358,35 +345,6 @@ export class World implements HostWorld {
     const host = this.#host(node);
     if (host.status === "down" || this.network.blocked(from, host.index) || !markSeen(record, host.index)) return;
     host.receive(this.#ids[from] as NodeId, "gossip", record.message, { record, from });
-  }
-
-  #checkLinksOf(node: number, delayMicros: number, onlyAbove = false): void {
-    for (const peer of this.#overlay[node] as Int32Array) {
-      if (onlyAbove && peer < node) continue;
-      const delay = RESET_MICROS + 1 + Math.ceil(delayMicros * this.#linkRandom.fraction());
-      this.after(delay, () => this.#checkLink(node, peer));
-    }
-  }
-
-  #pair(a: number, b: number): number {
-    return Math.min(a, b) * this.hosts.length + Math.max(a, b);
-  }
-
-  /** Brings the two ends' knowledge of their connection up to the truth; harmless when nothing changed. */
-  #checkLink(a: number, b: number): void {
-    const key = this.#pair(a, b);
-    const first = this.#host(a);
-    const second = this.#host(b);
-    const alive = first.status !== "down" && second.status !== "down" && !this.network.severed(a, b);
-    if (alive === this.#connected.has(key)) return;
-    if (alive) this.#connected.add(key);
-    else {
-      this.#connected.delete(key);
-      this.network.disconnect(a, b);
-    }
-    const type = alive ? "peer-connected" : "peer-disconnected";
-    first.handle(() => ({ type, at: first.clock.read(this.now), peer: second.id }));
-    second.handle(() => ({ type, at: second.clock.read(this.now), peer: first.id }));
   }
 }
 
