@@ -385,8 +385,8 @@ mine:
   required: [WA]
 mine/odd.py:
   sample: { permitted: [AC] }
-  "secret/*{1,3}": { permitted: [AC], message: fine }
-  secret/2: { required: [WA] }
+  "secret/*{1,3}": { permitted: [AC] }
+  secret/2: { required: [WA], message: "77" }
 slow:
   permitted: [AC, WA, TLE]
   required: [TLE]
