@@ -96,9 +96,9 @@ export class InterpreterBench {
   }
 
   /** @param expected what a native run wrote. @throws when the output differs from it, or one run from another. */
-  async measure(name: string, file: string, expected: Buffer): Promise<Measured> {
+  async measure(name: string, file: string, expected: Buffer, stdin = stdinOf(name)): Promise<Measured> {
     const { language } = this.#hello;
-    const job = { language, name, source: readFileSync(file, "utf8"), stdin: stdinOf(name), times: this.#rounds };
+    const job = { language, name, source: readFileSync(file, "utf8"), stdin, times: this.#rounds };
     const { runs } = await this.#metered.run(job);
     const unmetered = await this.#plain.run(job);
     const [first] = runs;
