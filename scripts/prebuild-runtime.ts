@@ -1,6 +1,6 @@
 /**
  * Makes what the repository ships of the C++ compiler's own parts (`sandbox/wasm/clang/prebuilt`): the runtime's objects, and where the
- * compiler is counted. To be run after every change of `sandbox/wasm/clang/{include,runtime}`, of the compiler's flags or its version.
+ * compiler is counted and paused. To be run after every change of `sandbox/wasm/clang/{include,runtime}`, of the compiler's flags or its version.
  * Takes about a minute.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -22,11 +22,11 @@ if (isMainThread) {
 } else {
   const cacheDirectory = mkdtempSync(path.join(tmpdir(), "dikast-prebuild-"));
   try {
-    const { profile, objects } = buildRuntime(cacheDirectory);
+    const { profile, objects, calls } = buildRuntime(cacheDirectory);
     const packed = packRuntime(profile, objects);
     mkdirSync(path.dirname(PREBUILT_PATH), { recursive: true });
     writeFileSync(PREBUILT_PATH, packed);
-    shipSites(cacheDirectory);
+    shipSites(cacheDirectory, calls);
     console.log(`${path.relative(process.cwd(), PREBUILT_PATH)}: ${objects.size} objects, ${packed.length} bytes`);
   } finally {
     rmSync(cacheDirectory, { recursive: true, force: true });

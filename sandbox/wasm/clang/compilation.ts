@@ -79,7 +79,7 @@ function compileAllC(session: Session, sources: readonly SourceFile[]): CompileO
   const needs = needsOf(sources);
   const logs: Uint8Array[] = [];
   for (const unit of units) {
-    const outcome = compileUnitC(session, unit, needs, sources.length === 1);
+    const outcome = compileUnitC(session, unit, needs);
     logs.push(outcome.bytes);
     if (!outcome.ok) return { type: "rejected", log: readableLog(Buffer.concat(logs)) };
   }
@@ -92,7 +92,7 @@ function compileAllCpp(session: Session, sources: readonly SourceFile[]): Compil
   const needs = needsOf(sources);
   const logs: Uint8Array[] = [];
   for (const unit of units) {
-    const log = compileUnit(session, unit, needs, sources.length === 1);
+    const log = compileUnit(session, unit, needs);
     logs.push(log.bytes);
     if (!log.ok) return { type: "rejected", log: readableLog(Buffer.concat(logs)) };
   }

@@ -74,6 +74,8 @@ const OLD_C = ["implicit-function-declaration", "implicit-int", "int-conversion"
  * all of them, only to find whether the array can be initialized without running code.
  */
 const EVALUATION_STEPS = 10_000;
+/** For the first attempt (`head-start.ts`): each element of such an array is a step, and with 10,000 they take half a second. */
+const EVALUATION_STEPS_FEW = 1_000;
 /** For programs that really compute something when they are compiled. */
 const EVALUATION_STEPS_MANY = 10_000_000;
 
@@ -173,6 +175,12 @@ export function compileCpp(source: string, object: string, mode: CppMode): strin
     "c++",
     source,
   ];
+}
+
+/** For the run that is paused before the source: it writes into the object itself, which can then be another file each time. */
+export function compileAhead(source: string, object: string, precompiled: string): string[] {
+  const usual = compileCpp(source, object, { standard: CPP_STANDARD, precompiled, catches: false });
+  return [...usual, "-fno-temp-file", `-fconstexpr-steps=${EVALUATION_STEPS_FEW}`];
 }
 
 /** The same, up to LLVM's own language as text: for what can be told of a source whose object cannot be made. */

@@ -1,4 +1,4 @@
-/** What `@yowasp/clang` and this folder ship: the compiler, headers, libraries, runtimes. Read at most once per process. */
+/** What `@yowasp/clang` and this folder ship: the compiler, headers, libraries, runtimes. */
 import { createHash } from "node:crypto";
 import { globSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
@@ -9,7 +9,7 @@ import { addSharedFile, type DirectoryNode, sharedDirectory } from "./filesystem
 import { tarFiles } from "./tar.ts";
 
 export interface Installation {
-  /** The compiler's own module, as shipped. */
+  /** The compiler's own module, as shipped; read each time, for its 75 MB. */
   readonly llvm: Uint8Array;
   readonly llvmHash: string;
   readonly resourcesHash: string;
@@ -33,11 +33,10 @@ export function openInstallation(cache: DiskCache): Installation {
   const llvm = path.join(shipped, "llvm.core.wasm");
   const resources = path.join(shipped, "llvm-resources.tar");
   const own = { include: ownFiles("include"), runtime: ownFiles("runtime") };
-  let module: Uint8Array | undefined;
   let tree: DirectoryNode | undefined;
   return {
     get llvm() {
-      return (module ??= readFileSync(llvm));
+      return readFileSync(llvm);
     },
     get usr() {
       return (tree ??= treeOf(readFileSync(resources), own.include));

@@ -2,16 +2,19 @@
  * Runs the tools of the LLVM module (clang, wasm-ld), each run in an instance as good as new over a tree in memory. Synchronous: a run blocks its thread until it ends or its budget of steps does.
  */
 import { createHash } from "node:crypto";
-import type { RunFiles } from "./filesystem.ts";
+import { SandboxError } from "../../sandbox.ts";
+import type { FileNode, RunFiles } from "./filesystem.ts";
 import type { Installation } from "./installation.ts";
 import { packedSites, unpackedSites } from "./counting-sites.ts";
 import { instrument, INSTRUMENT_VERSION } from "./instrument.ts";
-import { prebuiltSites } from "./prebuilt.ts";
+import type { PausedRun } from "./paused-run.ts";
+import { prebuiltCalls, prebuiltSites } from "./prebuilt.ts";
+import { type OpenCall, openCalls, resumable } from "./resumable.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import { LearningModule } from "../interpreter/native-code.ts";
 import { dropMemory } from "../interpreter/reclaim.ts";
-import { systemInterface, ToolExit } from "./system-interface.ts";
-import { PAGE_BYTES, ToolInstance } from "./tool-instance.ts";
+import { type SystemInterface, systemInterface, ToolExit } from "./system-interface.ts";
+import { PAGE_BYTES, ToolInstance, type ToolState } from "./tool-instance.ts";
 
 /**
  * After these numbers of compiles V8's machine code is kept: it optimizes what is often called, and ordinary programs reach
@@ -50,22 +53,52 @@ export function countedVersion(llvmHash: string): string {
   return createHash("sha256").update(`${llvmHash} ${INSTRUMENT_VERSION}`).digest("hex");
 }
 
+/** A run that comes to open `input`, and has `output` open by then. */
+export interface Opening {
+  readonly args: readonly string[];
+  readonly files: RunFiles;
+  readonly input: FileNode;
+  readonly output: FileNode;
+}
+
+export interface LlvmOptions {
+  /** Of another worker, instead of loading it anew. */
+  readonly module?: WebAssembly.Module | undefined;
+  /** Where runs can be paused; by default as the repository has it. */
+  readonly calls?: readonly OpenCall[];
+}
+
+/** For the toolchain's own sources. */
+export const NO_LIMITS: ToolLimits = { memoryPagesMax: 32_768, stepsMax: 1n << 62n, logBytesMax: 65_536 };
+
 export class Llvm {
+  /** Names the bytes of the module. */
+  readonly version: string;
   readonly #memoryPagesMin: number;
   readonly #learning: LearningModule;
-  #instance: ToolInstance | undefined;
-  /** The last compile's files, and an instance that grew too large. */
+  /** One for new runs, and one for a paused run: neither waits for the other's memory to be set back. */
+  readonly #instances = new Map<ToolState | undefined, ToolInstance>();
+  /** Since the last `tidy`: files that runs wrote, instances that grew too large. */
   #droppedBytes = 0;
 
-  /** @param module of another worker, instead of loading it anew. */
-  constructor({ llvm, llvmHash }: Installation, cache: DiskCache, module?: WebAssembly.Module) {
-    const version = countedVersion(llvmHash);
+  /** @throws SandboxError when the repository's parts are of another version. */
+  constructor({ llvm, llvmHash }: Installation, cache: DiskCache, options: LlvmOptions = {}) {
+    const counted = countedVersion(llvmHash);
     const sites =
-      prebuiltSites(version) ?? cache.readOrMake(`clang-sites-${version.slice(0, 32)}`, () => packedSites(llvm));
+      prebuiltSites(counted) ?? cache.readOrMake(`clang-sites-${counted.slice(0, 32)}`, () => packedSites(llvm));
+    const calls = options.calls ?? prebuiltCalls(counted);
+    if (calls === undefined)
+      throw new SandboxError("DIKAST_SANDBOX_COMPILER", "the compiler is not the one that dikast was made for");
     const { bytes, memoryPagesMin } = instrument(llvm, unpackedSites(sites));
+    this.version = createHash("sha256")
+      .update(JSON.stringify([counted, calls]))
+      .digest("hex");
     this.#memoryPagesMin = memoryPagesMin;
-    const learning = { cache, kind: "clang-code", wireHash: version, keptAfter: KEPT_AFTER };
-    this.#learning = new LearningModule(bytes, learning, module);
+    const learning = { cache, kind: "clang-code", wireHash: this.version, keptAfter: KEPT_AFTER };
+    // Offsets of calls are those of the module as it is counted.
+    this.#learning = new LearningModule(calls.length === 0 ? bytes : resumable(bytes, calls), learning, options.module);
+    // The engine has its own copy; ours go with the first `tidy`.
+    this.#droppedBytes = llvm.length + 2 * bytes.length;
   }
 
   /** Shared with other workers of the process by passing it to them: they share its machine code. */
@@ -80,24 +113,78 @@ export class Llvm {
 
   /**
    * To be called after each compile, when nobody waits: keeps the machine code for later processes while it still gets better,
-   * and makes the memory ready for the next run.
+   * and makes the memories ready for the next runs.
    */
   tidy(): void {
-    this.#learning.learn(this.#instance?.instance);
-    if (this.#instance?.isWorthKeeping === false) {
-      this.#droppedBytes += this.#instance.pages * PAGE_BYTES;
-      this.#instance = undefined;
+    this.#learning.learn(this.#instances.values().next().value?.instance);
+    for (const [origin, used] of this.#instances) {
+      const instance = this.#ready(origin);
+      instance.reset();
+      if (instance === used) continue;
+      this.#droppedBytes += used.pages * PAGE_BYTES;
+      instance.touch();
     }
     dropMemory(this.#droppedBytes);
     this.#droppedBytes = 0;
-    if (this.#instance === undefined) this.#ready().touch();
-    else this.#instance.reset();
   }
 
   /** @param args the tool's name first, as the LLVM multi-call binary expects. */
   run(args: readonly string[], files: RunFiles, limits: ToolLimits): ToolOutcome {
-    const instance = this.#ready();
-    const system = systemInterface(args, files, () => instance.buffer, limits.logBytesMax);
+    const instance = this.#ready(undefined);
+    return this.#finish(
+      instance,
+      systemInterface(args, files, () => instance.buffer, limits.logBytesMax),
+      files,
+      limits,
+    );
+  }
+
+  /** Goes on with a paused run, which finds its input in `files`. What it did before counts against no limit but memory. */
+  resume({ state, outputDescriptor }: PausedRun, files: RunFiles, output: FileNode, limits: ToolLimits): ToolOutcome {
+    const instance = this.#ready(state);
+    const opened = new Map([[outputDescriptor, output]]);
+    const system = systemInterface([], files, () => instance.buffer, limits.logBytesMax, opened);
+    return this.#finish(instance, system, files, limits);
+  }
+
+  /** @throws SandboxError when the run does not come to its input, or has anything to say before. */
+  pause(opening: Opening): PausedRun {
+    // Its memory is larger than other runs need.
+    const instance = new ToolInstance(this.module, this.#memoryPagesMin);
+    const { system, outcome } = this.#open(instance, opening, () => instance.pause());
+    const outputDescriptor = system.descriptorOf(opening.output);
+    if (outputDescriptor === undefined || outcome.end.type !== "exited" || outcome.log.length > 0) {
+      const log = new TextDecoder().decode(outcome.log.subarray(0, 2000));
+      throw new SandboxError("DIKAST_SANDBOX_COMPILER", `cannot pause the compiler: ${outcome.end.type}: ${log}`);
+    }
+    this.#droppedBytes += instance.pages * PAGE_BYTES;
+    return { state: instance.state(), outputDescriptor };
+  }
+
+  /** The calls that are open when the run opens its input. */
+  callsAt(opening: Opening): readonly OpenCall[] {
+    let calls: readonly OpenCall[] | undefined;
+    this.#open(this.#ready(undefined), opening, () => (calls ??= openCalls()));
+    return calls ?? [];
+  }
+
+  #open(
+    instance: ToolInstance,
+    { args, files, input }: Opening,
+    onOpened: () => void,
+  ): { readonly system: SystemInterface; readonly outcome: ToolOutcome } {
+    const system = systemInterface(args, files, () => instance.buffer, NO_LIMITS.logBytesMax);
+    const open = (...operands: never[]): number => {
+      const error = system.imports["path_open"]?.(...operands) ?? 0;
+      if (system.descriptorOf(input) !== undefined) onOpened();
+      return error;
+    };
+    const watched = { ...system, imports: { ...system.imports, path_open: open } };
+    return { system, outcome: this.#finish(instance, watched, files, NO_LIMITS) };
+  }
+
+  #finish(instance: ToolInstance, system: SystemInterface, files: RunFiles, limits: ToolLimits): ToolOutcome {
+    const writtenBefore = files.writtenBytes;
     let end: ToolEnd = { type: "exited", code: 0 };
     try {
       instance.run(system, limits.stepsMax, limits.memoryPagesMax);
@@ -109,12 +196,15 @@ export class Llvm {
       else if (instance.stepsLeft < 0n) end = { type: "steps-exceeded" };
       else end = { type: OUT_OF_MEMORY.test(Buffer.from(system.log()).toString()) ? "memory-exceeded" : "crashed" };
     }
-    this.#droppedBytes = files.writtenBytes;
+    this.#droppedBytes += files.writtenBytes - writtenBefore;
     return { end, log: system.log(), steps: limits.stepsMax - instance.stepsLeft, memoryPages: instance.pages };
   }
 
-  #ready(): ToolInstance {
-    if (this.#instance?.isWorthKeeping !== true) this.#instance = new ToolInstance(this.module, this.#memoryPagesMin);
-    return this.#instance;
+  #ready(origin: ToolState | undefined): ToolInstance {
+    const kept = this.#instances.get(origin);
+    if (kept?.isWorthKeeping === true) return kept;
+    const made = new ToolInstance(this.module, this.#memoryPagesMin, origin);
+    this.#instances.set(origin, made);
+    return made;
   }
 }

@@ -3,17 +3,20 @@
  * Each file serves only the versions it was made of; others are made anew.
  *
  * - `runtime.br`, in the repository: the objects of `runtime/`, byte for byte (a test makes them again).
- * - `sites.br`, in the repository: where the compiler's own module is counted. Both: `node scripts/prebuild-runtime.ts`, after a change of
- *   headers, runtime, flags or compiler.
+ * - `sites.br`, in the repository: where the compiler's own module is counted.
+ * - `calls.br`, in the repository: the calls that are open where the compiler is paused. This one is not made anew. All three:
+ *   `node scripts/prebuild-runtime.ts`, after a change of headers, runtime, flags or compiler.
  * - `stdc++.pch`, in the published package only, for its 36 MB: the precompiled header. `npm run build` makes it.
  */
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { brotliCompressSync, brotliDecompressSync } from "node:zlib";
+import type { OpenCall } from "./resumable.ts";
 
 export const PREBUILT_PATH = path.join(import.meta.dirname, "prebuilt", "runtime.br");
 const SITES_PATH = path.join(import.meta.dirname, "prebuilt", "sites.br");
+const CALLS_PATH = path.join(import.meta.dirname, "prebuilt", "calls.br");
 const HEADER_PATH = path.join(import.meta.dirname, "prebuilt", "stdc++.pch");
 const UNPACKED_BYTES_MAX = 8 * 1024 * 1024;
 
@@ -66,15 +69,26 @@ function stamped(read: () => Buffer, madeOf: string): Uint8Array | undefined {
   }
 }
 
-const readSites = (): Buffer => brotliDecompressSync(readFileSync(SITES_PATH), { maxOutputLength: UNPACKED_BYTES_MAX });
+const unpack = (file: string): Buffer =>
+  brotliDecompressSync(readFileSync(file), { maxOutputLength: UNPACKED_BYTES_MAX });
 
 /** @param version of the compiler's module and of the way it is counted. */
 export function prebuiltSites(version: string): Uint8Array | undefined {
-  return stamped(readSites, version);
+  return stamped(() => unpack(SITES_PATH), version);
 }
 
 export function writePrebuiltSites(version: string, sites: Uint8Array): void {
   writeFileSync(SITES_PATH, brotliCompressSync(Buffer.concat([stampOf(version), sites])));
+}
+
+/** @param version as for `prebuiltSites`. */
+export function prebuiltCalls(version: string): readonly OpenCall[] | undefined {
+  const bytes = stamped(() => unpack(CALLS_PATH), version);
+  return bytes && (JSON.parse(Buffer.from(bytes).toString()) as readonly OpenCall[]);
+}
+
+export function writePrebuiltCalls(version: string, calls: readonly OpenCall[]): void {
+  writeFileSync(CALLS_PATH, brotliCompressSync(Buffer.concat([stampOf(version), Buffer.from(JSON.stringify(calls))])));
 }
 
 export function prebuiltHeader(profile: string): Uint8Array | undefined {

@@ -2,9 +2,10 @@
 import type { CompileLimits } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { readableLog } from "./compile-log.ts";
-import { type DirectoryNode, RunFiles } from "./filesystem.ts";
+import { type DirectoryNode, type FileNode, RunFiles } from "./filesystem.ts";
 import { checking } from "./flags.ts";
-import type { Llvm, ToolOutcome } from "./llvm.ts";
+import type { Llvm, ToolLimits, ToolOutcome } from "./llvm.ts";
+import type { PausedRun } from "./paused-run.ts";
 
 /** Steps of the compiler that make a millisecond of `CompileLimits.timeMs`: what ordinary programs take, on average. */
 export const STEPS_PER_MS = 180_000;
@@ -23,6 +24,8 @@ export interface Prepared {
   readonly usr: DirectoryNode;
   /** Holds the precompiled header and the runtime's objects; mounted at `/kit`. */
   readonly kit: DirectoryNode;
+  /** Made when the first source in C++ needs it. */
+  readonly pausedRun: () => PausedRun;
   readonly onlyChecks: boolean;
 }
 
@@ -49,13 +52,13 @@ export class Stopped extends Error {
 export class Session {
   readonly files: RunFiles;
   readonly build: DirectoryNode;
+  readonly memoryMiB: number;
   readonly #prepared: Prepared;
-  readonly #memoryPagesMax: number;
   #stepsLeft: bigint;
 
   constructor(prepared: Prepared, sources: readonly SourceFile[], limits: CompileLimits) {
     this.#prepared = prepared;
-    this.#memoryPagesMax = limits.memoryMiB * PAGES_PER_MIB;
+    this.memoryMiB = limits.memoryMiB;
     this.#stepsLeft = BigInt(limits.timeMs) * BigInt(STEPS_PER_MS);
     this.files = new RunFiles({ usr: prepared.usr, kit: prepared.kit }, WRITTEN_BYTES_MAX);
     this.build = this.files.directory(BUILD, true);
@@ -68,11 +71,24 @@ export class Session {
 
   /** @throws Stopped when the tool did not come to an end of its own. */
   run(args: readonly string[]): ToolOutcome & { readonly ok: boolean } {
-    const outcome = this.#prepared.llvm.run(this.onlyChecks ? checking(args) : args, this.files, {
-      memoryPagesMax: this.#memoryPagesMax,
+    return this.#settle(this.#prepared.llvm.run(this.onlyChecks ? checking(args) : args, this.files, this.#limits()));
+  }
+
+  /** As `run`, for the paused run. */
+  resume(output: FileNode): ToolOutcome & { readonly ok: boolean } {
+    const { llvm, pausedRun } = this.#prepared;
+    return this.#settle(llvm.resume(pausedRun(), this.files, output, this.#limits()));
+  }
+
+  #limits(): ToolLimits {
+    return {
+      memoryPagesMax: this.memoryMiB * PAGES_PER_MIB,
       stepsMax: this.#stepsLeft,
       logBytesMax: RAW_LOG_BYTES_MAX,
-    });
+    };
+  }
+
+  #settle(outcome: ToolOutcome): ToolOutcome & { readonly ok: boolean } {
     this.#stepsLeft -= outcome.steps;
     switch (outcome.end.type) {
       case "exited":

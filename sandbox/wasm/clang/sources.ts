@@ -44,6 +44,8 @@ function textOf(sources: readonly SourceFile[]): string {
 }
 
 export interface Needs {
+  /** The program is one file. */
+  readonly isAlone: boolean;
   /** Something may catch what is thrown: a handler of the program's own, or one of the library's on its behalf. */
   readonly catches: boolean;
   /** The precompiled header would mean something else than the headers included at their places. */
@@ -75,6 +77,7 @@ const VECTORS = /\b_mm(?:256)?_|\b__m(?:128|256)[id]?\b|\bvector_size\b|\bext_ve
 export function needsOf(sources: readonly SourceFile[]): Needs {
   const text = textOf(sources);
   return {
+    isAlone: sources.length === 1,
     catches: CATCHES.test(text),
     exactIncludes: HEADER_MACROS.test(text),
     includesEverything: EVERYTHING.test(text),

@@ -5,7 +5,7 @@ import type { DiskCache } from "../interpreter/disk-cache.ts";
 import { addSharedFile, type DirectoryNode, fileAt, RunFiles, sharedDirectory } from "./filesystem.ts";
 import { compileCpp, CPP_STANDARD, precompileHeader } from "./flags.ts";
 import type { Installation } from "./installation.ts";
-import type { Llvm } from "./llvm.ts";
+import { type Llvm, NO_LIMITS } from "./llvm.ts";
 
 /**
  * How each part of the runtime is compiled: only those that throw past frames of their own need landing pads, and those
@@ -28,7 +28,6 @@ const RUNTIME = [
 ] as const;
 
 const HEADER = "/usr/include/dikast/precompiled.h";
-const LIMITS = { memoryPagesMax: 32_768, stepsMax: 1n << 62n, logBytesMax: 65_536 };
 
 export const HEADER_FILE = "stdc++.pch";
 /** Objects of the runtime, by file name. */
@@ -80,7 +79,7 @@ function make(
           catches: part.catches,
           ...(part.precompiled ? { precompiled: `/kit/${HEADER_FILE}` } : {}),
         });
-  const outcome = llvm.run(args, files, LIMITS);
+  const outcome = llvm.run(args, files, NO_LIMITS);
   const bytes = fileAt(files.root, output);
   if (outcome.end.type !== "exited" || outcome.end.code !== 0 || bytes === undefined) {
     const log = new TextDecoder().decode(outcome.log.subarray(0, 2000));

@@ -55,24 +55,29 @@ export interface SystemInterface {
   readonly imports: Readonly<Record<string, (...args: never[]) => number>>;
   /** Standard error and output in order, cut at the bound. */
   log(): Uint8Array;
+  /** Undefined unless the tool has it open. */
+  descriptorOf(file: FileNode): number | undefined;
 }
 
 /**
  * @param memory asked for at each call: the module's memory grows.
  * @param logBytesMax what is written beyond it is dropped.
+ * @param opened files that the tool has open from the start, by their descriptors.
  */
 export function systemInterface(
   args: readonly string[],
   files: RunFiles,
   memory: () => ArrayBuffer,
   logBytesMax: number,
+  opened: ReadonlyMap<number, FileNode> = new Map(),
 ): SystemInterface {
   const encoder = new TextEncoder();
   const decoder = new TextDecoder();
   const argBytes = args.map((arg) => encoder.encode(`${arg}\0`));
   const open = new Map<number, OpenFile>();
   open.set(ROOT_FD, { node: files.root, append: false, position: 0 });
-  let nextFd = ROOT_FD + 1;
+  for (const [fd, node] of opened) open.set(fd, { node, append: false, position: 0 });
+  let nextFd = Math.max(...open.keys()) + 1;
   const log = new Uint8Array(logBytesMax);
   let logLength = 0;
   // SplitMix-like constant sequence: names of temporary files, hash seeds.
@@ -383,5 +388,9 @@ export function systemInterface(
       return SUCCESS;
     },
   };
-  return { imports, log: () => log.slice(0, logLength) };
+  return {
+    imports,
+    log: () => log.slice(0, logLength),
+    descriptorOf: (file) => [...open].find(([, { node }]) => node === file)?.[0],
+  };
 }

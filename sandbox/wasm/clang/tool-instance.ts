@@ -1,38 +1,47 @@
 /**
  * One instance of the compiler's module, for one run after the other. Fresh memory costs the host far more than the bytes in it, for
  * each of its pages is a fault: a compile in new memory takes twice as long. Before a run memory and globals get what they had in
- * the beginning, so that a run finds, counts and puts out what it would in a new instance.
+ * the beginning, or in a run that was paused, so that a run finds, counts and puts out what it would in a new instance.
  */
 import { resetToSnapshot, type Snapshot, takeSnapshot } from "../interpreter/snapshot.ts";
 import { MEMORY_IMPORT, PAGES_EXPORT, PAGES_MAX_EXPORT, STEPS_EXPORT } from "./instrument.ts";
+import { PAUSED_EXPORT } from "./resumable.ts";
 import type { SystemInterface } from "./system-interface.ts";
 
 export const PAGE_BYTES = 65_536;
 /** What a compile of a program with the whole library takes; the memory has them from the start. */
 const ORDINARY_PAGES = 1_024;
-/** A run that took more than these 192 MiB leaves an instance that is not worth its memory. */
-const KEPT_PAGES_MAX = 3_072;
+/** A run that added more than these 176 MiB leaves an instance that is not worth its memory. */
+const ADDED_PAGES_MAX = 2_816;
+
+/** All that a run can change. */
+export interface ToolState {
+  readonly memory: Snapshot;
+  /** In the order of the module's exports. */
+  readonly globals: readonly (number | bigint)[];
+}
 
 export class ToolInstance {
   readonly instance: WebAssembly.Instance;
   readonly #memory: WebAssembly.Memory;
-  readonly #globals: readonly { readonly global: WebAssembly.Global; readonly value: unknown }[];
-  readonly #fresh: Snapshot;
+  readonly #globals: readonly WebAssembly.Global[];
+  readonly #origin: ToolState;
   #system: SystemInterface | undefined;
-  #isFresh = true;
+  #isAtOrigin: boolean;
 
-  constructor(module: WebAssembly.Module, memoryPagesMin: number) {
-    this.#memory = new WebAssembly.Memory({ initial: Math.max(memoryPagesMin, ORDINARY_PAGES), maximum: 65_536 });
+  /** @param paused the run that each run goes on with; without it, each begins anew. */
+  constructor(module: WebAssembly.Module, memoryPagesMin: number, paused?: ToolState) {
+    const initial = Math.max(memoryPagesMin, ORDINARY_PAGES, (paused?.memory.memoryBytes ?? 0) / PAGE_BYTES);
+    this.#memory = new WebAssembly.Memory({ initial, maximum: 65_536 });
     const functions = WebAssembly.Module.imports(module).filter(({ kind }) => kind === "function");
     const imports = functions.map(({ name }) => [name, (...args: never[]) => this.#call(name, args)] as const);
     this.instance = new WebAssembly.Instance(module, {
       wasi_snapshot_preview1: Object.fromEntries(imports),
       [MEMORY_IMPORT.module]: { [MEMORY_IMPORT.name]: this.#memory },
     });
-    this.#globals = Object.values(this.instance.exports)
-      .filter((each) => each instanceof WebAssembly.Global)
-      .map((global) => ({ global, value: global.value as unknown }));
-    this.#fresh = takeSnapshot(new Uint8Array(this.#memory.buffer, 0, memoryPagesMin * PAGE_BYTES), {});
+    this.#globals = Object.values(this.instance.exports).filter((each) => each instanceof WebAssembly.Global);
+    this.#origin = paused ?? this.state();
+    this.#isAtOrigin = paused === undefined;
   }
 
   get buffer(): ArrayBuffer {
@@ -49,26 +58,38 @@ export class ToolInstance {
   }
 
   get isWorthKeeping(): boolean {
-    return this.pages <= KEPT_PAGES_MAX;
+    return this.pages - this.#origin.memory.memoryBytes / PAGE_BYTES <= ADDED_PAGES_MAX;
+  }
+
+  /** A copy; between runs. */
+  state(): ToolState {
+    return {
+      memory: takeSnapshot(new Uint8Array(this.buffer, 0, this.pages * PAGE_BYTES), {}),
+      globals: this.#globals.map(({ value }) => value as number | bigint),
+    };
   }
 
   /** Makes the host hand out the pages that a run will ask for. */
   touch(): void {
-    new Uint8Array(this.buffer, this.#fresh.memoryBytes).fill(0);
+    new Uint8Array(this.buffer, this.#origin.memory.memoryBytes).fill(0);
   }
 
   /** Makes ready for a run, unless it is. */
   reset(): void {
-    if (this.#isFresh) return;
-    resetToSnapshot(new Uint8Array(this.buffer, 0, this.pages * PAGE_BYTES), this.#fresh);
-    for (const { global, value } of this.#globals) global.value = value;
-    this.#isFresh = true;
+    if (this.#isAtOrigin) return;
+    const { memory, globals } = this.#origin;
+    resetToSnapshot(new Uint8Array(this.buffer, 0, Math.max(memory.memoryBytes, this.pages * PAGE_BYTES)), memory);
+    this.#globals.forEach((global, i) => (global.value = globals[i]));
+    this.#isAtOrigin = true;
   }
 
-  /** @throws what ended the run: `_start` returns in no other way than by `exit` or a trap. */
+  /**
+   * Returns only when it was paused.
+   * @throws what ended the run: `exit` or a trap.
+   */
   run(system: SystemInterface, stepsMax: bigint, pagesMax: number): void {
     this.reset();
-    this.#isFresh = false;
+    this.#isAtOrigin = false;
     this.#system = system;
     this.#global(STEPS_EXPORT).value = stepsMax;
     this.#global(PAGES_MAX_EXPORT).value = Math.max(this.pages, pagesMax);
@@ -77,6 +98,11 @@ export class ToolInstance {
     } finally {
       this.#system = undefined;
     }
+  }
+
+  /** To be called inside of the call for which the module was made resumable. */
+  pause(): void {
+    this.#global(PAUSED_EXPORT).value = 1;
   }
 
   #global(name: string): WebAssembly.Global {

@@ -9,10 +9,21 @@ import { type Installation, openInstallation } from "./installation.ts";
 import { fileAt } from "./filesystem.ts";
 import { packedSites } from "./counting-sites.ts";
 import { COUNTING_VERSION } from "./instrument.ts";
+import { HEAD_START_PARTS, openingOf, pausedRunOf } from "./head-start.ts";
 import { HEADER_FILE, sysroot, RUNTIME_OBJECTS } from "./sysroot.ts";
 import { countedVersion, Llvm } from "./llvm.ts";
 import { LP64_PARTS } from "./lp64.ts";
-import { prebuiltHeader, prebuiltRuntime, prebuiltSites, writePrebuiltHeader, writePrebuiltSites } from "./prebuilt.ts";
+import type { PausedRun } from "./paused-run.ts";
+import {
+  prebuiltCalls,
+  prebuiltHeader,
+  prebuiltRuntime,
+  prebuiltSites,
+  writePrebuiltCalls,
+  writePrebuiltHeader,
+  writePrebuiltSites,
+} from "./prebuilt.ts";
+import type { OpenCall } from "./resumable.ts";
 import { SAMPLES } from "./samples.ts";
 import { type Prepared, STEPS_PER_MS } from "./session.ts";
 
@@ -40,14 +51,16 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
   let llvm: Llvm | undefined;
   let prepared: Prepared | undefined;
 
-  const loaded = (): Llvm => (llvm ??= new Llvm(installation, cache, options.module));
+  const loaded = (): Llvm => (llvm ??= new Llvm(installation, cache, { module: options.module }));
 
   const ready = (): Prepared => {
     if (prepared !== undefined) return prepared;
     const profile = madeUnder(installation);
     const { usr, runtime } = installation;
     const directory = sysroot({ runtime, usr, llvm: loaded, cache, profile, prebuilt: prebuiltParts(profile) });
-    prepared = { llvm: loaded(), usr, kit: directory, onlyChecks: options.onlyChecks === true };
+    let paused: PausedRun | undefined;
+    const pausedRun = (): PausedRun => (paused ??= pausedRunOf(loaded(), { usr, kit: directory }, cache, profile));
+    prepared = { llvm: loaded(), usr, kit: directory, pausedRun, onlyChecks: options.onlyChecks === true };
     return prepared;
   };
 
@@ -101,31 +114,34 @@ export function shipHeader(cacheDirectory: string, root: string): void {
   writePrebuiltHeader(root, profile, fileAt(directory, HEADER_FILE) ?? new Uint8Array(0));
 }
 
-/** Where the compiler's module is counted, for the repository. Takes some seconds. */
-export function shipSites(cacheDirectory: string): void {
+/** Where the compiler's module is counted and paused, for the repository. Takes some seconds. */
+export function shipSites(cacheDirectory: string, calls: readonly OpenCall[]): void {
   const { llvm, llvmHash } = openInstallation(new DiskCache(cacheDirectory));
   writePrebuiltSites(countedVersion(llvmHash), packedSites(llvm));
+  writePrebuiltCalls(countedVersion(llvmHash), calls);
 }
 
-/** The runtime's objects, made from their sources; for what the repository ships of them. Blocks for about a minute. */
+/** What the repository ships of the runtime's objects and the compiler's calls, made anew. Blocks for about a minute. */
 export function buildRuntime(cacheDirectory: string): {
   readonly profile: string;
   readonly objects: ReadonlyMap<string, Uint8Array>;
+  readonly calls: readonly OpenCall[];
 } {
   const cache = new DiskCache(cacheDirectory);
   const installation = openInstallation(cache);
   const profile = madeUnder(installation);
-  const llvm = new Llvm(installation, cache);
+  const llvm = new Llvm(installation, cache, { calls: [] });
   const { usr, runtime } = installation;
   const directory = sysroot({ runtime, usr, llvm: () => llvm, cache, profile, prebuilt: new Map() });
   const objects = RUNTIME_OBJECTS.map((name) => [name, fileAt(directory, name) ?? new Uint8Array(0)] as const);
-  return { profile, objects: new Map(objects) };
+  return { profile, objects: new Map(objects), calls: llvm.callsAt(openingOf({ usr, kit: directory })) };
 }
 
 /** Whether what the repository ships is of this version: else the first compile makes it anew. */
 export function hasPrebuiltRuntime(cacheDirectory: string): boolean {
   const installation = openInstallation(new DiskCache(cacheDirectory));
-  const hasSites = prebuiltSites(countedVersion(installation.llvmHash)) !== undefined;
+  const version = countedVersion(installation.llvmHash);
+  const hasSites = prebuiltSites(version) !== undefined && prebuiltCalls(version) !== undefined;
   return hasSites && prebuiltRuntime(madeUnder(installation)).size === RUNTIME_OBJECTS.length;
 }
 
@@ -134,6 +150,7 @@ function partsOf(installation: Installation): Readonly<Record<string, string>> {
     ...outputParts(installation),
     "clang.stepsPerMs": String(STEPS_PER_MS),
     "clang.counting": String(COUNTING_VERSION),
+    "clang.headStart": createHash("sha256").update(HEAD_START_PARTS).digest("hex"),
     "clang.lp64": createHash("sha256").update(LP64_PARTS).digest("hex"),
   };
 }

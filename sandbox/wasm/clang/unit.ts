@@ -4,6 +4,7 @@ import { clashingNames, errorCount, maybeClash, maybeOlder, neededMoreSteps, wit
 import { fileAt } from "./filesystem.ts";
 import { compileC, compileCpp, CPP_STANDARD, CPP_STANDARDS_OLDER, type CppMode } from "./flags.ts";
 import { hasUnsignedAbs, POINTER_READER, readsPointers, UNSIGNED_ABS, withoutGnuDialect } from "./gnu-dialect.ts";
+import { compileWithHeadStart } from "./head-start.ts";
 import { FITTED_FORMATS, hasMisfits, saysLong, widerC, withOwnPairs, type Wording, wordings } from "./lp64.ts";
 import { NEWER_NAMES } from "./newer-names.ts";
 import { BUILD, inputPath, KIT, objectPath, type Session } from "./session.ts";
@@ -18,13 +19,13 @@ export interface UnitOutcome {
 }
 
 /** With a wider `long`, where all formats fit it; files that share declarations stay as they are. */
-export function compileUnitC(session: Session, unit: SourceFile, needs: Needs, isAlone: boolean): UnitOutcome {
+export function compileUnitC(session: Session, unit: SourceFile, needs: Needs): UnitOutcome {
   const attempt = (): UnitOutcome => {
     const { ok, log } = session.run(compileC(inputPath(unit.name), objectPath(unit.name), needs));
     return { ok, bytes: log };
   };
   const text = textOf(unit);
-  const wider = isAlone ? widerC(text) : undefined;
+  const wider = needs.isAlone ? widerC(text) : undefined;
   if (wider === undefined) return attempt();
   session.files.addFile(session.files.root, unit.name, Buffer.from(wider, "latin1"));
   const { ok, bytes } = attempt();
@@ -37,9 +38,9 @@ const textOf = ({ bytes }: SourceFile): string =>
   Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
 
 /** With the integers of other judges where the source says `long`; files that share declarations stay as they are. */
-export function compileUnit(session: Session, unit: SourceFile, needs: Needs, isAlone: boolean): UnitOutcome {
+export function compileUnit(session: Session, unit: SourceFile, needs: Needs): UnitOutcome {
   const text = textOf(unit);
-  if (!isAlone) return compileFitted(session, unit, needs, { source: text, prologue: "" });
+  if (!needs.isAlone) return compileFitted(session, unit, needs, { source: text, prologue: "" });
   let outcome: UnitOutcome = { ok: false, bytes: new Uint8Array(0) };
   for (const way of wordings(text)) {
     outcome = compileText(session, unit, needs, way);
@@ -77,6 +78,10 @@ function compileWording(session: Session, unit: SourceFile, needs: Needs, prolog
   const exact = withPrologue(plain, "");
   const usual: CppMode = needs.exactIncludes ? exact : { ...exact, precompiled: KIT.header };
   const attempt = (mode: CppMode) => session.run(compileCpp(inputPath(unit.name), objectPath(unit.name), mode));
+  const warnings = hasHeadStart(session, needs)
+    ? compileWithHeadStart(session, current(session, unit), prologue)
+    : undefined;
+  if (warnings !== undefined) return { ok: true, bytes: warnings };
   let outcome = attempt(usual);
   for (const fallback of fallbacks(session, unit, needs, usual, exact, withPrologue)) {
     if (outcome.ok) break;
@@ -86,6 +91,16 @@ function compileWording(session: Session, unit: SourceFile, needs: Needs, prolog
     if (next.ok || errorCount(next.log) < errorCount(outcome.log)) outcome = next;
   }
   return { ok: outcome.ok, bytes: outcome.log };
+}
+
+/** Whether the flags of the paused run are those that the sources need. */
+function hasHeadStart({ onlyChecks }: Session, { isAlone, catches, jumps, vectors, exactIncludes }: Needs): boolean {
+  return isAlone && !(onlyChecks || catches || jumps || vectors || exactIncludes);
+}
+
+/** In the wording that is being tried. */
+function current({ files }: Session, { name, bytes }: SourceFile): SourceFile {
+  return { name, bytes: fileAt(files.root, name) ?? bytes };
 }
 
 /** Ways to compile a source that failed; each may decline, given the messages so far. */
@@ -110,7 +125,7 @@ function fallbacks(
     return names.size === before ? undefined : withPrologue(usual, names);
   };
   const rewrite = (change: (source: string, log: string) => string | undefined) => (log: Uint8Array) => {
-    const source = Buffer.from(fileAt(session.files.root, unit.name) ?? unit.bytes).toString("latin1");
+    const source = textOf(current(session, unit));
     const changed = change(source, Buffer.from(log).toString("latin1"));
     if (changed === undefined) return undefined;
     session.files.addFile(session.files.root, unit.name, Buffer.from(changed, "latin1"));

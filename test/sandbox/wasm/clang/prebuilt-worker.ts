@@ -1,12 +1,18 @@
-/** Makes the runtime's objects from their sources, in a thread with a stack for clang, and says whether they are those shipped. */
+/** Makes the runtime's objects and finds the compiler's calls, in a thread with a stack for clang, and says whether they are those shipped. */
+import { isDeepStrictEqual } from "node:util";
 import { parentPort, workerData } from "node:worker_threads";
-import { prebuiltRuntime } from "../../../../sandbox/wasm/clang/prebuilt.ts";
+import { openInstallation } from "../../../../sandbox/wasm/clang/installation.ts";
+import { countedVersion } from "../../../../sandbox/wasm/clang/llvm.ts";
+import { prebuiltCalls, prebuiltRuntime } from "../../../../sandbox/wasm/clang/prebuilt.ts";
 import { buildRuntime } from "../../../../sandbox/wasm/clang/toolchain.ts";
+import { DiskCache } from "../../../../sandbox/wasm/interpreter/disk-cache.ts";
 
 const { cacheDirectory } = workerData as { readonly cacheDirectory: string };
-const { profile, objects } = buildRuntime(cacheDirectory);
+const { profile, objects, calls } = buildRuntime(cacheDirectory);
 const shipped = prebuiltRuntime(profile);
 const differing = [...objects].filter(
   ([name, bytes]) => Buffer.compare(bytes, shipped.get(name) ?? Buffer.alloc(0)) !== 0,
 );
-parentPort?.postMessage(differing.map(([name]) => name));
+const { llvmHash } = openInstallation(new DiskCache(cacheDirectory));
+const hasCalls = isDeepStrictEqual(calls, prebuiltCalls(countedVersion(llvmHash)));
+parentPort?.postMessage([...differing.map(([name]) => name), ...(hasCalls ? [] : ["calls"])]);

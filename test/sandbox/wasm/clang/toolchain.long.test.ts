@@ -41,7 +41,7 @@ describe("clang, as a part of the evaluator", () => {
     }
   });
 
-  test("clang: cached header and machine code damaged: made anew, the same bytes", {
+  test("clang: cached header, paused run and machine code damaged: made anew, the same bytes", {
     timeout: 600_000,
   }, async () => {
     const reference = new ClangWorker();
@@ -49,7 +49,7 @@ describe("clang, as a part of the evaluator", () => {
     await reference.close();
     cpSync(CACHE_DIRECTORY, directory, { recursive: true });
     const entries = readdirSync(directory).filter((name) => name.startsWith("clang-"));
-    for (const kind of ["clang-stdc++.pch-", "clang-code-"])
+    for (const kind of ["clang-stdc++.pch-", "clang-code-", "clang-paused-"])
       assert.ok(
         entries.some((name) => name.startsWith(kind)),
         kind,
@@ -108,7 +108,7 @@ describe("clang, as a part of the evaluator", () => {
     const { c, cpp } = createClangToolchain({ cacheDirectory: CACHE_DIRECTORY });
     assert.deepEqual(c.parts, cpp.parts);
     assert.equal([c.language, cpp.language].join(), "c,cpp");
-    for (const name of ["compiler", "resources", "additions", "flags"]) {
+    for (const name of ["compiler", "resources", "additions", "flags", "headStart"]) {
       assert.match(c.parts[`clang.${name}`] ?? "", /^[0-9a-f]{64}$/);
     }
   });

@@ -46,7 +46,7 @@ constexpr void __heap_build(_Iter __first, _Iter __last, _Compare& __comp) {
 }
 
 template <class _AlgPolicy, class _Iter, class _Compare>
-void __insertion_sort_of_few(_Iter __first, _Iter __last, _Iter __guarded, _Compare& __comp) {
+constexpr void __insertion_sort_of_few(_Iter __first, _Iter __last, _Iter __guarded, _Compare& __comp) {
   using _Ops = _IterOps<_AlgPolicy>;
   if (__first == __last) return;
   for (_Iter __at = __first + 1; __at != __last; ++__at) {
@@ -63,7 +63,7 @@ void __insertion_sort_of_few(_Iter __first, _Iter __last, _Iter __guarded, _Comp
 
 /** Around the median of the second, the middle and the last element. */
 template <class _AlgPolicy, class _Iter, class _Compare>
-_Iter __partition_by_median(_Iter __first, _Iter __last, _Compare& __comp) {
+constexpr _Iter __partition_by_median(_Iter __first, _Iter __last, _Compare& __comp) {
   using _Ops = _IterOps<_AlgPolicy>;
   const _Iter __a = __first + 1, __b = __first + (__last - __first) / 2, __c = __last - 1;
   const _Iter __median = __comp(*__a, *__b) ? (__comp(*__b, *__c) ? __b : __comp(*__a, *__c) ? __c : __a)
@@ -79,7 +79,7 @@ _Iter __partition_by_median(_Iter __first, _Iter __last, _Compare& __comp) {
 }
 
 template <class _AlgPolicy, class _Iter, class _Compare>
-void __sort_parts(_Iter __first, _Iter __last, __iterator_difference_type<_Iter> __depth, _Compare& __comp) {
+constexpr void __sort_parts(_Iter __first, _Iter __last, __iterator_difference_type<_Iter> __depth, _Compare& __comp) {
   while (__last - __first > 16) {
     if (__depth-- == 0) {
       std::__heap_build<_AlgPolicy>(__first, __last, __comp);
@@ -93,7 +93,7 @@ void __sort_parts(_Iter __first, _Iter __last, __iterator_difference_type<_Iter>
 }
 
 template <class _AlgPolicy, class _Iter, class _Compare>
-void __sort_as_gnu(_Iter __first, _Iter __last, __iterator_difference_type<_Iter> __depth, _Compare& __comp) {
+constexpr void __sort_as_gnu(_Iter __first, _Iter __last, __iterator_difference_type<_Iter> __depth, _Compare& __comp) {
   std::__sort_parts<_AlgPolicy>(__first, __last, __depth, __comp);
   std::__insertion_sort_of_few<_AlgPolicy>(__first, __last, __last - __first > 16 ? __first + 16 : __last, __comp);
 }

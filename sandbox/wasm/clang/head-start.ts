@@ -1,0 +1,92 @@
+/**
+ * Compiles a source in a run of clang that is under way: it has read the precompiled header, has instantiated the templates that most
+ * programs use, and was paused as it opened the source. The paused run is made once on a machine, and is the same on all of them.
+ *
+ * It serves only sources that compile at once. All others take the usual way, which also words their errors.
+ */
+import { createHash } from "node:crypto";
+import type { SourceFile } from "../../sandbox.ts";
+import type { DiskCache } from "../interpreter/disk-cache.ts";
+import { type DirectoryNode, fileAt, RunFiles, sharedFile } from "./filesystem.ts";
+import { compileAhead } from "./flags.ts";
+import { HEAD_START_SOURCE, UNIT } from "./head-start-source.ts";
+import type { Llvm, Opening } from "./llvm.ts";
+import { decodePausedRun, encodePausedRun, type PausedRun } from "./paused-run.ts";
+import { BUILD, KIT, type Session } from "./session.ts";
+
+const MAIN = "ahead.cc";
+const PROLOGUE = "ahead-prologue.h";
+const OBJECT = `/${BUILD}/ahead.o`;
+const ARGS = compileAhead(`/kit/${MAIN}`, OBJECT, KIT.header);
+const OBJECT_BYTES_MAX = 65_536;
+/** The paused run has 100 MiB; a compile with a lower limit than this would have too little left. */
+const MEMORY_MIB_MIN = 256;
+
+/**
+ * Words by which a source can tell that it is included, or can change what templates of the library mean after they were instantiated:
+ * overloads in `std` and partial specializations. (Explicit specializations that come too late are errors.)
+ */
+const UNFIT =
+  /__INCLUDE_LEVEL__|__BASE_FILE__|\bnamespace(?<!\busing\s{1,9}namespace)\s{1,99}std\b|\b(?:struct|class)\s{1,99}[\w:]{1,99}\s{0,99}</;
+/** Names that `#line` takes as they are. */
+const PLAIN_NAME = /^[^"\p{Cc}]+$/u;
+const BYTE_ORDER_MARK = /^\xEF\xBB\xBF/;
+const INCLUDED = `In file included from /kit/${MAIN}:${HEAD_START_SOURCE.split("\n").length - 1}:\n`;
+const OWN_FILES = /\/(?:kit|build)\/ahead/;
+
+/** For the judge profile. */
+export const HEAD_START_PARTS = JSON.stringify([ARGS, HEAD_START_SOURCE, UNFIT.source, MEMORY_MIB_MIN]);
+
+export interface Trees {
+  readonly usr: DirectoryNode;
+  /** Holds the precompiled header. */
+  readonly kit: DirectoryNode;
+}
+
+/** The run up to the source, whose main file joins `kit`. */
+export function openingOf({ usr, kit }: Trees): Opening {
+  kit.entries.set(MAIN, sharedFile(Buffer.from(HEAD_START_SOURCE)));
+  const files = new RunFiles({ usr, kit }, OBJECT_BYTES_MAX);
+  const build = files.directory(BUILD, true);
+  return { args: ARGS, files, input: files.createFile(build, UNIT), output: files.createFile(build, "ahead.o") };
+}
+
+/**
+ * Takes seconds when the cache does not have it.
+ * @param profile names headers and flags.
+ */
+export function pausedRunOf(llvm: Llvm, trees: Trees, cache: DiskCache, profile: string): PausedRun {
+  const opening = openingOf(trees);
+  const header = fileAt(opening.files.root, KIT.header) ?? new Uint8Array(0);
+  // clang remembers files by their inodes.
+  const madeOf = JSON.stringify([llvm.version, profile, HEAD_START_PARTS, trees.usr.inode, trees.kit.inode]);
+  const key = `clang-paused-${createHash("sha256").update(madeOf).digest("hex").slice(0, 32)}`;
+  return decodePausedRun(
+    cache.readOrMake(key, () => encodePausedRun(llvm.pause(opening), header)),
+    header,
+  );
+}
+
+/**
+ * Makes the object of a program's only file.
+ * @param prologue comes before its first line.
+ * @returns the compiler's warnings; undefined when the source has to take the usual way.
+ */
+export function compileWithHeadStart(
+  session: Session,
+  { name, bytes }: SourceFile,
+  prologue: string,
+): Uint8Array | undefined {
+  const source = latin1(bytes).replace(BYTE_ORDER_MARK, "");
+  if (session.memoryMiB < MEMORY_MIB_MIN || !PLAIN_NAME.test(name) || UNFIT.test(source)) return undefined;
+  const { files, build } = session;
+  const before = `${prologue === "" ? "" : `#include "${PROLOGUE}"\n`}#line 1 "${name}"\n`;
+  files.addFile(build, PROLOGUE, Buffer.from(prologue));
+  files.addFile(build, UNIT, Buffer.concat([Buffer.from(before), Buffer.from(source, "latin1")]));
+  const outcome = session.resume(files.createFile(build, `${name}.o`));
+  const log = latin1(outcome.log).replaceAll(INCLUDED, "");
+  return outcome.ok && !OWN_FILES.test(log) ? Buffer.from(log, "latin1") : undefined;
+}
+
+const latin1 = (bytes: Uint8Array): string =>
+  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
