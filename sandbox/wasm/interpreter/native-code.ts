@@ -8,6 +8,7 @@
 import { createHash } from "node:crypto";
 import { setFlagsFromString } from "node:v8";
 import type { DiskCache } from "./disk-cache.ts";
+import { withQuickStart } from "./tiering.ts";
 
 type Internal = "SerializeWasmModule" | "DeserializeWasmModule" | "WasmTierUpFunction" | "IsTurboFanFunction";
 
@@ -80,7 +81,8 @@ export class LearningModule {
     const entry = this.#learning.cache.read(this.#key);
     if (entry === undefined || entry.length < COUNT_BYTES) return undefined;
     const code = new Uint8Array(entry.subarray(COUNT_BYTES)).buffer;
-    const module = callInternal("DeserializeWasmModule", code, wire);
+    // V8 takes machine code back only under the flags that it was written with, whoever calls.
+    const module = withQuickStart(() => callInternal("DeserializeWasmModule", code, wire));
     if (!(module instanceof WebAssembly.Module)) return undefined;
     this.#uses = new DataView(entry.buffer, entry.byteOffset).getUint32(0, true);
     return module;
@@ -92,7 +94,7 @@ export class LearningModule {
     if (exported === undefined) return;
     callInternal("WasmTierUpFunction", exported);
     if (callInternal("IsTurboFanFunction", exported) !== true) return;
-    const code = callInternal("SerializeWasmModule", this.module);
+    const code = withQuickStart(() => callInternal("SerializeWasmModule", this.module));
     if (!(code instanceof ArrayBuffer)) return;
     const entry = new Uint8Array(COUNT_BYTES + code.byteLength);
     new DataView(entry.buffer).setUint32(0, this.#uses, true);

@@ -7,18 +7,23 @@ import { setFlagsFromString } from "node:v8";
 
 /** Runs that warm an interpreter up of which nothing is known yet: the engine optimizes beside them, and not at once. */
 export const WARMING_RUNS = 4;
-/** Runs after which an interpreter's machine code is kept: the programs of a contest use more of it than warming up does. */
-export const CODE_KEPT_AFTER: ReadonlySet<number> = new Set([WARMING_RUNS, 30, 300]);
+/**
+ * Runs after which an interpreter's machine code is kept: the programs of a contest use more of it than warming up does. A process
+ * that ends before the next number has learnt in vain, so the steps are short.
+ */
+export const CODE_KEPT_AFTER: ReadonlySet<number> = new Set([WARMING_RUNS, 15, 30, 60, 100, 150, 220, 300, 1000]);
 
-const OPTIMIZES_AT_ONCE = process.execArgv.includes("--no-liftoff");
+let optimizesAtOnce = process.execArgv.includes("--no-liftoff");
 
 /** Functions that are first called during `body` start with quick code. */
 export function withQuickStart<T>(body: () => T): T {
-  if (!OPTIMIZES_AT_ONCE) return body();
+  if (!optimizesAtOnce) return body();
   setFlagsFromString("--liftoff");
+  optimizesAtOnce = false;
   try {
     return body();
   } finally {
     setFlagsFromString("--no-liftoff");
+    optimizesAtOnce = true;
   }
 }

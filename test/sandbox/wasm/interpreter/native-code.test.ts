@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { test, type TestContext } from "node:test";
+import { RUN_PROCESS_FLAGS } from "../../../../sandbox/wasm/evaluator/process-flags.ts";
 import { DiskCache } from "../../../../sandbox/wasm/interpreter/disk-cache.ts";
 import { LearningModule } from "../../../../sandbox/wasm/interpreter/native-code.ts";
 
@@ -25,7 +27,7 @@ function bench(t: TestContext) {
     };
     return { code, use };
   };
-  return { open, entries: () => readdirSync(directory).map((name) => path.join(directory, name)) };
+  return { directory, open, entries: () => readdirSync(directory).map((name) => path.join(directory, name)) };
 }
 
 test("machine code: used often enough: later processes start with it and go on counting", (t) => {
@@ -40,6 +42,22 @@ test("machine code: used often enough: later processes start with it and go on c
   assert.equal(second.use(), 42);
   second.use();
   assert.equal(open().code.uses, 4);
+});
+
+test("machine code: learnt during a quick start in a run process: the next run process starts with it", (t) => {
+  const { directory } = bench(t);
+  const folder = new URL("../../../../sandbox/wasm/interpreter/", import.meta.url).href;
+  const script = `
+    import { DiskCache } from "${folder}disk-cache.ts";
+    import { LearningModule } from "${folder}native-code.ts";
+    import { withQuickStart } from "${folder}tiering.ts";
+    const learning = { cache: new DiskCache(process.argv[1]), kind: "answer-code", wireHash: "", keptAfter: new Set([1]) };
+    const code = new LearningModule(Uint8Array.of(${WIRE.join()}), learning);
+    process.stdout.write(String(code.uses));
+    withQuickStart(() => code.learn(new WebAssembly.Instance(code.module)));`;
+  const args = [...RUN_PROCESS_FLAGS, "--input-type=module", "--eval", script, directory];
+  const usesAtStart = (): string => execFileSync(process.execPath, args, { encoding: "utf8" });
+  assert.deepEqual([usesAtStart(), usesAtStart()], ["0", "1"]);
 });
 
 test("machine code: of another module, or damaged: compiled anew", (t) => {
