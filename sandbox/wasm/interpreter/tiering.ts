@@ -15,7 +15,10 @@ export const CODE_KEPT_AFTER: ReadonlySet<number> = new Set([WARMING_RUNS, 15, 3
 
 let optimizesAtOnce = process.execArgv.includes("--no-liftoff");
 
-/** Functions that are first called during `body` start with quick code. */
+/**
+ * Functions that are first called during `body` start with quick code. The engine optimizes each of them in the background: a process
+ * that began with `--no-liftoff` does not count which ones are hot.
+ */
 export function withQuickStart<T>(body: () => T): T {
   if (!optimizesAtOnce) return body();
   setFlagsFromString("--liftoff");
@@ -25,5 +28,16 @@ export function withQuickStart<T>(body: () => T): T {
   } finally {
     setFlagsFromString("--no-liftoff");
     optimizesAtOnce = true;
+  }
+}
+
+/** As `withQuickStart`, for a module whose runs are over before optimized code would be of use: none is made. */
+export function withQuickCodeOnly<T>(body: () => T): T {
+  if (!optimizesAtOnce) return body();
+  setFlagsFromString("--no-wasm-tier-up");
+  try {
+    return withQuickStart(body);
+  } finally {
+    setFlagsFromString("--wasm-tier-up");
   }
 }

@@ -4,7 +4,7 @@
  * optimized code. Runs are deterministic: the tier changes no result.
  */
 import type { ValidatorOutcome } from "../../engine.ts";
-import { withQuickStart } from "../interpreter/tiering.ts";
+import { withQuickCodeOnly } from "../interpreter/tiering.ts";
 import { COST_PER_VIRTUAL_MS, type MeteredModule } from "../meter/index.ts";
 
 /** What a longer program does in vain, once. */
@@ -22,7 +22,7 @@ export class PreparedModule {
   constructor({ bytes, memory }: MeteredModule) {
     this.memory = memory;
     this.#bytes = bytes;
-    this.#module = withQuickStart(() => new WebAssembly.Module(Buffer.concat([bytes, EMPTY_SECTION])));
+    this.#module = withQuickCodeOnly(() => new WebAssembly.Module(Buffer.concat([bytes, EMPTY_SECTION])));
   }
 
   /** The outcome, if the program exits by itself after a short run; every other end is left to optimized code. */
@@ -31,7 +31,7 @@ export class PreparedModule {
     costMax: number,
   ): ValidatorOutcome | undefined {
     if (this.#bytes === undefined || costMax <= SHORT_RUN_COST) return undefined;
-    const outcome = withQuickStart(() => run(this.#module, SHORT_RUN_COST));
+    const outcome = withQuickCodeOnly(() => run(this.#module, SHORT_RUN_COST));
     return outcome.status.type === "exited" && outcome.cost < SHORT_RUN_COST ? outcome : undefined;
   }
 
