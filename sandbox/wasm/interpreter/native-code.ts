@@ -34,9 +34,15 @@ export interface Learning {
   readonly wireHash: string;
   /** After these numbers of uses, by all processes, what V8 has learnt is kept. */
   readonly keptAfter: ReadonlySet<number>;
+  /** So long after a use it is kept again if it has grown; each time after twice as long. */
+  readonly lookAgainMs?: number;
 }
 
 const COUNT_BYTES = 4;
+/** Less is not worth writing megabytes. */
+const GROWTH_MIN = 1.03;
+/** The last one comes 256 times later than the first. */
+const LOOKS_MAX = 9;
 
 /** A module that starts with what V8 learnt about it in processes before, and leaves to later ones what it learns here. */
 export class LearningModule {
@@ -44,6 +50,10 @@ export class LearningModule {
   readonly #learning: Learning;
   readonly #key: string;
   #uses = 0;
+  /** Of the machine code that was last read or written; 0 until the module is known to have optimized code. */
+  #keptBytes = 0;
+  #looks = 0;
+  #nextLook: NodeJS.Timeout | undefined;
 
   /** @param shared by another thread of the process, machine code included, which learns for both. */
   constructor(wire: Uint8Array, learning: Learning, shared?: WebAssembly.Module) {
@@ -74,7 +84,16 @@ export class LearningModule {
    */
   learn(instance: WebAssembly.Instance | undefined): void {
     this.#uses += 1;
-    if (this.#learning.keptAfter.has(this.#uses)) this.#save(instance);
+    const { keptAfter, lookAgainMs } = this.#learning;
+    if (keptAfter.has(this.#uses) && hasOptimizedCode(instance)) this.#save(0);
+    if (lookAgainMs === undefined || this.#keptBytes === 0 || this.#looks === LOOKS_MAX) return;
+    this.#nextLook ??= setTimeout(() => this.#lookAgain(), lookAgainMs * 2 ** this.#looks).unref();
+  }
+
+  #lookAgain(): void {
+    this.#nextLook = undefined;
+    this.#looks += 1;
+    this.#save(this.#keptBytes * GROWTH_MIN);
   }
 
   #load(wire: Uint8Array): WebAssembly.Module | undefined {
@@ -85,20 +104,25 @@ export class LearningModule {
     const module = withQuickStart(() => callInternal("DeserializeWasmModule", code, wire));
     if (!(module instanceof WebAssembly.Module)) return undefined;
     this.#uses = new DataView(entry.buffer, entry.byteOffset).getUint32(0, true);
+    this.#keptBytes = code.byteLength;
     return module;
   }
 
-  #save(instance: WebAssembly.Instance | undefined): void {
-    // V8 ends the process when there is no optimized function at all to write out.
-    const exported = Object.values(instance?.exports ?? {}).find((value) => typeof value === "function");
-    if (exported === undefined) return;
-    callInternal("WasmTierUpFunction", exported);
-    if (callInternal("IsTurboFanFunction", exported) !== true) return;
+  #save(bytesMin: number): void {
     const code = withQuickStart(() => callInternal("SerializeWasmModule", this.module));
-    if (!(code instanceof ArrayBuffer)) return;
+    if (!(code instanceof ArrayBuffer) || code.byteLength < bytesMin) return;
+    this.#keptBytes = code.byteLength;
     const entry = new Uint8Array(COUNT_BYTES + code.byteLength);
     new DataView(entry.buffer).setUint32(0, this.#uses, true);
     entry.set(new Uint8Array(code), COUNT_BYTES);
     this.#learning.cache.write(this.#key, entry);
   }
+}
+
+/** Sees to it that there is some: V8 ends the process when it is to write out a module without any. */
+function hasOptimizedCode(instance: WebAssembly.Instance | undefined): boolean {
+  const exported = Object.values(instance?.exports ?? {}).find((value) => typeof value === "function");
+  if (exported === undefined) return false;
+  callInternal("WasmTierUpFunction", exported);
+  return callInternal("IsTurboFanFunction", exported) === true;
 }

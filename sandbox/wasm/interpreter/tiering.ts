@@ -8,10 +8,10 @@ import { setFlagsFromString } from "node:v8";
 /** Runs that warm an interpreter up of which nothing is known yet: the engine optimizes beside them, and not at once. */
 export const WARMING_RUNS = 4;
 /**
- * Runs after which an interpreter's machine code is kept: the programs of a contest use more of it than warming up does. A process
- * that ends before the next number has learnt in vain, so the steps are short.
+ * When an interpreter's machine code is kept: once it is warm, and again later, for the engine optimizes for seconds after a run and the
+ * programs of a contest use more of it than warming up does.
  */
-export const CODE_KEPT_AFTER: ReadonlySet<number> = new Set([WARMING_RUNS, 15, 30, 60, 100, 150, 220, 300, 1000]);
+export const CODE_KEPT = { keptAfter: new Set([WARMING_RUNS, 30]), lookAgainMs: 4_000 } as const;
 
 let optimizesAtOnce = process.execArgv.includes("--no-liftoff");
 

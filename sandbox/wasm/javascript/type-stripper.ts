@@ -9,7 +9,7 @@ import { createRequire } from "node:module";
 import { createContext, Script } from "node:vm";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import { LearningModule } from "../interpreter/native-code.ts";
-import { CODE_KEPT_AFTER, WARMING_RUNS, withQuickStart } from "../interpreter/tiering.ts";
+import { CODE_KEPT, WARMING_RUNS, withQuickStart } from "../interpreter/tiering.ts";
 import type { Gauge, MeterPort } from "../interpreter/meter-port.ts";
 
 export type StripOutcome =
@@ -76,7 +76,7 @@ export function createTypeStripper(cache: DiskCache, meter: MeterPort): TypeStri
   const embedded = EMBEDDED.exec(text)?.[1];
   if (embedded === undefined) throw new Error("@swc/wasm-typescript is not as expected: it holds no module");
   const metered = cache.readOrMake(`typescript-module-${key}`, () => meter.instrument(Buffer.from(embedded, "base64")));
-  const learning = { cache, kind: "typescript-code", wireHash: key, keptAfter: CODE_KEPT_AFTER };
+  const learning = { cache, kind: "typescript-code", wireHash: key, ...CODE_KEPT };
   const code = new LearningModule(metered, learning);
   const glue = new Script(text.replace(EMBEDDED, "undefined"), { filename: "wasm-typescript.js" });
 

@@ -7,7 +7,7 @@ import type { ProgramIo } from "../interpreter/program-io.ts";
 import { dropMemory } from "../interpreter/reclaim.ts";
 import { RunAccount } from "../interpreter/run-account.ts";
 import { LearningModule } from "../interpreter/native-code.ts";
-import { CODE_KEPT_AFTER, WARMING_RUNS, withQuickStart } from "../interpreter/tiering.ts";
+import { CODE_KEPT, WARMING_RUNS, withQuickStart } from "../interpreter/tiering.ts";
 import { FreshState } from "../interpreter/reuse.ts";
 import { restoreSnapshot } from "../interpreter/snapshot.ts";
 import { ENVIRONMENT, type PreparedPython, preparePython } from "./boot.ts";
@@ -79,7 +79,7 @@ export function createPythonEngine(options: InterpreterOptions): PythonEngine {
   const settings = settingsOf(options, "python");
   const cache = new DiskCache(settings.cacheDirectory);
   const prepared = withQuickStart(() => preparePython(cache, settings.meter));
-  const learning = { cache, kind: "python-code", wireHash: prepared.key, keptAfter: CODE_KEPT_AFTER };
+  const learning = { cache, kind: "python-code", wireHash: prepared.key, ...CODE_KEPT };
   const code = new LearningModule(prepared.module, learning);
   const instances = new Instances(prepared, code, settings);
   const execute = (

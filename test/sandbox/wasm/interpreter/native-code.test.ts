@@ -4,9 +4,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { test, type TestContext } from "node:test";
+import { setFlagsFromString } from "node:v8";
 import { RUN_PROCESS_FLAGS } from "../../../../sandbox/wasm/evaluator/process-flags.ts";
 import { DiskCache } from "../../../../sandbox/wasm/interpreter/disk-cache.ts";
 import { LearningModule } from "../../../../sandbox/wasm/interpreter/native-code.ts";
+import { craft, I32, signed, text } from "../support/assembler.ts";
 
 /** `(func (export "answer") (result i32) (i32.const 42))` */
 const WIRE = Uint8Array.from([
@@ -58,6 +60,35 @@ test("machine code: learnt during a quick start in a run process: the next run p
   const args = [...RUN_PROCESS_FLAGS, "--input-type=module", "--eval", script, directory];
   const usesAtStart = (): string => execFileSync(process.execPath, args, { encoding: "utf8" });
   assert.deepEqual([usesAtStart(), usesAtStart()], ["0", "1"]);
+});
+
+test("machine code: optimized after it was kept: kept again a while after a use, and only if it has grown", (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  // V8 optimizes what has run for long: at once instead of in the background.
+  setFlagsFromString("--wasm-sync-tier-up");
+  t.after(() => setFlagsFromString("--no-wasm-sync-tier-up"));
+  const { directory } = bench(t);
+  // for (i = 100,000,000; --i != 0; );
+  const hot = [0x41, ...signed(1e8), 0x21, 0, 0x03, 0x40, 0x20, 0, 0x41, 1, 0x6b, 0x22, 0, 0x0d, 0, 0x0b];
+  const functions = [{ code: [] }, { locals: [1, 1, I32], code: hot }];
+  const wire = craft({ functions, exports: [[...text("hot"), 0, 1]] });
+  const cache = new DiskCache(directory);
+  const write = t.mock.method(cache, "write");
+  const code = new LearningModule(wire, {
+    cache,
+    kind: "hot-code",
+    wireHash: "",
+    keptAfter: new Set([1]),
+    lookAgainMs: 100,
+  });
+  const instance = new WebAssembly.Instance(code.module);
+  code.learn(instance);
+  t.mock.timers.tick(100);
+  assert.equal(write.mock.callCount(), 1);
+  (instance.exports["hot"] as () => void)();
+  code.learn(instance);
+  t.mock.timers.tick(200);
+  assert.equal(write.mock.callCount(), 2);
 });
 
 test("machine code: of another module, or damaged: compiled anew", (t) => {
