@@ -1,118 +1,86 @@
 /**
- * Where the time of a C++ compilation goes, stage by stage.
+ * Where the time of a C++ compilation goes: clang from its paused run and the usual way, and the linker.
  *
- *   node bench/compile-stages.ts [rounds]
+ *   node bench/compile-stages.ts [rounds] [SOURCE …]
  *
- * Every round has another program. The least of a stage is what it takes by itself: other work on the machine changes it little.
- * What clang says of itself comes last, from rounds of its own: looking at the clock makes it slower.
+ * Without sources it takes the demo's. Each source counts with the least of its rounds: other work on the machine changes that little.
  */
+import { globSync, readFileSync } from "node:fs";
+import path from "node:path";
 import { createClangToolchain } from "../sandbox/wasm/clang/index.ts";
-import { fileAt, type RunFiles } from "../sandbox/wasm/clang/filesystem.ts";
-import { Llvm } from "../sandbox/wasm/clang/llvm.ts";
-import { ToolInstance } from "../sandbox/wasm/clang/tool-instance.ts";
+import { Llvm, type ToolOutcome } from "../sandbox/wasm/clang/llvm.ts";
 import { defaultCacheDirectory } from "../sandbox/wasm/evaluator/options.ts";
 import { median } from "./support/statistics.ts";
 
-const ROUNDS = Number(process.argv[2] ?? 30);
-/** V8 optimizes what it has not kept from processes before. */
-const WARMING = 12;
-const TRACED_ROUNDS = 10;
-const TRACE = "/build/trace.json";
+const [rounds = "5", ...given] = process.argv.slice(2);
+const DEMO = path.join(import.meta.dirname, "..", "examples", "demo");
+const files =
+  given.length > 0 ? given : globSync("*/submissions/*/*.cpp", { cwd: DEMO }).map((file) => path.join(DEMO, file));
+/** A source with this word is not given to the paused run. */
+const USUAL_WAY = Buffer.from("\n// __INCLUDE_LEVEL__\n");
 
-const encoder = new TextEncoder();
-const source = (round: number) => ({
-  name: "a.cpp",
-  bytes: encoder.encode(
-    `#include <bits/stdc++.h>\nint main() { long a, b; std::cin >> a >> b; if (a < -${round + 1}) return 1; std::cout << a + b << '\\n'; }\n`,
-  ),
-});
-
-const stages = new Map<string, number[]>();
-function note(stage: string, ms: number): void {
-  const values = stages.get(stage) ?? [];
-  stages.set(stage, values);
-  values.push(ms);
+interface Spent {
+  ms: number;
+  steps: number;
 }
-interface TraceEvent {
-  readonly name: string;
-  readonly dur?: number;
-}
+type Stages = Record<"clang" | "linker", Spent>;
 
-let isTraced = false;
+const nothing = (): Stages => ({ clang: { ms: 0, steps: 0 }, linker: { ms: 0, steps: 0 } });
+let spent = nothing();
 
-/** In the sandbox the compiler has no clock. */
-function lookInside(): void {
-  // oxlint-disable-next-line typescript/unbound-method -- called with its own `this`
-  const { run } = ToolInstance.prototype;
-  ToolInstance.prototype.run = function (system, ...limits): void {
-    const startMs = performance.now();
-    let startedMs: number | undefined;
-    const { args_get: argsGet } = system.imports;
-    const imports = {
-      ...system.imports,
-      clock_time_get: (_id: number, _precision: bigint, pointer: number): number => {
-        const now = isTraced ? BigInt(Math.round(performance.now() * 1e6)) : 0n;
-        new DataView(this.buffer).setBigUint64(pointer, now, true);
-        return 0;
-      },
-      args_get: (...pointers: never[]): number => {
-        startedMs ??= performance.now();
-        return argsGet?.(...pointers) ?? 0;
-      },
-    };
-    try {
-      run.call(this, { ...system, imports }, ...limits);
-    } finally {
-      note("start of each of the two", (startedMs ?? startMs) - startMs);
-    }
-  };
-  // oxlint-disable-next-line typescript/unbound-method -- called with its own `this`
-  const { run: runTool } = Llvm.prototype;
-  Llvm.prototype.run = function (args, files, limits) {
-    const [tool = "", ...others] = args;
-    const isLinker = tool === "wasm-ld";
-    const tracing = isTraced && !isLinker ? [`-ftime-trace=${TRACE}`] : [];
-    const startMs = performance.now();
-    const outcome = runTool.call(this, [tool, ...others.slice(0, 1), ...tracing, ...others.slice(1)], files, limits);
-    note(isLinker ? "linker" : "clang", performance.now() - startMs);
-    if (tracing.length > 0) noteTrace(files);
-    return outcome;
-  };
+function timed(stage: keyof Stages, run: () => ToolOutcome): ToolOutcome {
+  const startMs = performance.now();
+  const outcome = run();
+  spent[stage].ms += performance.now() - startMs;
+  spent[stage].steps += Number(outcome.steps);
+  return outcome;
 }
 
-function noteTrace(files: RunFiles): void {
-  const { traceEvents } = JSON.parse(Buffer.from(fileAt(files.root, TRACE) ?? []).toString()) as {
-    readonly traceEvents: readonly TraceEvent[];
-  };
-  const total = (name: string): number =>
-    (traceEvents.find((event) => event.name === `Total ${name}`)?.dur ?? 0) / 1000;
-  note("opens the precompiled header", total("ReadAST"));
-  note("front end, reading declarations from it", total("Frontend"));
-  note("optimizer", total("Optimizer"));
-  note("code generation", total("CodeGenPasses"));
-}
+// oxlint-disable-next-line typescript/unbound-method -- called with their own `this`
+const { run, resume } = Llvm.prototype;
+Llvm.prototype.run = function (args, ...rest) {
+  return timed(args[0] === "wasm-ld" ? "linker" : "clang", () => run.call(this, args, ...rest));
+};
+Llvm.prototype.resume = function (...args) {
+  return timed("clang", () => resume.apply(this, args));
+};
 
-async function compile(round: number): Promise<void> {
-  const outcome = await cpp.compile([source(round)], { timeMs: 30_000, memoryMiB: 1024 });
-  if (outcome.type !== "compiled") throw new Error(outcome.log);
+const { cpp } = createClangToolchain({ cacheDirectory: defaultCacheDirectory() });
+await cpp.warm();
+
+async function compile(bytes: Uint8Array): Promise<Stages> {
+  spent = nothing();
+  await cpp.compile([{ name: "a.cpp", bytes }], { timeMs: 30_000, memoryMiB: 1024 });
+  // The compiler sets its memory back when nobody waits.
   await new Promise((resolve) => setImmediate(resolve));
+  return spent;
 }
 
-function print(title: string): void {
-  console.log(`\n${title}: least and median`);
-  for (const [stage, values] of stages)
-    console.log(`  ${stage.padEnd(42)}${ms(Math.min(...values))}${ms(median(values))}`);
-  stages.clear();
+const least = (all: readonly Spent[]): Spent => all.reduce((a, b) => (b.ms < a.ms ? b : a));
+const rows = {
+  "clang, from the paused run": [] as Spent[],
+  "clang, the usual way": [] as Spent[],
+  linker: [] as Spent[],
+};
+for (const file of files) {
+  const source = readFileSync(file);
+  const [ahead, usual]: [Stages[], Stages[]] = [[], []];
+  for (let round = 0; round < Number(rounds); round += 1) {
+    ahead.push(await compile(source));
+    usual.push(await compile(Buffer.concat([source, USUAL_WAY])));
+  }
+  rows["clang, from the paused run"].push(least(ahead.map(({ clang }) => clang)));
+  rows["clang, the usual way"].push(least(usual.map(({ clang }) => clang)));
+  rows.linker.push(least(ahead.map(({ linker }) => linker)));
 }
-const ms = (value: number): string => `${value.toFixed(1).padStart(7)} ms`;
 
-lookInside();
-const cacheDirectory = defaultCacheDirectory();
-const { cpp } = createClangToolchain({ cacheDirectory });
-for (let round = 0; round < WARMING; round += 1) await compile(round);
-stages.clear();
-for (let round = 0; round < ROUNDS; round += 1) await compile(WARMING + round);
-print(`compiling ${ROUNDS} programs that add two numbers`);
-isTraced = true;
-for (let round = 0; round < TRACED_ROUNDS; round += 1) await compile(round);
-print("what clang says of itself");
+console.log(`${files.length} sources: least, median and most time; median steps`);
+for (const [name, all] of Object.entries(rows)) {
+  const times = all.map(({ ms }) => ms);
+  const cells = [Math.min(...times), median(times), Math.max(...times)].map((ms) => `${ms.toFixed(0).padStart(6)} ms`);
+  console.log(
+    `  ${name.padEnd(28)}${cells.join("")}${(median(all.map(({ steps }) => steps)) / 1e6).toFixed(0).padStart(6)} million`,
+  );
+}
+const [ahead = 0, usual = 0] = Object.values(rows).map((all) => median(all.map(({ ms }) => ms)));
+console.log(`paused run / usual way: ${(ahead / usual).toFixed(2)}`);

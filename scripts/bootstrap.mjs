@@ -40,7 +40,7 @@ function installDependencies() {
   return true;
 }
 
-/** What the published package brings along (36 MB), a checkout makes: the precompiled C++ header. If it fails, the first compile makes it. */
+/** What the published package brings along (100 MB), a checkout makes: the precompiled C++ header and clang's paused run. If it fails, the first compile makes them. */
 function prepareCompiler(binary) {
   say("getting the C++ compiler ready (once, half a minute) …");
   spawnSync(binary, [path.join(ROOT, "scripts", "prebuild-header.ts")], { cwd: ROOT, stdio: ["ignore", 2, 2] });

@@ -124,7 +124,7 @@ for (const kind of ["package", "git"] as const) {
       // The package brought it along.
       const made = readdirSync(path.join(directory, "cache", "dikast", "sandbox"));
       assert.deepEqual(
-        made.filter((name) => name.includes("pch")),
+        made.filter((name) => /pch|paused/.test(name)),
         [],
       );
       await checkPage(work, environment);

@@ -6,7 +6,8 @@
  * program would pay for them: those belong in `include/precompiled.h`. A test holds what an empty program costs.
  */
 
-/** The file that holds the contestant's source. */
+/** The name of this source, and of the file that holds the contestant's. */
+export const MAIN = "ahead.cc";
 export const UNIT = "ahead.cc";
 
 export const HEAD_START_SOURCE = `#pragma clang diagnostic push

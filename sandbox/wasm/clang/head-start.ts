@@ -1,20 +1,23 @@
 /**
  * Compiles a source in a run of clang that is under way: it has read the precompiled header, has instantiated the templates that most
- * programs use, and was paused as it opened the source. The paused run is made once on a machine, and is the same on all of them.
+ * programs use, and was paused as it opened the source. The paused run is the same on every machine.
  *
  * It serves only sources that compile at once. All others take the usual way, which also words their errors.
  */
 import { createHash } from "node:crypto";
 import type { SourceFile } from "../../sandbox.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
-import { type DirectoryNode, fileAt, RunFiles, sharedFile } from "./filesystem.ts";
+import { type DirectoryNode, fileAt, RunFiles } from "./filesystem.ts";
 import { compileAhead } from "./flags.ts";
-import { HEAD_START_SOURCE, UNIT } from "./head-start-source.ts";
+import { HEAD_START_SOURCE, MAIN, UNIT } from "./head-start-source.ts";
 import type { Llvm, Opening } from "./llvm.ts";
 import { decodePausedRun, encodePausedRun, type PausedRun } from "./paused-run.ts";
+import { packaged } from "./prebuilt.ts";
 import { BUILD, KIT, type Session } from "./session.ts";
+import { HEADER_FILE } from "./sysroot.ts";
 
-const MAIN = "ahead.cc";
+export const PAUSED_RUN_FILE = "paused-run";
+
 const PROLOGUE = "ahead-prologue.h";
 const OBJECT = `/${BUILD}/ahead.o`;
 const ARGS = compileAhead(`/kit/${MAIN}`, OBJECT, KIT.header);
@@ -39,33 +42,40 @@ export const HEAD_START_PARTS = JSON.stringify([ARGS, HEAD_START_SOURCE, UNFIT.s
 
 export interface Trees {
   readonly usr: DirectoryNode;
-  /** Holds the precompiled header. */
+  /** As `sysroot` makes it. */
   readonly kit: DirectoryNode;
 }
 
-/** The run up to the source, whose main file joins `kit`. */
+/** The run up to the source. */
 export function openingOf({ usr, kit }: Trees): Opening {
-  kit.entries.set(MAIN, sharedFile(Buffer.from(HEAD_START_SOURCE)));
   const files = new RunFiles({ usr, kit }, OBJECT_BYTES_MAX);
   const build = files.directory(BUILD, true);
   return { args: ARGS, files, input: files.createFile(build, UNIT), output: files.createFile(build, "ahead.o") };
 }
 
 /**
- * Takes seconds when the cache does not have it.
+ * The paused run as it is kept, and what it was made of. Takes seconds when neither the package nor the cache has it.
  * @param profile names headers and flags.
  */
-export function pausedRunOf(llvm: Llvm, trees: Trees, cache: DiskCache, profile: string): PausedRun {
+export function storedPausedRun(
+  llvm: Llvm,
+  trees: Trees,
+  cache: DiskCache,
+  profile: string,
+): { readonly madeOf: string; readonly bytes: Uint8Array } {
   const opening = openingOf(trees);
-  const header = fileAt(opening.files.root, KIT.header) ?? new Uint8Array(0);
   // clang remembers files by their inodes.
   const madeOf = JSON.stringify([llvm.version, profile, HEAD_START_PARTS, trees.usr.inode, trees.kit.inode]);
   const key = `clang-paused-${createHash("sha256").update(madeOf).digest("hex").slice(0, 32)}`;
-  return decodePausedRun(
-    cache.readOrMake(key, () => encodePausedRun(llvm.pause(opening), header)),
-    header,
-  );
+  const make = (): Uint8Array => encodePausedRun(llvm.pause(opening), headerOf(trees));
+  return { madeOf, bytes: packaged(PAUSED_RUN_FILE, madeOf) ?? cache.readOrMake(key, make) };
 }
+
+export function pausedRunOf(llvm: Llvm, trees: Trees, cache: DiskCache, profile: string): PausedRun {
+  return decodePausedRun(storedPausedRun(llvm, trees, cache, profile).bytes, headerOf(trees));
+}
+
+const headerOf = ({ kit }: Trees): Uint8Array => fileAt(kit, HEADER_FILE) ?? new Uint8Array(0);
 
 /**
  * Makes the object of a program's only file.

@@ -6,7 +6,8 @@
  * - `sites.br`, in the repository: where the compiler's own module is counted.
  * - `calls.br`, in the repository: the calls that are open where the compiler is paused. This one is not made anew. All three:
  *   `node scripts/prebuild-runtime.ts`, after a change of headers, runtime, flags or compiler.
- * - `stdc++.pch`, in the published package only, for its 36 MB: the precompiled header. `npm run build` makes it.
+ * - `stdc++.pch` and `paused-run`, in the published package only, for their 100 MB: the precompiled header, and the run of
+ *   `head-start.ts`. `npm run build` makes them.
  */
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -17,7 +18,6 @@ import type { OpenCall } from "./resumable.ts";
 export const PREBUILT_PATH = path.join(import.meta.dirname, "prebuilt", "runtime.br");
 const SITES_PATH = path.join(import.meta.dirname, "prebuilt", "sites.br");
 const CALLS_PATH = path.join(import.meta.dirname, "prebuilt", "calls.br");
-const HEADER_PATH = path.join(import.meta.dirname, "prebuilt", "stdc++.pch");
 const UNPACKED_BYTES_MAX = 8 * 1024 * 1024;
 
 /** First line of the unpacked file; the objects follow one after the other. */
@@ -91,13 +91,14 @@ export function writePrebuiltCalls(version: string, calls: readonly OpenCall[]):
   writeFileSync(CALLS_PATH, brotliCompressSync(Buffer.concat([stampOf(version), Buffer.from(JSON.stringify(calls))])));
 }
 
-export function prebuiltHeader(profile: string): Uint8Array | undefined {
-  return stamped(() => readFileSync(HEADER_PATH), profile);
+/** One of the files that only the published package has. */
+export function packaged(name: string, madeOf: string): Uint8Array | undefined {
+  return stamped(() => readFileSync(path.join(import.meta.dirname, "prebuilt", name)), madeOf);
 }
 
 /** Into a built package at `root`. */
-export function writePrebuiltHeader(root: string, profile: string, header: Uint8Array): void {
-  const file = path.join(root, "sandbox", "wasm", "clang", "prebuilt", path.basename(HEADER_PATH));
+export function writePackaged(root: string, name: string, madeOf: string, bytes: Uint8Array): void {
+  const file = path.join(root, "sandbox", "wasm", "clang", "prebuilt", name);
   mkdirSync(path.dirname(file), { recursive: true });
-  writeFileSync(file, Buffer.concat([stampOf(profile), header]));
+  writeFileSync(file, Buffer.concat([stampOf(madeOf), bytes]));
 }

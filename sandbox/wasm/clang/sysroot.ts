@@ -4,6 +4,7 @@ import { SandboxError } from "../../sandbox.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import { addSharedFile, type DirectoryNode, fileAt, RunFiles, sharedDirectory } from "./filesystem.ts";
 import { compileCpp, CPP_STANDARD, precompileHeader } from "./flags.ts";
+import { HEAD_START_SOURCE, MAIN } from "./head-start-source.ts";
 import type { Installation } from "./installation.ts";
 import { type Llvm, NO_LIMITS } from "./llvm.ts";
 
@@ -56,6 +57,8 @@ export function sysroot({ runtime, usr, llvm, cache, profile, prebuilt }: Sysroo
     const bytes = prebuilt.get(name) ?? cache.readOrMake(key, () => make({ runtime, usr }, llvm(), directory, name));
     addSharedFile(directory, name, bytes);
   }
+  // From the start: a source can ask which files there are, and must hear the same whatever was compiled before it.
+  addSharedFile(directory, MAIN, Buffer.from(HEAD_START_SOURCE));
   return directory;
 }
 

@@ -9,18 +9,18 @@ import { type Installation, openInstallation } from "./installation.ts";
 import { fileAt } from "./filesystem.ts";
 import { packedSites } from "./counting-sites.ts";
 import { COUNTING_VERSION } from "./instrument.ts";
-import { HEAD_START_PARTS, openingOf, pausedRunOf } from "./head-start.ts";
+import { HEAD_START_PARTS, openingOf, PAUSED_RUN_FILE, pausedRunOf, storedPausedRun } from "./head-start.ts";
 import { HEADER_FILE, sysroot, RUNTIME_OBJECTS } from "./sysroot.ts";
 import { countedVersion, Llvm } from "./llvm.ts";
 import { LP64_PARTS } from "./lp64.ts";
 import type { PausedRun } from "./paused-run.ts";
 import {
+  packaged,
   prebuiltCalls,
-  prebuiltHeader,
   prebuiltRuntime,
   prebuiltSites,
+  writePackaged,
   writePrebuiltCalls,
-  writePrebuiltHeader,
   writePrebuiltSites,
 } from "./prebuilt.ts";
 import type { OpenCall } from "./resumable.ts";
@@ -28,7 +28,7 @@ import { SAMPLES } from "./samples.ts";
 import { type Prepared, STEPS_PER_MS } from "./session.ts";
 
 export interface ClangOptions {
-  /** Where the precompiled header and V8's machine code are kept, ~90 MB; shared between processes. */
+  /** Where the precompiled header, the paused run and V8's machine code are kept, ~150 MB; shared between processes. */
   readonly cacheDirectory: string;
   /** `compilerModule()` of a worker before: the next one starts warm. */
   readonly module?: WebAssembly.Module | undefined;
@@ -99,19 +99,21 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
 }
 
 function prebuiltParts(profile: string): ReadonlyMap<string, Uint8Array> {
-  const header = prebuiltHeader(profile);
+  const header = packaged(HEADER_FILE, profile);
   return new Map([...prebuiltRuntime(profile), ...(header === undefined ? [] : ([[HEADER_FILE, header]] as const))]);
 }
 
-/** The precompiled header, made or from the cache, for the built package at `root`. Blocks for half a minute. */
+/** The precompiled header and the paused run, made or from the cache, for the built package at `root`. Blocks for half a minute. */
 export function shipHeader(cacheDirectory: string, root: string): void {
   const cache = new DiskCache(cacheDirectory);
   const installation = openInstallation(cache);
   const profile = madeUnder(installation);
   const { usr, runtime } = installation;
-  const llvm = (): Llvm => new Llvm(installation, cache);
-  const directory = sysroot({ runtime, usr, llvm, cache, profile, prebuilt: prebuiltRuntime(profile) });
-  writePrebuiltHeader(root, profile, fileAt(directory, HEADER_FILE) ?? new Uint8Array(0));
+  const llvm = new Llvm(installation, cache);
+  const kit = sysroot({ runtime, usr, llvm: () => llvm, cache, profile, prebuilt: prebuiltRuntime(profile) });
+  writePackaged(root, HEADER_FILE, profile, fileAt(kit, HEADER_FILE) ?? new Uint8Array(0));
+  const { madeOf, bytes } = storedPausedRun(llvm, { usr, kit }, cache, profile);
+  writePackaged(root, PAUSED_RUN_FILE, madeOf, bytes);
 }
 
 /** Where the compiler's module is counted and paused, for the repository. Takes some seconds. */

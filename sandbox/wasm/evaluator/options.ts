@@ -6,7 +6,7 @@ import type { EvaluatorOptions } from "./evaluator.ts";
 export interface WasmSandboxOptions {
   /** Programs that run at the same time; default: one per core, less one that is left to the rest of the machine. */
   readonly workers?: number;
-  /** Compilations at the same time; clang takes 0.6 GB. Default 1. */
+  /** Compilations at the same time; clang takes 0.7 GB. Default 1. */
   readonly compileWorkers?: number;
   /** Where prepared compilers and runtimes are kept. Default `$XDG_CACHE_HOME/dikast`, else `~/.cache/dikast`. */
   readonly cacheDirectory?: string;

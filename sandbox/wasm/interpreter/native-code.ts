@@ -53,7 +53,7 @@ export class LearningModule {
   /** Of the machine code that was last read or written; 0 until the module is known to have optimized code. */
   #keptBytes = 0;
   #looks = 0;
-  #nextLook: NodeJS.Timeout | undefined;
+  #isLookDue = false;
 
   /** @param shared by another thread of the process, machine code included, which learns for both. */
   constructor(wire: Uint8Array, learning: Learning, shared?: WebAssembly.Module) {
@@ -86,12 +86,13 @@ export class LearningModule {
     this.#uses += 1;
     const { keptAfter, lookAgainMs } = this.#learning;
     if (keptAfter.has(this.#uses) && hasOptimizedCode(instance)) this.#save(0);
-    if (lookAgainMs === undefined || this.#keptBytes === 0 || this.#looks === LOOKS_MAX) return;
-    this.#nextLook ??= setTimeout(() => this.#lookAgain(), lookAgainMs * 2 ** this.#looks).unref();
+    if (lookAgainMs === undefined || this.#keptBytes === 0 || this.#isLookDue || this.#looks === LOOKS_MAX) return;
+    this.#isLookDue = true;
+    setTimeout(() => this.#lookAgain(), lookAgainMs * 2 ** this.#looks).unref();
   }
 
   #lookAgain(): void {
-    this.#nextLook = undefined;
+    this.#isLookDue = false;
     this.#looks += 1;
     this.#save(this.#keptBytes * GROWTH_MIN);
   }

@@ -103,6 +103,16 @@ describe("clang's head start", () => {
     );
   });
 
+  test("clang: a source that asks for the compiler's own files: hears the same before and after the first paused run", async (t) => {
+    const fresh = new ClangWorker();
+    t.after(() => fresh.close());
+    const asks = '#if __has_include("/kit/ahead.cc")\n#warning there\n#endif\nint main() {}';
+    const logOf = async (source: string): Promise<string> => (await fresh.run({ files: { "a.cc": source } })).log;
+    const before = await logOf(asks + USUAL_WAY);
+    await logOf("int main() {}");
+    assert.equal(await logOf(asks + USUAL_WAY), before);
+  });
+
   test("clang: a limit of memory below the paused run's: the source compiles", async () => {
     assert.equal(await outputOf(`${HEAD}${SORTS_PAIRS}`, { compileLimits: { memoryMiB: 96 } }), "12");
   });
