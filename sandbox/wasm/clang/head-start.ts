@@ -93,10 +93,11 @@ export function compileWithHeadStart(
   const before = `${prologue === "" ? "" : `#include "${PROLOGUE}"\n`}#line 1 "${name}"\n`;
   files.addFile(build, PROLOGUE, Buffer.from(prologue));
   files.addFile(build, UNIT, Buffer.concat([Buffer.from(before), Buffer.from(source, "latin1")]));
-  const outcome = session.resume(files.createFile(build, `${name}.o`));
-  const log = latin1(outcome.log).replaceAll(INCLUDED, "");
-  return outcome.ok && !OWN_FILES.test(log) ? Buffer.from(log, "latin1") : undefined;
+  const { ok, log } = session.resume(files.createFile(build, `${name}.o`), withoutInclusion);
+  return ok && !OWN_FILES.test(latin1(log)) ? log : undefined;
 }
+
+const withoutInclusion = (log: Uint8Array): Uint8Array => Buffer.from(latin1(log).replaceAll(INCLUDED, ""), "latin1");
 
 const latin1 = (bytes: Uint8Array): string =>
   Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");

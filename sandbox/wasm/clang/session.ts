@@ -74,10 +74,14 @@ export class Session {
     return this.#settle(this.#prepared.llvm.run(this.onlyChecks ? checking(args) : args, this.files, this.#limits()));
   }
 
-  /** As `run`, for the paused run. */
-  resume(output: FileNode): ToolOutcome & { readonly ok: boolean } {
+  /**
+   * As `run`, for the paused run.
+   * @param worded makes its messages those of a usual run.
+   */
+  resume(output: FileNode, worded: (log: Uint8Array) => Uint8Array): ToolOutcome & { readonly ok: boolean } {
     const { llvm, pausedRun } = this.#prepared;
-    return this.#settle(llvm.resume(pausedRun(), this.files, output, this.#limits()));
+    const outcome = llvm.resume(pausedRun(), this.files, output, this.#limits());
+    return this.#settle({ ...outcome, log: worded(outcome.log) });
   }
 
   #limits(): ToolLimits {
