@@ -39,11 +39,21 @@ export function restoreSnapshot(memory: Uint8Array, snapshot: Snapshot): void {
 export function resetToSnapshot(memory: Uint8Array, { runs }: Snapshot): void {
   let end = 0;
   for (const { offset, bytes } of runs) {
-    memory.fill(0, end, offset);
+    clear(memory, end, offset);
     memory.set(bytes, offset);
     end = offset + bytes.length;
   }
-  memory.fill(0, end);
+  clear(memory, end, memory.length);
+}
+
+const ZEROS = Buffer.alloc(16 * PAGE_BYTES);
+
+/** Most of it was never written: the host reads such pages from one page of zeros, and would have to hand them out for a write. */
+function clear(memory: Uint8Array, from: number, to: number): void {
+  for (let at = from; at < to; at += ZEROS.length) {
+    const end = Math.min(to, at + ZEROS.length);
+    if (ZEROS.compare(memory, at, end, 0, end - at) !== 0) memory.fill(0, at, end);
+  }
 }
 
 export function encodeSnapshot(snapshot: Snapshot): Uint8Array {
