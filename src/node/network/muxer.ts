@@ -30,9 +30,25 @@ export function thriftyYamux(): () => StreamMuxerFactory {
   return () => {
     const factory = make();
     const createMuxer = factory.createStreamMuxer.bind(factory);
-    factory.createStreamMuxer = (connection: MessageStream) => withQuietEnd(withThrift(createMuxer(connection)));
+    factory.createStreamMuxer = (connection: MessageStream) =>
+      withQuietEnd(withThrift(createMuxer(withQuietReads(connection))));
     return factory;
   };
+}
+
+interface NoiseDecoder {
+  lengthDecoder(buffer: { readonly byteLength: number; getUint16(offset: number): number }): number;
+}
+
+/**
+ * Noise finds the end of each read by an error with a stack trace: a twentieth of what a node does. A length that has not come yet is
+ * told as 0 here, and the decoder waits for its two bytes all the same.
+ */
+function withQuietReads(connection: MessageStream): MessageStream {
+  // Noise keeps it to itself (`test/node/network/muxer.test.ts` notices when it moves).
+  const { decoder } = connection as unknown as { readonly decoder?: NoiseDecoder };
+  if (decoder !== undefined) decoder.lengthDecoder = (buffer) => (buffer.byteLength < 2 ? 0 : buffer.getUint16(0));
+  return connection;
 }
 
 function withThrift(muxer: Muxer): Muxer {

@@ -1,6 +1,6 @@
 /** What the network asks of js-yamux beyond its interface. */
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import type { MessageStream, Stream } from "@libp2p/interface";
 import { type AbstractMultiaddrConnection, multiaddrConnectionPair } from "@libp2p/utils";
@@ -81,7 +81,7 @@ test("muxer: the last words of a dead peer ask for an answer: the muxer ends, no
   await eventually("it is closed", () => muxer.status === "closed");
 });
 
-test("muxer: a connection is pinged without a stream", async (t) => {
+async function connected(t: TestContext) {
   const contest = hashOf(new TextEncoder().encode("muxer")) as ContestId;
   const make = async (name: string) =>
     await createLibp2pNetwork({ secretKey: secretKeyFor(name), contest, listen: ["/ip4/127.0.0.1/tcp/0"] });
@@ -92,6 +92,22 @@ test("muxer: a connection is pinged without a stream", async (t) => {
   await eventually("connected", () => a.host.getConnections().length > 0);
   const [connection] = a.host.getConnections();
   assert.ok(connection !== undefined);
-  a.host.services.ping.ping = () => Promise.reject(new Error("opened a stream"));
-  assert.ok((await pingOver(connection, 5_000, a.host.services.ping)) >= 0);
+  return { connection, ping: a.host.services.ping };
+}
+
+test("muxer: a connection is pinged without a stream", async (t) => {
+  const { connection, ping } = await connected(t);
+  ping.ping = () => Promise.reject(new Error("opened a stream"));
+  assert.ok((await pingOver(connection, 5_000, ping)) >= 0);
+});
+
+test("muxer: reading an encrypted connection makes no errors", async (t) => {
+  const { connection, ping } = await connected(t);
+  await pingOver(connection, 5_000, ping);
+  const made = t.mock.method(globalThis, "RangeError");
+  for (let count = 0; count < 5; count += 1) await pingOver(connection, 5_000, ping);
+  assert.deepEqual(
+    made.mock.calls.filter((call) => call.arguments[0]?.includes("int16") === true),
+    [],
+  );
 });
