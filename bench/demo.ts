@@ -1,10 +1,11 @@
 /**
  * Where the time of the demo's verdicts goes: `dikast demo --once` several times, stage by stage. `--beside` runs another checkout's
- * demo in turns with this one, as a machine's speed changes by the minute.
+ * demo in turns with this one, as a machine's speed changes by the minute. It has a cache of its own, which its first round fills.
  *
  *   node bench/demo.ts [--rounds N] [--beside CHECKOUT]
  */
 import { execFileSync } from "node:child_process";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { percentile } from "../bin/demo/report.ts";
@@ -19,6 +20,9 @@ const STAGES = [
   ["certify", "verdict-settled"],
   ["show", "result"],
 ] as const;
+
+/** Two versions would overwrite each other's machine code. */
+const BESIDE_ENV = { ...process.env, XDG_CACHE_HOME: path.join(tmpdir(), "dikast-bench-beside") };
 
 interface DemoEvent {
   readonly type: string;
@@ -37,9 +41,9 @@ interface Verdict {
 }
 
 /** The demo hands in one submission at a time: what lies between two results belongs to the second. */
-function runDemo(checkout: string): readonly Verdict[] {
+function runDemo(checkout: string, env: NodeJS.ProcessEnv): readonly Verdict[] {
   const args = [path.join(checkout, "bin", "main.ts"), "demo", "--once", "--json"];
-  const lines = execFileSync(process.execPath, args, { encoding: "utf8" }).trim().split("\n");
+  const lines = execFileSync(process.execPath, args, { encoding: "utf8", env }).trim().split("\n");
   const lastAt = new Map<string, number>();
   return lines.flatMap((line) => {
     const { type, at, submission = "", verdict = "", tookMs = 0 } = JSON.parse(line) as DemoEvent;
@@ -89,7 +93,7 @@ row(
 );
 for (let round = 1; round <= Number(values.rounds); round += 1)
   for (const { name, checkout, runs } of sides) {
-    const verdicts = runDemo(checkout);
+    const verdicts = runDemo(checkout, name === here.name ? process.env : BESIDE_ENV);
     runs.push(verdicts);
     row(`${name}, round ${round}`, figuresOf(verdicts));
   }
