@@ -290,6 +290,6 @@ for (const [name, source] of Object.entries(BEFORE))
       stdin: "20 22\n",
     };
     const first = await python.run(sum);
-    await python.run({ source });
+    await python.run({ source, limits: { costMax: 1000 * COST_PER_VIRTUAL_MS } });
     assert.deepEqual(await python.run(sum), first);
   });
