@@ -14,6 +14,7 @@ import type { Llvm, Opening } from "./llvm.ts";
 import { decodePausedRun, encodePausedRun, type PausedRun } from "./paused-run.ts";
 import { packaged } from "./prebuilt.ts";
 import { BUILD, KIT, type Session } from "./session.ts";
+import { latin1 } from "./sources.ts";
 import { HEADER_FILE } from "./sysroot.ts";
 
 export const PAUSED_RUN_FILE = "paused-run";
@@ -98,6 +99,3 @@ export function compileWithHeadStart(
 }
 
 const withoutInclusion = (log: Uint8Array): Uint8Array => Buffer.from(latin1(log).replaceAll(INCLUDED, ""), "latin1");
-
-const latin1 = (bytes: Uint8Array): string =>
-  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");

@@ -6,7 +6,7 @@
  * While the global is set, each of them takes its locals back and skips to its call; the innermost one clears the global and calls
  * the host again. This is the method of Binaryen's Asyncify, for one known stack instead of a hundred thousand functions.
  */
-import { EXTERNAL, HEADER_BYTES, SECTION, sectionsOf } from "../interpreter/binary.ts";
+import { EXTERNAL, HEADER_BYTES, leb128, SECTION, sectionsOf } from "../interpreter/binary.ts";
 import { readBlockType, skipInstruction } from "../meter/immediates.ts";
 import { type FunctionType, type ModuleShape, readModuleShape } from "../meter/module-shape.ts";
 import { OP, PLAIN } from "../meter/opcodes.ts";
@@ -59,7 +59,7 @@ export function resumable(module: Uint8Array, calls: readonly OpenCall[]): Uint8
   for (const { id, cursor, end, whole } of sectionsOf(module)) {
     if (id === SECTION.code) parts.push(...section(id, code));
     else if (id === SECTION.global || id === SECTION.export) {
-      const count = u32(cursor.u32() + globals.types.length);
+      const count = leb128(cursor.u32() + globals.types.length);
       const added = id === SECTION.global ? declared : exported;
       parts.push(...section(id, [count, module.subarray(cursor.offset, end), added.view()]));
     } else parts.push(whole);
@@ -74,13 +74,7 @@ interface Globals {
 }
 
 function section(id: number, content: readonly Uint8Array[]): readonly Uint8Array[] {
-  return [Uint8Array.of(id), u32(content.reduce((sum, { length }) => sum + length, 0)), ...content];
-}
-
-function u32(value: number): Uint8Array {
-  const out = new Writer(8);
-  out.u32(value);
-  return out.view();
+  return [Uint8Array.of(id), leb128(content.reduce((sum, { length }) => sum + length, 0)), ...content];
 }
 
 function zeroOf(type: number): readonly number[] {
@@ -104,7 +98,7 @@ function codeParts(
     const body = replace(importedFunctionCount + i, new Reader(bytes, reader.offset, reader.offset + size));
     reader.skip(size);
     if (body === undefined) continue;
-    parts.push(bytes.subarray(from, at), u32(body.length), body);
+    parts.push(bytes.subarray(from, at), leb128(body.length), body);
     from = reader.offset;
   }
   return [...parts, bytes.subarray(from, end)];

@@ -38,8 +38,12 @@ export function translationUnits(sources: readonly SourceFile[], language: "c" |
 }
 
 /** Bytes as characters, one each: enough to find ASCII words, whatever the encoding. */
+export function latin1(bytes: Uint8Array): string {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
+}
+
 function textOf(sources: readonly SourceFile[]): string {
-  const all = sources.map(({ bytes }) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1"));
+  const all = sources.map(({ bytes }) => latin1(bytes));
   return all.join("\n").replace(/\\\r?\n/g, "");
 }
 

@@ -8,7 +8,7 @@ import { compileWithHeadStart } from "./head-start.ts";
 import { FITTED_FORMATS, hasMisfits, saysLong, widerC, withOwnPairs, type Wording, wordings } from "./lp64.ts";
 import { NEWER_NAMES } from "./newer-names.ts";
 import { BUILD, inputPath, KIT, objectPath, type Session } from "./session.ts";
-import type { Needs } from "./sources.ts";
+import { latin1, type Needs } from "./sources.ts";
 import { FILL, withAssignedArrays } from "./variable-arrays.ts";
 
 const OLDEST = CPP_STANDARDS_OLDER[1];
@@ -34,8 +34,7 @@ export function compileUnitC(session: Session, unit: SourceFile, needs: Needs): 
   return attempt();
 }
 
-const textOf = ({ bytes }: SourceFile): string =>
-  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
+const textOf = ({ bytes }: SourceFile): string => latin1(bytes);
 
 /** With the integers of other judges where the source says `long`; files that share declarations stay as they are. */
 export function compileUnit(session: Session, unit: SourceFile, needs: Needs): UnitOutcome {
@@ -67,7 +66,7 @@ function compileFitted(session: Session, unit: SourceFile, needs: Needs, { sourc
   return fitted.ok ? fitted : compileWording(session, unit, needs, prologue);
 }
 
-/** Compiles as usual; if that fails, in the ways that make other dialects' sources compile. The best attempt's messages count. */
+/** Compiles from the paused run, else as usual; if that fails, in the ways that make other dialects' sources compile. The best attempt's messages count. */
 function compileWording(session: Session, unit: SourceFile, needs: Needs, prologue: string): UnitOutcome {
   const withPrologue = (mode: CppMode, more: string): CppMode => {
     if (prologue + more === "") return mode;
