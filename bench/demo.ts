@@ -62,9 +62,9 @@ function runDemo(checkout: string, env: NodeJS.ProcessEnv): readonly Verdict[] {
 const FIGURES: readonly (readonly [name: string, share: number, counts: (verdict: Verdict) => boolean])[] = [
   ["p50", 0.5, () => true],
   ["p95", 0.95, () => true],
-  ["p95 without TLE", 0.95, ({ verdict }) => verdict !== "TLE"],
-  ["p50 of C++", 0.5, ({ name }) => name.endsWith(".cpp")],
-  ["p50 of Python", 0.5, ({ name }) => name.endsWith(".py")],
+  ["p95, no TLE", 0.95, ({ verdict }) => verdict !== "TLE"],
+  ["p50, C++", 0.5, ({ name }) => name.endsWith(".cpp")],
+  ["p50, Python", 0.5, ({ name }) => name.endsWith(".py")],
 ];
 
 function figuresOf(verdicts: readonly Verdict[]): readonly number[] {
@@ -79,7 +79,7 @@ function figuresOf(verdicts: readonly Verdict[]): readonly number[] {
 
 function row(name: string, cells: readonly (string | number)[]): void {
   console.log(
-    name.padEnd(24) + cells.map((cell) => (typeof cell === "number" ? cell.toFixed(0) : cell).padStart(17)).join(""),
+    name.padEnd(18) + cells.map((cell) => (typeof cell === "number" ? cell.toFixed(0) : cell).padStart(12)).join(""),
   );
 }
 
