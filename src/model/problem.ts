@@ -106,6 +106,37 @@ export type TestNode =
   | { readonly type: "group"; readonly group: TestGroup }
   | { readonly type: "test"; readonly test: TestCase };
 
+/** A grader and its headers: files that are compiled or run together with every submission of a language. */
+export interface IncludedFiles {
+  readonly language: Language | "default";
+  readonly files: readonly string[];
+  /** The name of the included file that is run first. If absent, it is `__main__.py`, `main.*` or `Main.*`. */
+  readonly entryPoint?: string;
+  /** The name that the submitted file gets, so that the grader can import or include it: `adder.py`, `solution.h`. */
+  readonly submissionName?: string;
+}
+
+/** Plain file names in the submission's working directory, such as `input.txt`. */
+export interface FileIo {
+  readonly input?: string;
+  readonly output?: string;
+}
+
+/** One file of a contest's library. The text is part of the problem, because the library is outside the package. */
+export interface LibraryFile {
+  /** As a submission names it, with `/` between folders: `atcoder/dsu.hpp`, `mylib/__init__.py`. */
+  readonly path: string;
+  readonly text: string;
+}
+
+/** A library travels with every task. The AtCoder Library has 40 files and 0.1 MiB. */
+export const LIBRARY_FILES_MAX = 2_000;
+export const LIBRARY_BYTES_MAX = 4 * 1024 * 1024;
+
+/** Time factors lie in this range. */
+export const TIME_FACTOR_MIN = 0.1;
+export const TIME_FACTOR_MAX = 100;
+
 export interface Problem {
   /** Short name: the package folder's name. */
   readonly id: string;
@@ -121,13 +152,24 @@ export interface Problem {
   /** Legacy: the program of `graders/`, for groups with `customFlags`. */
   readonly grader?: PackageProgram;
   /** Files added to every submission of a language (`include/<language>/`), relative to the package's directory; none if absent. */
-  readonly includes?: readonly { readonly language: Language | "default"; readonly files: readonly string[] }[];
+  readonly includes?: readonly IncludedFiles[];
+  /** The files that submissions read and write; absent if they use standard input and output only. */
+  readonly fileIo?: FileIo;
+  /** Headers and Python modules that every submission may include or import; none if absent. */
+  readonly libraries?: readonly LibraryFile[];
+  /** Multiplies `limits.timeMs` for submissions in a language; 1 if absent. */
+  readonly timeFactors?: Readonly<Partial<Record<Language, number>>>;
   /** Submissions may write files in their working directory; not if absent. */
   readonly fileWriting?: true;
   /** Languages that the problem takes; whatever the contest allows if absent. */
   readonly languages?: readonly Language[];
   /** Put into validators, included files and the package's own submissions where they say `{{name}}`. */
   readonly constants?: Constants;
+}
+
+/** The time limit for a submission in this language, in whole milliseconds. */
+export function timeLimitMsFor(problem: Pick<Problem, "limits" | "timeFactors">, language: Language): number {
+  return Math.max(1, Math.round(problem.limits.timeMs * (problem.timeFactors?.[language] ?? 1)));
 }
 
 /** Every test of a group and its subgroups, in judging order. */
