@@ -12,7 +12,7 @@ import { parseArgs } from "node:util";
 import { saveMembership } from "../src/node/config/index.ts";
 import { KEY_FILE } from "../src/node/identity/key-file.ts";
 import { toHex } from "../src/model/index.ts";
-import { writeWhole } from "../src/files/index.ts";
+import { writeAtomic } from "../src/files/index.ts";
 import { openStore, section } from "../src/node/store/index.ts";
 import { lineOf, run, start } from "../test/support/command.ts";
 import { secretKeyFor } from "../test/support/keys.ts";
@@ -71,7 +71,7 @@ async function make(directory: string, members: number, submissions: number): Pr
     verdict: (index) => (index % 3 === 0 ? "AC" : "WA"),
   });
   mkdirSync(directory, { recursive: true });
-  await writeWhole(path.join(directory, KEY_FILE), `${toHex(secretKeyFor("made 0"))}\n`, { mode: 0o600 });
+  await writeAtomic(path.join(directory, KEY_FILE), `${toHex(secretKeyFor("made 0"))}\n`, { mode: 0o600 });
   const { manifest } = audit.ledger.basis;
   const sages = manifest.sages.map(({ id }) => ({ id, addresses: [] }));
   await saveMembership(directory, { role: "participant", contest: contest as never, sages, token: null });

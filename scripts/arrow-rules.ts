@@ -232,8 +232,17 @@ export function layerProblems(rules: Readonly<Record<string, Pick<FolderRule, "f
   );
 }
 
+/** The aliases for released names. They point at any file, and only the index files that released them export them. */
+const COMPAT = "src/compat";
+
+/** True for the index file that a renamed folder leaves behind. */
+function onlyForwardsAliases(text: string): boolean {
+  return /^\s*export \* from "[./]+(src\/)?compat\/[\w-]+\.ts";\s*$/.test(withoutComments(text));
+}
+
 /** One line per violation: `file: what`. */
 export function arrowProblems(file: string, text: string): readonly string[] {
+  if (within(file, COMPAT) || onlyForwardsAliases(text)) return [];
   const folder = folderOf(file);
   const rule = folder === undefined ? undefined : RULES[folder];
   if (folder === undefined || rule === undefined) return [`${file}: no rule covers its folder`];
@@ -257,6 +266,7 @@ export function arrowProblems(file: string, text: string): readonly string[] {
 
 function relativeProblem(file: string, folder: string, rule: FolderRule, specifier: string): string | undefined {
   const target = path.normalize(path.join(path.dirname(file), specifier));
+  if (within(target, COMPAT)) return isFace(file) ? undefined : `only an index.ts may export from ${COMPAT}`;
   if (within(target, folder) && folderOf(target) === folder) return undefined;
   const allowed = rule.folders.find(
     (other) => within(target, other) && within(folderOf(target) ?? "", other.split("/")[0] ?? ""),

@@ -4,7 +4,7 @@ import path from "node:path";
 import process from "node:process";
 import { type Command, InvalidArgumentError } from "commander";
 import { auditArchive, auditDirectory, type KeptSubmission } from "../../src/archive/index.ts";
-import { writeWhole } from "../../src/files/index.ts";
+import { writeAtomic } from "../../src/files/index.ts";
 import { decodeText, languageOfFile } from "../../src/model/index.ts";
 import { fastVerifier } from "../../src/node/identity/index.ts";
 import { type Comparison, compareSolutions, similarityReport, type Solution } from "../../src/similarity/index.ts";
@@ -57,7 +57,7 @@ Examples:
       const comparison = await compareSolutions(solutions, templates);
       if (options.out !== undefined) {
         const title = `Similar solutions in ${path.basename(path.resolve(from))}`;
-        await writeWhole(options.out, similarityReport(comparison, { title, least: options.least }));
+        await writeAtomic(options.out, similarityReport(comparison, { title, least: options.least }));
       }
       tell(comparison, solutions.length, options);
     });

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { open, readFile, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import { writeWhole } from "../../src/files/index.ts";
+import { writeAtomic } from "../../src/files/index.ts";
 import type { GitRepository } from "./git.ts";
 import { type HookProblem, type Solution, solutionOf } from "./mapping.ts";
 
@@ -139,5 +139,5 @@ async function loadState(file: string): Promise<State> {
 }
 
 async function saveState(file: string, state: State): Promise<void> {
-  await writeWhole(file, JSON.stringify(state));
+  await writeAtomic(file, JSON.stringify(state));
 }

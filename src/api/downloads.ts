@@ -12,7 +12,7 @@ import {
   standingsTsv,
 } from "../contest/export/index.ts";
 import { API_VERSIONS } from "../contest-api/index.ts";
-import { writeWhole } from "../files/index.ts";
+import { writeAtomic } from "../files/index.ts";
 import type { Hash } from "../model/index.ts";
 import { type Fields, malformed, OperationError } from "./answers.ts";
 import type { ServiceOptions } from "./node-info.ts";
@@ -78,7 +78,7 @@ async function write(
   if (isStandings(what)) {
     const shown = await standings();
     const text = STANDINGS[what](shown);
-    await writeWhole(place, text, { mode: 0o600 });
+    await writeAtomic(place, text, { mode: 0o600 });
     return { bytes: Buffer.byteLength(text), missing: [], isFrozen: shown.board.frozen };
   }
   if (archived === undefined) throw new OperationError("DIKAST_FAILURE", "this node keeps nothing to export");

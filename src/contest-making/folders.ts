@@ -1,7 +1,7 @@
 /** Which contests have been made here, and new folders for them. */
 import { mkdir, readdir, readFile, realpath, stat } from "node:fs/promises";
 import path from "node:path";
-import { writeWhole } from "../files/index.ts";
+import { writeAtomic } from "../files/index.ts";
 import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
 import { readContestFile } from "../packages/index.ts";
 import { contestYaml } from "../packages/template/index.ts";
@@ -50,7 +50,7 @@ async function listed(home: string): Promise<readonly string[]> {
 
 async function remember(home: string, folder: string): Promise<void> {
   const folders = [folder, ...(await listed(home)).filter((each) => each !== folder)].slice(0, LISTED_MAX);
-  await writeWhole(path.join(home, LIST_FILE), `${JSON.stringify(folders)}\n`);
+  await writeAtomic(path.join(home, LIST_FILE), `${JSON.stringify(folders)}\n`);
 }
 
 /** With a contest.yaml that explains every setting, and no problem yet. */
@@ -77,7 +77,7 @@ export async function newFolder(home: string, name: string): Promise<string> {
 
 async function begin(folder: string, name: string): Promise<void> {
   const text = contestYaml(path.basename(folder), "later");
-  await writeWhole(path.join(folder, "contest.yaml"), withValue(text, CONTEST_KEYS.name, name), { isNew: true });
+  await writeAtomic(path.join(folder, "contest.yaml"), withValue(text, CONTEST_KEYS.name, name), { isNew: true });
 }
 
 /** One that people made by hand or by commands, or an empty one. @throws MakingError for everything else */

@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { writeWhole } from "../files/index.ts";
+import { writeAtomic } from "../files/index.ts";
 import { testsOf } from "../model/problem.ts";
 import { toUtf8 } from "../model/text.ts";
 import { pathFault, type ProblemPackage, readPackage } from "../packages/index.ts";
@@ -74,7 +74,7 @@ async function changeTests(read: ProblemPackage, change: (bytes: Buffer) => Buff
     const place = at(read, file);
     const before = await readFile(place);
     const after = change(before);
-    if (!after.equals(before)) await writeWhole(place, after);
+    if (!after.equals(before)) await writeAtomic(place, after);
   }
 }
 
@@ -104,9 +104,9 @@ async function setLimit(read: ProblemPackage, key: string, value: number): Promi
 async function editPackageYaml(read: ProblemPackage, edit: (text: string) => string): Promise<void> {
   const file = path.join(read.directory, "problem.yaml");
   const before = await readFile(file);
-  await writeWhole(file, edit(new TextDecoder().decode(toUtf8(new Uint8Array(before)))));
+  await writeAtomic(file, edit(new TextDecoder().decode(toUtf8(new Uint8Array(before)))));
   await readPackage(read.directory).catch(async (error: unknown) => {
-    await writeWhole(file, before);
+    await writeAtomic(file, before);
     throw error;
   });
 }

@@ -1,6 +1,6 @@
 /** Changes contest.yaml: nothing is written that `dikast contest check` could not read. */
 import path from "node:path";
-import { writeWhole } from "../files/index.ts";
+import { writeAtomic } from "../files/index.ts";
 import type { Finding } from "../packages/check/index.ts";
 import { CONTEST_KEYS, readContestYaml } from "../packages/contest-yaml/index.ts";
 import { parseDurationMs, readContestFile } from "../packages/index.ts";
@@ -68,7 +68,7 @@ export async function editSettings(folder: string, edit: (text: string) => strin
     },
     () => undefined,
   );
-  await writeWhole(path.join(folder, file), after);
+  await writeAtomic(path.join(folder, file), after);
 }
 
 /** What mends findings about the contest itself. */

@@ -1,90 +1,11 @@
 /**
- * Files that are there whole or not at all: a crash, a kill or a full disk at any byte leaves the old state or the new one.
+ * Atomic file writes: a crash, a kill or a full disk at any byte leaves either the old file or the new one.
  *
  * ```ts
- * await writeWhole(file, text, { mode: 0o600 });
+ * await writeAtomic(file, text, { mode: 0o600 });
  * await replaceFile(partial, file); // after its bytes were synced
  * ```
  */
-import { randomUUID } from "node:crypto";
-import { type FileHandle, open, rename, rm, stat } from "node:fs/promises";
-import path from "node:path";
-import process from "node:process";
-import { setTimeout as delay } from "node:timers/promises";
-
+export * from "../compat/files.ts";
+export { replaceFile, type WriteOptions, writeAll, writeAtomic } from "./atomic.ts";
 export { replaceFileSync } from "./sync.ts";
-
-export interface WriteOptions {
-  readonly mode?: number;
-  /** Fails with `EEXIST` where the file is there already, instead of replacing it. */
-  readonly isNew?: boolean;
-}
-
-export async function writeWhole(file: string, data: string | Uint8Array, options: WriteOptions = {}): Promise<void> {
-  const partial = `${file}.${randomUUID()}.partial`;
-  try {
-    const handle = await open(partial, "wx", options.mode ?? 0o666);
-    try {
-      await handle.writeFile(data);
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
-    if (options.isNew === true) await claim(file, options.mode);
-    await replaceFile(partial, file);
-  } catch (error) {
-    await rm(partial, { force: true }).catch(() => undefined);
-    throw error;
-  }
-}
-
-/** An empty file counts as absent; of two writers at the same time one fails. */
-async function claim(file: string, mode = 0o666): Promise<void> {
-  try {
-    await (await open(file, "wx", mode)).close();
-  } catch (error) {
-    const left = await stat(file).catch(() => undefined);
-    if ((error as NodeJS.ErrnoException).code !== "EEXIST" || left?.size !== 0) throw error;
-  }
-}
-
-/** `write` may take only a part of the bytes, as when the disk is nearly full. */
-export async function writeAll(handle: FileHandle, bytes: Uint8Array, position?: number): Promise<void> {
-  for (let done = 0; done < bytes.length; ) {
-    const at = position === undefined ? null : position + done;
-    const { bytesWritten } = await handle.write(bytes, done, bytes.length - done, at);
-    done += bytesWritten;
-  }
-}
-
-/** Virus scanners on Windows hold a new file open for a moment. */
-const BUSY: ReadonlySet<string | undefined> = new Set(["EPERM", "EACCES", "EBUSY"]);
-const TRIES = 10;
-const FIRST_PAUSE_MS = 10;
-
-/** Puts `from`, whose bytes were synced, in the place of `to`; durable when it resolves. */
-export async function replaceFile(from: string, to: string, platform: string = process.platform): Promise<void> {
-  for (let tries = 1; ; tries += 1) {
-    try {
-      await rename(from, to);
-      break;
-    } catch (error) {
-      if (platform !== "win32" || tries >= TRIES || !BUSY.has((error as NodeJS.ErrnoException).code)) throw error;
-      await delay(FIRST_PAUSE_MS * 2 ** tries);
-    }
-  }
-  // Windows has no folders that can be opened; its journal keeps renames in order.
-  if (platform !== "win32") await syncDirectory(path.dirname(to));
-}
-
-async function syncDirectory(directory: string): Promise<void> {
-  const handle = await open(directory, "r");
-  try {
-    await handle.sync();
-  } catch (error) {
-    // Some file systems (of shared folders, for one) cannot.
-    if ((error as NodeJS.ErrnoException).code !== "EINVAL") throw error;
-  } finally {
-    await handle.close();
-  }
-}

@@ -5,7 +5,7 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { writeWhole } from "../files/index.ts";
+import { writeAtomic } from "../files/index.ts";
 
 export interface Access {
   /** 43 characters of base64url. */
@@ -36,7 +36,7 @@ export async function loadAccess(directory: string): Promise<Access> {
 
 export async function saveAccess(directory: string, { token, port }: Access): Promise<void> {
   const file = path.join(directory, ACCESS_FILE);
-  await writeWhole(file, `${JSON.stringify({ token, port })}\n`, { mode: 0o600 });
+  await writeAtomic(file, `${JSON.stringify({ token, port })}\n`, { mode: 0o600 });
 }
 
 export function isPort(port: number): boolean {

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
-import { writeWhole } from "../../src/files/index.ts";
+import { writeAtomic } from "../../src/files/index.ts";
 import { loadOrCreateKey } from "../../src/node/identity/index.ts";
 import { BundleFiles } from "../../src/node/bundles/index.ts";
 import { openStore } from "../../src/node/store/index.ts";
@@ -64,13 +64,13 @@ test("files: a full disk: the write fails, the old content stays and nothing is 
   const disk = smallDisk(context, 4);
   if (disk === undefined) return context.skip(NO_DISK);
   const file = path.join(disk, "file");
-  await writeWhole(file, "old");
+  await writeAtomic(file, "old");
   const makeRoom = fill(disk, 8 * 4096);
-  await assert.rejects(writeWhole(file, "new".repeat(100_000)), { code: "ENOSPC" });
+  await assert.rejects(writeAtomic(file, "new".repeat(100_000)), { code: "ENOSPC" });
   assert.equal(readFileSync(file, "utf8"), "old");
   assert.deepEqual(readdirSync(disk).toSorted(), ["file", "filler"]);
   makeRoom();
-  await writeWhole(file, "new".repeat(100_000));
+  await writeAtomic(file, "new".repeat(100_000));
   assert.equal(readFileSync(file, "utf8").length, 300_000);
 });
 

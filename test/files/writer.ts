@@ -1,8 +1,8 @@
 /** Writes one file again and again until it is killed: `node writer.ts FILE`. Each content is one character many times. */
-import { writeWhole } from "../../src/files/index.ts";
+import { writeAtomic } from "../../src/files/index.ts";
 
 const [, , file = ""] = process.argv;
 for (let round = 0; ; round += 1) {
-  await writeWhole(file, String.fromCharCode(97 + (round % 26)).repeat(300_000));
+  await writeAtomic(file, String.fromCharCode(97 + (round % 26)).repeat(300_000));
   if (round === 0) process.stdout.write("ready\n");
 }

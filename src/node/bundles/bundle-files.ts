@@ -7,7 +7,7 @@ import { readFileSync, statSync } from "node:fs";
 import { type FileHandle, mkdir, open, readFile, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { pipe } from "it-pipe";
-import { replaceFile, writeAll, writeWhole } from "../../files/index.ts";
+import { replaceFile, writeAll, writeAtomic } from "../../files/index.ts";
 import { codec, fromHex, type Hash, hashOf, toHex } from "../../model/index.ts";
 import { BUNDLE_BYTES_MAX, BUNDLE_CHUNK_BYTES, BUNDLE_CHUNKS_MAX } from "../network/limits.ts";
 
@@ -106,7 +106,7 @@ export class BundleFiles {
     const index = codec.encode(indexShape, { length, chunks: fromHex(hashes) });
     const id = hashOf(index);
     await replaceFile(temporary, this.#data(id));
-    await writeWhole(this.#index(id), index);
+    await writeAtomic(this.#index(id), index);
     return id;
   }
 
@@ -166,7 +166,7 @@ export class BundleFiles {
     if (index === undefined) return undefined;
     await mkdir(this.#directory, { recursive: true });
     // A full disk must not cost the index that is there.
-    if ((await this.index(id)) === undefined) await writeWhole(this.#index(id), encodedIndex);
+    if ((await this.index(id)) === undefined) await writeAtomic(this.#index(id), encodedIndex);
     const name = `${this.#data(id)}.partial`;
     const file = await open(name, "a+").then(async (handle) => {
       await handle.close();

@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { writeWhole } from "../../files/index.ts";
+import { writeAtomic } from "../../files/index.ts";
 import { type ContestId, type NodeId, parseHash, parseNodeId } from "../../model/index.ts";
 import { holderIn } from "../store/lock.ts";
 
@@ -40,7 +40,7 @@ export interface KnownContest extends Membership {
 export async function saveMembership(directory: string, membership: Membership): Promise<void> {
   const { role, contest, sages, token, name, displayName, usedAt, source } = membership;
   const text = JSON.stringify({ role, contest, sages, token, name, displayName, usedAt, source });
-  await writeWhole(path.join(directory, MEMBERSHIP_FILE), text, { mode: 0o600 });
+  await writeAtomic(path.join(directory, MEMBERSHIP_FILE), text, { mode: 0o600 });
 }
 
 /** What one place took part in last; undefined: nothing, or its file is damaged. */

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { chmod, readFile, stat } from "node:fs/promises";
 import path from "node:path";
-import { writeWhole } from "../../files/index.ts";
+import { writeAtomic } from "../../files/index.ts";
 import { fromHex, toHex } from "../../model/index.ts";
 import { fastSigner } from "./fast-crypto.ts";
 
@@ -43,6 +43,6 @@ export async function loadKey(directory: string): Promise<Uint8Array | undefined
 
 async function createKey(directory: string): Promise<Uint8Array> {
   const key = new Uint8Array(randomBytes(32));
-  await writeWhole(path.join(directory, KEY_FILE), `${toHex(key)}\n`, { mode: 0o600, isNew: true });
+  await writeAtomic(path.join(directory, KEY_FILE), `${toHex(key)}\n`, { mode: 0o600, isNew: true });
   return key;
 }

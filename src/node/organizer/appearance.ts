@@ -5,7 +5,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { Appearance } from "../../contest/index.ts";
-import { writeWhole } from "../../files/index.ts";
+import { writeAtomic } from "../../files/index.ts";
 import type { Contest } from "../../packages/index.ts";
 import type { PackedContest } from "./contest-source.ts";
 
@@ -19,7 +19,7 @@ export async function keepAppearance(directory: string, contest: Contest | Packe
     contest.problems.map(({ id, color = null, rgb = null, package: { uuid = null } }) => [id, { uuid, color, rgb }]),
   );
   const appearance: Appearance = { formalName, medals, problems, organizations, groups };
-  await writeWhole(path.join(directory, APPEARANCE_FILE), `${JSON.stringify(appearance, null, 2)}\n`);
+  await writeAtomic(path.join(directory, APPEARANCE_FILE), `${JSON.stringify(appearance, null, 2)}\n`);
 }
 
 /** Null: this node is no sage's, or an earlier version made the contest. */

@@ -6,7 +6,7 @@ import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { tipOf } from "../../../sage/index.ts";
-import { writeWhole } from "../../files/index.ts";
+import { writeAtomic } from "../../files/index.ts";
 import { fromHex, type Hash, type NodeId, toHex } from "../../model/index.ts";
 import { reachableFrom, withFixedPort } from "./addresses.ts";
 import { BEACON_LINKS } from "./bounds.ts";
@@ -37,7 +37,7 @@ export async function sageCard(options: CardOptions): Promise<SageCard> {
   const addresses = (options.announce.length > 0 ? options.announce : listen.flatMap(reachableFrom)).slice(0, 8);
   const secret = new Uint8Array(randomBytes(32));
   const file = path.join(options.dataDirectory, CARD_FILE);
-  await writeWhole(file, JSON.stringify({ secret: toHex(secret), listen, addresses }), { mode: 0o600 });
+  await writeAtomic(file, JSON.stringify({ secret: toHex(secret), listen, addresses }), { mode: 0o600 });
   return { id: options.id, addresses, beacon: tipOf(secret, BEACON_LINKS), secret, listen };
 }
 

@@ -5,7 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { writeWhole } from "../../files/index.ts";
+import { writeAtomic } from "../../files/index.ts";
 import { beaconChain, tipOf } from "../../../sage/index.ts";
 import {
   type ContestId,
@@ -270,7 +270,7 @@ async function save(directory: string, saved: Organized): Promise<void> {
     medals: saved.medals,
     token: saved.token,
   });
-  await writeWhole(file, text, { mode: 0o600 });
+  await writeAtomic(file, text, { mode: 0o600 });
 }
 
 /** The contest that this data directory already holds, or undefined. @throws OrganizerError when it is damaged. */

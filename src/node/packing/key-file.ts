@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { SEALING_KEY_BYTES } from "../../../sage/sealing/index.ts";
-import { writeWhole } from "../../files/index.ts";
+import { writeAtomic } from "../../files/index.ts";
 import { fromHex, toHex } from "../../model/bytes.ts";
 import { BundleError } from "../../packages/bundle/index.ts";
 
@@ -46,7 +46,7 @@ export async function saveKeys(file: string, keys: ProblemKeys): Promise<void> {
     null,
     2,
   );
-  await writeWhole(file, `${text}\n`, { mode: 0o600 });
+  await writeAtomic(file, `${text}\n`, { mode: 0o600 });
 }
 
 function keyOf(value: unknown): Uint8Array {

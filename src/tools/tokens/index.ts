@@ -5,7 +5,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import path from "node:path";
-import { writeWhole } from "../../files/index.ts";
+import { writeAtomic } from "../../files/index.ts";
 
 /**
  * read: what the person at this node sees · submit: hand in, and ask the organizers · contest: the Contest API as organizers see it, at
@@ -119,5 +119,5 @@ function isToken({ name, hash, scopes, madeAt }: KeptToken): boolean {
 async function write(directory: string, tokens: readonly KeptToken[]): Promise<void> {
   if (!(await stat(directory).catch(() => undefined))?.isDirectory())
     throw new TokenError("DIKAST_NO_DIRECTORY", `there is no ${directory} yet: start a node there, or \`dikast init\``);
-  await writeWhole(path.join(directory, TOKENS_FILE), `${JSON.stringify({ tokens }, null, 2)}\n`, { mode: 0o600 });
+  await writeAtomic(path.join(directory, TOKENS_FILE), `${JSON.stringify({ tokens }, null, 2)}\n`, { mode: 0o600 });
 }

@@ -6,7 +6,7 @@ import path from "node:path";
 import type { GuestDesk } from "../../api/guests/index.ts";
 import type { GuestServingOperations } from "../../api/operations/guests.ts";
 import type { PageEvent } from "../../api/operations/index.ts";
-import { writeWhole } from "../../files/index.ts";
+import { writeAtomic } from "../../files/index.ts";
 import { GUESTS_PORT, type GuestsPlace } from "../../node/config/index.ts";
 import { isPort } from "../access.ts";
 import { HttpError } from "../answers.ts";
@@ -151,7 +151,7 @@ export class Guests implements PageBackend {
 
   async #keep(kept: Kept): Promise<void> {
     this.#kept = kept;
-    await writeWhole(path.join(this.#options.directory, FILE), `${JSON.stringify(kept)}\n`);
+    await writeAtomic(path.join(this.#options.directory, FILE), `${JSON.stringify(kept)}\n`);
   }
 }
 

@@ -6,7 +6,7 @@ import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { HelperOperations, HelperScope, PageEvent } from "../../api/operations/index.ts";
-import { writeWhole } from "../../files/index.ts";
+import { writeAtomic } from "../../files/index.ts";
 import { isPort, newAccess, TOKEN } from "../access.ts";
 import { HttpError } from "../answers.ts";
 import type { CallHooks, PageBackend, PageFile } from "../backend.ts";
@@ -113,7 +113,7 @@ export class Helpers implements PageBackend {
     }
     if (isNeeded) this.#server ??= await this.#serve(next);
     this.#kept = { ...next, port: this.#server?.port ?? next.port };
-    await writeWhole(path.join(directory, FILE), `${JSON.stringify(this.#kept)}\n`, { mode: 0o600 });
+    await writeAtomic(path.join(directory, FILE), `${JSON.stringify(this.#kept)}\n`, { mode: 0o600 });
   }
 
   async #serve({ port, place }: Kept): Promise<PageServer> {
