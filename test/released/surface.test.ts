@@ -1,4 +1,4 @@
-/** What released versions offered to programs and scripts is still there: commands with their options, and exported names. */
+/** The commands, options and exported names of every released version still exist. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -14,9 +14,11 @@ interface Surface {
 }
 
 const ROOT = path.resolve(import.meta.dirname, "..", "..");
-const released = JSON.parse(readFileSync(path.join(RELEASES, "85cd43f.surface.json"), "utf8")) as Surface;
+const surfaces = ["85cd43f", "f2bfc31"].map(
+  (commit) => JSON.parse(readFileSync(path.join(RELEASES, `${commit}.surface.json`), "utf8")) as Surface,
+);
 
-/** As the help tells: what is hidden is not offered. */
+/** Read from the help text, so a hidden option does not count. */
 function optionsOf(command: Command): readonly string[] {
   return [...command.helpInformation().matchAll(/^ {2}(?:-\w, )?(--[\w-]+)/gm)].map((match) => match[1] ?? "");
 }
@@ -24,20 +26,22 @@ function optionsOf(command: Command): readonly string[] {
 test("released: every command and option is still offered", async () => {
   const program = createProgram();
   await loadCommands(program, []);
-  const missing = Object.entries(released.commands).flatMap(([name, options]) => {
-    let command: Command | undefined = program;
-    for (const word of name === "dikast" ? [] : name.split(" "))
-      command = command?.commands.find((each) => each.name() === word || each.aliases().includes(word));
-    if (command === undefined) return [name];
-    const offered = optionsOf(command);
-    return options.filter((option) => !offered.includes(option)).map((option) => `${name} ${option}`);
-  });
+  const missing = surfaces
+    .flatMap(({ commands }) => Object.entries(commands))
+    .flatMap(([name, options]) => {
+      let command: Command | undefined = program;
+      for (const word of name === "dikast" ? [] : name.split(" "))
+        command = command?.commands.find((each) => each.name() === word || each.aliases().includes(word));
+      if (command === undefined) return [name];
+      const offered = optionsOf(command);
+      return options.filter((option) => !offered.includes(option)).map((option) => `${name} ${option}`);
+    });
   assert.deepEqual(missing, []);
 });
 
 test("released: every exported name is still exported from where it was", async () => {
   const missing: string[] = [];
-  for (const [face, names] of Object.entries(released.faces)) {
+  for (const [face, names] of surfaces.flatMap(({ faces }) => Object.entries(faces))) {
     const exported = (await import(pathToFileURL(path.join(ROOT, face)).href)) as object;
     missing.push(...names.filter((name) => !(name in exported)).map((name) => `${face}: ${name}`));
   }
