@@ -1,12 +1,14 @@
 /** From problem packages to the streams that are distributed, and back. */
+import { createHash } from "node:crypto";
 import { pipe } from "it-pipe";
-import { fromHex } from "../../model/bytes.ts";
 import type { Hash } from "../../model/ids.ts";
 import {
   type BundleIndex,
   BundleError,
   type BundlePlan,
+  compressBundle,
   contentHashOf,
+  decompressBundle,
   packBundle,
   planOpenBundle,
   planPackageBundle,
@@ -53,11 +55,36 @@ export interface PackedProblem {
 export async function packProblem(options: PackOptions, sink: BundleSink): Promise<PackedProblem> {
   const { id, name, key } = options;
   const plan = await planPackageBundle(options.directory, options.extra, options.needed);
+  const { sealedBundle, sealedBytes } = await sealBundle(plan, key, sink, options);
+  const { contentHash } = plan;
+  const part = { version: 1 as const, id, name, sealedBundle, sealedBytes, contentHash };
+  const openBundle = await sink.add(packBundle(await planOpenBundle(part)));
+  return { id, name, openBundle, sealedBundle, sealedBytes, contentHash, files: plan.index.files.length };
+}
+
+/**
+ * Compresses and seals a bundle. It is compressed twice rather than kept in memory or on disk: the sealed header needs
+ * the compressed size first. The nonce is derived from the compressed bytes, so that another version of Zstandard
+ * cannot reuse a nonce for different text.
+ */
+async function sealBundle(
+  plan: BundlePlan,
+  key: Uint8Array,
+  sink: BundleSink,
+  options: Pick<PackOptions, "signal" | "onProgress">,
+): Promise<{ readonly sealedBundle: Hash; readonly sealedBytes: number }> {
+  const compressed = (pass: 0 | 1): AsyncIterable<Uint8Array> =>
+    compressBundle(watched(packBundle(plan), plan.sizeBytes, pass, options));
+  const hash = createHash("sha256");
+  let plainBytes = 0;
+  for await (const bytes of compressed(0)) {
+    hash.update(bytes);
+    plainBytes += bytes.length;
+  }
   let sealedBytes = 0;
   const sealedBundle = await pipe(
-    packBundle(plan),
-    watched(plan, options),
-    sealing({ key, plainBytes: plan.sizeBytes, contentHash: fromHex(plan.contentHash) }),
+    compressed(1),
+    sealing({ key, plainBytes, contentHash: hash.digest() }),
     async function* counted(source) {
       for await (const bytes of source) {
         sealedBytes += bytes.length;
@@ -66,10 +93,7 @@ export async function packProblem(options: PackOptions, sink: BundleSink): Promi
     },
     (source) => sink.add(source),
   );
-  const { contentHash } = plan;
-  const part = { version: 1 as const, id, name, sealedBundle, sealedBytes, contentHash };
-  const openBundle = await sink.add(packBundle(await planOpenBundle(part)));
-  return { id, name, openBundle, sealedBundle, sealedBytes, contentHash, files: plan.index.files.length };
+  return { sealedBundle, sealedBytes };
 }
 
 /**
@@ -83,7 +107,7 @@ export async function openSealed(
   directory: string,
   contentHash?: Hash,
 ): Promise<BundleIndex> {
-  return await pipe(source, opening(key), (plain) =>
+  return await pipe(source, opening(key), decompressBundle, (plain) =>
     unpackBundle(plain, directory, (index) => {
       if (contentHash !== undefined && contentHashOf(index) !== contentHash)
         throw new BundleError("DIKAST_BUNDLE_OTHER_CONTENT", "holds other content than was announced");
@@ -91,14 +115,18 @@ export async function openSealed(
   );
 }
 
-function watched(plan: BundlePlan, { onProgress, signal }: PackOptions) {
-  return async function* (source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-    let doneBytes = 0;
-    for await (const bytes of source) {
-      signal?.throwIfAborted();
-      yield bytes;
-      doneBytes += bytes.length;
-      onProgress?.({ doneBytes, totalBytes: plan.sizeBytes });
-    }
-  };
+/** Each of the two passes counts as half of the progress. */
+async function* watched(
+  source: AsyncIterable<Uint8Array>,
+  totalBytes: number,
+  pass: 0 | 1,
+  { onProgress, signal }: Pick<PackOptions, "signal" | "onProgress">,
+): AsyncGenerator<Uint8Array> {
+  let readBytes = pass * totalBytes;
+  for await (const bytes of source) {
+    signal?.throwIfAborted();
+    yield bytes;
+    readBytes += bytes.length;
+    onProgress?.({ doneBytes: Math.floor(readBytes / 2), totalBytes });
+  }
 }

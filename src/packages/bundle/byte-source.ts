@@ -20,6 +20,18 @@ export class ByteSource {
     return bytes;
   }
 
+  /** `length` bytes, or all that are left if there are fewer. */
+  async readUpTo(length: number): Promise<Uint8Array> {
+    const pieces: Uint8Array[] = [];
+    for (let wanted = length; wanted > 0 && !(await this.atEnd()); ) {
+      const piece = this.#rest.subarray(0, wanted);
+      this.#rest = this.#rest.subarray(piece.length);
+      wanted -= piece.length;
+      pieces.push(piece);
+    }
+    return Buffer.concat(pieces);
+  }
+
   /** The next `length` bytes, in pieces. @throws BundleError if the stream ends before. */
   async *take(length: number): AsyncGenerator<Uint8Array> {
     let wanted = length;

@@ -9,6 +9,7 @@
  *
  * The format is described in `format.ts`; sealing is `sage/sealing`'s business, the two meet in `src/node/packing`.
  */
+export { compressBundle, decompressBundle } from "./compression.ts";
 export { bundledFiles } from "./contents.ts";
 export { BundleError } from "./errors.ts";
 export { type BundleEntry, type BundleIndex, contentHashOf } from "./format.ts";

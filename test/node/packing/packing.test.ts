@@ -5,8 +5,8 @@ import { test } from "node:test";
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { fc } from "../../support/properties.ts";
 import { CHUNK_BYTES_DEFAULT } from "../../../sage/sealing/index.ts";
-import { concat, type Hash, hashOf } from "../../../src/model/index.ts";
-import { readOpenPart } from "../../../src/packages/bundle/index.ts";
+import { concat, fromHex, type Hash, hashOf } from "../../../src/model/index.ts";
+import { packBundle, planPackageBundle, readOpenPart } from "../../../src/packages/bundle/index.ts";
 import { nativeAead } from "../../../src/node/packing/native-aead.ts";
 import {
   type BundleSink,
@@ -102,6 +102,22 @@ test("packing: wrong key, other content, damaged, cut, too long: refused with it
     code: "DIKAST_BUNDLE_OTHER_CONTENT",
   });
   assert.deepEqual(await readdir(directory), ["hello"]);
+});
+
+test("packing: ordinary tests: are compressed; a bundle that was sealed uncompressed still opens", async (t) => {
+  const directory = await temporaryDirectory(t);
+  const input = Array.from({ length: 400_000 }, (_, index) => (index * 7919) % 1_000_003).join(" ");
+  const source = await writeTree(path.join(directory, "hello"), { ...PACKAGE, "data/secret/1.in": input });
+  const sink = new MemorySink();
+  const packed = await packProblem({ id: "hello", name: "Hello", directory: source, key }, sink);
+  assert.ok(packed.sealedBytes < input.length / 2, `${packed.sealedBytes} of ${input.length} bytes`);
+  await openSealed(sink.stream(packed.sealedBundle, 100_000), key, path.join(directory, "new"), packed.contentHash);
+
+  const plan = await planPackageBundle(source);
+  const uncompressed = sealing({ key, plainBytes: plan.sizeBytes, contentHash: fromHex(plan.contentHash) });
+  await openSealed(uncompressed(packBundle(plan)), key, path.join(directory, "old"), packed.contentHash);
+  for (const name of ["new", "old"])
+    assert.ok((await readTree(path.join(directory, name)))["data/secret/1.in"] === input, name);
 });
 
 test("packing: an aborted pack: rejects with the reason", async (t) => {
