@@ -11,7 +11,7 @@ import path from "node:path";
 import { parseArgs } from "node:util";
 import { FakeSandbox } from "../sandbox/index.ts";
 import { DEFAULT_TIMING } from "../sessions/index.ts";
-import { inviteOf } from "../src/api/index.ts";
+import { inviteOf } from "../src/api/service/index.ts";
 import { run } from "../test/support/command.ts";
 import { eventually } from "../test/support/eventually.ts";
 import { LiveNetwork } from "../test/support/live-network.ts";

@@ -7,10 +7,10 @@
 import { request } from "node:http";
 import path from "node:path";
 import { FakeSandbox } from "../sandbox/index.ts";
-import { NodeService } from "../src/api/index.ts";
+import { NodeService } from "../src/api/service/index.ts";
 import type { PageEvent } from "../src/api/operations/index.ts";
 import type { Hash } from "../src/model/index.ts";
-import { newAccess, type PageBackend, type PageServer, servePage } from "../src/web/index.ts";
+import { newAccess, type PageBackend, type PageServer, servePage } from "../src/servers/page/index.ts";
 import { eventually } from "../test/support/eventually.ts";
 import { writeFolder } from "../test/support/folders.ts";
 import { LiveNetwork } from "../test/support/live-network.ts";

@@ -2,7 +2,7 @@
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
-import type { ApiClient } from "../../src/api/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
 import { withApi } from "../support/api.ts";
 import { boardText } from "../support/board.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";

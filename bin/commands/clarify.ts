@@ -1,7 +1,7 @@
 /** `dikast clarify`: questions and answers while the contest runs. */
 import type { Command } from "commander";
 import type { AdministrationReply, QuestionView } from "../../sessions/index.ts";
-import type { ApiClient } from "../../src/api/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver, textFrom } from "../support/orders.ts";

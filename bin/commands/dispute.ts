@@ -1,7 +1,7 @@
 /** `dikast dispute`: has a jury of other machines run a judged submission again. */
 import type { Command } from "commander";
 import type { DisputeReply, DisputeView } from "../../sessions/index.ts";
-import type { ApiClient } from "../../src/api/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver } from "../support/orders.ts";

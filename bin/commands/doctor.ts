@@ -1,6 +1,6 @@
 /** `dikast doctor`: whether this machine can take part, before joining and while joined. */
 import { type Command } from "commander";
-import { ApiError } from "../../src/api/index.ts";
+import { ApiError } from "../../src/api/client/index.ts";
 import type { Settings } from "../../src/node/config/index.ts";
 import {
   probeContest,

@@ -11,8 +11,8 @@ import {
   standingsJson,
   standingsTsv,
 } from "../../src/contest/export/index.ts";
-import { API_VERSIONS, type ApiVersion } from "../../src/contest-api/index.ts";
-import type { ApiClient } from "../../src/api/index.ts";
+import { API_VERSIONS, type ApiVersion } from "../../src/clics/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ArchiveSource } from "../../src/archive/index.ts";
 import { rootOf } from "../../src/node/config/index.ts";
 import { checked, withApi } from "../support/api.ts";

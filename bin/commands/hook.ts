@@ -1,7 +1,7 @@
 /** `dikast hook …`: committing is handing in. */
 import process from "node:process";
 import type { Command } from "commander";
-import type { ApiClient } from "../../src/api/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
 import { GitRepository } from "../hook/git.ts";
 import { HOOK_NAME, installHook, LOG_FILE, uninstallHook } from "../hook/install.ts";
 import { handIn, type HookNode } from "../hook/run.ts";

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
 import type { RejudgingPreview, RejudgingView } from "../../sessions/index.ts";
-import type { ApiClient } from "../../src/api/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
 import { isLanguage, LANGUAGES, parseHash, type Selection, VERDICTS, type Verdict } from "../../src/model/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";

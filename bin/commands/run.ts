@@ -4,7 +4,7 @@ import process from "node:process";
 import { buffer } from "node:stream/consumers";
 import type { Command } from "commander";
 import type { RunResult } from "../../sandbox/index.ts";
-import { ApiError } from "../../src/api/index.ts";
+import { ApiError } from "../../src/api/client/index.ts";
 import type { Language } from "../../src/model/language.ts";
 import { EXIT_NOT_ACCEPTED, printJson } from "../support/output.ts";
 import {

@@ -2,7 +2,7 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { inviteOf } from "../../src/api/index.ts";
+import { inviteOf } from "../../src/api/service/index.ts";
 import { type Manifest, openManifest } from "../../src/model/index.ts";
 import { BundleFiles } from "../../src/node/bundles/index.ts";
 import { fastVerifier } from "../../src/node/identity/index.ts";

@@ -1,7 +1,8 @@
 /** `dikast status`: where the contest and the own node are. */
 import type { Command } from "commander";
 import type { Status } from "../../sessions/index.ts";
-import type { ApiClient, NodeInfo } from "../../src/api/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
+import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printable, printJson, shortId, styled, table, widthOf } from "../support/output.ts";

@@ -1,7 +1,7 @@
 /** `dikast submissions`: what became of one's own submissions. */
 import type { Command } from "commander";
 import type { SubmissionView } from "../../sessions/index.ts";
-import type { NodeInfo } from "../../src/api/index.ts";
+import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { formatMs } from "../support/figures.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";

@@ -3,7 +3,7 @@ import process from "node:process";
 import type { Command } from "commander";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { type Hash, LANGUAGES } from "../../src/model/index.ts";
-import type { ApiClient } from "../../src/api/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import {

@@ -3,7 +3,7 @@ import { stat } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
 import type { Command } from "commander";
-import { type ApiClient, ApiError } from "../../src/api/index.ts";
+import { type ApiClient, ApiError } from "../../src/api/client/index.ts";
 import type { Language } from "../../src/model/language.ts";
 import { readPackage } from "../../src/packages/index.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";

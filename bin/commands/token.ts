@@ -1,6 +1,6 @@
 /** `dikast token`: lets scripts and tools in that ask a node over HTTP. */
 import { type Command, InvalidArgumentError } from "commander";
-import { newToken, revokeToken, type Scope, SCOPES, tokensIn } from "../../src/tools/tokens/index.ts";
+import { newToken, revokeToken, type Scope, SCOPES, tokensIn } from "../../src/servers/integrations/tokens/index.ts";
 import { secondsOrDuration } from "../support/durations.ts";
 import { rootDirectory, type SharedOptions, withDirectoryOptions } from "../support/options.ts";
 import { CommandError, print, printable, printJson, styled, table } from "../support/output.ts";

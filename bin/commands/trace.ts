@@ -1,6 +1,6 @@
 /** `dikast trace`: a submission's way through the contest. */
 import type { Command } from "commander";
-import type { Trace, TraceSpan } from "../../src/api/index.ts";
+import type { Trace, TraceSpan } from "../../src/api/operations/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { formatMs } from "../support/figures.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";

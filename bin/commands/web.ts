@@ -2,7 +2,7 @@
 import { mkdir } from "node:fs/promises";
 import type { Command } from "commander";
 import { claimedExpiryOf } from "../../sage/index.ts";
-import { ApiError, connectApi, RemoteService } from "../../src/api/index.ts";
+import { ApiError, connectApi, RemoteService } from "../../src/api/client/index.ts";
 import { contestsIn, type KnownContest, type Settings } from "../../src/node/config/index.ts";
 import {
   type Choice,
@@ -11,7 +11,7 @@ import {
   mayOpenBrowser,
   openBrowser,
   type PageServer,
-} from "../../src/web/index.ts";
+} from "../../src/servers/page/index.ts";
 import { looksNearby } from "../support/nearby.ts";
 import { openInvite } from "../support/invites.ts";
 import { type DaemonOptions, dataDirectory, rootDirectory, settingsOf, withDaemonOptions } from "../support/options.ts";

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { SubmissionView } from "../../sessions/index.ts";
-import { ApiError } from "../../src/api/index.ts";
+import { ApiError } from "../../src/api/client/index.ts";
 import { COMPANIONS_MAX, type Hash, type Language, type Verdict } from "../../src/model/index.ts";
 import type { Contest, Expectation } from "../../src/packages/index.ts";
 import { checked } from "../support/api.ts";

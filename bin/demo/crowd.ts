@@ -6,7 +6,7 @@
 import path from "node:path";
 import process from "node:process";
 import { createInterface } from "node:readline";
-import { serveApi } from "../../src/api/index.ts";
+import { serveApi } from "../../src/servers/socket/index.ts";
 import { loadSettings, saveMembership } from "../../src/node/config/index.ts";
 import { fastSigner, loadOrCreateKey } from "../../src/node/identity/index.ts";
 import { openLog, openSandbox, startNode } from "../../src/node/runtime/index.ts";

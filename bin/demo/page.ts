@@ -1,6 +1,6 @@
 /** The demo's page: there before the network is, then the contest as its first participant sees it. */
-import type { RemoteService } from "../../src/api/index.ts";
-import { type PageServer, StartingBackend } from "../../src/web/index.ts";
+import type { RemoteService } from "../../src/api/client/index.ts";
+import { type PageServer, StartingBackend } from "../../src/servers/page/index.ts";
 import { startPage } from "../support/page.ts";
 import { version } from "../support/version.ts";
 import type { AnyNotice } from "./node-process.ts";
@@ -45,7 +45,7 @@ export class DemoPage {
   /** The network is up. */
   async show(dataDirectory: string): Promise<void> {
     // Most of a node's modules: loaded after the page is there.
-    const { RemoteService } = await import("../../src/api/index.ts");
+    const { RemoteService } = await import("../../src/api/client/index.ts");
     this.#remote = new RemoteService({ dataDirectory, version: version() });
     this.server.setBackend(this.#remote);
   }

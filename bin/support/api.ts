@@ -1,5 +1,5 @@
 /** One question to the running node. */
-import { type AnswerTo, type ApiClient, type ApiCommand, connectApi, type Failed } from "../../src/api/index.ts";
+import { type AnswerTo, type ApiClient, type ApiCommand, connectApi, type Failed } from "../../src/api/client/index.ts";
 import { dataDirectory, type SharedOptions } from "./options.ts";
 import { CommandError } from "./output.ts";
 

@@ -6,7 +6,7 @@ import path from "node:path";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../sandbox/index.ts";
-import { type ApiServer, serveApi } from "../../src/api/index.ts";
+import { type ApiServer, serveApi } from "../../src/servers/socket/index.ts";
 import { InvariantError, type Signer } from "../../src/model/index.ts";
 import { type Membership, membershipIn, saveMembership, type Settings } from "../../src/node/config/index.ts";
 import { fastSigner, loadOrCreateKey } from "../../src/node/identity/index.ts";
@@ -14,8 +14,10 @@ import type { Telling } from "../../src/node/nearby/index.ts";
 import type { OrganizedContest } from "../../src/node/organizer/index.ts";
 import { type Log, openLog, openSandbox, type RunningNode, startNode } from "../../src/node/runtime/index.ts";
 import { type Lock, lockDirectory, openStore, type Store } from "../../src/node/store/index.ts";
-import type { ToolsServer } from "../../src/tools/index.ts";
-import type { Guests, Helpers, PageServer } from "../../src/web/index.ts";
+import type { ToolsServer } from "../../src/servers/integrations/index.ts";
+import type { Guests } from "../../src/servers/guests/index.ts";
+import type { Helpers } from "../../src/servers/helpers/index.ts";
+import type { PageServer } from "../../src/servers/page/index.ts";
 import { type Follow, keepNotices } from "./follow.ts";
 import { reportError } from "./output.ts";
 import { startTelling } from "./nearby.ts";
@@ -169,7 +171,7 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
     parts.guests = await openGuests(options, parts.api.service, settings, prepared.organized?.token ?? prepared.token);
   }
   if (parts.page !== undefined && parts.guests !== undefined) {
-    const { Helpers } = await import("../../src/web/index.ts");
+    const { Helpers } = await import("../../src/servers/helpers/index.ts");
     const { pageClient } = await import("./page.ts");
     const directory = settings.dataDirectory;
     parts.helpers = await Helpers.open({ node: parts.guests, directory, client: pageClient() });
@@ -229,7 +231,7 @@ async function keepMembership(
 
 /** The page is there before the node is; a node without a page does not load it. */
 async function showStarting(parts: Parts, { dataDirectory, web }: Settings, opens: boolean): Promise<void> {
-  const { StartingBackend } = await import("../../src/web/index.ts");
+  const { StartingBackend } = await import("../../src/servers/page/index.ts");
   const { showPage, startPage } = await import("./page.ts");
   const backend = new StartingBackend(version());
   backend.tell({ text: "the node starts", done: 0, total: 1 });

@@ -1,10 +1,11 @@
 /** Guests of a node: contestants who open a link. */
 import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
-import { GuestDesk } from "../../src/api/guests/index.ts";
-import type { ServiceOptions } from "../../src/api/index.ts";
+import { GuestDesk } from "../../src/api/service/index.ts";
+import type { ServiceOptions } from "../../src/api/service/index.ts";
 import type { GuestsPlace, Settings } from "../../src/node/config/index.ts";
-import { Guests, type PageBackend } from "../../src/web/index.ts";
+import { Guests } from "../../src/servers/guests/index.ts";
+import type { PageBackend } from "../../src/servers/page/index.ts";
 import { CommandError } from "./output.ts";
 import { pageClient } from "./page.ts";
 

@@ -4,7 +4,7 @@ import { protocolOf } from "../../src/model/index.ts";
 import type { Settings } from "../../src/node/config/index.ts";
 import type { Telling } from "../../src/node/nearby/index.ts";
 import type { Log, RunningNode } from "../../src/node/runtime/index.ts";
-import type { FirstPageOptions } from "../../src/web/index.ts";
+import type { FirstPageOptions } from "../../src/servers/page/index.ts";
 
 /** Undefined: no sage, or it shall not. Services and scripts tell nothing by themselves: they often run where no contestant is. */
 export async function startTelling(

@@ -1,6 +1,6 @@
 /** Orders and questions on their way into the log, as commands see them. */
 import process from "node:process";
-import type { ApiClient, ApiCommand } from "../../src/api/index.ts";
+import type { ApiClient, ApiCommand } from "../../src/api/client/index.ts";
 import type { Hash } from "../../src/model/index.ts";
 import { parseDurationMs } from "../../src/packages/index.ts";
 import type { AdminCommand } from "../../sessions/index.ts";

@@ -10,7 +10,7 @@ import {
   type PageServer,
   saveAccess,
   servePage,
-} from "../../src/web/index.ts";
+} from "../../src/servers/page/index.ts";
 import { webPort } from "../../src/node/config/index.ts";
 import { CommandError } from "./output.ts";
 

@@ -1,7 +1,8 @@
 /** A submission in words: where it is, and what came out. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { SubmissionView } from "../../sessions/index.ts";
-import type { ApiClient, NodeInfo } from "../../src/api/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
+import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { checked } from "./api.ts";
 import { formatMemory, formatMs, formatPoints } from "./figures.ts";
 import { counted, printable, verdictText } from "./output.ts";

@@ -1,9 +1,9 @@
 /** The server for other tools, where a node's owner has switched it on. */
-import type { NodeService } from "../../src/api/index.ts";
+import type { NodeService } from "../../src/api/service/index.ts";
 import type { ToolsAddress } from "../../src/node/config/index.ts";
 import type { Logger, RunningNode } from "../../src/node/runtime/index.ts";
-import { NodeBackend, serveTools, TokenBook, type ToolsServer } from "../../src/tools/index.ts";
-import { collectorIn, exportTraces } from "../../src/tools/traces/index.ts";
+import { NodeBackend, serveTools, TokenBook, type ToolsServer } from "../../src/servers/integrations/index.ts";
+import { collectorIn, exportTraces } from "../../src/servers/integrations/traces/index.ts";
 import { CommandError } from "./output.ts";
 import { version } from "./version.ts";
 

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { createInterface } from "node:readline";
-import { type ApiClient, connectApi } from "../../src/api/index.ts";
+import { type ApiClient, connectApi } from "../../src/api/client/index.ts";
 import { type Language, languageOfFile } from "../../src/model/index.ts";
 
 export const ROOT = path.resolve(import.meta.dirname, "../..");

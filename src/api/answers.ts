@@ -3,7 +3,7 @@ import type { ParticipantCommand, ParticipantReply } from "../../sessions/index.
 import { type Hash, parseHash } from "../model/index.ts";
 import { type MachineCommand, parseCommand } from "./commands.ts";
 import { isAdministrationCommand, withProblemNames } from "./administration-commands.ts";
-import type { ServiceNode, ServiceOptions } from "./node-info.ts";
+import type { ServiceNode, ServiceOptions } from "./handlers/node-info.ts";
 
 /** The node refused, or cannot do it. `code` is stable. */
 export class OperationError extends Error {

@@ -2,11 +2,11 @@
 import path from "node:path";
 import type { ParticipantCommand } from "../../sessions/index.ts";
 import type { SageCommand } from "../../sage/index.ts";
-import { API_VERSIONS } from "../contest-api/versions/index.ts";
+import { API_VERSIONS } from "../clics/versions/index.ts";
 import { COMPANIONS_MAX, isLanguage, parseHash, parseNodeId, type SourceFile } from "../model/index.ts";
 import { parseDisputeCommand } from "./dispute-commands.ts";
 import { parseAdministrationCommand } from "./administration-commands.ts";
-import type { NodeApiCommand } from "./wire.ts";
+import type { NodeApiCommand } from "./client/wire.ts";
 
 export type MachineCommand = ParticipantCommand | SageCommand;
 

@@ -12,7 +12,7 @@ import {
   SOURCES_FILE,
   submissionIdOf,
   viewOf,
-} from "../contest-api/index.ts";
+} from "../clics/index.ts";
 import { mayOrder } from "../ledger/administration/authority.ts";
 import type { Hash } from "../model/index.ts";
 import { zipFiles } from "../packages/archive/index.ts";

@@ -1,5 +1,5 @@
 /** The contest as an event feed of the CLICS Contest API, in one file, for the ICPC resolver and other tools. */
-import { type ApiVersion, type FeedEvent, NO_KNOWLEDGE, resolverFeedOf, viewOf } from "../contest-api/index.ts";
+import { type ApiVersion, type FeedEvent, NO_KNOWLEDGE, resolverFeedOf, viewOf } from "../clics/index.ts";
 import { mayOrder } from "../ledger/administration/authority.ts";
 import { type ArchiveSource, logIn } from "./collect.ts";
 import { writeAtomic } from "./files.ts";

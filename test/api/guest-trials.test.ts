@@ -1,7 +1,7 @@
 /** Guests' sample runs: in turn, one of each guest, and after the contest's evaluations. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { GuestTrials } from "../../src/api/guests/trials.ts";
+import { GuestTrials } from "../../src/api/service/guest-runs.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import { eventually } from "../support/eventually.ts";
 

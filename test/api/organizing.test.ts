@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import path from "node:path";
 import { after, before, describe, test } from "node:test";
 import { FakeSandbox } from "../../sandbox/index.ts";
-import { NodeService } from "../../src/api/index.ts";
+import { NodeService } from "../../src/api/service/index.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import { eventually } from "../support/eventually.ts";
 import { type TemporaryFolder, writeFolder } from "../support/folders.ts";

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RemoteService, serveApi } from "../../src/api/index.ts";
+import { RemoteService } from "../../src/api/client/index.ts";
+import { serveApi } from "../../src/servers/socket/index.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";

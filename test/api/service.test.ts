@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { after, before, describe, test } from "node:test";
 import { FakeSandbox } from "../../sandbox/index.ts";
-import { NodeService } from "../../src/api/index.ts";
+import { NodeService } from "../../src/api/service/index.ts";
 import type { NewsOf, PageEvent, Standings } from "../../src/api/operations/index.ts";
 import { boardOf, newStandings, record, unpacked } from "../../src/contest/index.ts";
 import type { Hash } from "../../src/model/index.ts";

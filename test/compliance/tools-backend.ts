@@ -1,7 +1,7 @@
 /** What the server for tools may rely on; run on a running node and on a contest that tests make up. */
 import assert from "node:assert/strict";
 import { boardOf } from "../../src/contest/index.ts";
-import type { ToolsBackend } from "../../src/tools/index.ts";
+import type { ToolsBackend } from "../../src/servers/integrations/index.ts";
 import { eventually } from "../support/eventually.ts";
 
 /** `happen`: something that comes into the log. */

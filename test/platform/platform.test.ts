@@ -4,7 +4,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { commandName } from "../../bin/demo/child.ts";
 import { inviteText } from "../../bin/support/invites.ts";
-import { socketPathOf } from "../../src/api/index.ts";
+import { socketPathOf } from "../../src/api/client/index.ts";
 import { replaceFileSync } from "../../src/files/index.ts";
 import { usableMemory } from "../../src/node/readiness/index.ts";
 import {

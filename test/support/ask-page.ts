@@ -4,7 +4,7 @@
  */
 import { request } from "node:http";
 import process from "node:process";
-import { pageKeyOf } from "../../src/web/index.ts";
+import { pageKeyOf } from "../../src/servers/page/index.ts";
 
 export async function ask(address: string, operation: string, body: object): Promise<Record<string, unknown>> {
   const { origin, port, searchParams } = new URL(address);

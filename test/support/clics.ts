@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
-import type { ApiVersion } from "../../src/contest-api/index.ts";
+import type { ApiVersion } from "../../src/clics/index.ts";
 
 const SCHEMAS = path.resolve(import.meta.dirname, "..", "..", "..", "shared", "schemas", "clics");
 /** For tests: false, or why they cannot run here. */

@@ -1,6 +1,6 @@
 /** A node for the API that answers nothing by itself; a test gives what it is about. */
 import { FakeSandbox } from "../../sandbox/index.ts";
-import type { ServiceNode } from "../../src/api/index.ts";
+import type { ServiceNode } from "../../src/api/service/index.ts";
 import { type ContestId, hashOf, nobleSigner } from "../../src/model/index.ts";
 import { secretKeyFor } from "./keys.ts";
 

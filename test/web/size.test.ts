@@ -5,7 +5,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
-import { buildClient } from "../../src/web/client-build.ts";
+import { buildClient } from "../../src/servers/page/client-build.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));

@@ -4,7 +4,7 @@
  */
 import path from "node:path";
 import type { Operations, PageEvent } from "../../src/api/operations/index.ts";
-import { Client, newAccess, type PageServer, servePage } from "../../src/web/index.ts";
+import { Client, newAccess, type PageServer, servePage } from "../../src/servers/page/index.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
 

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { Sandbox, SourceFile, TestReport } from "../../../sandbox/index.ts";
-import { type ApiClient, ApiError, connectApi } from "../../../src/api/index.ts";
+import { type ApiClient, ApiError, connectApi } from "../../../src/api/client/index.ts";
 import type { NewsOf, TriedRun } from "../../../src/api/operations/index.ts";
 import type { Language, Problem, Verdict } from "../../../src/model/index.ts";
 import { testsOf } from "../../../src/model/problem.ts";

@@ -3,7 +3,7 @@ import path from "node:path";
 import { answerMaking, ContestMaker, isMakingOperation, type Registration } from "../../../src/contest-making/index.ts";
 import { contestsIn, type Settings } from "../../../src/node/config/index.ts";
 import { openSandbox } from "../../../src/node/runtime/index.ts";
-import type { MakingPage } from "../../../src/web/index.ts";
+import type { MakingPage } from "../../../src/servers/page/index.ts";
 import { checkRules } from "../contest/rules.ts";
 import { verifyPackage } from "../contest/verification.ts";
 import { settleTimeLimit } from "../judging/verification.ts";

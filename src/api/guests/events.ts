@@ -4,8 +4,8 @@
  */
 import { type Notice, seenBy, standingsChange, type Status, submissionOf } from "../../../sessions/index.ts";
 import type { Hash, NodeId } from "../../model/index.ts";
-import { READ_AGAIN, STANDINGS } from "../node-events.ts";
-import type { ServiceOptions } from "../node-info.ts";
+import { READ_AGAIN, STANDINGS } from "../service/events.ts";
+import type { ServiceOptions } from "../handlers/node-info.ts";
 import { GUESTS_READ } from "../operations/guests.ts";
 import type { OperationName, PageEvent } from "../operations/index.ts";
 import { statusFor } from "./readings.ts";

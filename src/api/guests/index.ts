@@ -1,1 +1,1 @@
-export { type GuestCall, GuestDesk, type GuestFile } from "./desk.ts";
+export * from "../../compat/api-guests.ts";

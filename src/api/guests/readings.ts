@@ -15,10 +15,10 @@ import {
 import { packed } from "../../contest/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import { type Fields, OperationError, problemIn, submissionIn } from "../answers.ts";
-import { nodeInfo, type ServiceOptions } from "../node-info.ts";
+import { nodeInfo, type ServiceOptions } from "../handlers/node-info.ts";
 import type { GuestReads } from "../operations/guests.ts";
-import { problemPage } from "../problem-page.ts";
-import { proofOf } from "../proof.ts";
+import { problemPage } from "../handlers/problem-page.ts";
+import { proofOf } from "../handlers/proof.ts";
 
 const SUBMISSIONS_MAX = 1_000;
 

@@ -9,9 +9,9 @@ import {
   sourceFilesOf,
 } from "../../model/index.ts";
 import { askMachine, type Fields, malformed, OperationError, type OperationHooks, submissionIn } from "../answers.ts";
-import type { ServiceNode } from "../node-info.ts";
+import type { ServiceNode } from "../handlers/node-info.ts";
 import type { GuestOperations } from "../operations/guests.ts";
-import { toldSource } from "../source.ts";
+import { toldSource } from "../handlers/source.ts";
 
 /** What a sealed request holds. @throws OperationError */
 export function opened(node: Pick<ServiceNode, "state">, { sealed }: Fields): Uint8Array {

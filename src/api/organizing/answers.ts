@@ -13,11 +13,11 @@ import {
   problemIn,
   submitRequest,
 } from "../answers.ts";
-import { inviteOf, type ServiceNode, type ServiceOptions } from "../node-info.ts";
+import { inviteOf, type ServiceNode, type ServiceOptions } from "../handlers/node-info.ts";
 import type { OrganizerOperations } from "../operations/organizing.ts";
-import { balloonViews, colourBalloon, tickBalloon } from "./balloons.ts";
-import { machinesOf, nameOf, organizersOf, placeKeyOf } from "./machines.ts";
-import { pagesOf, printed, printsOf } from "./printing.ts";
+import { balloonViews, colourBalloon, tickBalloon } from "../handlers/balloons.ts";
+import { machinesOf, nameOf, organizersOf, placeKeyOf } from "../handlers/machines.ts";
+import { pagesOf, printed, printsOf } from "../handlers/printing.ts";
 
 type Name = keyof OrganizerOperations;
 type Answer<N extends Name> = (

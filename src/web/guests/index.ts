@@ -1,2 +1,1 @@
-export { Guests, type GuestsOptions } from "./guests.ts";
-export { type GuestServer, type GuestServerOptions, serveGuests } from "./server.ts";
+export * from "../../compat/web-guests.ts";

@@ -1,1 +1,1 @@
-export { Helpers, type HelpersOptions } from "./helpers.ts";
+export * from "../../compat/web-helpers.ts";

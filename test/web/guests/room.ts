@@ -5,10 +5,11 @@
 import { hostname } from "node:os";
 import path from "node:path";
 import { FakeSandbox } from "../../../sandbox/index.ts";
-import { GuestDesk } from "../../../src/api/guests/index.ts";
-import { NodeService } from "../../../src/api/index.ts";
+import { GuestDesk } from "../../../src/api/service/index.ts";
+import { NodeService } from "../../../src/api/service/index.ts";
 import { saveMembership } from "../../../src/node/config/index.ts";
-import { Client, Guests, newAccess, serveGuests, servePage } from "../../../src/web/index.ts";
+import { Client, newAccess, servePage } from "../../../src/servers/page/index.ts";
+import { Guests, serveGuests } from "../../../src/servers/guests/index.ts";
 import { eventually } from "../../support/eventually.ts";
 import { type TemporaryFolder, writeFolder } from "../../support/folders.ts";
 import { LiveNetwork } from "../../support/live-network.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { type ApiClient, connectApi } from "../../../src/api/index.ts";
+import { type ApiClient, connectApi } from "../../../src/api/client/index.ts";
 import { lineOf, run, type Running, start } from "../../support/command.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";

@@ -4,9 +4,10 @@
  */
 import path from "node:path";
 import { FakeSandbox } from "../../../../sandbox/index.ts";
-import { NodeService } from "../../../../src/api/index.ts";
+import { NodeService } from "../../../../src/api/service/index.ts";
 import { saveMembership } from "../../../../src/node/config/index.ts";
-import { Client, Helpers, newAccess, type PageServer, servePage } from "../../../../src/web/index.ts";
+import { Client, newAccess, type PageServer, servePage } from "../../../../src/servers/page/index.ts";
+import { Helpers } from "../../../../src/servers/helpers/index.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { type TemporaryFolder, writeFolder } from "../../../support/folders.ts";
 import { LiveNetwork } from "../../../support/live-network.ts";

@@ -1,0 +1,166 @@
+/** Talks to a running node over its socket. */
+import { connect, type Socket } from "node:net";
+import type { NewsOf, OperationName, ReplyOf, RequestOf } from "../operations/index.ts";
+import type { OperationHooks } from "../answers.ts";
+import type { AnswerTo } from "./replies.ts";
+import { socketPathOf } from "./socket-path.ts";
+import { ANSWER_BYTES_MAX, type ApiCommand, type ApiResponse, LineSplitter } from "./wire.ts";
+
+/** The node is not there, refused the command, or went away. `code` is stable. */
+export class ApiError extends Error {
+  override readonly name = "ApiError";
+  readonly code: string;
+  constructor(code: string, message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.code = code;
+  }
+}
+
+interface Answer {
+  readonly body: unknown;
+  readonly final: boolean;
+}
+
+interface Pending {
+  readonly onBody: (body: unknown, final: boolean) => void;
+  readonly onError: (error: ApiError) => void;
+}
+
+export class ApiClient {
+  readonly #socket: Socket;
+  readonly #pending = new Map<number, Pending>();
+  readonly #closed = Promise.withResolvers<void>();
+  #nextId = 0;
+
+  /** Use `connectApi`. */
+  constructor(socket: Socket) {
+    this.#socket = socket;
+    const lines = new LineSplitter(ANSWER_BYTES_MAX);
+    socket.on("data", (chunk: Buffer) => {
+      const complete = lines.push(chunk);
+      if (complete === undefined) socket.destroy();
+      else for (const line of complete) this.#onResponse(JSON.parse(line) as ApiResponse);
+    });
+    socket.on("error", () => socket.destroy());
+    socket.on("close", () => {
+      const error = new ApiError(
+        "DIKAST_API_CLOSED",
+        "the node stopped before it answered; what stopped it is said in its terminal and in log/dikast.log, `dikast join` starts it again",
+      );
+      for (const { onError } of this.#pending.values()) onError(error);
+      this.#pending.clear();
+      this.#closed.resolve();
+    });
+  }
+
+  /** Resolves when the connection is gone. */
+  get closed(): Promise<void> {
+    return this.#closed.promise;
+  }
+
+  /** The final answer. @throws ApiError */
+  async request<Command extends ApiCommand>(command: Command): Promise<AnswerTo<Command>> {
+    for await (const { body, final } of this.#answers(command, undefined)) if (final) return body as AnswerTo<Command>;
+    throw new ApiError("DIKAST_API_CLOSED", "the node ended without an answer");
+  }
+
+  /** An operation of the node's typed service. @throws ApiError */
+  async call<Name extends OperationName>(
+    operation: Name,
+    request: RequestOf<Name>,
+    { signal, onNews }: OperationHooks<NewsOf<Name>> = {},
+  ): Promise<ReplyOf<Name>> {
+    for await (const { body, final } of this.#answers({ type: "call", operation, request }, signal)) {
+      if (final) return body as ReplyOf<Name>;
+      onNews?.(body as NewsOf<Name>);
+    }
+    throw new ApiError("DIKAST_API_CLOSED", "the node ended without an answer");
+  }
+
+  /**
+   * Every answer, the final one last. Leaving the loop early, or the signal, ends what the node does for it.
+   * @throws ApiError, or the signal's reason
+   */
+  async *stream<Command extends ApiCommand>(
+    command: Command,
+    signal?: AbortSignal,
+  ): AsyncGenerator<AnswerTo<Command>, void> {
+    for await (const { body } of this.#answers(command, signal)) yield body as AnswerTo<Command>;
+  }
+
+  async *#answers(command: ApiCommand, signal: AbortSignal | undefined): AsyncGenerator<Answer> {
+    const id = (this.#nextId += 1);
+    const waiting: Answer[] = [];
+    let failure: ApiError | undefined;
+    let wake = Promise.withResolvers<void>();
+    this.#pending.set(id, {
+      onBody: (body, final) => {
+        waiting.push({ body, final });
+        wake.resolve();
+      },
+      onError: (error) => {
+        failure = error;
+        wake.resolve();
+      },
+    });
+    if (this.#socket.destroyed) throw new ApiError("DIKAST_API_CLOSED", "the connection to the node is closed");
+    const onAbort = (): void => wake.resolve();
+    signal?.addEventListener("abort", onAbort);
+    let isOver = false;
+    this.#socket.write(`${JSON.stringify({ id, command })}\n`);
+    try {
+      for (;;) {
+        signal?.throwIfAborted();
+        for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+          isOver = next.final;
+          yield next;
+          if (next.final) return;
+        }
+        isOver = failure !== undefined;
+        if (failure !== undefined) throw failure;
+        await wake.promise;
+        wake = Promise.withResolvers<void>();
+      }
+    } finally {
+      this.#pending.delete(id);
+      signal?.removeEventListener("abort", onAbort);
+      if (!isOver && !this.#socket.destroyed) this.#socket.write(`${JSON.stringify({ id, cancel: true })}\n`);
+    }
+  }
+
+  close(): void {
+    this.#socket.destroy();
+  }
+
+  #onResponse(response: ApiResponse): void {
+    const pending = this.#pending.get(response.id);
+    if (pending === undefined) return;
+    if ("error" in response) {
+      this.#pending.delete(response.id);
+      pending.onError(new ApiError(response.error.code, response.error.message));
+      return;
+    }
+    if (response.final) this.#pending.delete(response.id);
+    pending.onBody(response.body, response.final);
+  }
+}
+
+/** @throws ApiError `DIKAST_NOT_RUNNING` when no node runs with this data directory. */
+export async function connectApi(dataDirectory: string): Promise<ApiClient> {
+  const socket = connect(socketPathOf(dataDirectory));
+  const { promise, resolve, reject } = Promise.withResolvers<void>();
+  socket.once("connect", resolve);
+  socket.once("error", reject);
+  try {
+    await promise;
+  } catch (error) {
+    throw new ApiError(
+      "DIKAST_NOT_RUNNING",
+      `no node is running with the data directory ${dataDirectory}; start it with \`dikast join <invite>\` ` +
+        "(the organizer's with `dikast sage`), or name another directory with --data-dir",
+      { cause: error },
+    );
+  }
+  socket.removeListener("error", reject);
+  return new ApiClient(socket);
+}

@@ -1,0 +1,89 @@
+/** The service of a node in another process, over its socket: what the demo's page shows. */
+import { type ApiClient, connectApi } from "./client.ts";
+import type { OperationName, PageEvent } from "../operations/index.ts";
+import type { OperationHooks } from "../answers.ts";
+
+export interface RemoteServiceOptions {
+  readonly dataDirectory: string;
+  readonly version: string;
+}
+
+const RETRY_MS = 250;
+
+/** Goes on with the next process when the node has died and was started again. */
+export class RemoteService {
+  readonly #options: RemoteServiceOptions;
+  #api: Promise<ApiClient> | undefined;
+
+  constructor(options: RemoteServiceOptions) {
+    this.#options = options;
+  }
+
+  /** @throws ApiError with the node's own code */
+  async call(name: string, request: unknown, { signal, onNews }: OperationHooks = {}): Promise<unknown> {
+    const api = await this.#connected();
+    // The node checks the name and the request.
+    return await api.call(name as OperationName, request as never, {
+      ...(signal === undefined ? {} : { signal }),
+      ...(onNews === undefined ? {} : { onNews }),
+    });
+  }
+
+  async file(
+    problem: string,
+    path: string,
+  ): Promise<{ readonly path: string; readonly bytes: Uint8Array } | undefined> {
+    const api = await this.#connected();
+    const reply = await api.request({ type: "file", problem, path });
+    return reply.bytes === null ? undefined : { path, bytes: Buffer.from(reply.bytes, "base64") };
+  }
+
+  /** The node's files are this machine's, too. */
+  async download(file: string): Promise<string | undefined> {
+    const { downloadAt } = await import("../handlers/downloads.ts");
+    return await downloadAt(this.#options.dataDirectory, file);
+  }
+
+  listen(listener: (event: PageEvent) => void): () => void {
+    const left = new AbortController();
+    this.#away(listener);
+    void this.#follow(listener, left.signal);
+    return () => left.abort(new Error("left"));
+  }
+
+  close(): void {
+    void this.#api?.then(
+      (api) => api.close(),
+      () => undefined,
+    );
+  }
+
+  /** The node does not run, or not yet. */
+  #away(listener: (event: PageEvent) => void): void {
+    listener({ type: "hello", state: "starting", node: null, version: this.#options.version, at: Date.now() });
+  }
+
+  async #follow(listener: (event: PageEvent) => void, signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      let isThere = false;
+      try {
+        const api = await this.#connected();
+        isThere = true;
+        for await (const event of api.stream({ type: "events" }, signal)) listener(event);
+      } catch {
+        // It says hello when it is back.
+        if (isThere && !signal.aborted) this.#away(listener);
+      }
+      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    }
+  }
+
+  async #connected(): Promise<ApiClient> {
+    const api = (this.#api ??= connectApi(this.#options.dataDirectory));
+    const forget = (): void => {
+      if (this.#api === api) this.#api = undefined;
+    };
+    api.then((client) => void client.closed.then(forget), forget);
+    return await api;
+  }
+}

@@ -1,0 +1,68 @@
+/** Balloons: from the standings, with what the organizers' desk remembers of them. */
+import { standingsView } from "../../../sessions/index.ts";
+import { balloonsOf } from "../../contest/index.ts";
+import type { NodeId } from "../../model/index.ts";
+import type { BalloonView } from "../operations/organizing.ts";
+import type { ServiceNode } from "./node-info.ts";
+import { placeOf } from "./machines.ts";
+
+const BROUGHT = "brought";
+const COLOUR = /^(?:#[\da-f]{6}|[a-z]{3,20})$/i;
+
+export async function balloonViews(node: ServiceNode): Promise<readonly BalloonView[]> {
+  const standings = standingsView(node.state);
+  if (standings === null) return [];
+  const { desk } = node.organizing;
+  // The colours of contest.yaml, until an organizer chooses others.
+  const { problems = {} } = (await node.archived?.appearance?.()) ?? {};
+  const teams = new Map(standings.teams.map((team) => [team.id, team]));
+  const labels = new Map(standings.rules.problems.map(({ id, label }) => [id, label]));
+  return balloonsOf(standings.submissions, teams).map(({ team, problem, at, isFirst }) => {
+    const tick = desk.get(tickKey(team, problem));
+    return {
+      team,
+      displayName: teams.get(team)?.displayName ?? "",
+      place: placeOf(node, team),
+      problem,
+      label: labels.get(problem) ?? problem,
+      colour: colourOf(desk.get(colourKey(problem))?.value ?? problems[problem]?.rgb ?? problems[problem]?.color),
+      at,
+      isFirst,
+      isHidden: standings.hiddenFrom !== null && at >= standings.hiddenFrom,
+      brought: tick?.value === BROUGHT ? { by: tick.by, at: tick.at } : null,
+    };
+  });
+}
+
+export async function tickBalloon(
+  { organizing }: Pick<ServiceNode, "organizing">,
+  { team, problem, isBrought }: { readonly team: NodeId; readonly problem: string; readonly isBrought: boolean },
+  by: string,
+): Promise<void> {
+  await organizing.desk.write(tickKey(team, problem), isBrought ? BROUGHT : "", by);
+}
+
+/** @returns false when it is no colour */
+export async function colourBalloon(
+  { organizing }: Pick<ServiceNode, "organizing">,
+  problem: string,
+  colour: string,
+  by: string,
+): Promise<boolean> {
+  if (!COLOUR.test(colour)) return false;
+  await organizing.desk.write(colourKey(problem), colour, by);
+  return true;
+}
+
+/** What another machine wrote may be anything. */
+function colourOf(value: string | null = null): string | null {
+  return value !== null && COLOUR.test(value) ? value : null;
+}
+
+function tickKey(team: NodeId, problem: string): string {
+  return `balloon/${team}/${problem}`;
+}
+
+function colourKey(problem: string): string {
+  return `colour/${problem}`;
+}

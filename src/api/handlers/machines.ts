@@ -1,0 +1,80 @@
+/** Who takes part and who organizes, with what is known of their machines. */
+import type { RegistrationView } from "../../../sage/index.ts";
+import { membersOf, peersOf } from "../../../sessions/index.ts";
+import type { NodeId } from "../../model/index.ts";
+import type { MachineView, OrganizerView } from "../operations/organizing.ts";
+import { askNode } from "../answers.ts";
+import type { ServiceNode } from "./node-info.ts";
+
+export async function machinesOf(node: ServiceNode): Promise<readonly MachineView[]> {
+  const registrations = await registrationsOf(node);
+  const members = membersOf(node.state);
+  const peers = new Map(peersOf(node.state).map((peer) => [peer.peer, peer]));
+  const connected = new Set(node.peers().flatMap((peer) => (peer.connected ? [peer.id] : [])));
+  const looked = node.organizing.machines();
+  const registered = new Map(registrations.map((each) => [each.node, each]));
+  const known = [
+    ...(members ?? registrations).map(({ node: id, displayName, role }) => ({ id, displayName, role })),
+    // Removed before the start: in no roster.
+    ...registrations.flatMap(({ node: id, displayName, role, removed }) =>
+      members !== null && removed && !members.some((member) => member.node === id) ? [{ id, displayName, role }] : [],
+    ),
+  ];
+  const memberOf = new Map(members?.map((member) => [member.node, member]));
+  return known.map(({ id, displayName, role }) => {
+    const peer = peers.get(id);
+    const registration = registered.get(id);
+    const { clockOffMs = null, problems = null, condition = null } = looked.get(id) ?? {};
+    return {
+      node: id,
+      displayName,
+      place: placeOf(node, id),
+      role,
+      registeredAt: registration?.at ?? null,
+      removed: registration?.removed === true ? (registration.reason ?? "") : null,
+      disqualified: memberOf.get(id)?.disqualified ?? null,
+      judges: memberOf.get(id)?.judges ?? null,
+      connected: connected.has(id),
+      cluster: peer?.cluster ?? null,
+      isClusterLeader: peer?.isClusterLeader ?? false,
+      isCentralLeader: peer?.isCentralLeader ?? false,
+      standing: peer?.standing ?? "good",
+      clockOffMs,
+      problems,
+      disk: condition?.disk ?? null,
+      isShortOfMemory: condition?.isShortOfMemory ?? null,
+      reach: condition?.reach ?? null,
+    };
+  });
+}
+
+/** None at an organizer's node that holds no seat. */
+async function registrationsOf(node: ServiceNode): Promise<readonly RegistrationView[]> {
+  const reply = (await askNode(node, { type: "registrations" }).catch(() => undefined)) as
+    | { readonly registrations?: readonly RegistrationView[] }
+    | undefined;
+  return reply?.registrations ?? [];
+}
+
+export function organizersOf(node: ServiceNode): readonly OrganizerView[] {
+  const connected = new Set(node.peers().flatMap((peer) => (peer.connected ? [peer.id] : [])));
+  return node.organizing.organizers().map((id) => ({
+    node: id,
+    name: nameOf(node, id),
+    isSelf: id === node.id,
+    connected: id === node.id || connected.has(id),
+  }));
+}
+
+export function placeKeyOf(team: NodeId): string {
+  return `place/${team}`;
+}
+
+/** In the hall; empty: nobody has said. */
+export function placeOf(node: Pick<ServiceNode, "organizing">, team: NodeId): string {
+  return node.organizing.desk.get(placeKeyOf(team))?.value ?? "";
+}
+
+export function nameOf(node: Pick<ServiceNode, "organizing">, id: NodeId): string {
+  return node.organizing.desk.get(`name/${id}`)?.value ?? "";
+}

@@ -1,0 +1,94 @@
+/** Who a node is, and what the service needs of it. */
+import { expiringToken } from "../../../sage/index.ts";
+import { type Manifest, protocolOf } from "../../model/index.ts";
+import { formatInvite } from "../../node/config/index.ts";
+import type { RunningNode } from "../../node/runtime/index.ts";
+import type { NodeInfo } from "../operations/index.ts";
+
+/** What the API needs of a node. */
+export type ServiceNode = Pick<
+  RunningNode,
+  | "id"
+  | "contest"
+  | "organized"
+  | "command"
+  | "status"
+  | "subscribe"
+  | "addresses"
+  | "peers"
+  | "counters"
+  | "problemNamed"
+  | "problems"
+  | "readiness"
+  | "sages"
+  | "statement"
+  | "state"
+  | "transferAuthority"
+  | "tryProgram"
+  | "diskWarning"
+  | "profile"
+  | "manifest"
+  | "organizing"
+> & {
+  readonly library: Pick<RunningNode["library"], "openCount">;
+  readonly archived?: Omit<RunningNode["archived"], "appearance"> & Partial<RunningNode["archived"]>;
+  readonly hearAll?: RunningNode["hearAll"];
+  readonly tracing?: Pick<RunningNode["tracing"], "stepsAt">;
+};
+
+export interface ServiceOptions {
+  readonly node: ServiceNode;
+  readonly dataDirectory: string;
+  readonly version: string;
+}
+
+export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): NodeInfo {
+  return {
+    type: "node",
+    node: node.id,
+    role: node.status().role,
+    contest: node.contest,
+    pid: process.pid,
+    version,
+    dataDirectory,
+    addresses: node.addresses(),
+    invite: inviteOf(node),
+    points: pointsOf(node.manifest()),
+    judge: {
+      sandbox: node.profile.sandbox,
+      profile: node.profile.hash,
+      contestProfile: node.manifest()?.judgeProfile ?? null,
+      costPerVirtualMs: node.profile.costPerVirtualMs,
+    },
+    problemsOpen: node.library.openCount,
+    diskWarning: node.diskWarning(),
+    counters: node.counters(),
+  };
+}
+
+function pointsOf(manifest: Manifest | null): NodeInfo["points"] {
+  if (manifest?.rules.type !== "ioi") return null;
+  return manifest.problems.map(({ id, pointsMicros, fullScoreMicros, worstScoreMicros }) => ({
+    id,
+    pointsMicros,
+    fullScoreMicros,
+    ...(worstScoreMicros === undefined ? {} : { worstScoreMicros }),
+  }));
+}
+
+/** `untilMs`: the invitation expires then, where the contest has a token; null: never. */
+export function inviteOf(
+  node: Pick<ServiceNode, "contest" | "organized" | "sages">,
+  untilMs: number | null = null,
+): string | null {
+  const { organized } = node;
+  if (organized === undefined) return null;
+  const token =
+    organized.token !== null && untilMs !== null ? expiringToken(organized.token, untilMs) : organized.token;
+  return formatInvite({
+    contest: node.contest,
+    sages: node.sages(),
+    token,
+    protocol: protocolOf(organized.manifest),
+  });
+}

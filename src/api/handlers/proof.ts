@@ -1,0 +1,106 @@
+/** The proof of a verdict: read from the stored log, its signatures checked once more. */
+import { checkVerdict, proofView, submissionOf } from "../../../sessions/index.ts";
+import {
+  STORED,
+  type Block,
+  BLOCK_BYTES_MAX,
+  block as blockShape,
+  codec,
+  committed,
+  type Hash,
+  LOG_RANGE_BYTES_MAX,
+  type NodeId,
+  type SignedMessage,
+  verifyMessage,
+} from "../../model/index.ts";
+import { fastVerifier } from "../../node/identity/index.ts";
+import type { Store } from "../../node/store/index.ts";
+import { OperationError } from "../answers.ts";
+import type { ServiceNode } from "./node-info.ts";
+import type { Proof } from "../operations/index.ts";
+
+const LOG_PREFIX = STORED.log;
+const INDEX_DIGITS = 10;
+
+type ProofNode = Pick<ServiceNode, "contest" | "state" | "archived">;
+
+/** @throws OperationError */
+export async function proofOf(node: ProofNode, id: Hash): Promise<Proof> {
+  const submission = submissionOf(node.state, id);
+  if (submission === undefined)
+    throw new OperationError("DIKAST_UNKNOWN_SUBMISSION", "this node knows no such submission");
+  const view = proofView(node.state, id);
+  if (view === undefined) return { submission, receipt: null, attempts: [], certificate: null };
+  const blocks = new StoredBlocks(node);
+  const attempts = [];
+  for (const { block, isJury, ...attempt } of view.attempts)
+    attempts.push({ ...attempt, jury: isJury, leader: await blocks.signerOf(block) });
+  const { receipt, verdictBlock } = view;
+  const certificate = verdictBlock === null ? null : await certificateIn(node, blocks, id, verdictBlock);
+  return { submission, receipt, attempts, certificate };
+}
+
+async function certificateIn(
+  node: ProofNode,
+  blocks: StoredBlocks,
+  id: Hash,
+  index: number,
+): Promise<Proof["certificate"]> {
+  const found = await blocks.at(index);
+  const entry = found?.block.entries.find(
+    (each) => each.type === "verdict" && each.certificate.statement.submission === id,
+  );
+  if (entry?.type !== "verdict") return null;
+  const { statement, votes } = entry.certificate;
+  const { quorum, members, fault } = checkVerdict(node.state, entry.certificate, fastVerifier);
+  return {
+    digest: statement.digest,
+    signers: votes.map(({ evaluator }) => evaluator),
+    quorum,
+    clusterSize: members,
+    block: index,
+    checked: fault === undefined,
+    fault: fault ?? null,
+  };
+}
+
+interface StoredBlock {
+  readonly block: Block;
+  readonly message: SignedMessage;
+}
+
+/** Committed blocks, read when they are asked for. */
+class StoredBlocks {
+  readonly #store: Store | undefined;
+  readonly #contest: ProofNode["contest"];
+  readonly #known = new Map<number, StoredBlock>();
+
+  constructor({ archived, contest }: ProofNode) {
+    this.#store = archived?.store;
+    this.#contest = contest;
+  }
+
+  /** Null: it is not here, or somebody else wrote it. */
+  async signerOf(index: number): Promise<NodeId | null> {
+    const found = await this.at(index);
+    return found !== undefined && verifyMessage(fastVerifier, this.#contest, found.message)
+      ? found.message.signer
+      : null;
+  }
+
+  async at(index: number): Promise<StoredBlock | undefined> {
+    if (!this.#known.has(index)) await this.#read(index);
+    return this.#known.get(index);
+  }
+
+  /** Groups are stored under the index of their last block. */
+  async #read(index: number): Promise<void> {
+    const from = LOG_PREFIX + String(index).padStart(INDEX_DIGITS, "0");
+    const [group] = (await this.#store?.read({ from, to: `${LOG_PREFIX}~`, countMax: 1 })) ?? [];
+    const body = group && codec.decode(committed, group.value, LOG_RANGE_BYTES_MAX);
+    for (const message of body?.blocks ?? []) {
+      const block = codec.decode(blockShape, message.body, 4 * BLOCK_BYTES_MAX);
+      if (block !== undefined) this.#known.set(block.index, { block, message });
+    }
+  }
+}

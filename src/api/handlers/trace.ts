@@ -1,0 +1,80 @@
+/** A submission's way: what the log says, and what the nodes that had to do with it remember. */
+import { logOf } from "../../../sessions/index.ts";
+import { displayNameOf } from "../../ledger/clusters/history.ts";
+import type { Hash, NodeId } from "../../model/index.ts";
+import type { Step } from "../../node/tracing/index.ts";
+import type { ServiceNode } from "./node-info.ts";
+import type { Proof, Trace, TraceSpan } from "../operations/index.ts";
+import { proofOf } from "./proof.ts";
+
+/** Machines of the last attempts, where a submission had many. */
+const ASKED_MAX = 24;
+
+/** @throws OperationError */
+export async function traceOf(node: ServiceNode, id: Hash): Promise<Trace> {
+  const proof = await proofOf(node, id);
+  const { submission } = proof;
+  const { submitter } = submission;
+  // Otherwise no one is told.
+  const isEntitled = submitter === node.id || node.organizing.isEntitled;
+  const involved = [
+    node.id,
+    submitter,
+    ...proof.attempts.toReversed().flatMap(({ leader, members }) => [...(leader === null ? [] : [leader]), ...members]),
+  ];
+  const maps = logOf(node.state)?.ledger.maps;
+  // A guest has no node that could tell.
+  const asked = [...new Set(involved)]
+    .filter((each) => maps?.guests.has(each) !== true)
+    .slice(0, isEntitled ? ASKED_MAX : 1);
+  const told = new Map<NodeId, readonly Step[]>();
+  await Promise.all(
+    asked.map(async (each) => {
+      const steps = await node.tracing?.stepsAt(each, id);
+      if (steps !== undefined) told.set(each, steps);
+    }),
+  );
+  const sages = new Set(node.sages().map(({ id: sage }) => sage));
+  const nameOf = (each: NodeId): string => (maps && displayNameOf(maps, each)) ?? (sages.has(each) ? "sage" : "");
+  const spans = spansOf(proof, told, node.id).map((span) => ({ ...span, displayName: nameOf(span.node) }));
+  return { submission, spans, silent: asked.filter((each) => !told.has(each)) };
+}
+
+type Span = Omit<TraceSpan, "displayName">;
+
+/** `told`: by node. A clock that is a little off makes no span end before it began. */
+export function spansOf(
+  { submission, receipt, attempts, certificate }: Proof,
+  told: ReadonlyMap<NodeId, readonly Step[]>,
+  reader: NodeId,
+): readonly Span[] {
+  const { submitter, settledAt, attempt: last } = submission;
+  const at = (node: NodeId, what: Step["what"], attempt: number): number | undefined =>
+    told.get(node)?.findLast((step) => step.what === what && step.attempt === attempt)?.at;
+  const spans: Span[] = [];
+  const add = (name: Span["name"], node: NodeId, attempt: number | null, from?: number | null, to?: number | null) => {
+    if (typeof from === "number" && typeof to === "number")
+      spans.push({ name, node, attempt, from, to: Math.max(from, to) });
+  };
+  add("deliver", submitter, null, at(submitter, "sent", 0) ?? submission.sentAt, receipt?.at);
+  const [first] = attempts;
+  const ordered = first?.leader ? at(first.leader, "logged", 0) : undefined;
+  if (first?.leader) add("order", first.leader, null, receipt?.at, ordered);
+  for (const { attempt, leader, members, at: assignedAt } of attempts) {
+    const before = attempt === 1 ? receipt?.at : attempts[attempt - 2]?.at;
+    if (leader !== null) add("assign", leader, attempt, before, assignedAt);
+    for (const each of members) {
+      const began = at(each, "began", attempt);
+      add("wait", each, attempt, Math.max(assignedAt, ordered ?? 0), began);
+      add("evaluate", each, attempt, began, at(each, "ended", attempt));
+    }
+  }
+  const { signers = [] } = certificate ?? {};
+  const ended = signers.flatMap((signer) => at(signer, "ended", last) ?? []);
+  const leader = attempts.at(-1)?.leader;
+  // The one that made the majority may be the one that does not tell.
+  if (leader && ended.length > 0 && ended.length === signers.length)
+    add("certify", leader, last, Math.max(...ended), settledAt);
+  for (const each of new Set([submitter, reader])) add("show", each, last, settledAt, at(each, "shown", last));
+  return spans.toSorted((one, other) => one.from - other.from || one.to - other.to);
+}

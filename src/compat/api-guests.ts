@@ -1,0 +1,1 @@
+export { type GuestCall, GuestDesk, type GuestFile } from "../api/service/index.ts";

@@ -1,0 +1,1 @@
+export * from "../servers/integrations/traces/index.ts";

@@ -1,0 +1,1 @@
+export * from "../servers/guests/index.ts";

@@ -1,0 +1,1 @@
+export * from "../servers/helpers/index.ts";

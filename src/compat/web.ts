@@ -1,0 +1,4 @@
+export { bodyBytes, createServer, isOwnHost } from "../servers/http/index.ts";
+export * from "../servers/page/index.ts";
+export * from "../servers/guests/index.ts";
+export * from "../servers/helpers/index.ts";

@@ -1,0 +1,2 @@
+export { Guests, type GuestsOptions } from "./guests.ts";
+export { type GuestServer, type GuestServerOptions, serveGuests } from "./server.ts";

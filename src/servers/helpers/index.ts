@@ -1,0 +1,1 @@
+export { Helpers, type HelpersOptions } from "./helpers.ts";

@@ -1,0 +1,151 @@
+/** The CLICS Contest API, read-only: which object a path names, for whom. */
+import type { ServerResponse } from "node:http";
+import {
+  accessOf,
+  type ApiObject,
+  type ApiVersion,
+  type ContestEndpoints,
+  type ContestView,
+  endpointsOf,
+  hashIdOf,
+  informationOf,
+  SOURCES_FILE,
+  submissionIdOf,
+  viewOf,
+} from "../../../clics/index.ts";
+import { zipFiles } from "../../../packages/archive/index.ts";
+import { headersOf, notFound, sendBytes, sendJson, ToolsError } from "../answers.ts";
+import type { Asker } from "../asker.ts";
+import type { ToolsBackend } from "../backend.ts";
+import type { ContestFeeds } from "./feeds.ts";
+
+export interface ContestApiRequest {
+  readonly version: ApiVersion;
+  /** Below the base URL, decoded. */
+  readonly path: readonly string[];
+  readonly query: URLSearchParams;
+  readonly asker: Asker;
+  readonly response: ServerResponse;
+}
+
+export class ContestApi {
+  readonly #backend: ToolsBackend;
+  readonly #feeds: ContestFeeds;
+
+  constructor(backend: ToolsBackend, feeds: ContestFeeds) {
+    this.#backend = backend;
+    this.#feeds = feeds;
+  }
+
+  /** @throws ToolsError */
+  async answer({ version, path, query, asker, response }: ContestApiRequest): Promise<void> {
+    const headers = this.#headers(asker);
+    const [collection, contest, endpoint, id, property, ...more] = path;
+    if (collection === undefined)
+      return sendJson(response, 200, informationOf(version, this.#backend.version), headers);
+    if (collection !== "contests" || more.length > 0) throw notFound();
+    const view = this.#view(version, asker);
+    if (contest === undefined) {
+      const contests = view === null ? [] : [endpointsOf(view).contest];
+      return sendJson(response, 200, contests, headers);
+    }
+    if (view === null || contest !== hashIdOf(view.ledger.basis.contest))
+      throw notFound(`there is no contest "${contest}" here`);
+    if (endpoint === "event-feed" && id === undefined) {
+      const { role } = view;
+      return await this.#feeds.send(response, { role, version, since: sinceIn(query) }, headers);
+    }
+    if (endpoint === "submissions" && id !== undefined && property === "files")
+      return await this.#sources(view, id, response, headers);
+    if (property !== undefined) throw notFound();
+    sendJson(response, 200, objectsAt(view, endpoint, id, query), headers);
+  }
+
+  /** Organizers' nodes show all to those who have a token for it. */
+  #view(version: ApiVersion, { scopes }: Asker): ContestView | null {
+    const now = this.#backend.contest();
+    if (now === null) return null;
+    const role = scopes.has("contest") && this.#backend.isOrganizers() ? "admin" : "public";
+    return viewOf({ ledger: now.ledger, at: now.at, role, version, knowledge: this.#backend.knowledge() });
+  }
+
+  /** Pages of others may read what everybody may, where no contestant sits. */
+  #headers({ name }: Asker): Readonly<Record<string, string>> {
+    return name === null && this.#backend.isOrganizers() ? { "access-control-allow-origin": "*" } : {};
+  }
+
+  async #sources(
+    view: ContestView,
+    id: string,
+    response: ServerResponse,
+    headers: Readonly<Record<string, string>>,
+  ): Promise<void> {
+    if (view.role !== "admin") throw new ToolsError(403, "only organizers read sources");
+    const submission = view.submissions.find((each) => submissionIdOf(each) === id);
+    const files = submission && (await this.#backend.sources(submission.id));
+    if (files === undefined) throw notFound("this node does not have the files of that submission");
+    const parts: Uint8Array[] = [];
+    for await (const part of zipFiles(files.map(({ filename, source }) => ({ path: filename, bytes: source }))))
+      parts.push(part);
+    const named = { "content-disposition": `attachment; filename="${SOURCES_FILE}"` };
+    sendBytes(response, 200, Buffer.concat(parts), headersOf("application/zip", { ...headers, ...named }));
+  }
+}
+
+function sinceIn(query: URLSearchParams): string | null {
+  const token = query.get("since_token");
+  // Before tokens there were ids, and some readers name both.
+  if (token === null && query.has("since_id")) throw new ToolsError(400, "this feed goes on after a since_token");
+  return token;
+}
+
+type Collection = readonly ApiObject[];
+
+function objectsAt(
+  view: ContestView,
+  endpoint: string | undefined,
+  id: string | undefined,
+  query: URLSearchParams,
+): ApiObject | Collection {
+  const endpoints = endpointsOf(view);
+  if (endpoint === undefined) return endpoints.contest;
+  if (endpoint === "access" && id === undefined) return accessOf(view);
+  if (!Object.hasOwn(endpoints, endpoint) || endpoint === "contest")
+    throw notFound(`there is no endpoint "${endpoint}"`);
+  const found = endpoints[endpoint as keyof ContestEndpoints];
+  if (!isCollection(found)) {
+    if (id !== undefined) throw notFound();
+    return endpoint === "scoreboard" ? ofGroup(found, endpoints.teams, query.get("group_id")) : found;
+  }
+  if (id === undefined) return found.filter((object) => isWanted(object, query));
+  const object = found.find((each) => each["id"] === id);
+  if (object === undefined) throw notFound(`there is nothing with the id "${id}" in ${endpoint}`);
+  return object;
+}
+
+function isCollection(found: ApiObject | Collection): found is Collection {
+  return Array.isArray(found);
+}
+
+/** By any property that holds an id; an empty text stands for null. */
+function isWanted(object: ApiObject, query: URLSearchParams): boolean {
+  for (const [name, wanted] of query) {
+    if (name.endsWith("_id") && (object[name] ?? "") !== wanted) return false;
+    const among = name.endsWith("_ids") ? ((object[name] ?? []) as readonly string[]) : undefined;
+    if (among !== undefined && !(wanted === "" ? among.length === 0 : among.includes(wanted))) return false;
+  }
+  return true;
+}
+
+/** The teams of one group, ranked among themselves. */
+function ofGroup(scoreboard: ApiObject, teams: Collection, group: string | null): ApiObject {
+  if (group === null) return scoreboard;
+  const members = new Set(
+    teams.flatMap(({ id, group_ids }) => (((group_ids ?? []) as readonly string[]).includes(group) ? [id] : [])),
+  );
+  const rows = (scoreboard["rows"] as readonly { readonly rank: number; readonly team_id: string }[]).filter((row) =>
+    members.has(row.team_id),
+  );
+  const rankOf = (rank: number): number => rows.findIndex((row) => row.rank === rank) + 1;
+  return { ...scoreboard, rows: rows.map((row) => ({ ...row, rank: rankOf(row.rank) })) };
+}

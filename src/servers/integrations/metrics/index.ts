@@ -1,0 +1,116 @@
+/**
+ * `/metrics` for Prometheus. Figures are read when somebody asks; what happens between two looks (elections, evaluations, how long verdicts
+ * take) is counted as it happens.
+ */
+import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
+import type { Notice } from "../../../../sessions/index.ts";
+import type { Hash } from "../../../model/index.ts";
+import type { ToolsBackend } from "../backend.ts";
+import { type Figure, FIGURES } from "./readings.ts";
+
+const PREFIX = "dikast_";
+/** From a verdict that was only waiting for three machines to agree, to a contest that is far too slow. */
+const SECONDS = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 20, 40, 60, 120, 300];
+/** Evaluations that this node has begun; it judges a few at a time. */
+const BEGUN_MAX = 1_000;
+
+export class Metrics {
+  readonly #backend: ToolsBackend;
+  readonly #registry = new Registry();
+  readonly #figures: readonly { readonly figure: Figure; readonly metric: Gauge | Counter }[];
+  readonly #stages: Histogram<"stage">;
+  readonly #elections: Counter<"of" | "outcome">;
+  readonly #evaluations: Counter<"outcome">;
+  readonly #begun = new Map<string, number>();
+  readonly #leave: () => void;
+
+  constructor(backend: ToolsBackend) {
+    this.#backend = backend;
+    const registers = [this.#registry];
+    collectDefaultMetrics({ register: this.#registry });
+    new Gauge({ name: `${PREFIX}info`, help: "This program", labelNames: ["version"], registers }).set(
+      { version: backend.version },
+      1,
+    );
+    this.#figures = FIGURES.map((figure) => {
+      const labelNames = figure.label === undefined ? [] : [figure.label];
+      const given = { name: PREFIX + figure.name, help: figure.help, labelNames, registers };
+      return { figure, metric: figure.type === "gauge" ? new Gauge(given) : new Counter(given) };
+    });
+    this.#stages = new Histogram({
+      name: `${PREFIX}verdict_seconds`,
+      help: "How long verdicts take: assign (from the receipt to a cluster), judge (from there to the verdict), whole; evaluate: at this node",
+      labelNames: ["stage"],
+      buckets: SECONDS,
+      registers,
+    });
+    this.#elections = new Counter({
+      name: `${PREFIX}elections_total`,
+      help: "Elections that this node saw, of the contest's leader and of its cluster's, by outcome",
+      labelNames: ["of", "outcome"],
+      registers,
+    });
+    this.#evaluations = new Counter({
+      name: `${PREFIX}evaluations_total`,
+      help: "Evaluations that this node has ended; abstained: it could not judge",
+      labelNames: ["outcome"],
+      registers,
+    });
+    this.#leave = backend.listen((notice) => this.#hear(notice as Notice));
+  }
+
+  get contentType(): string {
+    return this.#registry.contentType;
+  }
+
+  async text(): Promise<string> {
+    const readings = await this.#backend.readings();
+    for (const { figure, metric } of this.#figures) {
+      metric.reset();
+      const found = figure.of(readings);
+      if (found === null) metric.remove();
+      else if (typeof found === "number") metric.inc(found);
+      else for (const [value, count] of Object.entries(found)) metric.inc({ [figure.label ?? ""]: value }, count);
+    }
+    return await this.#registry.metrics();
+  }
+
+  close(): void {
+    this.#leave();
+    this.#registry.clear();
+  }
+
+  #hear(notice: Notice): void {
+    if (notice.type === "leader-elected" || notice.type === "re-election") {
+      const of = notice.scope === "central" ? "contest" : "cluster";
+      this.#elections.inc({ of, outcome: notice.type === "leader-elected" ? "elected" : notice.reason });
+    } else if (notice.type === "evaluation-started") {
+      if (this.#begun.size < BEGUN_MAX) this.#begun.set(keyOf(notice), performance.now());
+    } else if (notice.type === "evaluation-finished") {
+      const beganMs = this.#begun.get(keyOf(notice));
+      this.#begun.delete(keyOf(notice));
+      if (beganMs !== undefined) this.#observe("evaluate", performance.now() - beganMs);
+      this.#evaluations.inc({ outcome: notice.verdict === "abstained" ? "abstained" : "judged" });
+    } else if (notice.type === "verdict-settled") this.#settled(notice.submission, notice.attempt);
+  }
+
+  #settled(id: Hash, attempt: number): void {
+    const submission = this.#backend.contest()?.ledger.submissions.get(id);
+    const assigned = submission?.assignments[attempt - 1];
+    const settledAt = submission?.verdict?.at;
+    // One that was judged again, or given up and taken up, says nothing of how fast the contest is.
+    if (submission === undefined || assigned === undefined || settledAt === undefined || submission.triesFrom > 0)
+      return;
+    this.#observe("assign", assigned.at - submission.at);
+    this.#observe("judge", settledAt - assigned.at);
+    this.#observe("whole", settledAt - submission.at);
+  }
+
+  #observe(stage: string, ms: number): void {
+    this.#stages.observe({ stage }, Math.max(0, ms) / 1000);
+  }
+}
+
+function keyOf({ submission, attempt }: { readonly submission: Hash; readonly attempt: number }): string {
+  return `${submission}/${attempt}`;
+}

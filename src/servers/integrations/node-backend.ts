@@ -1,0 +1,178 @@
+/** A running node, as the server for tools sees it. */
+import { statfs } from "node:fs/promises";
+import { isCollected, logOf, testsOf } from "../../../sessions/index.ts";
+import type { NodeService } from "../../api/service/index.ts";
+import type { Appearance } from "../../contest/index.ts";
+import { mayOrder } from "../../ledger/administration/authority.ts";
+import { plannedLedger } from "../../ledger/planned.ts";
+import type { Ledger } from "../../ledger/state.ts";
+import { type Hash, type ProblemLimits, type RosterMember, type SourceFile } from "../../model/index.ts";
+import type { Knowledge } from "../../clics/index.ts";
+import type { NodeNotice, RunningNode } from "../../node/runtime/index.ts";
+import type { ContestNow, NodeReadings, ToolsBackend } from "./backend.ts";
+
+export type ToolsNode = Pick<
+  RunningNode,
+  | "id"
+  | "contest"
+  | "state"
+  | "status"
+  | "manifest"
+  | "organized"
+  | "profile"
+  | "archived"
+  | "subscribe"
+  | "problems"
+  | "statement"
+  | "command"
+  | "peers"
+  | "counters"
+  | "diskWarning"
+  | "settings"
+>;
+
+export interface NodeBackendOptions {
+  readonly node: ToolsNode;
+  readonly service: Pick<NodeService, "ask">;
+  readonly version: string;
+}
+
+const APPEARANCE_MS = 10_000;
+const REGISTERING: ReadonlySet<string> = new Set(["admitted", "removed", "contest-known"]);
+
+export class NodeBackend implements ToolsBackend {
+  readonly version: string;
+  readonly service: Pick<NodeService, "ask">;
+  readonly #node: ToolsNode;
+  readonly #limits = new Map<string, ProblemLimits>();
+  readonly #asked = new Set<string>();
+  /** Until the roster is known. */
+  #planned: { readonly manifest: object; readonly ledger: Ledger } | undefined;
+  #registered: readonly RosterMember[] = [];
+  #appearance: Appearance | null = null;
+  #appearanceAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor({ node, service, version }: NodeBackendOptions) {
+    this.#node = node;
+    this.service = service;
+    this.version = version;
+    node.subscribe(({ type }) => {
+      if (REGISTERING.has(type)) this.#readRegistered();
+    });
+    this.#readRegistered();
+    this.#readAppearance();
+  }
+
+  contest(): ContestNow | null {
+    const { clock } = this.#node.status();
+    const log = logOf(this.#node.state);
+    const ledger = log?.ledger ?? this.#plan();
+    if (ledger === null) return null;
+    const at = Math.max(Date.now() + clock.offsetMs, ledger.blockAt);
+    return { ledger, at, blocks: (log?.head.index ?? -1) + 1, head: log?.head.hash ?? this.#node.contest };
+  }
+
+  async past(blocks: number): Promise<ContestNow | undefined> {
+    // Loaded when a reader comes back, as for exports.
+    const { pastIn } = await import("../../archive/index.ts");
+    const past = await pastIn(this.#node.archived.store, blocks);
+    return past && { ...past, at: past.ledger.blockAt, blocks };
+  }
+
+  isOrganizers(): boolean {
+    const log = logOf(this.#node.state);
+    return log === null ? this.#node.organized !== undefined : mayOrder(log.ledger, this.#node.id);
+  }
+
+  knowledge(): Knowledge {
+    for (const { id, state } of this.#node.problems()) if (state === "open") this.#readLimits(id);
+    const isOrganizers = this.isOrganizers();
+    this.#readAppearance();
+    return {
+      limits: this.#limits,
+      costPerVirtualMs: this.#node.profile.costPerVirtualMs,
+      testsOf: (submission) => testsOf(this.#node.state, submission),
+      appearance: this.#appearance,
+      hasSource: (submission) => isOrganizers && isCollected(this.#node.state, submission),
+      isComing: (submission) => isOrganizers && !isCollected(this.#node.state, submission),
+    };
+  }
+
+  async sources(submission: Hash): Promise<readonly SourceFile[] | undefined> {
+    const { storedSource } = await import("../../archive/index.ts");
+    return await storedSource(this.#node.archived.store, submission);
+  }
+
+  listen(listener: (notice: NodeNotice) => void): () => void {
+    return this.#node.subscribe(listener);
+  }
+
+  async readings(): Promise<NodeReadings> {
+    const node = this.#node;
+    const now = this.contest();
+    const [oldest] = now?.ledger.pending.values() ?? [];
+    const peers = node.peers();
+    const problems: Record<string, number> = {};
+    for (const { state } of node.problems()) problems[state] = (problems[state] ?? 0) + 1;
+    const disk = await statfs(node.settings.dataDirectory).catch(() => null);
+    return {
+      status: node.status(),
+      receipts: now?.ledger.receipts ?? 0,
+      oldestWaitingMs: now === null || oldest === undefined ? 0 : Math.max(0, now.at - oldest.at),
+      deadLetters: now?.ledger.administration.deadLetters.size ?? 0,
+      peers: { connected: peers.filter(({ connected }) => connected).length, known: peers.length },
+      problems,
+      diskFreeBytes: disk === null ? null : disk.bavail * disk.bsize,
+      diskWarning: node.diskWarning(),
+      counters: node.counters(),
+    };
+  }
+
+  #plan(): Ledger | null {
+    const manifest = this.#node.manifest();
+    if (manifest === null) return null;
+    if (this.#planned?.manifest !== manifest)
+      this.#planned = { manifest, ledger: plannedLedger(this.#node.contest, manifest, this.#registered) };
+    return this.#planned.ledger;
+  }
+
+  /** Only a sage knows them before the roster is signed. */
+  #readRegistered(): void {
+    if (this.#node.organized === undefined || logOf(this.#node.state) !== null) return;
+    this.#node.command({ type: "registrations" }, (body) => {
+      const { registrations = [] } = body as { readonly registrations?: readonly Registration[] };
+      this.#registered = registrations.filter(({ removed }) => !removed).map(memberOf);
+      this.#planned = undefined;
+    });
+  }
+
+  /** A sage that starts again reads the contest's folder anew, a moment later. */
+  #readAppearance(): void {
+    const nowMs = performance.now();
+    if (nowMs - this.#appearanceAtMs < APPEARANCE_MS) return;
+    this.#appearanceAtMs = nowMs;
+    void this.#node.archived.appearance().then((found) => (this.#appearance = found));
+  }
+
+  #readLimits(problem: string): void {
+    if (this.#limits.has(problem) || this.#asked.has(problem)) return;
+    this.#asked.add(problem);
+    this.#node.statement(problem).then(
+      ({ limits }) => void this.#limits.set(problem, limits),
+      // It may open again.
+      () => void this.#asked.delete(problem),
+    );
+  }
+}
+
+interface Registration {
+  readonly node: RosterMember["id"];
+  readonly displayName: string;
+  readonly role: RosterMember["role"];
+  readonly removed: boolean;
+}
+
+function memberOf({ node, displayName, role }: Registration): RosterMember {
+  const capabilities = { languages: [], judgeProfile: "" as Hash, slots: 0 };
+  return { id: node, displayName, role, capabilities, region: "" };
+}

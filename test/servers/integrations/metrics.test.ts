@@ -1,0 +1,104 @@
+/** What Prometheus and whoever watches a node read. */
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { test } from "node:test";
+import type { Notice } from "../../../sessions/index.ts";
+import { eventful } from "../../support/eventful-contest.ts";
+import { QUIET_STATUS } from "../../support/made-backend.ts";
+import { MONITORING, skipWithoutPrometheus } from "../../support/prometheus.ts";
+import { served } from "./rig.ts";
+
+async function figuresAt(url: string): Promise<ReadonlyMap<string, number>> {
+  const response = await fetch(`${url}metrics`);
+  assert.equal(response.status, 200);
+  assert.match(response.headers.get("content-type") ?? "", /^text\/plain; version=0\.0\.4/);
+  const lines = (await response.text()).split("\n").filter((line) => line !== "" && !line.startsWith("#"));
+  return new Map(lines.map((line) => [line.slice(0, line.lastIndexOf(" ")), Number(line.split(" ").at(-1))]));
+}
+
+test("metrics: figures of the moment, and what happened since the start", async (t) => {
+  const maker = eventful("icpc");
+  const { server, backend } = await served(t, maker, "admin");
+  const [first] = maker.audit.ledger.submissions.values();
+  assert.ok(first?.verdict);
+  const { id: submission } = first;
+  const tell = async (notice: Partial<Notice>): Promise<void> =>
+    await backend.happen(() => undefined, notice as Notice);
+  await tell({ type: "leader-elected", scope: "central" });
+  await tell({ type: "re-election", scope: 3, reason: "leader-silent" });
+  await tell({ type: "evaluation-started", submission, attempt: 1 });
+  await tell({ type: "evaluation-finished", submission, attempt: 1, verdict: "abstained" });
+  await tell({ type: "verdict-settled", submission, attempt: 1 });
+  const figures = await figuresAt(server.url);
+  const { receipts, judged } = maker.audit.ledger;
+  const expected = {
+    dikast_receipts_total: receipts,
+    dikast_verdicts_total: judged,
+    dikast_contest_running: 1,
+    dikast_clock_offset_seconds: -1.5,
+    'dikast_peers{state="connected"}': 2,
+    'dikast_evaluations{state="running"}': 1,
+    'dikast_leader_known{of="cluster"}': 1,
+    'dikast_messages_total{outcome="accepted"}': 7,
+    'dikast_elections_total{of="contest",outcome="elected"}': 1,
+    'dikast_elections_total{of="cluster",outcome="leader-silent"}': 1,
+    'dikast_evaluations_total{outcome="abstained"}': 1,
+    'dikast_verdict_seconds_count{stage="evaluate"}': 1,
+    'dikast_verdict_seconds_sum{stage="whole"}': (first.verdict.at - first.at) / 1000,
+  };
+  const found = Object.fromEntries(Object.keys(expected).map((name) => [name, figures.get(name)]));
+  assert.deepEqual(found, expected);
+  assert.ok((figures.get("nodejs_eventloop_lag_seconds") ?? -1) >= 0);
+  // Read twice, counters have not grown; what is not known is absent.
+  backend.changed = {
+    status: { ...QUIET_STATUS, endsAt: null, cluster: null, judged, pending: 0 },
+    diskFreeBytes: null,
+  };
+  const again = await figuresAt(server.url);
+  assert.equal(again.get("dikast_receipts_total"), receipts);
+  for (const name of [
+    "dikast_disk_free_bytes",
+    "dikast_contest_end_timestamp_seconds",
+    'dikast_leader_known{of="cluster"}',
+  ])
+    assert.equal(again.has(name), false, name);
+});
+
+test("health: 503 and a sentence while a node cannot do its part", async (t) => {
+  const { server, backend } = await served(t, eventful("icpc"), "public");
+  const ask = async (): Promise<readonly unknown[]> => {
+    const response = await fetch(`${server.url}health`);
+    const { status, faults } = (await response.json()) as Readonly<Record<string, unknown>>;
+    return [response.status, status, faults];
+  };
+  assert.deepEqual(await ask(), [200, "ok", []]);
+  backend.changed = { status: { ...QUIET_STATUS, central: null }, diskWarning: "the disk of /home/ada is full" };
+  const faults = ["the contest has no leader that this node knows", "there is little room left on its disk"];
+  assert.deepEqual(await ask(), [503, "degraded", faults]);
+});
+
+test("monitoring: alerts and the dashboard ask for figures that there are", async (t) => {
+  const { server } = await served(t, eventful("icpc"), "admin");
+  const text = await (await fetch(`${server.url}metrics`)).text();
+  const there = new Set([...text.matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name));
+  for (const file of ["alerts.yml", "grafana/dashboards/contest.json"]) {
+    const asked = readFileSync(path.join(MONITORING, file), "utf8").matchAll(/\b(?:dikast|nodejs|process)_[a-z0-9_]+/g);
+    const names = new Set([...asked].map(([name]) => name.replace(/_(bucket|sum|count)$/, "")));
+    assert.ok(names.size > 5);
+    for (const name of names) assert.ok(there.has(name), `${file} asks for ${name}`);
+  }
+});
+
+test("monitoring: promtool takes the configuration, and each alert comes when it should", {
+  skip: skipWithoutPrometheus,
+}, () => {
+  for (const args of [
+    ["check", "config", "prometheus.yml"],
+    ["test", "rules", "alerts.test.yml"],
+  ]) {
+    const { status, stdout, stderr } = spawnSync("promtool", args, { cwd: MONITORING, encoding: "utf8" });
+    assert.equal(status, 0, stdout + stderr);
+  }
+});

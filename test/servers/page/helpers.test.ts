@@ -1,0 +1,194 @@
+/** A helper's link: what its scopes allow, and nothing else, whatever its browser asks. */
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import path from "node:path";
+import { test, type TestContext } from "node:test";
+import type { HelperOperations, HelperScope, PageEvent } from "../../../src/api/operations/index.ts";
+import { hostRefusal, writeRefusal } from "../../../src/servers/http/guard.ts";
+import { Helpers } from "../../../src/servers/helpers/index.ts";
+import { type PageBackend, pageKeyOf } from "../../../src/servers/page/index.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
+import { type Answer, send } from "./rig.ts";
+
+type Links = HelperOperations["helpers"]["reply"];
+const HOOKS = { signal: new AbortController().signal, onNews: () => undefined };
+
+interface Organizer {
+  readonly helpers: Helpers;
+  readonly asked: (readonly [operation: string, request: unknown])[];
+  readonly invite: (name: string, scopes: readonly HelperScope[]) => Promise<Links>;
+  readonly tell: (event: PageEvent) => void;
+  /** As the page behind the link asks. */
+  readonly as: (link: Links["links"][number], port: number, operation: string, request?: object) => Promise<Answer>;
+  readonly again: () => Promise<Helpers>;
+}
+
+const BALLOONS = [
+  { team: "a", isHidden: false },
+  { team: "b", isHidden: true },
+];
+
+async function organizer(t: TestContext, isEntitled = true): Promise<Organizer> {
+  const directory = await temporaryDirectory(t);
+  writeFileSync(path.join(directory, "main-1.js"), "export {};");
+  const asked: (readonly [string, unknown])[] = [];
+  const listeners = new Set<(event: PageEvent) => void>();
+  const node: PageBackend = {
+    call: async (operation, request) => {
+      if (!isEntitled) throw Object.assign(new Error("no organizer"), { code: "DIKAST_NOT_AN_ORGANIZER" });
+      asked.push([operation, request]);
+      return operation === "balloons" ? { type: "balloons", balloons: BALLOONS } : { type: operation };
+    },
+    listen: (listener) => {
+      listener({ type: "hello", state: "contest", node: null, version: "1", at: 1, organizes: true });
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    file: async (_problem, file) => ({ path: file, bytes: Buffer.from("secret") }),
+  };
+  const client = {
+    files: async () => ({ directory, script: "main-1.js", imports: [], styles: [], files: ["main-1.js"] }),
+  };
+  const open = async (): Promise<Helpers> => {
+    const helpers = await Helpers.open({ node, directory, client });
+    t.after(async () => await helpers.close());
+    return helpers;
+  };
+  const helpers = await open();
+  return {
+    helpers,
+    asked,
+    again: open,
+    tell: (event) => listeners.forEach((listener) => listener(event)),
+    invite: async (name, scopes) =>
+      (await helpers.call("invite-helper", { name, scopes, place: "machine" }, HOOKS)) as Links,
+    as: async ({ token }, port, operation, request = {}) =>
+      await send(port, "POST", `/node/${operation}`, headersOf(token, port), JSON.stringify(request)),
+  };
+}
+
+function headersOf(token: string, port: number): Record<string, string> {
+  return {
+    host: `127.0.0.1:${port}`,
+    origin: `http://127.0.0.1:${port}`,
+    "sec-fetch-site": "same-origin",
+    "x-dikast": pageKeyOf(token),
+    cookie: `dikast-${port}=${token}`,
+  };
+}
+
+const OTHERS = [
+  "order",
+  "ban",
+  "open-contest",
+  "machines",
+  "clarifications",
+  "standings",
+  "status",
+  "submissions",
+  "source",
+  "problem-page",
+  "exchange-tests",
+  "colour-balloon",
+  "name-desk",
+  "helpers",
+  "invite-helper",
+  "dismiss-helper",
+  "constructor",
+];
+
+test("helpers: a link for balloons ticks them in its own name, and every other operation is refused", async (t) => {
+  const { invite, as, asked } = await organizer(t);
+  const { port, links } = await invite("Ivo", ["balloons"]);
+  const [link] = links;
+  assert.ok(link !== undefined);
+  const tick = { team: "a", problem: "sum", isBrought: true, by: "the president" };
+  assert.equal((await as(link, port, "tick-balloon", tick)).status, 200);
+  assert.deepEqual(asked.at(-1), ["tick-balloon", { ...tick, by: "Ivo" }]);
+  const before = asked.length;
+  for (const operation of [...OTHERS, "prints", "print-pages", "print-done"]) {
+    const { status, body } = await as(link, port, operation);
+    assert.deepEqual([operation, status, body.includes("DIKAST_NOT_ALLOWED")], [operation, 403, true]);
+  }
+  assert.equal(asked.length, before);
+  const file = await send(port, "GET", "/files/A/a.txt", headersOf(link.token, port), "");
+  assert.deepEqual([file.status, file.body.includes("secret")], [403, false]);
+});
+
+test("helpers: what the freeze hides stays hidden", async (t) => {
+  const { invite, as } = await organizer(t);
+  const { port, links } = await invite("Ivo", ["balloons"]);
+  assert.ok(links[0] !== undefined);
+  const { body } = await as(links[0], port, "balloons");
+  assert.deepEqual(JSON.parse(body), { type: "balloons", balloons: [BALLOONS[0]] });
+});
+
+test("helpers: each link has its own scopes; one that was ended opens nothing, the others go on", async (t) => {
+  const { invite, as, helpers } = await organizer(t);
+  await invite("Ivo", ["balloons"]);
+  const { port, links } = await invite("Eva", ["printing"]);
+  const [ivo, eva] = links;
+  assert.ok(ivo !== undefined && eva !== undefined);
+  assert.deepEqual([(await as(ivo, port, "prints")).status, (await as(eva, port, "prints")).status], [403, 200]);
+  assert.deepEqual([(await as(ivo, port, "balloons")).status, (await as(eva, port, "balloons")).status], [200, 403]);
+  await helpers.call("dismiss-helper", { id: ivo.id }, HOOKS);
+  assert.deepEqual([(await as(ivo, port, "balloons")).status, (await as(eva, port, "prints")).status], [401, 200]);
+});
+
+test("helpers: their page hears that something is new, never what", async (t) => {
+  const { invite, tell } = await organizer(t);
+  const { port, links } = await invite("Ivo", ["balloons"]);
+  assert.ok(links[0] !== undefined);
+  const stream = await fetch(`http://127.0.0.1:${port}/node/events`, { headers: headersOf(links[0].token, port) });
+  const reader = stream.body?.pipeThrough(new TextDecoderStream()).getReader();
+  assert.ok(reader !== undefined);
+  let told = "";
+  const until = async (text: string): Promise<void> => {
+    while (!told.includes(text)) told += (await reader.read()).value ?? "";
+  };
+  await until('"state":"helper"');
+  tell({ type: "ended", code: "secret", message: "secret" });
+  tell({ type: "changed", what: ["life"] });
+  tell({ type: "changed", what: ["standings", "balloons"] });
+  await until('"changed"');
+  await reader.cancel();
+  assert.ok(told.includes('{"type":"changed","what":["balloons"]}'), told);
+  assert.doesNotMatch(told, /secret|life|standings|organizes/);
+});
+
+test("helpers: links survive a restart, and a node without authority makes none", async (t) => {
+  const { invite, helpers, again, as } = await organizer(t);
+  const { port, links } = await invite("Ivo", ["balloons"]);
+  assert.ok(links[0] !== undefined);
+  await helpers.close();
+  const later = (await (await again()).call("helpers", {}, HOOKS)) as Links;
+  assert.deepEqual(later, { type: "helpers", place: "machine", port, hosts: ["127.0.0.1"], links });
+  assert.equal((await as(links[0], port, "balloons")).status, 200);
+  const contestant = await organizer(t, false);
+  await assert.rejects(contestant.invite("Mallory", ["printing"]), { code: "DIKAST_NOT_AN_ORGANIZER" });
+});
+
+test("helpers: bad wishes are refused", async (t) => {
+  const { helpers } = await organizer(t);
+  const good = { name: "Ivo", scopes: ["balloons"], place: "machine" };
+  const malformed = { code: "DIKAST_API_MALFORMED" };
+  for (const wrong of [{ name: " " }, { name: "x".repeat(61) }, { scopes: [] }, { scopes: ["order"] }, { place: "x" }])
+    await assert.rejects(helpers.call("invite-helper", { ...good, ...wrong }, HOOKS), malformed, JSON.stringify(wrong));
+});
+
+test("guard: in a network a server answers to addresses and its machine's name, and still to its own page only", () => {
+  for (const host of ["192.0.2.7:8123", "[2001:db8::1]:80", "127.0.0.1"])
+    assert.equal(hostRefusal(from(host), "network"), null);
+  assert.notEqual(hostRefusal(from("192.0.2.7:8123")), null);
+  for (const host of ["rebound.test", "192.0.2.7.rebound.test", ""])
+    assert.notEqual(hostRefusal(from(host), "network"), null);
+  const own = { origin: "http://192.0.2.7:8123", "x-dikast": "key" };
+  assert.equal(writeRefusal(from("192.0.2.7:8123", own), "network"), null);
+  assert.notEqual(writeRefusal(from("192.0.2.7:8123", own)), null);
+  for (const wrong of [{ origin: "http://example.org" }, { "sec-fetch-site": "cross-site" }])
+    assert.notEqual(writeRefusal(from("192.0.2.7:8123", { ...own, ...wrong }), "network"), null);
+});
+
+function from(host: string, headers: Record<string, string> = {}) {
+  return { method: "POST", headers: { host, ...headers } };
+}
