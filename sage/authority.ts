@@ -16,7 +16,7 @@ import {
   later,
   type NodeId,
   RECLAIMS_MAX,
-  REIGN_SERIALS,
+  EPOCH_SERIALS,
   type SignedMessage,
   TRANSFERS_MAX,
 } from "../src/model/index.ts";
@@ -54,7 +54,7 @@ function sign(s: Sage, seats: readonly NodeId[], to: NodeId, addresses: readonly
   // Between the first promise and the signed roster a seat's holder must remember what it promised.
   if (s.closed && s.certificate === null)
     return { type: "failed", code: "opening", reason: "the contest is opening; try again in a few seconds" };
-  if (seats.some((seat) => s.seats.nextSerial(seat) % REIGN_SERIALS > TRANSFERS_MAX))
+  if (seats.some((seat) => s.seats.nextSerial(seat) % EPOCH_SERIALS > TRANSFERS_MAX))
     return { type: "failed", code: "no-authority", reason: "this seat has changed hands too often" };
   // Ahead of the transfer: afterwards this node has less to say.
   sendAdmissions(s, to);
@@ -91,7 +91,7 @@ export function reclaim(s: Sage, addresses: readonly string[]): SageReply {
     at: s.now,
     roster: s.certificate === null ? null : hashOf(s.certificate.roster),
   };
-  if (value.serial > REIGN_SERIALS * RECLAIMS_MAX || !take(s, signed(s, AUTHORITY_KIND, value)))
+  if (value.serial > EPOCH_SERIALS * RECLAIMS_MAX || !take(s, signed(s, AUTHORITY_KIND, value)))
     return { type: "failed", code: "no-authority", reason: "this seat has been taken back too often" };
   beginListening(s);
   announce(s);

@@ -37,7 +37,7 @@ import {
   onRegister,
   REMOVAL_KEY_PREFIX,
   sendAdmissions,
-  tellAuthorities,
+  sendAuthorities,
 } from "./registration.ts";
 import {
   BALLOT_TIMER,
@@ -199,7 +199,7 @@ function dispatch(s: Sage, event: Exclude<SageEvent, { readonly type: "message-r
     case "peer-connected":
       if (s.admitted.has(event.peer)) s.heardAt.set(event.peer, s.now);
       // A former holder that was away may take itself for the holder still.
-      if (s.seats.wasSage(event.peer)) tellAuthorities(s, event.peer);
+      if (s.seats.wasSage(event.peer)) sendAuthorities(s, event.peer);
       return;
     case "peer-disconnected":
     case "evaluation-progressed":

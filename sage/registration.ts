@@ -51,7 +51,7 @@ export function onRegister(s: Sage, request: Register, node: NodeId): void {
   if (!isSage(s)) {
     // Another one speaks for this seat now: the newcomer learns who, and asks there.
     forward(s, node, s.config.manifest);
-    tellAuthorities(s, node);
+    sendAuthorities(s, node);
     return;
   }
   if (request.addresses.length > 0) s.addresses.set(node, request.addresses.slice(0, ADDRESSES_MAX));
@@ -136,7 +136,7 @@ function refusalOf(s: Sage, request: Register, node: NodeId): Refused | undefine
     );
   }
   if (registration.policy === "token") {
-    const fault = tokenFault(s, request.token, registration.tokenHash);
+    const fault = validateToken(s, request.token, registration.tokenHash);
     if (fault !== undefined) return fault;
   }
   if (registration.policy === "allow-list" && !registration.allowed.includes(node)) {
@@ -154,7 +154,7 @@ function refusalOf(s: Sage, request: Register, node: NodeId): Refused | undefine
 }
 
 /** The plain token, or one that expires (made from it). */
-function tokenFault(s: Sage, token: string | null, wanted: string | null): Refused | undefined {
+function validateToken(s: Sage, token: string | null, wanted: string | null): Refused | undefined {
   if (token !== null && hashOf(new TextEncoder().encode(token)) === wanted) return undefined;
   const untilMs = s.config.token == null ? undefined : expiryOf(s.config.token, token);
   if (untilMs === undefined)
@@ -180,7 +180,7 @@ function greet(s: Sage, node: NodeId, { message }: Admitted): void {
   // A node that knows only the manifest rejects messages from a sage whose seat was transferred: send the transfers first.
   if (s.seats.chain.length > 0) {
     forward(s, node, s.config.manifest);
-    tellAuthorities(s, node);
+    sendAuthorities(s, node);
   }
   send(s, node, "welcome", {
     admission: message,
@@ -193,14 +193,14 @@ function greet(s: Sage, node: NodeId, { message }: Admitted): void {
 
 /** The contest so far: for nodes that missed it. */
 export function answerContest(s: Sage, node: NodeId): void {
-  tellRemoved(s, node);
+  notifyRemoved(s, node);
   forward(s, node, s.config.manifest);
-  tellAuthorities(s, node);
+  sendAuthorities(s, node);
   if (s.certificate !== null) send(s, node, "roster", s.certificate);
   if (s.keysReleased) forward(s, node, keysMessage(s));
 }
 
-export function tellAuthorities(s: Sage, node: NodeId): void {
+export function sendAuthorities(s: Sage, node: NodeId): void {
   const messages = s.seats.chain;
   if (messages.length > 0) send(s, node, AUTHORITIES_KIND, { messages });
 }
@@ -276,12 +276,12 @@ export function ban(s: Sage, node: NodeId, reason: string): boolean {
   const message = signed(s, REMOVAL_KIND, value);
   mergeRemoval(s, message);
   for (const sage of othersOf(s)) send(s, sage, "admissions", { messages: [message] });
-  tellRemoved(s, node);
+  notifyRemoved(s, node);
   return true;
 }
 
 /** It runs, and would wait for the start with the others. */
-function tellRemoved(s: Sage, node: NodeId): void {
+function notifyRemoved(s: Sage, node: NodeId): void {
   const known = s.removed.get(node);
   if (known === undefined || known.message.signer === node || !isSage(s)) return;
   send(s, node, "rejected", { node, ...refuse("banned", removedReason(known)) });

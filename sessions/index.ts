@@ -19,9 +19,9 @@ export {
   auditedContest,
   beginLogAudit,
   type LogAudit,
-  type LogFault,
-  type ReadingFault,
-  readingFault,
+  type LogError,
+  type ReadAccessError,
+  validateReadAccess,
 } from "../src/ledger/audit.ts";
 export type { CommandFailure, ParticipantCommand, ParticipantReply } from "./commands.ts";
 export type { Folding, Resumed } from "./log/folding.ts";
@@ -36,7 +36,7 @@ export {
   clarificationsFor,
   disputesFor,
   type GuestClarifications,
-  lifeFor,
+  contestStateFor,
   SEALED_TEXT,
   seenBy,
 } from "./guests/view.ts";
@@ -53,14 +53,6 @@ export type {
   RejudgingView,
   AdminCommand,
 } from "./administration/commands.ts";
-/** Names of version 0.1, for programs that were written for it. */
-export type {
-  AdminCommand as Wish,
-  AdministrationCommand as LifeCommand,
-  AdministrationFailure as LifeFailure,
-  AdministrationReply as LifeReply,
-  AdministrationView as LifeView,
-} from "./administration/commands.ts";
 export type { ElectionScope, Notice } from "./notices.ts";
 export {
   createParticipant,
@@ -72,7 +64,7 @@ export {
   restoreParticipant,
   step,
 } from "./machine.ts";
-export { lettersOf, ordersOf, type OrderView, type MemberView, membersOf } from "./organizing-view.ts";
+export { readableQuestionsOf, ordersOf, type OrderView, type MemberView, membersOf } from "./organizing-view.ts";
 export { mayRead } from "./submissions/freeze.ts";
 export { type AttemptView, type CertificateFinding, checkVerdict, type ProofView, proofView } from "./proof-view.ts";
 export { standingsChange, standingsView, type StandingsView } from "./standings-view.ts";
@@ -89,3 +81,4 @@ export {
   testsOf,
 } from "./view.ts";
 export type { PeerView, Phase, Status, SubmissionPhase, SubmissionView } from "./views.ts";
+export * from "../src/compat/sessions.ts";

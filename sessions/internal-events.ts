@@ -20,7 +20,7 @@ import { learnAuthorities } from "./joining/joining.ts";
 import { onAssignmentLogged, onSettledAtEvaluator } from "./evaluation/evaluator.ts";
 import { onContradicted, onDisputed, onHeard, onJury } from "./disputes/logged.ts";
 import { forget } from "./forgetting.ts";
-import { type ChangeOf, passBy, tell } from "./log/telling.ts";
+import { type ChangeOf, passBy, tell } from "./log/notifications.ts";
 import { askTime } from "./liveness/clock.ts";
 import { greetNextCluster, DISCOVERY_TIMER, followWork, startBeating } from "./liveness/heartbeats.ts";
 import { onBackgroundBody, pumpBackground } from "./administration/background.ts";
@@ -41,7 +41,7 @@ import { followClock, onMapLogged, onMapTimer } from "./session.ts";
 import { onGuestLogged } from "./guests/registering.ts";
 import { deliver, deliverAtOnce } from "./submissions/outbox.ts";
 import { beginDetail, settleDetail } from "./submissions/details.ts";
-import { tellWatchers } from "./submissions/watches.ts";
+import { notifyWatchers } from "./submissions/watches.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
@@ -251,12 +251,12 @@ function onReceived(m: Machine, change: ChangeOf<"received">, index: number): vo
   const isServed = m.guests.pages.length > 0 && m.live?.ledger.maps.guests.has(submitter) === true;
   if (isServed && !m.details.has(id)) beginDetail(m, id, submitter);
   tell(m, change, index);
-  tellWatchers(m, id);
+  notifyWatchers(m, id);
 }
 
 function onAssigned(m: Machine, change: ChangeOf<"assigned">, index: number): void {
   tell(m, change, index);
-  tellWatchers(m, change.submission.id);
+  notifyWatchers(m, change.submission.id);
 }
 
 function onSettled(m: Machine, live: Live, change: ChangeOf<"settled">, index: number): void {

@@ -17,7 +17,7 @@ import { newGuests } from "./guests/state.ts";
 import { onInternalEvent } from "./internal-events.ts";
 import { announceKeys } from "./joining/keys.ts";
 import { continueJoining, learnManifest, learnRoster } from "./joining/joining.ts";
-import { tellFormerSage } from "./joining/reclaim.ts";
+import { notifyFormerSage } from "./joining/reclaim.ts";
 import { newClock, readClock } from "./liveness/clock.ts";
 import { hear, onLeaderConnection } from "./liveness/heartbeats.ts";
 import { onBodiesRead } from "./administration/background.ts";
@@ -121,7 +121,7 @@ function dispatch(m: Machine, event: OtherEvent): void {
     case "peer-disconnected":
       peerOf(m, event.peer).connected = event.type === "peer-connected";
       if (m.live !== null) onLeaderConnection(m, m.live, event.peer, event.type === "peer-connected");
-      if (event.type === "peer-connected") tellFormerSage(m, event.peer);
+      if (event.type === "peer-connected") notifyFormerSage(m, event.peer);
       return;
     case "evaluation-progressed":
       if (m.live !== null) onEvaluationProgressed(m, m.live, event);

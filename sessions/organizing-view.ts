@@ -71,7 +71,7 @@ function teamOf(ledger: Ledger, action: Action): string | null {
 }
 
 /** As this node can read them. */
-export function lettersOf(m: Machine): readonly QuestionView[] {
+export function readableQuestionsOf(m: Machine): readonly QuestionView[] {
   return m.live === null ? [] : questionsOf(m, m.live);
 }
 

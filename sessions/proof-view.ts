@@ -1,5 +1,5 @@
 /** How a verdict came about, as the log tells it, and whether its certificate holds: checked anew, whatever was checked before. */
-import { verdictFault } from "../src/ledger/certificates/verdict.ts";
+import { validateVerdict } from "../src/ledger/certificates/verdict.ts";
 import { majorityOf } from "../src/ledger/certificates/quorum.ts";
 import { mapOf } from "../src/ledger/clusters/history.ts";
 import { juryQuorum } from "../src/ledger/disputes/jury.ts";
@@ -54,7 +54,7 @@ function clusterOf({ ledger }: Live, session: number, cluster: number): readonly
 }
 
 /** How many had signed the verdict that this attempt's jury heard. */
-function doubtedVoters({ ledger }: Live, id: Hash, attempt: number): number {
+function suspectedVoters({ ledger }: Live, id: Hash, attempt: number): number {
   const heard = ledger.disputes.heard.find(
     ({ submission, after }) => submission === id && after?.statement.attempt === attempt,
   );
@@ -82,12 +82,12 @@ export function checkVerdict(m: Machine, certificate: VerdictCertificate, verifi
   if (members.length === 0) return { quorum: 0, members: 0, fault: "unknown-cluster" };
   const { submitter } = logged;
   const quorum =
-    jury === null ? majorityOf(members.length) : juryQuorum(members.length, doubtedVoters(live, submission, attempt));
+    jury === null ? majorityOf(members.length) : juryQuorum(members.length, suspectedVoters(live, submission, attempt));
   const electors = jury === null ? electorate(live.ledger, members, submitter, index) : members;
   const check = { verifier, contest: m.contest };
   return {
     quorum,
     members: members.length,
-    fault: verdictFault(check, certificate, members, submitter, { quorum, electors }),
+    fault: validateVerdict(check, certificate, members, submitter, { quorum, electors }),
   };
 }

@@ -21,7 +21,7 @@ import { onAck, onAppendRefused } from "./council/leading.ts";
 import { mayRead, onBodies } from "./council/bodies.ts";
 import { onDistrust } from "./council/distrust.ts";
 import { onAppend } from "./council/seat.ts";
-import { onDoubt } from "./disputes/doubt.ts";
+import { onChallenge } from "./disputes/challenge.ts";
 import { onTrial } from "./disputes/trial.ts";
 import { learnCentralLeader, onCentralVote, onVoteRefused } from "./election/central-election.ts";
 import { onCentralVoteRequest } from "./election/central-voter.ts";
@@ -38,9 +38,9 @@ import { onEvidence } from "./evidence/accusation.ts";
 import { onHosting } from "./guests/hosts.ts";
 import { onGuestAdmitted, onGuestRejected } from "./guests/registering.ts";
 import { isSage, JOINING_ROUTES } from "./joining/joining.ts";
-import { onLateAdmission } from "./joining/latecomer.ts";
+import { onLateAdmission } from "./joining/late-joiner.ts";
 import { onTimeAnswer, onTimeRequest } from "./liveness/clock.ts";
-import { onBearings, onEcho, onHeartbeat, onHello } from "./liveness/heartbeats.ts";
+import { onStatusReply, onEcho, onHeartbeat, onHello } from "./liveness/heartbeats.ts";
 import { answerBodies } from "./administration/background.ts";
 import { collect } from "./administration/collecting.ts";
 import { onRequest } from "./administration/requests.ts";
@@ -54,7 +54,7 @@ import { onRecovery, onRecoveryVote } from "./recovery/recovery.ts";
 import { heardDetail } from "./submissions/details.ts";
 import { onSubmission } from "./submissions/intake.ts";
 import { onRefusal } from "./submissions/outbox.ts";
-import { tellWatchers } from "./submissions/watches.ts";
+import { notifyWatchers } from "./submissions/watches.ts";
 
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
@@ -229,7 +229,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     handle: (m, live, _body, signer, from, message) => onRequest(m, live, message, signer, from),
   }),
   [DISPUTE_KIND]: participants(DISPUTE_KIND, {
-    handle: (m, live, _body, _signer, _from, message) => onDoubt(m, live, message),
+    handle: (m, live, _body, _signer, _from, message) => onChallenge(m, live, message),
   }),
   [TRIAL_KIND]: members(TRIAL_KIND, { handle: (m, live, body) => onTrial(m, live, body) }),
   [SUBMISSION_KIND]: participants(SUBMISSION_KIND, {
@@ -247,7 +247,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
       if (onStandbyResult(m, live, body, message)) return ACCEPT;
       // The task is settled, and its leader hears that this result differs from the verdict (§7).
       const isLate = validity.code === "unknown-task" && live.ledger.submissions.get(body.submission)?.verdict;
-      return isLate ? onDoubt(m, live, message) : validity;
+      return isLate ? onChallenge(m, live, message) : validity;
     },
   }),
   [COMMITMENT_KIND]: members(COMMITMENT_KIND, {
@@ -268,7 +268,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
       if (detailOf === undefined || body.done <= (detailOf.progress?.done ?? -1)) return ACCEPT;
       detailOf.progress = { done: body.done, total: body.total };
       notify(m, { type: "progress", submission: body.submission, done: body.done, total: body.total });
-      tellWatchers(m, body.submission);
+      notifyWatchers(m, body.submission);
       return ACCEPT;
     },
   }),
@@ -293,7 +293,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   }),
   hello: during("hello", { handle: onHello }),
   // Sages answer too.
-  bearings: during("bearings", { handle: onBearings }),
+  bearings: during("bearings", { handle: onStatusReply }),
 };
 
 /** By the kind that a stranger wrote. */

@@ -225,7 +225,7 @@ export interface Live {
   readonly presented: Map<NodeId, Presented>;
   /** The term of a leader that this node no longer follows; −1: none. */
   distrustedTerm: number;
-  readonly doubts: Doubts;
+  readonly doubts: Distrust;
   /** Proofs against nodes, until they are logged. */
   readonly accused: Map<NodeId, Evidence>;
   ended: boolean;
@@ -236,7 +236,7 @@ export interface Live {
 }
 
 /** council/distrust */
-export interface Doubts {
+export interface Distrust {
   /** Members of the council, with the last term whose leader they gave up. */
   readonly by: Map<NodeId, number>;
   /** A majority of a council gave its leader up; −1: none. */

@@ -20,7 +20,7 @@ export {
   isAway,
   type Name,
   type NewsOf,
-  NodeFault,
+  NodeError,
   type ReplyOf,
   type RequestOf,
   type Transport,
@@ -38,7 +38,7 @@ export function listenOnce(onEvent: (event: PageEvent) => void, onLost: () => vo
   return transport.listen(onEvent, onLost);
 }
 
-/** One question, one answer. @throws NodeFault; `AbortError` after `signal` */
+/** One question, one answer. @throws NodeError; `AbortError` after `signal` */
 export async function call<N extends Name>(name: N, request: RequestOf<N>, signal?: AbortSignal): Promise<ReplyOf<N>> {
   return await stream(name, request, () => {}, signal);
 }

@@ -21,7 +21,7 @@ export type NewsOf<N extends Name> = AllOperations[N] extends { readonly news: i
 type AnyNews = { [N in Name]: NewsOf<N> }[Name];
 
 /** The node refused (`code` is its own), or is not there (`away`). */
-export class NodeFault extends Error {
+export class NodeError extends Error {
   readonly code: string;
 
   constructor(code: string, message: string) {
@@ -34,12 +34,12 @@ export const AWAY = "away";
 
 /** Not there, or not there yet: what was asked can be asked again later. */
 export function isAway(fault: unknown): boolean {
-  return fault instanceof NodeFault && (fault.code === AWAY || fault.code === "DIKAST_STARTING");
+  return fault instanceof NodeError && (fault.code === AWAY || fault.code === "DIKAST_STARTING");
 }
 
 /** What carries questions and events. */
 export interface Transport {
-  /** @throws NodeFault; `AbortError` after `signal` */
+  /** @throws NodeError; `AbortError` after `signal` */
   ask<N extends Name>(
     name: N,
     request: RequestOf<N>,
@@ -50,7 +50,7 @@ export interface Transport {
   listen(onEvent: (event: PageEvent) => void, onLost: () => void): () => void;
 }
 
-/** What a node answers over HTTP. @throws NodeFault; `AbortError` after `signal` */
+/** What a node answers over HTTP. @throws NodeError; `AbortError` after `signal` */
 export async function answerIn<Reply>(
   response: Response,
   onNews: (news: unknown) => void,
@@ -65,7 +65,7 @@ export async function answerIn<Reply>(
     if (!isNews(body)) return body as Reply;
     onNews(body);
   }
-  throw new NodeFault(AWAY, "the node ended in the middle of its answer");
+  throw new NodeError(AWAY, "the node ended in the middle of its answer");
 }
 
 const NEWS: ReadonlySet<string> = new Set<AnyNews["type"]>(["try-progress", "try-run", "sent"]);
@@ -81,13 +81,13 @@ export async function reading<T>(promise: Promise<T>, signal: AbortSignal | unde
     return await promise;
   } catch (error) {
     if (signal?.aborted === true) throw error;
-    throw new NodeFault(AWAY, error instanceof Error ? error.message : String(error));
+    throw new NodeError(AWAY, error instanceof Error ? error.message : String(error));
   }
 }
 
 function checked(body: unknown): unknown {
   const fault = (body as { readonly error?: { readonly code?: unknown; readonly message?: unknown } } | null)?.error;
-  if (typeof fault === "object" && fault !== null) throw new NodeFault(String(fault.code), String(fault.message));
+  if (typeof fault === "object" && fault !== null) throw new NodeError(String(fault.code), String(fault.message));
   return body;
 }
 

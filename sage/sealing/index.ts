@@ -22,8 +22,9 @@ export {
   createOpener,
   createSealer,
   type Opener,
-  type OpenFault,
+  type OpenError,
   type Sealer,
   type SealerOptions,
   SEALING_KEY_BYTES,
 } from "./stream.ts";
+export * from "../../src/compat/sage-sealing.ts";

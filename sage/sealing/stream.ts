@@ -69,7 +69,7 @@ export interface Opener {
   readonly open: (index: number, sealed: Uint8Array) => Uint8Array | undefined;
 }
 
-export type OpenFault =
+export type OpenError =
   /** No sealed file of this version. */
   | "bad-header"
   /** The header is one, but of another key, or it was altered. */
@@ -104,7 +104,7 @@ export function createSealer(options: SealerOptions): Sealer {
 }
 
 /** The header decides whether a key is the right one, before any chunk is read. */
-export function createOpener(header: Uint8Array, key: Uint8Array, aead: Aead = xchacha20poly1305): Opener | OpenFault {
+export function createOpener(header: Uint8Array, key: Uint8Array, aead: Aead = xchacha20poly1305): Opener | OpenError {
   const fields = decodeFields(header);
   if (fields === undefined) return "bad-header";
   const { noncePrefix } = fields;

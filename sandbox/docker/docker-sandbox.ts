@@ -7,7 +7,7 @@ import type { Language } from "../../src/model/language.ts";
 import type { JudgeResult } from "../../src/model/verdict.ts";
 import type { CompileLimits, CompileOutcome } from "../engine.ts";
 import type { Problem } from "../../src/model/problem.ts";
-import { judge, type JudgeEngine, JudgeFault, prepare, runFreely } from "../judging/index.ts";
+import { judge, type JudgeEngine, JudgeError, prepare, runFreely } from "../judging/index.ts";
 import {
   type JudgeOptions,
   type JudgeProfile,
@@ -126,7 +126,7 @@ class DockerSandbox implements Sandbox {
     sources: readonly SourceFile[],
     limits: CompileLimits,
   ): Promise<CompileOutcome> {
-    if (!this.profile.languages.includes(language)) throw new JudgeFault(`the docker sandbox has no ${language}`);
+    if (!this.profile.languages.includes(language)) throw new JudgeError(`the docker sandbox has no ${language}`);
     const hash = createHash("sha256").update(`${language}\0${limits.timeMs}\0${limits.memoryMiB}`);
     for (const { name, bytes } of sources) hash.update(`\0${name}\0${bytes.length}\0`).update(bytes);
     const key = hash.digest("hex");

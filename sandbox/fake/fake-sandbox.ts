@@ -4,7 +4,7 @@ import { LANGUAGES, type Language } from "../../src/model/language.ts";
 import type { JudgeResult } from "../../src/model/verdict.ts";
 import type { CompileOutcome } from "../engine.ts";
 import type { Problem } from "../../src/model/problem.ts";
-import { judge, type JudgeEngine, JudgeFault, prepare, runFreely } from "../judging/index.ts";
+import { judge, type JudgeEngine, JudgeError, prepare, runFreely } from "../judging/index.ts";
 import type { JudgeOptions, JudgeProfile, JudgeTask, RunResult, RunTask, Sandbox, SourceFile } from "../sandbox.ts";
 import { FakeRunner } from "./runner.ts";
 import { parseScript } from "./script.ts";
@@ -68,7 +68,7 @@ export class FakeSandbox implements Sandbox {
   }
 
   #compile(language: Language, sources: readonly SourceFile[]): CompileOutcome {
-    if (!this.profile.languages.includes(language)) throw new JudgeFault(`this sandbox has no ${language}`);
+    if (!this.profile.languages.includes(language)) throw new JudgeError(`this sandbox has no ${language}`);
     const script = sources.flatMap((source) => parseScript(new TextDecoder().decode(source.bytes)));
     if (script.some((instruction) => instruction.type === "reject")) return { type: "rejected", log: "fake: rejected" };
     // The runner reads the sources as they are, whatever the language.
@@ -76,6 +76,6 @@ export class FakeSandbox implements Sandbox {
   }
 
   #assertOpen(): void {
-    if (this.#closed) throw new JudgeFault("the sandbox is closed");
+    if (this.#closed) throw new JudgeError("the sandbox is closed");
   }
 }

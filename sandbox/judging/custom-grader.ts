@@ -5,7 +5,7 @@
 import type { Problem } from "../../src/model/problem.ts";
 import type { Verdict } from "../../src/model/verdict.ts";
 import type { Program, RunLimits } from "../engine.ts";
-import { type JudgeEngine, JudgeFault } from "./engine.ts";
+import { type JudgeEngine, JudgeError } from "./engine.ts";
 import { type GradedNode, worstVerdict } from "./grading.ts";
 import { compilePackageProgram, validatorLimits } from "./package-program.ts";
 
@@ -35,7 +35,7 @@ export function customGrader(
   let prepared: Promise<{ readonly program: Program; readonly limits: RunLimits }> | undefined;
   const prepare = async (): Promise<{ readonly program: Program; readonly limits: RunLimits }> => {
     if (problem.grader === undefined)
-      throw new JudgeFault('test groups name a custom grader, but "graders" holds no program that can be built here');
+      throw new JudgeError('test groups name a custom grader, but "graders" holds no program that can be built here');
     return {
       program: await compilePackageProgram("grader", problem.grader, problem, packageDirectory, engine, signal),
       limits: validatorLimits(problem, problem.grader, engine),
@@ -49,10 +49,10 @@ export function customGrader(
     const stdin = new TextEncoder().encode(graderInput(children));
     const outcome = await engine.runner.run(program, { args: flags, stdin }, limits);
     const { status } = outcome;
-    if (status.type === "abstained") throw new JudgeFault(status.reason);
+    if (status.type === "abstained") throw new JudgeError(status.reason);
     if (status.type !== "exited" || status.code !== 0) {
       const how = status.type === "exited" ? `exit code ${status.code}` : status.type;
-      throw new JudgeFault(`the package's grader failed (${how}): ${text(outcome.stderr)}`);
+      throw new JudgeError(`the package's grader failed (${how}): ${text(outcome.stderr)}`);
     }
     return readGrade(text(outcome.stdout), children);
   };
@@ -66,13 +66,13 @@ export function graderInput(children: readonly GradedNode[]): string {
 
 /**
  * A crash stands for what the children ran into (MLE, OLE).
- * @throws JudgeFault for anything but one line of a verdict and a number.
+ * @throws JudgeError for anything but one line of a verdict and a number.
  */
 export function readGrade(output: string, children: readonly GradedNode[]): GradedNode {
   const match = /^\s*(AC|WA|TLE|RTE)\s+([+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]+)?)\s*$/.exec(output);
   const points = Number(match?.[2] ?? Number.NaN);
   if (match === null || !(Math.abs(points) <= SCORE_POINTS_MAX))
-    throw new JudgeFault(`the package's grader wrote no verdict with a score: "${output.trim().slice(0, 80)}"`);
+    throw new JudgeError(`the package's grader wrote no verdict with a score: "${output.trim().slice(0, 80)}"`);
   const scoreMicros = Math.round(points * 1_000_000);
   const name = match[1] as "AC" | "WA" | "TLE" | "RTE";
   if (name !== "RTE") return { verdict: name, scoreMicros };

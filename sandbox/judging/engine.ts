@@ -22,7 +22,7 @@ export interface JudgeEngine {
 }
 
 /** A judge that could not decide, for a reason of its own machine or of the package; becomes the verdict JE. */
-export class JudgeFault extends Error {
-  override readonly name = "JudgeFault";
+export class JudgeError extends Error {
+  override readonly name = "JudgeError";
   readonly code = "DIKAST_JUDGE_FAULT";
 }

@@ -2,7 +2,7 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
-import { JudgeFault } from "./engine.ts";
+import { JudgeError } from "./engine.ts";
 
 /** The largest file of a package (`src/packages/bounds.ts` refuses larger ones when it reads the package). */
 const FILE_BYTES_MAX = 512 * 1024 * 1024;
@@ -10,7 +10,7 @@ const FILE_BYTES_MAX = 512 * 1024 * 1024;
 /** Up to this, a file is read at once: the hops of an asynchronous read take longer than the read. */
 const SMALL_BYTES = 256 * 1024;
 
-/** @throws JudgeFault if the name leads out of the package, or the file is missing, too large or unreadable. */
+/** @throws JudgeError if the name leads out of the package, or the file is missing, too large or unreadable. */
 export async function readPackageFile(packageDirectory: string, name: string): Promise<Uint8Array> {
   const parts = name.split("/");
   // Problems arrive over the network: their names are not trusted to be relative.
@@ -19,7 +19,7 @@ export async function readPackageFile(packageDirectory: string, name: string): P
     name.includes("\0") ||
     parts.some((part) => part === "" || part === "." || part === "..")
   ) {
-    throw new JudgeFault(`"${name}" is no file name inside a package`);
+    throw new JudgeError(`"${name}" is no file name inside a package`);
   }
   const path = join(packageDirectory, ...parts);
   try {
@@ -29,14 +29,14 @@ export async function readPackageFile(packageDirectory: string, name: string): P
     try {
       const info = await handle.stat();
       if (!info.isFile() || info.size > FILE_BYTES_MAX)
-        throw new JudgeFault(`"${name}" is no file of at most ${FILE_BYTES_MAX} bytes`);
+        throw new JudgeError(`"${name}" is no file of at most ${FILE_BYTES_MAX} bytes`);
       return new Uint8Array(await handle.readFile());
     } finally {
       await handle.close();
     }
   } catch (error) {
-    if (error instanceof JudgeFault) throw error;
-    throw new JudgeFault(`"${name}" cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+    if (error instanceof JudgeError) throw error;
+    throw new JudgeError(`"${name}" cannot be read: ${error instanceof Error ? error.message : String(error)}`);
   }
 }
 

@@ -114,7 +114,7 @@ export function testMaximumMicros(group: PointsScoring, testCount: number): numb
 }
 
 /** Why a validator's score is a fault of the package (format 2025-09, "It is a judge error if"), or undefined. */
-export function scoreFault(group: PointsScoring, testCount: number, test: PointsTest): string | undefined {
+export function validateScore(group: PointsScoring, testCount: number, test: PointsTest): string | undefined {
   if (group.ignored) return undefined;
   const { score, verdict } = test;
   if (score.type === "score" && score.micros < 0) return "the validator's score is negative";

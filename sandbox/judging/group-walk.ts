@@ -9,7 +9,7 @@ import {
   type TestGroup,
 } from "../../src/model/problem.ts";
 import type { CustomGrader } from "./custom-grader.ts";
-import { JudgeFault } from "./engine.ts";
+import { JudgeError } from "./engine.ts";
 import {
   combinedPointsMicros,
   firstError,
@@ -17,7 +17,7 @@ import {
   gradeGroup,
   groupPointsMicros,
   type PointsTest,
-  scoreFault,
+  validateScore,
 } from "./grading.ts";
 import type { TestOutcome } from "./report.ts";
 
@@ -45,7 +45,7 @@ export class GroupWalk {
     return this.#points;
   }
 
-  /** @throws JudgeFault if a validator's score, or the grader, is a fault of the package. */
+  /** @throws JudgeError if a validator's score, or the grader, is a fault of the package. */
   async grade(group: TestGroup): Promise<GradedNode> {
     const graded = await this.#grade(group);
     this.#points.set(group.id, graded.scoreMicros);
@@ -88,15 +88,15 @@ export class GroupWalk {
     const byDefault = accepted ? scoring.acceptScoreMicros : scoring.rejectScoreMicros;
     if (this.#problem.type === "pass-fail") return { verdict, scoreMicros: byDefault };
     if (score.type === "multiplier")
-      throw new JudgeFault("the validator wrote score_multiplier.txt, which this format does not know");
+      throw new JudgeError("the validator wrote score_multiplier.txt, which this format does not know");
     if (score.type === "score") {
       if (this.#problem.validatorScore === "never")
-        throw new JudgeFault("the validator wrote score.txt, but the problem does not say that it scores");
+        throw new JudgeError("the validator wrote score.txt, but the problem does not say that it scores");
       // The reference does not look at the score of a rejected test.
       return { verdict, scoreMicros: accepted ? score.micros : byDefault };
     }
     if (accepted && this.#problem.validatorScore === "required")
-      throw new JudgeFault("the validator wrote no score.txt");
+      throw new JudgeError("the validator wrote no score.txt");
     return { verdict, scoreMicros: byDefault };
   }
 
@@ -105,7 +105,7 @@ export class GroupWalk {
     const children: GradedNode[] = [];
     let scoreMicros = 0;
     for (const child of root.children) {
-      if (child.type === "test") throw new JudgeFault("a scoring problem has tests outside of sample and secret");
+      if (child.type === "test") throw new JudgeError("a scoring problem has tests outside of sample and secret");
       const graded = await this.grade(child.group);
       children.push(graded);
       if (!(child.group.scoring.type === "points" && child.group.scoring.ignored)) scoreMicros += graded.scoreMicros;
@@ -120,7 +120,7 @@ export class GroupWalk {
       ? await this.#gradePointsGroups(group, scoring)
       : await this.#gradePointsTests(group, scoring);
     if (scoring.maxScoreMicros !== "unbounded" && graded.scoreMicros > scoring.maxScoreMicros) {
-      throw new JudgeFault(`the score of "${group.id}" exceeds its maximum`);
+      throw new JudgeError(`the score of "${group.id}" exceeds its maximum`);
     }
     return graded;
   }
@@ -128,7 +128,7 @@ export class GroupWalk {
   async #gradePointsGroups(group: TestGroup, scoring: PointsScoring): Promise<GradedNode> {
     const graded: GradedNode[] = [];
     for (const child of group.children) {
-      if (child.type === "test") throw new JudgeFault(`"${group.id}" holds tests beside groups`);
+      if (child.type === "test") throw new JudgeError(`"${group.id}" holds tests beside groups`);
       graded.push(await this.grade(child.group));
       // Nothing can be won any more.
       if (scoring.aggregation === "pass-fail" && graded.at(-1)?.verdict !== "AC" && !this.#everyTest) break;
@@ -146,8 +146,8 @@ export class GroupWalk {
     for (const test of tests) {
       const { verdict, score } = await this.#run(test);
       const result: PointsTest = { verdict, score: scoring.ignored ? { type: "none" } : score };
-      const fault = scoreFault(scoring, tests.length, result);
-      if (fault !== undefined) throw new JudgeFault(`${test.id}: ${fault}`);
+      const fault = validateScore(scoring, tests.length, result);
+      if (fault !== undefined) throw new JudgeError(`${test.id}: ${fault}`);
       ran.push(result);
       if (verdict !== "AC" && scoring.aggregation !== "sum" && !scoring.ignored && !this.#everyTest) break;
     }

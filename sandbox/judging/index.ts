@@ -8,9 +8,10 @@
  */
 export { type Comparison, type ComparisonRules, compareOutput, parseComparisonRules } from "./default-validator.ts";
 export { type DigestFields, JUDGING_VERSION, resultDigest } from "./digest.ts";
-export { type JudgeEngine, JudgeFault } from "./engine.ts";
+export { type JudgeEngine, JudgeError } from "./engine.ts";
 export { FREE_RUN_COMPILE_LIMITS, runFreely } from "./free-run.ts";
 export { cutLog, judge, prepare } from "./judge.ts";
 export type { TestOutcome } from "./report.ts";
 export { statusVerdict } from "./validation.ts";
 export { MEASURING_LIMIT_MS, measuringTask, slowestAcceptedMs, virtualMsMax } from "./slowest.ts";
+export * from "../../src/compat/sandbox-judging.ts";

@@ -3,10 +3,10 @@ import { constantsInFile } from "../../src/model/constants.ts";
 import type { PackageProgram, Problem } from "../../src/model/problem.ts";
 import { markedToUtf8 } from "../../src/model/text.ts";
 import type { Program, RunLimits } from "../engine.ts";
-import { type JudgeEngine, JudgeFault } from "./engine.ts";
+import { type JudgeEngine, JudgeError } from "./engine.ts";
 import { readPackageFile } from "./files.ts";
 
-/** @throws JudgeFault if it does not compile. */
+/** @throws JudgeError if it does not compile. */
 export async function compilePackageProgram(
   role: "validator" | "grader",
   { language, files }: PackageProgram,
@@ -24,7 +24,7 @@ export async function compilePackageProgram(
   );
   const compileLimits = { timeMs: limits.compilationTimeMs, memoryMiB: limits.compilationMemoryMiB };
   const outcome = await engine.compile(language, sources, compileLimits, signal);
-  if (outcome.type === "rejected") throw new JudgeFault(`the package's ${role} does not compile: ${outcome.log}`);
+  if (outcome.type === "rejected") throw new JudgeError(`the package's ${role} does not compile: ${outcome.log}`);
   return outcome.program;
 }
 

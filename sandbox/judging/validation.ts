@@ -12,7 +12,7 @@ import type {
   ValidatorOutcome,
 } from "../engine.ts";
 import { compareOutput, parseComparisonRules } from "./default-validator.ts";
-import { type JudgeEngine, JudgeFault } from "./engine.ts";
+import { type JudgeEngine, JudgeError } from "./engine.ts";
 import { readPackageFile } from "./files.ts";
 import type { TestScore } from "./grading.ts";
 import type { TestOutcome, TestRecorder } from "./report.ts";
@@ -46,7 +46,7 @@ export interface PreparedValidator {
   readonly limits: RunLimits | undefined;
 }
 
-/** @throws JudgeFault if the package's validator is missing or does not compile. */
+/** @throws JudgeError if the package's validator is missing or does not compile. */
 export async function prepareValidator(
   problem: Problem,
   packageDirectory: string,
@@ -55,7 +55,7 @@ export async function prepareValidator(
 ): Promise<PreparedValidator> {
   const { validator } = problem;
   if (validator.type === "default") return { type: "default", program: undefined, limits: undefined };
-  if (validator.type === "missing") throw new JudgeFault(validator.reason);
+  if (validator.type === "missing") throw new JudgeError(validator.reason);
   return {
     type: validator.type,
     program: await compilePackageProgram("validator", validator.program, problem, packageDirectory, engine, signal),
@@ -88,7 +88,7 @@ interface PassOutcome extends TestOutcome {
  * judged by its output. In a multi-pass problem (format 2025-09, "Multi-pass Validation") an accepted pass whose validator wrote
  * `nextpass.in` is followed by one with that input; everything else in the feedback directory stays. Cost and memory are those of
  * the most expensive pass: limits hold for each.
- * @throws JudgeFault if the judge, the validator or this machine failed.
+ * @throws JudgeError if the judge, the validator or this machine failed.
  */
 export async function runTest(run: TestRun, validator: PreparedValidator, engine: JudgeEngine): Promise<TestOutcome> {
   let input = run.ownInput ?? markedToUtf8(await readPackageFile(run.packageDirectory, run.test.inputFile));
@@ -100,9 +100,9 @@ export async function runTest(run: TestRun, validator: PreparedValidator, engine
     memoryBytes = Math.max(memoryBytes, outcome.memoryBytes);
     const { [NEXT_PASS]: next, ...rest } = left;
     if (run.passesMax > 1 && next !== undefined && outcome.verdict !== "AC")
-      throw new JudgeFault("the validator rejected and asked for another pass (nextpass.in)");
+      throw new JudgeError("the validator rejected and asked for another pass (nextpass.in)");
     if (run.passesMax === 1 || outcome.verdict !== "AC" || next === undefined) return { ...outcome, cost, memoryBytes };
-    if (pass === run.passesMax) throw new JudgeFault(`the validator asked for more than ${run.passesMax} passes`);
+    if (pass === run.passesMax) throw new JudgeError(`the validator asked for more than ${run.passesMax} passes`);
     input = next;
     feedbackBefore = rest;
   }
@@ -161,7 +161,7 @@ async function submissionFiles(run: TestRun): Promise<Pick<RunInput, "files" | "
   const directory = WORKING_DIRECTORIES[submission.type];
   const writing = run.fileWriting && directory !== undefined ? { writableDirectory: directory } : {};
   if (test.extraFiles === undefined) return writing;
-  if (directory === undefined) throw new JudgeFault("this sandbox gives submissions no files");
+  if (directory === undefined) throw new JudgeError("this sandbox gives submissions no files");
   const folder = `data/${test.id}.files/`;
   const files: Record<string, Uint8Array> = {};
   for (const file of test.extraFiles) {
@@ -173,7 +173,7 @@ async function submissionFiles(run: TestRun): Promise<Pick<RunInput, "files" | "
 
 function required(validator: PreparedValidator): { program: Program; limits: RunLimits } {
   if (validator.program === undefined || validator.limits === undefined)
-    throw new JudgeFault("the validator was not prepared");
+    throw new JudgeError("the validator was not prepared");
   return { program: validator.program, limits: validator.limits };
 }
 
@@ -197,7 +197,7 @@ type Judged = Pick<TestOutcome, "verdict" | "score" | "message" | "remark">;
 function judgeByComparison(outcome: RunOutcome, answer: Uint8Array, test: TestCase): TestOutcome {
   const rules = parseComparisonRules(test.validatorArgs);
   if (rules === undefined)
-    throw new JudgeFault(`the default validator does not take "${test.validatorArgs.join(" ")}"`);
+    throw new JudgeError(`the default validator does not take "${test.validatorArgs.join(" ")}"`);
   const comparison = compareOutput(outcome.stdout, answer, rules);
   const message = comparison.accepted ? "" : comparison.message;
   const verdict = comparison.accepted ? "AC" : "WA";
@@ -228,7 +228,7 @@ export function calledWith(args: readonly string[], call: PackageProgram["call"]
   });
 }
 
-/** @throws JudgeFault for a status that is this machine's fault and no verdict. */
+/** @throws JudgeError for a status that is this machine's fault and no verdict. */
 export function statusVerdict(status: RunStatus): Exclude<Verdict, "WA" | "AC" | "CE"> | undefined {
   switch (status.type) {
     case "exited":
@@ -243,7 +243,7 @@ export function statusVerdict(status: RunStatus): Exclude<Verdict, "WA" | "AC" |
     case "output-exceeded":
       return "OLE";
     case "abstained":
-      throw new JudgeFault(status.reason);
+      throw new JudgeError(status.reason);
   }
 }
 
@@ -254,9 +254,9 @@ function statusMessage(status: RunStatus): string {
 
 function judgeValidator(outcome: ValidatorOutcome): Judged {
   const { status } = outcome;
-  if (status.type === "abstained") throw new JudgeFault(status.reason);
+  if (status.type === "abstained") throw new JudgeError(status.reason);
   if (status.type !== "exited" || (status.code !== ACCEPTED && status.code !== REJECTED)) {
-    throw new JudgeFault(`the validator failed (${statusMessage(status)}): ${text(outcome.stderr)}`);
+    throw new JudgeError(`the validator failed (${statusMessage(status)}): ${text(outcome.stderr)}`);
   }
   return {
     verdict: status.code === ACCEPTED ? "AC" : "WA",
@@ -290,17 +290,17 @@ function feedback(outcome: ValidatorOutcome, name: string): Uint8Array {
   return outcome.writtenFiles[FEEDBACK_DIRECTORY + name] ?? new Uint8Array();
 }
 
-/** @throws JudgeFault if the file is no number that may be a score. */
+/** @throws JudgeError if the file is no number that may be a score. */
 function readScore(outcome: ValidatorOutcome): TestScore {
   const score = outcome.writtenFiles[`${FEEDBACK_DIRECTORY}score.txt`];
   const multiplier = outcome.writtenFiles[`${FEEDBACK_DIRECTORY}score_multiplier.txt`];
   if (score !== undefined && multiplier !== undefined)
-    throw new JudgeFault("the validator wrote both score.txt and score_multiplier.txt");
+    throw new JudgeError("the validator wrote both score.txt and score_multiplier.txt");
   if (score !== undefined)
     return { type: "score", micros: Math.round(numberIn(score, "score.txt", SCORE_POINTS_MAX) * 1_000_000) };
   if (multiplier === undefined) return NO_SCORE;
   const value = numberIn(multiplier, "score_multiplier.txt", 1);
-  if (value < 0) throw new JudgeFault(`the validator's score_multiplier.txt is negative: ${value}`);
+  if (value < 0) throw new JudgeError(`the validator's score_multiplier.txt is negative: ${value}`);
   return { type: "multiplier", value };
 }
 
@@ -308,7 +308,7 @@ function numberIn(bytes: Uint8Array, file: string, max: number): number {
   const content = text(bytes).trim();
   const value = /^[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$/.test(content) ? Number(content) : Number.NaN;
   if (!(Math.abs(value) <= max))
-    throw new JudgeFault(`the validator's ${file} holds no number up to ${max}: "${content.slice(0, 40)}"`);
+    throw new JudgeError(`the validator's ${file} holds no number up to ${max}: "${content.slice(0, 40)}"`);
   return value;
 }
 

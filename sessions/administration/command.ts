@@ -7,8 +7,8 @@ import { displayNameOf, takesPart } from "../../src/ledger/clusters/history.ts";
 import type { AdministrationCommand, AdministrationReply, AdminCommand } from "./commands.ts";
 import { type Failed, failed, faulty } from "./faults.ts";
 import { letterFor, REQUESTS_WAITING_MAX, submitRequest, signOrder, signQuestion, textOf } from "./requests.ts";
-import { boardHashOf, orderFault } from "../../src/ledger/administration/orders.ts";
-import { questionFault } from "../../src/ledger/administration/questions.ts";
+import { boardHashOf, validateOrder } from "../../src/ledger/administration/orders.ts";
+import { validateQuestion } from "../../src/ledger/administration/questions.ts";
 import { notBegun } from "../submissions/outbox.ts";
 import { mayOrderSoon } from "./transfers.ts";
 import { administrationView, noticesOf, previewOf, questionsOf, rejudgingView } from "./view.ts";
@@ -71,7 +71,7 @@ function ask(
     return;
   }
   const wrong = textFailure(text);
-  const fault = questionFault(live.ledger, m.self, { problem, again: null }) ?? (isFull(m) ? "too-many" : undefined);
+  const fault = validateQuestion(live.ledger, m.self, { problem, again: null }) ?? (isFull(m) ? "too-many" : undefined);
   if (wrong !== undefined) reply(wrong, true);
   else if (fault !== undefined) reply(faulty(live.ledger, fault, m.now), true);
   else {
@@ -82,7 +82,7 @@ function ask(
 
 function give(m: Machine, live: Live, request: string, wish: AdminCommand, reply: Reply): void {
   if (!mayOrderSoon(m, live, m.self)) {
-    reply(notEntitled(m), true);
+    reply(notOrganizer(m), true);
     return;
   }
   const text = "text" in wish ? textFailure(wish.text) : undefined;
@@ -91,14 +91,14 @@ function give(m: Machine, live: Live, request: string, wish: AdminCommand, reply
     return;
   }
   const action = actionOf(m, live, wish);
-  const fault = action === undefined ? "unknown-question" : orderFault(live.ledger, action, m.now);
+  const fault = action === undefined ? "unknown-question" : validateOrder(live.ledger, action, m.now);
   if (action === undefined || fault !== undefined) reply(faulty(live.ledger, fault ?? "unknown-question", m.now), true);
   else if (isFull(m)) reply(faulty(live.ledger, "too-many", m.now), true);
   else reply({ type: "sent", id: submitRequest(m, signOrder(m, action), request) }, false);
 }
 
 /** A former sage is told where its authority is. */
-function notEntitled(m: Machine): Failed {
+function notOrganizer(m: Machine): Failed {
   const { seats } = m.joining;
   const holder = seats?.seats.includes(m.self) === true ? seats.holderOf(m.self) : undefined;
   const reason =

@@ -2,8 +2,8 @@
 import type { Board } from "../../src/contest/index.ts";
 import type { Action, Hash, Instant, NodeId, Selection, Verdict } from "../../src/model/index.ts";
 import type { Unfinished } from "../../src/ledger/administration/orders.ts";
-import type { OrderFault, Freeze, Rejudging } from "../../src/ledger/administration/state.ts";
-import type { QuestionFault } from "../../src/ledger/administration/questions.ts";
+import type { OrderError, Freeze, Rejudging } from "../../src/ledger/administration/state.ts";
+import type { QuestionError } from "../../src/ledger/administration/questions.ts";
 
 /** An action in plain words: the node seals answers and computes the hash of the board. */
 export type AdminCommand =
@@ -37,8 +37,8 @@ export type AdministrationCommand =
   | { readonly type: "life" };
 
 export type AdministrationFailure =
-  | OrderFault
-  | QuestionFault
+  | OrderError
+  | QuestionError
   | "not-joined"
   | "not-an-organizer"
   | "not-a-member"

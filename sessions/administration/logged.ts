@@ -5,7 +5,7 @@ import { assignUnassigned } from "../evaluation/dispatch.ts";
 import type { LedgerChange } from "../../src/ledger/state.ts";
 import type { Live, Machine } from "../state.ts";
 import { followEnd } from "../session.ts";
-import { tellWatchers } from "../submissions/watches.ts";
+import { notifyWatchers } from "../submissions/watches.ts";
 import { pumpBackground } from "./background.ts";
 import { collects, scheduleCollecting } from "./collecting.ts";
 import { readersOf } from "../../src/ledger/administration/authority.ts";
@@ -37,7 +37,7 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
   followEnd(m, live);
   const applied =
     action.type === "rejudge-apply" ? live.ledger.administration.rejudgings.get(action.rejudging) : undefined;
-  for (const submission of applied?.submissions ?? []) tellWatchers(m, submission.id);
+  for (const submission of applied?.submissions ?? []) notifyWatchers(m, submission.id);
 }
 
 /** Tells the exchanged test data of one problem, or of all after a restart. */

@@ -11,7 +11,7 @@ import {
   type Instant,
   later,
   type Letter,
-  letterIdOf,
+  requestIdOf,
   MESSAGE_BYTES_MAX,
   type NodeId,
   ORDER_KIND,
@@ -21,14 +21,14 @@ import {
 import { backOff, forward, setTimer, signed, store } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
 import { type DisputeFailed, disputeFailed } from "../disputes/faults.ts";
-import { doubtFault, openDoubt } from "../../src/ledger/disputes/fold.ts";
+import { validateChallenge, openChallenge } from "../../src/ledger/disputes/fold.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import type { AdministrationFailure } from "./commands.ts";
 import { type Failed, faulty } from "./faults.ts";
-import { openOrder, orderFault } from "../../src/ledger/administration/orders.ts";
-import { openQuestion, questionFault } from "../../src/ledger/administration/questions.ts";
+import { openOrder, validateOrder } from "../../src/ledger/administration/orders.ts";
+import { openQuestion, validateQuestion } from "../../src/ledger/administration/questions.ts";
 import { logTransfers, mayOrderSoon, sendTransfers } from "./transfers.ts";
 
 export const REQUESTS_TIMER = "letters";
@@ -54,7 +54,7 @@ export function signQuestion(
 
 /** The caller has checked that it holds and that there is room. */
 export function submitRequest(m: Machine, message: SignedMessage, request?: string): Hash {
-  const id = letterIdOf(message);
+  const id = requestIdOf(message);
   m.requests.set(id, { message, waitingCommands: request === undefined ? [] : [request], retryAt: m.now, attempts: 0 });
   store(m, { key: REQUEST_KEY_PREFIX + id, value: encodeMessage(message) });
   deliverRequests(m);
@@ -64,7 +64,7 @@ export function submitRequest(m: Machine, message: SignedMessage, request?: stri
 export function restoreRequest(m: Machine, value: Uint8Array): void {
   const message = decodeMessage(value, MESSAGE_BYTES_MAX);
   if (message !== undefined)
-    m.requests.set(letterIdOf(message), { message, waitingCommands: [], retryAt: 0 as Instant, attempts: 0 });
+    m.requests.set(requestIdOf(message), { message, waitingCommands: [], retryAt: 0 as Instant, attempts: 0 });
 }
 
 /** Sends what is not logged yet; the timer sends it again. What has become void meanwhile is given up. */
@@ -112,18 +112,19 @@ export function dropRequest(m: Machine, id: Hash): readonly string[] {
 /** Why it is of no use any more. */
 function faultOf(m: Machine, live: Live, message: SignedMessage): Failed | DisputeFailed | undefined {
   const { ledger } = live;
-  const doubt = openDoubt(message);
+  const doubt = openChallenge(message);
   if (doubt !== undefined) {
-    const fault = doubtFault(ledger, doubt);
+    const fault = validateChallenge(ledger, doubt);
     // What may pass is no reason to give up.
     return fault === undefined || fault === "too-many" ? undefined : disputeFailed(fault);
   }
   const asked = openQuestion(message);
-  const fault = asked === undefined ? orderRightFault(m, live, message) : questionFault(ledger, message.signer, asked);
+  const fault =
+    asked === undefined ? validateOrderRight(m, live, message) : validateQuestion(ledger, message.signer, asked);
   return fault === undefined ? undefined : faulty(ledger, fault, m.now);
 }
 
-function orderRightFault(m: Machine, live: Live, message: SignedMessage): AdministrationFailure | undefined {
+function validateOrderRight(m: Machine, live: Live, message: SignedMessage): AdministrationFailure | undefined {
   return mayOrderSoon(m, live, message.signer) ? undefined : "not-an-organizer";
 }
 
@@ -135,7 +136,7 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
     if (from === signer && leader !== undefined && leader !== m.self) forward(m, leader, message);
     return ACCEPT;
   }
-  const id = letterIdOf(message);
+  const id = requestIdOf(message);
   if (ledger.administration.requests.has(id) || leading.queued.has(id)) return ignore("known");
   if (message.kind === ORDER_KIND) {
     const body = openOrder(message);
@@ -144,14 +145,14 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
     // Ahead of it in the log.
     logTransfers(m, live);
     // A void order is logged as well: its sender learns why. But for those that anybody could repeat for ever.
-    if (orderFault(ledger, body.action, m.now) === "too-many") return ignore("too-many");
+    if (validateOrder(ledger, body.action, m.now) === "too-many") return ignore("too-many");
     leading.queued.add(id);
     enqueue(m, live, { type: "entry", entry: { type: "order", message } });
     return ACCEPT;
   }
   const body = openQuestion(message);
   if (body === undefined) return reject("malformed");
-  const fault = questionFault(ledger, signer, body);
+  const fault = validateQuestion(ledger, signer, body);
   if (fault !== undefined) return ignore(fault);
   leading.queued.add(id);
   enqueue(m, live, { type: "entry", entry: { type: "question", message } });

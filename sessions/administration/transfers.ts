@@ -4,7 +4,7 @@ import {
   AUTHORITY_BYTES_MAX,
   authority,
   codec,
-  letterIdOf,
+  requestIdOf,
   type NodeId,
 } from "../../src/model/index.ts";
 import { send } from "../effects.ts";
@@ -24,7 +24,7 @@ export function logTransfers(m: Machine, live: Live): void {
   if (leading?.status !== "active") return;
   for (const message of m.joining.seats?.chain ?? []) {
     const value = codec.decode(authority, message.body, AUTHORITY_BYTES_MAX);
-    const id = letterIdOf(message);
+    const id = requestIdOf(message);
     if (
       value === undefined ||
       value.serial < ledger.administration.seats.nextSerial(value.seat) ||

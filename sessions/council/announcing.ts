@@ -48,11 +48,11 @@ export function announce(
   unsaid.acks = body.acks;
   unsaid.bytes += told.body.length;
   if (unsaid.blocks.length >= BLOCKS_MAX || unsaid.bytes >= BYTES_MAX) announceUnsaid(m, live);
-  else if (unsaid.bytes <= AHEAD_BYTES_MAX) tellAhead(m, live, committed);
+  else if (unsaid.bytes <= AHEAD_BYTES_MAX) announceAhead(m, live, committed);
 }
 
 /** All that is collected, so that nothing is missing in between. */
-function tellAhead(m: Machine, live: Live, committed: readonly LinkedBlock[]): void {
+function announceAhead(m: Machine, live: Live, committed: readonly LinkedBlock[]): void {
   const unsaid = live.leading?.unsaid;
   const waiting = new Set(committed.flatMap(({ block }) => block.entries.flatMap((entry) => whoWaits(live, entry))));
   waiting.delete(m.self);

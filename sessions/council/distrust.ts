@@ -18,7 +18,7 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { standDown } from "./leading.ts";
 
 /** A leader has so many times `censorshipMs` for a block: fetching sources, opening its term and slow links come first. */
-const PATIENCE = 2;
+const TIMEOUT_PERIODS = 2;
 
 /** This member of the council follows the present leader no longer. */
 export function giveUpLeader(m: Machine, live: Live): void {
@@ -72,7 +72,7 @@ export function watchProgress(m: Machine, live: Live, { head }: Heartbeat): void
     doubts.stuck = null;
   } else if (doubts.stuck?.term !== term || doubts.stuck.end !== end.head.hash) {
     doubts.stuck = { term, end: end.head.hash, since: m.now };
-  } else if (m.now - doubts.stuck.since >= PATIENCE * m.timing.censorshipMs) {
+  } else if (m.now - doubts.stuck.since >= TIMEOUT_PERIODS * m.timing.censorshipMs) {
     // Said again after as long: words are lost.
     doubts.stuck = null;
     giveUpLeader(m, live);

@@ -25,7 +25,7 @@ import {
 import { buggify, clearTimer, emit, forward, notify, setTimer, signed } from "../effects.ts";
 import { deadNodes } from "../liveness/dead-nodes.ts";
 import { nextRound } from "../election/central-election.ts";
-import { roundBound } from "../election/pace.ts";
+import { roundBound } from "../election/intervals.ts";
 import { endOf, moveCommitted } from "../../src/ledger/chain.ts";
 import { linked } from "../../src/ledger/linked-block.ts";
 import { applyCommitted, keepTail } from "../log/following.ts";
@@ -183,10 +183,10 @@ export function pump(m: Machine, live: Live): void {
 
 /** Where everybody hears of blocks together anyhow, many small ones are only more work for everybody. */
 function batchMs(m: Machine, live: Live): number {
-  return Math.max(m.timing.blockBatchMs, announceMs(m, live) / BLOCKS_TOLD_TOGETHER);
+  return Math.max(m.timing.blockBatchMs, announceMs(m, live) / BLOCKS_REPORTED_TOGETHER);
 }
 
-const BLOCKS_TOLD_TOGETHER = 8;
+const BLOCKS_REPORTED_TOGETHER = 8;
 
 function propose(
   m: Machine,

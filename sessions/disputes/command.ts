@@ -3,7 +3,7 @@ import {
   DISPUTE_KIND,
   DISPUTE_REASON_CHARACTERS_MAX,
   type Hash,
-  letterIdOf,
+  requestIdOf,
   type NodeId,
 } from "../../src/model/index.ts";
 import { REQUESTS_WAITING_MAX, submitRequest } from "../administration/requests.ts";
@@ -13,9 +13,9 @@ import type { Ledger } from "../../src/ledger/state.ts";
 import type { Live, Machine } from "../state.ts";
 import { isHidden } from "../submissions/view.ts";
 import type { DisputeCommand, DisputeReply, DisputeView } from "./commands.ts";
-import { signDispute } from "./doubt.ts";
+import { signDispute } from "./challenge.ts";
 import { type DisputeFailed, disputeFailed } from "./faults.ts";
-import { doubtFault, openDoubt } from "../../src/ledger/disputes/fold.ts";
+import { validateChallenge, openChallenge } from "../../src/ledger/disputes/fold.ts";
 import { DISPUTES_LOST_MAX, type Heard, type Hearing } from "../../src/ledger/disputes/state.ts";
 
 type Reply = (body: DisputeReply | AdministrationReply | DisputeFailed, final: boolean) => void;
@@ -41,12 +41,12 @@ function dispute(
   }
   const attempt = live.ledger.submissions.get(submission)?.verdict?.statement.attempt ?? 1;
   const message = signDispute(m, submission, attempt, reason.toWellFormed());
-  const doubt = openDoubt(message);
-  const isFull = m.requests.size >= REQUESTS_WAITING_MAX && !m.requests.has(letterIdOf(message));
+  const doubt = openChallenge(message);
+  const isFull = m.requests.size >= REQUESTS_WAITING_MAX && !m.requests.has(requestIdOf(message));
   const waiting = [...m.requests.values()].filter(({ message }) => message.kind === DISPUTE_KIND).length;
   const isSpent = waiting > 0 && waiting >= disputesLeft(live.ledger, m.self);
   const room = isFull ? "too-many" : isSpent ? "spent" : undefined;
-  const fault = doubt === undefined ? "unknown-submission" : (doubtFault(live.ledger, doubt) ?? room);
+  const fault = doubt === undefined ? "unknown-submission" : (validateChallenge(live.ledger, doubt) ?? room);
   if (fault !== undefined) reply(disputeFailed(fault), true);
   else reply({ type: "sent", id: submitRequest(m, message, request) }, false);
 }

@@ -1,6 +1,6 @@
 /** What people ask of their own node about disputes, and the answers: plain, JSON-able data. */
 import type { Hash, Instant, NodeId, Verdict } from "../../src/model/index.ts";
-import type { DisputeFault } from "../../src/ledger/disputes/fold.ts";
+import type { DisputeError } from "../../src/ledger/disputes/fold.ts";
 import type { Outcome } from "../../src/ledger/disputes/state.ts";
 
 export type DisputeCommand =
@@ -9,7 +9,7 @@ export type DisputeCommand =
   /** Answer: `disputes`, oldest first. */
   | { readonly type: "disputes" };
 
-export type DisputeFailure = DisputeFault;
+export type DisputeFailure = DisputeError;
 
 export interface DisputeView {
   readonly submission: Hash;

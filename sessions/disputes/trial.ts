@@ -2,7 +2,7 @@
 import {
   COMMITMENT_SET_KIND,
   type CommitmentSet,
-  letterIdOf,
+  requestIdOf,
   type SignedMessage,
   TRIAL_KIND,
   type Trial,
@@ -11,13 +11,13 @@ import { send, signed } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
-import { trialFault } from "../../src/ledger/disputes/quarantine.ts";
+import { validateTrial } from "../../src/ledger/disputes/quarantine.ts";
 
 /** The verdict is logged: a quarantined member's result that agrees with it is shown, best effort. */
-export function tellTrial(m: Machine, live: Live, frozen: CommitmentSet, result: SignedMessage): void {
+export function reportTrial(m: Machine, live: Live, frozen: CommitmentSet, result: SignedMessage): void {
   if (live.leader === null || !live.ledger.quarantine.trials.has(result.signer)) return;
   const set = signed(m, COMMITMENT_SET_KIND, frozen);
-  if (trialFault(live.ledger, { set, result }) === undefined) {
+  if (validateTrial(live.ledger, { set, result }) === undefined) {
     send(m, live.leader.leader, TRIAL_KIND, { set, result });
   }
 }
@@ -26,9 +26,9 @@ export function tellTrial(m: Machine, live: Live, frozen: CommitmentSet, result:
 export function onTrial(m: Machine, live: Live, body: Trial): Validity {
   const { leading, ledger } = live;
   if (leading === null) return ignore("not-leading");
-  const id = letterIdOf(body.result);
+  const id = requestIdOf(body.result);
   if (leading.queued.has(id)) return ignore("known");
-  const fault = trialFault(ledger, body);
+  const fault = validateTrial(ledger, body);
   if (fault !== undefined) return ignore(fault);
   leading.queued.add(id);
   enqueue(m, live, { type: "entry", entry: { type: "trial", ...body } });

@@ -30,9 +30,9 @@ import { committedCouncils, councilsInForce } from "../recovery/councils.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { ballotOf, castFor, CENTRAL_ELECTION_TIMER, isTrusted, standingOf, votersOf } from "./central-scope.ts";
 import { firstLeaders, isReserve, standsFirst } from "./first-clusters.ts";
-import { centralCertificateFault } from "../../src/ledger/certificates/leader.ts";
-import { candidacyWait, electionTimeout, requestRetry, reserveWait, roundBound } from "./pace.ts";
-import { centralPatienceMs, missedIn, noteHeartbeat, noteNewLeader, waitOn } from "./patience.ts";
+import { validateCentralCertificate } from "../../src/ledger/certificates/leader.ts";
+import { candidacyWait, electionTimeout, requestRetry, reserveWait, roundBound } from "./intervals.ts";
+import { centralTimeoutMs, missedIn, noteHeartbeat, noteNewLeader, waitOn } from "./timeouts.ts";
 
 /** A new session wants a new central leader; the one at work goes on until a majority of the council voted. */
 export function beginCentralElection(m: Machine, live: Live, session: number): void {
@@ -64,7 +64,7 @@ export function watchOrStand(m: Machine, live: Live): void {
 }
 
 function watchLeader(m: Machine, live: Live): void {
-  setTimer(m, CENTRAL_ELECTION_TIMER, missedIn(m, live.centralElection, centralPatienceMs(m, live)));
+  setTimer(m, CENTRAL_ELECTION_TIMER, missedIn(m, live.centralElection, centralTimeoutMs(m, live)));
 }
 
 /** This node leads, or has no reason to doubt who does. */
@@ -131,7 +131,7 @@ export function onCentralElectionTimer(m: Machine, live: Live): void {
 }
 
 function missLeader(m: Machine, live: Live): void {
-  const waitMs = waitOn(m, live.centralElection, centralPatienceMs(m, live), m.timing);
+  const waitMs = waitOn(m, live.centralElection, centralTimeoutMs(m, live), m.timing);
   if (waitMs > 0) setTimer(m, CENTRAL_ELECTION_TIMER, waitMs);
   else nextRound(m, live, "leader-silent");
 }
@@ -261,7 +261,7 @@ export function learnCentralLeader(
   announcement: SignedMessage | null,
 ): Validity {
   if (live.leader !== null && termOfCertificate(certificate) <= termOfCertificate(live.leader)) return ignore("known");
-  const fault = centralCertificateFault(live.rules, certificate, committedCouncils(live));
+  const fault = validateCentralCertificate(live.rules, certificate, committedCouncils(live));
   if (fault === "no-majority") {
     const highest = certificate.votes.reduce((most, cast) => Math.max(most, cast.head?.index ?? -1), -1);
     noteHead(m, live, from, highest);

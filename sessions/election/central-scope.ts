@@ -17,8 +17,8 @@ import { isDistrusted } from "../evidence/accusation.ts";
 import { endOf } from "../../src/ledger/chain.ts";
 import type { Election, Live, Machine, SessionView } from "../state.ts";
 import { councilsInForce } from "../recovery/councils.ts";
-import type { Ballot } from "./pace.ts";
-import { hearsLeader } from "./patience.ts";
+import type { Ballot } from "./intervals.ts";
+import { hearsLeader } from "./timeouts.ts";
 
 export const CENTRAL_ELECTION_TIMER = "election/central";
 const PROMISE_KEY = STORED.promise;

@@ -6,8 +6,8 @@ import { endOf } from "../../src/ledger/chain.ts";
 import type { Election, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { ballotOf, castFor, CENTRAL_ELECTION_TIMER, isAbandoned, isLeaderHeard, votersOf } from "./central-scope.ts";
-import { clusterCertificateFault } from "../../src/ledger/certificates/leader.ts";
-import { announcementWait, electionTimeout, goesBefore, roundBound } from "./pace.ts";
+import { validateClusterCertificate } from "../../src/ledger/certificates/leader.ts";
+import { announcementWait, electionTimeout, goesBefore, roundBound } from "./intervals.ts";
 
 export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, signer: NodeId): Validity {
   const view = live.sessions.find((each) => each.session === body.session);
@@ -29,7 +29,7 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
   const election = live.centralElection;
   if (election.role.type === "candidate" && !isOvertaken(m, live, term, signer)) return ignore("standing");
   if (isVoteLocked(m, election, body.session)) return ignore("waits-for-announcement");
-  if (clusterCertificateFault(live.rules, standing, cluster) !== undefined) return reject("bad-standing");
+  if (validateClusterCertificate(live.rules, standing, cluster) !== undefined) return reject("bad-standing");
   const ballot = castFor(m, live, term, signer);
   send(m, signer, VOTE_KIND, ballot);
   if (body.session === election.session) {

@@ -13,12 +13,12 @@ import type { Election, Live, Machine, SessionView } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { accuse, accuseDoubleVoters } from "../evidence/accusation.ts";
 import { isAbandoned } from "./central-scope.ts";
-import { clusterPace, isResting, standsFirst } from "./first-clusters.ts";
+import { clusterTiming, isResting, standsFirst } from "./first-clusters.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { clusterCertificateFault } from "../../src/ledger/certificates/leader.ts";
+import { validateClusterCertificate } from "../../src/ledger/certificates/leader.ts";
 import { ballotOf, castFor, CLUSTER_ELECTION_TIMER, mayVote } from "./cluster-scope.ts";
-import { candidacyWait, electionTimeout, requestRetry } from "./pace.ts";
-import { missedIn, noteHeartbeat, noteNewLeader, patienceMs, waitOn } from "./patience.ts";
+import { candidacyWait, electionTimeout, requestRetry } from "./intervals.ts";
+import { missedIn, noteHeartbeat, noteNewLeader, leaderTimeoutMs, waitOn } from "./timeouts.ts";
 
 /** A node that was there when the session began asks for votes soon; one that came later listens for a leader first. */
 export function beginClusterElection(m: Machine, live: Live, view: SessionView, listenFirst: boolean): void {
@@ -78,12 +78,16 @@ export function onClusterElectionTimer(m: Machine, live: Live): void {
 /** The leader's heartbeats put it off. */
 export function watchClusterLeader(m: Machine, live: Live, election: Election): void {
   election.rests = isResting(m, live);
-  setTimer(m, CLUSTER_ELECTION_TIMER, missedIn(m, election, patienceMs(m, live, election, clusterPace(m, live))));
+  setTimer(
+    m,
+    CLUSTER_ELECTION_TIMER,
+    missedIn(m, election, leaderTimeoutMs(m, live, election, clusterTiming(m, live))),
+  );
 }
 
 function missLeader(m: Machine, live: Live, election: Election, view: SessionView): void {
-  const pace = clusterPace(m, live);
-  const waitMs = waitOn(m, election, patienceMs(m, live, election, pace), pace);
+  const pace = clusterTiming(m, live);
+  const waitMs = waitOn(m, election, leaderTimeoutMs(m, live, election, pace), pace);
   if (waitMs > 0) setTimer(m, CLUSTER_ELECTION_TIMER, waitMs);
   else nextRound(m, live, election, view, "leader-silent");
 }
@@ -191,7 +195,7 @@ export function learnClusterLeader(
   const members = view.drawn.map.clusters[certificate.cluster];
   if (members === undefined) return ignore("unknown-cluster");
   if (live.ledger.excluded.has(certificate.leader)) return ignore("excluded");
-  const fault = clusterCertificateFault(live.rules, certificate, members);
+  const fault = validateClusterCertificate(live.rules, certificate, members);
   if (fault !== undefined) {
     if (announcement !== null) accuse(m, live, "false-announcement", announcement.signer, [announcement]);
     return reject(fault);
@@ -295,7 +299,7 @@ export function deposeClusterLeader(m: Machine, live: Live, node: NodeId): void 
 
 /** A heartbeat of the leader keeps the peace. */
 export function onClusterLeaderHeard(m: Machine, live: Live, election: Election): void {
-  noteHeartbeat(m, election, clusterPace(m, live));
+  noteHeartbeat(m, election, clusterTiming(m, live));
   live.heardLeaderAt = m.now;
   watchClusterLeader(m, live, election);
 }

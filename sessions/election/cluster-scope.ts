@@ -2,7 +2,7 @@
 import { STORED, codec, ELECTION_BYTES_MAX, type NodeId, type Vote, vote } from "../../src/model/index.ts";
 import { notify, store } from "../effects.ts";
 import type { Election, Machine, SessionView } from "../state.ts";
-import type { Ballot } from "./pace.ts";
+import type { Ballot } from "./intervals.ts";
 
 export const CLUSTER_ELECTION_TIMER = "election/cluster";
 const VOTE_KEY = STORED.clusterVote;

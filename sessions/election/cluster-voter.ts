@@ -7,9 +7,9 @@ import type { Election, Live, Machine, SessionView } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { isAbandoned } from "./central-scope.ts";
 import { ballotOf, castFor, CLUSTER_ELECTION_TIMER, mayVote } from "./cluster-scope.ts";
-import { clusterPace } from "./first-clusters.ts";
-import { announcementWait, electionTimeout, goesBefore, roundBound } from "./pace.ts";
-import { hearsLeader } from "./patience.ts";
+import { clusterTiming } from "./first-clusters.ts";
+import { announcementWait, electionTimeout, goesBefore, roundBound } from "./intervals.ts";
+import { hearsLeader } from "./timeouts.ts";
 
 export function onClusterVoteRequest(m: Machine, live: Live, body: VoteRequest, signer: NodeId): Validity {
   const election = live.clusterElection;
@@ -74,5 +74,5 @@ function isSameVote(cast: Vote | null, { cluster, session, round }: VoteRequest,
 
 function isHeard(m: Machine, live: Live, election: Election): boolean {
   if (election.role.type !== "settled") return false;
-  return election.role.certificate.leader === m.self || hearsLeader(m, live, election, clusterPace(m, live));
+  return election.role.certificate.leader === m.self || hearsLeader(m, live, election, clusterTiming(m, live));
 }

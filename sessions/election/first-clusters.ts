@@ -58,7 +58,7 @@ export function learnLoggedLeaders({ ledger, sessions: [view] }: Live): void {
   }
 }
 
-export interface ClusterPace {
+export interface ClusterTiming {
   readonly heartbeatMs: number;
   readonly suspectMs: number;
   readonly deadMs: number;
@@ -69,13 +69,13 @@ export interface ClusterPace {
  * soon as everywhere. Nobody waits for a cluster without work: most clusters of a large contest have none at a time, and their hearts
  * would be most of its traffic.
  */
-export function clusterPace(m: Machine, live: Live): ClusterPace {
+export function clusterTiming(m: Machine, live: Live): ClusterTiming {
   const { timing } = m;
   if (!hasReserve(m, live)) return timing;
-  return isResting(m, live) ? restingPace(timing) : workingPace(timing);
+  return isResting(m, live) ? idleTiming(timing) : busyTiming(timing);
 }
 
-function workingPace({ heartbeatMs, suspectMs, deadMs }: Timing): ClusterPace {
+function busyTiming({ heartbeatMs, suspectMs, deadMs }: Timing): ClusterTiming {
   return {
     heartbeatMs: Math.min(SLOWER * heartbeatMs, deadMs / BEATS_UNTIL_DEAD),
     suspectMs: Math.min(SLOWER * suspectMs, deadMs * SUSPECTED_BEFORE_DEAD),
@@ -83,7 +83,7 @@ function workingPace({ heartbeatMs, suspectMs, deadMs }: Timing): ClusterPace {
   };
 }
 
-function restingPace({ deadMs }: Timing): ClusterPace {
+function idleTiming({ deadMs }: Timing): ClusterTiming {
   return { heartbeatMs: deadMs / 2, suspectMs: 2 * deadMs, deadMs: 2 * deadMs };
 }
 

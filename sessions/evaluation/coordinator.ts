@@ -19,9 +19,9 @@ import {
   type Task,
   type VerdictCertificate,
 } from "../../src/model/index.ts";
-import { doubtVerdict } from "../disputes/doubt.ts";
+import { challengeVerdict } from "../disputes/challenge.ts";
 import { electorsOf, isQuarantined } from "../../src/ledger/disputes/quarantine.ts";
-import { tellTrial } from "../disputes/trial.ts";
+import { reportTrial } from "../disputes/trial.ts";
 import { sameFinding } from "../../src/ledger/disputes/finding.ts";
 import type { Jury } from "../../src/ledger/disputes/state.ts";
 import { clearTimer, forward, buggify, notify, send, sendAll, setTimer } from "../effects.ts";
@@ -238,7 +238,7 @@ export function onAbstention(
   if (held === undefined || !held.asked.has(signer)) return ignore("unknown-task");
   if (!held.commitments.has(signer)) held.abstained.set(signer, body.reason);
   advance(m, live, held);
-  tellNoVerdictReason(m, live, held);
+  reportNoVerdictReason(m, live, held);
   if (live.leader !== null && live.leader.leader !== m.self) forward(m, live.leader.leader, message);
   return ACCEPT;
 }
@@ -314,7 +314,7 @@ function sendVerdict(m: Machine, live: Live, certificate: VerdictCertificate): v
 }
 
 /** Tells the central leader why there is no verdict: a dead letter carries the reason. Only news is sent. */
-function tellNoVerdictReason(m: Machine, live: Live, held: CoordinatedTask): void {
+function reportNoVerdictReason(m: Machine, live: Live, held: CoordinatedTask): void {
   const reason = failureReason(held);
   if (held.certificate !== null || held.task.cluster === JURY || reason === held.noVerdictReason) return;
   held.noVerdictReason = reason;
@@ -339,7 +339,7 @@ export function onTaskTimer(m: Machine, live: Live, id: string): void {
   }
   remindLate(m, live, held);
   advance(m, live, held);
-  tellNoVerdictReason(m, live, held);
+  reportNoVerdictReason(m, live, held);
   setTimer(m, TASK_TIMER_PREFIX + id, m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }
 
@@ -379,8 +379,8 @@ export function dropTask(m: Machine, live: Live, submission: LedgerSubmission): 
       if (!isTried && submission.verdict !== null && sameFinding(submission.verdict.statement, result.statement))
         continue;
       const message = resultMessage(signer, result);
-      doubtVerdict(m, live, submission, { ...result, message });
-      if (held !== undefined) tellTrial(m, live, frozenSet(held), message);
+      challengeVerdict(m, live, submission, { ...result, message });
+      if (held !== undefined) reportTrial(m, live, frozenSet(held), message);
     }
     if (live.tasks.delete(id)) clearTimer(m, TASK_TIMER_PREFIX + id);
     dropStandby(m, live, id);

@@ -5,7 +5,7 @@ import {
   ASSIGNMENTS_MAX,
   type Hash,
   JURY,
-  letterIdOf,
+  requestIdOf,
   sessionOfTerm,
   type VerdictCertificate,
 } from "../../src/model/index.ts";
@@ -13,13 +13,13 @@ import { mapOf } from "../../src/ledger/clusters/history.ts";
 import { clearTimer, send, setTimer } from "../effects.ts";
 import { enqueue, pump } from "../council/leading.ts";
 import { electorate } from "../../src/ledger/disputes/quarantine.ts";
-import { juryVerdictFault } from "../../src/ledger/disputes/fold.ts";
+import { validateJuryVerdict } from "../../src/ledger/disputes/fold.ts";
 import { hearNow } from "../disputes/hearing.ts";
 import type { LedgerChange, LedgerSubmission } from "../../src/ledger/state.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { lookAgainMs, waitsForMachines, watchMachines } from "./shortage.ts";
-import { verdictFault } from "../../src/ledger/certificates/verdict.ts";
+import { validateVerdict } from "../../src/ledger/certificates/verdict.ts";
 
 export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
 /** What an assignment adds to its submission, at most. */
@@ -68,7 +68,7 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
       leading.queued.delete(change.request);
       return;
     case "authority":
-      leading.queued.delete(letterIdOf(change.message));
+      leading.queued.delete(requestIdOf(change.message));
       return;
     case "admitted":
     case "term":
@@ -197,7 +197,7 @@ export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Val
   const members = mapOf(live.ledger.maps, session)?.map.clusters[cluster];
   if (members === undefined) return ignore("unknown-cluster");
   const electors = electorate(live.ledger, members, submission.submitter, assigned.index);
-  const fault = verdictFault(live.rules, body, members, submission.submitter, { electors });
+  const fault = validateVerdict(live.rules, body, members, submission.submitter, { electors });
   if (fault !== undefined) return reject(fault);
   leading.settling.add(id);
   enqueue(m, live, { type: "verdict", certificate: body });
@@ -208,7 +208,7 @@ function onJuryVerdict(m: Machine, live: Live, body: VerdictCertificate): Validi
   const { leading, ledger } = live;
   const id = body.statement.submission;
   if (leading === null || leading.settling.has(id)) return ignore("settling");
-  const fault = juryVerdictFault(ledger, body, live.rules.verifier);
+  const fault = validateJuryVerdict(ledger, body, live.rules.verifier);
   if (fault !== undefined) return ignore(fault);
   leading.settling.add(id);
   enqueue(m, live, { type: "verdict", certificate: body });

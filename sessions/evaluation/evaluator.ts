@@ -29,7 +29,7 @@ import {
   type Task,
   verifyMessage,
 } from "../../src/model/index.ts";
-import { doubtVerdict } from "../disputes/doubt.ts";
+import { challengeVerdict } from "../disputes/challenge.ts";
 import type { Jury } from "../../src/ledger/disputes/state.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submission.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
@@ -44,9 +44,9 @@ export const EVALUATION_TIMER_PREFIX = "evaluation/";
 const QUEUE_MAX = 1024;
 /** Own results kept for a leader that took over and asks again, and for the submitter. */
 const DONE_MAX = 512;
-const TESTS_TOLD_MAX = 2000;
+const TESTS_REPORTED_MAX = 2000;
 /** A task of the lane behind waits no longer than that for the live contest's: it would be given to another cluster, in vain. */
-const LANE_PATIENCE_MS = 10_000;
+const LANE_WAIT_MAX_MS = 10_000;
 
 /** The submission inside an assignment, or the code of what is wrong with it. */
 export function openAssignment(m: Machine, body: Assignment): Submission | string {
@@ -158,7 +158,7 @@ export function fairest(live: Live, now: Instant): readonly [string, EvaluationJ
 /** Whether it is in the lane behind the live contest's; the leader hands out few of it at a time. */
 function isBehind(live: Live, { task, progressAt }: EvaluationJob, now: Instant): boolean {
   const isBackground = task.cluster === JURY || live.ledger.administration.inWork.has(task.submission);
-  return isBackground && now - progressAt < LANE_PATIENCE_MS;
+  return isBackground && now - progressAt < LANE_WAIT_MAX_MS;
 }
 
 function startNext(m: Machine, live: Live): void {
@@ -377,13 +377,13 @@ export function onSettledAtEvaluator(
     const own = done.get(id);
     done.delete(id);
     // Outvoted: a jury is to run it again (§7).
-    if (own !== undefined && own.statement.cluster !== JURY) doubtVerdict(m, live, logged, own);
+    if (own !== undefined && own.statement.cluster !== JURY) challengeVerdict(m, live, logged, own);
     if (own !== undefined && attempt === verdict?.statement.attempt && verdict.voters[0] === m.self) {
       send(m, own.submitter, "detail", {
         submission,
         attempt,
         tests: own.tests
-          .slice(0, TESTS_TOLD_MAX)
+          .slice(0, TESTS_REPORTED_MAX)
           .map(({ id: test, verdict, cost, memoryBytes }) => ({ id: test, verdict, cost, memoryBytes })),
         compileLog: own.compileLog.toWellFormed().slice(0, 16_384),
       });

@@ -87,7 +87,7 @@ export function onShortage(
   const detail = m.details.get(submission);
   if (signer !== live.leader?.leader) return ignore("not-leading");
   if (detail === undefined || !m.outbox.has(submission)) return ignore("not-mine");
-  const before = shortageTold(m, detail.shortage);
+  const before = shortageMessage(m, detail.shortage);
   detail.shortage = { there, needed, until: m.now + SERVES * lookAgainMs(m) };
   if (before?.there !== there || before.needed !== needed) {
     notify(m, { type: "submission-waits", submission, reason: shortageText({ there, needed }) });
@@ -96,7 +96,7 @@ export function onShortage(
 }
 
 /** What was said lately. */
-export function shortageTold(
+export function shortageMessage(
   m: Machine,
   told: (Shortage & { readonly until: number }) | null | undefined,
 ): Shortage | null {

@@ -17,10 +17,10 @@ import type { Machine } from "../state.ts";
 
 export const HOSTING_TIMER = "hosting";
 /** Each host says again that it is there. */
-const TOLD_EVERY_MS = 15_000;
+const REPORT_INTERVAL_MS = 15_000;
 const STRANGER_MS = 1_000;
 /** One that has not said so for as long is gone. */
-const SILENT_MS_MAX = 4 * TOLD_EVERY_MS;
+const SILENT_MS_MAX = 4 * REPORT_INTERVAL_MS;
 /** A contest needs a few; each hears what every guest is told. */
 const HOSTS_MAX = 32;
 
@@ -29,19 +29,19 @@ export function serveGuests(m: Machine, pages: readonly string[]): void {
   const { guests } = m;
   if (pages.length === 0 && guests.pages.length === 0) return;
   guests.pages = pages;
-  tellHosting(m);
+  announceHosting(m);
 }
 
 export function onHostingTimer(m: Machine): void {
-  if (m.guests.pages.length > 0) tellHosting(m);
+  if (m.guests.pages.length > 0) announceHosting(m);
 }
 
-function tellHosting(m: Machine): void {
+function announceHosting(m: Machine): void {
   const { pages } = m.guests;
   publish(m, signed(m, "hosting", { at: m.now, pages: [...pages], admission: m.joining.admission }));
   // Others take a node for a stranger until it can show a sage's word.
   const isKnown = m.joining.admission !== null || m.live !== null || isSage(m, m.self);
-  if (pages.length > 0) setTimer(m, HOSTING_TIMER, isKnown ? TOLD_EVERY_MS : STRANGER_MS);
+  if (pages.length > 0) setTimer(m, HOSTING_TIMER, isKnown ? REPORT_INTERVAL_MS : STRANGER_MS);
 }
 
 export function onHosting(m: Machine, { at, pages, admission: word }: Hosting, signer: NodeId): Validity {
@@ -58,7 +58,7 @@ export function onHosting(m: Machine, { at, pages, admission: word }: Hosting, s
   if (known === undefined && hosts.size >= HOSTS_MAX) return ignore("too-many");
   hosts.set(signer, { pages, at, heardAt: m.now });
   // A new one hears at once where the others are.
-  if (known === undefined && m.guests.pages.length > 0) tellHosting(m);
+  if (known === undefined && m.guests.pages.length > 0) announceHosting(m);
   return ACCEPT;
 }
 

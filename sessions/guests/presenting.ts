@@ -6,7 +6,7 @@ import {
   DISPUTE_KIND,
   decodeBody,
   type Hash,
-  letterIdOf,
+  requestIdOf,
   type NodeId,
   QUESTION_KIND,
   type SignedMessage,
@@ -14,8 +14,8 @@ import {
   submissionIdOf,
   verifyMessage,
 } from "../../src/model/index.ts";
-import { questionFault } from "../../src/ledger/administration/questions.ts";
-import { doubtFault, openDoubt } from "../../src/ledger/disputes/fold.ts";
+import { validateQuestion } from "../../src/ledger/administration/questions.ts";
+import { validateChallenge, openChallenge } from "../../src/ledger/disputes/fold.ts";
 import { faulty } from "../administration/faults.ts";
 import { submitRequest } from "../administration/requests.ts";
 import type { CommandFailure, ParticipantReply } from "../commands.ts";
@@ -47,14 +47,14 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
     return tell(failed("not-registered", "this key belongs to no guest of the contest"), true);
   if (!verifyMessage(m.config.verifier, m.contest, message))
     return tell(failed("not-a-guest", "this message was not signed by the guest it names"), true);
-  if (message.kind === SUBMISSION_KIND) return tell(handIn(m, live, message), true);
+  if (message.kind === SUBMISSION_KIND) return tell(submitForGuest(m, live, message), true);
   if (message.kind !== QUESTION_KIND && message.kind !== DISPUTE_KIND)
     return tell(failed("not-a-guest", "guests hand in, ask and dispute; nothing else"), true);
   const done = doneWith(live, message);
   if (done !== undefined) return tell(done, true);
-  const id = letterIdOf(message);
+  const id = requestIdOf(message);
   const waiting = m.requests.get(id);
-  const fault = waiting === undefined ? requestFault(m, live, message) : undefined;
+  const fault = waiting === undefined ? validateRequest(m, live, message) : undefined;
   if (fault !== undefined) return tell(fault, true);
   // The same one again, from a page that was reloaded.
   if (waiting === undefined) submitRequest(m, message, request);
@@ -62,7 +62,7 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
   tell({ type: "sent", id }, false);
 }
 
-function handIn(m: Machine, live: Live, message: SignedMessage): ParticipantReply {
+function submitForGuest(m: Machine, live: Live, message: SignedMessage): ParticipantReply {
   const body = decodeBody(SUBMISSION_KIND, message.body);
   if (body === undefined) return failed("not-a-guest", "this is no submission");
   const submission = submissionIdOf(message);
@@ -92,23 +92,23 @@ function roomFailure(m: Machine, message: SignedMessage): Omit<Failed, "type"> |
 
 /** Logged already: the answer that was missed. */
 function doneWith({ ledger }: Live, message: SignedMessage): ParticipantReply | undefined {
-  const id: Hash = letterIdOf(message);
+  const id: Hash = requestIdOf(message);
   if (!ledger.administration.requests.has(id)) return undefined;
   const asked = ledger.administration.questions.get(id);
   if (asked !== undefined) return { type: "asked", id, at: asked.at };
   return { type: "sent", id };
 }
 
-function requestFault(m: Machine, live: Live, message: SignedMessage): ParticipantReply | undefined {
+function validateRequest(m: Machine, live: Live, message: SignedMessage): ParticipantReply | undefined {
   const { signer, kind } = message;
   if (isFull(m, signer)) return faulty(live.ledger, "too-many", m.now);
   if (kind === QUESTION_KIND) {
     const body = decodeBody(QUESTION_KIND, message.body);
-    const fault = body === undefined ? "unknown-question" : questionFault(live.ledger, signer, body);
+    const fault = body === undefined ? "unknown-question" : validateQuestion(live.ledger, signer, body);
     return fault === undefined ? undefined : faulty(live.ledger, fault, m.now);
   }
-  const doubt = openDoubt(message);
-  const fault = doubt === undefined ? "unknown-submission" : doubtFault(live.ledger, doubt);
+  const doubt = openChallenge(message);
+  const fault = doubt === undefined ? "unknown-submission" : validateChallenge(live.ledger, doubt);
   return fault === undefined ? undefined : disputeFailed(fault);
 }
 

@@ -61,7 +61,7 @@ function open(text: string | null): string | null {
 }
 
 /** Null before the contest begins. */
-export function lifeFor(m: Machine, guest: NodeId): AdministrationView | null {
+export function contestStateFor(m: Machine, guest: NodeId): AdministrationView | null {
   return m.live === null ? null : administrationView(seenBy(m, guest), m.live);
 }
 

@@ -35,7 +35,7 @@ import { takesPart } from "../../src/ledger/clusters/history.ts";
 import { backOff, forward, emit, notify, randomWait, send, setTimer, signed, store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Route, route, type Validity } from "../routing.ts";
-import { mayComeLate, showAdmission } from "./latecomer.ts";
+import { mayComeLate, showAdmission } from "./late-joiner.ts";
 import { newLive } from "./new-contest.ts";
 import { onReclaimed, scheduleAdmissionResend, renewRoster, showAgain } from "./reclaim.ts";
 import { notifyKeys } from "./keys.ts";

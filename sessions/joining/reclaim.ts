@@ -51,7 +51,7 @@ export function renewRoster(m: Machine, certificate: RosterCertificate): boolean
 }
 
 /** A former holder that was away when its seat was reclaimed takes itself for the holder still. */
-export function tellFormerSage(m: Machine, peer: NodeId): void {
+export function notifyFormerSage(m: Machine, peer: NodeId): void {
   const { seats } = m.joining;
   if (seats === null || seats.lastReclaimed === null || !seats.wasSage(peer)) return;
   send(m, peer, AUTHORITIES_KIND, { messages: seats.chain });

@@ -69,7 +69,7 @@ export function askSomebody(m: Machine, live: Live): void {
 const ENOUGH_NEAR = 3;
 
 /** Too few nodes in a row have agreed with this node's clock. */
-export function isTimeDoubtful({ clock }: Machine): boolean {
+export function isClockUnreliable({ clock }: Machine): boolean {
   return clock.agreed < AGREED_MIN;
 }
 

@@ -20,7 +20,7 @@ import { watchProgress } from "../council/distrust.ts";
 import { replaceDeadMembers } from "../council/leading.ts";
 import { learnCentralLeader, onCentralLeaderHeard, watchOrStand } from "../election/central-election.ts";
 import { decidesCentral, isAbandoned } from "../election/central-scope.ts";
-import { clusterPace, firstLeaders, isResting, leaderOf, standsFirst } from "../election/first-clusters.ts";
+import { clusterTiming, firstLeaders, isResting, leaderOf, standsFirst } from "../election/first-clusters.ts";
 import {
   learnClusterLeader,
   onClusterLeaderHeard,
@@ -28,11 +28,11 @@ import {
   returnToLeader,
   watchClusterLeader,
 } from "../election/cluster-election.ts";
-import { noteConnection, othersOf } from "../election/patience.ts";
+import { noteConnection, othersOf } from "../election/timeouts.ts";
 import { isDistrusted } from "../evidence/accusation.ts";
 import { isSage, sagesOf } from "../joining/joining.ts";
 import { expectHead, sourcesOf } from "../log/catch-up.ts";
-import { askSomebody, askTime, isTimeDoubtful, noteRoundTrip } from "./clock.ts";
+import { askSomebody, askTime, isClockUnreliable, noteRoundTrip } from "./clock.ts";
 import type { Leading, Live, Machine, SessionView } from "../state.ts";
 import { answerRecovery } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -57,7 +57,7 @@ export function onHeartbeatTimer(m: Machine, live: Live): void {
     replaceDeadMembers(m, live);
   }
   if (inCluster || live.leading !== null)
-    setTimer(m, HEARTBEAT_TIMER, (live.leading === null ? clusterPace(m, live) : m.timing).heartbeatMs);
+    setTimer(m, HEARTBEAT_TIMER, (live.leading === null ? clusterTiming(m, live) : m.timing).heartbeatMs);
 }
 
 /** After each block: a cluster that rested may have work, or the other way round. */
@@ -69,7 +69,8 @@ export function followWork(m: Machine, live: Live): void {
   election.rests = rests;
   if (election.role.certificate.leader !== m.self) {
     // It beat as a resting one until now.
-    if (!rests) election.heardAt = later(m.now, -Math.min(m.now - election.heardAt, clusterPace(m, live).heartbeatMs));
+    if (!rests)
+      election.heardAt = later(m.now, -Math.min(m.now - election.heardAt, clusterTiming(m, live).heartbeatMs));
     watchClusterLeader(m, live, election);
   } else if (!rests) {
     // Its members' last echoes are as old as its last heartbeat.
@@ -104,7 +105,7 @@ function watchMember(m: Machine, live: Live, view: SessionView, member: NodeId):
   const since = Math.max(m.peers.get(member)?.heardAt ?? 0, live.clusterElection?.settledAt ?? 0);
   const silentMs = m.now - since;
   const wasSuspect = live.suspects.has(member);
-  const pace = clusterPace(m, live);
+  const pace = clusterTiming(m, live);
   if (silentMs >= pace.deadMs) {
     if (live.dead.has(member)) return;
     live.suspects.add(member);
@@ -257,7 +258,7 @@ function noteDead(m: Machine, live: Live, dead: readonly NodeId[], signer: NodeI
 /** Who hears no leader, or has none, asks somebody who should know. */
 export function onDiscoveryTimer(m: Machine, live: Live): void {
   const isIdle = hasNoCluster(m, live);
-  const lostAt = live.heardLeaderAt + (isIdle ? HEARS_NO_HEART * m.timing.deadMs : clusterPace(m, live).deadMs);
+  const lostAt = live.heardLeaderAt + (isIdle ? HEARS_NO_HEART * m.timing.deadMs : clusterTiming(m, live).deadMs);
   const isLost = m.now > lostAt;
   const near = isIdle && !mayBeDrawn(m, live) ? connectedMembers(m, live) : [];
   if (isLost && (near.length === 0 || nextInteger(m.random, 4) === 0)) {
@@ -267,7 +268,7 @@ export function onDiscoveryTimer(m: Machine, live: Live): void {
     const peer = pool[nextInteger(m.random, Math.max(1, pool.length))];
     if (peer !== undefined && peer !== m.self) sayHello(m, live, peer);
   }
-  if (isTimeDoubtful(m) || nextInteger(m.random, CALM_ASKS) === 0) askSomebody(m, live);
+  if (isClockUnreliable(m) || nextInteger(m.random, CALM_ASKS) === 0) askSomebody(m, live);
   const asked = near[nextInteger(m.random, Math.max(1, near.length))] ?? live.leader?.leader;
   if (isIdle && asked !== undefined && asked !== m.self) sayHello(m, live, asked);
   const soonMs = m.timing.deadMs / 2;
@@ -299,7 +300,7 @@ function mayBeDrawn(m: Machine, { ledger }: Live): boolean {
   return (ledger.maps.members.get(m.self)?.capabilities.languages.length ?? 0) > 0;
 }
 
-export function onBearings(m: Machine, live: Live, body: BodyOf<"bearings">, signer: NodeId): Validity {
+export function onStatusReply(m: Machine, live: Live, body: BodyOf<"bearings">, signer: NodeId): Validity {
   expectHead(m, live, signer, body.head.index);
   if (body.central !== null) learnCentralLeader(m, live, body.central, signer, null);
   if (body.cluster !== null) learnClusterLeader(m, live, body.cluster, null);

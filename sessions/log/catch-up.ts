@@ -43,13 +43,13 @@ export function expectHead(m: Machine, live: Live, from: NodeId, index: number):
   const missing = index - live.chain.committed.head.index;
   if (missing <= 0 || from === m.self) return;
   const { asked, askedAt } = live.catchUp;
-  const isUnanswered = asked !== null && m.now - askedAt > PATIENCE * m.timing.catchUpMs;
+  const isUnanswered = asked !== null && m.now - askedAt > TIMEOUT_PERIODS * m.timing.catchUpMs;
   if (missing > COMING_MAX || isUnanswered) noteHead(m, live, from, index);
   else awaitBlocks(m, live, index);
 }
 
 /** The question or its answer was lost: the next node that tells of a newer block is asked, without the long pause. */
-const PATIENCE = 4;
+const TIMEOUT_PERIODS = 4;
 
 /** More blocks than these are not on their way: this node was absent. */
 const COMING_MAX = 64;

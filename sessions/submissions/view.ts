@@ -6,7 +6,7 @@ import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
 import type { LedgerSubmission } from "../../src/ledger/state.ts";
 import { isDead } from "../liveness/dead-nodes.ts";
 import type { Machine, OutboxItem, SubmissionDetail } from "../state.ts";
-import { LEADERLESS, shortageText, shortageTold } from "../evaluation/shortage.ts";
+import { LEADERLESS, shortageText, shortageMessage } from "../evaluation/shortage.ts";
 import type { SubmissionView } from "../views.ts";
 import { ownOutbox } from "./outbox.ts";
 
@@ -15,7 +15,8 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
   const item = m.outbox.get(id);
   const detail = m.details.get(id);
   if (logged !== undefined) {
-    const told = logged.verdict === null && logged.phase !== "dead-letter" ? shortageTold(m, detail?.shortage) : null;
+    const told =
+      logged.verdict === null && logged.phase !== "dead-letter" ? shortageMessage(m, detail?.shortage) : null;
     const waits = told === null ? {} : { waits: shortageText(told) };
     const view = { ...viewOfLogged(logged, item, detail), ...waits };
     return isHidden(m, logged) ? { ...view, ...HIDDEN } : view;

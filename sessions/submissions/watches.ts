@@ -35,7 +35,7 @@ export function watch(m: Machine, request: string, submission: Hash): void {
   reply(m, request, { type: "submission", submission: view }, false);
 }
 
-export function tellWatchers(m: Machine, submission: Hash): void {
+export function notifyWatchers(m: Machine, submission: Hash): void {
   const requests = m.watches.get(submission);
   const view = requests && submissionView(m, submission);
   if (requests === undefined || view === undefined) return;

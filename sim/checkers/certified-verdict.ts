@@ -20,7 +20,7 @@ import type { SeenMaps } from "./seen-maps.ts";
 const NAME = "4-certified-verdict";
 
 /** What is wrong with a verdict's certificate; undefined when it proves its statement. */
-export function certificateFault(
+export function validateCertificate(
   contest: ContestWorld,
   maps: SeenMaps,
   { certificate }: EntryOf<"verdict">,
@@ -87,7 +87,7 @@ export const certifiedVerdict: CheckerMaker = ({ contest, isHonest, maps, model 
       if (submission === undefined) throw new Violation(NAME, `block ${index} judges an unknown submission`);
       // A jury's second certificate, or one of a hearing that ended, counts for nothing and is measured by nothing.
       if (entry.certificate.statement.cluster === JURY && model.isVoid(entry)) continue;
-      const fault = certificateFault(contest, maps, entry, submission, false);
+      const fault = validateCertificate(contest, maps, entry, submission, false);
       if (fault !== undefined) throw new Violation(NAME, `block ${index}: ${fault}`);
     }
   },

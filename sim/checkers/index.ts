@@ -12,7 +12,7 @@ import { equalBoards } from "./equal-boards.ts";
 import { guestsApart } from "./guests-apart.ts";
 import { keptPromises } from "./kept-promises.ts";
 import { liveness } from "./liveness.ts";
-import { nobodyFramed } from "./nobody-framed.ts";
+import { nobodyFramed } from "./no-false-accusation.ts";
 import { oneLeader } from "./one-leader.ts";
 import { oneSpeaker } from "./one-speaker.ts";
 import { quarantine } from "./quarantine.ts";

@@ -4,18 +4,18 @@
  */
 import { type LogHead, type Vote, termOf } from "../../src/model/index.ts";
 
-type Place = Pick<LogHead, "term" | "index">;
+type LogPosition = Pick<LogHead, "term" | "index">;
 
-export function isBelow(a: Place, b: Place): boolean {
+export function isBelow(a: LogPosition, b: LogPosition): boolean {
   return a.term < b.term || (a.term === b.term && a.index < b.index);
 }
 
 export class Pledges {
-  readonly #acknowledged: Place[] = [];
+  readonly #acknowledged: LogPosition[] = [];
   readonly #sealed: { readonly term: number; readonly head: LogHead }[] = [];
 
   /** True when it contradicts what was signed before. */
-  acknowledge(block: Place): boolean {
+  acknowledge(block: LogPosition): boolean {
     this.#acknowledged.push(block);
     return this.#sealed.some((vote) => vote.term > block.term && isBelow(vote.head, block));
   }

@@ -1,4 +1,4 @@
-/** How long elections may take (`sessions/election/pace.ts`), for checkers of their end. */
+/** How long elections may take (`sessions/election/intervals.ts`), for checkers of their end. */
 import type { Timing } from "../../sessions/index.ts";
 
 /** Timers and waits widen after lost rounds, up to so much. */

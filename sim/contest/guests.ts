@@ -31,7 +31,7 @@ import {
 } from "./scenario.ts";
 
 /** What guests need of a contest. */
-interface Place {
+interface GuestLocation {
   readonly scenario: Scenario;
   readonly world: World;
   readonly contest: ContestId;
@@ -42,7 +42,7 @@ interface Place {
 
 const HOSTS_MAX = 3;
 /** How often a browser looks whether its host is there, and a node's owner whether it still serves guests. */
-const LOOK_MICROS = 500_000;
+const POLL_INTERVAL_MICROS = 500_000;
 const PAGE = "http://192.0.2.1:8080";
 
 export class GuestCrowd {
@@ -50,11 +50,11 @@ export class GuestCrowd {
   /** Signed, in the order of signing: each must be judged, once. */
   readonly signed: { readonly guest: number; readonly submission: Hash }[] = [];
   readonly registered = new Set<number>();
-  readonly #place: Place;
+  readonly #place: GuestLocation;
   readonly #signers: readonly Signer[];
   readonly #hosts: readonly number[];
 
-  constructor(place: Place) {
+  constructor(place: GuestLocation) {
     const { scenario, keys } = place;
     this.#place = place;
     this.#signers = (scenario.guests ?? []).map((_, index) => keys.signer(GUEST_KEYS_FROM + index));
@@ -95,7 +95,7 @@ export class GuestCrowd {
 }
 
 class Browser {
-  readonly #place: Place;
+  readonly #place: GuestLocation;
   readonly #guest: number;
   readonly #signer: Signer;
   readonly #hosts: readonly number[];
@@ -106,7 +106,7 @@ class Browser {
   /** The host's life in which it knows this browser. */
   #entered = "";
 
-  constructor(place: Place, guest: number, signer: Signer, hosts: readonly number[], crowd: GuestCrowd) {
+  constructor(place: GuestLocation, guest: number, signer: Signer, hosts: readonly number[], crowd: GuestCrowd) {
     this.#place = place;
     this.#guest = guest;
     this.#signer = signer;
@@ -118,7 +118,7 @@ class Browser {
   /** Again and again. */
   look(): void {
     const { world } = this.#place;
-    world.after(LOOK_MICROS, () => this.look());
+    world.after(POLL_INTERVAL_MICROS, () => this.look());
     const host = world.hosts[this.#hosts[this.#host] ?? 0];
     const state = host?.status === "up" ? this.#place.stateOf(host) : undefined;
     if (host === undefined || state === undefined) {
@@ -161,7 +161,7 @@ class Browser {
     const state = host?.status === "up" ? this.#place.stateOf(host) : undefined;
     const hasBegun = state?.live != null && state.now >= state.live.basis.startsAt;
     if (host === undefined || !hasBegun || !state.live?.ledger.maps.guests.has(this.#signer.id)) {
-      world.after(LOOK_MICROS, () => this.handIn(index, planned));
+      world.after(POLL_INTERVAL_MICROS, () => this.handIn(index, planned));
       return;
     }
     const serial = GUEST_KEYS_FROM + this.#guest * 1000 + index;

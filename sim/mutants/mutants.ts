@@ -31,7 +31,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "reserve-never-stands",
     "where none of the clusters that stand first has a leader, nobody stands",
-    "sessions/election/pace.ts",
+    "sessions/election/intervals.ts",
     "return m.timing.centralOpenMs + randomWait(",
     "return 1e12 + randomWait(",
   ),
@@ -313,7 +313,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "outvoted-unheard",
     "an outvoted evaluator is not heard",
-    "sessions/disputes/doubt.ts",
+    "sessions/disputes/challenge.ts",
     "submitRequest(m, result.message);",
     "{}",
   ),

@@ -16,7 +16,7 @@ import {
 } from "../../src/model/index.ts";
 import { CHECKERS } from "../checkers/index.ts";
 import { type Checker, type CheckerContext, Violation } from "../checkers/checker.ts";
-import { certificateFault } from "../checkers/certified-verdict.ts";
+import { validateCertificate } from "../checkers/certified-verdict.ts";
 import { SeenMaps } from "../checkers/seen-maps.ts";
 import { CommittedLog } from "../checkers/committed-log.ts";
 import { unsettled } from "../checkers/liveness.ts";
@@ -76,7 +76,8 @@ function run(scenario: Scenario, options: RunOptions): RunResult {
   const { world } = contest;
   const maps = new SeenMaps();
   const model = new LogModel(
-    (entry, submission, wasRefilled) => certificateFault(contest, maps, entry, submission, wasRefilled) === undefined,
+    (entry, submission, wasRefilled) =>
+      validateCertificate(contest, maps, entry, submission, wasRefilled) === undefined,
     (leader) => scenario.liars[contest.nodeOf.get(leader) ?? -1] === "favouring",
   );
   const context: CheckerContext = { contest, maps, model, isHonest: honesty(scenario), contradicted: new Set() };

@@ -32,7 +32,7 @@ import {
   auditedContest,
   beginLogAudit,
   type LogAudit,
-  readingFault,
+  validateReadAccess,
 } from "../../sessions/index.ts";
 import type { BundleFiles } from "../node/bundles/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
@@ -104,7 +104,7 @@ function auditOf(manifestBytes: Uint8Array, seatsBytes: Uint8Array | undefined, 
 
 /** @throws ArchiveError when the contest's state keeps this from the people at a participant's node. */
 function mayHandOn(audit: LogAudit, { reader, at = Date.now() }: ArchiveSource, sources: boolean): void {
-  const fault = reader === undefined ? undefined : readingFault(audit, reader, at);
+  const fault = reader === undefined ? undefined : validateReadAccess(audit, reader, at);
   const where = "the organizer's and the sages' nodes can (--data-dir)";
   if (fault === "frozen")
     throw refused(`the board is frozen, and this would tell the verdicts that it hides: ${where}`);

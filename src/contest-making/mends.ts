@@ -5,7 +5,7 @@ import path from "node:path";
 import { writeAtomic } from "../files/index.ts";
 import { testsOf } from "../model/problem.ts";
 import { toUtf8 } from "../model/text.ts";
-import { pathFault, type ProblemPackage, readPackage } from "../packages/index.ts";
+import { validatePath, type ProblemPackage, readPackage } from "../packages/index.ts";
 import { LICENSES } from "./advice.ts";
 import { MakingError } from "./errors.ts";
 import { editedYaml, withValue } from "./yaml-edit.ts";
@@ -113,7 +113,7 @@ async function editPackageYaml(read: ProblemPackage, edit: (text: string) => str
 
 async function addFile(read: ProblemPackage, folder: string, { file }: Remedy): Promise<void> {
   if (file === undefined) throw refused("a file is needed");
-  const fault = file.name.includes("/") ? "is no plain name" : pathFault(file.name);
+  const fault = file.name.includes("/") ? "is no plain name" : validatePath(file.name);
   if (fault !== undefined) throw refused(`"${file.name}" ${fault}`);
   if (file.bytes.length > FILE_BYTES_MAX * (folder.startsWith("submissions") ? 1 : 8))
     throw refused(`"${file.name}" is too large`);

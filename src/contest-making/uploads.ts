@@ -5,7 +5,7 @@
 import { randomUUID } from "node:crypto";
 import { mkdir, open, readdir, rm } from "node:fs/promises";
 import path from "node:path";
-import { pathFault, PathSet } from "../packages/index.ts";
+import { validatePath, PathSet } from "../packages/index.ts";
 import { writeAll } from "../files/index.ts";
 import type { UploadPiece } from "../api/operations/index.ts";
 import { MakingError } from "./errors.ts";
@@ -54,7 +54,7 @@ export class Upload {
   async #takeOne({ path: name, at, bytes }: UploadPiece): Promise<void> {
     const known = this.#sizes.get(name);
     if (known === undefined) {
-      const fault = pathFault(name) ?? this.#names.add(name);
+      const fault = validatePath(name) ?? this.#names.add(name);
       if (fault !== undefined) throw refused(`"${name.slice(0, 200)}" ${fault}`);
       if (this.#sizes.size >= this.#files) throw refused("there are more files than were announced");
     }

@@ -19,7 +19,7 @@ export { type Balloon, balloonsOf } from "./balloons.ts";
 export type { Board, BoardCell, BoardRow } from "./board.ts";
 export { cellOf, isPending } from "./cell.ts";
 export { type Ceremony, ceremonyOf, firstStage, type Happened, nextStage, type Stage } from "./ceremony.ts";
-export { openPrintLetter, PRINTED_CHARACTERS_MAX, printLetter, type PrintRequest } from "./print-requests.ts";
+export { decodePrintRequest, PRINTED_CHARACTERS_MAX, encodePrintRequest, type PrintRequest } from "./print-requests.ts";
 export { type Packed, packed, packedOne, type PackedSubmission, unpacked } from "./packed.ts";
 export type { JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
 export {
@@ -33,3 +33,4 @@ export {
   setTeams,
 } from "./standings.ts";
 export { elapsedMs, endOf, instantOf, isOver, isPaused, type Pause, type Timeline } from "./timeline.ts";
+export * from "../compat/contest.ts";

@@ -16,13 +16,13 @@ export const PRINTED_CHARACTERS_MAX = 3_800;
 /** `parseHash` would bring the whole model into the contestants' page. */
 const HASH = /^[\da-f]{64}$/;
 
-export function printLetter(request: PrintRequest): string {
+export function encodePrintRequest(request: PrintRequest): string {
   const title = request.title.replaceAll(/\s+/g, " ").trim().slice(0, TITLE_CHARACTERS_MAX).toWellFormed();
   return `${MARK}${title}\n${"text" in request ? request.text : SUBMISSION + request.submission}`;
 }
 
 /** Undefined: an ordinary question. */
-export function openPrintLetter(letter: string): PrintRequest | undefined {
+export function decodePrintRequest(letter: string): PrintRequest | undefined {
   if (!letter.startsWith(MARK)) return undefined;
   const end = letter.indexOf("\n");
   const title = letter.slice(MARK.length, end < 0 ? undefined : end);

@@ -35,7 +35,7 @@ import type { Ledger } from "./state.ts";
 const RECEIPT_LAG_MS_MAX = 60_000;
 
 /** Where the log does not hold. `code` is stable. */
-export interface LogFault {
+export interface LogError {
   readonly code: string;
   /** Index of the block; −1: before the first one. */
   readonly block: number;
@@ -76,7 +76,7 @@ export function beginLogAudit(
 }
 
 /** The next committed blocks, no gap and nothing twice; the first thing that does not hold. */
-export function auditCommitted(audit: LogAudit, body: Committed): LogFault | undefined {
+export function auditCommitted(audit: LogAudit, body: Committed): LogError | undefined {
   const { chain, rules } = audit;
   const blocks = parseBlocks(body.blocks);
   const [first] = blocks ?? [];
@@ -117,7 +117,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   "tail-too-long": "too many blocks were committed at once",
 };
 
-function auditBlock(audit: LogAudit, { block }: LinkedBlock): LogFault | undefined {
+function auditBlock(audit: LogAudit, { block }: LinkedBlock): LogError | undefined {
   const { ledger } = audit;
   const { index } = block;
   if (block.term > ledger.term) {
@@ -181,10 +181,10 @@ export interface AuditedContest {
 }
 
 /** Why a node may not hand on what its log and store hold; the organizers may always. */
-export type ReadingFault = "running" | "frozen";
+export type ReadAccessError = "running" | "frozen";
 
 /** `running`: others' sources are secret until the contest is over · `frozen`: so are the verdicts that the board hides. */
-export function readingFault({ ledger }: LogAudit, node: NodeId, at: number): ReadingFault | undefined {
+export function validateReadAccess({ ledger }: LogAudit, node: NodeId, at: number): ReadAccessError | undefined {
   if (mayOrder(ledger, node)) return undefined;
   if (hiddenFrom(ledger, at) !== null) return "frozen";
   return isOver(ledger.administration.timeline, at) ? undefined : "running";

@@ -1,12 +1,12 @@
 /** One node's copy of the log's end: what is committed, and the uncommitted tail that a council member holds. */
 import type { Committed } from "../model/index.ts";
 import {
-  type CommitFault,
-  commitFault,
+  type CommitError,
+  validateCommit,
   committedView,
   compareHeads,
   type LinkedBlock,
-  type LinkFault,
+  type LinkError,
   linkBlock,
   type LogRules,
   type LogView,
@@ -29,7 +29,7 @@ export function endOf(chain: Chain): LogView {
   return chain.tail.at(-1)?.view ?? chain.committed;
 }
 
-export type ChainFault = LinkFault | CommitFault | "gap" | "stale" | "tail-too-long";
+export type ChainError = LinkError | CommitError | "gap" | "stale" | "tail-too-long";
 
 /**
  * The tail with `blocks` put where they belong: what it has already is kept, what differs is replaced. `gap` when
@@ -39,7 +39,7 @@ export function linkTail(
   rules: LogRules,
   chain: Chain,
   blocks: readonly ParsedBlock[],
-): readonly LinkedBlock[] | ChainFault {
+): readonly LinkedBlock[] | ChainError {
   const fresh = blocks.filter((each) => each.block.index > chain.committed.head.index);
   const [first] = fresh;
   if (first === undefined) return "stale";
@@ -78,10 +78,10 @@ export function commit(
   chain: Chain,
   tail: readonly LinkedBlock[],
   acks: Committed["acks"],
-): readonly LinkedBlock[] | ChainFault {
+): readonly LinkedBlock[] | ChainError {
   const end = tail.at(-1);
   if (end === undefined) return "stale";
-  const fault = commitFault(rules, end, acks);
+  const fault = validateCommit(rules, end, acks);
   if (fault !== undefined) return fault;
   moveCommitted(chain, tail);
   return tail;

@@ -17,9 +17,9 @@ import {
 } from "../model/index.ts";
 import { applyDispute, applyJuryVerdict, drawJuries } from "./disputes/fold.ts";
 import { applyTrial, suspendVotes, electorate } from "./disputes/quarantine.ts";
-import { clusterCertificateFault } from "./certificates/leader.ts";
+import { validateClusterCertificate } from "./certificates/leader.ts";
 import { evidenceHolds } from "./certificates/evidence.ts";
-import { verdictFault } from "./certificates/verdict.ts";
+import { validateVerdict } from "./certificates/verdict.ts";
 import {
   learnCost,
   markFit,
@@ -147,14 +147,14 @@ function languagesOfClusters(ledger: Ledger, session: number): readonly Readonly
 }
 
 function applyClusterLeader(ledger: Ledger, certificate: LeaderCertificate, verifier: Verifier): LedgerChange {
-  const fault = clusterLeaderFault(ledger, certificate, verifier);
+  const fault = validateClusterLeader(ledger, certificate, verifier);
   if (fault !== undefined) return voided("cluster-leader", fault);
   ledger.leaders.set(certificate.cluster as number, certificate);
   markLed(ledger.scheduler, certificate.cluster as number);
   return { type: "cluster-leader", certificate };
 }
 
-function clusterLeaderFault(ledger: Ledger, certificate: LeaderCertificate, verifier: Verifier): string | undefined {
+function validateClusterLeader(ledger: Ledger, certificate: LeaderCertificate, verifier: Verifier): string | undefined {
   if (certificate.cluster === null) return "not-a-cluster";
   if (certificate.session !== sessionOfTerm(ledger.term)) return "wrong-session";
   if (ledger.excluded.has(certificate.leader)) return "excluded";
@@ -162,7 +162,7 @@ function clusterLeaderFault(ledger: Ledger, certificate: LeaderCertificate, veri
   if (known !== undefined && known.round >= certificate.round) return "not-newer";
   const members = mapOf(ledger.maps, certificate.session)?.map.clusters[certificate.cluster];
   if (members === undefined) return "unknown-cluster";
-  return clusterCertificateFault({ verifier, contest: ledger.basis.contest }, certificate, members);
+  return validateClusterCertificate({ verifier, contest: ledger.basis.contest }, certificate, members);
 }
 
 function applyMap(ledger: Ledger, entry: EntryOf<"map">, block: Block): LedgerChange {
@@ -283,7 +283,7 @@ function applyVerdict(ledger: Ledger, entry: EntryOf<"verdict">, block: Block, v
   if (cluster === undefined) return voided("verdict", "unknown-cluster");
   const check = { verifier, contest: ledger.basis.contest };
   const electors = electorate(ledger, cluster, submission.submitter, assignment.index);
-  const fault = verdictFault(check, entry.certificate, cluster, submission.submitter, { electors });
+  const fault = validateVerdict(check, entry.certificate, cluster, submission.submitter, { electors });
   if (fault !== undefined) return voided("verdict", fault);
   const alone = ledger.scheduler.clusters[statement.cluster]?.tasks === 1;
   if (alone && statement.session === ledger.scheduler.session) {

@@ -31,7 +31,7 @@ import {
   type Verifier,
   verifyMessage,
 } from "../model/index.ts";
-import { type CertificateCheck, centralCertificateFault } from "./certificates/leader.ts";
+import { type CertificateCheck, validateCentralCertificate } from "./certificates/leader.ts";
 import { majorityOfEach } from "./certificates/quorum.ts";
 
 /** A log's end, as far as it decides what may follow. */
@@ -61,7 +61,7 @@ export interface LogRules extends CertificateCheck {
   readonly isRecovery: (recovery: Recovery) => boolean;
 }
 
-export type LinkFault =
+export type LinkError =
   | "not-next"
   | "wrong-previous"
   | "old-term"
@@ -116,7 +116,7 @@ function isSameEnd(a: LogView, b: LogView): boolean {
   return a === b || (a.head.hash === b.head.hash && a.base === b.base && a.recovered === b.recovered);
 }
 
-export function linkBlock(rules: LogRules, view: LogView, parsed: ParsedBlock): LinkedBlock | LinkFault {
+export function linkBlock(rules: LogRules, view: LogView, parsed: ParsedBlock): LinkedBlock | LinkError {
   const known = links.get(parsed.message);
   if (known !== undefined && known.verifier === rules.verifier && isSameEnd(known.from, view)) return known.next;
   const next = checkedLink(rules, view, parsed);
@@ -126,14 +126,16 @@ export function linkBlock(rules: LogRules, view: LogView, parsed: ParsedBlock): 
   return next;
 }
 
-function checkedLink(rules: LogRules, view: LogView, parsed: ParsedBlock): LinkedBlock | LinkFault {
+function checkedLink(rules: LogRules, view: LogView, parsed: ParsedBlock): LinkedBlock | LinkError {
   const { block: next, message } = parsed;
   if (next.index !== view.head.index + 1) return "not-next";
   if (next.previous !== view.head.hash) return "wrong-previous";
   if (next.term < view.term) return "old-term";
   if (next.at < view.at) return "clock-back";
   const isNewTerm = next.term > view.term;
-  const fault = isNewTerm ? newTermFault(rules, view, next, message.signer) : sameTermFault(view, next, message.signer);
+  const fault = isNewTerm
+    ? validateNewTerm(rules, view, next, message.signer)
+    : validateSameTerm(view, next, message.signer);
   if (fault !== undefined) return fault;
   if (!councilsSetBy(next).every(rules.isCouncil)) return "bad-council";
   if (!verifyMessage(rules.verifier, rules.contest, message)) return "forged-block";
@@ -189,10 +191,10 @@ export function ackOf(next: LinkedBlock): Ack {
   return { index: next.block.index, term: next.block.term, hash: next.hash };
 }
 
-export type CommitFault = "duplicate-member" | "no-majority" | "forged-ack";
+export type CommitError = "duplicate-member" | "no-majority" | "forged-ack";
 
 /** Undefined when the acknowledgements commit the block; members of no council in force do not count, nor harm. */
-export function commitFault(rules: LogRules, end: LinkedBlock, acks: Committed["acks"]): CommitFault | undefined {
+export function validateCommit(rules: LogRules, end: LinkedBlock, acks: Committed["acks"]): CommitError | undefined {
   const known = commitments.get(acks);
   if (known?.end === end && known.verifier === rules.verifier) return undefined;
   const fault = checkedCommitment(rules, end, acks);
@@ -203,7 +205,7 @@ export function commitFault(rules: LogRules, end: LinkedBlock, acks: Committed["
 /** Acknowledgements that were found to commit a block. */
 const commitments = memo<Committed["acks"], { readonly end: LinkedBlock; readonly verifier: Verifier }>();
 
-function checkedCommitment(rules: LogRules, end: LinkedBlock, acks: Committed["acks"]): CommitFault | undefined {
+function checkedCommitment(rules: LogRules, end: LinkedBlock, acks: Committed["acks"]): CommitError | undefined {
   const members = new Set(acks.map((one) => one.member));
   if (members.size !== acks.length) return "duplicate-member";
   if (!majorityOfEach(end.view.councils, members)) return "no-majority";
@@ -223,13 +225,13 @@ function ackDigestOf(contest: ContestId, end: LinkedBlock): Uint8Array {
   return digest;
 }
 
-function sameTermFault(view: LogView, next: Block, signer: NodeId): LinkFault | undefined {
+function validateSameTerm(view: LogView, next: Block, signer: NodeId): LinkError | undefined {
   if (signer !== view.leader) return "not-the-leader";
   if (next.entries.some((entry) => entry.type === "recovery")) return "unexpected-recovery";
   return next.entries.some((entry) => entry.type === "term") ? "unexpected-term-entry" : undefined;
 }
 
-function newTermFault(rules: LogRules, view: LogView, next: Block, signer: NodeId): LinkFault | undefined {
+function validateNewTerm(rules: LogRules, view: LogView, next: Block, signer: NodeId): LinkError | undefined {
   const [first, ...rest] = next.entries;
   if (first?.type !== "term") return "term-without-certificate";
   if (rest.some((entry) => entry.type === "term")) return "unexpected-term-entry";
@@ -247,7 +249,7 @@ function newTermFault(rules: LogRules, view: LogView, next: Block, signer: NodeI
   if (certificate.votes.some((cast) => cast.head !== null && compareHeads(cast.head, view.head) > 0)) {
     return "ignores-sealed-head";
   }
-  return centralCertificateFault(rules, certificate, councilsBefore(view, next)) === undefined
+  return validateCentralCertificate(rules, certificate, councilsBefore(view, next)) === undefined
     ? undefined
     : "bad-certificate";
 }

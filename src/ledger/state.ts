@@ -27,7 +27,7 @@ import { expectedCost, newScheduler, type Scheduler } from "./scheduling/schedul
 import { type MapHistory, newMapHistory } from "./clusters/history.ts";
 import {
   type LoggedOrder,
-  type OrderFault,
+  type OrderError,
   type ContestAdministration,
   type LoggedQuestion,
   newAdministration,
@@ -112,7 +112,7 @@ export type LedgerChange =
       readonly verdict: LedgerVerdict | null;
     }
   /** `fault`: it is void. */
-  | { readonly type: "ordered"; readonly order: LoggedOrder; readonly fault: OrderFault | null }
+  | { readonly type: "ordered"; readonly order: LoggedOrder; readonly fault: OrderError | null }
   | { readonly type: "asked"; readonly question: LoggedQuestion }
   /** An open question can be read by the present holders of seats. */
   | { readonly type: "resealed"; readonly request: Hash }

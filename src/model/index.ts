@@ -41,9 +41,6 @@ export type {
 export { type RecordRange, recordsBelow, restoredFrom, type Restoring } from "./restoring.ts";
 export { withValidityEffect } from "./machine.ts";
 export { type Memo, memo, PrivateFieldHost } from "./memo.ts";
-/** Names of version 0.1, for programs that were written for it. */
-export { PrivateFieldHost as Given } from "./memo.ts";
-export { LEADER_HINT_BYTES_MAX as BEARINGS_BYTES_MAX, leaderHint as bearings } from "./messages/liveness.ts";
 export {
   authorities,
   AUTHORITIES_BYTES_MAX,
@@ -55,7 +52,7 @@ export {
   AUTHORITY_KIND,
   isReclaim,
   RECLAIMS_MAX,
-  REIGN_SERIALS,
+  EPOCH_SERIALS,
   Seats,
   TRANSFERS_MAX,
 } from "./messages/authority.ts";
@@ -142,13 +139,13 @@ export {
   PAGES_MAX,
 } from "./messages/guests.ts";
 export {
-  letterBox,
-  openParcel,
+  sealedBox,
+  openPayload,
   type SealingBox,
-  sealParcel,
+  sealPayload,
   type SecretBytes,
   type SharedPoint,
-} from "./letter-box.ts";
+} from "./sealed-box.ts";
 export {
   leaderHint,
   LEADER_HINT_BYTES_MAX,
@@ -188,7 +185,7 @@ export {
   type Manifest,
   MANIFEST_BYTES_MAX,
   MANIFEST_KIND,
-  manifestFault,
+  validateManifest,
   PROTOCOL,
   protocolOf,
   openManifest,
@@ -203,7 +200,7 @@ export {
   type Action,
   type Letter,
   LETTER_CHARACTERS_MAX,
-  letterIdOf,
+  requestIdOf,
   order,
   type Order,
   ORDER_BYTES_MAX,
@@ -308,3 +305,4 @@ export {
   priorityOf,
 } from "./messages/table.ts";
 export { STORED } from "./stored.ts";
+export * from "../compat/model.ts";

@@ -44,7 +44,7 @@ export function readProgram(files: readonly [GivenFile, ...GivenFile[]], named: 
     };
   }
   for (const { filename, source } of files) {
-    const fault = sourceFault(source);
+    const fault = validateSource(source);
     if (fault !== undefined) return { type: "refused", fault: "file", reason: `"${filename}" ${fault}` };
   }
   const converted = companions.map(({ filename, source }) => ({ filename, source: toUtf8(source) }));
@@ -56,7 +56,7 @@ export function readProgram(files: readonly [GivenFile, ...GivenFile[]], named: 
 }
 
 /** Why no compiler takes this, as the end of a sentence that begins with the file's name. */
-function sourceFault(source: Uint8Array): string | undefined {
+function validateSource(source: Uint8Array): string | undefined {
   if (source.every((byte) => byte <= 0x20)) return "is empty; was it saved?";
   const decoded = decodeText(source);
   // A lone NUL among text is the compiler's business: C++ passes over it.

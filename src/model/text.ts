@@ -37,7 +37,7 @@ export function decodeText(bytes: Uint8Array, options: { readonly cut?: boolean 
   const reason = isMostlyUtf8(body)
     ? "is in UTF-8, but for a character here that another encoding left; type it anew"
     : `is not in UTF-8 but, as it seems, in ${likelyCodePage(body)}; save it as UTF-8`;
-  return { type: "refused", reason, line: lineAt(body, firstFault(body)) };
+  return { type: "refused", reason, line: lineAt(body, firstInvalidByte(body)) };
 }
 
 /** Text in UTF-8 that holds a NUL or another control character here and there, as some exports leave them. */
@@ -116,7 +116,7 @@ function unmarkedEncoding(bytes: Uint8Array): Encoding | undefined {
 }
 
 /** Where the first byte stands that is no UTF-8: behind the longest beginning that may still become text. */
-function firstFault(bytes: Uint8Array): number {
+function firstInvalidByte(bytes: Uint8Array): number {
   let [good, bad] = [0, bytes.length];
   while (good + 1 < bad) {
     const middle = (good + bad) >> 1;

@@ -35,5 +35,6 @@ export type {
   TimeMultipliers,
 } from "./model.ts";
 export { readPackage } from "./package.ts";
-export { pathFault, PathSet } from "./paths.ts";
+export { validatePath, PathSet } from "./paths.ts";
 export { brokenTestRule, globMatches } from "./submissions-yaml.ts";
+export * from "../compat/packages.ts";

@@ -19,7 +19,7 @@ const UNPORTABLE = /[<>:"|?*\\]/;
  * Why `path` (relative, `/`-separated, a file's) is refused, as the end of a sentence that begins with the name; undefined if it may be
  * used.
  */
-export function pathFault(path: string): string | undefined {
+export function validatePath(path: string): string | undefined {
   if (path === "") return "is an empty name";
   if (!path.isWellFormed() || INVISIBLE.test(path)) return "holds control or invisible characters";
   if (path.startsWith("/") || path.startsWith("\\") || /^[A-Za-z]:/.test(path)) return "is an absolute path";

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fc } from "../support/properties.ts";
-import { centralCertificateFault, clusterCertificateFault } from "../../src/ledger/certificates/leader.ts";
+import { validateCentralCertificate, validateClusterCertificate } from "../../src/ledger/certificates/leader.ts";
 import { sameFinding } from "../../src/ledger/disputes/finding.ts";
-import { verdictFault } from "../../src/ledger/certificates/verdict.ts";
+import { validateVerdict } from "../../src/ledger/certificates/verdict.ts";
 import {
   type ContestId,
   codec,
@@ -66,21 +66,21 @@ const clusterCases: readonly (readonly [string, LeaderCertificate, string | unde
 
 for (const [situation, certificate, fault] of clusterCases) {
   test(`election: a certificate with ${situation}: ${fault ?? "holds"}`, () => {
-    assert.equal(clusterCertificateFault(check, certificate, ids), fault);
+    assert.equal(validateClusterCertificate(check, certificate, ids), fault);
   });
 }
 
 test("election: a leader who is no member of the cluster: foreign-voter", () => {
-  assert.equal(clusterCertificateFault(check, certificateBy(first(3)), ids.slice(1)), "foreign-voter");
+  assert.equal(validateClusterCertificate(check, certificateBy(first(3)), ids.slice(1)), "foreign-voter");
 });
 
 test("election: a central certificate: needs a majority of every council in force", () => {
   const certificate = certificateBy(first(3), { cluster: null });
   const other = [7, 8, 9].map((each) => signerOf(each).id);
-  assert.equal(centralCertificateFault(check, certificate, [ids]), undefined);
-  assert.equal(centralCertificateFault(check, certificate, [ids, ids.slice(1, 4)]), undefined);
-  assert.equal(centralCertificateFault(check, certificate, [ids, other]), "no-majority");
-  assert.equal(centralCertificateFault(check, certificate, [ids.slice(3)]), "no-majority");
+  assert.equal(validateCentralCertificate(check, certificate, [ids]), undefined);
+  assert.equal(validateCentralCertificate(check, certificate, [ids, ids.slice(1, 4)]), undefined);
+  assert.equal(validateCentralCertificate(check, certificate, [ids, other]), "no-majority");
+  assert.equal(validateCentralCertificate(check, certificate, [ids.slice(3)]), "no-majority");
 });
 
 test("election: any changed byte of a signature: forged-vote", () => {
@@ -93,7 +93,7 @@ test("election: any changed byte of a signature: forged-vote", () => {
         signature[at] = (signature[at] ?? 0) ^ by;
         return { ...cast, signature };
       });
-      assert.equal(clusterCertificateFault(check, { ...certificate, votes }, ids), "forged-vote");
+      assert.equal(validateClusterCertificate(check, { ...certificate, votes }, ids), "forged-vote");
     }),
     { numRuns: 20 },
   );
@@ -135,7 +135,7 @@ const verdictCases: readonly (readonly [string, VerdictCertificate, typeof stran
 
 for (const [situation, certificate, submitter, fault] of verdictCases) {
   test(`verdict: a certificate of ${situation}: ${fault ?? "holds"}`, () => {
-    assert.equal(verdictFault(check, certificate, ids, submitter), fault);
+    assert.equal(validateVerdict(check, certificate, ids, submitter), fault);
   });
 }
 
@@ -147,15 +147,15 @@ test("verdict: a certificate looked at twice: its signatures are checked once, a
     return nobleVerifier.verify(...of);
   };
   const certificate = verdictBy(first(3));
-  assert.equal(verdictFault(counting, certificate, ids, stranger), undefined);
-  assert.equal(verdictFault(counting, certificate, ids, stranger), undefined);
+  assert.equal(validateVerdict(counting, certificate, ids, stranger), undefined);
+  assert.equal(validateVerdict(counting, certificate, ids, stranger), undefined);
   assert.equal(checked, 3);
   // Who may vote is looked at each time.
-  assert.equal(verdictFault(counting, certificate, ids.slice(1), stranger), "foreign-evaluator");
+  assert.equal(validateVerdict(counting, certificate, ids.slice(1), stranger), "foreign-evaluator");
   const elsewhere = { ...counting, contest: hashOf(new Uint8Array([7])) as ContestId };
-  assert.equal(verdictFault(elsewhere, certificate, ids, stranger), "forged-result");
+  assert.equal(validateVerdict(elsewhere, certificate, ids, stranger), "forged-result");
   const doubting = { contest, verifier: { verify: () => false } };
-  assert.equal(verdictFault(doubting, certificate, ids, stranger), "forged-result");
+  assert.equal(validateVerdict(doubting, certificate, ids, stranger), "forged-result");
 });
 
 test("finding: whatever an evaluator found counts, the task that it was given does not", () => {

@@ -14,7 +14,7 @@ import {
   nameKey,
   nobleSigner,
   nobleVerifier,
-  REIGN_SERIALS,
+  EPOCH_SERIALS,
   Seats,
   type SignedMessage,
   signMessage,
@@ -92,7 +92,7 @@ test("seats: the chain in any number of pieces: everybody comes to the same hold
 
 /** Signed by the seat itself. */
 function reclaimed(seat: typeof a, reign: number, named: Hash | null = null): SignedMessage {
-  const value = { seat: seat.id, serial: reign * REIGN_SERIALS, to: seat.id, addresses: [], at: 0, roster: named };
+  const value = { seat: seat.id, serial: reign * EPOCH_SERIALS, to: seat.id, addresses: [], at: 0, roster: named };
   return signMessage(seat, contest, AUTHORITY_KIND, codec.encode(authority, value));
 }
 
@@ -103,9 +103,9 @@ test("seats: reclaimed by its own key: the holder loses it, whatever it signed m
   assert.equal(apply(seats, forged), false);
   assert.ok(apply(seats, reclaimed(a, 1)));
   assert.deepEqual([seats.heldBy(d.id), seats.heldBy(a.id)], [[], [a.id]]);
-  for (const late of [passed(d, a, 2, e), passed(d, a, REIGN_SERIALS + 1, e), reclaimed(a, 1)])
+  for (const late of [passed(d, a, 2, e), passed(d, a, EPOCH_SERIALS + 1, e), reclaimed(a, 1)])
     assert.equal(apply(seats, late), false);
-  assert.ok(apply(seats, passed(a, a, REIGN_SERIALS + 1, e)), "it may be handed on again");
+  assert.ok(apply(seats, passed(a, a, EPOCH_SERIALS + 1, e)), "it may be handed on again");
   assert.ok(apply(seats, reclaimed(a, 3)), "one reclaim was not heard of");
 });
 
@@ -121,7 +121,7 @@ test("seats: a holder fills the chain with transfers: its seat can be taken back
 
 test("seats: whatever part of the transfers and reclaims is heard, in whatever order: with the last reclaim all agree", () => {
   const chain = [passed(a, a, 1, d), passed(d, a, 2, e), passed(e, a, 3, d), reclaimed(a, 1)];
-  const after = [passed(a, a, REIGN_SERIALS + 1, b), reclaimed(a, 2)];
+  const after = [passed(a, a, EPOCH_SERIALS + 1, b), reclaimed(a, 2)];
   fc.assert(
     fc.property(fc.array(fc.constantFrom(...chain, ...after), { maxLength: 12 }), (heard) => {
       const seats = new Seats(manifest);
@@ -142,7 +142,7 @@ test("seats: votes for a roster: earlier holders' count until a reclaim, then on
   assert.ok(apply(seats, reclaimed(a, 1, mine)));
   assert.deepEqual([seats.maySign(mine, [d.id]), seats.maySign(theirs, [d.id])], [true, false]);
   assert.ok(seats.maySign(theirs, [a.id]));
-  assert.ok(apply(seats, passed(a, a, REIGN_SERIALS + 1, e)));
+  assert.ok(apply(seats, passed(a, a, EPOCH_SERIALS + 1, e)));
   assert.ok(seats.maySign(theirs, [e.id]));
 });
 

@@ -2,9 +2,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mapOf } from "../../src/ledger/clusters/history.ts";
-import { doubtFault, type Doubting } from "../../src/ledger/disputes/fold.ts";
+import { validateChallenge, type SignedChallenge } from "../../src/ledger/disputes/fold.ts";
 import { drawJury, juryQuorum } from "../../src/ledger/disputes/jury.ts";
-import { addFault, suspendVotes, clearFault, electorate, isQuarantined } from "../../src/ledger/disputes/quarantine.ts";
+import {
+  addFault,
+  suspendVotes,
+  validateClear,
+  electorate,
+  isQuarantined,
+} from "../../src/ledger/disputes/quarantine.ts";
 import { type Ledger, type LedgerSubmission, newLedger } from "../../src/ledger/state.ts";
 import { type Hash, hashOf, type Instant, type NodeId, type Statement } from "../../src/model/index.ts";
 import { contestOf, STARTS_AT } from "./support/contest.ts";
@@ -104,7 +110,7 @@ test("disputes: what is void: no jury, an earlier verdict, too many lost, a resu
   const ledger = ledgerOf(9);
   const submission = settled(ledger);
   const [judged = [], others = []] = mapOf(ledger.maps, 0)?.map.clusters ?? [];
-  const doubt: Doubting = {
+  const doubt: SignedChallenge = {
     id: hash("doubt"),
     signer: others[1] as NodeId,
     submission: submission.id,
@@ -112,23 +118,26 @@ test("disputes: what is void: no jury, an earlier verdict, too many lost, a resu
     reason: "",
     result: null,
   };
-  assert.equal(doubtFault(ledger, doubt), undefined);
-  assert.equal(doubtFault(ledger, { ...doubt, attempt: 2 }), "other-attempt");
-  assert.equal(doubtFault(ledger, { ...doubt, submission: hash("another") }), "unknown-submission");
-  assert.equal(doubtFault(ledger, { ...doubt, signer: hash("stranger") as string as NodeId }), "not-in-roster");
+  assert.equal(validateChallenge(ledger, doubt), undefined);
+  assert.equal(validateChallenge(ledger, { ...doubt, attempt: 2 }), "other-attempt");
+  assert.equal(validateChallenge(ledger, { ...doubt, submission: hash("another") }), "unknown-submission");
+  assert.equal(validateChallenge(ledger, { ...doubt, signer: hash("stranger") as string as NodeId }), "not-in-roster");
   const same = submission.verdict?.statement as Statement;
   const outvoted = judged[2] as NodeId;
-  assert.equal(doubtFault(ledger, { ...doubt, signer: outvoted, result: same }), "no-dissent");
+  assert.equal(validateChallenge(ledger, { ...doubt, signer: outvoted, result: same }), "no-dissent");
   const other = { ...same, digest: hash("other") };
-  assert.equal(doubtFault(ledger, { ...doubt, signer: outvoted, result: other }), undefined);
-  assert.equal(doubtFault(ledger, { ...doubt, result: other }), "no-dissent", "it was not asked");
-  assert.equal(doubtFault(ledger, { ...doubt, signer: outvoted, result: { ...other, cluster: 1 } }), "no-dissent");
+  assert.equal(validateChallenge(ledger, { ...doubt, signer: outvoted, result: other }), undefined);
+  assert.equal(validateChallenge(ledger, { ...doubt, result: other }), "no-dissent", "it was not asked");
+  assert.equal(
+    validateChallenge(ledger, { ...doubt, signer: outvoted, result: { ...other, cluster: 1 } }),
+    "no-dissent",
+  );
   ledger.disputes.lost.set(doubt.signer, 3);
-  assert.equal(doubtFault(ledger, doubt), "spent");
+  assert.equal(validateChallenge(ledger, doubt), "spent");
   ledger.disputes.lost.clear();
   for (const node of others) suspendVotes(ledger, node, 0);
   for (const node of mapOf(ledger.maps, 0)?.map.clusters[2] ?? []) suspendVotes(ledger, node, 0);
-  assert.equal(doubtFault(ledger, doubt), "no-jury");
+  assert.equal(validateChallenge(ledger, doubt), "no-jury");
 });
 
 test("quarantine: two faults bar from later tasks on; a jury that agrees takes one back; a cluster is not left without a majority", () => {
@@ -148,7 +157,7 @@ test("quarantine: two faults bar from later tasks on; a jury that agrees takes o
   assert.deepEqual(electorate(ledger, members, e, 8), [b, c, d]);
   suspendVotes(ledger, b, 7);
   assert.deepEqual(electorate(ledger, members, e, 8), [a, b, c, d], "two of five are no majority");
-  assert.deepEqual(clearFault(ledger, a, hash("two"), 9), [{ type: "released", node: a, index: 9 }]);
+  assert.deepEqual(validateClear(ledger, a, hash("two"), 9), [{ type: "released", node: a, index: 9 }]);
   assert.ok(!isQuarantined(ledger, a));
   assert.deepEqual(electorate(ledger, members, e, 10), [a, c, d]);
 });

@@ -23,7 +23,7 @@ import {
   type Hash,
   hashOf,
   type LeaderCertificate,
-  letterIdOf,
+  requestIdOf,
   type LogEntry,
   type Manifest,
   type NodeId,
@@ -241,7 +241,7 @@ export class ContestMaker {
     const message = this.#sign(signer as Signer, QUESTION_KIND, question, body);
     this.#at += 10;
     this.#commit([{ type: "question", message }]);
-    return letterIdOf(message);
+    return requestIdOf(message);
   }
 
   #submission(index: number): SignedMessage {

@@ -1,7 +1,7 @@
 /** What the organizer's page calls odd, and the pictures of problems over time. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { balloonsOf, openPrintLetter, PRINTED_CHARACTERS_MAX, printLetter } from "../../src/contest/index.ts";
+import { balloonsOf, decodePrintRequest, PRINTED_CHARACTERS_MAX, encodePrintRequest } from "../../src/contest/index.ts";
 import { type Instant, LETTER_CHARACTERS_MAX } from "../../src/model/index.ts";
 import type { MachineView } from "../../src/api/operations/index.ts";
 import { bucketsOf } from "../../web/organizer/evening/buckets.ts";
@@ -116,11 +116,11 @@ test("balloons: one for each team and problem, in the order of receipts, for ran
 
 test("printing: a wish reads as words, comes back as it was, and fits into a letter", () => {
   const text = "x".repeat(PRINTED_CHARACTERS_MAX);
-  const letter = printLetter({ title: "notes\n[print] y".repeat(20), text });
+  const letter = encodePrintRequest({ title: "notes\n[print] y".repeat(20), text });
   assert.ok(letter.length <= LETTER_CHARACTERS_MAX);
-  assert.equal((openPrintLetter(letter) as { readonly text: string }).text, text);
+  assert.equal((decodePrintRequest(letter) as { readonly text: string }).text, text);
   const wish = { title: "A, 0:42:10", submission: hashOf(7) };
-  assert.equal(printLetter(wish), `[print] A, 0:42:10\nsubmission ${hashOf(7)}`);
-  assert.deepEqual(openPrintLetter(printLetter(wish)), wish);
-  assert.equal(openPrintLetter("May I print something?"), undefined);
+  assert.equal(encodePrintRequest(wish), `[print] A, 0:42:10\nsubmission ${hashOf(7)}`);
+  assert.deepEqual(decodePrintRequest(encodePrintRequest(wish)), wish);
+  assert.equal(decodePrintRequest("May I print something?"), undefined);
 });

@@ -13,7 +13,7 @@ const FILE_BYTES_MAX = 16 * 1024;
 /** Who was registered for which contest here. Before the start another host does not know it: a sage says it once more. */
 export const registered = stored<string>("guest-registered", "", (value) => typeof value === "string");
 
-/** @throws NodeFault when it holds no key */
+/** @throws NodeError when it holds no key */
 export async function takeKeyFile(of: Guest, file: File): Promise<void> {
   await of.importKey((await file.slice(0, FILE_BYTES_MAX).text()).trim());
   // Everything that was read belongs to the other one.

@@ -58,7 +58,7 @@ export class LogChecker {
     this.#read = read;
   }
 
-  /** Reads the log as far as it goes and says what it makes of an own submission's verdict; undefined: the log has none yet. @throws NodeFault */
+  /** Reads the log as far as it goes and says what it makes of an own submission's verdict; undefined: the log has none yet. @throws NodeError */
   async check(submission: Hash): Promise<Checked | undefined> {
     const found = this.#checked(submission);
     if (found !== undefined) return found;

@@ -2,17 +2,17 @@
 import { type ReadonlySignal, signal } from "@preact/signals-core";
 import type { GuestHost } from "../../src/api/operations/guests.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
-import { printLetter } from "../../src/contest/index.ts";
+import { encodePrintRequest } from "../../src/contest/index.ts";
 import { fromHex } from "../../src/model/bytes.ts";
 import type { NodeId } from "../../src/model/ids.ts";
-import { openParcel } from "../../src/model/letter-box.ts";
+import { openPayload } from "../../src/model/sealed-box.ts";
 import { encodeMessage } from "../../src/model/signing.ts";
 import type { GuestClarifications, SubmissionView } from "../../sessions/index.ts";
 import {
   isAway,
   type Name,
   type NewsOf,
-  NodeFault,
+  NodeError,
   type ReplyOf,
   type RequestOf,
   type Transport,
@@ -53,11 +53,11 @@ export interface Guest extends Transport {
   readonly place: ReadonlySignal<GuestPlace>;
   /** By submission, of own ones with a verdict. */
   readonly checked: ReadonlySignal<ReadonlyMap<string, Checked>>;
-  /** @throws NodeFault with the sage's reason (`DIKAST_REJECTED_NAME_TAKEN`, …) */
+  /** @throws NodeError with the sage's reason (`DIKAST_REJECTED_NAME_TAKEN`, …) */
   register(name: string, token: string | null): Promise<void>;
   /** The key as text, for a file or a QR code: who has it is this guest. */
   exportKey(): string;
-  /** Another device's key takes the place of this one; read everything anew afterwards. @throws NodeFault when it is no key */
+  /** Another device's key takes the place of this one; read everything anew afterwards. @throws NodeError when it is no key */
   importKey(text: string): Promise<void>;
   /** An address that opens the page at that host as this guest; the key stands behind the `#`, where no server sees it. */
   addressAt(host: GuestHost): string;
@@ -120,7 +120,7 @@ class BrowserGuest implements Guest {
         this.#opened((await this.#read("clarifications", request, stop)) as GuestClarifications),
       // On paper it comes to the organizers as a question.
       print: async (request) => {
-        const asked = await this.#outbox.ask({ problem: null, text: printLetter(request) }, () => {});
+        const asked = await this.#outbox.ask({ problem: null, text: encodePrintRequest(request) }, () => {});
         return { type: "printing", id: (asked as ReplyOf<"ask">).id };
       },
     };
@@ -193,8 +193,8 @@ class BrowserGuest implements Guest {
 
   async #source(submission: RequestOf<"source">["submission"]): Promise<unknown> {
     const { sealed } = await this.#hosts.ask(async (host) => await host.ask("sealed-source", { submission }));
-    const plain = openParcel(this.#store.key().box, fromBase64(sealed));
-    if (plain === undefined) throw new NodeFault("DIKAST_NO_SOURCE", "the host sent something else");
+    const plain = openPayload(this.#store.key().box, fromBase64(sealed));
+    if (plain === undefined) throw new NodeError("DIKAST_NO_SOURCE", "the host sent something else");
     return JSON.parse(new TextDecoder().decode(plain)) as unknown;
   }
 

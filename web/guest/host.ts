@@ -2,12 +2,12 @@
 import type { GuestOperations, GuestReplyOf, GuestRequestOf } from "../../src/api/operations/guests.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import { type ContestId, type NodeId, parseHash } from "../../src/model/ids.ts";
-import { sealParcel } from "../../src/model/letter-box.ts";
+import { sealPayload } from "../../src/model/sealed-box.ts";
 import { authority, AUTHORITY_BYTES_MAX, Seats } from "../../src/model/messages/authority.ts";
 import { decode } from "../../src/model/codec.ts";
 import { type Manifest, openManifest } from "../../src/model/messages/manifest.ts";
 import { decodeMessage, encodeMessage, nobleVerifier, type SignedMessage } from "../../src/model/signing.ts";
-import { answerIn, AWAY, linesOf, NodeFault, reading } from "../transport.ts";
+import { answerIn, AWAY, linesOf, NodeError, reading } from "../transport.ts";
 import { fromBase64, toBase64 } from "./bytes.ts";
 import { type GuestKey, secretBytes } from "./key.ts";
 import { entryTo } from "./saying.ts";
@@ -50,7 +50,7 @@ export class HostConnection {
     this.#session = entered.session;
   }
 
-  /** `wanted`: the contest that this guest is in; null: any. @throws NodeFault */
+  /** `wanted`: the contest that this guest is in; null: any. @throws NodeError */
   static async enter(address: string, key: GuestKey, wanted: string | null): Promise<HostConnection> {
     const patience = AbortSignal.timeout(ENTER_MS_MAX);
     try {
@@ -59,13 +59,13 @@ export class HostConnection {
       const offsetMs = invitation.at - (askedAt + Date.now()) / 2;
       const contest = contestOf(invitation);
       if (wanted !== null && contest.id !== wanted)
-        throw new NodeFault("DIKAST_GUEST_CONTEST", "that host serves another contest");
+        throw new NodeError("DIKAST_GUEST_CONTEST", "that host serves another contest");
       const at = Math.round(Date.now() + offsetMs);
       const entry = toBase64(encodeMessage(entryTo({ key, contest: contest.id, at }, invitation.host.node)));
       const entered = await post(address, "", "enter", { entry }, () => {}, patience);
       return new HostConnection(address, invitation, contest, offsetMs, entered);
     } catch (error) {
-      if (patience.aborted) throw new NodeFault(AWAY, "the host does not answer");
+      if (patience.aborted) throw new NodeError(AWAY, "the host does not answer");
       throw error;
     }
   }
@@ -82,10 +82,10 @@ export class HostConnection {
   }
 
   sealed(plain: Uint8Array): string {
-    return toBase64(sealParcel(this.host, plain, secretBytes));
+    return toBase64(sealPayload(this.host, plain, secretBytes));
   }
 
-  /** @throws NodeFault; `AbortError` after `signal` */
+  /** @throws NodeError; `AbortError` after `signal` */
   async ask<N extends keyof GuestOperations>(
     name: N,
     request: GuestRequestOf<N>,
@@ -152,14 +152,14 @@ async function post<N extends keyof GuestOperations>(
 /** Every host tells the same manifest: its signature is checked once. */
 let checked: { readonly signed: string; readonly manifest: Manifest } | undefined;
 
-/** Only what its organizer signed is the contest. @throws NodeFault */
+/** Only what its organizer signed is the contest. @throws NodeError */
 function contestOf({ contest, manifest: signed, authorities }: Invitation): Contest {
   const id = parseHash(contest) as ContestId | undefined;
   const message = decodeMessage(fromBase64(signed));
   const known = checked?.signed === `${contest}/${signed}` ? checked.manifest : undefined;
   const manifest = known ?? (id && message && openManifest(nobleVerifier, id, message));
   if (id === undefined || message === undefined || manifest === undefined)
-    throw new NodeFault("DIKAST_GUEST_CONTEST", "the host tells of a contest that nobody signed");
+    throw new NodeError("DIKAST_GUEST_CONTEST", "the host tells of a contest that nobody signed");
   checked = { signed: `${contest}/${signed}`, manifest };
   const transfers = authorities.flatMap((each) => decodeMessage(fromBase64(each)) ?? []);
   return { id, manifest, manifestMessage: message, authorities: transfers };

@@ -1,7 +1,7 @@
 /** The hosts of a guest: one at a time, and the next one when it has gone. */
 import { signal } from "@preact/signals-core";
 import type { GuestHost } from "../../src/api/operations/guests.ts";
-import { AWAY, isAway, NodeFault } from "../transport.ts";
+import { AWAY, isAway, NodeError } from "../transport.ts";
 import { ENTER_MS_MAX, HostConnection } from "./host.ts";
 import type { GuestStore } from "./store.ts";
 
@@ -37,7 +37,7 @@ export class Hosts {
     this.#onEntered = onEntered;
   }
 
-  /** @throws NodeFault when none answers */
+  /** @throws NodeError when none answers */
   async connect(): Promise<HostConnection> {
     this.#connecting ??= this.#enterAny().catch((error: unknown) => {
       this.#connecting = undefined;
@@ -46,7 +46,7 @@ export class Hosts {
     return await this.#connecting;
   }
 
-  /** What the last host told of the contest holds, also while none answers. @throws NodeFault when none ever has */
+  /** What the last host told of the contest holds, also while none answers. @throws NodeError when none ever has */
   async known(): Promise<HostConnection> {
     return this.#known ?? (await this.connect());
   }
@@ -62,7 +62,7 @@ export class Hosts {
     if (current === connection) this.leave();
   }
 
-  /** Once more at a host that lost the session, or at another one. @throws NodeFault; the signal's reason */
+  /** Once more at a host that lost the session, or at another one. @throws NodeError; the signal's reason */
   async ask<T>(work: (connection: HostConnection) => Promise<T>, stop?: AbortSignal): Promise<T> {
     const connection = await this.connect();
     try {
@@ -98,7 +98,7 @@ export class Hosts {
     };
   }
 
-  /** Beside the one in use; undefined: none is known. @throws NodeFault when it does not answer */
+  /** Beside the one in use; undefined: none is known. @throws NodeError when it does not answer */
   async another(): Promise<HostConnection | undefined> {
     const known = this.#store.hosts.flatMap(({ addresses }) => addresses.slice(0, 1));
     const others = known.filter((address) => address !== this.#last);
@@ -129,7 +129,7 @@ export class Hosts {
     } catch (error) {
       this.place.value = { host: null, others: this.#store.hosts, isAwayFromHome: true };
       const [fault] = (error as AggregateError).errors as readonly unknown[];
-      throw new NodeFault(AWAY, fault instanceof Error ? fault.message : "no host answers");
+      throw new NodeError(AWAY, fault instanceof Error ? fault.message : "no host answers");
     }
   }
 
@@ -165,5 +165,5 @@ export class Hosts {
 
 /** The host has restarted, or forgotten the browser. */
 export function isUnknown(error: unknown): boolean {
-  return error instanceof NodeFault && error.code === "DIKAST_GUEST_UNKNOWN";
+  return error instanceof NodeError && error.code === "DIKAST_GUEST_UNKNOWN";
 }

@@ -1,7 +1,7 @@
 /** A guest's key: made in this browser, kept in it, carried to another device as text. Who has it is this guest. */
-import { letterBox, type SealingBox } from "../../src/model/letter-box.ts";
+import { sealedBox, type SealingBox } from "../../src/model/sealed-box.ts";
 import { nobleSigner, type Signer } from "../../src/model/signing.ts";
-import { NodeFault } from "../transport.ts";
+import { NodeError } from "../transport.ts";
 
 export interface GuestKey {
   /** Hex. */
@@ -28,17 +28,17 @@ export function keyIn(text: string): GuestKey | undefined {
   return hex === undefined ? undefined : keyFrom(hex);
 }
 
-/** @throws NodeFault */
+/** @throws NodeError */
 export function knownKey(text: string): GuestKey {
   const key = keyIn(text);
-  if (key === undefined) throw new NodeFault("DIKAST_GUEST_KEY", "this holds no guest's key");
+  if (key === undefined) throw new NodeError("DIKAST_GUEST_KEY", "this holds no guest's key");
   return key;
 }
 
 function keyFrom(text: string): GuestKey | undefined {
   const secret = Uint8Array.from(text.match(/../g) ?? [], (digits) => Number.parseInt(digits, 16));
   try {
-    return { text, signer: nobleSigner(secret), box: letterBox(secret, secretBytes) };
+    return { text, signer: nobleSigner(secret), box: sealedBox(secret, secretBytes) };
   } catch {
     return undefined;
   }

@@ -3,9 +3,9 @@ import type { QuestionView } from "../../sessions/index.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import type { NodeId } from "../../src/model/ids.ts";
 import { submissionIdOf } from "../../src/model/messages/evaluation.ts";
-import { letterIdOf } from "../../src/model/messages/orders.ts";
+import { requestIdOf } from "../../src/model/messages/orders.ts";
 import { encodeMessage, type SignedMessage } from "../../src/model/signing.ts";
-import { isAway, NodeFault, type ReplyOf, type RequestOf } from "../transport.ts";
+import { isAway, NodeError, type ReplyOf, type RequestOf } from "../transport.ts";
 import { fromBase64, toBase64 } from "./bytes.ts";
 import type { HostConnection } from "./host.ts";
 import type { Hosts } from "./hosts.ts";
@@ -46,7 +46,7 @@ export class GuestOutbox {
     this.#store = store;
   }
 
-  /** From here on it is handed in, whatever becomes of the host. @throws NodeFault when the contest does not take it */
+  /** From here on it is handed in, whatever becomes of the host. @throws NodeError when the contest does not take it */
   async submit(program: Program): Promise<ReplyOf<"submit">> {
     const saying = this.sayingAt(await this.#hosts.known());
     const { message, body } = submissionOf(saying, program);
@@ -96,7 +96,7 @@ export class GuestOutbox {
 
   /** Until it is logged, or refused. */
   async #say(message: SignedMessage, onNews: OnNews, stop?: AbortSignal): Promise<unknown> {
-    const id = letterIdOf(message);
+    const id = requestIdOf(message);
     this.#store.keep({ id, message: toBase64(encodeMessage(message)), view: null });
     try {
       const reply = await this.#hosts.ask(async (host) => await present(host, message, onNews, stop), stop);
@@ -113,7 +113,7 @@ export class GuestOutbox {
   async presentAgain(host: HostConnection): Promise<void> {
     for (const { id, message } of this.#store.unlogged()) {
       await host.ask("present", { sealed: host.sealed(fromBase64(message)) }).catch((error: unknown) => {
-        if (error instanceof NodeFault && FINAL.has(error.code)) this.#store.logged(id);
+        if (error instanceof NodeError && FINAL.has(error.code)) this.#store.logged(id);
       });
     }
   }

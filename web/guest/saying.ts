@@ -11,7 +11,7 @@ import { QUESTION_KIND, question } from "../../src/model/messages/orders.ts";
 import { register } from "../../src/model/messages/registration.ts";
 import { type SignedMessage, signMessage } from "../../src/model/signing.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
-import { NodeFault } from "../transport.ts";
+import { NodeError } from "../transport.ts";
 import { fromBase64 } from "./bytes.ts";
 import { type GuestKey, secretBytes } from "./key.ts";
 
@@ -57,7 +57,7 @@ export function submissionOf(
   const { key, contest, at, manifest } = saying;
   const { language, filename, companions = [] } = program;
   const bad = [program, ...companions].find((file) => !FILENAME.test(file.filename));
-  if (bad !== undefined) throw new NodeFault("DIKAST_BAD_FILENAME", `${bad.filename} is no plain name of a file`);
+  if (bad !== undefined) throw new NodeError("DIKAST_BAD_FILENAME", `${bad.filename} is no plain name of a file`);
   const body: Submission = {
     problem:
       manifest.problems.find(({ id, label }) => id === program.problem || label === program.problem)?.id ??
@@ -115,7 +115,7 @@ function encoded(encoding: () => Uint8Array): Uint8Array {
   try {
     return encoding();
   } catch (error) {
-    throw new NodeFault("DIKAST_TOO_LONG", error instanceof Error ? error.message : String(error));
+    throw new NodeError("DIKAST_TOO_LONG", error instanceof Error ? error.message : String(error));
   }
 }
 

@@ -1,6 +1,6 @@
 /** On a sage's machine that has given the contest to another one: says so, and takes it back. */
 import { useState } from "preact/hooks";
-import { call, NodeFault } from "../node.ts";
+import { call, NodeError } from "../node.ts";
 import { t } from "../texts/index.ts";
 import { OrderButton } from "./order-button.tsx";
 
@@ -11,7 +11,7 @@ export function HandedOver() {
     try {
       await call("take-back", { isForced: isGone });
     } catch (error) {
-      if (error instanceof NodeFault && error.code === "DIKAST_UNREACHABLE") setGone(true);
+      if (error instanceof NodeError && error.code === "DIKAST_UNREACHABLE") setGone(true);
       throw error;
     }
   };

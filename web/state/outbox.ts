@@ -24,7 +24,7 @@ export const waiting = stored<readonly Waiting[]>("outbox", [], Array.isArray);
 /** Told to the reader once each. */
 export const delivered = signal<readonly { readonly problem: string; readonly submission: Hash }[]>([]);
 
-/** Null: the node is away, and the solution waits here. @throws NodeFault when the node refuses. */
+/** Null: the node is away, and the solution waits here. @throws NodeError when the node refuses. */
 export async function submit(problem: string, language: Language, files: readonly SourceFile[]): Promise<Hash | null> {
   const at = contestNow();
   try {

@@ -1,7 +1,7 @@
 /** What a contestant wants on paper: an own submission, or a text; and how far earlier wishes are. */
 import { computed } from "@preact/signals";
 import { useState } from "preact/hooks";
-import { openPrintLetter, PRINTED_CHARACTERS_MAX } from "../../src/contest/index.ts";
+import { decodePrintRequest, PRINTED_CHARACTERS_MAX } from "../../src/contest/index.ts";
 import { call } from "../node.ts";
 import { announce, toast } from "../parts/announce.tsx";
 import { ContestTime, duration } from "../parts/time.tsx";
@@ -13,7 +13,7 @@ import { t } from "../texts/index.ts";
 const wishes = computed(() =>
   (clarifications.value?.questions ?? [])
     .flatMap(({ id, asker, at, text, answers }) => {
-      const request = text === null || asker !== hello.value?.node ? undefined : openPrintLetter(text);
+      const request = text === null || asker !== hello.value?.node ? undefined : decodePrintRequest(text);
       return request === undefined ? [] : [{ id, at, title: request.title, isPrinted: answers.length > 0 }];
     })
     .toSorted((a, b) => b.at - a.at),

@@ -2,7 +2,7 @@
 import { computed, useSignal } from "@preact/signals";
 import type { NoticeView, QuestionView } from "../../sessions/index.ts";
 import { useMemo } from "preact/hooks";
-import { openPrintLetter } from "../../src/contest/index.ts";
+import { decodePrintRequest } from "../../src/contest/index.ts";
 import { call, isAway } from "../node.ts";
 import { announce } from "../parts/announce.tsx";
 import { Icon } from "../parts/icon.tsx";
@@ -27,7 +27,7 @@ const entries = computed<readonly Entry[]>(() => {
   const { notices = [], questions = [] } = clarifications.value ?? {};
   const shown = questions.filter(
     ({ text, answers }) =>
-      (text === null || openPrintLetter(text) === undefined) &&
+      (text === null || decodePrintRequest(text) === undefined) &&
       (text !== null || answers.some((answer) => answer.text !== null)),
   );
   return [

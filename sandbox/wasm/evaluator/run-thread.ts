@@ -6,7 +6,7 @@ import {
   FREE_RUN_COMPILE_LIMITS,
   judge,
   type JudgeEngine,
-  JudgeFault,
+  JudgeError,
   prepare,
   runFreely,
 } from "../../judging/index.ts";
@@ -44,7 +44,7 @@ async function compile(request: CompileRequest): Promise<CompileOutcome> {
     compiling.set(id, resolve);
     tell({ type: "compile", id, request });
   });
-  if (reply.type === "failed") throw new JudgeFault(reply.reason);
+  if (reply.type === "failed") throw new JudgeError(reply.reason);
   return reply.outcome;
 }
 

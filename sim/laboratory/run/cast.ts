@@ -7,7 +7,7 @@ import { type Gauge, shareOf } from "./gauge.ts";
 /** They get the verdict without running anything. */
 const IDLE: ReadonlySet<string> = new Set(["lazy", "guessing", "copying"]);
 /** The others are ready by then, most of the time. */
-const COPYING_PATIENCE = 1.3;
+const COPYING_WAIT_MAX = 1.3;
 const INSTANT_MICROS = 1000;
 
 export type Cast = ReadonlyMap<string, readonly number[]>;
@@ -57,7 +57,7 @@ function copyResults(hosts: readonly Host[], copiers: readonly Host[]): void {
     const honest = host.evaluator;
     host.evaluator = {
       ...honest,
-      costMicros: (request, random) => honest.costMicros(request, random) * COPYING_PATIENCE,
+      costMicros: (request, random) => honest.costMicros(request, random) * COPYING_WAIT_MAX,
       outcome: (request) => open.get(request.task) ?? { type: "judged", result: claimOf(request, "AC", "") },
     };
   }

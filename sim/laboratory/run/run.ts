@@ -83,9 +83,9 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
   contest.begin();
   world.runUntil(watched.toMs * 1000);
   // The last verdicts.
-  const patienceEnd = (watched.toMs + number(point, "patience")) * 1000;
-  while (world.now < patienceEnd && submissions.some((each) => each.verdict === undefined))
-    world.runUntil(Math.min(patienceEnd, world.now + SLICE_MICROS));
+  const deadline = (watched.toMs + number(point, "patience")) * 1000;
+  while (world.now < deadline && submissions.some((each) => each.verdict === undefined))
+    world.runUntil(Math.min(deadline, world.now + SLICE_MICROS));
   listeners.traffic?.(traffic.byNode());
   return {
     values: Object.assign(

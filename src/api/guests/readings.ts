@@ -3,7 +3,7 @@ import {
   boardOf,
   clarificationsFor,
   disputesFor,
-  lifeFor,
+  contestStateFor,
   peersOf,
   seenBy,
   standingsView,
@@ -86,7 +86,7 @@ export const GUEST_READERS: { readonly [Name in keyof GuestReads]: Reader<Name> 
   clarifications: ({ node }, guest) => ({ type: "clarifications", ...clarificationsFor(node.state, guest) }),
   disputes: ({ node }, guest) => ({ type: "disputes", ...disputesFor(node.state, guest) }),
   life: ({ node }, guest) => {
-    const life = lifeFor(node.state, guest);
+    const life = contestStateFor(node.state, guest);
     if (life === null) throw new OperationError("DIKAST_NOT_JOINED", "the contest has not begun");
     return { type: "life", life };
   },

@@ -4,7 +4,7 @@ import {
   decodeMessage,
   type Hash,
   type NodeId,
-  openParcel,
+  openPayload,
   type SignedMessage,
   sourceFilesOf,
 } from "../../model/index.ts";
@@ -17,7 +17,7 @@ import { toldSource } from "../handlers/source.ts";
 export function opened(node: Pick<ServiceNode, "state">, { sealed }: Fields): Uint8Array {
   const { letterBox } = node.state.config;
   if (typeof sealed !== "string" || letterBox === undefined) throw malformed("`sealed` is missing");
-  const plain = openParcel(letterBox, new Uint8Array(Buffer.from(sealed, "base64")));
+  const plain = openPayload(letterBox, new Uint8Array(Buffer.from(sealed, "base64")));
   if (plain === undefined)
     throw new OperationError("DIKAST_GUEST_UNKNOWN", "this was sealed for another host; enter here first");
   return plain;

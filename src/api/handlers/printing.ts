@@ -1,6 +1,11 @@
 /** What contestants want on paper: it comes as a question to the organizers, and is answered when it lies ready. */
-import { lettersOf, submissionOf } from "../../../sessions/index.ts";
-import { openPrintLetter, PRINTED_CHARACTERS_MAX, printLetter, type PrintRequest } from "../../contest/index.ts";
+import { readableQuestionsOf, submissionOf } from "../../../sessions/index.ts";
+import {
+  decodePrintRequest,
+  PRINTED_CHARACTERS_MAX,
+  encodePrintRequest,
+  type PrintRequest,
+} from "../../contest/index.ts";
 import { type Hash, parseHash } from "../../model/index.ts";
 import { type Fields, malformed, OperationError, submitRequest } from "../answers.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -8,8 +13,8 @@ import type { PrintView } from "../operations/organizing.ts";
 import { placeOf } from "./machines.ts";
 
 export function printsOf(node: ServiceNode): readonly PrintView[] {
-  return lettersOf(node.state).flatMap(({ id, asker, displayName, at, text, answers }) => {
-    const request = text === null ? undefined : openPrintLetter(text);
+  return readableQuestionsOf(node.state).flatMap(({ id, asker, displayName, at, text, answers }) => {
+    const request = text === null ? undefined : decodePrintRequest(text);
     if (request === undefined) return [];
     return [
       {
@@ -44,7 +49,7 @@ export function printRequestIn({ title, text, submission }: Fields): PrintReques
 export async function askForPrint(node: ServiceNode, request: PrintRequest): Promise<Hash> {
   if ("submission" in request && submissionOf(node.state, request.submission)?.submitter !== node.id)
     throw new OperationError("DIKAST_NOT_YOURS", "only an own submission is printed");
-  return await submitRequest(node, { type: "ask", problem: null, text: printLetter(request) });
+  return await submitRequest(node, { type: "ask", problem: null, text: encodePrintRequest(request) });
 }
 
 /** Sources are gathered while the contest runs: one that was handed in a moment ago may take a few seconds. @throws OperationError */
@@ -52,8 +57,8 @@ export async function pagesOf(
   node: ServiceNode,
   id: Hash,
 ): Promise<readonly { readonly filename: string; readonly text: string }[]> {
-  const question = lettersOf(node.state).find((each) => each.id === id);
-  const request = question?.text == null ? undefined : openPrintLetter(question.text);
+  const question = readableQuestionsOf(node.state).find((each) => each.id === id);
+  const request = question?.text == null ? undefined : decodePrintRequest(question.text);
   if (question === undefined || request === undefined)
     throw new OperationError("DIKAST_NOT_FOUND", "there is no such wish to print");
   if ("text" in request) return [{ filename: request.title, text: request.text }];

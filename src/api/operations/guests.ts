@@ -47,7 +47,7 @@ export type GuestReads = Pick<Operations, (typeof GUESTS_READ)[number]>;
 
 /**
  * What only the library in the browser (`web/guest/`) asks. `sealed` is for one reader, the host or the guest, whatever carries it
- * (`sealParcel` in `src/model/letter-box.ts`).
+ * (`sealPayload` in `src/model/sealed-box.ts`).
  */
 export interface GuestOperations {
   /** Without a session: where this is, and what it takes to come in. */

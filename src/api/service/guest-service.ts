@@ -4,7 +4,7 @@
  */
 import { guestNameOf, hostsOf } from "../../../sessions/index.ts";
 import { displayNameOf } from "../../ledger/clusters/history.ts";
-import { encodeMessage, type NodeId, sealParcel, STORED } from "../../model/index.ts";
+import { encodeMessage, type NodeId, sealPayload, STORED } from "../../model/index.ts";
 import { encodeCertificate } from "../../ledger/certificates/roster.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import { askNode, type Fields, malformed, OperationError } from "../answers.ts";
@@ -200,7 +200,7 @@ export class GuestDesk {
   async #source(guest: NodeId, request: Fields): Promise<Reply<"sealed-source">> {
     const { node } = this.#options;
     const plain = new TextEncoder().encode(JSON.stringify(await sourceFor(node, guest, request)));
-    return { type: "sealed", sealed: base64(sealParcel(guest, plain, node.state.config.secretBytes)) };
+    return { type: "sealed", sealed: base64(sealPayload(guest, plain, node.state.config.secretBytes)) };
   }
 
   async #log({ from }: Fields): Promise<Reply<"log">> {

@@ -21,19 +21,19 @@ import { admitGuest, admitMember, takesPart } from "../clusters/history.ts";
 import { teamsOf } from "./orders.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 
-export type AdmissionFault = "closed" | "known" | "not-a-sage" | "over" | "full" | "malformed" | "forged";
+export type AdmissionError = "closed" | "known" | "not-a-sage" | "over" | "full" | "malformed" | "forged";
 
 export function openAdmission(message: SignedMessage): Admission | undefined {
   return message.kind === ADMISSION_KIND ? codec.decode(admissionShape, message.body, REGISTER_BYTES_MAX) : undefined;
 }
 
 /** Why it does not hold at this place of the log; its signature aside. */
-export function admissionFault(
+export function validateAdmission(
   ledger: Ledger,
   signer: NodeId,
   { node, at, role }: Admission,
   now: number,
-): AdmissionFault | undefined {
+): AdmissionError | undefined {
   const { basis, administration, maps } = ledger;
   const { late, closesAt } = basis.manifest.registration;
   // Nodes of version 1 cannot read it.
@@ -54,7 +54,7 @@ export function applyAdmission(
   verifier: Verifier,
 ): LedgerChange {
   const found = openAdmission(message);
-  const fault = found === undefined ? "malformed" : admissionFault(ledger, message.signer, found, block.at);
+  const fault = found === undefined ? "malformed" : validateAdmission(ledger, message.signer, found, block.at);
   if (found === undefined || fault !== undefined)
     return { type: "void", entry: "admission", fault: fault ?? "malformed" };
   if (!verifyMessage(verifier, ledger.basis.contest, message))

@@ -18,7 +18,7 @@ import {
   type Hash,
   hashOf,
   type Instant,
-  letterIdOf,
+  requestIdOf,
   type NodeId,
   ORDER_BYTES_MAX,
   ORDER_KIND,
@@ -36,7 +36,7 @@ import { giveBack } from "../scheduling/limits.ts";
 import { rankedOf, takesPart } from "../clusters/history.ts";
 import { mayOrder } from "./authority.ts";
 import { applyRejudging, cancelRejudging, replayable, requeue, startRejudging } from "./rejudging.ts";
-import { type LoggedOrder, type OrderFault, REQUESTS_MAX, unansweredOf } from "./state.ts";
+import { type LoggedOrder, type OrderError, REQUESTS_MAX, unansweredOf } from "./state.ts";
 
 /** The order in a message of the right kind; neither its signature nor its signer's right is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -48,11 +48,11 @@ export function applyOrder(ledger: Ledger, entry: EntryOf<"order">, block: Block
   const { contest } = ledger.basis;
   const body = mayOrder(ledger, message.signer) ? openOrder(message) : undefined;
   if (body === undefined) return { type: "void", entry: "order", fault: "not-entitled" };
-  const id = letterIdOf(message);
+  const id = requestIdOf(message);
   if (ledger.administration.requests.has(id)) return { type: "void", entry: "order", fault: "duplicate" };
   if (!verifyMessage(verifier, contest, message)) return { type: "void", entry: "order", fault: "forged" };
   const at = block.at as Instant;
-  const fault = orderFault(ledger, body.action, at);
+  const fault = validateOrder(ledger, body.action, at);
   ledger.administration.requests.add(id);
   const order: LoggedOrder = { id, by: message.signer, at, action: body.action };
   if (fault === undefined) {
@@ -63,7 +63,7 @@ export function applyOrder(ledger: Ledger, entry: EntryOf<"order">, block: Block
 }
 
 /** Why an order would be void now. The order's own node asks before it sends it, every node when it is logged. */
-export function orderFault(ledger: Ledger, action: Action, at: number): OrderFault | undefined {
+export function validateOrder(ledger: Ledger, action: Action, at: number): OrderError | undefined {
   const { administration } = ledger;
   if (administration.requests.size >= REQUESTS_MAX) return "too-many";
   if (
@@ -80,7 +80,7 @@ export function orderFault(ledger: Ledger, action: Action, at: number): OrderFau
     case "answer":
       return administration.questions.has(action.question) ? undefined : "unknown-question";
     case "extend":
-      return extensionFault(ledger, action.byMs, at);
+      return validateExtension(ledger, action.byMs, at);
     case "pause":
       if (isOver(administration.timeline, at)) return "over";
       return isPaused(administration.timeline, at) ? "paused" : undefined;
@@ -89,12 +89,12 @@ export function orderFault(ledger: Ledger, action: Action, at: number): OrderFau
     case "freeze":
       return hiddenFrom(ledger, at) === null ? undefined : "frozen";
     case "unfreeze":
-      return unfreezeFault(ledger, at);
+      return validateUnfreeze(ledger, at);
     case "rejudge":
       return startRejudging(ledger, action.selection).length === 0 ? "nothing-selected" : undefined;
     case "rejudge-apply":
     case "rejudge-cancel":
-      return rejudgingFault(ledger, action.rejudging, action.type);
+      return validateRejudging(ledger, action.rejudging, action.type);
     case "replay":
       return replayable(ledger, action.submission).length === 0 ? "no-dead-letter" : undefined;
     case "dismiss":
@@ -107,7 +107,7 @@ export function orderFault(ledger: Ledger, action: Action, at: number): OrderFau
       if (!takesPart(ledger.maps, action.node)) return "unknown-node";
       return administration.disqualified.has(action.node) === action.out ? "unknown-node" : undefined;
     case "finalize":
-      return finalizeFault(ledger, action.board, at);
+      return validateFinalize(ledger, action.board, at);
     default:
       return unreachable(action);
   }
@@ -118,20 +118,20 @@ function isProblem(ledger: Ledger, problem: string): boolean {
 }
 
 /** The contest may be opened again after its end, but what is over cannot be cut away. */
-function extensionFault(ledger: Ledger, byMs: number, at: number): OrderFault | undefined {
+function validateExtension(ledger: Ledger, byMs: number, at: number): OrderError | undefined {
   const { timeline } = ledger.administration;
   const durationMs = timeline.durationMs + byMs;
   return durationMs < 1000 || (byMs < 0 && durationMs < elapsedMs(timeline, at)) ? "too-short" : undefined;
 }
 
-function unfreezeFault(ledger: Ledger, at: number): OrderFault | undefined {
+function validateUnfreeze(ledger: Ledger, at: number): OrderError | undefined {
   const { administration } = ledger;
   if (hiddenFrom(ledger, at) === null) return "not-frozen";
   // Pulling the cover off while people compete would tell some what others do not see: only a freeze by order may end early.
   return administration.freeze.type === "auto" && !isOver(administration.timeline, at) ? "not-over" : undefined;
 }
 
-function rejudgingFault(ledger: Ledger, id: Hash, type: "rejudge-apply" | "rejudge-cancel"): OrderFault | undefined {
+function validateRejudging(ledger: Ledger, id: Hash, type: "rejudge-apply" | "rejudge-cancel"): OrderError | undefined {
   const rejudging = ledger.administration.rejudgings.get(id);
   if (rejudging === undefined) return "unknown-rejudging";
   if (rejudging.status === "applied" || rejudging.status === "cancelled") return "rejudging-ended";
@@ -163,7 +163,7 @@ export function unfinished(ledger: Ledger, at: number): Unfinished {
   };
 }
 
-function finalizeFault(ledger: Ledger, board: Hash, at: number): OrderFault | undefined {
+function validateFinalize(ledger: Ledger, board: Hash, at: number): OrderError | undefined {
   const open = unfinished(ledger, at);
   if (open.isRunning) return "not-over";
   if (open.unjudged + open.deadLetters + open.rejudgings + open.disputes > 0) return "unjudged";

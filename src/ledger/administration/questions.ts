@@ -5,7 +5,7 @@ import {
   type EntryOf,
   type Hash,
   type Instant,
-  letterIdOf,
+  requestIdOf,
   ORDER_BYTES_MAX,
   QUESTION_KIND,
   type Question,
@@ -19,7 +19,7 @@ import { takesPart } from "../clusters/history.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { REQUESTS_MAX, type LoggedQuestion, QUESTIONS_OPEN_MAX } from "./state.ts";
 
-export type QuestionFault =
+export type QuestionError =
   | "not-in-roster"
   | "unknown-question"
   | "unknown-problem"
@@ -31,11 +31,11 @@ export function openQuestion(message: SignedMessage): Question | undefined {
   return message.kind === QUESTION_KIND ? codec.decode(questionShape, message.body, ORDER_BYTES_MAX) : undefined;
 }
 
-export function questionFault(
+export function validateQuestion(
   ledger: Ledger,
   asker: NodeId,
   question: Pick<Question, "problem" | "again">,
-): QuestionFault | undefined {
+): QuestionError | undefined {
   const { administration, basis, maps } = ledger;
   if (!takesPart(maps, asker)) return "not-in-roster";
   if (administration.disqualified.has(asker)) return "disqualified";
@@ -64,9 +64,9 @@ export function applyQuestion(
 ): LedgerChange {
   const body = openQuestion(message);
   if (body === undefined) return { type: "void", entry: "question", fault: "malformed" };
-  const id = letterIdOf(message);
+  const id = requestIdOf(message);
   if (ledger.administration.requests.has(id)) return { type: "void", entry: "question", fault: "duplicate" };
-  const fault = questionFault(ledger, message.signer, body);
+  const fault = validateQuestion(ledger, message.signer, body);
   if (fault !== undefined) return { type: "void", entry: "question", fault };
   if (!verifyMessage(verifier, ledger.basis.contest, message))
     return { type: "void", entry: "question", fault: "forged" };

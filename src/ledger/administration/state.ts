@@ -131,7 +131,7 @@ export function unansweredOf(administration: ContestAdministration): readonly Lo
   return [...administration.questions.values()].filter((question) => question.answers.length === 0);
 }
 
-export type OrderFault =
+export type OrderError =
   | "finalized"
   | "not-started"
   | "over"

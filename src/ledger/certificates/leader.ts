@@ -18,14 +18,14 @@ export interface CertificateCheck {
   readonly contest: ContestId;
 }
 
-export type CertificateFault = "duplicate-voter" | "foreign-voter" | "forged-vote" | "no-majority" | "misplaced-head";
+export type CertificateError = "duplicate-voter" | "foreign-voter" | "forged-vote" | "no-majority" | "misplaced-head";
 
 /** Undefined when the certificate holds for the one set of voters of a cluster. */
-export function clusterCertificateFault(
+export function validateClusterCertificate(
   check: CertificateCheck,
   certificate: LeaderCertificate,
   voters: readonly NodeId[],
-): CertificateFault | undefined {
+): CertificateError | undefined {
   if (!voters.includes(certificate.leader)) return "foreign-voter";
   const cast = certificate.votes;
   if (new Set(cast.map((one) => one.voter)).size !== cast.length) return "duplicate-voter";
@@ -36,11 +36,11 @@ export function clusterCertificateFault(
 }
 
 /** Undefined when votes of a majority of each council elected the central leader. Members of no council do not count, nor harm. */
-export function centralCertificateFault(
+export function validateCentralCertificate(
   check: CertificateCheck,
   certificate: LeaderCertificate,
   councils: readonly (readonly NodeId[])[],
-): CertificateFault | undefined {
+): CertificateError | undefined {
   const cast = certificate.votes;
   const voters = new Set(cast.map((one) => one.voter));
   if (voters.size !== cast.length) return "duplicate-voter";

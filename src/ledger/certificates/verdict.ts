@@ -11,14 +11,14 @@ import {
 import type { CertificateCheck } from "./leader.ts";
 import { majorityOf } from "./quorum.ts";
 
-export type VerdictFault =
+export type VerdictError =
   | "duplicate-evaluator"
   | "foreign-evaluator"
   | "own-verdict"
   | "no-majority"
   | "forged-result";
 
-export function verdictFault(
+export function validateVerdict(
   check: CertificateCheck,
   certificate: VerdictCertificate,
   cluster: readonly NodeId[],
@@ -28,7 +28,7 @@ export function verdictFault(
     quorum = majorityOf(cluster.length),
     electors = cluster,
   }: { readonly quorum?: number; readonly electors?: readonly NodeId[] } = {},
-): VerdictFault | undefined {
+): VerdictError | undefined {
   const evaluators = certificate.votes.map((one) => one.evaluator);
   if (new Set(evaluators).size !== evaluators.length) return "duplicate-evaluator";
   if (evaluators.some((evaluator) => !cluster.includes(evaluator))) return "foreign-evaluator";

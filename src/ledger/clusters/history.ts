@@ -131,7 +131,7 @@ export function recordRefill(
   // Otherwise the next session's are logged already: it begins in a moment.
   if (before === undefined || anchorFor(history, session) !== history.anchors.at(-1)) return "not-newer";
   if (entry.epoch !== history.roster.epoch || entry.reveals.length > 0) return "not-a-refill";
-  const fault = deadFault(history, entry.dead, council);
+  const fault = validateDeadList(history, entry.dead, council);
   if (fault !== undefined) return fault;
   const beacon = beaconOf(history, session) as Hash;
   history.anchors.push(
@@ -166,7 +166,7 @@ export function recordInputs(
       return "bad-reveal";
     }
   }
-  const fault = deadFault(history, entry.dead, council);
+  const fault = validateDeadList(history, entry.dead, council);
   if (fault !== undefined) return fault;
   if (!isSortedSet(entry.reveals.map((shown) => shown.sage))) return "unsorted";
   const beacon = nextBeacon(beaconAt(newest, entry.session - 1), entry.reveals);
@@ -178,7 +178,11 @@ export function recordInputs(
 }
 
 /** The council acknowledges this very entry: a leader that calls most of it dead, or nearly everybody, is cut off itself. */
-function deadFault(history: MapHistory, named: readonly NodeId[], council: readonly NodeId[]): string | undefined {
+function validateDeadList(
+  history: MapHistory,
+  named: readonly NodeId[],
+  council: readonly NodeId[],
+): string | undefined {
   const dead = new Set(named);
   const absent = council.filter((member) => dead.has(member)).length;
   if (absent * 2 >= council.length || history.members.size - dead.size < Math.min(LEFT_MIN, history.members.size))
@@ -209,7 +213,7 @@ export function mapOf(history: MapHistory, session: number): SessionMap | undefi
   const known = sharedMaps.get(key);
   if (known !== undefined) return known;
   const { clusterSize, keepRegions, evaluators, judgeProfile } = history.manifest;
-  const members = latecomers.length === 0 ? history.roster.members : withLatecomers(history.roster, latecomers);
+  const members = latecomers.length === 0 ? history.roster.members : withLateJoiners(history.roster, latecomers);
   const map = drawClusters({ beacon, members, away, clusterSize, keepRegions, evaluators, judgeProfile });
   const drawn = { map, languages: map.clusters.map((cluster) => languagesOf(history, cluster)) };
   if (sharedMaps.size >= SHARED_MAX) sharedMaps.clear();
@@ -218,7 +222,7 @@ export function mapOf(history: MapHistory, session: number): SessionMap | undefi
 }
 
 /** Sorted as a roster is. */
-function withLatecomers(roster: Roster, latecomers: readonly RosterMember[]): readonly RosterMember[] {
+function withLateJoiners(roster: Roster, latecomers: readonly RosterMember[]): readonly RosterMember[] {
   return [...roster.members, ...latecomers].sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 

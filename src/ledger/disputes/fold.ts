@@ -10,7 +10,7 @@ import {
   hashOfText,
   type Instant,
   JURY,
-  letterIdOf,
+  requestIdOf,
   type NodeId,
   RESULT_KIND,
   sessionOfTerm,
@@ -22,15 +22,15 @@ import {
 } from "../../model/index.ts";
 import { sessionAt, sessionStart } from "../clusters/session-clock.ts";
 import { beaconOf, mapOf, takesPart } from "../clusters/history.ts";
-import { verdictFault } from "../certificates/verdict.ts";
+import { validateVerdict } from "../certificates/verdict.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { type LedgerSubmission, type LedgerVerdict, rescore, verdictOf } from "../submission.ts";
 import { sameFinding } from "./finding.ts";
-import { addFault, suspendVotes, clearFault } from "./quarantine.ts";
+import { addFault, suspendVotes, validateClear } from "./quarantine.ts";
 import { drawJury, mayHaveJury } from "./jury.ts";
 import { CHECKS_MAX, DISPUTES_LOST_MAX, type Heard, type Hearing, HEARINGS_MAX, HEARINGS_OPEN_MAX } from "./state.ts";
 
-export type DisputeFault =
+export type DisputeError =
   | "not-in-roster"
   | "excluded"
   | "not-deterministic"
@@ -46,8 +46,8 @@ export type DisputeFault =
   | "no-dissent";
 
 /** A doubt as a message says it; the signature is not checked here. */
-export interface Doubting {
-  readonly id: ReturnType<typeof letterIdOf>;
+export interface SignedChallenge {
+  readonly id: ReturnType<typeof requestIdOf>;
   readonly signer: NodeId;
   readonly submission: LedgerSubmission["id"];
   readonly attempt: number;
@@ -60,8 +60,8 @@ const RESULT_BYTES_MAX = 1024;
 /** Sages show the next session's randomness a few seconds ahead; what is logged so late is heard a session later. */
 const UNKNOWN_LEAD_MS = 30_000;
 
-export function openDoubt(message: SignedMessage): Doubting | undefined {
-  const id = letterIdOf(message);
+export function openChallenge(message: SignedMessage): SignedChallenge | undefined {
+  const id = requestIdOf(message);
   const { signer } = message;
   if (message.kind === DISPUTE_KIND) {
     const body = codec.decode(disputeShape, message.body, DISPUTE_BYTES_MAX);
@@ -75,7 +75,7 @@ export function openDoubt(message: SignedMessage): Doubting | undefined {
 }
 
 /** Why a doubt would be void now. Its own node asks before it sends it, every node when it is logged. */
-export function doubtFault(ledger: Ledger, doubt: Doubting): DisputeFault | undefined {
+export function validateChallenge(ledger: Ledger, doubt: SignedChallenge): DisputeError | undefined {
   const { disputes, basis, administration } = ledger;
   if (!takesPart(ledger.maps, doubt.signer)) return "not-in-roster";
   if (ledger.excluded.has(doubt.signer)) return "excluded";
@@ -88,21 +88,21 @@ export function doubtFault(ledger: Ledger, doubt: Doubting): DisputeFault | unde
   if (submission.phase !== "settled" || verdict === null) return "not-settled";
   if (doubt.result !== null) {
     // It is logged whether or not a jury can be found: it may be the signer's second one (quarantine).
-    return dissentFault(ledger, submission, verdict, doubt.signer, doubt.result);
+    return validateDissent(ledger, submission, verdict, doubt.signer, doubt.result);
   }
   if (verdict.statement.attempt !== doubt.attempt) return "other-attempt";
   const open = [...disputes.open.values()].filter((each) => each.by === doubt.signer).length;
   if ((disputes.lost.get(doubt.signer) ?? 0) + open >= DISPUTES_LOST_MAX) return "spent";
-  return hearingFault(ledger, submission, verdict, doubt);
+  return validateHearing(ledger, submission, verdict, doubt);
 }
 
 /** Why no jury hears of it. */
-function hearingFault(
+function validateHearing(
   ledger: Ledger,
   submission: LedgerSubmission,
   verdict: LedgerVerdict,
-  doubt: Doubting,
-): DisputeFault | undefined {
+  doubt: SignedChallenge,
+): DisputeError | undefined {
   const { disputes } = ledger;
   if (disputes.open.has(doubt.submission) || decisionOn(ledger, submission) !== undefined) return "heard-already";
   if (disputes.open.size >= HEARINGS_OPEN_MAX) return "too-many";
@@ -116,13 +116,13 @@ function hearingFault(
  * Its own signed result must say something else than the verdict in force, about a task that the log gave to it: the verdict's,
  * another attempt with the same test data, or what a jury heard.
  */
-function dissentFault(
+function validateDissent(
   ledger: Ledger,
   submission: LedgerSubmission,
   verdict: LedgerVerdict,
   signer: NodeId,
   result: Statement,
-): DisputeFault | undefined {
+): DisputeError | undefined {
   const { statement } = verdict;
   if (signer === submission.submitter || sameFinding(statement, result)) return "no-dissent";
   const assigned = submission.assignments[result.attempt - 1];
@@ -158,10 +158,10 @@ export function applyDispute(
   block: Block,
   verifier: Verifier,
 ): readonly LedgerChange[] {
-  const doubt = openDoubt(message);
+  const doubt = openChallenge(message);
   if (doubt === undefined) return voided("malformed");
   if (ledger.administration.requests.has(doubt.id)) return voided("duplicate");
-  const fault = doubtFault(ledger, doubt);
+  const fault = validateChallenge(ledger, doubt);
   if (fault !== undefined) return voided(fault);
   if (!verifyMessage(verifier, ledger.basis.contest, message)) return voided("forged");
   ledger.administration.requests.add(doubt.id);
@@ -177,11 +177,11 @@ export function applyDispute(
   }
   const changes = [contradicted, ...addFault(ledger, signer, submission.id, block.index)];
   disputes.open.get(doubt.submission)?.dissents.set(signer, result);
-  const unheard = hearingFault(ledger, submission, submission.verdict as LedgerVerdict, doubt);
+  const unheard = validateHearing(ledger, submission, submission.verdict as LedgerVerdict, doubt);
   return unheard === undefined ? [...changes, openHearing(ledger, submission, doubt, block.at)] : changes;
 }
 
-function openHearing(ledger: Ledger, submission: LedgerSubmission, doubt: Doubting, at: number): LedgerChange {
+function openHearing(ledger: Ledger, submission: LedgerSubmission, doubt: SignedChallenge, at: number): LedgerChange {
   const { signer, result, reason } = doubt;
   const hearing: Hearing = {
     ...newHearing(submission, submission.verdict as LedgerVerdict, at as Instant, firstSession(ledger, at)),
@@ -262,7 +262,7 @@ export function applyJuryVerdict(
   verifier: Verifier,
 ): readonly LedgerChange[] {
   const { statement } = certificate;
-  const fault = juryVerdictFault(ledger, certificate, verifier);
+  const fault = validateJuryVerdict(ledger, certificate, verifier);
   const hearing = ledger.disputes.open.get(statement.submission);
   if (fault !== undefined || hearing === undefined)
     return [{ type: "void", entry: "verdict", fault: fault ?? "no-hearing" }];
@@ -271,7 +271,7 @@ export function applyJuryVerdict(
   return close(ledger, hearing, after, at, block.index);
 }
 
-export function juryVerdictFault(
+export function validateJuryVerdict(
   ledger: Ledger,
   certificate: EntryOf<"verdict">["certificate"],
   verifier: Verifier,
@@ -284,7 +284,7 @@ export function juryVerdictFault(
   if (statement.witness === null) return "no-witness";
   const check = { verifier, contest: ledger.basis.contest };
   const { members, quorum } = jury;
-  return verdictFault(check, certificate, members, hearing.submission.submitter, { quorum });
+  return validateVerdict(check, certificate, members, hearing.submission.submitter, { quorum });
 }
 
 /** An evaluator that signed something else than the jury found lied; a disputer that was wrong without a result has one dispute less. */
@@ -326,7 +326,7 @@ function close(
   disputes.heard.push(heard);
   if (submission.verdict !== null) disputes.decided.set(submission.verdict, heard);
   const vindicated = found === undefined ? [] : [...dissents.keys()].filter((node) => !liars.has(node));
-  const cleared = vindicated.flatMap((node) => clearFault(ledger, node, submission.id, index));
+  const cleared = vindicated.flatMap((node) => validateClear(ledger, node, submission.id, index));
   return [{ type: "heard", submission, heard }, ...exclude(ledger, heard.liars, index), ...cleared];
 }
 

@@ -11,7 +11,7 @@ import type { Hearing } from "./state.ts";
 /** Fewer would be one evaluator's word against another's. */
 const JURY_MIN = 3;
 
-type Doubt = Pick<Hearing, "submission" | "before" | "by" | "dissents">;
+type Challenge = Pick<Hearing, "submission" | "before" | "by" | "dissents">;
 
 /** Equal results that decide: two thirds of the jury, and more than had signed the verdict in doubt. */
 export function juryQuorum(size: number, votes: number): number {
@@ -19,7 +19,7 @@ export function juryQuorum(size: number, votes: number): number {
 }
 
 /** Whether so many may be there in a session to come: who is away now may be back. */
-export function mayHaveJury(ledger: Ledger, doubt: Doubt): boolean {
+export function mayHaveJury(ledger: Ledger, doubt: Challenge): boolean {
   const { evaluators, judgeProfile } = ledger.basis.manifest;
   const able = ledger.basis.roster.members.filter(
     ({ role, capabilities }) =>
@@ -34,7 +34,7 @@ export function mayHaveJury(ledger: Ledger, doubt: Doubt): boolean {
 }
 
 /** Those of them who may sit in the jury; sorted. */
-function withoutInvolved(ledger: Ledger, evaluators: Iterable<NodeId>, doubt: Doubt): readonly NodeId[] {
+function withoutInvolved(ledger: Ledger, evaluators: Iterable<NodeId>, doubt: Challenge): readonly NodeId[] {
   const { submission, before, by, dissents } = doubt;
   const { statement, voters } = before;
   const judged = mapOf(ledger.maps, statement.session)?.map.clusters[statement.cluster] ?? [];
@@ -60,7 +60,7 @@ export function drawJury(
   ledger: Ledger,
   session: number,
   beacon: Hash,
-  doubt: Doubt,
+  doubt: Challenge,
 ): { readonly members: readonly NodeId[]; readonly quorum: number } | undefined {
   const { submission, before } = doubt;
   const { statement, voters } = before;

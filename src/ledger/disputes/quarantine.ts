@@ -49,7 +49,7 @@ export function addFault(ledger: Ledger, node: NodeId, submission: Hash, index: 
 }
 
 /** A jury found what the node had found. */
-export function clearFault(ledger: Ledger, node: NodeId, submission: Hash, index: number): readonly LedgerChange[] {
+export function validateClear(ledger: Ledger, node: NodeId, submission: Hash, index: number): readonly LedgerChange[] {
   const known = ledger.quarantine.faults.get(node);
   known?.delete(submission);
   const isFree = (known?.size ?? 0) < FAULTS_MAX;
@@ -101,7 +101,7 @@ export function electorsOf(
 type Trial = Pick<EntryOf<"trial">, "set" | "result">;
 
 /** Why results on trial would prove nothing; signatures are not checked here. */
-export function trialFault(ledger: Ledger, { set, result }: Trial): string | undefined {
+export function validateTrial(ledger: Ledger, { set, result }: Trial): string | undefined {
   const node = result.signer;
   const passed = ledger.quarantine.trials.get(node);
   const since = ledger.quarantine.suspended.get(node);
@@ -119,10 +119,10 @@ export function trialFault(ledger: Ledger, { set, result }: Trial): string | und
     return "other-task";
   }
   if (assigned.index <= since || passed.has(id)) return "known";
-  return resultFault(ledger, submission, { node, said, frozen, set, result });
+  return validateResult(ledger, submission, { node, said, frozen, set, result });
 }
 
-function resultFault(
+function validateResult(
   ledger: Ledger,
   { submitter, verdict }: LedgerSubmission,
   {
@@ -154,7 +154,7 @@ export function applyTrial(
   verifier: Verifier,
 ): readonly LedgerChange[] {
   const { set, result } = entry;
-  const fault = trialFault(ledger, entry);
+  const fault = validateTrial(ledger, entry);
   if (fault !== undefined) return [{ type: "void", entry: "trial", fault }];
   const isGenuine = (message: SignedMessage): boolean => verifyMessage(verifier, ledger.basis.contest, message);
   if (!isGenuine(set) || !isGenuine(result)) return [{ type: "void", entry: "trial", fault: "forged" }];

@@ -24,7 +24,7 @@ interface Submitted {
   readonly at: number;
 }
 
-export type LimitFault =
+export type LimitError =
   | { readonly code: "too-many"; readonly waitMs: null }
   | { readonly code: "too-fast"; readonly waitMs: number };
 
@@ -33,7 +33,7 @@ export function limitFault(
   limits: Limits,
   { problems, rules }: Pick<Manifest, "problems" | "rules">,
   { submitter, problem, at }: Submitted,
-): LimitFault | undefined {
+): LimitError | undefined {
   const most = problems.find((each) => each.id === problem)?.submissionsMax ?? null;
   if (most !== null && countOf(limits, submitter, problem) >= most) return { code: "too-many", waitMs: null };
   const waitMs = (limits.lastAt.get(submitter) ?? Number.NEGATIVE_INFINITY) + rules.submissionIntervalMs - at;

@@ -12,12 +12,12 @@ export const AUTHORITY_KIND = "authority";
 export const AUTHORITIES_KIND = "authorities";
 export const AUTHORITY_BYTES_MAX = 8 * 1024;
 /** Serials of one reign: a reclaim begins the next one, so it counts whatever was signed before and was not heard of. */
-export const REIGN_SERIALS = 1000;
+export const EPOCH_SERIALS = 1000;
 /** Transfers of one seat in one reign. */
 export const TRANSFERS_MAX = 100;
 /** Reclaims of one seat. */
 export const RECLAIMS_MAX = 16;
-export const AUTHORITY_SERIAL_MAX = RECLAIMS_MAX * REIGN_SERIALS + TRANSFERS_MAX;
+export const AUTHORITY_SERIAL_MAX = RECLAIMS_MAX * EPOCH_SERIALS + TRANSFERS_MAX;
 /** Transfers of all seats of a contest. */
 export const AUTHORITIES_MAX = 256;
 /** The rest is for reclaims: no holder fills the chain to keep its seat. */
@@ -28,7 +28,7 @@ export const AUTHORITIES_BYTES_MAX = AUTHORITIES_MAX * 1024;
 export const authority = struct({
   /** The sage of the manifest whose seat it is. */
   seat: nodeId,
-  /** 1 for the seat's first transfer; each one counts on. A reclaim's is the next multiple of {@link REIGN_SERIALS}. */
+  /** 1 for the seat's first transfer; each one counts on. A reclaim's is the next multiple of {@link EPOCH_SERIALS}. */
   serial: integer(1, AUTHORITY_SERIAL_MAX),
   to: nodeId,
   /** Where the new holder is dialled. */
@@ -107,7 +107,7 @@ export class Seats {
 
   /** The serial with which its own key takes a seat back. */
   nextReclaim(seat: NodeId): number {
-    return (Math.floor((this.#serials.get(seat) ?? 0) / REIGN_SERIALS) + 1) * REIGN_SERIALS;
+    return (Math.floor((this.#serials.get(seat) ?? 0) / EPOCH_SERIALS) + 1) * EPOCH_SERIALS;
   }
 
   get lastReclaimed(): NodeId | null {
@@ -162,14 +162,14 @@ export class Seats {
     if (isReclaim(value, signer))
       return (
         this.#holders.has(seat) &&
-        serial % REIGN_SERIALS === 0 &&
+        serial % EPOCH_SERIALS === 0 &&
         serial >= this.nextSerial(seat) &&
         this.#chain.length < AUTHORITIES_MAX
       );
     return (
       to !== signer &&
       serial === this.nextSerial(seat) &&
-      serial % REIGN_SERIALS <= TRANSFERS_MAX &&
+      serial % EPOCH_SERIALS <= TRANSFERS_MAX &&
       this.#holders.get(seat) === signer &&
       this.#chain.length < ALL_TRANSFERS_MAX
     );

@@ -129,7 +129,7 @@ export type Manifest = ShapeOf<typeof manifest>;
 export type ProblemEntry = ShapeOf<typeof problemEntry>;
 export type ContestRules = ShapeOf<typeof contestRules>;
 
-/** @throws TypeError when the value is out of bounds; {@link manifestFault} tells why in words. */
+/** @throws TypeError when the value is out of bounds; {@link validateManifest} tells why in words. */
 export function signManifest(signer: Signer, value: Manifest): SignedMessage {
   return signMessage(signer, undefined, MANIFEST_KIND, encode(manifest, value));
 }
@@ -147,12 +147,13 @@ export function protocolOf(message: SignedMessage): number {
 export function openManifest(verifier: Verifier, wanted: ContestId, message: SignedMessage): Manifest | undefined {
   if (message.kind !== MANIFEST_KIND || contestIdOf(message) !== wanted) return undefined;
   const value = decode(manifest, message.body, MANIFEST_BYTES_MAX);
-  if (value === undefined || value.organizer !== message.signer || manifestFault(value) !== undefined) return undefined;
+  if (value === undefined || value.organizer !== message.signer || validateManifest(value) !== undefined)
+    return undefined;
   return verifyMessage(verifier, undefined, message) ? value : undefined;
 }
 
 /** What is wrong with a manifest beyond its shape, in words for its author. */
-export function manifestFault(value: Manifest): string | undefined {
+export function validateManifest(value: Manifest): string | undefined {
   const sages = new Set<string>(value.sages.map((sage) => sage.id));
   if (sages.size !== value.sages.length) return "a sage is named twice";
   if (new Set(value.problems.map((problem) => problem.id)).size !== value.problems.length) {

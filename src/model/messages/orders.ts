@@ -110,6 +110,6 @@ export const question = struct({
 export type Question = ShapeOf<typeof question>;
 
 /** The signer and its words, not the signature: sending it again, however signed, is the same order. */
-export function letterIdOf(message: SignedMessage): Hash {
+export function requestIdOf(message: SignedMessage): Hash {
   return hashOf(concat(new TextEncoder().encode(`${message.kind}/${message.signer}`), message.body));
 }

@@ -171,7 +171,7 @@ class Fetch {
       }
       this.#restUntilMs.set(peer, Date.now() + AGAIN_MS);
     } catch (error) {
-      if (isDiskFault(error)) this.#failure = error;
+      if (isDiskError(error)) this.#failure = error;
       this.#restUntilMs.set(peer, Date.now() + FAILED_MS);
     } finally {
       source?.close();
@@ -237,7 +237,7 @@ class Fetch {
   }
 }
 
-function isDiskFault(error: unknown): error is Error {
+function isDiskError(error: unknown): error is Error {
   const { code } = error as { readonly code?: unknown };
   return error instanceof Error && typeof code === "string" && /^(ENOSPC|EDQUOT|EIO|EROFS|EACCES)$/.test(code);
 }

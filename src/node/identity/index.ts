@@ -6,6 +6,7 @@
  * ```
  */
 export { fastSigner, fastVerifier, hasNativeCrypto, nativeVerify } from "./fast-crypto.ts";
-export { letterBox } from "./letter-box.ts";
+export { sealedBox } from "./sealed-box.ts";
 export { systemHash } from "./system-hash.ts";
 export { KeyError, loadKey, loadOrCreateKey } from "./key-file.ts";
+export * from "../../compat/node-identity.ts";

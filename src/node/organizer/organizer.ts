@@ -18,7 +18,7 @@ import {
   LANGUAGES,
   type Language,
   type Manifest,
-  manifestFault,
+  validateManifest,
   type NodeId,
   parseHash,
   parseNodeId,
@@ -139,7 +139,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     nonce: new Uint8Array(randomBytes(32)),
     ...options.overrides,
   };
-  const fault = manifestFault(manifest);
+  const fault = validateManifest(manifest);
   if (fault !== undefined) throw new OrganizerError("DIKAST_CONTEST_INVALID", `the contest cannot be held: ${fault}`);
   const message = signManifest(signer, manifest);
   await keepAppearance(options.dataDirectory, contest);

@@ -6,7 +6,7 @@ import type { SageConfig } from "../../../sage/index.ts";
 import type { ParticipantConfig } from "../../../sessions/index.ts";
 import { type Capabilities, type Hash, LANGUAGES, type NodeId } from "../../model/index.ts";
 import { BundleFiles, serveBundles } from "../bundles/index.ts";
-import { fastSigner, fastVerifier, letterBox } from "../identity/index.ts";
+import { fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
 import { createLibp2pNetwork } from "../network/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import { serveSages } from "../sages/index.ts";
@@ -49,7 +49,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     contest: options.contest,
     signer,
     verifier: fastVerifier,
-    letterBox: letterBox(secretKey),
+    letterBox: sealedBox(secretKey),
     seed: randomBytes(8).readBigUInt64BE(),
     secretBytes: (length) => new Uint8Array(randomBytes(length)),
     role: options.role,

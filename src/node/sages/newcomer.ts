@@ -14,13 +14,13 @@ export interface NewcomerOptions {
 }
 
 /** `unreachable`: no sage could be dialled; `unknown`: one answered, and the manifest does not name this node. */
-export type NewcomerFault = "unreachable" | "unknown";
+export type NewcomerError = "unreachable" | "unknown";
 
 const DIAL_TIMEOUT_MS = 5_000;
 const PAUSE_MS = 500;
 
 /** Asks each sage in turn until one answers or the signal fires. The node itself must not run yet. */
-export async function askAsNewcomer(options: NewcomerOptions): Promise<Credentials | NewcomerFault> {
+export async function askAsNewcomer(options: NewcomerOptions): Promise<Credentials | NewcomerError> {
   const { secretKey, contest, sages, signal } = options;
   const host = await createHost({
     privateKey: libp2pPrivateKey(secretKey),

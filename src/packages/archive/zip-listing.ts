@@ -4,7 +4,7 @@
  * that two readers would see differently.
  */
 import { type Entry, fromBufferPromise, openPromise, type ZipFile } from "yauzl";
-import { pathFault, PathSet } from "../paths.ts";
+import { validatePath, PathSet } from "../paths.ts";
 import { RATIO_FREE_BYTES, RATIO_MAX, type ZipBounds } from "./bounds.ts";
 import { entryNameOf } from "./entry-names.ts";
 import { ZipError } from "./errors.ts";
@@ -99,7 +99,7 @@ function checkedEntry(raw: Entry, bounds: ZipBounds): ZipEntry | undefined {
   if (LITTER.test(name)) return undefined;
   const isFolder = name.endsWith("/");
   const path = isFolder ? name.slice(0, -1) : name;
-  const fault = pathFault(path);
+  const fault = validatePath(path);
   if (fault !== undefined) throw new ZipError("DIKAST_ZIP_BAD_NAME", `"${name}" ${fault}`);
   // The upper half holds the mode wherever a Unix tool wrote it; elsewhere it is 0.
   const type = FILE_TYPES[(raw.externalFileAttributes >>> 16) & FILE_TYPE_MASK];

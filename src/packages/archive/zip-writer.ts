@@ -1,6 +1,6 @@
 /** Writes zip archives, byte for byte the same for the same files. */
 import { ZipFile } from "yazl";
-import { PathSet, pathFault } from "../paths.ts";
+import { PathSet, validatePath } from "../paths.ts";
 import { ZipError } from "./errors.ts";
 
 export interface ZipInput {
@@ -19,7 +19,7 @@ export async function* zipFiles(files: Iterable<ZipInput> | AsyncIterable<ZipInp
   // Any day, in local time as the writer reads it: the same bytes in every zone.
   const mtime = new Date(2000, 0, 1);
   for await (const { path, bytes } of files) {
-    const fault = pathFault(path) ?? taken.add(path);
+    const fault = validatePath(path) ?? taken.add(path);
     if (fault !== undefined) throw new ZipError("DIKAST_ZIP_BAD_NAME", `"${path}" ${fault}`);
     const content = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
     zip.addBuffer(content, path, { mtime, mode: 0o100644, forceDosTimestamp: true });

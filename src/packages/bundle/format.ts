@@ -16,7 +16,7 @@ import { bytes, decode, encode, integer, list, literal, type ShapeOf, struct, te
 import { hashOf } from "../../model/hashing.ts";
 import type { Hash } from "../../model/ids.ts";
 import { PACKAGE_BYTES_MAX, PACKAGE_FILE_BYTES_MAX, PACKAGE_FILES_MAX } from "../bounds.ts";
-import { PATH_CHARACTERS_MAX, pathFault, PathSet } from "../paths.ts";
+import { PATH_CHARACTERS_MAX, validatePath, PathSet } from "../paths.ts";
 import { compareNames } from "../tree.ts";
 import { BundleError } from "./errors.ts";
 
@@ -27,7 +27,7 @@ export const PREAMBLE_BYTES = 12;
 export const INDEX_BYTES_MAX = 8 * 1024 * 1024;
 
 export const bundleEntry = struct({
-  /** Relative, `/`-separated, portable (`pathFault`). */
+  /** Relative, `/`-separated, portable (`validatePath`). */
   path: text(PATH_CHARACTERS_MAX),
   size: integer(0, PACKAGE_FILE_BYTES_MAX),
   sha256: bytes(32, 32),
@@ -42,7 +42,7 @@ export type BundleIndex = ShapeOf<typeof bundleIndex>;
 
 /** The bytes before the first file. @throws BundleError if the index breaks a rule of the format. */
 export function encodeHead(index: BundleIndex): Uint8Array {
-  const fault = indexFault(index);
+  const fault = validateIndex(index);
   if (fault !== undefined) throw new BundleError("DIKAST_BUNDLE_BAD_FILE", fault);
   const body = encode(bundleIndex, index);
   if (body.length > INDEX_BYTES_MAX) {
@@ -70,7 +70,7 @@ export function indexLengthOf(preamble: Uint8Array): number {
 export function decodeIndex(body: Uint8Array): BundleIndex {
   const index = decode(bundleIndex, body, INDEX_BYTES_MAX);
   if (index === undefined) throw new BundleError("DIKAST_BUNDLE_BAD_FORMAT", "its list of files is damaged");
-  const fault = indexFault(index);
+  const fault = validateIndex(index);
   if (fault !== undefined) throw new BundleError("DIKAST_BUNDLE_BAD_FILE", fault);
   return index;
 }
@@ -85,11 +85,11 @@ export function contentHashOf(index: BundleIndex): Hash {
   return hashOf(encode(bundleIndex, index));
 }
 
-function indexFault(index: BundleIndex): string | undefined {
+function validateIndex(index: BundleIndex): string | undefined {
   const taken = new PathSet();
   let previous: string | undefined;
   for (const { path } of index.files) {
-    const fault = pathFault(path) ?? taken.add(path);
+    const fault = validatePath(path) ?? taken.add(path);
     if (fault !== undefined) return `the file name "${path}" ${fault}`;
     if (previous !== undefined && compareNames(previous, path) >= 0) return `the file "${path}" is not in order`;
     previous = path;

@@ -8,7 +8,7 @@ import { stringify } from "yaml";
 import { languageOfFile } from "../../model/language.ts";
 import { SHORT_NAME } from "../../model/messages/manifest.ts";
 import { SOURCE_BYTES_MAX } from "../bounds.ts";
-import { pathFault } from "../paths.ts";
+import { validatePath } from "../paths.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
 import { PolygonError } from "./errors.ts";
 import { type ProgramTraits, testLayout, type TestLayout } from "./groups.ts";
@@ -323,7 +323,7 @@ class Conversion {
   }
 
   async #target(path: string): Promise<string> {
-    const fault = pathFault(path);
+    const fault = validatePath(path);
     if (fault !== undefined)
       throw new PolygonError("DIKAST_POLYGON_BAD_VALUE", `the file name ${fault}`, { file: path });
     const file = join(this.#out, ...path.split("/"));

@@ -11,7 +11,7 @@ import {
   readBundle,
   unpackBundle,
 } from "../../../src/packages/bundle/index.ts";
-import { pathFault, PathSet } from "../../../src/packages/paths.ts";
+import { validatePath, PathSet } from "../../../src/packages/paths.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { collect, inPieces } from "../../support/streams.ts";
 import { PACKAGE, readTree, type Tree, writeTree } from "../../support/trees.ts";
@@ -40,7 +40,7 @@ test("bundle: a package: what contestants and judges need, nothing else", async 
 
 test("bundle: any folder in pieces of any size: comes out equal, and packs to the same bytes wherever it lies", async (t) => {
   const directory = await temporaryDirectory(t);
-  const name = fc.stringMatching(/^[a-z][a-z0-9_]{0,5}$/).filter((text) => pathFault(text) === undefined);
+  const name = fc.stringMatching(/^[a-z][a-z0-9_]{0,5}$/).filter((text) => validatePath(text) === undefined);
   const trees = fc
     .uniqueArray(fc.tuple(fc.array(name, { minLength: 1, maxLength: 3 }), fc.uint8Array({ maxLength: 300 })), {
       maxLength: 8,

@@ -8,7 +8,7 @@ import {
   gradeGroup,
   groupPointsMicros,
   type PointsTest,
-  scoreFault,
+  validateScore,
   testPointsMicros,
 } from "../../../sandbox/judging/grading.ts";
 
@@ -247,7 +247,7 @@ const FAULTS: readonly (readonly [id: string, group: PointsScoring, tested: Poin
 
 for (const [id, group, tested, says] of FAULTS) {
   test(`grading: validator's score: ${id}: ${says === undefined ? "fine" : "judge error"}`, () => {
-    const fault = scoreFault(group, 1, tested);
+    const fault = validateScore(group, 1, tested);
     if (says === undefined) assert.equal(fault, undefined);
     else assert.match(fault ?? "", says);
   });

@@ -1,7 +1,7 @@
 /** What the evening's views share: who is there, what waits for the organizers, who they are. */
 import { computed, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { type JudgedSubmission, openPrintLetter } from "../../../src/contest/index.ts";
+import { type JudgedSubmission, decodePrintRequest } from "../../../src/contest/index.ts";
 import type { Hash, NodeId } from "../../../src/model/index.ts";
 import type { QuestionView } from "../../../sessions/index.ts";
 import { connection } from "../../events.ts";
@@ -53,7 +53,7 @@ export function organizerName(node: NodeId): string {
 
 /** What is to be printed comes as a question, too, and has its own place. */
 export const questions = computed<readonly QuestionView[]>(() =>
-  (clarifications.value?.questions ?? []).filter(({ text }) => text === null || openPrintLetter(text) === undefined),
+  (clarifications.value?.questions ?? []).filter(({ text }) => text === null || decodePrintRequest(text) === undefined),
 );
 
 /** Half-written answers by question: they outlive a look at another place, and another organizer who is faster. */

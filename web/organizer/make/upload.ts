@@ -50,7 +50,7 @@ async function filesBelow(entry: FileSystemEntry, parent: string): Promise<reado
   return await promise;
 }
 
-/** @throws NodeFault; `onSent` hears the part that is there, from 0 to 1 */
+/** @throws NodeError; `onSent` hears the part that is there, from 0 to 1 */
 export async function upload(files: readonly Dropped[], onSent: (part: number) => void): Promise<string> {
   const bytes = files.reduce((sum, { file }) => sum + file.size, 0);
   const { upload: id } = await call("upload-begin", { files: files.length, bytes });

@@ -1,6 +1,6 @@
 /** Files and folders: what is left behind, what cannot be distributed. */
 import { bundledFiles } from "../../bundle/contents.ts";
-import { PathSet, pathFault } from "../../paths.ts";
+import { PathSet, validatePath } from "../../paths.ts";
 import { nearestOf } from "../../../model/index.ts";
 import type { Report } from "../finding.ts";
 import type { PackageSubject } from "../subject.ts";
@@ -69,7 +69,7 @@ export function checkLayout({ tree }: PackageSubject, report: Report): void {
   const sizes = new Map(tree.below("").map((entry) => [entry.path, entry.sizeBytes]));
   for (const path of bundledFiles(tree)) {
     bytes += sizes.get(path) ?? 0;
-    const fault = pathFault(path) ?? taken.add(path);
+    const fault = validatePath(path) ?? taken.add(path);
     if (fault !== undefined)
       report("error", "unportable-name", { file: path }, `cannot be distributed: its name ${fault}`);
   }

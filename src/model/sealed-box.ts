@@ -37,7 +37,7 @@ export type SharedPoint = (secretKey: Uint8Array, publicKey: Uint8Array) => Uint
 const nobleSharedPoint: SharedPoint = (secretKey, publicKey) => secp.getSharedSecret(secretKey, publicKey, true);
 
 /** @throws RangeError when sealing more than the protocol allows. */
-export function letterBox(
+export function sealedBox(
   secretKey: Uint8Array,
   secretBytes: SecretBytes,
   sharedPoint: SharedPoint = nobleSharedPoint,
@@ -120,7 +120,7 @@ function domain(of: string): Uint8Array {
 }
 
 /** A letter of any length for one reader: its key is sealed as above. */
-export function sealParcel(reader: NodeId, plain: Uint8Array, secretBytes: SecretBytes): Uint8Array {
+export function sealPayload(reader: NodeId, plain: Uint8Array, secretBytes: SecretBytes): Uint8Array {
   const key = secretBytes(KEY_BYTES);
   const letter = seal([reader], key, secretBytes);
   return concat(letter, xchacha20poly1305(key, NONCE, letter).encrypt(plain));
@@ -129,7 +129,7 @@ export function sealParcel(reader: NodeId, plain: Uint8Array, secretBytes: Secre
 const LETTER_BYTES = HEAD_BYTES + TAG_BYTES + WRAPPED_BYTES + KEY_BYTES + 16;
 
 /** Undefined: it is not for this reader, or damaged. */
-export function openParcel({ open }: Pick<SealingBox, "open">, parcel: Uint8Array): Uint8Array | undefined {
+export function openPayload({ open }: Pick<SealingBox, "open">, parcel: Uint8Array): Uint8Array | undefined {
   const letter = parcel.subarray(0, LETTER_BYTES);
   const key = letter.length < LETTER_BYTES ? undefined : open(letter);
   try {

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
 import { fc } from "../../support/properties.ts";
-import { letterBox as boxOf, nobleSigner, openParcel, sealParcel } from "../../../src/model/index.ts";
+import { sealedBox as boxOf, nobleSigner, openPayload, sealPayload } from "../../../src/model/index.ts";
 import { nativeBinding, wasmBinding } from "../../../src/node/identity/crypto-bindings.ts";
 import { cryptoOver } from "../../../src/node/identity/fast-crypto.ts";
-import { letterBox } from "../../../src/node/identity/index.ts";
+import { sealedBox } from "../../../src/node/identity/index.ts";
 import { secretKeyFor } from "../../support/keys.ts";
 
 const [ann, bob, eve] = ["ann", "bob", "eve"].map((name) => secretKeyFor(`letter ${name}`)) as [
@@ -18,21 +18,21 @@ const readers = [ann, bob].map((key) => nobleSigner(key).id);
 const text = new TextEncoder().encode("Does n = 0 occur? é");
 
 test("letter box: sealed for two: both read it, nobody else does", () => {
-  const box = letterBox(ann).seal(readers, text);
-  assert.deepEqual(letterBox(ann).open(box), text);
-  assert.deepEqual(letterBox(bob).open(box), text);
-  assert.equal(letterBox(eve).open(box), undefined);
+  const box = sealedBox(ann).seal(readers, text);
+  assert.deepEqual(sealedBox(ann).open(box), text);
+  assert.deepEqual(sealedBox(bob).open(box), text);
+  assert.equal(sealedBox(eve).open(box), undefined);
   assert.ok(!Buffer.from(box).includes(Buffer.from("occur")));
 });
 
 test("letter box: any byte changed or cut: the reader is told nothing", () => {
-  const box = letterBox(eve).seal([readers[0] as (typeof readers)[number]], text);
+  const box = sealedBox(eve).seal([readers[0] as (typeof readers)[number]], text);
   fc.assert(
     fc.property(fc.nat(box.length - 1), fc.integer({ min: 1, max: 255 }), (at, change) => {
       const damaged = box.slice();
       damaged[at] = (damaged[at] as number) ^ change;
-      assert.equal(letterBox(ann).open(damaged), undefined);
-      assert.equal(letterBox(ann).open(box.subarray(0, at)), undefined);
+      assert.equal(sealedBox(ann).open(damaged), undefined);
+      assert.equal(sealedBox(ann).open(box.subarray(0, at)), undefined);
     }),
     { numRuns: 12 },
   );
@@ -49,13 +49,13 @@ test("letter box: what a browser seals every build of a node opens, and the othe
   for (const one of boxes) for (const other of boxes) assert.deepEqual(other.open(one.seal(readers, text)), text);
 
   const long = bytes(100_000);
-  const parcel = sealParcel(reader as (typeof readers)[number], long, bytes);
-  for (const box of boxes) assert.deepEqual(openParcel(box, parcel), long);
-  assert.equal(openParcel(letterBox(eve), parcel), undefined);
+  const parcel = sealPayload(reader as (typeof readers)[number], long, bytes);
+  for (const box of boxes) assert.deepEqual(openPayload(box, parcel), long);
+  assert.equal(openPayload(sealedBox(eve), parcel), undefined);
   for (const at of [0, 50, 150, 200, parcel.length - 1]) {
     const damaged = parcel.slice();
     damaged[at] = (damaged[at] as number) ^ 1;
-    assert.equal(openParcel(letterBox(ann), damaged), undefined);
-    assert.equal(openParcel(letterBox(ann), parcel.subarray(0, at)), undefined);
+    assert.equal(openPayload(sealedBox(ann), damaged), undefined);
+    assert.equal(openPayload(sealedBox(ann), parcel.subarray(0, at)), undefined);
   }
 });

@@ -6,8 +6,8 @@
 import type { Instant, NodeId } from "../../src/model/index.ts";
 import type { Election, Live, Machine } from "../state.ts";
 import { councilsInForce } from "../recovery/councils.ts";
-import { type ClusterPace, isReserve } from "./first-clusters.ts";
-import { roundTrip } from "./pace.ts";
+import { type ClusterTiming, isReserve } from "./first-clusters.ts";
+import { roundTrip } from "./intervals.ts";
 
 /** So many heartbeats more than its longest silence of late: the process of a living leader may stand still for two of them. */
 const MISSED_BEATS = 2.2;
@@ -17,17 +17,17 @@ const DIAL_TRIPS = 5;
 /** What is left of a silence with each heartbeat that follows: half of it after a minute. */
 const REMEMBERED = 1 - 1 / 512;
 /** A timer that fires late by so many heartbeats was not served: this process stood still itself … */
-const OVERSLEPT_BEATS = 1 / 2;
+const TIMER_LAG_BEATS = 1 / 2;
 /** … and first reads for so long what came meanwhile. */
 const READING_BEATS = 1 / 3;
 /** Voters give a leader up a little earlier than a candidate stands: heartbeats reach no two nodes at once. */
 const VOTER_BEATS = 1 / 5;
 
-export function patienceMs(
+export function leaderTimeoutMs(
   m: Machine,
   live: Live,
   election: Election,
-  { heartbeatMs, suspectMs }: ClusterPace,
+  { heartbeatMs, suspectMs }: ClusterTiming,
 ): number {
   const { heardAt, longestSilenceMs, disconnectedAt } = election;
   if (m.timing.suspicion === "fixed") return suspectMs;
@@ -46,16 +46,16 @@ export function othersOf({ self }: Machine, live: Live, election: Election): rea
 }
 
 /** How long a node that may stand hears nothing of the central leader before it does. */
-export function centralPatienceMs(m: Machine, live: Live): number {
-  return isReserve(m, live) ? 2 * m.timing.deadMs : patienceMs(m, live, live.centralElection, m.timing);
+export function centralTimeoutMs(m: Machine, live: Live): number {
+  return isReserve(m, live) ? 2 * m.timing.deadMs : leaderTimeoutMs(m, live, live.centralElection, m.timing);
 }
 
 /** Whether a voter of this scope still hears its leader, and votes for nobody else. */
-export function hearsLeader(m: Machine, live: Live, election: Election, pace: ClusterPace): boolean {
-  return m.now - election.heardAt < patienceMs(m, live, election, pace) - VOTER_BEATS * pace.heartbeatMs;
+export function hearsLeader(m: Machine, live: Live, election: Election, pace: ClusterTiming): boolean {
+  return m.now - election.heardAt < leaderTimeoutMs(m, live, election, pace) - VOTER_BEATS * pace.heartbeatMs;
 }
 
-export function noteHeartbeat(m: Machine, election: Election, { heartbeatMs, suspectMs }: ClusterPace): void {
+export function noteHeartbeat(m: Machine, election: Election, { heartbeatMs, suspectMs }: ClusterTiming): void {
   const silentMs = Math.min(suspectMs, m.now - election.heardAt);
   election.longestSilenceMs = Math.max(silentMs, election.longestSilenceMs * REMEMBERED);
   election.heardAt = m.now;
@@ -92,10 +92,10 @@ export function missedIn(m: Machine, election: Election, patience: number): numb
 }
 
 /** The timer of {@link missedIn} fired. @returns how long to wait on before the leader is missed; 0: it is. */
-export function waitOn(m: Machine, election: Election, patience: number, { heartbeatMs }: ClusterPace): number {
+export function waitOn(m: Machine, election: Election, patience: number, { heartbeatMs }: ClusterTiming): number {
   const leftMs = election.heardAt + patience - m.now;
   if (leftMs >= 1) return missedIn(m, election, patience);
-  if (m.now - election.missedAt < OVERSLEPT_BEATS * heartbeatMs) return 0;
+  if (m.now - election.missedAt < TIMER_LAG_BEATS * heartbeatMs) return 0;
   const readingMs = READING_BEATS * heartbeatMs;
   election.missedAt = (m.now + readingMs) as Instant;
   return readingMs;

@@ -1,11 +1,11 @@
 /** A node that comes when the contest runs (protocol.md §2 "Latecomers"): it shows a sage's admission to the leader until it is logged. */
 import { isOver } from "../../src/contest/index.ts";
-import { type Admission, letterIdOf, type SignedMessage, type NodeId } from "../../src/model/index.ts";
+import { type Admission, requestIdOf, type SignedMessage, type NodeId } from "../../src/model/index.ts";
 import { forward, send } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
-import { admissionFault, openAdmission } from "../../src/ledger/administration/late-admission.ts";
+import { validateAdmission, openAdmission } from "../../src/ledger/administration/late-admission.ts";
 
 /** Whether there is anything to become a member of. */
 export function mayComeLate({ ledger, basis }: Live, now: number): boolean {
@@ -21,7 +21,7 @@ export function showAdmission(m: Machine, live: Live): boolean {
   const message = m.joining.admission;
   const own = message === null ? undefined : openAdmission(message);
   if (message === null || own === undefined) return false;
-  if (admissionFault(live.ledger, message.signer, own, m.now) !== undefined) return false;
+  if (validateAdmission(live.ledger, message.signer, own, m.now) !== undefined) return false;
   if (live.leader !== null) forward(m, live.leader.leader, message);
   return true;
 }
@@ -39,9 +39,9 @@ export function onLateAdmission(
     send(m, from, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
     return ACCEPT;
   }
-  const id = letterIdOf(message);
+  const id = requestIdOf(message);
   if (leading.queued.has(id)) return ignore("known");
-  const fault = admissionFault(ledger, message.signer, body, m.now);
+  const fault = validateAdmission(ledger, message.signer, body, m.now);
   if (fault !== undefined) return ignore(fault);
   leading.queued.add(id);
   enqueue(m, live, { type: "entry", entry: { type: "admission", message } });

@@ -1,5 +1,5 @@
-/** Doubts on their way into the log: an outvoted evaluator's own, those that a leader saw, and those that people have (protocol.md §7). */
-import { DISPUTE_KIND, type Hash, letterIdOf, type SignedMessage, type Statement } from "../../src/model/index.ts";
+/** Distrust on their way into the log: an outvoted evaluator's own, those that a leader saw, and those that people have (protocol.md §7). */
+import { DISPUTE_KIND, type Hash, requestIdOf, type SignedMessage, type Statement } from "../../src/model/index.ts";
 import { signed } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
 import { REQUESTS_WAITING_MAX, submitRequest } from "../administration/requests.ts";
@@ -7,10 +7,10 @@ import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { sameFinding } from "../../src/ledger/disputes/finding.ts";
-import { doubtFault, openDoubt } from "../../src/ledger/disputes/fold.ts";
+import { validateChallenge, openChallenge } from "../../src/ledger/disputes/fold.ts";
 
 /** A verdict was logged: a signed result of the same task that says something else is sent to the leader until it is logged too. */
-export function doubtVerdict(
+export function challengeVerdict(
   m: Machine,
   live: Live,
   submission: LedgerSubmission,
@@ -19,9 +19,9 @@ export function doubtVerdict(
   const { verdict } = submission;
   if (verdict === null || sameFinding(verdict.statement, result.statement)) return;
   // Half of the room is left for what people say.
-  if (m.requests.size >= REQUESTS_WAITING_MAX / 2 || m.requests.has(letterIdOf(result.message))) return;
-  const doubt = openDoubt(result.message);
-  if (doubt !== undefined && doubtFault(live.ledger, doubt) === undefined) submitRequest(m, result.message);
+  if (m.requests.size >= REQUESTS_WAITING_MAX / 2 || m.requests.has(requestIdOf(result.message))) return;
+  const doubt = openChallenge(result.message);
+  if (doubt !== undefined && validateChallenge(live.ledger, doubt) === undefined) submitRequest(m, result.message);
 }
 
 /** Somebody at this node holds that a verdict is wrong. The caller has looked for faults. */
@@ -30,13 +30,13 @@ export function signDispute(m: Machine, submission: Hash, attempt: number, reaso
 }
 
 /** At the leader: from the message to the log's queue. The signature was checked. */
-export function onDoubt(m: Machine, live: Live, message: SignedMessage): Validity {
+export function onChallenge(m: Machine, live: Live, message: SignedMessage): Validity {
   const { ledger, leading } = live;
   if (leading === null) return ignore("not-leading");
-  const doubt = openDoubt(message);
+  const doubt = openChallenge(message);
   if (doubt === undefined) return ignore("no-doubt");
   if (ledger.administration.requests.has(doubt.id) || leading.queued.has(doubt.id)) return ignore("known");
-  const fault = doubtFault(ledger, doubt);
+  const fault = validateChallenge(ledger, doubt);
   if (fault !== undefined) return ignore(fault);
   leading.queued.add(doubt.id);
   enqueue(m, live, { type: "entry", entry: { type: "dispute", message } });

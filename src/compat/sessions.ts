@@ -1,0 +1,13 @@
+/** Released names of sessions/index.ts. */
+export type { LogError as LogFault } from "../ledger/audit.ts";
+export type { ReadAccessError as ReadingFault } from "../ledger/audit.ts";
+export { validateReadAccess as readingFault } from "../ledger/audit.ts";
+export { readableQuestionsOf as lettersOf } from "../../sessions/organizing-view.ts";
+export { contestStateFor as lifeFor } from "../../sessions/guests/view.ts";
+export type {
+  AdminCommand as Wish,
+  AdministrationCommand as LifeCommand,
+  AdministrationFailure as LifeFailure,
+  AdministrationReply as LifeReply,
+  AdministrationView as LifeView,
+} from "../../sessions/administration/commands.ts";

@@ -1,8 +1,0 @@
-/** Sealed letters (`src/model/letter-box.ts`) with the system's randomness. */
-import { randomBytes } from "node:crypto";
-import { fastSharedPoint } from "./fast-crypto.ts";
-import { letterBox as boxOf, type SealingBox } from "../../model/index.ts";
-
-export function letterBox(secretKey: Uint8Array): SealingBox {
-  return boxOf(secretKey, (length) => new Uint8Array(randomBytes(length)), fastSharedPoint);
-}
