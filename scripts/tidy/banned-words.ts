@@ -6,12 +6,14 @@ export interface BannedWord {
   readonly instead: string;
   /** The word survives in JSON fields, stored keys or wire names, so it is banned in comments and docs only. */
   readonly proseOnly?: true;
+  /** Files that match may use the word in code, where it is the name of a released field. */
+  readonly fieldIn?: RegExp;
 }
 
 export const BANNED_WORDS: readonly BannedWord[] = [
   { pattern: /\bmend(s|ed|ing|able)?\b/, instead: "fix" },
   { pattern: /\bmisfits?\b/, instead: "unsupported file" },
-  { pattern: /\baskers?\b/, instead: "client, caller, requester" },
+  { pattern: /\baskers?\b/, instead: "client, caller, requester", fieldIn: /question|clarif/i },
   { pattern: /\banew\b/, instead: "again" },
   { pattern: /\bby (itself|themselves)\b/, instead: "automatically, on its own" },
   { pattern: /\bhand(s|ed|ing)? (it |them )?in\b/, instead: "submit, pass in" },

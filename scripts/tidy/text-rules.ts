@@ -25,14 +25,19 @@ function asWords(text: string): string {
 export function textProblems(file: string, text: string): readonly string[] {
   const isDocument = file.endsWith(".md");
   const lines = text.split("\n");
+  const words = BANNED_WORDS.map(({ pattern, instead, proseOnly, fieldIn }) => ({
+    pattern,
+    instead,
+    proseOnly: proseOnly === true || fieldIn?.test(text) === true,
+  }));
   return lines.flatMap((line, index) => {
     if (lines[index - 1]?.includes(ALLOW_NEXT_LINE) === true) return [];
     const isComment = !isDocument && COMMENT_LINE.test(line);
     const isProse = isDocument || isComment;
     const prose = asWords(withoutCode(isProse ? line : (TRAILING_COMMENT.exec(line)?.[0] ?? "")));
     const everything = isProse ? prose : asWords(line);
-    const problems = BANNED_WORDS.flatMap(({ pattern, instead, proseOnly }) => {
-      const found = pattern.exec(proseOnly === true ? prose : everything);
+    const problems = words.flatMap(({ pattern, instead, proseOnly }) => {
+      const found = pattern.exec(proseOnly ? prose : everything);
       return found === null ? [] : [`"${found[0].trim()}": write ${instead}`];
     });
     if (isComment && line.length > LINE_WIDTH) problems.push(`the comment is wider than ${LINE_WIDTH} columns`);
