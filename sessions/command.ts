@@ -1,4 +1,4 @@
-/** What a person or a tool asks of its own node. */
+/** Dispatches the commands that a person or a tool sends to its own node. */
 import { unreachable } from "../src/model/index.ts";
 import { withdraw } from "./joining/joining.ts";
 import type { ParticipantCommand } from "./commands.ts";

@@ -1,4 +1,7 @@
-/** What a person or a tool asks of its own node, and the answers (bodies of `reply` effects; JSON-able but for bytes). */
+/**
+ * Commands that a person or a tool sends to its own node, and the replies (the bodies of `reply` effects, JSON except
+ * for bytes).
+ */
 import type { Board } from "../src/contest/index.ts";
 import type { Hash, Language, NodeId, Rejection, SignedMessage, SourceFile } from "../src/model/index.ts";
 import type { DisputeCommand, DisputeFailure, DisputeReply } from "./disputes/commands.ts";
@@ -24,11 +27,17 @@ export type ParticipantCommand =
   | { readonly type: "submissions"; readonly of: NodeId | null; readonly countMax: number }
   /** Before the roster only: this node does not want to take part any more. Answer: `withdrawn` or `failed`. */
   | { readonly type: "withdraw" }
-  /** Where guests open this node's page, which the other hosts hear; none: it serves no guests any more. Answer: `serving`. */
+  /**
+   * Announces to the other hosts where guests open this node's page. An empty list stops serving guests. Reply:
+   * `serving`.
+   */
   | { readonly type: "serve-guests"; readonly pages: readonly string[] }
   /** One try with a guest's signed registration. Answer: `guest-registered`, `guest-rejected`; none, if nothing answers in time: ask again. */
   | { readonly type: "register-guest"; readonly message: SignedMessage }
-  /** What a guest signed. Answers as `submit`, `ask` and `dispute` do; the same message may come again. */
+  /**
+   * A message that a guest signed. The reply is that of `submit`, `ask` or `dispute`. Repeating the message is
+   * harmless.
+   */
   | { readonly type: "present"; readonly message: SignedMessage }
   | AdministrationCommand
   | DisputeCommand

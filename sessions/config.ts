@@ -1,4 +1,4 @@
-/** What the driver hands to a node's machine. */
+/** The configuration that the driver gives a node's machine. */
 import type {
   Capabilities,
   ContestId,
@@ -12,9 +12,10 @@ import type { Folding } from "./log/folding.ts";
 import type { Timing } from "./timing.ts";
 
 /**
- * participant: registers, submits and (as the manifest says) evaluates · juror: registers and only evaluates · observer:
- * follows the log without registering · sage: as observer, beside the sage machine of the same node, which hands it what
- * it publishes.
+ * - participant: registers, submits and, if the manifest says so, evaluates.
+ * - juror: registers and only evaluates.
+ * - observer: follows the log without registering.
+ * - sage: an observer that runs beside the same node's sage machine and receives what that machine publishes.
  */
 export type NodeRole = "participant" | "juror" | "observer" | "sage";
 
@@ -35,7 +36,7 @@ export interface ParticipantConfig {
   readonly token: string | null;
   /** Region hint, at most 32 characters; empty: none. */
   readonly region: string;
-  /** Own multiaddrs, told to the sage. */
+  /** This node's multiaddrs, which it sends to the sage. */
   readonly addresses: readonly string[];
   readonly capabilities: Capabilities;
   /** The sages of the invitation, asked until the manifest (which names all) is known. */
@@ -46,8 +47,8 @@ export interface ParticipantConfig {
   readonly roster?: RosterCertificate;
   readonly timing?: Partial<Timing>;
   /**
-   * For the simulator: whether to do at this site what is allowed but would seldom happen. Absent in production. Answers
-   * from a seeded generator, so that runs can be repeated.
+   * For the simulator: whether to take a legal but rare path at this site. Absent in production. The answers come from
+   * a seeded generator, so runs are repeatable.
    */
   readonly buggify?: (site: string) => boolean;
   /** For the simulator, whose nodes share ledgers; absent: each node has its own. */

@@ -1,4 +1,4 @@
-/** What every submodule does to the outside: effects of the current step. */
+/** Helpers with which submodules add effects to the current step. */
 import {
   type BodyOf,
   encodeBody,

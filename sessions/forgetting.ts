@@ -1,4 +1,4 @@
-/** What a node keeps of a submission only until it is settled. */
+/** Drops the state that a node needs only until a submission is settled. */
 import { dropTask } from "./evaluation/coordinator.ts";
 import type { LedgerSubmission } from "../src/ledger/submission.ts";
 import type { Live, Machine } from "./state.ts";

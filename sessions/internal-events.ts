@@ -1,4 +1,4 @@
-/** What one submodule did and others act upon. The order inside one event is the order of the calls. */
+/** Dispatches events between submodules. Within one event, the order of the calls matters. */
 import {
   type LeaderCertificate,
   type NodeId,
@@ -247,7 +247,7 @@ function onExcluded(m: Machine, live: Live, node: NodeId, offence: Offence): voi
 
 function onReceived(m: Machine, change: ChangeOf<"received">, index: number): void {
   const { id, submitter } = change.submission;
-  // Its host may die: each of them can tell the guest everything.
+  // The guest's host may die, so every host must be able to report everything.
   const isServed = m.guests.pages.length > 0 && m.live?.ledger.maps.guests.has(submitter) === true;
   if (isServed && !m.details.has(id)) beginDetail(m, id, submitter);
   tell(m, change, index);

@@ -1,4 +1,4 @@
-/** What must hold in every state of one node (protocol.md "Invariants", the local part). */
+/** The invariants of one node's state. */
 import { termOfCertificate } from "../src/model/index.ts";
 import { endOf, TAIL_MAX } from "../src/ledger/chain.ts";
 import type { Live, Machine } from "./state.ts";
@@ -6,7 +6,7 @@ import { PENDING_MAX } from "./submissions/intake.ts";
 
 const NONE: readonly string[] = [];
 
-/** The words of what does not hold; empty when all is well. Never throws. */
+/** Descriptions of the violated invariants. Empty if all hold. Never throws. */
 export function checkInvariants(m: Machine): readonly string[] {
   const undone = m.local.length === 0 && m.pending.length === 0 ? undefined : "a step leaves nothing undone";
   const broken = m.live === null ? undefined : brokenAt(m.live);
@@ -14,7 +14,7 @@ export function checkInvariants(m: Machine): readonly string[] {
   return [undone, broken].filter((each) => each !== undefined);
 }
 
-/** The first one that does not hold. After every step of simulated nodes: without objects of its own. */
+/** The first violated invariant. The simulator calls this after every step, so it allocates nothing. */
 function brokenAt({ chain, ledger, leading, leader, promised }: Live): string | undefined {
   const { committed, tail } = chain;
   const { pending } = ledger;

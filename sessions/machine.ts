@@ -75,7 +75,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     live: null,
   };
   yield* restoring(m);
-  // What restoring announced is said again at `started`, when there is somebody to hear it.
+  // The notices from restoring are repeated at `started`, when there are listeners.
   m.effects = [];
   m.pending.length = 0;
   return m;
@@ -166,7 +166,7 @@ function receive(m: Machine, from: Machine["self"], message: Machine["local"][nu
   return route.receive(m, from, message);
 }
 
-/** Messages to oneself and what submodules tell each other belong to the same step. */
+/** Messages to this node itself and events between submodules belong to the same step. */
 function drainInternalQueue(m: Machine): void {
   for (;;) {
     const event = m.pending.length === 0 ? undefined : m.pending.shift();

@@ -1,15 +1,15 @@
-/** What happens in the contest, for people and logs: plain, JSON-able data (`notify` effects). */
+/** Contest events for people and logs, as plain data that can be written as JSON (`notify` effects). */
 import type { Outcome } from "../src/ledger/disputes/state.ts";
 import type { Action, Hash, Instant, NodeId, Offence, Verdict } from "../src/model/index.ts";
 
 export type Notice =
-  /** Somebody takes part from here on, though the contest runs already. */
+  /** A participant joined the running contest. */
   | { readonly type: "latecomer"; readonly node: NodeId; readonly displayName: string }
   /** The manifest is here: problems can be fetched. */
   | { readonly type: "contest-known"; readonly name: string }
   | { readonly type: "registered"; readonly by: NodeId; readonly name: string; readonly registered: number }
   | { readonly type: "registration-rejected"; readonly by: NodeId; readonly code: string; readonly reason: string }
-  /** Another name than the registered one was asked for in vain; this node takes part as before, as `stays`. */
+  /** The request for a new name was refused. This node keeps the name `stays`. */
   | { readonly type: "name-refused"; readonly name: string; readonly stays: string; readonly reason: string }
   /** A seat among the sages has a new holder; `from` is `to` where a reclaim is all that this node heard of. */
   | { readonly type: "authority-passed"; readonly seat: NodeId; readonly from: NodeId; readonly to: NodeId }
@@ -64,7 +64,7 @@ export type Notice =
       readonly code: string;
       readonly retryMs: number | null;
     }
-  /** An own submission waits for machines; the reason is a sentence for people. */
+  /** One of this node's submissions is waiting for machines. The reason is a sentence for people. */
   | { readonly type: "submission-waits"; readonly submission: Hash; readonly reason: string }
   | { readonly type: "assigned"; readonly submission: Hash; readonly attempt: number; readonly cluster: number }
   | { readonly type: "evaluation-started"; readonly submission: Hash; readonly attempt: number }
@@ -116,7 +116,10 @@ export type Notice =
   | { readonly type: "caught-up"; readonly from: number; readonly to: number }
   /** Proved to have lied: it leads nothing and counts in no quorum from here on. */
   | { readonly type: "excluded"; readonly node: NodeId; readonly offence: Offence }
-  /** A majority of the council is gone for good: the sages named another one. `council-recovered`: the log tells it. */
+  /**
+   * A majority of the council is gone for good, and the sages named another one. `council-recovered` follows once it is
+   * logged.
+   */
   | { readonly type: "recovery"; readonly attempt: number; readonly council: readonly NodeId[] }
   | { readonly type: "council-recovered"; readonly council: readonly NodeId[] }
   | { readonly type: "contest-ended" }
@@ -127,7 +130,7 @@ export type Notice =
       readonly asker: NodeId;
       readonly problem: string | null;
     }
-  /** Test data to be fetched and opened; told again after a restart. */
+  /** Test data to fetch and open. It is announced again after a restart. */
   | {
       readonly type: "problem-replaced";
       readonly problem: string;
@@ -159,7 +162,10 @@ export type Notice =
   /** Its signed results contradicted verdicts again and again: they count for nothing until it has judged right on trial. `index`: of the block. */
   | { readonly type: "quarantined"; readonly node: NodeId; readonly index: number }
   | { readonly type: "released"; readonly node: NodeId; readonly index: number }
-  /** A verdict is in doubt; a jury of `session` or a later one hears it. `by` null: an evaluator that was outvoted, or the lot. */
+  /**
+   * A verdict is disputed, and a jury of `session` or a later one hears it. `by` is null for an outvoted evaluator or a
+   * random check.
+   */
   | {
       readonly type: "disputed";
       readonly submission: Hash;
@@ -171,7 +177,7 @@ export type Notice =
   | {
       readonly type: "jury-drawn";
       readonly submission: Hash;
-      /** The attempt whose verdict is in doubt, and the jury's own. */
+      /** The disputed attempt, and the jury's attempt. */
       readonly disputed: number;
       readonly attempt: number;
       readonly session: number;

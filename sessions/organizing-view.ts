@@ -1,4 +1,4 @@
-/** What those who run the contest see of it: who ordered what, and who takes part with which machine. Plain, JSON-able data. */
+/** The organizers' view of the contest: the audit log and the members with their machines, as plain data. */
 import type { Action, Hash, Instant, NodeId, RegisteredRole } from "../src/model/index.ts";
 import type { LoggedOrder } from "../src/ledger/administration/state.ts";
 import { displayNameOf } from "../src/ledger/clusters/history.ts";
@@ -12,7 +12,7 @@ export interface OrderView {
   readonly by: NodeId;
   readonly at: Instant;
   readonly order: Action["type"];
-  /** Whom it concerns. */
+  /** The team that the command concerns. */
   readonly team: string | null;
   readonly problem: string | null;
   /** The reason, or the words of a notice. */

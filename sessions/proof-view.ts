@@ -1,4 +1,7 @@
-/** How a verdict came about, as the log tells it, and whether its certificate holds: checked anew, whatever was checked before. */
+/**
+ * How a verdict was reached according to the log, and whether its certificate is valid. The certificate is always
+ * checked again.
+ */
 import { validateVerdict } from "../src/ledger/certificates/verdict.ts";
 import { majorityOf } from "../src/ledger/certificates/quorum.ts";
 import { mapOf } from "../src/ledger/clusters/history.ts";

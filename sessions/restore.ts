@@ -21,7 +21,7 @@ import { restoreRecovery } from "./recovery/councils.ts";
 import { OUTBOX_KEY_PREFIX, restoreOutboxItem } from "./submissions/outbox.ts";
 
 const PREFIX = "session/";
-/** What grows with the contest, in key order: read piece by piece. */
+/** The records that grow with the contest, in key order. They are read in pieces. */
 const LARGE = [BODY_KEY_PREFIX, LOG_KEY_PREFIX] as const;
 
 export function* restoring(m: Machine): Restoring<void> {

@@ -88,7 +88,7 @@ function isMember(live: Live, node: NodeId): boolean {
   return live.ledger.maps.members.has(node);
 }
 
-/** What guests say, too. */
+/** Guests may send these messages too. */
 function participants<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<BodyOf<Kind>>): Route {
   return during(kind, {
     ...definition,

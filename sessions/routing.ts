@@ -57,7 +57,7 @@ export function route<Kind extends MessageKind>(kind: Kind, definition: RouteOf<
       if (body === undefined) return reject("malformed");
       const screened = screen?.(m, body, signer, from);
       if (screened !== undefined) return screened;
-      // What this node sent to itself it has just signed.
+      // This node has just signed the messages that it sends to itself.
       const isTrusted = selfCertifying || (signer === m.self && from === m.self);
       const verifier = isQuoted ? rememberingOf(m) : m.config.verifier;
       if (!isTrusted && !verifyMessage(verifier, m.contest, message)) return reject("forged");

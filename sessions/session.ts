@@ -18,7 +18,10 @@ export const END_TIMER = "end";
 /** Sessions whose clusters may still be judging: the current one and the ones before. */
 const SESSIONS_KEPT = 3;
 
-/** Enters the session that the clock says, if it is not this node's current one. `late`: it began before this node was there. */
+/**
+ * Enters the session that the clock indicates, unless it is the current one. `late` means that it began before this
+ * node was there.
+ */
 export function followClock(m: Machine, live: Live, late: boolean): void {
   const session = sessionAt(live.basis, m.now);
   setTimerAt(m, SESSION_TIMER, sessionStart(live.basis, session === undefined ? 0 : session + 1));

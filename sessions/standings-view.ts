@@ -1,4 +1,7 @@
-/** What a page folds the board of any moment from: the log's submissions, without the verdicts that the freeze hides from this node. */
+/**
+ * The data from which a page computes the scoreboard of any moment: the logged submissions, without the verdicts that
+ * the freeze hides from this node.
+ */
 import type { JudgedSubmission, ScoringRules, Team } from "../src/contest/index.ts";
 import { hiddenFrom } from "../src/ledger/administration/orders.ts";
 import { judged, type LedgerSubmission } from "../src/ledger/submission.ts";
@@ -29,7 +32,7 @@ export function standingsView(m: Machine): StandingsView | null {
   };
 }
 
-/** What has changed in these submissions since the whole was read. Those that do not count are absent. */
+/** The changes in these submissions since the full read. Submissions that do not count are absent. */
 export function standingsChange(
   m: Machine,
   changed: Iterable<Hash>,

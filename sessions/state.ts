@@ -62,7 +62,7 @@ export interface Machine {
   effects: ParticipantEffect[];
   /** Messages to oneself, handled before the step ends. */
   readonly local: SignedMessage[];
-  /** What submodules tell each other, handled before the step ends. */
+  /** Events between submodules, handled before the step ends. */
   readonly pending: InternalEvent[];
   /** joining/ */
   readonly joining: Joining;
@@ -80,7 +80,7 @@ export interface Machine {
   readonly requests: Map<Hash, WaitingRequest>;
   /** submissions/watches: requests by submission. */
   readonly watches: Map<Hash, Set<string>>;
-  /** What is known of own submissions beyond the log. */
+  /** Details of this node's submissions that are not in the log. */
   readonly details: Map<Hash, SubmissionDetail>;
   /** election/cluster-scope: the last vote in this node's own cluster. */
   castVote: Vote | null;
@@ -100,7 +100,7 @@ export interface ClockState {
   targetMs: number;
   /** The others' clocks against the driver's, with the bound of the error; at most {@link CLOCK_SAMPLES_MAX}. */
   readonly samples: Map<NodeId, { readonly offsetMs: number; readonly errorMs: number; readonly atMs: number }>;
-  /** So many answers in a row were as this node's clock has it. */
+  /** The number of consecutive replies that agreed with this node's clock. */
   agreed: number;
 }
 
@@ -108,13 +108,13 @@ export interface Joining {
   /** Sages answer in turn. */
   attempt: number;
   rejectedBy: Set<NodeId>;
-  /** Who speaks as a sage; null until the manifest is known. */
+  /** The current holders of the sages' seats. Null until the manifest is known. */
   seats: Seats | null;
   /** This node's own removal, until the sages have it for sure: its owner does not want to take part. */
   withdrawal: SignedMessage | null;
   /** A sage that took its seat back and may not know of this node's admission. */
   resendTo: NodeId | null;
-  /** A sage's word, as it came: a latecomer shows it. */
+  /** The signed admission, which a late joiner shows to the leader. */
   admission: SignedMessage | null;
   /** Its owner chose another name, and the sages keep the old one. */
   isNameRefused?: boolean;
@@ -139,7 +139,7 @@ export interface OutboxItem {
   attempts: number;
 }
 
-/** An own order, question or dispute that is not logged yet. */
+/** A command, question or dispute of this node that is not logged yet. */
 export interface WaitingRequest {
   readonly message: SignedMessage;
   /** Commands that wait for it; none after a restart. */
@@ -155,18 +155,18 @@ export interface Shortage {
 }
 
 export interface SubmissionDetail {
-  /** Of a guest, whom this node may serve. */
+  /** True if the signer is a guest that this node may serve. */
   readonly isGuests: boolean;
-  /** The leader's last word of it; it serves until then. */
+  /** The leader's last shortage report, valid until `until`. */
   shortage: (Shortage & { readonly until: number }) | null;
   progress: { readonly done: number; readonly total: number } | null;
   tests: readonly TestResult[] | null;
   compileLog: string | null;
-  /** Told by an evaluator that knew the verdict before this node did; bounded by details.ts. */
+  /** Reports from evaluators that knew the verdict before this node did. details.ts bounds them. */
   early: ReadonlyMap<NodeId, EvaluatorReport>;
 }
 
-/** What an evaluator tells the submitter beside the verdict. */
+/** The details that an evaluator sends to the submitter beside the verdict. */
 export interface EvaluatorReport {
   readonly tests: readonly TestResult[] | null;
   readonly compileLog: string | null;
@@ -176,7 +176,7 @@ export interface EvaluatorReport {
 export interface Live {
   readonly basis: LedgerBasis;
   readonly roster: Roster;
-  /** What the committed log says; replaced with each step of it (log/folding). */
+  /** The meaning of the committed log. Each fold replaces it (log/folding). */
   ledger: Ledger;
   readonly chain: Chain;
   /** Indexes of the uncommitted blocks in the store. */
@@ -207,17 +207,17 @@ export interface Live {
   readonly catchUp: CatchUp;
   /** The last committed messages, for those who ask. */
   readonly recent: RecentLog;
-  /** Members of the own scope that are silent. */
+  /** The silent members of this node's scope. */
   readonly suspects: Set<NodeId>;
-  /** … and the ones silent for so long that their work is given to others. */
+  /** The members that were silent for so long that their work is reassigned. */
   readonly dead: Set<NodeId>;
   /** When any leader of this node was last heard. */
   heardLeaderAt: Instant;
   /** election/cluster-election: when this node last told the central leader that it leads its cluster. */
   reportedAt: Instant;
-  /** Central leader: nodes its cluster leaders call dead, with when it was said. */
+  /** On the central leader: the nodes that cluster leaders reported dead, and when. */
   readonly reportedDead: Map<NodeId, Instant>;
-  /** When each cluster's leader last told which of its members it does not hear. */
+  /** When each cluster leader last reported its silent members. */
   readonly clusterTold: Map<NodeId, Instant>;
   /** Reveals of sessions to come, as gossiped by the sages. */
   readonly reveals: Map<string, Reveal>;
@@ -231,7 +231,7 @@ export interface Live {
   ended: boolean;
   /** administration/collecting, at sages: submissions whose sources are not in the store, with how often they were asked for. */
   readonly uncollected: Map<Hash, number>;
-  /** So many of the sources that were asked for last have not come. */
+  /** How many of the most recently requested sources have not arrived. */
   awaitedSources: number;
 }
 
@@ -285,9 +285,9 @@ export interface CatchUp {
   /** The peer that was asked last, until it answers. */
   asked: NodeId | null;
   askedAt: Instant;
-  /** The highest index that somebody claims is committed, and who. */
+  /** The highest index that a peer claims is committed, and that peer. */
   target: number;
-  /** What the running timer gives gossip time to bring; −1: nothing. */
+  /** The index that gossip may still deliver before the timer fires, or −1. */
   awaited: number;
   /** Committed messages that came before the ones they follow. */
   readonly early: Map<number, SignedMessage>;
@@ -295,7 +295,7 @@ export interface CatchUp {
   attempts: number;
 }
 
-/** What happened inside a step that other submodules act upon. */
+/** An event inside a step that other submodules react to. */
 export type InternalEvent =
   | { readonly type: "manifest-known" }
   | { readonly type: "roster-known" }
@@ -311,7 +311,7 @@ export type InternalEvent =
   /** A proof was seen; it is not logged yet. */
   | { readonly type: "accused"; readonly accused: NodeId }
   | { readonly type: "tail-adopted" }
-  /** Somebody told of a transfer of a seat; it may not be logged yet. */
+  /** A seat transfer was announced. It may not be logged yet. */
   | { readonly type: "seat-passed" }
   | { readonly type: "body-kept"; readonly submission: Hash };
 

@@ -3,56 +3,62 @@
 export interface Timing {
   /** Leader → members, central leader → council and cluster leaders; every second one or so is echoed (protocol.md §8). */
   readonly heartbeatMs: number;
-  /** A leader silent for so long is replaced at the latest: its voters start a new round. */
+  /** The longest silence before a leader is replaced. Its voters then start a new round. */
   readonly suspectMs: number;
-  /** Sooner, as its heartbeats came lately (election/patience), or always after `suspectMs`, as in Raft (for comparison). */
+  /**
+   * "measured" adapts the timeout to recent heartbeats (election/timeouts). "fixed" always waits `suspectMs`, as Raft
+   * does.
+   */
   readonly suspicion: "measured" | "fixed";
-  /** A member silent for so long is dead: its work is given to others. */
+  /** A member that is silent for this long is dead, and its work is reassigned. */
   readonly deadMs: number;
   /** Bounds of the random wait before candidacy (§4.1); within them it follows the measured round trips. */
   readonly electionSpreadMinMs: number;
   readonly electionSpreadMaxMs: number;
-  /** Who stands first: by lot of beacon and round, or after random waits as in Raft (for comparison). */
+  /** The order of candidates: by lot from beacon and round, or by random waits as in Raft (for comparison). */
   readonly electionOrder: "lot" | "random";
   /** Bounds of the election timer (§4.5). */
   readonly electionTimeoutMinMs: number;
   readonly electionTimeoutMaxMs: number;
-  /** The central election waits so long for every cluster; then a majority of them is enough (§4). */
+  /** The central election waits this long for every cluster. After that, a majority of them is enough (§4). */
   readonly centralGraceMs: number;
-  /** A cluster leader that hears no opening from the outgoing central leader for so long opens it itself (§4). */
+  /** If the outgoing central leader does not open the election within this time, a cluster leader opens it (§4). */
   readonly centralOpenMs: number;
   /**
-   * Leaders of so many clusters stand for the central election; the others only where none of these does. Everybody hears at once who
-   * they are, so that their number must not grow with the network (§4).
+   * The leaders of this many clusters are the first candidates in the central election; the others run only if none of
+   * these does. Every node learns at once who they are, so their number must not grow with the network (§4).
    */
   readonly standingClusters: number;
-  /** The inputs of the next cluster map are logged so long ahead of the session (§3); at most a quarter of it. */
+  /** How long before a session its cluster map's inputs are logged (§3). At most a quarter of the session. */
   readonly mapLeadMs: number;
   /** Bounds of the back-off of everything that is retried for as long as it takes. */
   readonly retryMinMs: number;
   readonly retryMaxMs: number;
   /** A block without a majority of acknowledgements is sent again. */
   readonly appendRetryMs: number;
-  /** A busy leader collects entries for so long at most before it cuts a block; an idle one cuts at once. */
+  /** The longest time for which a busy leader collects entries before it cuts a block. An idle leader cuts at once. */
   readonly blockBatchMs: number;
-  /** The leader collects committed blocks for so long for each thousand members before it tells everybody; a second at most. */
+  /**
+   * How long the leader batches committed blocks for each thousand members before it announces them. At most one
+   * second.
+   */
   readonly announcePerThousandMs: number;
-  /** A gap in the log is filled by asking after so long without the missing block. */
+  /** How long a node waits for a missing block before it requests it. */
   readonly catchUpMs: number;
-  /** An evaluator that neither progresses nor answers for so long is late: others are asked (§6.4). */
+  /** An evaluator that neither progresses nor answers for this long is late, and others are asked (§6.4). */
   readonly evaluationSilentMs: number;
   /** The longest a cluster may hold a task, on top of the work that was waiting before it (§6.3). */
   readonly assignmentMs: number;
-  /** A standby that holds a verdict's reveals publishes them itself after so long (§6.6). */
+  /** A standby that holds a verdict's reveals publishes them itself after this time (§6.6). */
   readonly standbyMs: number;
   /** An evaluation that runs longer is abandoned by its evaluator. */
   readonly evaluationMaxMs: number;
-  /** A council member that sees no receipt of a submitter for so long after it presented a submission asks for another leader (§9). */
+  /** A council member asks for another leader if a presented submission has no receipt after this time (§9). */
   readonly censorshipMs: number;
-  /** A submitter's token bucket (§6.2): so many at once, then one for each refill. */
+  /** A submitter's token bucket (§6.2): this many submissions at once, then one for each refill. */
   readonly submissionBurst: number;
   readonly submissionRefillMs: number;
-  /** Sages that hear no majority of the council for so long name another one (§5). */
+  /** If the sages hear no majority of the council for this long, they name another council (§5). */
   readonly recoveryMs: number;
   /** At most one progress message of a task in this time (§6.9). */
   readonly progressMs: number;

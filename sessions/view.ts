@@ -157,7 +157,7 @@ export function submissionOf(m: Machine, submission: Hash): SubmissionView | und
   return submissionView(m, submission);
 }
 
-/** Each test of an own submission, once an evaluator has told them. */
+/** The tests of one of this node's submissions, once an evaluator has reported them. */
 export function testsOf({ details }: Machine, submission: Hash): readonly TestResult[] | null {
   return details.get(submission)?.tests ?? null;
 }
@@ -167,7 +167,7 @@ export function isCollected({ live }: Machine, submission: Hash): boolean {
   return live !== null && live.ledger.submissions.has(submission) && !live.uncollected.has(submission);
 }
 
-/** What the committed log tells, for readers who change nothing; null before the roster is known. */
+/** The committed log, for readers that change nothing. Null before the roster is known. */
 export function logOf({ live }: Machine): { readonly ledger: Ledger; readonly head: LogHead } | null {
   return live === null ? null : { ledger: live.ledger, head: live.chain.committed.head };
 }

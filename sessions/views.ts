@@ -12,7 +12,7 @@ export interface Status {
   readonly contest: Hash;
   /** Null until the manifest is known. */
   readonly name: string | null;
-  /** As planned, until the roster says it. */
+  /** The planned start, until the roster fixes it. */
   readonly startsAt: Instant | null;
   /** Null also while a pause hides it. */
   readonly endsAt: Instant | null;
@@ -25,7 +25,7 @@ export interface Status {
   readonly final: boolean;
   /** Nodes; before the start as far as this one knows. */
   readonly registered: number;
-  /** Who takes part from a browser; absent: nobody, or not known yet. */
+  /** The number of participants in browsers. Absent if there are none or it is not known yet. */
   readonly guests?: number;
   readonly session: number | null;
   readonly sessionEndsAt: Instant | null;
@@ -42,14 +42,14 @@ export interface Status {
   /** Committed blocks. */
   readonly blocks: number;
   readonly head: Hash | null;
-  /** Receipts without verdict in the whole contest, as the log tells. */
+  /** The number of receipts without a verdict in the whole contest, according to the log. */
   readonly pending: number;
   readonly judged: number;
-  /** Verdicts in doubt that a jury has not heard yet. */
+  /** The number of disputed verdicts that a jury has not heard yet. */
   readonly disputed: number;
   /** Own submissions not yet settled, and of those the ones without a receipt. */
   readonly outbox: number;
-  /** While an own submission waits for machines: a sentence that says why. */
+  /** While one of this node's submissions waits for machines: a sentence that says why. */
   readonly waits?: string;
   readonly undelivered: number;
   /** At this node: running and waiting evaluations. */
@@ -57,7 +57,10 @@ export interface Status {
   readonly queued: number;
   readonly isClusterLeader: boolean;
   readonly isCentralLeader: boolean;
-  /** What the node adds to its machine's clock, and within what that agrees with half of the others; null before any answer. */
+  /**
+   * The offset that the node adds to its machine's clock, and how closely it agrees with half of the others. Null
+   * before any reply.
+   */
   readonly clock: { readonly offsetMs: number; readonly uncertaintyMs: number | null };
 }
 
@@ -96,7 +99,9 @@ export interface SubmissionView {
   readonly compileLog: string | null;
   /** Why the last delivery was refused, while undelivered. */
   readonly refusal: string | null;
-  /** While too few machines are there to receive or judge it: a sentence that says so. Of own submissions. */
+  /**
+   * For this node's submissions, while too few machines are available to receive or judge it: a sentence that says so.
+   */
   readonly waits?: string;
 }
 

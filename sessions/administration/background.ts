@@ -1,6 +1,7 @@
 /**
- * The lane behind the live contest's (protocol.md §6.2): rejudgings, replayed dead letters and practice are assigned a few at
- * a time. Their sources come from the own store, from the council that acknowledged their receipts, or from the sages.
+ * The low-priority lane (protocol.md §6.2): rejudgings, replayed dead letters and practice submissions are assigned a
+ * few at a time. Their sources come from this node's store, from the council that acknowledged their receipts, or from
+ * the sages.
  */
 import {
   decodeMessage,
@@ -72,7 +73,7 @@ function prepare(m: Machine, live: Live, submission: LedgerSubmission): void {
   enqueue(m, live, { type: "assign", id: submission.id });
 }
 
-/** A source is here: what waited for it goes on. */
+/** A source has arrived, so the tasks that waited for it continue. */
 export function onBackgroundBody(m: Machine, live: Live, id: Hash): void {
   const hearing = live.ledger.disputes.open.get(id);
   const submission = live.ledger.pending.get(id) ?? hearing?.submission;
@@ -84,7 +85,7 @@ export function onBackgroundBody(m: Machine, live: Live, id: Hash): void {
   else if (submission.phase === "accepted") enqueue(m, live, { type: "assign", id });
 }
 
-/** Somebody entitled asks for sources that are no longer in memory: from the store. */
+/** Answers an authorized request for sources that are no longer in memory by reading them from the store. */
 export function answerBodies(m: Machine, live: Live, to: NodeId, ids: readonly Hash[]): void {
   sendBodies(m, live, to, ids);
   for (const id of ids.slice(0, SUBMISSIONS_ASKED_MAX)) {

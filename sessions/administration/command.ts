@@ -97,7 +97,7 @@ function give(m: Machine, live: Live, request: string, wish: AdminCommand, reply
   else reply({ type: "sent", id: submitRequest(m, signOrder(m, action), request) }, false);
 }
 
-/** A former sage is told where its authority is. */
+/** The reply tells a former sage who holds its seat now. */
 function notOrganizer(m: Machine): Failed {
   const { seats } = m.joining;
   const holder = seats?.seats.includes(m.self) === true ? seats.holderOf(m.self) : undefined;

@@ -1,4 +1,4 @@
-/** What people ask of their own node about the contest's administration, and the answers: plain, JSON-able data. */
+/** Commands for contest administration and their replies, as plain data that can be written as JSON. */
 import type { Board } from "../../src/contest/index.ts";
 import type { Action, Hash, Instant, NodeId, Selection, Verdict } from "../../src/model/index.ts";
 import type { Unfinished } from "../../src/ledger/administration/orders.ts";
@@ -82,7 +82,7 @@ export interface RejudgingView {
   readonly changed: number;
 }
 
-/** What applying it would do. */
+/** The effect that applying the rejudging would have. */
 export interface RejudgingPreview extends RejudgingView {
   readonly changes: readonly {
     readonly submission: Hash;
@@ -120,7 +120,7 @@ export interface AdministrationView {
   readonly endsAt: Instant | null;
   readonly durationMs: number;
   readonly paused: boolean;
-  /** Why, in the organizers' words; empty: not paused, or not told. */
+  /** The reason that the organizers gave. Empty if the contest is not paused or they gave none. */
   readonly pausedFor: string;
   readonly over: boolean;
   /** Submissions from here on are hidden on the public board; null: none. */
@@ -138,7 +138,7 @@ export interface AdministrationView {
     readonly language: string;
     readonly receivedAt: Instant;
     readonly attempts: number;
-    /** Why no cluster could judge it, as far as the leader had heard; empty: no cluster said anything in time. */
+    /** Why no cluster could judge it, as far as the leader knows. Empty if no cluster reported in time. */
     readonly reason: string;
     readonly practice: boolean;
   }[];

@@ -1,4 +1,4 @@
-/** What is answered to a command about the contest's administration that cannot be. */
+/** Error replies to administration commands. */
 import { counted } from "../../src/model/index.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import type { AdministrationFailure } from "./commands.ts";

@@ -1,4 +1,4 @@
-/** What committed entries about the contest's administration set off at a node. */
+/** How a node reacts to committed administration entries. */
 import { AUTHORITY_BYTES_MAX, authority, codec, type Hash, type SignedMessage, toHex } from "../../src/model/index.ts";
 import { notify } from "../effects.ts";
 import { assignUnassigned } from "../evaluation/dispatch.ts";
@@ -40,7 +40,7 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
   for (const submission of applied?.submissions ?? []) notifyWatchers(m, submission.id);
 }
 
-/** Tells the exchanged test data of one problem, or of all after a restart. */
+/** Announces the replaced test data of one problem, or of all problems after a restart. */
 export function announceRevisions(m: Machine, live: Live, only?: string): void {
   for (const [problem, revisions] of live.ledger.administration.revisions) {
     if (only !== undefined && only !== problem) continue;

@@ -41,7 +41,7 @@ export function signOrder(m: Machine, action: Action): SignedMessage {
   return signed(m, ORDER_KIND, { nonce: m.config.secretBytes(NONCE_BYTES), at: m.now, action });
 }
 
-/** `again`: an open question of this node, sealed anew. */
+/** `again` names an open question of this node that is being encrypted for new readers. */
 export function signQuestion(
   m: Machine,
   problem: string | null,
@@ -82,7 +82,7 @@ export function deliverRequests(m: Machine): void {
     }
     if (item.retryAt <= m.now) {
       if (live.leader !== null) {
-        // An order of somebody whose seat the log does not name yet comes with its proof.
+        // If the log does not name the signer's seat yet, the command is sent with proof of the transfer.
         if (item.message.kind === ORDER_KIND && !mayOrder(live.ledger, m.self)) sendTransfers(m, live.leader.leader);
         forward(m, live.leader.leader, item.message);
       }
@@ -115,7 +115,7 @@ function faultOf(m: Machine, live: Live, message: SignedMessage): Failed | Dispu
   const doubt = openChallenge(message);
   if (doubt !== undefined) {
     const fault = validateChallenge(ledger, doubt);
-    // What may pass is no reason to give up.
+    // A temporary error is no reason to give up.
     return fault === undefined || fault === "too-many" ? undefined : disputeFailed(fault);
   }
   const asked = openQuestion(message);
@@ -144,7 +144,7 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
     if (!mayOrderSoon(m, live, signer)) return ignore("not-entitled");
     // Ahead of it in the log.
     logTransfers(m, live);
-    // A void order is logged as well: its sender learns why. But for those that anybody could repeat for ever.
+    // A void command is logged too, so that its sender learns why. Commands that anyone could repeat forever are not.
     if (validateOrder(ledger, body.action, m.now) === "too-many") return ignore("too-many");
     leading.queued.add(id);
     enqueue(m, live, { type: "entry", entry: { type: "order", message } });

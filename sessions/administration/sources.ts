@@ -31,7 +31,7 @@ export function fetchBody(m: Machine, live: Live, submission: LedgerSubmission):
   if (source !== undefined) send(m, source, "submission-request", { submissions: [submission.id] });
 }
 
-/** Who should have a submission's source. */
+/** The nodes that should have a submission's source. */
 export function sourcesOf(m: Machine, live: Live, submission: LedgerSubmission): readonly NodeId[] {
   // Former holders of a seat may have gathered it, too.
   const { seats } = live.ledger.administration;

@@ -36,7 +36,7 @@ export function logTransfers(m: Machine, live: Live): void {
   }
 }
 
-/** A transfer was told: the leader logs it, its new holder sees to it that the leader knows. */
+/** A seat transfer was announced. The leader logs it, and the new holder makes sure that the leader knows. */
 export function onSeatPassed(m: Machine, live: Live): void {
   const leader = live.leader?.leader;
   if (leader === m.self) logTransfers(m, live);

@@ -96,7 +96,7 @@ export function rejudgingView(m: Machine, rejudging: Rejudging): RejudgingView {
   return { id, at, by, selection, reason, status, submissions: submissions.length, judged: results.size, changed };
 }
 
-/** Whom the freeze concerns sees neither verdicts nor rows that it hides. */
+/** Viewers affected by the freeze see neither the verdicts nor the rows that it hides. */
 export function previewOf(m: Machine, live: Live, rejudging: Rejudging): RejudgingPreview {
   const { ledger } = live;
   const from = mayOrder(ledger, m.self) ? null : hiddenFrom(ledger, m.now);

@@ -1,6 +1,7 @@
 /**
- * The central leader tells everybody what was committed (protocol.md §5). In a large network it collects blocks for a moment: each message
- * makes every node work and forward it, and one proof covers all its blocks. Those who wait for a block get it at once.
+ * The central leader announces committed blocks (protocol.md §5). In a large network it batches them briefly, because
+ * every node must check and forward each message and one proof covers a whole batch. A node that waits for a block gets
+ * it at once.
  */
 import type { Committed, LogEntry, NodeId, SignedMessage } from "../../src/model/index.ts";
 import type { LinkedBlock } from "../../src/ledger/linked-block.ts";

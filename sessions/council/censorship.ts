@@ -1,7 +1,7 @@
 /**
- * A leader that ignores somebody's submissions (protocol.md §9): the submitter presents them to the council; members that
- * see no receipt of that submitter in time stop following the leader, and ask for another one. Submitters whom an honest
- * leader would refuse too are not watched: otherwise a submitter could depose leaders at will.
+ * Detects a leader that ignores a submitter (protocol.md §9). The submitter presents its submissions to the council.
+ * Members that see no receipt in time stop following the leader and ask for another one. Submitters that an honest
+ * leader would also refuse are not watched, or they could depose leaders at will.
  */
 import type { NodeId, SignedMessage } from "../../src/model/index.ts";
 import { submissionIdOf, termOfCertificate } from "../../src/model/index.ts";
@@ -10,7 +10,9 @@ import type { Live, Machine } from "../state.ts";
 import { giveUpLeader } from "./distrust.ts";
 
 export const CENSORSHIP_TIMER = "censorship";
-/** Presented submissions are shown to the leader so many times before it is given up: it may have been out of tokens. */
+/**
+ * The number of reminders that the leader gets before it is abandoned. The submitter may just have been rate-limited.
+ */
 const REMINDERS_BEFORE_ELECTION = 3;
 
 /** `isRefused`: by this node's own reading of the rules. One submission of each submitter is watched: any receipt clears the leader. */

@@ -1,4 +1,7 @@
-/** Who sits on the council (protocol.md §5): the leader, the cluster leaders by lot, then others by lot where clusters are few. */
+/**
+ * The council's members (protocol.md §5): the leader, then cluster leaders by lot, then other nodes by lot if clusters
+ * are few.
+ */
 import type { NodeId } from "../../src/model/index.ts";
 import { bySortition } from "../../src/ledger/clusters/cluster-map.ts";
 import { absentIn, beaconOf } from "../../src/ledger/clusters/history.ts";

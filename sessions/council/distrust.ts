@@ -1,9 +1,9 @@
 /**
- * Giving a living leader up (protocol.md §5, §9). A member of the council that sees it ignore somebody, or leave a block
- * without a commitment for too long, follows it no longer, and says so to those who may stand and to the leader's cluster:
- * they hear its heart beat, and would keep to it for the rest of the session. Alone that word changes nothing. When a
- * majority of a council said it, the leader cannot commit any more, and is no leader of its cluster either: where one
- * cluster is all there is, another member must be elected there before it can stand.
+ * Abandoning a live leader (protocol.md §5, §9). A council member that sees the leader ignore a submitter, or leave a
+ * block uncommitted for too long, stops following it. It notifies the candidates and the leader's cluster, which still
+ * receive heartbeats and would otherwise keep the leader for the rest of the session. One such message changes nothing.
+ * Once a majority of the council has sent it, the leader can no longer commit and also loses its cluster: if that is
+ * the only cluster, another member must win there before it can be a candidate.
  */
 import { type Heartbeat, type NodeId, termOfCertificate } from "../../src/model/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
@@ -17,7 +17,10 @@ import { councilsInForce } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { standDown } from "./leading.ts";
 
-/** A leader has so many times `censorshipMs` for a block: fetching sources, opening its term and slow links come first. */
+/**
+ * The leader has this many `censorshipMs` periods to commit a block. It may first have to fetch sources and open its
+ * term.
+ */
 const TIMEOUT_PERIODS = 2;
 
 /** This member of the council follows the present leader no longer. */
@@ -62,7 +65,7 @@ function count(m: Machine, live: Live, term: number, member: NodeId): void {
   deposeCentralLeader(m, live);
 }
 
-/** The leader's heart beats: does it also commit? Members of the council hold what it should. */
+/** Checks that a leader that sends heartbeats also commits. Council members hold the blocks that it should commit. */
 export function watchProgress(m: Machine, live: Live, { head }: Heartbeat): void {
   const { doubts, leader, chain } = live;
   if (leader === null || !councilsInForce(live).some((council) => council.includes(m.self))) return;
@@ -73,7 +76,7 @@ export function watchProgress(m: Machine, live: Live, { head }: Heartbeat): void
   } else if (doubts.stuck?.term !== term || doubts.stuck.end !== end.head.hash) {
     doubts.stuck = { term, end: end.head.hash, since: m.now };
   } else if (m.now - doubts.stuck.since >= TIMEOUT_PERIODS * m.timing.censorshipMs) {
-    // Said again after as long: words are lost.
+    // The message may be lost, so it is sent again after the same time.
     doubts.stuck = null;
     giveUpLeader(m, live);
   }

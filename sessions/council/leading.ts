@@ -43,7 +43,7 @@ import { acknowledge } from "./seat.ts";
 export const APPEND_TIMER = "leading/append";
 export const PREPARE_TIMER = "leading/prepare";
 export const BATCH_TIMER = "leading/batch";
-/** So many entries are worth a block without waiting. */
+/** With this many entries, a block is cut without waiting. */
 const BATCH_MAX = 512;
 
 /** This node was elected. It first fetches the bodies of pending submissions from its voters. */
@@ -181,7 +181,7 @@ export function pump(m: Machine, live: Live): void {
   if (cut.entries.length > 0) propose(m, live, leading, cut.entries, cut.bodies);
 }
 
-/** Where everybody hears of blocks together anyhow, many small ones are only more work for everybody. */
+/** If blocks are announced in batches anyway, many small blocks only add work. */
 function batchMs(m: Machine, live: Live): number {
   return Math.max(m.timing.blockBatchMs, announceMs(m, live) / BLOCKS_REPORTED_TOGETHER);
 }
@@ -255,7 +255,7 @@ function commitIfAcknowledged(m: Machine, live: Live, leading: Leading): void {
   moveCommitted(live.chain, blocks);
   const told = signed(m, "committed", body);
   applyCommitted(m, live, blocks, told.body);
-  // Unheard, it is asked for; only the leader tells of it unasked.
+  // Only the leader announces the commit. A node that misses the announcement asks for it.
   if (!buggify(m, "committed-unsaid")) announce(m, live, blocks, told, body);
   if (leading.status === "opening") {
     leading.status = "active";
@@ -263,7 +263,7 @@ function commitIfAcknowledged(m: Machine, live: Live, leading: Leading): void {
     notify(m, { type: "leading", term: leading.term, council: live.chain.committed.councils.at(-1) ?? [] });
     emit(m, { type: "term-opened" });
   }
-  // What came while the block was in flight.
+  // Entries may have arrived while the block was in flight.
   pump(m, live);
 }
 
@@ -279,8 +279,8 @@ export function onAppendTimer(m: Machine, live: Live): void {
 }
 
 /**
- * A member promised itself to a higher term. The others may well be enough: one that doubts, or lies, stops no leader, and
- * its seat goes to another node.
+ * A member has promised a higher term. The others may still be a majority: one suspicious or lying member does not stop
+ * the leader, and its seat goes to another node.
  */
 export function onAppendRefused(
   m: Machine,
@@ -298,7 +298,10 @@ export function onAppendRefused(
   return ACCEPT;
 }
 
-/** Without those who promised themselves elsewhere there is no majority: this leader asks for a still higher term, as in Raft. */
+/**
+ * If no majority is left without the members that promised a higher term, this leader asks for an even higher one, as
+ * in Raft.
+ */
 function yieldToPromises(m: Machine, live: Live): boolean {
   const { leading } = live;
   if (leading === null || leading.refusals.size === 0) return false;

@@ -37,7 +37,7 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
   if (typeof tail === "string") return reject(tail);
   const end = tail.at(-1);
   if (end?.view.leader !== signer || end.view.term !== body.term) return reject("not-the-leader");
-  // What was acknowledged to the leader of a term stays in its log: no majority may acknowledge two logs of one term.
+  // A block acknowledged to a term's leader stays in the log, so that no majority acknowledges two logs in one term.
   if (supersedes(live.chain, tail) && forksTerm(live.chain, tail)) return ignore("forked");
   const missing = withoutBody(live, tail, body.bodies);
   if (missing.length > 0) {

@@ -1,4 +1,4 @@
-/** What a central leader adds to what everybody has (protocol.md §5). */
+/** The state that only the central leader has (protocol.md §5). */
 import type {
   Assignment,
   Committed,
@@ -14,7 +14,7 @@ import type {
 import type { LinkedBlock } from "../../src/ledger/linked-block.ts";
 import type { Bucket } from "../submissions/rate.ts";
 
-/** What a central leader adds to what everybody has. */
+/** The state that only the central leader has. */
 export interface Leading {
   readonly certificate: LeaderCertificate;
   readonly term: number;
@@ -25,11 +25,11 @@ export interface Leading {
   readonly queue: Proposal[];
   /** Submissions in the queue or in the block in flight. */
   readonly queued: Set<Hash>;
-  /** What this step hands out, sent at its end (evaluation/dispatch). */
+  /** The assignments made in this step. They are sent when it ends (evaluation/dispatch). */
   readonly assignmentsToSend: { readonly to: NodeId; readonly given: Assignment }[];
   /** Members of the cluster at work that cannot judge, by submission (evaluation/abstentions). */
   readonly abstained: Map<Hash, Abstained>;
-  /** What cluster leaders told of why there is no verdict, by submission (evaluation/no-verdict-reason). */
+  /** The reasons that cluster leaders reported for missing verdicts, by submission (evaluation/no-verdict-reason). */
   readonly noVerdictReasons: Map<Hash, string>;
   /** Verdicts in the queue or in flight. */
   readonly settling: Set<Hash>;
@@ -49,7 +49,7 @@ export interface Leading {
   openedAt: Instant;
   /** Sessions whose map inputs were proposed. */
   mapProposed: number;
-  /** Of the clusters whose leaders hear its heart beat in turn: how many have heard it in all. */
+  /** How many heartbeats were sent so far to the cluster leaders that receive them in rotation. */
   beaten: number;
   /** Rounds of the cluster leaders that were queued for the log. */
   readonly leadersQueued: Map<number, number>;

@@ -9,7 +9,7 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { sameFinding } from "../../src/ledger/disputes/finding.ts";
 import { validateChallenge, openChallenge } from "../../src/ledger/disputes/fold.ts";
 
-/** A verdict was logged: a signed result of the same task that says something else is sent to the leader until it is logged too. */
+/** After a verdict is logged, a signed result that contradicts it is sent to the leader until it is logged too. */
 export function challengeVerdict(
   m: Machine,
   live: Live,
@@ -24,7 +24,7 @@ export function challengeVerdict(
   if (doubt !== undefined && validateChallenge(live.ledger, doubt) === undefined) submitRequest(m, result.message);
 }
 
-/** Somebody at this node holds that a verdict is wrong. The caller has looked for faults. */
+/** Signs a dispute against a verdict. The caller has already validated it. */
 export function signDispute(m: Machine, submission: Hash, attempt: number, reason: string): SignedMessage {
   return signed(m, DISPUTE_KIND, { submission, attempt, at: m.now, reason });
 }

@@ -1,4 +1,4 @@
-/** What people ask of their own node about disputes, and the answers: plain, JSON-able data. */
+/** Commands about disputes and their replies, as plain data that can be written as JSON. */
 import type { Hash, Instant, NodeId, Verdict } from "../../src/model/index.ts";
 import type { DisputeError } from "../../src/ledger/disputes/fold.ts";
 import type { Outcome } from "../../src/ledger/disputes/state.ts";

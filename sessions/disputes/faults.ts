@@ -1,4 +1,4 @@
-/** What is answered to a dispute that cannot be. */
+/** Error replies to dispute commands. */
 import { DISPUTE_REASON_CHARACTERS_MAX } from "../../src/model/index.ts";
 import type { DisputeFailure } from "./commands.ts";
 import { DISPUTES_LOST_MAX } from "../../src/ledger/disputes/state.ts";

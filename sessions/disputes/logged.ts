@@ -1,4 +1,4 @@
-/** What committed entries about disputes set off at a node. */
+/** How a node reacts to committed dispute entries. */
 import type { Hash } from "../../src/model/index.ts";
 import { notify } from "../effects.ts";
 import { onJuryNamed, onSettledAtEvaluator } from "../evaluation/evaluator.ts";

@@ -1,7 +1,7 @@
 /**
- * The cluster leaders elect the central leader (protocol.md §4, central scope). Voters are the council of the log's end;
- * a vote is the §5 `Sealed` promise as well: it tells the voter's head, and the voter acknowledges nothing of a lower
- * term any more. The winner continues from the highest head among its votes, so that any candidate may win.
+ * The cluster leaders elect the central leader (protocol.md §4, central scope). The voters are the council at the end
+ * of the log. A vote is also the `Sealed` promise of §5: it reports the voter's head, and the voter stops acknowledging
+ * lower terms. The winner continues from the highest head among its votes, so any candidate may win.
  */
 import {
   type appendRefused,
@@ -34,7 +34,7 @@ import { validateCentralCertificate } from "../../src/ledger/certificates/leader
 import { candidacyWait, electionTimeout, requestRetry, reserveWait, roundBound } from "./intervals.ts";
 import { centralTimeoutMs, missedIn, noteHeartbeat, noteNewLeader, waitOn } from "./timeouts.ts";
 
-/** A new session wants a new central leader; the one at work goes on until a majority of the council voted. */
+/** Each session elects a new central leader. The current one continues until a majority of the council has voted. */
 export function beginCentralElection(m: Machine, live: Live, session: number): void {
   const election = live.centralElection;
   const promisedHere = live.promised >= 0 && sessionOfTerm(live.promised) === session;
@@ -67,7 +67,7 @@ function watchLeader(m: Machine, live: Live): void {
   setTimer(m, CENTRAL_ELECTION_TIMER, missedIn(m, live.centralElection, centralTimeoutMs(m, live)));
 }
 
-/** This node leads, or has no reason to doubt who does. */
+/** True if this node leads, or has no reason to suspect the leader. */
 function isFollowed(m: Machine, live: Live, leader: LeaderCertificate): boolean {
   return leader.leader === m.self ? live.leading !== null : isTrusted(live, leader);
 }
@@ -104,7 +104,7 @@ export function onCentralElectionTimer(m: Machine, live: Live): void {
   const election = live.centralElection;
   const { role } = election;
   if (standingOf(m, live) === undefined) {
-    // What it waited for is over. Should it win the right to stand, it begins anew.
+    // The wait is over. If this node becomes eligible again, it starts over.
     if (role.type !== "settled") election.role = { type: "idle" };
     return;
   }
@@ -152,7 +152,9 @@ export function nextRound(m: Machine, live: Live, reason: "timeout" | "leader-si
   setTimer(m, CENTRAL_ELECTION_TIMER, waitToStand(m, live, candidates));
 }
 
-/** It asks for votes, and promises itself nothing before they are enough: meanwhile it goes on as a council member. */
+/**
+ * Requests votes. The candidate promises itself nothing until it has enough, and remains a council member meanwhile.
+ */
 function stand(m: Machine, live: Live): void {
   const election = live.centralElection;
   if (termOf(election.session, election.round) <= live.promised) {
@@ -252,7 +254,9 @@ export function tryWin(m: Machine, live: Live): void {
   emit(m, { type: "central-led", certificate, won: true });
 }
 
-/** An announcement, or another node's word of it. A node that is behind in the log catches up before it believes it. */
+/**
+ * Handles an announcement, first-hand or forwarded. A node that is behind in the log catches up before it believes it.
+ */
 export function learnCentralLeader(
   m: Machine,
   live: Live,
@@ -276,7 +280,7 @@ export function learnCentralLeader(
   return ACCEPT;
 }
 
-/** Acts on a checked certificate, received or won. @returns whether it is news. */
+/** Acts on a checked certificate, received or won. Returns whether it is new. */
 export function onCentralLed(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): boolean {
   if (live.leader !== null && termOfCertificate(certificate) <= termOfCertificate(live.leader)) return false;
   live.leader = certificate;
@@ -322,7 +326,7 @@ export function onCentralLeaderHeard(m: Machine, live: Live): void {
   if (leader !== null && !isTrusted(live, leader)) return;
   noteHeartbeat(m, election, m.timing);
   live.heardLeaderAt = m.now;
-  // It lives after all: a node that doubted it alone comes back.
+  // The leader is alive after all, so a node that suspected it alone follows it again.
   if (election.role.type !== "settled" && leader?.session === election.session) {
     election.role = { type: "settled", certificate: leader };
     election.failures = 0;

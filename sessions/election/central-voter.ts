@@ -58,8 +58,8 @@ function isVoteLocked(m: Machine, election: Election, session: number): boolean 
 }
 
 /**
- * Its one vote of a term, when the candidate asks for it again: it was lost. A voter that promised itself to a higher term says to which:
- * otherwise a lone candidate would come to that round only after as many lost ones, when the other candidate is gone.
+ * Resends this term's vote when the candidate asks again because it was lost. A voter that promised a higher term names
+ * that term. Otherwise a lone candidate, whose rival is gone, would have to lose every round up to it.
  */
 function voteAgain(m: Machine, live: Live, term: number, signer: NodeId): Validity {
   const { castVote, promised } = live;

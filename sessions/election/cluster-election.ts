@@ -47,7 +47,7 @@ export function beginClusterElection(m: Machine, live: Live, view: SessionView, 
   }
 }
 
-/** A node that voted in this session, in whichever cluster it thought it was, goes on with the next round. */
+/** A node that voted in this session, in whichever cluster it thought it was, continues with the next round. */
 function roundAfterVote(m: Machine, session: number): number {
   return m.castVote?.session === session ? Math.min(ROUNDS_MAX, m.castVote.round + 1) : 0;
 }
@@ -180,7 +180,7 @@ function countVotes(m: Machine, live: Live, election: Election, view: SessionVie
   emit(m, { type: "cluster-led", certificate, won: true });
 }
 
-/** An announcement or somebody's word of it: valid for any cluster of a session at hand. */
+/** Handles an announcement, first-hand or forwarded, for any cluster of a known session. */
 export function learnClusterLeader(
   m: Machine,
   live: Live,
@@ -238,7 +238,7 @@ function settle(
   won: boolean,
 ): void {
   if (certificate.round < election.round && election.role.type === "settled") return;
-  // Everybody who knows the leader goes on from its round: rounds that somebody alone ran through are forgotten.
+  // Every node that knows the leader continues from its round. Rounds that one node ran through alone are forgotten.
   election.round = certificate.round;
   if (certificate.leader === m.self && !won) {
     // It led before it was restarted, and lost what it was doing: a new round makes the central leader hand it out again.
@@ -271,8 +271,8 @@ export function returnToLeader(m: Machine, live: Live, view: SessionView, leader
 }
 
 /**
- * A cluster gets work when the log names its leader: the leader tells the central one, again and again until it does. Who stands first is
- * known to it by gossip as a rule.
+ * A cluster gets work once the log names its leader, so the leader reports to the central leader until it does. Gossip
+ * usually brings the central leader the first candidates anyway.
  */
 export function reportLeadership(m: Machine, live: Live, isNews: boolean): void {
   const [view] = live.sessions;
@@ -281,7 +281,7 @@ export function reportLeadership(m: Machine, live: Live, isNews: boolean): void 
   if (view === undefined || view.cluster === null || role?.type !== "settled" || central === null) return;
   const { certificate } = role;
   if (certificate.leader !== m.self || central.session !== view.session) return;
-  // Of a node that has not caught up the log may still tell of the session before.
+  // If this node has not caught up, its log may still describe the previous session.
   const logged = live.ledger.leaders.get(view.cluster);
   if (logged?.session === view.session && logged.round >= certificate.round) return;
   if (isNews ? standsFirst(m, view.drawn.map, view.cluster) : m.now - live.reportedAt < m.timing.suspectMs) return;

@@ -21,7 +21,7 @@ export function onClusterVoteRequest(m: Machine, live: Live, body: VoteRequest, 
   if (isAbandoned(live, signer)) return ignore("abandoned");
   const { role } = election;
   if (role.type === "settled" && role.certificate.leader !== signer && isHeard(m, live, election)) {
-    // The leader is alive: a member that does not hear it is told who it is.
+    // The leader is alive, so a member that cannot hear it learns who it is.
     send(m, signer, "leader-known", role.certificate);
     return ignore("leader-alive");
   }
@@ -61,7 +61,7 @@ function isOvertaken(
   return goesBefore(m, live, ballotOf(election, view), other);
 }
 
-/** The leader that is missed votes for nobody either. */
+/** The missing leader's vote cannot be counted on either. */
 function mayWinWithout({ self }: Machine, { cluster, leaders, members }: SessionView, other: NodeId): boolean {
   const lost = leaders.get(cluster ?? 0)?.leader;
   const voters = members.filter((member) => member === self || (member !== other && member !== lost));

@@ -1,6 +1,6 @@
 /**
- * In a network of many clusters the leaders of a few stand for the central election first (`standingClusters`, protocol.md §4). All others
- * are in reserve. There are enough of them that hearts may beat more slowly within every cluster.
+ * In a network of many clusters, the leaders of a few are the first candidates in the central election
+ * (`standingClusters`, protocol.md §4). The others are in reserve, so heartbeats within their clusters can be slower.
  */
 import type { ClusterMap } from "../../src/ledger/clusters/cluster-map.ts";
 import type { LeaderCertificate, NodeId } from "../../src/model/index.ts";
@@ -44,7 +44,7 @@ export function concernsNode(m: Machine, live: Live, { session, cluster }: Leade
   return standsFirst(m, view.drawn.map, cluster);
 }
 
-/** The leader of a cluster in the current session, told or logged. */
+/** The leader of a cluster in the current session, announced or logged. */
 export function leaderOf({ ledger, sessions: [view] }: Live, cluster: number): LeaderCertificate | undefined {
   const logged = ledger.leaders.get(cluster);
   return view?.leaders.get(cluster) ?? (logged?.session === view?.session ? logged : undefined);
@@ -65,9 +65,9 @@ export interface ClusterTiming {
 }
 
 /**
- * Where others stand for a leader that is lost, it takes longer to be missed; while its cluster has work, a dead member is given up as
- * soon as everywhere. Nobody waits for a cluster without work: most clusters of a large contest have none at a time, and their hearts
- * would be most of its traffic.
+ * If other candidates can replace a lost leader, its timeout is longer. While its cluster has work, a dead member is
+ * detected as quickly as anywhere. An idle cluster delays no one: most clusters of a large contest are idle at any
+ * time, and their heartbeats would be most of its traffic.
  */
 export function clusterTiming(m: Machine, live: Live): ClusterTiming {
   const { timing } = m;

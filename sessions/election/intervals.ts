@@ -1,7 +1,7 @@
 /**
- * How long elections wait (protocol.md §4.1, §4.5): measured round trips within fixed bounds, longer after lost rounds. Who
- * stands first in a round is drawn by lot, from the session's beacon and the round, so that two candidates seldom meet and
- * a candidate that fails comes later in the next round.
+ * Election delays (protocol.md §4.1, §4.5): measured round trips within fixed bounds, and longer after lost rounds. The
+ * order of candidates in a round is drawn by lot from the session's beacon and the round, so two candidates rarely
+ * collide and a failed candidate comes later in the next round.
  */
 import { compareText, sortitionRank } from "../../src/ledger/clusters/cluster-map.ts";
 import { beaconOf } from "../../src/ledger/clusters/history.ts";
@@ -10,7 +10,7 @@ import type { Live, Machine } from "../state.ts";
 import { type Hash, type NodeId, ROUNDS_MAX } from "../../src/model/index.ts";
 import type { ElectionScope } from "../notices.ts";
 
-/** `electionOrder: "random"`: the spread is so many times the round trip: two candidates rarely start within one of them. */
+/** For `electionOrder: "random"`: the spread in round trips, so that two candidates rarely start within one of them. */
 const SPREAD_ROUND_TRIPS = 6;
 /** Request, vote, announcement, and a missing piece of the log for the central scope. */
 const TIMEOUT_ROUND_TRIPS = 3;
@@ -22,14 +22,14 @@ const STEP_PART = 1 / 3;
 const RETRY_PART = 1 / 8;
 const RETRY_ROUND_TRIPS = 5 / 4;
 
-/** What one round of one scope draws its lot from. */
+/** The inputs to the lot of one round in one scope. */
 export interface Ballot {
   readonly scope: ElectionScope;
   readonly session: number;
   readonly round: number;
 }
 
-/** How long this node waits before it stands. `candidates`: all nodes that may stand, except a leader that fell silent. */
+/** How long this node waits before it requests votes. `candidates` are all eligible nodes except a silent leader. */
 export function candidacyWait(
   m: Machine,
   live: Live,
@@ -48,8 +48,8 @@ export function candidacyWait(
 }
 
 /**
- * How long a leader waits that stands only where none of the first does: they have had their time, and thousands of others do not ask
- * for votes at one moment.
+ * How long a reserve candidate waits. The first candidates get their turn, and thousands of others do not request votes
+ * at once.
  */
 export function reserveWait(m: Machine, clusters: number, voters: readonly NodeId[]): number {
   const spreadMs = clusters * Math.min(RESERVE_STEP_MS_MAX, stepOf(m, voters));
@@ -97,10 +97,10 @@ export function requestRetry(m: Machine, voters: readonly NodeId[], asks: number
   return first * 2 ** Math.min(Math.max(0, asks - FREE_ASKS), WIDENINGS_MAX);
 }
 
-/** Asked so often at the same pace: a network that loses one message in a hundred delays no election. */
+/** This many requests are sent without backoff, so that one percent of packet loss delays no election. */
 const FREE_ASKS = 2;
 
-/** A voter waits so long for the announcement of whom it voted for, before it votes in a higher round. */
+/** How long a voter waits for its candidate's announcement before it votes in a higher round. */
 export function announcementWait(m: Machine, voters: readonly NodeId[]): number {
   return Math.max(m.timing.electionTimeoutMinMs / 4, ANNOUNCEMENT_ROUND_TRIPS * roundTrip(m, voters));
 }

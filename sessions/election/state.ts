@@ -10,11 +10,11 @@ export interface Election {
   failures: number;
   /** When the leader was last heard. */
   heardAt: Instant;
-  /** Its longest silence of late, in milliseconds (election/patience). */
+  /** The leader's longest recent silence, in milliseconds (election/timeouts). */
   longestSilenceMs: number;
   /** When the connection to it ended, if it has none. */
   disconnectedAt: Instant | null;
-  /** When this node misses it, if it says nothing more. */
+  /** When this node will suspect the leader if it stays silent. */
   missedAt: Instant;
   /** When this node last learnt of a leader: members are given time from then on. */
   settledAt: Instant;
@@ -36,7 +36,7 @@ export type ElectionRole =
       readonly until: Instant;
       /** How often it has asked. */
       asks: number;
-      /** The highest round of this session that a voter says it promised itself to; −1: none. */
+      /** The highest round of this session that a voter reports having promised, or −1. */
       refusedBelow: number;
     }
   /** `voteLockedUntil`: it votes in no higher round before. */

@@ -1,7 +1,7 @@
 /**
- * How long a leader may be silent before it is missed (protocol.md §4): as regularly as its heartbeats came lately, within `suspectMs`;
- * sooner where its connection ended, as the system closes those of a process that is gone. A doubt in vain costs nothing: a leader is
- * replaced only if a majority of the voters misses it.
+ * The leader timeout (protocol.md §4). It adapts to the regularity of recent heartbeats, up to `suspectMs`. It is
+ * shorter after the connection closed, because the operating system closes the connections of a dead process. A false
+ * suspicion is harmless: a leader is replaced only if a majority of the voters suspects it.
  */
 import type { Instant, NodeId } from "../../src/model/index.ts";
 import type { Election, Live, Machine } from "../state.ts";
@@ -9,16 +9,16 @@ import { councilsInForce } from "../recovery/councils.ts";
 import { type ClusterTiming, isReserve } from "./first-clusters.ts";
 import { roundTrip } from "./intervals.ts";
 
-/** So many heartbeats more than its longest silence of late: the process of a living leader may stand still for two of them. */
+/** Heartbeats allowed beyond the longest recent silence. A live leader's process may stall for two of them. */
 const MISSED_BEATS = 2.2;
-/** Without a connection: this node dials anew at once, which takes half a heartbeat, or so many round trips. */
+/** After a disconnect this node redials at once, which takes half a heartbeat or a few round trips. */
 const DIAL_BEATS = 1 / 2;
 const DIAL_TRIPS = 5;
-/** What is left of a silence with each heartbeat that follows: half of it after a minute. */
+/** How much of a past silence is remembered with each heartbeat. Half of it is left after a minute. */
 const REMEMBERED = 1 - 1 / 512;
-/** A timer that fires late by so many heartbeats was not served: this process stood still itself … */
+/** A timer that fires this many heartbeats late shows that this process stalled … */
 const TIMER_LAG_BEATS = 1 / 2;
-/** … and first reads for so long what came meanwhile. */
+/** … so it first spends this many heartbeats reading the messages that arrived meanwhile. */
 const READING_BEATS = 1 / 3;
 /** Voters give a leader up a little earlier than a candidate stands: heartbeats reach no two nodes at once. */
 const VOTER_BEATS = 1 / 5;
@@ -37,7 +37,7 @@ export function leaderTimeoutMs(
   return Math.min(steadyMs, disconnectedAt - heardAt + dialMs);
 }
 
-/** Who votes for the next leader, but for this node and the one it follows. */
+/** The voters for the next leader, except this node and the current leader. */
 export function othersOf({ self }: Machine, live: Live, election: Election): readonly NodeId[] {
   const { role } = election;
   const leader = role.type === "settled" ? role.certificate.leader : live.leader?.leader;
@@ -45,12 +45,12 @@ export function othersOf({ self }: Machine, live: Live, election: Election): rea
   return [...new Set(voters)].filter((voter) => voter !== self && voter !== leader);
 }
 
-/** How long a node that may stand hears nothing of the central leader before it does. */
+/** How long a candidate tolerates the central leader's silence before it requests votes. */
 export function centralTimeoutMs(m: Machine, live: Live): number {
   return isReserve(m, live) ? 2 * m.timing.deadMs : leaderTimeoutMs(m, live, live.centralElection, m.timing);
 }
 
-/** Whether a voter of this scope still hears its leader, and votes for nobody else. */
+/** Whether a voter of this scope still hears its leader, and therefore votes for no one else. */
 export function hearsLeader(m: Machine, live: Live, election: Election, pace: ClusterTiming): boolean {
   return m.now - election.heardAt < leaderTimeoutMs(m, live, election, pace) - VOTER_BEATS * pace.heartbeatMs;
 }
@@ -59,7 +59,7 @@ export function noteHeartbeat(m: Machine, election: Election, { heartbeatMs, sus
   const silentMs = Math.min(suspectMs, m.now - election.heardAt);
   election.longestSilenceMs = Math.max(silentMs, election.longestSilenceMs * REMEMBERED);
   election.heardAt = m.now;
-  // What was under way when the connection ended proves nothing; later heartbeats do.
+  // Messages that were in flight when the connection closed prove nothing. Later heartbeats do.
   if (election.disconnectedAt !== null && m.now - election.disconnectedAt >= heartbeatMs)
     election.disconnectedAt = null;
 }
@@ -79,8 +79,8 @@ export function noteConnection(m: Machine, election: Election, peer: NodeId, isC
 }
 
 /**
- * In how many milliseconds the leader is missed if it stays silent; the timer is to be set to it. Without a connection at the earliest
- * moment that this may be: round trips are measured anew until then.
+ * The milliseconds until a silent leader is suspected, for setting the timer. Without a connection it returns the
+ * earliest possible moment, because round trips are measured again until then.
  */
 export function missedIn(m: Machine, election: Election, patience: number): number {
   const { heardAt, disconnectedAt } = election;

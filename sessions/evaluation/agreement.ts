@@ -1,4 +1,4 @@
-/** Who agrees with whom. */
+/** Groups evaluators by the result that they agree on. */
 import { codec, type Hash, hashOf, memo, type NodeId, type Statement, statement } from "../../src/model/index.ts";
 
 /** The largest group of equal statements, compared as they are signed; the first one among equals. */

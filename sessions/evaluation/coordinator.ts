@@ -42,7 +42,7 @@ const TASKS_MAX = 20_000;
 /** How often a waiting leader looks after its task. */
 const CHECKS_PER_TIMEOUT = 4;
 
-/** One that is refused says nothing of the others. */
+/** A rejected assignment does not affect the others. */
 export function onAssignments(
   m: Machine,
   live: Live,
@@ -65,7 +65,7 @@ function onAssigned(m: Machine, live: Live, body: Assignment, signer: NodeId): V
   if (signer !== live.leader?.leader) return ignore("not-the-central-leader");
   const id = taskId(task);
   const known = live.tasks.get(id);
-  // A latecomer may have joined the cluster since: then it is asked, too.
+  // A late joiner may have entered the cluster since. If so, it is asked too.
   const isRefilled = known?.certificate === null && known.members.join() !== view.members.join();
   if (known !== undefined && !isRefilled) {
     if (known.certificate !== null) sendVerdict(m, live, known.certificate);
@@ -217,7 +217,7 @@ export function onResult(m: Machine, live: Live, body: Statement, message: Signe
   held.results.set(signer, { statement: body, signature });
   const { submission, attempt, verdict, digest } = body;
   notify(m, { type: "result-received", submission, attempt, evaluator: signer, verdict, digest });
-  // What comes too late to count may still say something else (§7).
+  // A result that is too late to count may still contradict the verdict (§7).
   advance(m, live, held);
   return ACCEPT;
 }
@@ -313,7 +313,10 @@ function sendVerdict(m: Machine, live: Live, certificate: VerdictCertificate): v
   if (live.leader !== null) send(m, live.leader.leader, "verdict", certificate);
 }
 
-/** Tells the central leader why there is no verdict: a dead letter carries the reason. Only news is sent. */
+/**
+ * Reports to the central leader why there is no verdict, so that a dead letter carries the reason. Only changes are
+ * sent.
+ */
 function reportNoVerdictReason(m: Machine, live: Live, held: CoordinatedTask): void {
   const reason = failureReason(held);
   if (held.certificate !== null || held.task.cluster === JURY || reason === held.noVerdictReason) return;
@@ -333,7 +336,7 @@ export function onTaskTimer(m: Machine, live: Live, id: string): void {
     return;
   }
   if (held.task.cluster === JURY && live.leader?.leader !== m.self) {
-    // Jurors answer the central leader only, and the next one asks them anew.
+    // Jurors answer only the central leader, and the next leader asks them again.
     live.tasks.delete(id);
     return;
   }
@@ -375,7 +378,7 @@ export function dropTask(m: Machine, live: Live, submission: LedgerSubmission): 
     const held = live.tasks.get(id);
     for (const [signer, result] of held?.results ?? []) {
       const isTried = live.ledger.quarantine.trials.has(signer);
-      // Almost always it says what the verdict says.
+      // The result almost always agrees with the verdict.
       if (!isTried && submission.verdict !== null && sameFinding(submission.verdict.statement, result.statement))
         continue;
       const message = resultMessage(signer, result);

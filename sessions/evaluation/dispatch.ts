@@ -22,10 +22,10 @@ import { lookAgainMs, waitsForMachines, watchMachines } from "./shortage.ts";
 import { validateVerdict } from "../../src/ledger/certificates/verdict.ts";
 
 export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
-/** What an assignment adds to its submission, at most. */
+/** The most bytes that an assignment adds to its submission. */
 const ASSIGNMENT_FRAME_BYTES = 512;
 
-/** What is committed is acted upon, by the leader that still leads. */
+/** A leader that still leads acts on each committed change. */
 export function onChange(m: Machine, live: Live, change: LedgerChange): void {
   const { leading } = live;
   if (leading === null) return;
@@ -118,7 +118,7 @@ export function flushAssignments(m: Machine): void {
   }
 }
 
-/** Counted from the logged assignment: however often leaders change, a task does not wait for ever. */
+/** Counted from the logged assignment, so that a task does not wait forever however often leaders change. */
 function timeLeft(m: Machine, live: Live, assigned: LedgerSubmission["assignments"][number]): number {
   const { scheduler } = live.ledger;
   const load = assigned.session === scheduler.session ? (scheduler.clusters[assigned.cluster]?.load ?? 0) : 0;

@@ -45,7 +45,7 @@ const QUEUE_MAX = 1024;
 /** Own results kept for a leader that took over and asks again, and for the submitter. */
 const DONE_MAX = 512;
 const TESTS_REPORTED_MAX = 2000;
-/** A task of the lane behind waits no longer than that for the live contest's: it would be given to another cluster, in vain. */
+/** A low-priority task waits at most this long for live tasks. After that it would be reassigned needlessly. */
 const LANE_WAIT_MAX_MS = 10_000;
 
 /** The submission inside an assignment, or the code of what is wrong with it. */
@@ -221,7 +221,8 @@ function conclude(m: Machine, live: Live, id: string, job: EvaluationJob, result
     postpone(live, id, job, result);
     return;
   }
-  // A leader that tells of other test data, or of another task, than the log would make an honest evaluator sign what is wrong.
+  // A leader that names other test data or another task than the log could make an honest evaluator sign a wrong
+  // result.
   if (!isAssigned(job, assigned)) {
     abstain(m, job, "the log assigns another task");
     return;
@@ -234,7 +235,7 @@ function conclude(m: Machine, live: Live, id: string, job: EvaluationJob, result
   sendCommitment(m, job.task, message, job.leader);
 }
 
-/** What an evaluator signs. Where time and memory are measured, no two machines find the same: they are left out, or no two would agree. */
+/** The statement that an evaluator signs. Measured time and memory differ between machines, so they are left out. */
 export function statementOf(task: Task, result: JudgeResult, digest: Hash, deterministic: boolean): Statement {
   const counted = deterministic ? result.tests : [];
   return {
@@ -281,7 +282,7 @@ function postpone(live: Live, id: string, job: EvaluationJob, result: JudgeResul
   unsigned.set(id, { job, result });
 }
 
-/** The log says what was to be judged: what waited for it is signed. */
+/** The log now confirms the assignment, so results that waited for it are signed. */
 export function onAssignmentLogged(m: Machine, live: Live, submission: Hash, attempt: number): void {
   if (live.evaluator.unsigned.size === 0) return;
   const id = `${submission}/${attempt}`;
@@ -355,7 +356,10 @@ function notifyFinished(
   notify(m, { type: "evaluation-finished", submission, attempt, verdict, reason });
 }
 
-/** The verdict is committed: stop what is superfluous; the first voter tells the submitter the details. Null: none that is new. */
+/**
+ * The verdict is committed: stop redundant work, and let the first voter send the details to the submitter. Null means
+ * that there is no new verdict.
+ */
 export function onSettledAtEvaluator(
   m: Machine,
   live: Live,

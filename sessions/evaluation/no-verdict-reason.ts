@@ -1,4 +1,4 @@
-/** Why a submission has no verdict (protocol.md §6.8): the leaders of its clusters tell it, and dead letters show it. */
+/** Why a submission has no verdict (protocol.md §6.8). Cluster leaders report the reason, and dead letters show it. */
 import type { abstention, codec, NodeId } from "../../src/model/index.ts";
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -7,7 +7,7 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 const REASONS_MAX = 10_000;
 const CHARACTERS_MAX = 300;
 
-/** In words; empty: nothing to tell. */
+/** The reason as a sentence, or an empty string. */
 export function failureReason({ abstained, asked, results }: CoordinatedTask): string {
   const counts = new Map<string, number>();
   for (const reason of abstained.values()) counts.set(reason, (counts.get(reason) ?? 0) + 1);

@@ -1,6 +1,7 @@
 /**
- * The only cluster of the session lacks members, and others are there: latecomers, or nodes that were left out. The central
- * leader logs who is there now, and they join the cluster at once instead of with the next session (protocol.md §3).
+ * Refills the session's only cluster when it lacks members and others are available (late joiners, or nodes that were
+ * left out). The central leader logs who is present, and they join the cluster at once instead of in the next session
+ * (protocol.md §3).
  */
 import type { NodeId } from "../../src/model/index.ts";
 import { lastHeardAt } from "../effects.ts";
@@ -21,7 +22,7 @@ export function refillCluster(m: Machine, live: Live): void {
   const members = new Set(clusters.flat());
   const away = new Set([...deadNodes(m, live), ...live.dead]);
   const { judgeProfile } = ledger.basis.manifest;
-  // Who judges otherwise is never drawn.
+  // A node with another judge profile is never drawn.
   const come = [...ledger.maps.members]
     .filter(([node, { capabilities }]) => capabilities.judgeProfile === judgeProfile && !members.has(node))
     .map(([node]) => node)

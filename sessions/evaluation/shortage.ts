@@ -1,7 +1,7 @@
 /**
- * Too few machines (protocol.md §6): where no cluster has enough members that are there to form a majority without the
- * submitter, another attempt would be as vain as the last one. The submission waits, keeps its attempts, and its submitter is
- * told why. Members that come back are asked by their cluster's leader; a later session draws clusters of those that are there.
+ * Too few machines (protocol.md §6). If no cluster has enough live members for a majority without the submitter,
+ * another attempt would fail like the last one. The submission waits and keeps its attempts, and its submitter learns
+ * why. The cluster leader asks members that come back, and a later session draws clusters from the live nodes.
  */
 import type { codec, NodeId, shortage } from "../../src/model/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
@@ -16,11 +16,11 @@ import { refillCluster } from "./refill.ts";
 import { canJudge } from "./task.ts";
 
 export const SHORTAGE_TIMER = "shortage";
-/** Submissions that wait are looked after, and their submitters told, after so many `deadMs`. */
+/** Waiting submissions are checked, and their submitters notified, after this many `deadMs` periods. */
 const LOOK = 2;
-/** The oldest ones; where more wait, those tell enough. */
+/** Only the submitters of the oldest waiting submissions are notified. */
 const TOLD_MAX = 256;
-/** What was not said again for so many looks is over. */
+/** A shortage report expires after this many checks. */
 const SERVES = 4;
 
 export function lookAgainMs(m: Machine): number {
@@ -41,7 +41,7 @@ export function onShortageTimer(m: Machine, live: Live): void {
   let lacks = false;
   for (const submission of live.ledger.pending.values()) {
     if (submission.phase !== "assigned") continue;
-    // Most of the time all are there, and the first one tells it.
+    // Usually all members are present, and the first cluster shows it.
     const waits = waitsForMachines(m, live, submission);
     if (!waits && looked === 0 && deadNodes(m, live).size === 0) break;
     lacks ||= waits;
@@ -52,7 +52,7 @@ export function onShortageTimer(m: Machine, live: Live): void {
   if (live.ledger.pending.size > 0) watchMachines(m, live);
 }
 
-/** What the least short of the present session's clusters lacks; null: there are enough machines, or it is not known. */
+/** What the best-staffed cluster of this session lacks. Null if there are enough machines, or if it is unknown. */
 export function shortageOf(m: Machine, live: Live, submission: LedgerSubmission): Shortage | null {
   const { ledger, chain } = live;
   const clusters = mapOf(ledger.maps, ledger.scheduler.session)?.map.clusters ?? [];
@@ -95,7 +95,7 @@ export function onShortage(
   return ACCEPT;
 }
 
-/** What was said lately. */
+/** The most recent shortage report. */
 export function shortageMessage(
   m: Machine,
   told: (Shortage & { readonly until: number }) | null | undefined,

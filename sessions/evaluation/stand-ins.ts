@@ -1,13 +1,17 @@
 /**
- * Where fewer than three nodes in good standing are left, the log's map draws excluded nodes too (protocol.md §3). The central leader
- * leaves out those that are not needed for three: they would outvote the others, or form a cluster that nobody may lead.
+ * If fewer than three nodes in good standing are left, the log's map also draws excluded nodes (protocol.md §3). The
+ * central leader leaves out those that are not needed to reach three: they would outvote the others, or form a cluster
+ * without an eligible leader.
  */
 import { bySortition, CLUSTER_SIZE_MIN, evaluatorsOf } from "../../src/ledger/clusters/cluster-map.ts";
 import { beaconOf } from "../../src/ledger/clusters/history.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import type { NodeId } from "../../src/model/index.ts";
 
-/** Whom the inputs of a session's map name, sorted: these dead members, and the excluded ones that need not stand in. */
+/**
+ * The nodes that a session's map leaves out, sorted: the given dead members, and the excluded nodes that are not
+ * needed.
+ */
 export function leftOut({ maps, excluded }: Ledger, session: number, dead: readonly NodeId[]): readonly NodeId[] {
   if (maps.members.size - new Set([...dead, ...excluded]).size >= CLUSTER_SIZE_MIN) return dead.toSorted();
   const members = [...maps.members.values()];

@@ -32,7 +32,7 @@ export interface CoordinatedTask {
   readonly results: Map<NodeId, SignedStatement>;
   /** And why. */
   readonly abstained: Map<NodeId, string>;
-  /** What the central leader was told last of why there is no verdict; empty: nothing. */
+  /** The last reason for a missing verdict that was reported to the central leader, or an empty string. */
   noVerdictReason: string;
   certificate: VerdictCertificate | null;
   retries: number;
@@ -59,7 +59,7 @@ export interface Evaluator {
   readonly running: Map<string, EvaluationJob>;
   /** Whose tasks were started, the latest last; at most the roster. */
   readonly served: Set<NodeId>;
-  /** Own signed results and what the submitter is told later; bounded, oldest dropped. */
+  /** This node's signed results and the details for their submitters. Bounded; the oldest are dropped. */
   readonly done: Map<string, EvaluationDone>;
   /** Questions to this node as a juror, ahead of the block that names the jury; bounded, oldest dropped. */
   readonly summons: Map<string, { readonly signer: NodeId; readonly body: codec.ShapeOf<typeof assignment> }>;

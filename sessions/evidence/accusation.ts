@@ -37,7 +37,7 @@ export function accuse(
   hold(m, live, found);
 }
 
-/** Somebody else saw it. */
+/** Handles evidence that another node collected. */
 export function onEvidence(m: Machine, live: Live, body: Evidence): Validity {
   if (live.accused.has(body.accused) || live.ledger.excluded.has(body.accused)) return ignore("known");
   if (!live.ledger.maps.members.has(body.accused)) return reject("not-in-roster");

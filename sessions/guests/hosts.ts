@@ -1,6 +1,6 @@
 /**
- * Nodes that serve guests tell each other where (protocol.md §2 "Guests"): a browser goes on at another one when its own has gone. What is
- * said to a guest goes to all of them, so that each has it.
+ * Nodes that serve guests announce their page addresses to each other (protocol.md §2 "Guests"), so that a browser can
+ * fail over. Messages for a guest go to all hosts.
  */
 import {
   type Hosting,
@@ -16,12 +16,12 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Machine } from "../state.ts";
 
 export const HOSTING_TIMER = "hosting";
-/** Each host says again that it is there. */
+/** How often each host repeats its announcement. */
 const REPORT_INTERVAL_MS = 15_000;
 const STRANGER_MS = 1_000;
-/** One that has not said so for as long is gone. */
+/** A host that was silent for this long is considered gone. */
 const SILENT_MS_MAX = 4 * REPORT_INTERVAL_MS;
-/** A contest needs a few; each hears what every guest is told. */
+/** A contest needs only a few hosts, and each receives every guest's messages. */
 const HOSTS_MAX = 32;
 
 /** `pages`: none when it stops. */
@@ -39,7 +39,7 @@ export function onHostingTimer(m: Machine): void {
 function announceHosting(m: Machine): void {
   const { pages } = m.guests;
   publish(m, signed(m, "hosting", { at: m.now, pages: [...pages], admission: m.joining.admission }));
-  // Others take a node for a stranger until it can show a sage's word.
+  // Other nodes ignore this one until it can show a sage's admission.
   const isKnown = m.joining.admission !== null || m.live !== null || isSage(m, m.self);
   if (pages.length > 0) setTimer(m, HOSTING_TIMER, isKnown ? REPORT_INTERVAL_MS : STRANGER_MS);
 }
@@ -62,7 +62,7 @@ export function onHosting(m: Machine, { at, pages, admission: word }: Hosting, s
   return ACCEPT;
 }
 
-/** The roster's word, a sage's own, or what a sage signed for it. */
+/** True if the node is in the roster, is a sage, or shows an admission that a sage signed. */
 function belongs(m: Machine, node: NodeId, word: SignedMessage | null): boolean {
   if (isSage(m, node)) return true;
   if (m.live !== null) return m.live.ledger.maps.members.has(node);

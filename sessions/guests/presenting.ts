@@ -1,6 +1,6 @@
 /**
- * What guests hand in (protocol.md §2 "Guests"): signed in their browsers, stored here before it is called kept, and presented until the log
- * has it, as this node's own messages are. Two hosts may present the same message: it is one.
+ * Guests' messages (protocol.md §2 "Guests"). They are signed in the browser, stored here before they are acknowledged,
+ * and presented until the log has them, like this node's own. If two hosts present the same message, it counts once.
  */
 import {
   DISPUTE_KIND,

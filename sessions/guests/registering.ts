@@ -1,6 +1,7 @@
 /**
- * A guest's registration (protocol.md §2 "Guests"): its host shows the signed request to a sage, and during the contest the sage's word to the
- * leader until the log has it. Whoever serves the browser asks again until there is an answer; repeating it changes nothing.
+ * A guest's registration (protocol.md §2 "Guests"). The host forwards the signed request to a sage and, during the
+ * contest, the sage's admission to the leader until the log has it. The host retries until there is an answer; retries
+ * are harmless.
  */
 import {
   ADMISSION_KIND,
@@ -20,7 +21,7 @@ import { reply } from "../submissions/watches.ts";
 const REGISTERING_MAX = 2_000;
 const ADMISSIONS_MAX = 20_000;
 
-/** One try: the answer comes when a sage, or the log, has said it. */
+/** One attempt. The reply follows when a sage or the log confirms it. */
 export function registerGuest(m: Machine, request: string, message: SignedMessage): void {
   const { guests, live } = m;
   const guest = message.signer;
@@ -45,7 +46,7 @@ export function registerGuest(m: Machine, request: string, message: SignedMessag
   if (sage !== undefined) m.effects.push({ type: "send", to: sage, message });
 }
 
-/** A sage's `welcome` for somebody else than this node. */
+/** Handles a sage's `welcome` for a guest. */
 export function onGuestAdmitted(m: Machine, message: SignedMessage): boolean {
   const { guests, live } = m;
   const admitted = message.kind === ADMISSION_KIND ? decodeBody(ADMISSION_KIND, message.body) : undefined;
@@ -67,7 +68,7 @@ export function onGuestLogged(m: Machine, guest: NodeId, name: string): void {
 export function onGuestRejected(m: Machine, guest: NodeId, code: Rejection, reason: string): boolean {
   const { registering, admissions } = m.guests;
   const request = registering.get(guest);
-  // Its page is told, though it asks nothing.
+  // The guest's page is notified even though it has no pending request.
   const isRemoved = code === "banned" && admissions.delete(guest);
   if (isRemoved) notify(m, { type: "guest-removed", guest, reason });
   if (request === undefined) return isRemoved;

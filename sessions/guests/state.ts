@@ -1,12 +1,12 @@
-/** What a node knows of guests and of those who serve them. */
+/** A node's state about guests and their hosts. */
 import type { Instant, NodeId, SignedMessage } from "../../src/model/index.ts";
 
 export interface Guests {
-  /** Where guests open this node's page; none: it serves no guests. */
+  /** The addresses where guests open this node's page. Empty if it serves no guests. */
   pages: readonly string[];
   /** Nodes that serve guests, this one aside. */
   readonly hosts: Map<NodeId, GuestHost>;
-  /** A sage's word for guests that asked here, until the log or the roster says it. */
+  /** The admissions of guests who registered here, until the log or the roster has them. */
   readonly admissions: Map<NodeId, SignedMessage>;
   /** Commands that wait for a sage's answer, by guest. */
   readonly registering: Map<NodeId, string>;
@@ -16,7 +16,7 @@ export interface Guests {
 
 export interface GuestHost {
   readonly pages: readonly string[];
-  /** Its own clock's word: a newer message replaces an older one. */
+  /** The host's own clock reading. A newer message replaces an older one. */
   readonly at: number;
   readonly heardAt: Instant;
 }

@@ -11,7 +11,7 @@ import { guestNameOf } from "./registering.ts";
 /** Before a text that only the guest's browser can open, in hex. */
 export const SEALED_TEXT = "sealed:";
 
-/** Reads as the node's own state does, for somebody else; nothing may be done with it. */
+/** A read-only view of this node's state from a guest's perspective. */
 export function seenBy(m: Machine, guest: NodeId): Machine {
   const letterBox = {
     seal: (): Uint8Array => new Uint8Array(0),

@@ -52,12 +52,12 @@ const WITHDRAWAL_KEY = STORED.withdrawal;
 const AUTHORITIES_KEY = STORED.seats;
 const PROBLEM_KEYS_KEY = STORED.problemKeys;
 const ROSTER_POLL_MS = 3000;
-/** After a reclaim a few thousand may have to show what they were told before: not all at once. */
+/** After a reclaim, thousands of nodes may have to resend their admissions. They spread them over this time. */
 const SHOWN_WITHIN_MS = 3000;
 /** Reveals of sessions to come that are kept: a few sessions of all sages. */
 const REVEALS_MAX = 256;
 
-/** Sets out to whatever is missing: admission, roster; a place in the log for latecomers. */
+/** Requests whatever is still missing: the admission, the roster, or a late joiner's log entry. */
 export function continueJoining(m: Machine): void {
   if (m.live !== null) {
     registerLate(m, m.live);
@@ -91,7 +91,7 @@ function registerLate(m: Machine, live: Live): void {
   setTimer(m, JOIN_TIMER, Math.min(backOff(m, m.joining.attempt), ROSTER_POLL_MS));
 }
 
-/** Whether this node takes part, as far as it knows: by the roster and the log, or by a sage's word. */
+/** Whether this node takes part, according to the roster, the log or a sage's admission. */
 export function isRegistered(m: Machine): boolean {
   if (m.live !== null) return takesPart(m.live.ledger.maps, m.self);
   return m.admission !== null && m.joining.withdrawal === null;
@@ -114,7 +114,7 @@ export function withdraw(m: Machine): boolean {
   return true;
 }
 
-/** Whom to ask; before the manifest is known, those of the invitation. */
+/** The sages to ask. Before the manifest is known, they are those of the invite. */
 export function sagesOf(m: Machine): readonly NodeId[] {
   const { seats } = m.joining;
   if (seats === null) return m.config.sages;
@@ -127,7 +127,7 @@ export function isSage(m: Machine, node: NodeId): boolean {
   return m.joining.seats?.wasSage(node) ?? m.config.sages.includes(node);
 }
 
-/** Transfers of seats, told or restored; what holds is kept and passed on. */
+/** Handles seat transfers, received or restored. Valid ones are stored and forwarded. */
 export function learnAuthorities(m: Machine, messages: readonly SignedMessage[]): boolean {
   const { seats } = m.joining;
   if (seats === null) return false;

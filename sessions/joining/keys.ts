@@ -3,7 +3,7 @@ import { codec, problemKeys, toHex } from "../../src/model/index.ts";
 import { notify } from "../effects.ts";
 import type { Machine } from "../state.ts";
 
-/** Tells the driver the keys again, also after a restart. */
+/** Announces the keys to the driver again, also after a restart. */
 export function announceKeys(m: Machine): void {
   const body = m.problemKeys && codec.decode(problemKeys, m.problemKeys.body, 32 * 1024);
   if (body) notifyKeys(m, body);

@@ -1,4 +1,7 @@
-/** A node that comes when the contest runs (protocol.md §2 "Latecomers"): it shows a sage's admission to the leader until it is logged. */
+/**
+ * A node that joins a running contest (protocol.md §2 "Late joiners") shows a sage's admission to the leader until it
+ * is logged.
+ */
 import { isOver } from "../../src/contest/index.ts";
 import { type Admission, requestIdOf, type SignedMessage, type NodeId } from "../../src/model/index.ts";
 import { forward, send } from "../effects.ts";
@@ -26,7 +29,7 @@ export function showAdmission(m: Machine, live: Live): boolean {
   return true;
 }
 
-/** At the leader; others tell who leads. */
+/** The leader logs the admission. Other nodes reply with who leads. */
 export function onLateAdmission(
   m: Machine,
   live: Live,

@@ -1,4 +1,4 @@
-/** What a node knows of a contest when the roster has opened it. */
+/** A node's initial contest state, once the roster has opened the contest. */
 import { rosterHashOf } from "../../src/ledger/certificates/roster.ts";
 import { rememberingVerifier } from "../../src/ledger/certificates/caching-verifier.ts";
 import { genesisOf } from "../../src/ledger/genesis.ts";

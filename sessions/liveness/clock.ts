@@ -20,7 +20,7 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 /** Longer round trips are smoothed as in TCP (RFC 6298). A shorter one counts at once: busy processes answer late, and never too early. */
 const RTT_WEIGHT = 1 / 8;
 export const CLOCK_SAMPLES_MAX = 64;
-/** Clocks drift: after so long an answer says little. */
+/** Clocks drift, so a sample expires after this time. */
 const SAMPLE_SERVES_MS = 300_000;
 /** Differences that are not worth a correction, beside the error of their measurement. */
 const TOLERATED_MS = 5;
@@ -55,7 +55,10 @@ export function askTime(m: Machine, nodes: Iterable<NodeId>): void {
   );
 }
 
-/** Somebody whose clock should be right: a sage, or a node of one's own scopes. A connection costs more than many questions. */
+/**
+ * Asks a node whose clock should be right: a sage or a peer in this node's scopes. A new connection costs more than
+ * many requests.
+ */
 export function askSomebody(m: Machine, live: Live): void {
   const sages = live.basis.manifest.sages.map((sage) => sage.id);
   const sources = sourcesOf(m, live);
@@ -95,7 +98,7 @@ export function onTimeAnswer(m: Machine, live: Live, body: codec.ShapeOf<typeof 
   clock.samples.delete(signer);
   const [oldest] = clock.samples.keys();
   if (clock.samples.size >= CLOCK_SAMPLES_MAX && oldest !== undefined) clock.samples.delete(oldest);
-  // Whole milliseconds on both sides: one more of doubt.
+  // Both sides round to whole milliseconds, which adds one millisecond of uncertainty.
   const offsetMs = body.clock + rttMs / 2 - clock.localMs;
   clock.samples.set(signer, { offsetMs, errorMs: rttMs / 2 + 1, atMs: clock.localMs });
   const isAgreed = Math.abs(offsetMs - clock.targetMs) <= rttMs / 2 + 1 + TOLERATED_MS;

@@ -1,4 +1,7 @@
-/** Whom the central leader believes dead: what cluster leaders reported, and who is silent here and has no leader to speak for it. */
+/**
+ * The nodes that the central leader believes dead: those that cluster leaders reported, and silent nodes without a
+ * leader to report on them.
+ */
 import type { NodeId } from "../../src/model/index.ts";
 import { lastHeardAt } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";

@@ -123,8 +123,8 @@ function watchMember(m: Machine, live: Live, view: SessionView, member: NodeId):
 }
 
 /**
- * The receivers are those who may vote or stand: the council and the leaders that stand first. Each of the other cluster leaders hears
- * every so many beats only, in turn: otherwise the leader would send as much as the network is large.
+ * The receivers are the voters and candidates: the council and the first cluster leaders. The other cluster leaders
+ * receive heartbeats in rotation, or the leader's traffic would grow with the network.
  */
 function beatCentral(m: Machine, live: Live, view: SessionView | undefined): void {
   const { leading } = live;
@@ -207,10 +207,10 @@ function hearCentral(m: Machine, live: Live, body: Heartbeat, signer: NodeId): b
 function hearCluster(m: Machine, live: Live, body: Heartbeat, signer: NodeId): boolean {
   const view = live.sessions[0];
   const election = live.clusterElection;
-  // An outgoing leader still beats for a moment after the session's end: no news.
+  // An outgoing leader still sends heartbeats just after the session's end. They are ignored.
   if (view === undefined || view.session > body.session) return true;
   if (view.session !== body.session || view.cluster !== body.cluster || election === null) return false;
-  // Given up: whatever it says, its cluster elects another one.
+  // The leader was abandoned, so its cluster elects another one whatever it sends.
   if (isAbandoned(live, signer)) return true;
   if (election.role.type !== "settled") return returnToLeader(m, live, view, signer, body.round);
   const { leader, round } = election.role.certificate;
@@ -227,7 +227,7 @@ export function onLeaderConnection(m: Machine, live: Live, peer: NodeId, isConne
   if (!isConnected) {
     const others = new Set<NodeId>(ledCluster ? othersOf(m, live, clusterElection) : []);
     if (ledContest && decidesCentral(m, live)) for (const node of othersOf(m, live, centralElection)) others.add(node);
-    // A living leader is connected again by the greeting. How long that may take is measured anew with those who vote for the next one.
+    // The greeting reconnects a live leader. The time that this may take is measured again with the other voters.
     askTime(m, others);
     if (others.size > 0) sayHello(m, live, peer);
   }
@@ -255,7 +255,7 @@ function noteDead(m: Machine, live: Live, dead: readonly NodeId[], signer: NodeI
   }
 }
 
-/** Who hears no leader, or has none, asks somebody who should know. */
+/** A node that hears no leader, or has none, asks a peer that should know. */
 export function onDiscoveryTimer(m: Machine, live: Live): void {
   const isIdle = hasNoCluster(m, live);
   const lostAt = live.heardLeaderAt + (isIdle ? HEARS_NO_HEART * m.timing.deadMs : clusterTiming(m, live).deadMs);
@@ -277,13 +277,13 @@ export function onDiscoveryTimer(m: Machine, live: Live): void {
   setTimer(m, DISCOVERY_TIMER, isIdle ? idleMs : Math.max(soonMs, lostAt - m.now) + randomWait(m, m.timing.deadMs));
 }
 
-/** One question in so many turns keeps a clock right that agrees with others. */
+/** One time request in this many turns is enough for a clock that agrees with the others. */
 const CALM_ASKS = 3;
 /** No leader sends heartbeats to a member without a cluster: it asks. */
 const HEARS_NO_HEART = 2;
 /**
- * Who does not evaluate has no place to come back to. It asks more rarely, and a neighbour: otherwise a leader would be busy with the
- * connections of all who only take part.
+ * A node that does not evaluate has no cluster to return to. It asks less often, and asks a neighbor, or the leader
+ * would be busy with connections from all of them.
  */
 const UNDRAWN_SLOWER = 3;
 
@@ -291,7 +291,7 @@ function connectedMembers(m: Machine, { ledger }: Live): readonly NodeId[] {
   return [...m.peers].flatMap(([id, { connected }]) => (connected && ledger.maps.members.has(id) ? [id] : []));
 }
 
-/** A member that came late, or was left out: it says that it is there; otherwise it would be left out again. */
+/** A member that joined late or was left out reports that it is present, or it would be left out again. */
 function hasNoCluster(m: Machine, { ledger, sessions: [view] }: Live): boolean {
   return ledger.maps.members.has(m.self) && view !== undefined && !view.drawn.map.clusterOf.has(m.self);
 }
@@ -343,7 +343,7 @@ export function onHello(m: Machine, live: Live, body: codec.ShapeOf<typeof hello
   return ACCEPT;
 }
 
-/** Any message is a sign of life of its signer. */
+/** Any message proves that its signer is alive. */
 export function hear(m: Machine, peer: NodeId, at: Instant): void {
   const known = m.peers.get(peer);
   if (known !== undefined) known.heardAt = at;

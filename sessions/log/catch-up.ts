@@ -25,7 +25,7 @@ export const CATCH_UP_TIMER = "catch-up";
 /** Log records: committed messages by the index of their last block, ten digits. */
 export const LOG_KEY_PREFIX = STORED.log;
 const READ_PREFIX = "log/";
-/** Records in one answer; the asker comes back for more. */
+/** The most records in one reply. The requester asks again for more. */
 const RANGE_RECORDS_MAX = 512;
 const RANGE_BYTES_MAX = 1024 * 1024;
 /** Committed messages kept in memory for those who just missed them. */
@@ -37,7 +37,8 @@ export function logKey(index: number): string {
 }
 
 /**
- * Somebody says that blocks up to `index` are committed. Gossip is bringing the last of them: only what does not come is asked for.
+ * A peer reports that blocks up to `index` are committed. Gossip is delivering the last of them, so only missing ones
+ * are requested.
  */
 export function expectHead(m: Machine, live: Live, from: NodeId, index: number): void {
   const missing = index - live.chain.committed.head.index;
@@ -48,7 +49,9 @@ export function expectHead(m: Machine, live: Live, from: NodeId, index: number):
   else awaitBlocks(m, live, index);
 }
 
-/** The question or its answer was lost: the next node that tells of a newer block is asked, without the long pause. */
+/**
+ * If a request or its reply is lost for this many periods, the next peer that reports a newer block is asked at once.
+ */
 const TIMEOUT_PERIODS = 4;
 
 /** More blocks than these are not on their way: this node was absent. */
@@ -65,7 +68,7 @@ export function awaitBlocks(m: Machine, live: Live, index: number): void {
   setTimer(m, CATCH_UP_TIMER, m.timing.catchUpMs + announceMs(m, live));
 }
 
-/** Blocks up to `index` are committed, and this node needs them now: it asks the one that says so. */
+/** Blocks up to `index` are committed and this node needs them now, so it asks the peer that reported them. */
 export function noteHead(m: Machine, live: Live, from: NodeId, index: number): void {
   const { catchUp, chain } = live;
   if (index <= chain.committed.head.index || from === m.self) return;
@@ -89,7 +92,7 @@ export function requestTail(m: Machine, live: Live, voter: NodeId): void {
   send(m, voter, "log-request", { from: live.chain.committed.head.index + 1, tail: true });
 }
 
-/** What was missing has not come, by gossip or from the peer that was asked: another one is asked. */
+/** The missing blocks arrived neither by gossip nor from the peer that was asked, so another peer is asked. */
 export function onCatchUpTimer(m: Machine, live: Live): void {
   const { catchUp, chain } = live;
   if (chain.committed.head.index >= catchUp.awaited) {
@@ -114,7 +117,7 @@ export function onCatchUpTimer(m: Machine, live: Live): void {
 
 const CLAIM_ATTEMPTS_MAX = 8;
 
-/** Who surely has the log: leaders, council, own cluster. */
+/** The peers that surely have the log: leaders, the council and this node's cluster. */
 export function sourcesOf(m: Machine, live: Live): readonly NodeId[] {
   const view = live.sessions[0];
   const sources = new Set<NodeId>([
@@ -202,7 +205,7 @@ function answer(m: Machine, live: Live, to: NodeId, from: number, bodies: readon
   }
   const head: LogHead = live.chain.committed.head;
   const blocks = tail ? live.chain.tail.map((each) => each.message) : [];
-  // A candidate may go on from these blocks only with what their receipts name.
+  // A candidate may continue from these blocks only if it has the sources that their receipts name.
   if (tail && live.castVote?.candidate === to) sendBodies(m, live, to, receiptsIn(live, live.chain.tail));
   const range = { from, committed: groups, tail: blocks, head };
   forward(m, to, signMessage(m.config.signer, m.contest, "log-range", encodedRange(range)));

@@ -7,7 +7,7 @@ import type { StoredRecord, Verifier } from "../../src/model/index.ts";
 export interface Folding {
   /** Before the first block. */
   readonly begin: (basis: LedgerBasis) => Ledger;
-  /** The ledger after these blocks, and what each of them did. The one that was handed in is not read any more. */
+  /** The ledger after these blocks, and the changes of each block. The ledger that was passed in is not read again. */
   readonly fold: (
     ledger: Ledger,
     blocks: readonly LinkedBlock[],

@@ -84,7 +84,7 @@ function follow(
     else noteHead(m, live, from, first.block.index - 1);
     return ignore("early");
   }
-  // Who may be in it depends on what came before.
+  // Who may sign these blocks depends on the blocks before them.
   if (blocks.some(({ block }) => block.entries.some(setsCouncil))) apply(m, live, groups);
   const tail = linkTail(live.rules, live.chain, blocks);
   if (typeof tail === "string") return reject(tail);
@@ -100,7 +100,7 @@ function setsCouncil({ type }: LogEntry): boolean {
   return type === "term" || type === "council";
 }
 
-/** What a message became behind an end of the log: in a simulation thousands of nodes are at the same one. */
+/** The result of applying a message at one log head. In a simulation, thousands of nodes share the same head. */
 interface Following {
   readonly behind: LogView;
   readonly verifier: Verifier;
@@ -108,7 +108,7 @@ interface Following {
 }
 
 const followings = memo<Committed, readonly Following[]>();
-/** Nodes that were told of some blocks ahead are at other ends than the rest. */
+/** Nodes that received some blocks early are at other heads than the rest. */
 const FOLLOWINGS_MAX = 32;
 
 function noteFollowing(body: Committed, following: Following): void {
@@ -170,7 +170,7 @@ export function applyCommitted(m: Machine, live: Live, blocks: readonly LinkedBl
   apply(m, live, [{ blocks, encoded }]);
 }
 
-/** Folds them together, and tells of them as if one had come after the other. */
+/** Folds the blocks together, and reports them as if they had arrived one after the other. */
 function apply(m: Machine, live: Live, groups: Group[]): void {
   if (groups.length === 0) return;
   const all = groups.length === 1 ? (groups[0] as Group).blocks : groups.flatMap(({ blocks }) => blocks);
@@ -227,7 +227,7 @@ export function onLogRange(m: Machine, live: Live, body: codec.ShapeOf<typeof lo
   }
   apply(m, live, groups);
   const before = catchUp.asked;
-  // An answer that brings nothing on does not have the next question asked at once: that could go on for ever.
+  // A reply that makes no progress does not trigger the next request at once, because that could repeat forever.
   const isFurther = chain.committed.head.index > from;
   if (isFurther) catchUp.attempts = 0;
   if (body.head.index > chain.committed.head.index && isFurther) {

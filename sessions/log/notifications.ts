@@ -1,6 +1,6 @@
 /**
- * What a node tells its people of submissions in the log. Every node tells the same, so that it is made once for all nodes of a simulation;
- * and most blocks of a large contest concern other nodes, which have nothing else to do with them.
+ * A node's notices about submissions in the log. They are the same on every node, so a simulation builds them once.
+ * Most blocks of a large contest concern other nodes and need no further work.
  */
 import { type Hash, memo, type NodeId } from "../../src/model/index.ts";
 import type { LedgerChange } from "../../src/ledger/state.ts";
@@ -10,7 +10,7 @@ import type { Notice } from "../notices.ts";
 import type { Live, Machine, ParticipantEffect } from "../state.ts";
 
 export type ChangeOf<Type extends LedgerChange["type"]> = Extract<LedgerChange, { readonly type: Type }>;
-/** What happens to a submission on its ordinary way. */
+/** The ordinary changes in a submission's life. */
 type Told = ChangeOf<"received" | "assigned" | "settled">;
 
 const effects = memo<Told, readonly ParticipantEffect[]>();
@@ -52,7 +52,7 @@ function noticesOf(change: Told, index: number): readonly Notice[] {
   }
 }
 
-/** A block of which nodes that have no part in it only tell; null: there is more to it. */
+/** A block that uninvolved nodes only report. Null if the block needs more work. */
 interface Outline {
   readonly effects: readonly ParticipantEffect[];
   readonly submissions: ReadonlySet<Hash>;
@@ -81,7 +81,7 @@ function isTold(change: LedgerChange): change is Told {
   return change.type === "received" || change.type === "assigned" || change.type === "settled";
 }
 
-/** True: this node has no part in what happened to these submissions, and has told of it. */
+/** Returns true if this node is not involved in these changes and has reported them. */
 export function passBy(m: Machine, live: Live, changes: readonly LedgerChange[], index: number): boolean {
   // A leader acts upon every submission; an evaluator with jobs waiting looks whether one can begin.
   if (changes.length === 0 || live.leading !== null || live.evaluator.queue.size > 0) return false;
@@ -92,7 +92,7 @@ export function passBy(m: Machine, live: Live, changes: readonly LedgerChange[],
   return true;
 }
 
-/** It handed one of them in, judges it, keeps its source or waits for news of it. */
+/** True if this node submitted, judges, stores or watches one of the submissions. */
 function hasPartIn(m: Machine, live: Live, { submissions, submitters }: Outline): boolean {
   const { running, done, unsigned } = live.evaluator;
   if (submitters.has(m.self)) return true;

@@ -17,7 +17,7 @@ import { storedMessage } from "./following.ts";
 /** Checked when it was first received. */
 const TRUSTING: Verifier = { verify: () => true };
 
-/** Where the driver has the ledger still, nothing is folded again. */
+/** If the driver still has the ledger, nothing is folded again. */
 export function resumeCommitted({ config }: Machine, live: Live, records: readonly StoredRecord[]): boolean {
   const resumed = config.folding?.resume?.(records);
   if (resumed === undefined) return false;
@@ -28,8 +28,8 @@ export function resumeCommitted({ config }: Machine, live: Live, records: readon
 }
 
 /**
- * What was committed before, in order; nothing is told to anyone. Signatures were checked then, and are not again, but for the few blocks
- * with void entries: what did not hold then must not hold now.
+ * Restores the committed blocks in order, without notices. Signatures were checked before and are not checked again,
+ * except in the few blocks with void entries: an entry that was invalid then must still be invalid.
  */
 export function restoreCommitted(
   { config }: Machine,
@@ -58,7 +58,7 @@ export function restoreCommitted(
   remember(live, first.block.index, view.head.index, value);
 }
 
-/** Evidence may be that a signature does not hold. */
+/** The evidence may consist of an invalid signature. */
 function isProof(block: Block): boolean {
   return block.entries.some((entry) => entry.type === "evidence");
 }

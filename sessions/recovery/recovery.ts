@@ -35,7 +35,7 @@ export const RECOVERY_TIMER = "recovery";
 const LOOKS = 8;
 /** Nodes asked at each look whether they are there, beside the council. */
 const ASKED_MAX = 16;
-/** A sage signs another statement of the same head after so many time-outs. */
+/** A sage signs another statement for the same head after this many timeouts. */
 const SIGN_AGAIN = 4;
 /** Fewer would not survive a single loss. */
 const COUNCIL_MIN = 3;
@@ -107,7 +107,7 @@ function propose(m: Machine, live: Live): void {
   sign(m, live, { attempt, base: head, council });
 }
 
-/** Who is left of the old council, then others that are heard, by lot. */
+/** The live members of the old council, then other live nodes by lot. */
 function compose(m: Machine, live: Live): readonly NodeId[] {
   const { manifest, roster } = live.basis;
   const size = Math.max(COUNCIL_MIN, manifest.councilSize);

@@ -1,11 +1,11 @@
-/** What evaluators told this node about its own submissions, beyond the log: of the last ones only, so that it stays small. */
+/** Evaluators' reports on this node's submissions, beyond the log. Only the most recent ones are stored. */
 import type { Hash, NodeId } from "../../src/model/index.ts";
 import type { LedgerVerdict } from "../../src/ledger/submission.ts";
 import type { Machine, SubmissionDetail, EvaluatorReport } from "../state.ts";
 
 /** Own submissions whose tests and compiler output are kept, and as many of guests; the log keeps the verdicts of all. */
 const DETAILS_MAX = 1000;
-/** A classroom's evening at a node that serves guests. */
+/** Enough for a class's contest on a node that serves guests. */
 const GUEST_DETAILS_MAX = 5000;
 /** Memory for all of one kind; the newest one is kept whatever it takes. */
 const DETAILS_BYTES_MAX = 16 * 1024 * 1024;
@@ -25,7 +25,7 @@ export function beginDetail(m: Machine, id: Hash, submitter: NodeId): void {
   let left = alike.length;
   for (const [old] of alike) {
     if (left <= (isGuests ? GUEST_DETAILS_MAX : DETAILS_MAX)) return;
-    // Its progress is still told.
+    // Its progress is still being reported.
     if (m.outbox.has(old)) continue;
     m.details.delete(old);
     left -= 1;
@@ -33,8 +33,9 @@ export function beginDetail(m: Machine, id: Hash, submitter: NodeId): void {
 }
 
 /**
- * An evaluator's word on an own submission. It counts when that evaluator has signed the verdict; the one that leads knows
- * the verdict before the submitter does, so what comes early waits for it. False: no concern of this node.
+ * Handles an evaluator's report on one of this node's submissions. It counts once that evaluator has signed the
+ * verdict. The leader knows the verdict before the submitter does, so an early report waits for it. Returns false if it
+ * does not concern this node.
  */
 export function heardDetail(
   m: Machine,

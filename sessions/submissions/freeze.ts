@@ -1,4 +1,4 @@
-/** What the freeze keeps from people: notices that tell a verdict which the board hides. */
+/** Filters out the notices that would reveal a verdict hidden by the freeze. */
 import type { Hash } from "../../src/model/index.ts";
 import type { Machine } from "../state.ts";
 import type { Notice } from "../notices.ts";
@@ -14,7 +14,7 @@ export function mayRead(m: Machine, notice: Notice): boolean {
   return logged === undefined || !isHidden(m, logged);
 }
 
-/** Notices that tell the verdict of their `submission`. */
+/** Notices that reveal the verdict of their `submission`. */
 const TELLING: ReadonlySet<Notice["type"]> = new Set([
   "verdict-settled",
   "evaluation-finished",
@@ -26,6 +26,6 @@ const TELLING: ReadonlySet<Notice["type"]> = new Set([
 
 function verdictIn(notice: Notice): Hash | undefined {
   if (!TELLING.has(notice.type) || !("submission" in notice)) return undefined;
-  // Why this node could not judge is no verdict, and its owner needs to know.
+  // The reason why this node could not judge is not a verdict, and its owner needs to know it.
   return notice.type === "evaluation-finished" && notice.verdict === "abstained" ? undefined : notice.submission;
 }

@@ -78,8 +78,8 @@ export function onSubmission(
 }
 
 /**
- * Former leaders pass on what still reaches them, from the submitter alone: two nodes that each take the other one for the
- * leader would hand it to and fro as fast as the network goes. Everybody tells who leads.
+ * A former leader forwards only what comes straight from the submitter. Otherwise two nodes that each take the other
+ * for the leader would bounce it forever. Every node replies with who leads.
  */
 function redirect(m: Machine, live: Live, id: Hash, from: NodeId, message: SignedMessage): void {
   const { signer } = message;

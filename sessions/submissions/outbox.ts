@@ -62,7 +62,7 @@ export function keepSubmission(m: Machine, id: Hash, message: SignedMessage, sub
   deliver(m);
 }
 
-/** What is not possible before the roster is known, and when it will be. */
+/** The error for a command that needs the roster, with the time when it will work. */
 export function notBegun({ manifest, now }: Pick<Machine, "manifest" | "now">): string {
   if (manifest === null) return "this node has not heard of the contest yet: `dikast doctor` says why";
   const { startsAt } = manifest;
@@ -158,7 +158,7 @@ export function deliver(m: Machine): void {
   if (soonest !== undefined) setTimer(m, OUTBOX_TIMER, Math.max(1, soonest));
 }
 
-/** The receivers: the leader; after a few tries in vain the whole council, which watches what the leader does with it (§9). */
+/** The receivers: the leader or, after a few failed attempts, the whole council, which then watches the leader (§9). */
 function receiversOf(live: Live, id: Hash, item: OutboxItem): ReadonlySet<NodeId> {
   const receivers = new Set<NodeId>(live.leader === null ? [] : [live.leader.leader]);
   const isIgnored = item.attempts >= PRESENT_ATTEMPTS && item.refusal === null && !live.ledger.submissions.has(id);

@@ -1,4 +1,4 @@
-/** One submission as its own node sees it: the log, the outbox, and what evaluators told the submitter. */
+/** One submission as its own node sees it: the log, the outbox and the evaluators' reports. */
 import type { Hash, Instant } from "../../src/model/index.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
@@ -38,7 +38,7 @@ function isLeaderless(m: Machine): boolean {
 /** An election takes a moment. */
 const LEADERLESS_AFTER = 2;
 
-/** Why the first of one's own submissions that wait does so. */
+/** Why this node's oldest waiting submission is waiting. */
 export function waitingReason(m: Machine): string | undefined {
   for (const id of ownOutbox(m)) {
     const waits = submissionView(m, id)?.waits;

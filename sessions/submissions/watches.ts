@@ -1,4 +1,4 @@
-/** People and tools that wait for news of a submission. */
+/** The people and tools that watch a submission's progress. */
 import type { Hash } from "../../src/model/index.ts";
 import type { ParticipantReply } from "../commands.ts";
 import type { Machine } from "../state.ts";
