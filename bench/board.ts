@@ -7,7 +7,7 @@
  */
 import type { CDPSession } from "playwright-core";
 import { startBrowser } from "../test/web/browser.ts";
-import { madeContest } from "../test/web/contest.ts";
+import { fakeContest } from "../test/web/contest.ts";
 import { openStage } from "../test/web/stage.ts";
 
 const PAINT_MS_MAX = 300;
@@ -59,7 +59,7 @@ interface Paint {
 }
 
 async function measure(count: number): Promise<Measured> {
-  const made = madeContest({ teams: count, problems });
+  const made = fakeContest({ teams: count, problems });
   const stage = await openStage(made.answers, made.hello);
   const browser = await startBrowser();
   try {

@@ -20,7 +20,7 @@ const browser = await startBrowser();
 const page = await browser.newPage({ viewport: { width: 1920, height: 1080 } });
 await page.goto(stage.address);
 await page.goto(new URL("/ceremony", stage.address).href);
-await page.getByRole("button", { name: "Begin" }).click();
+await page.getByRole("button", { name: "Start" }).click();
 await page.locator(".ceremony-place").first().waitFor();
 await page.waitForTimeout(1500);
 const [ofPage, ofBrowser] = [await page.context().newCDPSession(page), await browser.newBrowserCDPSession()];

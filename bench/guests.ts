@@ -173,7 +173,7 @@ try {
     checked: checked.filter(({ fault }) => fault === null).length,
     faults: checked.filter(({ fault }) => fault !== null).map(({ fault }) => fault),
     movedFrom: KILLED,
-    moved: browsers.filter(({ guest }) => guest.place.value.isAwayFromHome).length,
+    moved: browsers.filter(({ guest }) => guest.status.value.hasSwitchedHost).length,
     memoryMib: Object.fromEntries(memory),
     failures,
   };

@@ -15,7 +15,7 @@ import { NO_BROWSER, startBrowser } from "../test/web/browser.ts";
 import { openEnded } from "../test/web/organizer/end/ended-contest.ts";
 import type { Stage } from "../test/web/stage.ts";
 import { type Demo, fillContest, ROOT, solutionOf, startDemo } from "./screenshots/contest.ts";
-import { openEvening } from "./screenshots/evening.ts";
+import { openDashboard } from "./screenshots/dashboard.ts";
 
 const OUTPUT = path.join(ROOT, "results", "screenshots");
 const DOCS = path.join(ROOT, "docs", "images");
@@ -46,12 +46,12 @@ const SHOTS: readonly Shot[] = [
 ];
 
 /** Of who runs a contest. */
-const EVENING_SHOTS: readonly Shot[] = [
-  ["evening", "/evening", waitFor(".evening-facts")],
-  ["evening-teams", "/evening/teams", waitFor(".evening-teams tbody tr")],
-  ["evening-balloons", "/evening/balloons", waitFor(".balloon")],
-  ["evening-questions", "/evening/questions", waitFor(".entry")],
-  ["evening-statistics", "/evening/statistics"],
+const DASHBOARD_SHOTS: readonly Shot[] = [
+  ["dashboard", "/dashboard", waitFor(".dashboard-facts")],
+  ["dashboard-teams", "/dashboard/teams", waitFor(".dashboard-teams tbody tr")],
+  ["dashboard-balloons", "/dashboard/balloons", waitFor(".balloon")],
+  ["dashboard-questions", "/dashboard/questions", waitFor(".entry")],
+  ["dashboard-statistics", "/dashboard/statistics"],
   ["rejudging", "/rejudging"],
 ];
 
@@ -102,21 +102,21 @@ async function openProof(page: Page): Promise<void> {
 
 /** Until a team is honoured. */
 async function holdCeremony(page: Page): Promise<void> {
-  await page.getByRole("button", { name: "Begin" }).click();
+  await page.getByRole("button", { name: "Start" }).click();
   await page.locator(".ceremony-place").first().waitFor();
   for (let step = 0; step < CEREMONY_STEPS; step += 1) await page.keyboard.press("Space");
 }
 
 /** Makes a contest of the demo's packages; for the second picture it is there already. */
 async function makeContest(page: Page): Promise<void> {
-  const name = page.getByLabel("Name of the contest");
-  await name.or(page.locator(".making-drop")).first().waitFor();
+  const name = page.getByLabel("Contest name");
+  await name.or(page.locator(".setup-drop")).first().waitFor();
   if (await name.isVisible()) {
     await name.fill("Spring Contest 2027");
     await name.press("Enter");
     await page.getByLabel("Choose a folder").setInputFiles(path.join(ROOT, "examples", "demo"));
   }
-  await page.getByText("Every solution gets what it should").nth(4).waitFor();
+  await page.getByText("All solutions get the expected verdict").nth(4).waitFor();
 }
 
 async function shoot(browser: Browser, address: string, shots: readonly Shot[]): Promise<void> {
@@ -220,7 +220,7 @@ try {
   if (running !== undefined) await shoot(browser, running, shots);
   else {
     const isShown = ([name]: Shot): boolean => isWanted(name);
-    await shootStage(browser, openEvening, EVENING_SHOTS.filter(isShown));
+    await shootStage(browser, openDashboard, DASHBOARD_SHOTS.filter(isShown));
     await shootStage(browser, async () => await openEnded({ teams: 24, problems: 9 }), END_SHOTS.filter(isShown));
     if (shots.length > 0) await shootContest(browser, shots);
   }

@@ -58,7 +58,7 @@ export function startEvents(): void {
     };
   });
   setTimeout(() => {
-    if (connection.value === "connecting" && !isListening) lookOnce();
+    if (connection.value === "connecting" && !isListening) readOnce();
   }, ANSWER_MS);
 }
 
@@ -77,11 +77,11 @@ function receive(event: PageEvent): void {
 }
 
 /** Only to learn what there is; the other tab's events come when it finds the time. */
-function lookOnce(): void {
-  const leave = listenOnce(
+function readOnce(): void {
+  const unsubscribe = listenOnce(
     (event) => {
       // The first one may come before there is anything to leave.
-      queueMicrotask(() => leave());
+      queueMicrotask(() => unsubscribe());
       receive(event);
     },
     () => (connection.value = "lost"),
@@ -89,20 +89,20 @@ function lookOnce(): void {
 }
 
 /** Until it is ended. */
-function listen(tell: (message: Message) => void): () => void {
+function listen(broadcast: (message: Message) => void): () => void {
   let retryMs = RETRY_FIRST_MS;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let leave: (() => void) | undefined;
+  let unsubscribe: (() => void) | undefined;
   const open = (): void => {
-    leave = listenOnce(
+    unsubscribe = listenOnce(
       (event) => {
         retryMs = RETRY_FIRST_MS;
         receive(event);
-        tell({ type: "event", event });
+        broadcast({ type: "event", event });
       },
       () => {
         connection.value = "lost";
-        tell({ type: "lost" });
+        broadcast({ type: "lost" });
         timer = setTimeout(open, retryMs);
         retryMs = Math.min(retryMs * 2, RETRY_MAX_MS);
       },
@@ -111,6 +111,6 @@ function listen(tell: (message: Message) => void): () => void {
   open();
   return () => {
     clearTimeout(timer);
-    leave?.();
+    unsubscribe?.();
   };
 }

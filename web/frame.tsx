@@ -2,7 +2,7 @@
 import { computed } from "@preact/signals";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { connection } from "./events.ts";
-import { ORGANIZER_PLACES } from "./organizer/places.ts";
+import { ORGANIZER_NAVIGATION } from "./organizer/navigation.ts";
 import { Announcements, toast } from "./parts/announce.tsx";
 import { Icon, type IconName, Mark } from "./parts/icon.tsx";
 import { lazy } from "./parts/lazy.tsx";
@@ -19,26 +19,26 @@ import { Views } from "./views.tsx";
 const Settings = lazy(async () => (await import("./settings.tsx")).Settings);
 
 const HostBanner = lazy(async () => (await import("./views/guest.tsx")).HostBanner);
-const WaitingCount = lazy(async () => (await import("./organizer/evening/waiting-count.tsx")).WaitingCount);
+const WaitingCount = lazy(async () => (await import("./organizer/dashboard/waiting-count.tsx")).WaitingCount);
 const HandedOver = lazy(async () => (await import("./organizer/handed-over.tsx")).HandedOver);
 
-const PLACES = ["problems", "submissions", "board", "questions", "network"] as const satisfies readonly IconName[];
+const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] as const satisfies readonly IconName[];
 
 /** A sage hands in nothing; a contestant who was given the authority has both. */
-const places = computed(() => {
-  if (hello.value?.organizes !== true) return PLACES;
-  return status.value?.role === "sage" ? ORGANIZER_PLACES : [...new Set([...ORGANIZER_PLACES, ...PLACES])];
+const navigation = computed(() => {
+  if (hello.value?.organizes !== true) return NAVIGATION;
+  return status.value?.role === "sage" ? ORGANIZER_NAVIGATION : [...new Set([...ORGANIZER_NAVIGATION, ...NAVIGATION])];
 });
 
 export function Frame() {
   const hasContest = hello.value?.state === "contest";
   const name = status.value?.name ?? "dikast";
   const main = useRef<HTMLElement>(null);
-  const place = route.value[0] ?? home.value;
-  const title = place in t().frame ? t().frame[place as "problems"] : undefined;
+  const current = route.value[0] ?? home.value;
+  const title = current in t().frame ? t().frame[current as "problems"] : undefined;
   useEffect(() => {
-    const news = unseen.value === 0 ? "" : `(${unseen.value}) `;
-    document.title = news + (title === undefined || !hasContest ? name : `${title} · ${name}`);
+    const postedAt = unseen.value === 0 ? "" : `(${unseen.value}) `;
+    document.title = postedAt + (title === undefined || !hasContest ? name : `${title} · ${name}`);
   }, [title, name, hasContest, unseen.value]);
   return (
     <>
@@ -59,16 +59,16 @@ export function Frame() {
             <span>{name}</span>
           </a>
           <nav
-            class={places.value.length > PLACES.length ? "navigation many" : "navigation"}
+            class={navigation.value.length > NAVIGATION.length ? "navigation many" : "navigation"}
             aria-label={t().frame.navigation}
             hidden={!hasContest}
           >
-            {places.value.map((each) => (
-              <a key={each} href={`/${each}`} aria-current={each === place ? "page" : undefined}>
+            {navigation.value.map((each) => (
+              <a key={each} href={`/${each}`} aria-current={each === current ? "page" : undefined}>
                 <Icon name={each} />
                 {t().frame[each]}
-                {each === "questions" && <Unread isHere={place === each} />}
-                {each === "evening" && place !== each && <WaitingCount />}
+                {each === "questions" && <Unread isHere={current === each} />}
+                {each === "dashboard" && current !== each && <WaitingCount />}
               </a>
             ))}
           </nav>
@@ -89,18 +89,18 @@ export function Frame() {
 /** Until when notices and answers were looked at. */
 const seenUntil = stored("questions-seen", 0, (value) => typeof value === "number");
 
-const news = computed<readonly number[]>(() => {
+const postedAt = computed<readonly number[]>(() => {
   const { notices = [], questions = [] } = clarifications.value ?? {};
   const answers = questions.flatMap((question) => question.answers.filter(({ text }) => text !== null));
   return [...notices, ...answers].map(({ at }) => at);
 });
 
 function Unread({ isHere }: { readonly isHere: boolean }) {
-  const last = Math.max(0, ...news.value);
+  const last = Math.max(0, ...postedAt.value);
   useEffect(() => {
     if (isHere && last > seenUntil.peek()) seenUntil.value = last;
   }, [isHere, last]);
-  const count = news.value.filter((at) => at > seenUntil.value).length;
+  const count = postedAt.value.filter((at) => at > seenUntil.value).length;
   return count === 0 || isHere ? null : (
     <span class="count" title={t().frame.unread}>
       {count}

@@ -4,16 +4,16 @@
  */
 const NAME = "dikast-key";
 
-let known = taken() ?? kept();
+let known = fromAddress() ?? fromStorage();
 
 /** Empty: the node refuses, and says how to be let in. */
 export function pageKey(): string {
   // Another tab may have been let in anew.
-  known = kept() ?? known;
+  known = fromStorage() ?? known;
   return known ?? "";
 }
 
-function taken(): string | undefined {
+function fromAddress(): string | undefined {
   const key = /^#key=([\w-]{43})$/.exec(location.hash)?.[1];
   if (key === undefined) return undefined;
   history.replaceState(null, "", location.pathname);
@@ -25,7 +25,7 @@ function taken(): string | undefined {
   return key;
 }
 
-function kept(): string | undefined {
+function fromStorage(): string | undefined {
   try {
     return localStorage.getItem(NAME) ?? undefined;
   } catch {

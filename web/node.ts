@@ -1,5 +1,5 @@
 /**
- * Calls to the node that serves this page: each operation with its own types. A guest's page asks its host instead (`web/guest/`): another
+ * Calls to the node that serves this page: each operation with its own types. A guest's page asks its host instead (`web/guest-client/`): another
  * {@link Transport} below the same calls.
  */
 import type { PageEvent } from "../src/api/operations/index.ts";
@@ -7,7 +7,7 @@ import { pageKey } from "./key.ts";
 import {
   answerIn,
   type Name,
-  type NewsOf,
+  type ProgressOf,
   reading,
   type ReplyOf,
   type RequestOf,
@@ -15,11 +15,11 @@ import {
 } from "./transport.ts";
 
 export {
-  AWAY,
+  UNREACHABLE,
   type AllOperations,
-  isAway,
+  isUnreachable,
   type Name,
-  type NewsOf,
+  type ProgressOf,
   NodeError,
   type ReplyOf,
   type RequestOf,
@@ -47,19 +47,19 @@ export async function call<N extends Name>(name: N, request: RequestOf<N>, signa
 export async function stream<N extends Name>(
   name: N,
   request: RequestOf<N>,
-  onNews: (news: NewsOf<N>) => void,
+  onProgress: (progress: ProgressOf<N>) => void,
   signal?: AbortSignal,
 ): Promise<ReplyOf<N>> {
-  return await transport.ask(name, request, onNews, signal);
+  return await transport.ask(name, request, onProgress, signal);
 }
 
 async function askNode<N extends Name>(
   name: N,
   request: RequestOf<N>,
-  onNews: (news: NewsOf<N>) => void,
+  onProgress: (progress: ProgressOf<N>) => void,
   signal?: AbortSignal,
 ): Promise<ReplyOf<N>> {
-  return await answerIn(await post(name, request, signal), (news) => onNews(news as NewsOf<N>), signal);
+  return await answerIn(await post(name, request, signal), (progress) => onProgress(progress as ProgressOf<N>), signal);
 }
 
 async function post(name: Name, request: object, signal: AbortSignal | undefined): Promise<Response> {

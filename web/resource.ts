@@ -1,7 +1,7 @@
 /** An operation's latest answer as a signal: read when a view first needs it, and again whenever the node says that it changed. */
 import { signal } from "@preact/signals";
 import { onEvent } from "./events.ts";
-import { call, isAway, type Name, type ReplyOf, type RequestOf } from "./node.ts";
+import { call, isUnreachable, type Name, type ReplyOf, type RequestOf } from "./node.ts";
 
 export interface Resource<T> {
   /** The answer; null until there is one. Reading it in a component subscribes the component, and the first reading asks the node. */
@@ -40,7 +40,7 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
         answer.value = missed.reduce((value, change) => change(value), reply);
         fault.value = null;
       } catch (error) {
-        if (!isAway(error)) fault.value = error instanceof Error ? error.message : String(error);
+        if (!isUnreachable(error)) fault.value = error instanceof Error ? error.message : String(error);
       }
     } while (isStale);
   };

@@ -3,9 +3,13 @@ import { computed, signal } from "@preact/signals";
 
 const location_ = signal(pathOf(location.href));
 
+/** Paths of earlier releases, which bookmarks still use. */
+const RENAMED = /^\/evening(?=\/|$)/;
+
 /** `["problems", "A"]` for `/problems/A`. */
 export const route = computed<readonly string[]>(() =>
   location_.value
+    .replace(RENAMED, "/dashboard")
     .split("/")
     .filter((part) => part !== "")
     .map(decoded),

@@ -22,7 +22,7 @@ export function leadTabs(name: string, begin: () => () => void): void {
   }
   const lease = new Lease(name);
   let end: (() => void) | undefined;
-  const look = async (): Promise<void> => {
+  const update = async (): Promise<void> => {
     const isOurs = await lease.take();
     if (isOurs) end ??= begin();
     else {
@@ -30,9 +30,9 @@ export function leadTabs(name: string, begin: () => () => void): void {
       end = undefined;
     }
   };
-  void look();
-  setInterval(() => void look(), RENEW_MS);
-  addEventListener("storage", ({ key }) => void (key === lease.key && lease.isFree() && look()));
+  void update();
+  setInterval(() => void update(), RENEW_MS);
+  addEventListener("storage", ({ key }) => void (key === lease.key && lease.isFree() && update()));
   addEventListener("pagehide", () => lease.leave());
 }
 

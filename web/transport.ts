@@ -16,9 +16,9 @@ export type AllOperations = Operations &
 export type Name = keyof AllOperations;
 export type RequestOf<N extends Name> = AllOperations[N]["request"];
 export type ReplyOf<N extends Name> = AllOperations[N]["reply"];
-export type NewsOf<N extends Name> = AllOperations[N] extends { readonly news: infer News } ? News : never;
+export type ProgressOf<N extends Name> = AllOperations[N] extends { readonly news: infer Progress } ? Progress : never;
 
-type AnyNews = { [N in Name]: NewsOf<N> }[Name];
+type AnyProgress = { [N in Name]: ProgressOf<N> }[Name];
 
 /** The node refused (`code` is its own), or is not there (`away`). */
 export class NodeError extends Error {
@@ -30,11 +30,11 @@ export class NodeError extends Error {
   }
 }
 
-export const AWAY = "away";
+export const UNREACHABLE = "away";
 
 /** Not there, or not there yet: what was asked can be asked again later. */
-export function isAway(fault: unknown): boolean {
-  return fault instanceof NodeError && (fault.code === AWAY || fault.code === "DIKAST_STARTING");
+export function isUnreachable(fault: unknown): boolean {
+  return fault instanceof NodeError && (fault.code === UNREACHABLE || fault.code === "DIKAST_STARTING");
 }
 
 /** What carries questions and events. */
@@ -43,7 +43,7 @@ export interface Transport {
   ask<N extends Name>(
     name: N,
     request: RequestOf<N>,
-    onNews: (news: NewsOf<N>) => void,
+    onProgress: (progress: ProgressOf<N>) => void,
     signal?: AbortSignal,
   ): Promise<ReplyOf<N>>;
   /** One connection: `hello` first, then everything else; after `onLost` nothing more comes. @returns what ends it */
@@ -53,7 +53,7 @@ export interface Transport {
 /** What a node answers over HTTP. @throws NodeError; `AbortError` after `signal` */
 export async function answerIn<Reply>(
   response: Response,
-  onNews: (news: unknown) => void,
+  onProgress: (progress: unknown) => void,
   signal?: AbortSignal,
 ): Promise<Reply> {
   if (!(response.headers.get("content-type") ?? "").includes("ndjson")) {
@@ -62,17 +62,17 @@ export async function answerIn<Reply>(
   }
   for await (const line of linesOf(response, signal)) {
     const body = checked(JSON.parse(line));
-    if (!isNews(body)) return body as Reply;
-    onNews(body);
+    if (!isProgress(body)) return body as Reply;
+    onProgress(body);
   }
-  throw new NodeError(AWAY, "the node ended in the middle of its answer");
+  throw new NodeError(UNREACHABLE, "the node ended in the middle of its answer");
 }
 
-const NEWS: ReadonlySet<string> = new Set<AnyNews["type"]>(["try-progress", "try-run", "sent"]);
+const PROGRESS_TYPES: ReadonlySet<string> = new Set<AnyProgress["type"]>(["try-progress", "try-run", "sent"]);
 
-function isNews(body: unknown): boolean {
+function isProgress(body: unknown): boolean {
   const type = (body as { readonly type?: unknown } | null)?.type;
-  return typeof type === "string" && NEWS.has(type);
+  return typeof type === "string" && PROGRESS_TYPES.has(type);
 }
 
 /** A connection that breaks is the node's absence; one that we left is not. */
@@ -81,7 +81,7 @@ export async function reading<T>(promise: Promise<T>, signal: AbortSignal | unde
     return await promise;
   } catch (error) {
     if (signal?.aborted === true) throw error;
-    throw new NodeError(AWAY, error instanceof Error ? error.message : String(error));
+    throw new NodeError(UNREACHABLE, error instanceof Error ? error.message : String(error));
   }
 }
 

@@ -17,8 +17,8 @@ const SCRIPTS: Readonly<Record<string, () => Promise<ComponentType>>> = {
   thanks: async () => (await import("./organizer/end/thanks.tsx")).ThanksView,
 };
 const VIEWS = Object.fromEntries(Object.entries(SCRIPTS).map(([name, load]) => [name, lazy(load)]));
-const HelperPage = lazy(async () => (await import("./organizer/evening/helper-view.tsx")).HelperView);
-const Entrance = lazy(async () => (await import("./views/guest.tsx")).Entrance);
+const HelperPage = lazy(async () => (await import("./organizer/dashboard/helper-view.tsx")).HelperView);
+const SignIn = lazy(async () => (await import("./views/guest.tsx")).SignIn);
 const FirstPage = lazy(async () => (await import("./views/first-page.tsx")).FirstPageView);
 
 function Starting() {
@@ -46,7 +46,7 @@ export function prepareView(): void {
 
 /** Views read `route` for what follows their name. */
 export function Views() {
-  if (guest.value !== null && guest.value.name.value === null) return <Entrance guest={guest.value} />;
+  if (guest.value !== null && guest.value.name.value === null) return <SignIn guest={guest.value} />;
   if (hello.value === null) return <div class="empty" aria-busy="true" />;
   if (hello.value.state === "starting") return <Starting />;
   if (hello.value.state === "first-page") return route.value[0] === "make" ? <ORGANIZER_VIEWS.make /> : <FirstPage />;
@@ -60,12 +60,12 @@ export function Views() {
       </div>
     );
   }
-  const place = route.value[0] ?? home.value;
+  const name = route.value[0] ?? home.value;
   const views: Readonly<Record<string, ComponentType>> = {
     ...VIEWS,
     ...(hello.value.organizes === true ? ORGANIZER_VIEWS : {}),
   };
-  const View = Object.hasOwn(views, place) ? views[place] : undefined;
+  const View = Object.hasOwn(views, name) ? views[name] : undefined;
   if (View === undefined) {
     return (
       <div class="empty">
@@ -76,5 +76,5 @@ export function Views() {
       </div>
     );
   }
-  return <View key={place} />;
+  return <View key={name} />;
 }

@@ -1,6 +1,6 @@
 /**
  * Guests of a simulated contest: browsers without a machine of their own. Each talks to one node that serves guests, goes on at another one when
- * that is gone, and presents again there what it has seen no receipt of (`web/guest/` does the same).
+ * that is gone, and presents again there what it has seen no receipt of (`web/guest-client/` does the same).
  */
 import type { ParticipantReply, ParticipantState } from "../../sessions/index.ts";
 import {

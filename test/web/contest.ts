@@ -20,7 +20,7 @@ const NAMES =
   );
 const SCHOOLS = ["Aarhus", "Bergen", "Delft", "Kraków", "Lisboa", "Lund", "Oulu", "Praha", "Tartu", "Zürich"];
 
-export interface MadeContest {
+export interface FakeContest {
   readonly answers: Answers;
   readonly hello: Extract<PageEvent, { type: "hello" }>;
   readonly own: NodeId;
@@ -31,7 +31,7 @@ export interface MadeContest {
   readonly another: () => JudgedSubmission;
 }
 
-interface Wishes {
+interface ContestOptions {
   readonly seed?: number;
   readonly teams: number;
   readonly problems: number;
@@ -59,13 +59,13 @@ export function nodeOf(number: number): NodeId {
   return `16Uiu2HAm${number.toString(36).padStart(44, "0")}` as NodeId;
 }
 
-export function madeContest(wishes: Wishes): MadeContest {
-  const { seed = 1, type = "icpc", minutesOver = 200, isFrozen = false } = wishes;
+export function fakeContest(options: ContestOptions): FakeContest {
+  const { seed = 1, type = "icpc", minutesOver = 200, isFrozen = false } = options;
   const random = generator(seed);
   const pick = <T>(list: readonly T[]): T => list[Math.floor(random() * list.length)] as T;
   const now = Date.now();
   const startsAt = (now - minutesOver * MINUTE_MS) as Instant;
-  const problems = Array.from({ length: wishes.problems }, (_, index) => {
+  const problems = Array.from({ length: options.problems }, (_, index) => {
     const label = String.fromCodePoint(65 + index);
     return { id: `problem-${label.toLowerCase()}`, label, name: `Problem ${label}` };
   });
@@ -79,7 +79,7 @@ export function madeContest(wishes: Wishes): MadeContest {
     scoreMode: "max",
     problems: problems.map((each) => ({ ...each, pointsMicros: 100_000_000, fullScoreMicros: 100_000_000 })),
   };
-  const teams = Array.from({ length: wishes.teams }, (_, index) => ({
+  const teams = Array.from({ length: options.teams }, (_, index) => ({
     id: nodeOf(index),
     displayName: `${pick(NAMES)} ${pick(SCHOOLS)} ${index + 1}`,
   }));
@@ -101,11 +101,11 @@ export function madeContest(wishes: Wishes): MadeContest {
       ...(random() < 0.01 ? {} : { verdict, scoreMicros }),
     };
   };
-  const total = wishes.teams * Math.min(15, wishes.problems + 2);
+  const total = options.teams * Math.min(15, options.problems + 2);
   const submissions = Array.from({ length: total }, (_, index) =>
     submission(startsAt + (index / total) * minutesOver * MINUTE_MS),
   );
-  const own = nodeOf(Math.floor(wishes.teams / 3));
+  const own = nodeOf(Math.floor(options.teams / 3));
   const hiddenFrom = isFrozen ? ((startsAt + 240 * MINUTE_MS) as Instant) : null;
   const shown = submissions.map((each) => {
     if (hiddenFrom === null || each.at < hiddenFrom || each.submitter === own) return each;
@@ -113,7 +113,7 @@ export function madeContest(wishes: Wishes): MadeContest {
     return rest;
   });
   const hello = { type: "hello", state: "contest", node: own, version: "0.1.0", at: now } as const;
-  const groups = Math.max(1, Math.floor(wishes.teams / GROUP_SIZE));
+  const groups = Math.max(1, Math.floor(options.teams / GROUP_SIZE));
   const groupOf = (index: number): number => index % groups;
   const leaderOf = (group: number): NodeId => nodeOf(group + groups);
   const ownGroup = groupOf(teams.findIndex(({ id }) => id === own));
@@ -129,7 +129,7 @@ export function madeContest(wishes: Wishes): MadeContest {
     paused: false,
     frozen: isFrozen,
     final: false,
-    registered: wishes.teams,
+    registered: options.teams,
     session: 12,
     sessionEndsAt: (now + 4 * MINUTE_MS) as Instant,
     cluster: {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BrowserContext, Page, Request } from "playwright-core";
 import { NO_BROWSER, startBrowser } from "./browser.ts";
-import { seriousOf } from "./serious.ts";
+import { seriousViolations } from "./accessibility.ts";
 import { PageContest, READER, RIGHT, WRONG } from "../support/page-contest.ts";
 
 const LONG_MS = 60_000;
@@ -33,7 +33,7 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
     assert.match(await statement.innerText(), /<script>/);
     assert.doesNotMatch(await page.title(), /broken/);
     assert.match(await statement.innerText(), /Input 1[\s\S]*Output 2/);
-    await statement.getByLabel("Language of the statement").selectOption("sv");
+    await statement.getByLabel("Statement language").selectOption("sv");
     await statement.getByText("Skriv ut det dubbla.").waitFor();
     const file = await page.request.get(await hrefOf(page, "hint.txt"));
     assert.equal(await file.text(), "2n\n");
@@ -43,9 +43,9 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
     await page.getByLabel("Language", { exact: true }).selectOption("javascript");
     await write(page, WRONG);
     await page.keyboard.press("Control+Enter");
-    await page.getByText("1 of 2 examples are not right.").waitFor();
+    await page.getByText("1 of 2 samples failed.").waitFor();
     assert.match(await page.locator(".difference .differs").innerText(), /13[\s\S]*20/);
-    await page.getByRole("tab", { name: "Own input" }).click();
+    await page.getByRole("tab", { name: "Custom input" }).click();
     await page.getByLabel("Input for your program").fill("39");
     await page.getByRole("button", { name: "Run", exact: true }).click();
     await page.locator(".run .output pre").filter({ hasText: "42" }).waitFor();
@@ -64,7 +64,7 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
     await page.locator(".mine").getByText("Wrong answer").click();
     await page.getByText("tests passed").waitFor();
     await page.locator(".source").getByText("console.log(3").waitFor();
-    await page.getByRole("button", { name: "Open in the editor" }).click();
+    await page.getByRole("button", { name: "Open in editor" }).click();
     await write(page, RIGHT);
     await page.keyboard.press("Control+Shift+Enter");
     await page.locator(".mine").getByText("Accepted").click();
@@ -95,7 +95,7 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
       await page.locator(".banner").waitFor();
       await write(page, `// written alone\n${RIGHT}`);
       await page.keyboard.press("Control+Shift+Enter");
-      await page.locator(".mine").getByText("Kept, will be delivered").waitFor();
+      await page.locator(".mine").getByText("Not delivered yet").waitFor();
       contest.join(READER);
       await page.locator(".banner").waitFor({ state: "detached" });
       await page.getByText("Submissions (4)").waitFor();
@@ -167,7 +167,7 @@ async function accessible(page: Page): Promise<void> {
     for (const view of VIEWS) {
       await page.goto(new URL(`/${view}`, page.url()).href);
       await page.locator("h1").first().waitFor();
-      assert.deepEqual(await seriousOf(page), [], `${view}, ${colorScheme}`);
+      assert.deepEqual(await seriousViolations(page), [], `${view}, ${colorScheme}`);
     }
   }
 }

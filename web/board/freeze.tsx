@@ -3,24 +3,24 @@ import { useEffect } from "preact/hooks";
 import { hello } from "../state/contest.ts";
 import { standings } from "../state/standings.ts";
 import { t } from "../texts/index.ts";
-import { looksBehind } from "./state.ts";
+import { showsUnfrozen } from "./state.ts";
 
 export function Freeze({ isFrozen, isOnWall }: { readonly isFrozen: boolean; readonly isOnWall: boolean }) {
   const words = t().board;
   useEffect(() => {
-    if (isOnWall) looksBehind.value = false;
-    return () => (looksBehind.value = false);
+    if (isOnWall) showsUnfrozen.value = false;
+    return () => (showsUnfrozen.value = false);
   }, [isOnWall]);
-  if (!isFrozen && (!looksBehind.value || standings.value?.hiddenFrom == null)) return null;
+  if (!isFrozen && (!showsUnfrozen.value || standings.value?.hiddenFrom == null)) return null;
   return (
-    <p class={looksBehind.value ? "message tone-slow frozen" : "message tone-pending frozen"}>
-      {looksBehind.value ? words.behindMore : words.frozen}
+    <p class={showsUnfrozen.value ? "message tone-slow frozen" : "message tone-pending frozen"}>
+      {showsUnfrozen.value ? words.behindMore : words.frozen}
       {hello.value?.organizes === true && !isOnWall && (
         <button
           type="button"
           class="button compact"
-          aria-pressed={looksBehind.value}
-          onClick={() => (looksBehind.value = !looksBehind.value)}
+          aria-pressed={showsUnfrozen.value}
+          onClick={() => (showsUnfrozen.value = !showsUnfrozen.value)}
         >
           {words.behind}
         </button>

@@ -105,19 +105,19 @@ function Placed({ place, before, window: [first, last], rowHeight, isOwn, childr
 function useWindow(element: { readonly current: HTMLElement | null }, rowHeight: number, count: number) {
   const [range, setRange] = useState<readonly [number, number]>(() => [0, Math.ceil(innerHeight / rowHeight)]);
   useEffect(() => {
-    const look = (): void => {
+    const update = (): void => {
       const top = element.current?.getBoundingClientRect().top ?? 0;
       const first = Math.max(0, Math.floor(-top / rowHeight) - SPARE);
       const last = Math.ceil((innerHeight - top) / rowHeight) + SPARE;
       setRange((known) => (known[0] === first && known[1] === last ? known : [first, last]));
     };
-    look();
+    update();
     // Captured: in full screen the board scrolls, not the document.
-    document.addEventListener("scroll", look, { capture: true, passive: true });
-    addEventListener("resize", look);
+    document.addEventListener("scroll", update, { capture: true, passive: true });
+    addEventListener("resize", update);
     return () => {
-      document.removeEventListener("scroll", look, { capture: true });
-      removeEventListener("resize", look);
+      document.removeEventListener("scroll", update, { capture: true });
+      removeEventListener("resize", update);
     };
   }, [rowHeight, count]);
   return range;

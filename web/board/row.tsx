@@ -58,7 +58,7 @@ interface CellProps {
 
 /** Says the same in words, signs and colours: `+1` solved after one wrong try, `−2` two wrong ones, `?` judges are at it. */
 function Cell({ cell, type, label }: CellProps) {
-  const fate = fateOf(cell);
+  const fate = resultOf(cell);
   if (fate === "none") return <span role="cell" class="cell none" data-label={label} />;
   const wrong = cell.attempts - (cell.solved ? 1 : 0);
   const isScored = type === "ioi" && (cell.pending === 0 || cell.pointsMicros > 0);
@@ -79,9 +79,9 @@ function Cell({ cell, type, label }: CellProps) {
   );
 }
 
-type Fate = "none" | "first" | "solved" | "partial" | "tried" | "pending";
+type CellResult = "none" | "first" | "solved" | "partial" | "tried" | "pending";
 
-function fateOf({ solved, first, pending, attempts, pointsMicros }: BoardCell): Fate {
+function resultOf({ solved, first, pending, attempts, pointsMicros }: BoardCell): CellResult {
   if (solved) return first ? "first" : "solved";
   if (pending > 0) return "pending";
   if (pointsMicros > 0) return "partial";

@@ -34,7 +34,7 @@ export function toggleFavourite(team: string): void {
 }
 
 /** Organizers may look behind the freeze; here alone, and until the page is closed. */
-export const looksBehind = signal(false);
+export const showsUnfrozen = signal(false);
 
 /** Whether rows have been painted: reading all of the standings, megabytes with two thousand teams, would hold the first ones up. */
 export const hasPainted = signal(false);
@@ -62,7 +62,7 @@ export const board = computed<Board | null>(() => {
   const known = whole.value;
   if (known === null) return top.value?.board ?? null;
   const { fold } = known;
-  const hiddenFrom = looksBehind.value ? null : known.hiddenFrom;
+  const hiddenFrom = showsUnfrozen.value ? null : known.hiddenFrom;
   if (moment.value === null) return boardOf(fold, hiddenFrom);
   return pastBoard(fold, moment.value, hiddenFrom);
 });

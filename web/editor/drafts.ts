@@ -9,18 +9,18 @@ import { TEMPLATES } from "./templates.ts";
 
 const PREFIX = "dikast/draft/";
 
-interface Kept {
+interface StoredDraft {
   readonly at: number;
   readonly files: readonly SourceFile[];
 }
 
-export interface DraftPlace {
+export interface DraftId {
   readonly contest: string;
   readonly problem: string;
   readonly language: Language;
 }
 
-function keyOf({ contest, problem, language }: DraftPlace): string {
+function keyOf({ contest, problem, language }: DraftId): string {
   return `${PREFIX}${contest}/${problem}/${language}`;
 }
 
@@ -29,30 +29,27 @@ export function templateOf(language: Language): readonly SourceFile[] {
 }
 
 /** The draft, else the template. */
-export function draftOf(place: DraftPlace): readonly SourceFile[] {
-  return parse(read(keyOf(place)))?.files ?? templateOf(place.language);
+export function draftOf(id: DraftId): readonly SourceFile[] {
+  return parse(read(keyOf(id)))?.files ?? templateOf(id.language);
 }
 
 /** False: there is no room, even without the drafts of other contests. */
-export function keepDraft(place: DraftPlace, files: readonly SourceFile[]): boolean {
-  const key = keyOf(place);
-  const text = JSON.stringify({ at: Date.now(), files } satisfies Kept);
+export function saveDraft(id: DraftId, files: readonly SourceFile[]): boolean {
+  const key = keyOf(id);
+  const text = JSON.stringify({ at: Date.now(), files } satisfies StoredDraft);
   if (write(key, text)) return true;
-  for (const old of otherDrafts(place.contest)) {
+  for (const old of otherDrafts(id.contest)) {
     write(old, null);
     if (write(key, text)) return true;
   }
   return false;
 }
 
-export function onDraftOfOtherTab(
-  place: () => DraftPlace,
-  listener: (files: readonly SourceFile[]) => void,
-): () => void {
+export function onDraftOfOtherTab(id: () => DraftId, listener: (files: readonly SourceFile[]) => void): () => void {
   const onStorage = (event: StorageEvent): void => {
-    if (event.key !== keyOf(place())) return;
-    const kept = parse(event.newValue);
-    if (kept !== undefined) listener(kept.files);
+    if (event.key !== keyOf(id())) return;
+    const draft = parse(event.newValue);
+    if (draft !== undefined) listener(draft.files);
   };
   addEventListener("storage", onStorage);
   return () => removeEventListener("storage", onStorage);
@@ -71,7 +68,7 @@ function isFile(file: unknown): file is SourceFile {
 }
 
 /** Undefined for what is none: an older version's, or somebody's hand in the storage. */
-function parse(text: string | null): Kept | undefined {
+function parse(text: string | null): StoredDraft | undefined {
   if (text === null) return undefined;
   try {
     const { at, files } = JSON.parse(text) as { readonly at?: unknown; readonly files?: unknown };

@@ -58,9 +58,9 @@ export function EditorPane(props: PaneProps) {
     >
       <Toolbar {...props} onFiles={take} />
       <Code {...props} />
-      {!bench.isKept.value && (
+      {!bench.isSaved.value && (
         <p class="message tone-bad" role="alert">
-          {t().editor.notKept}
+          {t().editor.notSaved}
         </p>
       )}
     </section>

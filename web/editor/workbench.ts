@@ -2,12 +2,12 @@
 import { computed, type Signal, signal } from "@preact/signals";
 import { LANGUAGES, type Language } from "../../src/model/language.ts";
 import { read, write } from "../state/settings.ts";
-import { type DraftPlace, draftOf, keepDraft, onDraftOfOtherTab, templateOf } from "./drafts.ts";
+import { type DraftId, draftOf, saveDraft, onDraftOfOtherTab, templateOf } from "./drafts.ts";
 import { isSame, languageOf, type SourceFile } from "./files.ts";
 import { TEMPLATES } from "./templates.ts";
 
 /** Nothing more than this is lost when the browser crashes. */
-const KEEP_AFTER_MS = 250;
+const SAVE_DELAY_MS = 250;
 const LAST_LANGUAGE = "dikast/last-language";
 
 export class Workbench {
@@ -19,12 +19,12 @@ export class Workbench {
   readonly current = signal(0);
   /** Goes up when texts changed other than by typing: the editor takes them over. */
   readonly revision = signal(0);
-  readonly isKept = signal(true);
+  readonly isSaved = signal(true);
   /** The editor remembers what was undone by a file's place: this goes up when places change. */
   generation = 0;
   /** Names only: they change rarely. */
   readonly names = computed(() => this.files.value.map(({ name }) => name).join("/"));
-  readonly #leave: () => void;
+  readonly #unsubscribe: () => void;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(contest: string, problem: string, allowed: readonly Language[]) {
@@ -32,25 +32,25 @@ export class Workbench {
     this.problem = problem;
     this.allowed = allowed;
     this.language = signal(this.#firstLanguage());
-    this.files = signal(draftOf(this.#place()));
+    this.files = signal(draftOf(this.#draftId()));
     const endStorage = onDraftOfOtherTab(
-      () => this.#place(),
+      () => this.#draftId(),
       (files) => this.#replace(files),
     );
-    const keep = (): void => this.keep();
-    addEventListener("pagehide", keep);
-    document.addEventListener("visibilitychange", keep);
-    this.#leave = () => {
+    const save = (): void => this.save();
+    addEventListener("pagehide", save);
+    document.addEventListener("visibilitychange", save);
+    this.#unsubscribe = () => {
       endStorage();
-      removeEventListener("pagehide", keep);
-      document.removeEventListener("visibilitychange", keep);
+      removeEventListener("pagehide", save);
+      document.removeEventListener("visibilitychange", save);
     };
   }
 
   /** Keeps what was typed last; the workbench is not used afterwards. */
   close(): void {
-    this.keep();
-    this.#leave();
+    this.save();
+    this.#unsubscribe();
   }
 
   get open(): SourceFile {
@@ -60,19 +60,19 @@ export class Workbench {
 
   choose(language: Language): void {
     if (language === this.language.peek()) return;
-    this.keep();
+    this.save();
     this.language.value = language;
     write(LAST_LANGUAGE, language);
     write(this.#languageKey(), language);
     this.current.value = 0;
-    this.#replace(draftOf(this.#place()));
+    this.#replace(draftOf(this.#draftId()));
   }
 
   /** What was typed into the open file. */
   type(text: string): void {
     const { name } = this.open;
     this.files.value = this.files.peek().map((file) => (file.name === name ? { name, text } : file));
-    this.#keepSoon();
+    this.#saveSoon();
   }
 
   /**
@@ -133,16 +133,16 @@ export class Workbench {
     this.#change(files);
   }
 
-  keep(): void {
+  save(): void {
     if (this.#timer === undefined) return;
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    this.isKept.value = keepDraft(this.#place(), this.files.peek());
+    this.isSaved.value = saveDraft(this.#draftId(), this.files.peek());
   }
 
   #change(files: readonly SourceFile[]): void {
     this.#replace(files);
-    this.#keepSoon();
+    this.#saveSoon();
   }
 
   #replace(files: readonly SourceFile[]): void {
@@ -151,11 +151,11 @@ export class Workbench {
     this.revision.value += 1;
   }
 
-  #keepSoon(): void {
-    this.#timer ??= setTimeout(() => this.keep(), KEEP_AFTER_MS);
+  #saveSoon(): void {
+    this.#timer ??= setTimeout(() => this.save(), SAVE_DELAY_MS);
   }
 
-  #place(): DraftPlace {
+  #draftId(): DraftId {
     return { contest: this.contest, problem: this.problem, language: this.language.peek() };
   }
 

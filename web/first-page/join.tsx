@@ -116,9 +116,7 @@ export function Join() {
           }}
         />
       </p>
-      {invite.value !== null && (
-        <p class="message tone-good">{words.goodInvite(invite.value.contest.slice(0, 8), invite.value.sages.length)}</p>
-      )}
+      {invite.value !== null && <p class="message tone-good">{words.goodInvite(invite.value.contest.slice(0, 8))}</p>}
       {needsName && (
         <label class="field">
           {words.name}

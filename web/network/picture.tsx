@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ComponentChildren } from "preact";
 import { t } from "../texts/index.ts";
-import { type Group, type PlacedGroup, placesOf, type Point } from "./places.ts";
+import { type Group, type PositionedGroup, layoutOf, type Point } from "./layout.ts";
 import { isGroupLeader, isSelf, type Move, nameOf, peers } from "./state.ts";
 
 interface PictureProps {
@@ -30,7 +30,7 @@ export function Picture({ label, leader, groups, moves = [], signers }: PictureP
     setWidth(current.clientWidth);
     return () => observer.disconnect();
   }, []);
-  const places = placesOf(Math.max(width, 280), groups);
+  const places = layoutOf(Math.max(width, 280), groups);
   return (
     <div class="picture" ref={element}>
       {width > 0 && (
@@ -56,12 +56,12 @@ export function Picture({ label, leader, groups, moves = [], signers }: PictureP
   );
 }
 
-function top(group: PlacedGroup): Point {
+function top(group: PositionedGroup): Point {
   return { x: group.x + group.width / 2, y: group.y };
 }
 
 /** Below the leader's name, along the gaps between the groups: never through one. */
-function wayTo(leader: Point, group: PlacedGroup, isFirstRow: boolean): string {
+function wayTo(leader: Point, group: PositionedGroup, isFirstRow: boolean): string {
   const start = { x: leader.x, y: leader.y + LABELS_HEIGHT };
   const turnY = start.y + 12;
   const to = top(group);
@@ -71,7 +71,7 @@ function wayTo(leader: Point, group: PlacedGroup, isFirstRow: boolean): string {
 }
 
 interface GroupBoxProps {
-  readonly group: PlacedGroup;
+  readonly group: PositionedGroup;
   readonly signers: ReadonlySet<string> | undefined;
 }
 
@@ -151,7 +151,7 @@ function shortened(name: string, room: number): string {
 interface ParcelProps {
   readonly move: Move;
   readonly leader: Point;
-  readonly groups: readonly PlacedGroup[];
+  readonly groups: readonly PositionedGroup[];
 }
 
 /** A solution or a verdict, on its way once. */
@@ -173,7 +173,7 @@ function Parcel({ move, leader, groups }: ParcelProps) {
   return <circle ref={element} class={`parcel tone-${move.tone}`} r={8} />;
 }
 
-function placeOf(node: string | null, groups: readonly PlacedGroup[]): Point | undefined {
+function placeOf(node: string | null, groups: readonly PositionedGroup[]): Point | undefined {
   for (const group of groups) {
     const index = node === null ? -1 : group.members.indexOf(node);
     if (index >= 0) return group.places[index];

@@ -6,7 +6,7 @@ import { ContestTime } from "../parts/time.tsx";
 import { VerdictBadge } from "../parts/verdict.tsx";
 import { labelOf } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
-import { CheckedHere } from "../submissions/checked-here.tsx";
+import { Verification } from "../submissions/verification.tsx";
 import { t } from "../texts/index.ts";
 import { Picture } from "./picture.tsx";
 import { isSelf, nameOf } from "./state.ts";
@@ -62,7 +62,7 @@ export function ProofOf({ proof }: { readonly proof: Proof }) {
         </Step>
       </ol>
       {guest.value !== null && certificate !== null && isSelf(submission.submitter) && (
-        <CheckedHere submission={submission.submission} />
+        <Verification submission={submission.submission} />
       )}
       {last !== undefined && members.length > 0 && (
         <div class="card padded">

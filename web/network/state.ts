@@ -6,7 +6,7 @@ import { resource } from "../resource.ts";
 import { hello, labelOf, status } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
 import { type Tone, toneOf } from "../parts/verdict.tsx";
-import { type Group, GROUPS_MAX } from "./places.ts";
+import { type Group, GROUPS_MAX } from "./layout.ts";
 
 const peersReply = resource("peers", {});
 

@@ -2,10 +2,10 @@
 import { useState } from "preact/hooks";
 import { call, NodeError } from "../node.ts";
 import { t } from "../texts/index.ts";
-import { OrderButton } from "./order-button.tsx";
+import { ActionButton } from "./action-button.tsx";
 
 export function HandedOver() {
-  const words = t().evening.organizers;
+  const words = t().dashboard.organizers;
   const [isGone, setGone] = useState(false);
   const takeBack = async (): Promise<void> => {
     try {
@@ -19,18 +19,18 @@ export function HandedOver() {
     <div class="banner tone-pending">
       <strong>{words.handedOver}</strong>{" "}
       {isGone ? (
-        <OrderButton
+        <ActionButton
           key="gone"
           class="compact"
-          asks={{ title: words.takeBackGone, text: words.takeBackGoneMore, yes: words.takeBackGone }}
-          onOrder={takeBack}
+          confirm={{ title: words.takeBackGone, text: words.takeBackGoneMore, yes: words.takeBackGone }}
+          onAction={takeBack}
         >
           {words.takeBackGone}
-        </OrderButton>
+        </ActionButton>
       ) : (
-        <OrderButton key="there" class="compact" onOrder={takeBack}>
+        <ActionButton key="there" class="compact" onAction={takeBack}>
           {words.takeBack}
-        </OrderButton>
+        </ActionButton>
       )}
     </div>
   );

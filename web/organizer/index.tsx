@@ -11,8 +11,8 @@
 import { lazy } from "../parts/lazy.tsx";
 
 export const ORGANIZER_VIEWS = {
-  evening: lazy(async () => (await import("./evening/view.tsx")).EveningView),
-  make: lazy(async () => (await import("./make/view.tsx")).MakeView),
+  dashboard: lazy(async () => (await import("./dashboard/view.tsx")).DashboardView),
+  make: lazy(async () => (await import("./setup/view.tsx")).SetupView),
   rejudging: lazy(async () => (await import("./rejudging/view.tsx")).RejudgingView),
   results: lazy(async () => (await import("./end/results.tsx")).ResultsView),
   ceremony: lazy(async () => (await import("./end/ceremony.tsx")).CeremonyView),

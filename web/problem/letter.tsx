@@ -1,11 +1,17 @@
 /** A problem's letter; its colour and mark say what became of it. */
-import type { ProblemFate } from "../state/contest.ts";
+import type { ProblemResult } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
 
-const MARKS: Readonly<Record<ProblemFate, string>> = { solved: "✓", partial: "◐", tried: "✕", pending: "…", none: "" };
+const MARKS: Readonly<Record<ProblemResult, string>> = {
+  solved: "✓",
+  partial: "◐",
+  tried: "✕",
+  pending: "…",
+  none: "",
+};
 
-export function Letter({ label, fate }: { readonly label: string; readonly fate: ProblemFate }) {
-  const words = t().problems.fates[fate];
+export function Letter({ label, fate }: { readonly label: string; readonly fate: ProblemResult }) {
+  const words = t().problems.results[fate];
   return (
     <span class={`letter ${fate}`}>
       {label}

@@ -5,7 +5,7 @@ import { computed } from "@preact/signals";
 import { points } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
 import { duration } from "../parts/time.tsx";
-import { fateOf, hello, problems, status } from "../state/contest.ts";
+import { resultOf, hello, problems, status } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
 import { standings } from "../state/standings.ts";
 import { clock } from "../state/time.ts";
@@ -77,7 +77,7 @@ function Countdown({ all }: { readonly all: readonly ProblemView[] }) {
       )}
       <p class="muted">
         {all.length > 0 && guest.value === null && `${words.problems.here(here, all.length)}. `}
-        {words.problems.opensAlone}
+        {words.problems.opensAtStart}
       </p>
     </div>
   );
@@ -86,7 +86,7 @@ function Countdown({ all }: { readonly all: readonly ProblemView[] }) {
 function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly isBefore: boolean }) {
   const words = t().problems;
   const { id, label, name, state } = problem;
-  const fate = fateOf(id);
+  const fate = resultOf(id);
   const result = results.value.get(id);
   const isScored = board.value?.rules === "ioi";
   return (
@@ -110,7 +110,7 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
         ) : isScored && result?.mine !== undefined && result.mine.attempts > 0 ? (
           words.points(points(result.mine.pointsMicros))
         ) : (
-          <span class={`fate ${fate}`}>{words.fates[fate]}</span>
+          <span class={`fate ${fate}`}>{words.results[fate]}</span>
         )}
       </td>
     </tr>

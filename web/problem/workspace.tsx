@@ -8,7 +8,7 @@ import { Split } from "../parts/split.tsx";
 import { go } from "../router.ts";
 import { RunPanel, type RunTab } from "../run/panel.tsx";
 import { Runner } from "../run/runner.ts";
-import { fateOf, problems, status } from "../state/contest.ts";
+import { resultOf, problems, status } from "../state/contest.ts";
 import { submit } from "../state/outbox.ts";
 import { pageOf } from "../state/pages.ts";
 import { stored } from "../state/settings.ts";
@@ -42,7 +42,7 @@ export function Workspace({ problem }: { readonly problem: ProblemView }) {
       ) : (
         <Split id="statement" direction="row" initial={48} label={t().problems.resize}>
           <Statement page={page} />
-          <Desk page={page} contest={contest} />
+          <Solver page={page} contest={contest} />
         </Split>
       )}
     </div>
@@ -61,14 +61,14 @@ function Letters({ current }: { readonly current: string }) {
             title={name}
             aria-current={id === current ? "page" : undefined}
           >
-            <Letter label={label} fate={fateOf(id)} />
+            <Letter label={label} fate={resultOf(id)} />
           </a>
         ))}
     </nav>
   );
 }
 
-function Desk({ page, contest }: { readonly page: ProblemPage; readonly contest: string }) {
+function Solver({ page, contest }: { readonly page: ProblemPage; readonly contest: string }) {
   const words = t().editor;
   const bench = useMemo(
     () => new Workbench(contest, page.id, page.languages),
@@ -86,7 +86,7 @@ function Desk({ page, contest }: { readonly page: ProblemPage; readonly contest:
     setTab(wanted);
     void runner.run(page.id, bench.language.peek(), bench.files.peek(), wanted === "own" ? input.peek() : null);
   };
-  const handIn = async (): Promise<void> => {
+  const send = async (): Promise<void> => {
     // A second press while the node has not answered is no second submission.
     if (isSubmitting.current) return;
     if (bench.files.peek().every(({ text }) => text.trim() === "")) return toast(words.empty, { tone: "slow" });
@@ -94,7 +94,7 @@ function Desk({ page, contest }: { readonly page: ProblemPage; readonly contest:
     try {
       const submission = await submit(page.id, bench.language.peek(), bench.files.peek());
       setTab("mine");
-      if (submission === null) toast(words.keptHere, { tone: "slow" });
+      if (submission === null) toast(words.savedOffline, { tone: "slow" });
       else if (clock.peek().type === "over") toast(words.practice);
       // The panel shows it.
       else announce(words.submitted(page.label));
@@ -108,7 +108,7 @@ function Desk({ page, contest }: { readonly page: ProblemPage; readonly contest:
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== "Enter" || event.defaultPrevented || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
-    if (event.shiftKey) void handIn();
+    if (event.shiftKey) void send();
     else run();
   };
   const newest = useRef(onKeyDown);
@@ -127,7 +127,7 @@ function Desk({ page, contest }: { readonly page: ProblemPage; readonly contest:
         isRunning={runner.state.value.type === "running"}
         onRun={run}
         onStop={() => runner.stop()}
-        onSubmit={() => void handIn()}
+        onSubmit={() => void send()}
       />
       <RunPanel page={page} runner={runner} tab={tab} onTab={setTab} input={input} />
     </Split>

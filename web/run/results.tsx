@@ -5,7 +5,7 @@ import { VerdictBadge } from "../parts/verdict.tsx";
 import { Turns } from "../problem/samples.tsx";
 import { t } from "../texts/index.ts";
 import { Difference } from "./difference.tsx";
-import type { RunState, TriedRun } from "./runner.ts";
+import type { RunState, TestRun } from "./runner.ts";
 
 export function Results({ state }: { readonly state: RunState }) {
   const words = t().run;
@@ -44,7 +44,7 @@ function headOf(state: Exclude<RunState, { readonly type: "idle" | "failed" }>) 
   return wrong === 0 ? words.allRight : words.someWrong(wrong, state.runs.length);
 }
 
-function Run({ run }: { readonly run: TriedRun }) {
+function Run({ run }: { readonly run: TestRun }) {
   const words = t().run;
   const isOwn = run.sample === null;
   const isWrong = run.expected !== null && run.verdict !== "AC";

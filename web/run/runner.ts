@@ -1,24 +1,24 @@
 /** Runs the draft in the node's sandbox before anything is handed in. */
 import { signal } from "@preact/signals";
 import type { Language, Verdict } from "../../src/model/index.ts";
-import type { NewsOf, ReplyOf } from "../node.ts";
-import { isAway, stream } from "../node.ts";
+import type { ProgressOf, ReplyOf } from "../node.ts";
+import { isUnreachable, stream } from "../node.ts";
 import { t } from "../texts/index.ts";
 import { base64Of, type SourceFile } from "../editor/files.ts";
 
-type Progress = Extract<NewsOf<"try">, { readonly type: "try-progress" }>;
-export type TriedRun = ReplyOf<"try">["runs"][number];
+type Progress = Extract<ProgressOf<"try">, { readonly type: "try-progress" }>;
+export type TestRun = ReplyOf<"try">["runs"][number];
 
 export type RunState =
   | { readonly type: "idle" }
-  | { readonly type: "running"; readonly progress: Progress | null; readonly runs: readonly TriedRun[] }
+  | { readonly type: "running"; readonly progress: Progress | null; readonly runs: readonly TestRun[] }
   | {
       readonly type: "done";
       readonly verdict: Verdict;
       readonly compileLog: string;
-      readonly runs: readonly TriedRun[];
+      readonly runs: readonly TestRun[];
     }
-  | { readonly type: "stopped"; readonly runs: readonly TriedRun[] }
+  | { readonly type: "stopped"; readonly runs: readonly TestRun[] }
   | { readonly type: "failed"; readonly reason: string };
 
 export class Runner {
@@ -36,14 +36,14 @@ export class Runner {
       const { verdict, compileLog, runs } = await stream(
         "try",
         { problem, language, files: sources, input },
-        (news) => this.#hear(news, running.signal),
+        (progress) => this.#onProgress(progress, running.signal),
         running.signal,
       );
       if (!running.signal.aborted) this.state.value = { type: "done", verdict, compileLog, runs };
     } catch (error) {
       if (running.signal.aborted) return;
       const reason = error instanceof Error ? error.message : String(error);
-      this.state.value = { type: "failed", reason: isAway(error) ? t().frame.lost : reason };
+      this.state.value = { type: "failed", reason: isUnreachable(error) ? t().frame.lost : reason };
     }
   }
 
@@ -55,10 +55,12 @@ export class Runner {
     if (state.type === "running") this.state.value = { type: "stopped", runs: state.runs };
   }
 
-  #hear(news: NewsOf<"try">, signal: AbortSignal): void {
+  #onProgress(progress: ProgressOf<"try">, signal: AbortSignal): void {
     const state = this.state.peek();
     if (signal.aborted || state.type !== "running") return;
     this.state.value =
-      news.type === "try-run" ? { ...state, runs: [...state.runs, news.run] } : { ...state, progress: news };
+      progress.type === "try-run"
+        ? { ...state, runs: [...state.runs, progress.run] }
+        : { ...state, progress: progress };
   }
 }

@@ -34,15 +34,15 @@ interface Alert {
   readonly tone: Tone;
 }
 
-const TOLD = "dikast/told";
-const TOLD_MAX = 300;
+const NOTIFIED_KEY = "dikast/told";
+const NOTIFIED_MAX = 300;
 
-function isTold(id: string): boolean {
-  return (read(TOLD) ?? "").split("\n").includes(id);
+function wasNotified(id: string): boolean {
+  return (read(NOTIFIED_KEY) ?? "").split("\n").includes(id);
 }
 
-function tell({ id, title, text, href, tone }: Alert): void {
-  if (!isTold(id)) {
+function notify({ id, title, text, href, tone }: Alert): void {
+  if (!wasNotified(id)) {
     toast(text === "" ? title : `${title}: ${text}`, { tone, href });
     if (document.hidden) unseen.value += 1;
     if (isListeningTab() && permission.peek() === "granted" && !document.hasFocus()) {
@@ -56,22 +56,22 @@ function tell({ id, title, text, href, tone }: Alert): void {
   }
   // Other tabs hear the same event: they have to find it untold.
   setTimeout(() => {
-    const told = (read(TOLD) ?? "").split("\n").filter((each) => each !== id);
-    write(TOLD, [...told, id].slice(-TOLD_MAX).join("\n"));
+    const notified = (read(NOTIFIED_KEY) ?? "").split("\n").filter((each) => each !== id);
+    write(NOTIFIED_KEY, [...notified, id].slice(-NOTIFIED_MAX).join("\n"));
   }, 1000);
 }
 
 /** Verdicts that are known when the page opens are no news. */
 const judged = new Map<string, string | null>();
 
-function hearSubmission(view: SubmissionView): void {
+function onSubmission(view: SubmissionView): void {
   const { submission, problem, verdict, attempt } = view;
   const before = judged.get(submission);
   judged.set(submission, verdict);
   if (verdict === null || before === undefined || before === verdict) return;
   // The submission's own page shows it.
   if (document.hasFocus() && route.peek()[1] === submission) return;
-  tell({
+  notify({
     id: `${submission.slice(0, 16)}/${attempt}/${verdict}`,
     title: t().submissions.verdictOf(labelOf(problem), t().verdicts[verdict]),
     text: "",
@@ -80,28 +80,28 @@ function hearSubmission(view: SubmissionView): void {
   });
 }
 
-function hearNotice(notice: Notice): void {
+function onNotice(notice: Notice): void {
   const words = t().alerts;
   if (hello.peek()?.organizes === true) {
     // The evening's page shows the question itself.
-    const isSeen = (route.peek()[0] ?? home.peek()) === "evening" && document.hasFocus();
+    const isSeen = (route.peek()[0] ?? home.peek()) === "dashboard" && document.hasFocus();
     if (notice.type === "question-asked" && !isSeen)
-      tell({ id: notice.question, title: words.asked, text: "", href: "/evening", tone: "pending" });
+      notify({ id: notice.question, title: words.asked, text: "", href: "/dashboard", tone: "pending" });
     // What a sage says itself is no news there.
     if (status.peek()?.role === "sage") return;
   }
   const about = { text: "", href: "/questions", tone: "pending" } as const;
   if (notice.type === "notice-posted") {
     const title = notice.problem === null ? words.notice : `${words.notice} · ${labelOf(notice.problem)}`;
-    tell({ ...about, id: notice.id, title, text: notice.text });
+    notify({ ...about, id: notice.id, title, text: notice.text });
   } else if (notice.type === "question-answered") {
     const title = notice.toAll ? words.answerToAll : words.answer;
-    tell({ ...about, id: `${notice.question}/answer`, title });
+    notify({ ...about, id: `${notice.question}/answer`, title });
   } else if (notice.type === "contest-changed" && notice.change === "replace") {
     const label = notice.problem === undefined ? null : labelOf(notice.problem);
     const title = label === null ? words.replaced : words.replacedOf(label);
     const href = label === null ? "/problems" : `/problems/${encodeURIComponent(label)}`;
-    tell({ ...about, id: `replaced/${notice.at}`, title, text: words.replacedMore, href });
+    notify({ ...about, id: `replaced/${notice.at}`, title, text: words.replacedMore, href });
   }
 }
 
@@ -109,20 +109,20 @@ function hearNotice(notice: Notice): void {
 export function startAlerts(): void {
   document.addEventListener("visibilitychange", () => (unseen.value = document.hidden ? unseen.peek() : 0));
   onEvent((event) => {
-    if (event.type === "submission") hearSubmission(event.submission);
-    else if (event.type === "notice") hearNotice(event.notice);
+    if (event.type === "submission") onSubmission(event.submission);
+    else if (event.type === "notice") onNotice(event.notice);
   });
   let phase: string | undefined;
   effect(() => {
     const now = status.value?.phase;
     if (phase === "waiting" && now === "running") {
       const id = `${hello.peek()?.node}/started`;
-      tell({ id, title: t().alerts.started, text: "", href: "/problems", tone: "good" });
+      notify({ id, title: t().alerts.started, text: "", href: "/problems", tone: "good" });
     }
     // An organizer can extend a contest that is over: each end is told.
     if (phase === "running" && now === "ended") {
       const id = `${hello.peek()?.node}/over/${status.peek()?.endsAt}`;
-      tell({ id, title: t().alerts.over, text: t().alerts.overMore, href: "/board", tone: "pending" });
+      notify({ id, title: t().alerts.over, text: t().alerts.overMore, href: "/board", tone: "pending" });
     }
     phase = now ?? phase;
   });

@@ -13,7 +13,7 @@ type Step = Extract<PageEvent, { readonly type: "starting" }>;
 export const hello = signal<Hello | null>(null);
 
 /** What `/` shows. */
-export const home = computed(() => (hello.value?.organizes === true ? "evening" : "problems"));
+export const home = computed(() => (hello.value?.organizes === true ? "dashboard" : "problems"));
 
 /** A node that was here before is on its way back: what the page knows stays. */
 export const isRestarting = signal(false);
@@ -95,9 +95,9 @@ function withView(views: readonly SubmissionView[], view: SubmissionView): reado
 }
 
 /** What a problem's own submissions have come to, for lists and tabs. */
-export type ProblemFate = "solved" | "partial" | "tried" | "pending" | "none";
+export type ProblemResult = "solved" | "partial" | "tried" | "pending" | "none";
 
-export function fateOf(problem: string): ProblemFate {
+export function resultOf(problem: string): ProblemResult {
   const views = submissions.value?.filter((each) => each.problem === problem && !each.practice) ?? [];
   if (views.some(({ verdict }) => verdict === "AC")) return "solved";
   // A judge's error is no try: it is judged again, or the organizers decide.

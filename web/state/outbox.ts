@@ -6,7 +6,7 @@ import { signal } from "@preact/signals";
 import type { Hash, Language } from "../../src/model/index.ts";
 import { base64Of, isSame, type SourceFile } from "../editor/files.ts";
 import { onEvent } from "../events.ts";
-import { call, isAway } from "../node.ts";
+import { call, isUnreachable } from "../node.ts";
 import { oneTabAtATime } from "../tabs.ts";
 import { contestNow, status } from "./contest.ts";
 import { stored } from "./settings.ts";
@@ -31,7 +31,7 @@ export async function submit(problem: string, language: Language, files: readonl
     return await send(problem, language, files);
   } catch (error) {
     const contest = status.peek()?.contest;
-    if (!isAway(error) || contest === undefined) throw error;
+    if (!isUnreachable(error) || contest === undefined) throw error;
     waiting.value = [...waiting.peek(), { contest, problem, language, files, at }];
     return null;
   }
@@ -84,7 +84,7 @@ let retry: ReturnType<typeof setTimeout> | undefined;
 function deliverAll(node: Parameters<typeof ownOf>[0], pauseMs: number): void {
   clearTimeout(retry);
   deliver(node).catch((error: unknown) => {
-    if (!isAway(error)) retry = setTimeout(() => deliverAll(node, Math.min(2 * pauseMs, RETRY_MAX_MS)), pauseMs);
+    if (!isUnreachable(error)) retry = setTimeout(() => deliverAll(node, Math.min(2 * pauseMs, RETRY_MAX_MS)), pauseMs);
   });
 }
 

@@ -14,7 +14,7 @@ export interface KnownStandings {
 }
 
 const reply = resource("standings", { packed: true });
-const told = signal(0);
+const revision = signal(0);
 
 const folded = computed(() => {
   const standings = reply.value?.packed ?? null;
@@ -26,7 +26,7 @@ const folded = computed(() => {
 
 /** Null until they are known; the first reading asks the node. `boardOf(standings.value.fold, hiddenFrom)` gives the board. */
 export const standings = computed<KnownStandings | null>(() => {
-  void told.value;
+  void revision.value;
   return folded.value === null ? null : { ...folded.value };
 });
 
@@ -63,5 +63,5 @@ onEvent((event) => {
   if (current === null) return;
   for (const submission of submissions) record(current.fold, submission);
   Object.assign(current, { hiddenFrom, blocks });
-  told.value += 1;
+  revision.value += 1;
 });

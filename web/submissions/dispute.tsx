@@ -38,7 +38,7 @@ function Form({ submission, left, onClose }: FormProps) {
   const words = t().submissions;
   const [reason, setReason] = useState("");
   const [isSending, setSending] = useState(false);
-  const [fault, setFault] = useState<string | null>(null);
+  const [fault, setError] = useState<string | null>(null);
   const send = async (): Promise<void> => {
     setSending(true);
     try {
@@ -47,7 +47,7 @@ function Form({ submission, left, onClose }: FormProps) {
       toast(words.disputed);
       onClose();
     } catch (error) {
-      setFault(error instanceof Error ? error.message : String(error));
+      setError(error instanceof Error ? error.message : String(error));
       setSending(false);
     }
   };

@@ -9,7 +9,7 @@ import { ContestTime } from "../parts/time.tsx";
 import { toneOf, VerdictBadge } from "../parts/verdict.tsx";
 import { go } from "../router.ts";
 import { Output } from "../run/results.tsx";
-import { CheckedHere } from "./checked-here.tsx";
+import { Verification } from "./verification.tsx";
 import { guest } from "../state/guest.ts";
 import { labelOf, problems, timeOf, virtualMs } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
@@ -63,12 +63,10 @@ export function Submission({ submission, others }: SubmissionProps) {
         </span>
         <Facts submission={submission} />
       </div>
-      {guest.value !== null && verdict !== null && <CheckedHere submission={submission.submission} />}
+      {guest.value !== null && verdict !== null && <Verification submission={submission.submission} />}
       <Progress submission={submission} />
       {phase === "queued" && (
-        <p class="message tone-slow">
-          {refusal === null ? (guest.value === null ? words.keptMore : t().guest.keptMore) : words.refused(refusal)}
-        </p>
+        <p class="message tone-slow">{refusal === null ? words.undeliveredMore : words.refused(refusal)}</p>
       )}
       {phase === "dead-letter" && <p class="message tone-slow">{words.deadLetter}</p>}
       {submission.rejudging && <p class="message tone-pending">{words.rejudging}</p>}

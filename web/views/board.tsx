@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Board, BoardRow } from "../../src/contest/index.ts";
 import { Freeze } from "../board/freeze.tsx";
 import { List } from "../board/list.tsx";
-import { Moments } from "../board/moments.tsx";
+import { TimeSlider } from "../board/time-slider.tsx";
 import { board, hasPainted, isOnlyFavourites, isWhole, moment, rows, search } from "../board/state.ts";
 import { Team } from "../board/team.tsx";
 import { Icon } from "../parts/icon.tsx";
@@ -72,7 +72,7 @@ export function BoardView() {
           </>
         )}
       </div>
-      {(!isOnWall || moment.value !== null) && <Moments />}
+      {(!isOnWall || moment.value !== null) && <TimeSlider />}
       {moment.value === null && <Freeze isFrozen={shown.frozen} isOnWall={isOnWall} />}
       {!shown.frozen && status.value?.final === true && (
         <p class="message tone-good frozen">
@@ -171,13 +171,13 @@ function useRoom(element: { readonly current: HTMLElement | null }, problems: nu
   useLayoutEffect(() => {
     const { current } = element;
     if (current === null) return;
-    const look = (): void => {
+    const update = (): void => {
       const em = Number.parseFloat(getComputedStyle(current).fontSize);
       const isNarrow = current.clientWidth < (HEAD_EM + problems * CELL_EM) * em;
       setRoom((known) => (known.isNarrow === isNarrow && known.em === em ? known : { isNarrow, em }));
     };
-    look();
-    const observer = new ResizeObserver(look);
+    update();
+    const observer = new ResizeObserver(update);
     observer.observe(current);
     return () => observer.disconnect();
   }, [problems, isOnWall]);
@@ -203,10 +203,10 @@ function usePaging(element: { readonly current: HTMLElement | null }, isOnWall: 
 function useFullScreen(element: { readonly current: HTMLElement | null }): boolean {
   const [isFull, setFull] = useState(false);
   useEffect(() => {
-    const look = (): void =>
+    const update = (): void =>
       setFull(document.fullscreenElement !== null && document.fullscreenElement === element.current);
-    document.addEventListener("fullscreenchange", look);
-    return () => document.removeEventListener("fullscreenchange", look);
+    document.addEventListener("fullscreenchange", update);
+    return () => document.removeEventListener("fullscreenchange", update);
   }, []);
   return isFull;
 }

@@ -1,22 +1,22 @@
 /** The entry of a page that a host serves: before the frame is shown, this browser becomes a guest. */
 import { effect } from "@preact/signals";
-import { takeToken } from "../as-guest/entrance.tsx";
-import { askForKey } from "../as-guest/key.tsx";
-import { followHost, movedFrom, takeCarried } from "../as-guest/moving.ts";
+import { takeToken } from "../guest-views/sign-in.tsx";
+import { askForKey } from "../guest-views/key.tsx";
+import { followHost, movedFrom, importMigratedStorage } from "../guest-views/failover.ts";
 import { startEvents } from "../events.ts";
-import { openGuest } from "../guest/index.ts";
+import { openGuest } from "../guest-client/index.ts";
 import { useTransport } from "../node.ts";
 import { toast } from "../parts/announce.tsx";
 import { guest } from "../state/guest.ts";
 import { t } from "../texts/index.ts";
 
-export { HostBanner } from "../as-guest/banner.tsx";
-export { Entrance } from "../as-guest/entrance.tsx";
-export { GuestKey } from "../as-guest/key.tsx";
+export { HostBanner } from "../guest-views/banner.tsx";
+export { SignIn } from "../guest-views/sign-in.tsx";
+export { GuestKey } from "../guest-views/key.tsx";
 
 export async function becomeGuest(): Promise<void> {
   await askForKey();
-  await takeCarried();
+  await importMigratedStorage();
   takeToken();
   const self = await openGuest({ address: location.origin, storage: localStorage });
   useTransport(self);

@@ -95,8 +95,8 @@ function OneProof({ submission }: { readonly submission: Hash }) {
   useEffect(
     () =>
       onEvent((event) => {
-        const told = event.type === "notice" && "submission" in event.notice ? event.notice.submission : undefined;
-        if (told === submission) void reply.reload();
+        const changed = event.type === "notice" && "submission" in event.notice ? event.notice.submission : undefined;
+        if (changed === submission) void reply.reload();
       }),
     [reply],
   );

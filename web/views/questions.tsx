@@ -3,7 +3,7 @@ import { computed, useSignal } from "@preact/signals";
 import type { NoticeView, QuestionView } from "../../sessions/index.ts";
 import { useMemo } from "preact/hooks";
 import { decodePrintRequest } from "../../src/contest/index.ts";
-import { call, isAway } from "../node.ts";
+import { call, isUnreachable } from "../node.ts";
 import { announce } from "../parts/announce.tsx";
 import { Icon } from "../parts/icon.tsx";
 import { ContestTime } from "../parts/time.tsx";
@@ -11,7 +11,7 @@ import { clarifications, hello, labelOf, problems } from "../state/contest.ts";
 import { stored } from "../state/settings.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
-import { PrintWish } from "./print-wish.tsx";
+import { PrintRequest } from "./print-request.tsx";
 
 /** As much as a node takes. */
 const CHARACTERS_MAX = 4_000;
@@ -46,7 +46,7 @@ export function QuestionsView() {
       <div class="questions-columns">
         <div class="questions-side">
           <Ask />
-          <PrintWish />
+          <PrintRequest />
         </div>
         <section aria-label={words.list}>
           {entries.value.length === 0 ? (
@@ -135,7 +135,7 @@ function Ask() {
       announce(words.sent);
     } catch (error) {
       state.value = "ready";
-      fault.value = isAway(error) ? words.away : error instanceof Error ? error.message : String(error);
+      fault.value = isUnreachable(error) ? words.away : error instanceof Error ? error.message : String(error);
     }
   };
   return (

@@ -7,7 +7,7 @@ export const PHONE = { viewport: { width: 390, height: 780 }, isMobile: true, ha
 
 export async function enter(page: Page, name: string): Promise<void> {
   await page.getByLabel("Your name on the scoreboard").fill(name);
-  await page.getByRole("button", { name: "Take part" }).click();
+  await page.getByRole("button", { name: "Join" }).click();
 }
 
 /** Into the editor, in the place of everything there. */

@@ -46,21 +46,21 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
   assert.match(home, /^http:\/\/127\.0\.0\.1:\d+\/#token=\w+$/, "the contest has an entrance code");
   await ada.goto(home);
   await enter(ada, "Ada");
-  await ada.getByText("The problems open here by themselves.").waitFor();
+  await ada.getByText("The problems will appear here when the contest starts.").waitFor();
   assert.equal((await run("open", "--data-dir", at("sage"))).code, 0);
 
   await ada.getByRole("link", { name: "Sum" }).click();
   await ada.getByLabel("Language", { exact: true }).selectOption("python3");
   await write(ada, await readFile(at("class-9b", "sum", "submissions", "accepted", "sum.py"), "utf8"));
   await ada.getByRole("button", { name: "Run", exact: true }).click();
-  await ada.getByText("All examples are right.").waitFor();
+  await ada.getByText("All samples passed.").waitFor();
   await ada.getByRole("button", { name: "Submit", exact: true }).click();
   await ada.getByRole("tab", { name: /Submissions/ }).click();
   await ada.locator(".mine").getByText("Accepted").click();
-  await ada.getByText(/Signed by [23] of 3, checked here\./).waitFor();
+  await ada.getByText(/Signed by [23] of 3 judging machines and verified/).waitFor();
 
   // A question, and the board.
-  await ada.getByRole("link", { name: "Questions" }).click();
+  await ada.getByRole("link", { name: "Clarifications" }).click();
   await ada.getByText("Ask the organizers").click();
   await ada.getByLabel("Question", { exact: true }).fill("May n be 0?");
   await ada.getByRole("button", { name: "Send" }).first().click();
@@ -75,8 +75,8 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
 
   // The key by its code, for a device that is beside this one.
   await ada.getByRole("button", { name: "Settings" }).click();
-  await ada.getByRole("heading", { name: "You are Ada" }).waitFor();
-  await ada.getByRole("button", { name: "To another device" }).click();
+  await ada.getByRole("heading", { name: "Signed in as Ada" }).waitFor();
+  await ada.getByRole("button", { name: "Use another device" }).click();
   const tablet = await (await browser.newContext()).newPage();
   await tablet.goto(codeIn(await ada.locator(".guest-code path").getAttribute("d")));
   await tablet.getByRole("link", { name: "Submissions" }).click();
@@ -86,7 +86,7 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
 
   // And as a file, for one that was never here.
   const saving = ada.waitForEvent("download");
-  await ada.getByRole("link", { name: "Save the key" }).click();
+  await ada.getByRole("link", { name: "Save key" }).click();
   const key = at("ada.key");
   await (await saving).saveAs(key);
   await ada.getByRole("button", { name: "Close" }).click();
@@ -94,8 +94,8 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
   // The machine that serves her dies: two of three judge on.
   running.get("lab 1")?.process.kill("SIGKILL");
   await ada.waitForURL((url) => url.origin !== new URL(home).origin);
-  await ada.getByText(/Signed by [23] of 3, checked here\./).waitFor();
-  await ada.getByRole("button", { name: "Open in the editor" }).click();
+  await ada.getByText(/Signed by [23] of 3 judging machines and verified/).waitFor();
+  await ada.getByRole("button", { name: "Open in editor" }).click();
   await ada.getByRole("button", { name: "Submit", exact: true }).click();
   await ada.getByRole("tab", { name: "Submissions (2)" }).click();
   await ada.locator(".mine").getByText("Accepted").nth(1).waitFor();
@@ -112,11 +112,11 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
   laptop.setDefaultTimeout(LONG_MS);
   const page = await laptop.newPage();
   await page.goto(guestsOf(sage));
-  await page.getByText("I have begun on another device").click();
+  await page.getByText("I already joined on another device").click();
   await writeFile(at("no.key"), "hello");
-  await page.getByLabel("Open a key…").setInputFiles(at("no.key"));
+  await page.getByLabel("Load key…").setInputFiles(at("no.key"));
   await page.getByRole("alert").waitFor();
-  await page.getByLabel("Open a key…").setInputFiles(key);
+  await page.getByLabel("Load key…").setInputFiles(key);
   await page.getByRole("link", { name: "Submissions" }).click();
   await page.getByText("Accepted").nth(1).waitFor();
 });

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BrowserContext } from "playwright-core";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
-import { Hand } from "../organizer/hand.ts";
-import { openContest } from "../organizer/evening/steps.ts";
-import { seriousOf } from "../serious.ts";
+import { User } from "../organizer/user.ts";
+import { openContest } from "../organizer/dashboard/steps.ts";
+import { seriousViolations } from "../accessibility.ts";
 import { codeIn, enter, PHONE, write } from "./actions.ts";
 import { NAME_IS_HERE, RIGHT, Room, WRONG } from "./room.ts";
 
@@ -22,7 +22,7 @@ test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, asy
     watch(context, faults);
     return context;
   };
-  const laura = new Hand(await (await newContext({ viewport: { width: 1280, height: 800 } })).newPage());
+  const laura = new User(await (await newContext({ viewport: { width: 1280, height: 800 } })).newPage());
   const home = await room.serveGuests("p1");
   const ada = await (await newContext(PHONE)).newPage();
   const grace = await (await newContext(PHONE)).newPage();
@@ -47,11 +47,11 @@ test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, asy
     const { page } = laura;
     await page.goto(await room.organizersPage());
     await laura.click(page.getByRole("link", { name: "Invite" }));
-    await laura.press("Let guests in");
-    const address = await page.locator(".making .guests-address").first().innerText();
+    await laura.press("Turn on guest access");
+    const address = await page.locator(".setup .guests-address").first().innerText();
     assert.match(address, /^http:\/\/127\.0\.0\.1:\d+$/);
-    await laura.press("Show it large");
-    const wall = page.getByRole("dialog", { name: "With a browser alone" });
+    await laura.press("Show full screen");
+    const wall = page.getByRole("dialog", { name: "Guest access" });
     assert.equal(codeIn(await wall.locator(".qr-code path").getAttribute("d")), address);
     await laura.press("Close", wall);
   });
@@ -59,29 +59,29 @@ test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, asy
   await step("a name, and in: nothing else is asked; a name that is taken is told", async () => {
     await ada.goto(home);
     await enter(ada, "Ada");
-    await ada.getByText("The problems open here by themselves.").waitFor();
+    await ada.getByText("The problems will appear here when the contest starts.").waitFor();
     await grace.goto(home);
     await enter(grace, "ada");
     await grace.getByRole("alert").waitFor();
     await enter(grace, "Grace");
-    await grace.getByText("The problems open here by themselves.").waitFor();
-    assert.deepEqual(await seriousOf(grace), []);
+    await grace.getByText("The problems will appear here when the contest starts.").waitFor();
+    assert.deepEqual(await seriousViolations(grace), []);
   });
 
   await step(
     "the start: the problem is there by itself; samples run at the host; a verdict is checked here",
     async () => {
-      await laura.click(laura.page.getByRole("link", { name: "Evening" }));
+      await laura.click(laura.page.getByRole("link", { name: "Dashboard" }));
       await openContest(laura);
       for (const page of [ada, grace]) await page.getByRole("link", { name: "Sum" }).click();
       await write(ada, WRONG);
       await ada.getByRole("button", { name: "Run", exact: true }).click();
-      await ada.getByText("1 of 1 examples", { exact: false }).waitFor();
+      await ada.getByText("1 of 1 samples", { exact: false }).waitFor();
       await write(ada, RIGHT);
       await ada.getByRole("button", { name: "Submit", exact: true }).click();
       await ada.getByRole("tab", { name: /Submissions/ }).click();
       await ada.locator(".mine").getByText("Accepted").click();
-      await ada.getByText(/Signed by [23] of 3, checked here\./).waitFor();
+      await ada.getByText(/Signed by [23] of 3 judging machines and verified/).waitFor();
     },
   );
 
@@ -102,7 +102,7 @@ test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, asy
     await ada.evaluate("localStorage.setItem('dikast/theme', '\"dark\"')");
     await room.kill("p1");
     await grace.getByRole("button", { name: "Submit", exact: true }).click();
-    await grace.getByText("You go on", { exact: false }).first().waitFor();
+    await grace.getByText("stopped responding", { exact: false }).first().waitFor();
     // As soon as she pauses, the page itself comes from the other host: a reload finds it.
     for (const page of [ada, grace]) {
       await page.waitForURL((url) => !url.href.startsWith(home));

@@ -11,9 +11,9 @@ import { packageFiles } from "../../support/folders.ts";
 import { zipOf } from "../../support/zips.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import * as ending from "./end/steps.ts";
-import * as evening from "./evening/steps.ts";
-import { Hand } from "./hand.ts";
-import * as making from "./making/steps.ts";
+import * as dashboard from "./dashboard/steps.ts";
+import { User } from "./user.ts";
+import * as making from "./setup/steps.ts";
 
 const CLICKS_MAX = 40;
 const ANSWER_CLICKS_MAX = 2;
@@ -46,19 +46,19 @@ test("the whole way of an organizer", { skip: NO_BROWSER }, async (t) => {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" });
   page.setDefaultTimeout(LONG_MS);
   await page.goto(String(address));
-  const hand = new Hand(page);
-  const told = (what: string): void => t.diagnostic(`${what}: ${hand.clicks} clicks so far`);
+  const user = new User(page);
+  const told = (what: string): void => t.diagnostic(`${what}: ${user.clicks} clicks so far`);
 
-  await making.beginContest(hand, "Spring Contest");
-  await making.addPackages(hand, zips);
-  await making.allJudged(hand, zips.length);
-  await making.mendAll(hand);
-  const invite = await making.openRegistration(hand);
+  await making.beginContest(user, "Spring Contest");
+  await making.addPackages(user, zips);
+  await making.allJudged(user, zips.length);
+  await making.fixAll(user);
+  const invite = await making.openRegistration(user);
   told("made");
 
   for (const name of TEAMS) dikast("join", invite, "--name", name, "--data-dir", at(name), "--web", "off");
   await page.getByText(`${TEAMS.length} machines registered`).waitFor();
-  await evening.openContest(hand);
+  await dashboard.openContest(user);
   told("opened");
 
   const [ada, organizer] = await Promise.all(["Ada", "organizer"].map(async (name) => await connectApi(at(name))));
@@ -66,11 +66,11 @@ test("the whole way of an organizer", { skip: NO_BROWSER }, async (t) => {
   t.after(() => [ada, organizer].forEach((api) => api.close()));
   await eventually("there is a leader", async () => (await ada.call("status", {})).status.central !== null, LONG_MS);
   await ada.call("ask", { problem: null, text: "Is there coffee?" });
-  const answering = await hand.during(async () => await evening.answerQuickly(hand, "Is there coffee?", "Yes."));
+  const answering = await user.during(async () => await dashboard.answerQuickly(user, "Is there coffee?", "Yes."));
   assert.ok(answering <= ANSWER_CLICKS_MAX, `${answering} clicks for an answer`);
   await solve(ada, "chairs");
-  await evening.bringBalloon(hand, "Ada", "A");
-  await evening.freeze(hand);
+  await dashboard.bringBalloon(user, "Ada", "A");
+  await dashboard.freeze(user);
   await solve(ada, "lamps");
   told("the evening");
 
@@ -79,16 +79,16 @@ test("the whole way of an organizer", { skip: NO_BROWSER }, async (t) => {
   const byMs = Date.now() + 5_000 - (life.endsAt ?? 0);
   await organizer.call("order", { wish: { type: "extend", byMs } });
   await page.getByRole("banner").getByText("Contest over").waitFor();
-  await ending.finalize(hand);
-  await ending.beginCeremony(hand);
-  assert.match((await ending.finishCeremony(hand)).at(-1) ?? "", /Ada/);
-  await ending.endCeremony(hand);
-  const archive = await ending.save(hand, "Archive");
+  await ending.finalize(user);
+  await ending.beginCeremony(user);
+  assert.match((await ending.finishCeremony(user)).at(-1) ?? "", /Ada/);
+  await ending.endCeremony(user);
+  const archive = await ending.save(user, "Archive");
   await archive.saveAs(at("archive"));
-  await ending.thank(hand);
+  await ending.thank(user);
   told("the end");
 
-  assert.ok(hand.clicks <= CLICKS_MAX, `${hand.clicks} clicks`);
+  assert.ok(user.clicks <= CLICKS_MAX, `${user.clicks} clicks`);
   const audited = await run("audit", at("archive"));
   assert.equal(audited.code, 0, audited.stderr);
 });

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { NO_BROWSER } from "../browser.ts";
 import { leave, newContext } from "./browser.ts";
-import { hashOf, madeContest, nodeOf } from "../contest.ts";
-import { seriousOf } from "../serious.ts";
+import { hashOf, fakeContest, nodeOf } from "../contest.ts";
+import { seriousViolations } from "../accessibility.ts";
 import { openStage } from "../stage.ts";
 
 const SCREENS = [
@@ -12,7 +12,7 @@ const SCREENS = [
   { viewport: { width: 390, height: 844 }, colorScheme: "dark" },
 ] as const;
 
-const made = madeContest({ teams: 24, problems: 8, isFrozen: true, minutesOver: 270 });
+const made = fakeContest({ teams: 24, problems: 8, isFrozen: true, minutesOver: 270 });
 const at = made.rules.startsAt + 60_000;
 const members = [nodeOf(1), nodeOf(2), nodeOf(3)];
 const submission = {
@@ -74,7 +74,7 @@ test("page: accessible: the contest's views", { skip: NO_BROWSER }, async () => 
       for (const [place, drawn] of VIEWS) {
         await page.goto(`${stage.server.address}${place}`);
         await page.waitForSelector(drawn);
-        assert.deepEqual(await seriousOf(page), [], `${place}, ${screen.colorScheme}`);
+        assert.deepEqual(await seriousViolations(page), [], `${place}, ${screen.colorScheme}`);
       }
     }
   } finally {
@@ -93,7 +93,7 @@ test("page: accessible: the first page", { skip: NO_BROWSER }, async () => {
       const page = await (await newContext({ ...screen, reducedMotion: "reduce" })).newPage();
       await page.goto(stage.address);
       await page.getByText("Autumn").waitFor();
-      assert.deepEqual(await seriousOf(page), [], screen.colorScheme);
+      assert.deepEqual(await seriousViolations(page), [], screen.colorScheme);
     }
   } finally {
     await leave(stage);

@@ -6,10 +6,10 @@ import { boardOf, newStandings, record } from "../../../src/contest/index.ts";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { newContext } from "./browser.ts";
-import { madeContest } from "../contest.ts";
+import { fakeContest } from "../contest.ts";
 import { openStage, type Stage } from "../stage.ts";
 
-const made = madeContest({ teams: 300, problems: 9, seed: 5 });
+const made = fakeContest({ teams: 300, problems: 9, seed: 5 });
 const fold = newStandings(made.rules, made.teams);
 for (const submission of made.submissions) record(fold, submission);
 
@@ -92,6 +92,6 @@ test("page: board: search, favourites, a past moment, a team's attempts", { skip
     0,
     "nothing happened yet",
   );
-  await page.getByRole("button", { name: "Back to now" }).click();
+  await page.getByRole("button", { name: "Back to live" }).click();
   await page.locator(".board-rows .cell.solved").first().waitFor();
 });

@@ -5,7 +5,7 @@ import type { BrowserContext, Page } from "playwright-core";
 import type { ProblemPage } from "../../../src/api/operations/index.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { newContext } from "./browser.ts";
-import { hashOf, madeContest } from "../contest.ts";
+import { hashOf, fakeContest } from "../contest.ts";
 import { answer, openStage, type Stage } from "../stage.ts";
 
 const problemPage: ProblemPage = {
@@ -38,7 +38,7 @@ let page: Page;
 
 before(async () => {
   if (NO_BROWSER !== false) return;
-  const made = madeContest({ teams: 3, problems: 1 });
+  const made = fakeContest({ teams: 3, problems: 1 });
   stage = await openStage(
     {
       ...made.answers,
@@ -106,7 +106,7 @@ test("page: editor: a dropped program takes the draft's place, and undoing bring
   skip: NO_BROWSER,
 }, async () => {
   await drop({ "my solution.cpp": "int main() {}\r\n" });
-  await page.getByText("my_solution.cpp took the place of main.cpp").first().waitFor();
+  await page.getByText("Replaced main.cpp with my_solution.cpp").first().waitFor();
   assert.equal((await text(page)).trim(), "int main() {}");
   await page.locator(".cm-content").click();
   await page.keyboard.press("Control+z");
@@ -129,6 +129,6 @@ test("page: editor: dropped files choose their language and are handed in togeth
 
 test("page: editor: what is no text or too large is refused by name", { skip: NO_BROWSER }, async () => {
   await drop({ "a.out": "\u007fELF\0\0", "long.cpp": "x".repeat(2000) });
-  await page.getByText("a.out is no text file.").first().waitFor();
+  await page.getByText("a.out is not a text file.").first().waitFor();
   await page.getByText("long.cpp is larger than 1 kB.").first().waitFor();
 });

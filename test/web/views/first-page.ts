@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import { encodeQR } from "qr";
 import { NO_BROWSER } from "../browser.ts";
 import { leave, newContext } from "./browser.ts";
-import { hashOf, madeContest, nodeOf } from "../contest.ts";
+import { hashOf, fakeContest, nodeOf } from "../contest.ts";
 import { openStage, type Stage } from "../stage.ts";
 
 const INVITE = `dikast://join/${"aBcDeF0123456789".repeat(12)}`;
@@ -40,13 +40,13 @@ test("page: first page: an invite as text, in a file, as a picture of its code",
     const file = page.locator("input[type=file]");
     const picture = Buffer.from(encodeQR(INVITE, "gif", { scale: 5 }));
     await file.setInputFiles({ name: "code.gif", mimeType: "image/gif", buffer: picture });
-    await page.getByText("This is an invite to contest").waitFor();
+    await page.getByText("Valid invite for contest").waitFor();
     assert.equal(await field.inputValue(), INVITE);
 
     await field.fill("");
     const letter = Buffer.from(`Dear team,\r\n\r\nyour invite: ${INVITE}\r\nSee you!`);
     await file.setInputFiles({ name: "mail.txt", mimeType: "text/plain", buffer: letter });
-    await page.getByText("This is an invite to contest").waitFor();
+    await page.getByText("Valid invite for contest").waitFor();
     await page.getByLabel("Your name on the scoreboard").fill(" Ada <b> ");
     await page.getByRole("button", { name: "Join" }).click();
     await page.getByRole("button", { name: "Joining…" }).waitFor();
@@ -54,7 +54,7 @@ test("page: first page: an invite as text, in a file, as a picture of its code",
 
     await page.reload();
     await file.setInputFiles({ name: "white.gif", mimeType: "image/gif", buffer: Buffer.from("GIF89a") });
-    await page.getByText("There is no QR code to be read in this picture").waitFor();
+    await page.getByText("No QR code was found in this picture").waitFor();
   } finally {
     await leave(stage);
   }
@@ -81,7 +81,7 @@ test("page: first page: earlier contests go on, names are text", { skip: NO_BROW
     await page.getByText(name).waitFor();
     // The network is asked only when somebody wants it.
     assert.deepEqual(stage.asked, [{ operation: "contests", request: { look: false } }]);
-    await page.getByRole("button", { name: "Look for contests" }).click();
+    await page.getByRole("button", { name: "Search for contests" }).click();
     await page.getByText("Near <b>", { exact: true }).waitFor();
     await page.getByRole("button", { name: "Open", exact: true }).click();
     await page.getByRole("button", { name: "Opening…" }).waitFor();
@@ -92,7 +92,7 @@ test("page: first page: earlier contests go on, names are text", { skip: NO_BROW
 });
 
 test("page: questions: notices and answers are text, an own question is sent once", { skip: NO_BROWSER }, async () => {
-  const made = madeContest({ teams: 6, problems: 3 });
+  const made = fakeContest({ teams: 6, problems: 3 });
   const at = made.rules.startsAt + 60_000;
   const script = "<script>document.title = 1</script>";
   const notice = { id: hashOf(1), at: at + 5_000, by: nodeOf(9), problem: "problem-b", text: `Careful: ${script}` };
@@ -115,10 +115,10 @@ test("page: questions: notices and answers are text, an own question is sent onc
       "Yes.",
       `Careful: ${script}`,
     ]);
-    await page.getByLabel("About").selectOption({ label: "C. Problem C" });
+    await page.getByLabel("Topic").selectOption({ label: "C. Problem C" });
     await page.getByLabel("Question", { exact: true }).fill(" May m be 0? ");
     await page.getByRole("button", { name: "Send" }).click();
-    await page.getByText("Your question is with the organizers.").first().waitFor();
+    await page.getByText("Your question was sent to the organizers.").first().waitFor();
     const asked = stage.asked.filter(({ operation }) => operation === "ask");
     assert.deepEqual(asked, [{ operation: "ask", request: { problem: "problem-c", text: "May m be 0?" } }]);
     assert.equal(await page.getByLabel("Question", { exact: true }).inputValue(), "");

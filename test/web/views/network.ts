@@ -1,10 +1,10 @@
 /** The picture of who judges, and the proof of a verdict, in a real browser. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { placesOf } from "../../../web/network/places.ts";
+import { layoutOf } from "../../../web/network/layout.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { leave, newContext } from "./browser.ts";
-import { hashOf, madeContest, nodeOf } from "../contest.ts";
+import { hashOf, fakeContest, nodeOf } from "../contest.ts";
 import { openStage } from "../stage.ts";
 
 test("page: network: any groups at any width: nothing overlaps, nothing leaves the picture", () => {
@@ -14,7 +14,7 @@ test("page: network: any groups at any width: nothing overlaps, nothing leaves t
         index,
         members: Array.from({ length: size }, (_, at) => `${index}/${at}`),
       }));
-      const places = placesOf(width, groups);
+      const places = layoutOf(width, groups);
       for (const [at, one] of places.groups.entries()) {
         assert.ok(
           one.x >= 0 && one.x + one.width <= width + 0.01 && one.y + one.height <= places.height,
@@ -38,7 +38,7 @@ test("page: network: any groups at any width: nothing overlaps, nothing leaves t
 test("page: network: what happens is told in words; a proof names who signed, and says when it does not hold", {
   skip: NO_BROWSER,
 }, async () => {
-  const made = madeContest({ teams: 11, problems: 3 });
+  const made = fakeContest({ teams: 11, problems: 3 });
   const at = made.rules.startsAt + 60_000;
   const members = [nodeOf(1), nodeOf(3), nodeOf(5)];
   const submission = { submission: hashOf(8), submitter: nodeOf(2), problem: "problem-b", verdict: "WA" };
@@ -84,13 +84,13 @@ test("page: network: what happens is told in words; a proof names who signed, an
       tookMs: 1,
     };
     stage.tell({ type: "notice", at, notice: { type: "verdict-settled", ...settled } as never });
-    await page.getByText("Group 2, problem B: Wrong answer, signed by 3").click();
+    await page.getByText("Cluster 2, problem B: Wrong answer, signed by 3").click();
     await page.getByText("2 of 3 machines signed the same result; 2 are needed").waitFor();
-    await page.getByText("Your own machine has checked every signature.").waitFor();
+    await page.getByText("Your machine verified every signature.").waitFor();
     assert.equal(await page.locator(".picture .signed").count(), 2);
     isForged = true;
     await page.reload();
-    await page.getByText("Something does not hold: a signature does not fit").waitFor();
+    await page.getByText("Verification failed: a signature does not fit").waitFor();
   } finally {
     await leave(stage);
   }

@@ -8,7 +8,7 @@ import { life } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";
 import { t } from "../../texts/index.ts";
 import { begin, hasFreeze, progress, Stages } from "./ceremony-state.ts";
-import { keepPhotos, knownPhotos } from "./photos.ts";
+import { savePhotos, knownPhotos } from "./photos.ts";
 
 const MEDALS = ["gold", "silver", "bronze"] as const;
 /** A contest that says nothing of medals has one of each. */
@@ -28,7 +28,7 @@ export function CeremonySetup() {
   }, []);
   const known = standings.value;
   const total = before === null || known === null ? 0 : new Stages(known, before).ceremony.steps;
-  const canGoOn = before !== null && before.step > 0 && before.step < total;
+  const canResume = before !== null && before.step > 0 && before.step < total;
   return (
     <div class="sheet">
       <a class="button plain compact back" href="/results">
@@ -40,7 +40,7 @@ export function CeremonySetup() {
       {life.value?.over === false && <p class="message tone-slow">{words.rehearsal}</p>}
       {!hasFreeze.value && <p class="message tone-pending">{words.noFreeze}</p>}
       <div class="ceremony-setup">
-        <div class="card padded evening-form">
+        <div class="card padded dashboard-form">
           <fieldset>
             <legend>{words.medals}</legend>
             <div class="ceremony-medals">
@@ -66,23 +66,23 @@ export function CeremonySetup() {
             {words.first}
           </label>
           <Photos />
-          {canGoOn && <p>{words.stopped(before.step, total)}</p>}
+          {canResume && <p>{words.stopped(before.step, total)}</p>}
           <div class="end-choices">
-            {canGoOn && (
+            {canResume && (
               <button
                 type="button"
                 class="button primary"
                 onClick={() => begin({ medals: before.medals, withFirst: before.withFirst, step: before.step })}
               >
-                {words.goOn}
+                {words.resume}
               </button>
             )}
             <button
               type="button"
-              class={canGoOn ? "button" : "button primary"}
+              class={canResume ? "button" : "button primary"}
               onClick={() => begin({ medals, withFirst, step: 0 })}
             >
-              {canGoOn ? words.again : words.begin}
+              {canResume ? words.again : words.begin}
             </button>
           </div>
         </div>
@@ -120,7 +120,7 @@ function Photos() {
     void knownPhotos(names).then(setKnown);
   }, []);
   const keep = async (files: readonly File[]): Promise<void> => {
-    const unknown = await keepPhotos(files, names);
+    const unknown = await savePhotos(files, names);
     setKnown(await knownPhotos(names));
     if (unknown.length > 0) toast(words.photosUnknown(unknown.join(", ")), { tone: "slow" });
   };

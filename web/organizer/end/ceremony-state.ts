@@ -29,7 +29,7 @@ export interface Progress {
   readonly withFirst: boolean;
 }
 
-const kept = stored<Progress | null>("ceremony", null, isProgress);
+const saved = stored<Progress | null>("ceremony", null, isProgress);
 
 function isProgress(value: unknown): value is Progress | null {
   if (value === null) return true;
@@ -39,15 +39,15 @@ function isProgress(value: unknown): value is Progress | null {
 }
 
 /** State of this contest's ceremony; null: it was never begun here. */
-export const progress = computed(() => (kept.value?.contest === status.value?.contest ? kept.value : null));
+export const progress = computed(() => (saved.value?.contest === status.value?.contest ? saved.value : null));
 
 export function begin(chosen: Pick<Progress, "medals" | "withFirst" | "step">): void {
   const contest = status.peek()?.contest;
-  if (contest !== undefined) kept.value = { ...chosen, contest, isShown: true };
+  if (contest !== undefined) saved.value = { ...chosen, contest, isShown: true };
 }
 
 export function changeProgress(change: Partial<Pick<Progress, "step" | "isShown">>): void {
-  if (kept.value !== null) kept.value = { ...kept.value, ...change };
+  if (saved.value !== null) saved.value = { ...saved.value, ...change };
 }
 
 /** The ceremony of a contest that still runs, for a rehearsal: the last part of what has been is hidden. */

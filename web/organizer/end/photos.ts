@@ -13,7 +13,7 @@ function keyOf(name: string): string {
 }
 
 /** @returns names of files that fit no team, or are no pictures */
-export async function keepPhotos(files: readonly File[], teams: readonly string[]): Promise<readonly string[]> {
+export async function savePhotos(files: readonly File[], teams: readonly string[]): Promise<readonly string[]> {
   const wanted = new Set(teams.map(keyOf));
   const unknown: string[] = [];
   for (const file of files) {

@@ -3,8 +3,8 @@ import type { ComponentChildren } from "preact";
 import { Icon } from "../../parts/icon.tsx";
 import { life, status } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
-import { OrderButton } from "../order-button.tsx";
-import { order } from "../orders.ts";
+import { ActionButton } from "../action-button.tsx";
+import { order } from "../commands.ts";
 import { Files } from "./files.tsx";
 
 export function ResultsView() {
@@ -60,10 +60,10 @@ function Finalize() {
   const open = life.value?.unfinished;
   if (open === undefined) return null;
   const left = [
-    { count: open.isRunning ? 1 : 0, text: () => words.running, href: "/evening" },
-    { count: open.unjudged, text: words.unjudged, href: "/evening/judging" },
-    { count: open.deadLetters, text: words.deadLetters, href: "/evening/judging" },
-    { count: open.unanswered, text: words.unanswered, href: "/evening/questions" },
+    { count: open.isRunning ? 1 : 0, text: () => words.running, href: "/dashboard" },
+    { count: open.unjudged, text: words.unjudged, href: "/dashboard/judging" },
+    { count: open.deadLetters, text: words.deadLetters, href: "/dashboard/judging" },
+    { count: open.unanswered, text: words.unanswered, href: "/dashboard/questions" },
     { count: open.rejudgings, text: words.rejudgings, href: "/rejudging" },
     { count: open.disputes, text: words.disputes, href: undefined },
   ].filter(({ count }) => count > 0);
@@ -81,14 +81,14 @@ function Finalize() {
           </ul>
         </>
       )}
-      <OrderButton
+      <ActionButton
         class="primary"
         disabled={left.length > 0}
-        asks={{ title: words.button, text: words.more, yes: words.button }}
-        onOrder={async () => await order({ type: "finalize" })}
+        confirm={{ title: words.button, text: words.more, yes: words.button }}
+        onAction={async () => await order({ type: "finalize" })}
       >
         {words.button}
-      </OrderButton>
+      </ActionButton>
     </>
   );
 }
@@ -113,14 +113,14 @@ function Reveal() {
 
 /** Also the ceremony's last step. */
 export function Unfreeze({ isPrimary = false }: { readonly isPrimary?: boolean }) {
-  const words = t().evening.clock;
+  const words = t().dashboard.clock;
   return (
-    <OrderButton
+    <ActionButton
       class={isPrimary ? "primary" : ""}
-      asks={{ title: words.unfreeze, text: words.unfreezeMore, yes: words.unfreeze }}
-      onOrder={async () => await order({ type: "unfreeze" })}
+      confirm={{ title: words.unfreeze, text: words.unfreezeMore, yes: words.unfreeze }}
+      onAction={async () => await order({ type: "unfreeze" })}
     >
       {words.unfreeze}
-    </OrderButton>
+    </ActionButton>
   );
 }

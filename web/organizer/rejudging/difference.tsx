@@ -11,8 +11,8 @@ import { resource } from "../../resource.ts";
 import { labelOf } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";
 import { t } from "../../texts/index.ts";
-import { OrderButton } from "../order-button.tsx";
-import { order } from "../orders.ts";
+import { ActionButton } from "../action-button.tsx";
+import { order } from "../commands.ts";
 import { Matrix, type Way } from "./matrix.tsx";
 import { RejudgingState, selectionWords } from "./overview.tsx";
 
@@ -99,26 +99,26 @@ function Decision({ preview: { id, status, changed } }: { readonly preview: Reju
   if (status !== "judging" && status !== "judged") return null;
   if (status === "judged" && changed === 0)
     return (
-      <OrderButton class="primary" onOrder={apply}>
+      <ActionButton class="primary" onAction={apply}>
         {words.finish}
-      </OrderButton>
+      </ActionButton>
     );
   return (
     <>
-      <OrderButton
-        asks={{ title: words.cancel, text: words.cancelMore, yes: words.cancel }}
-        onOrder={async () => await order({ type: "rejudge-cancel", rejudging: id })}
+      <ActionButton
+        confirm={{ title: words.cancel, text: words.cancelMore, yes: words.cancel }}
+        onAction={async () => await order({ type: "rejudge-cancel", rejudging: id })}
       >
         {words.cancel}
-      </OrderButton>
+      </ActionButton>
       {status === "judged" && (
-        <OrderButton
+        <ActionButton
           class="primary"
-          asks={{ title: words.apply, text: words.applyMore(changed), yes: words.apply }}
-          onOrder={apply}
+          confirm={{ title: words.apply, text: words.applyMore(changed), yes: words.apply }}
+          onAction={apply}
         >
           {words.apply}
-        </OrderButton>
+        </ActionButton>
       )}
     </>
   );

@@ -8,8 +8,8 @@ import { resource } from "../../resource.ts";
 import { go } from "../../router.ts";
 import { labelOf, problems } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
-import { OrderButton } from "../order-button.tsx";
-import { order } from "../orders.ts";
+import { ActionButton } from "../action-button.tsx";
+import { order } from "../commands.ts";
 
 const rejudgings = resource("rejudgings", {});
 const rejudgeable = resource("rejudgeable", {});
@@ -34,7 +34,7 @@ export function Overview() {
             columns={[
               { label: t().submissions.columns.time },
               { label: words.columns.what },
-              { label: t().evening.clock.reason },
+              { label: t().dashboard.clock.reason },
               { label: words.columns.state },
               { label: words.columns.changes, isNumber: true },
             ]}
@@ -107,7 +107,7 @@ function NewRejudging() {
         </label>
       ))}
       <label class="field reason">
-        {t().evening.clock.reason}
+        {t().dashboard.clock.reason}
         <input
           class="input"
           maxLength={200}
@@ -116,9 +116,9 @@ function NewRejudging() {
           onInput={(event) => setReason(event.currentTarget.value)}
         />
       </label>
-      <OrderButton class="primary" disabled={count === 0} onOrder={start}>
+      <ActionButton class="primary" disabled={count === 0} onAction={start}>
         {count === 0 ? words.nothing : words.start(count)}
-      </OrderButton>
+      </ActionButton>
     </form>
   );
 }

@@ -7,8 +7,8 @@ import { PACKAGE_ZIP, readZip } from "../../../../src/packages/archive/index.ts"
 import { run } from "../../../support/command.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { NO_BROWSER, startBrowser } from "../../browser.ts";
-import { Hall, problemFiles, RIGHT, WRONG } from "../evening/hall.ts";
-import { Hand } from "../hand.ts";
+import { Hall, problemFiles, RIGHT, WRONG } from "../dashboard/hall.ts";
+import { User } from "../user.ts";
 import * as steps from "./steps.ts";
 
 const LONG_MS = 30_000;
@@ -40,24 +40,24 @@ test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, asy
   const page = await context.newPage();
   const address = await hall.page("sage");
   await page.goto(address);
-  const hand = new Hand(page);
+  const user = new User(page);
 
   await t.test("rejudging: who gains is seen before it counts", async () => {
     for (const [file, text] of Object.entries(problemFiles("chairs", "Chairs")))
       await writeFile(path.join(hall.at("."), file), text);
     await sage.ask("exchange-tests", { problem: "chairs", folder: hall.at("contest"), reason: "" });
-    await steps.rejudge(hand, "B. Chairs (1)");
-    await page.getByText("1 of 1 verdicts changes.").waitFor();
-    await page.getByText("1 team gains").waitFor();
+    await steps.rejudge(user, "B. Chairs (1)");
+    await page.getByText("1 of 1 verdicts changed.").waitFor();
+    await page.getByText("1 team moves up").waitFor();
     const row = page.getByRole("table", { name: "Scoreboard" }).getByRole("row").filter({ hasText: "p1" });
     assert.match(await row.innerText(), /rank 1: 1 solved.*rank 1: 2 solved/s);
     await page.getByRole("button", { name: "Wrong answer to Accepted: 1" }).waitFor();
-    await page.getByRole("button", { name: "Sources" }).click();
+    await page.getByRole("button", { name: "Source" }).click();
     await page.getByRole("dialog").getByText("@FAKE@ sum").waitFor();
     await page.keyboard.press("Escape");
     const solved = async (): Promise<number | undefined> => (await hall.network.board("p2"))?.rows[0]?.solved;
     assert.equal(await solved(), 1);
-    await steps.applyRejudging(hand);
+    await steps.applyRejudging(user);
     await eventually("the new verdict counts everywhere", async () => (await solved()) === 2);
   });
 
@@ -68,21 +68,21 @@ test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, asy
     const byMs = Date.now() + 2_000 - (life.endsAt ?? 0);
     await sage.ask("order", { wish: { type: "extend", byMs } });
     await page.getByRole("link", { name: "Results" }).click();
-    await page.getByText("The contest still runs.").waitFor({ state: "detached" });
-    assert.equal(await page.getByRole("button", { name: "Make the results final" }).isEnabled(), false);
-    await page.getByRole("link", { name: "1 question has no answer." }).click();
-    await hand.press("Yes.", page.getByRole("listitem").filter({ hasText: "Is there cake?" }));
+    await page.getByText("The contest is still running.").waitFor({ state: "detached" });
+    assert.equal(await page.getByRole("button", { name: "Finalize results" }).isEnabled(), false);
+    await page.getByRole("link", { name: "1 question is unanswered." }).click();
+    await user.press("Yes.", page.getByRole("listitem").filter({ hasText: "Is there cake?" }));
   });
 
-  const before = hand.clicks;
+  const before = user.clicks;
   await t.test("the ceremony: photos, one step back, on after a reload, the same in a second window", async () => {
-    await steps.finalize(hand);
-    await hand.click(page.getByRole("link", { name: "Hold the ceremony" }));
+    await steps.finalize(user);
+    await user.click(page.getByRole("link", { name: "Open the ceremony" }));
     const photo = { name: "P1.png", mimeType: "image/png", buffer: Buffer.from(PHOTO, "base64") };
-    await page.getByLabel("Photos of the teams").setInputFiles([photo, { ...photo, name: "nobody.png" }]);
-    await page.getByText("1 photo fits a team.").waitFor();
-    await page.locator(".toasts").getByText("No team of this name: nobody.png").waitFor();
-    await hand.press("Begin");
+    await page.getByLabel("Team photos").setInputFiles([photo, { ...photo, name: "nobody.png" }]);
+    await page.getByText("1 photo matches a team.").waitFor();
+    await page.locator(".toasts").getByText("No matching team: nobody.png").waitFor();
+    await user.press("Start");
     const step = async (): Promise<number> => Number(await page.locator(".ceremony progress").getAttribute("value"));
     await page.locator(".ceremony").waitFor();
     for (const key of ["Space", "PageDown", "ArrowRight", "ArrowLeft"]) await page.keyboard.press(key);
@@ -92,49 +92,49 @@ test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, asy
     const wall = await context.newPage();
     await wall.goto(new URL("/ceremony", address).href);
     await wall.locator(".ceremony").waitFor();
-    const honoured = await steps.finishCeremony(hand);
-    await wall.locator(".ceremony-head").getByText("These are the results.").waitFor();
+    const honoured = await steps.finishCeremony(user);
+    await wall.locator(".ceremony-head").getByText("Final standings").waitFor();
     await wall.close();
-    assert.match(honoured.at(-1) ?? "", /Place 1\s+p1\s+Winner\s+Gold medal\s+First to solve A, B/);
+    assert.match(honoured.at(-1) ?? "", /Rank 1\s+p1\s+Winner\s+Gold medal\s+First to solve A, B/);
     await page.keyboard.press("ArrowLeft");
     await page.locator(".honours canvas").waitFor();
     await page.keyboard.press("Space");
     assert.equal(await frozen(), true);
-    await steps.endCeremony(hand);
+    await steps.endCeremony(user);
     await eventually("everybody sees the results", async () => (await frozen()) === false);
   });
 
   await t.test(
     "files: the scoreboard as a table, and an archive that the command on the page of thanks checks",
     async () => {
-      const archive = await steps.save(hand, "Archive");
+      const archive = await steps.save(user, "Archive");
       const place = path.join(hall.at("."), archive.suggestedFilename());
       await archive.saveAs(place);
-      const command = await steps.thank(hand);
-      const clicks = hand.clicks - before;
+      const command = await steps.thank(user);
+      const clicks = user.clicks - before;
       t.diagnostic(`${clicks} clicks from the last answer to the thanks`);
       assert.ok(clicks <= CLICKS_MAX, `${clicks} clicks`);
       const [, verb = "", file, flag = "", contest = ""] = command.split(" ");
       assert.equal(file, archive.suggestedFilename());
       const audited = await run(verb, place, flag, contest);
       assert.equal(audited.code, 0, audited.stderr);
-      const table = await steps.save(hand, "Scoreboard as a table");
+      const table = await steps.save(user, "Scoreboard (CSV)");
       assert.match(await readFile(await table.path(), "utf8"), /^1,p1,\w+,2,/m);
     },
   );
 
   await t.test("files: each is what its button says, and opens", async () => {
     const read = async (name: string): Promise<string> =>
-      await readFile(await (await steps.save(hand, name)).path(), "utf8");
+      await readFile(await (await steps.save(user, name)).path(), "utf8");
     const sheet = await context.newPage();
-    await sheet.setContent(await read("Scoreboard as a page"));
+    await sheet.setContent(await read("Scoreboard (HTML)"));
     await sheet.getByRole("row").filter({ hasText: "p1" }).waitFor();
     await sheet.close();
-    assert.match(await read("Scoreboard for ICPC tools"), /^scoreboard\t1\np1\t\w+\t1\t2\t/);
-    assert.equal(JSON.parse(await read("Scoreboard for programs")).rows[0].team_name, "p1");
+    assert.match(await read("Scoreboard (TSV)"), /^scoreboard\t1\np1\t\w+\t1\t2\t/);
+    assert.equal(JSON.parse(await read("Scoreboard (JSON)")).rows[0].team_name, "p1");
     const events = (await read("Event feed")).trim().split("\n");
     assert.ok(events.map((line) => JSON.parse(line).type).includes("judgements"));
-    const solutions = await readZip(await (await steps.save(hand, "All solutions")).path(), PACKAGE_ZIP);
+    const solutions = await readZip(await (await steps.save(user, "All submissions")).path(), PACKAGE_ZIP);
     assert.ok([...solutions].some(([name, bytes]) => name.includes("p1") && Buffer.from(bytes).toString() === RIGHT));
   });
 

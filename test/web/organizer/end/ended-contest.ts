@@ -1,7 +1,7 @@
 /** A contest after its end, as the organizer's node tells it: frozen, final, made up with any number of teams. */
 import { packed } from "../../../../src/contest/index.ts";
 import type { Instant } from "../../../../src/model/index.ts";
-import { madeContest } from "../../contest.ts";
+import { fakeContest } from "../../contest.ts";
 import { answer, openStage, type Stage } from "../../stage.ts";
 
 const MINUTE_MS = 60_000;
@@ -14,7 +14,7 @@ interface Size {
 }
 
 export async function openEnded(size: Size): Promise<Stage> {
-  const made = madeContest({ ...size, minutesOver: 301 });
+  const made = fakeContest({ ...size, minutesOver: 301 });
   const { rules, teams, submissions } = made;
   const hiddenFrom = (rules.startsAt + FROZEN_AT_MINUTE * MINUTE_MS) as Instant;
   const { status } = made.answers["status"] as { readonly status: object };

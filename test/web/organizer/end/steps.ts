@@ -1,49 +1,49 @@
 /** The end of a contest, each step as a person does it: from wherever they are, with the mouse; the ceremony with the space bar. */
 import type { Download } from "playwright-core";
-import type { Hand } from "../hand.ts";
+import type { User } from "../user.ts";
 
-async function go(hand: Hand, place: string): Promise<void> {
-  const link = hand.page.getByRole("navigation", { name: "Contest", exact: true }).getByRole("link", { name: place });
-  if ((await link.getAttribute("aria-current")) !== "page") await hand.click(link);
+async function go(user: User, place: string): Promise<void> {
+  const link = user.page.getByRole("navigation", { name: "Contest", exact: true }).getByRole("link", { name: place });
+  if ((await link.getAttribute("aria-current")) !== "page") await user.click(link);
 }
 
-async function confirmed(hand: Hand, name: string): Promise<void> {
-  await hand.press(name);
-  await hand.press(name, hand.page.getByRole("dialog"));
-  await hand.page.getByRole("dialog").waitFor({ state: "detached" });
+async function confirmed(user: User, name: string): Promise<void> {
+  await user.press(name);
+  await user.press(name, user.page.getByRole("dialog"));
+  await user.page.getByRole("dialog").waitFor({ state: "detached" });
 }
 
 /** `problem` as the list has it: `B. Chairs (2)`. Shows the difference when everything is judged. */
-export async function rejudge(hand: Hand, problem: string): Promise<void> {
-  await go(hand, "Rejudging");
-  await hand.choose(hand.page.getByLabel("Problem"), problem);
-  await hand.press(/^Judge \d+ again$/);
-  await hand.page.getByText("To decide").waitFor();
+export async function rejudge(user: User, problem: string): Promise<void> {
+  await go(user, "Rejudging");
+  await user.choose(user.page.getByLabel("Problem"), problem);
+  await user.press(/^Rejudge \d+ submissions?$/);
+  await user.page.getByText("Ready for review").waitFor();
 }
 
-export async function applyRejudging(hand: Hand): Promise<void> {
-  await confirmed(hand, "Apply");
-  await hand.page.getByText("Applied").waitFor();
+export async function applyRejudging(user: User): Promise<void> {
+  await confirmed(user, "Apply");
+  await user.page.getByText("Applied").waitFor();
 }
 
-export async function finalize(hand: Hand): Promise<void> {
-  await go(hand, "Results");
-  await confirmed(hand, "Make the results final");
-  await hand.page.getByText("The results are final.").waitFor();
+export async function finalize(user: User): Promise<void> {
+  await go(user, "Results");
+  await confirmed(user, "Finalize results");
+  await user.page.getByText("The results are final.").waitFor();
 }
 
-export async function beginCeremony(hand: Hand): Promise<void> {
-  await go(hand, "Results");
-  await hand.click(hand.page.getByRole("link", { name: "Hold the ceremony" }));
-  await hand.press("Begin");
-  await hand.page.locator(".ceremony").waitFor();
+export async function beginCeremony(user: User): Promise<void> {
+  await go(user, "Results");
+  await user.click(user.page.getByRole("link", { name: "Open the ceremony" }));
+  await user.press("Start");
+  await user.page.locator(".ceremony").waitFor();
 }
 
 /** To its last step. @returns whom it honoured, as it said it */
-export async function finishCeremony({ page }: Hand): Promise<readonly string[]> {
+export async function finishCeremony({ page }: User): Promise<readonly string[]> {
   const honoured: string[] = [];
   // The same words are said to screen readers.
-  const over = page.locator(".ceremony-head").getByText("These are the results.");
+  const over = page.locator(".ceremony-head").getByText("Final standings");
   const honours = page.locator(".honours");
   while (!(await over.isVisible())) {
     await page.keyboard.press("Space");
@@ -53,21 +53,21 @@ export async function finishCeremony({ page }: Hand): Promise<readonly string[]>
 }
 
 /** Everybody sees the results now. */
-export async function endCeremony(hand: Hand): Promise<void> {
-  await confirmed(hand, "Lift the freeze");
-  await hand.press("Leave");
+export async function endCeremony(user: User): Promise<void> {
+  await confirmed(user, "Unfreeze scoreboard");
+  await user.press("Exit");
 }
 
 /** `name` as the page has it: `Archive`. */
-export async function save(hand: Hand, name: string): Promise<Download> {
-  await go(hand, "Results");
-  const [download] = await Promise.all([hand.page.waitForEvent("download"), hand.press(`Save: ${name}`)]);
+export async function save(user: User, name: string): Promise<Download> {
+  await go(user, "Results");
+  const [download] = await Promise.all([user.page.waitForEvent("download"), user.press(`Download: ${name}`)]);
   return download;
 }
 
 /** @returns the command that checks the archive */
-export async function thank(hand: Hand): Promise<string> {
-  await go(hand, "Results");
-  await hand.click(hand.page.getByRole("link", { name: "Open the page of thanks" }));
-  return await hand.page.locator(".thanks code").innerText();
+export async function thank(user: User): Promise<string> {
+  await go(user, "Results");
+  await user.click(user.page.getByRole("link", { name: "Open the closing page" }));
+  return await user.page.locator(".thanks code").innerText();
 }

@@ -1,0 +1,126 @@
+/** An organizer's evening for the pictures, made up: what waits, and what is odd, is there at once. */
+import { balloonsOf } from "../../src/contest/index.ts";
+import type { MachineView } from "../../src/api/operations/index.ts";
+import type { Instant } from "../../src/model/index.ts";
+import { hashOf, fakeContest, nodeOf } from "../../test/web/contest.ts";
+import { answer, openStage, type Stage } from "../../test/web/stage.ts";
+
+const MINUTE_MS = 60_000;
+const TEAMS = 40;
+const GROUPS = 8;
+/** The last ones wait. */
+const BROUGHT_PART = 0.96;
+const NOTHING = { isRunning: true, unjudged: 2, deadLetters: 0, unanswered: 2, rejudgings: 0, disputes: 0 };
+
+/** `B3`: the third table of the second row. */
+function placeOf(index: number): string {
+  return `${String.fromCodePoint(65 + Math.floor(index / 10))}${(index % 10) + 1}`;
+}
+
+export async function openDashboard(): Promise<Stage> {
+  const made = fakeContest({ teams: TEAMS, problems: 9, minutesOver: 130 });
+  const { answers, rules, submissions } = made;
+  const [organizer, second] = [nodeOf(TEAMS), nodeOf(TEAMS + 1)];
+  const { status } = answers["status"] as { readonly status: object };
+  const { life } = answers["life"] as { readonly life: object };
+  const teams = new Map(made.teams.map((team) => [team.id, team]));
+  const machines = made.teams.map(
+    ({ id, displayName }, index): MachineView => ({
+      node: id,
+      displayName,
+      place: placeOf(index),
+      role: "participant",
+      registeredAt: rules.startsAt - 30 * MINUTE_MS,
+      removed: null,
+      disqualified: null,
+      judges: true,
+      connected: index !== 11,
+      cluster: index % GROUPS,
+      isClusterLeader: index >= GROUPS && index < 2 * GROUPS,
+      isCentralLeader: index === 0,
+      standing: "good",
+      clockOffMs: index === 23 ? 4_000 : 2,
+      problems: 1,
+      disk: index === 31 ? "low" : "roomy",
+      isShortOfMemory: false,
+      reach: index % 9 === 5 ? "relayed" : "direct",
+    }),
+  );
+  const names = new Map(machines.map((machine) => [machine.node, machine]));
+  const all = balloonsOf(submissions, teams);
+  const balloons = all.map((balloon, index) => ({
+    ...balloon,
+    displayName: names.get(balloon.team)?.displayName ?? "",
+    place: names.get(balloon.team)?.place ?? "",
+    label: rules.problems.find(({ id }) => id === balloon.problem)?.label ?? "",
+    colour: null,
+    isHidden: false,
+    brought: index < all.length * BROUGHT_PART ? { by: "Mia", at: balloon.at + 2 * MINUTE_MS } : null,
+  }));
+  const now = Date.now() as Instant;
+  const question = (index: number, problem: string | null, text: string, minutesAgo: number) => ({
+    id: hashOf(9_000 + index),
+    asker: nodeOf(index),
+    displayName: names.get(nodeOf(index))?.displayName ?? "",
+    at: (now - minutesAgo * MINUTE_MS) as Instant,
+    problem,
+    text,
+    answers: [],
+  });
+  const said = { id: hashOf(9_100), at: (now - 40 * MINUTE_MS) as Instant, by: organizer };
+  return await openStage(
+    {
+      ...answers,
+      status: { type: "status", status: { ...status, node: organizer, role: "sage" } },
+      life: { type: "life", life: { ...life, freeze: "auto", unfinished: NOTHING, deadLetters: [], uncollected: 0 } },
+      machines: answer("machines", {
+        type: "machines",
+        machines,
+        organizers: [
+          { node: organizer, name: "Laura", isSelf: true, connected: true },
+          { node: second, name: "Ivo", isSelf: false, connected: true },
+        ],
+        diskWarning: null,
+      }),
+      balloons: answer("balloons", { type: "balloons", balloons }),
+      prints: answer("prints", {
+        type: "prints",
+        prints: [
+          {
+            id: hashOf(9_200),
+            team: nodeOf(4),
+            displayName: names.get(nodeOf(4))?.displayName ?? "",
+            place: placeOf(4),
+            at: now - MINUTE_MS,
+            title: "flow.cpp",
+            isPrinted: false,
+          },
+        ],
+      }),
+      clarifications: answer("clarifications", {
+        type: "clarifications",
+        notices: [{ ...said, problem: null, text: "Lunch is in the hall at noon." }],
+        questions: [
+          question(7, "problem-c", "May the same edge be used twice?", 4),
+          question(19, null, "Can we get another keyboard?", 1),
+        ],
+      }),
+      orders: answer("orders", {
+        type: "orders",
+        orders: [
+          {
+            ...said,
+            order: "notice",
+            team: null,
+            problem: null,
+            text: "Lunch is in the hall at noon.",
+            byMs: null,
+            flag: false,
+          },
+        ],
+      }),
+      rejudgings: answer("rejudgings", { type: "rejudgings", rejudgings: [] }),
+    },
+    { ...made.hello, node: organizer, organizes: true },
+  );
+}

@@ -1,0 +1,19 @@
+/** What axe finds in a page that keeps somebody from using it. */
+import axe from "axe-core";
+import type { Page } from "playwright-core";
+
+interface Finding {
+  readonly id: string;
+  readonly impact: string;
+  readonly where: string;
+}
+
+/** What is right need not be told: saying where it stands takes most of the time. */
+const OPTIONS = JSON.stringify({ resultTypes: ["violations"], selectors: false, iframes: false });
+
+export async function seriousViolations(page: Page): Promise<readonly Finding[]> {
+  await page.evaluate(axe.source);
+  return await page.evaluate<readonly Finding[]>(`axe.run(${OPTIONS}).then(({ violations }) => violations
+    .filter(({ impact }) => impact === "serious" || impact === "critical")
+    .map(({ id, impact, nodes }) => ({ id, impact, where: nodes.slice(0, 3).map(({ html }) => html.slice(0, 160)).join(" ") })))`);
+}

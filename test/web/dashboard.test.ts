@@ -1,0 +1,126 @@
+/** What the organizer's page calls odd, and the pictures of problems over time. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { balloonsOf, decodePrintRequest, PRINTED_CHARACTERS_MAX, encodePrintRequest } from "../../src/contest/index.ts";
+import { type Instant, LETTER_CHARACTERS_MAX } from "../../src/model/index.ts";
+import type { MachineView } from "../../src/api/operations/index.ts";
+import { bucketsOf } from "../../web/organizer/dashboard/buckets.ts";
+import { warningsOf } from "../../web/organizer/dashboard/warnings.ts";
+import { hashOf, nodeOf } from "./contest.ts";
+
+function machine(index: number, given: Partial<MachineView> = {}): MachineView {
+  return {
+    node: nodeOf(index),
+    displayName: `Team ${index}`,
+    place: "",
+    role: "participant",
+    registeredAt: 1,
+    removed: null,
+    disqualified: null,
+    judges: true,
+    connected: true,
+    cluster: index % 2,
+    isClusterLeader: false,
+    isCentralLeader: false,
+    standing: "good",
+    clockOffMs: 0,
+    problems: 1,
+    disk: "roomy",
+    isShortOfMemory: false,
+    reach: "direct",
+    ...given,
+  };
+}
+
+const RUNNING = { phase: "running", central: { leader: nodeOf(0), term: 1 } } as const;
+const CALM = { diskWarning: null, status: RUNNING, waitingSince: null, now: 1_000_000 };
+
+test("odd: nothing while everybody is there, and guests with their browsers", () => {
+  const guest = { role: "guest", connected: false, judges: false, cluster: null, problems: null } as const;
+  assert.deepEqual(warningsOf({ ...CALM, machines: [machine(0), machine(1), machine(2, guest)] }), []);
+  assert.deepEqual(warningsOf({ ...CALM, machines: [0, 1, 2, 3, 4, 5].map((index) => machine(index)) }), []);
+});
+
+test("odd: a group without a majority, its silent leader, a wrong clock, a long wait; worst first", () => {
+  const machines = [
+    machine(0, { clockOffMs: -5_000 }),
+    machine(1, { connected: false, isClusterLeader: true }),
+    machine(2),
+    machine(3, { connected: false }),
+    machine(4, { reach: "none" }),
+    machine(5, { disk: "nearly-full" }),
+    // Banned before the start: of no interest.
+    machine(6, { connected: false, removed: "not of our school" }),
+  ];
+  assert.deepEqual(warningsOf({ ...CALM, machines, waitingSince: 700_000 }), [
+    { type: "minority", cluster: 1, there: 1, members: 3 },
+    { type: "full-disks", names: ["Team 5"] },
+    { type: "silent-leader", name: "Team 1", cluster: 1 },
+    { type: "slow", waitsMs: 300_000 },
+    { type: "clock", name: "Team 0", offMs: -5_000 },
+    { type: "unreached", names: ["Team 4"] },
+    { type: "away", names: ["Team 1", "Team 3"] },
+  ]);
+});
+
+test("odd: no leader while it runs; before the start that is as it should be", () => {
+  const machines = [machine(0)];
+  assert.deepEqual(warningsOf({ ...CALM, machines, status: { phase: "running", central: null } }), [
+    { type: "leaderless" },
+  ]);
+  assert.deepEqual(warningsOf({ ...CALM, machines, status: { phase: "waiting", central: null } }), []);
+});
+
+function minute(minutes: number, verdict?: "AC" | "WA") {
+  return { at: (minutes * 60_000) as Instant, ...(verdict === undefined ? {} : { verdict }) };
+}
+
+test("statistics: each submission in its part of the contest's time", () => {
+  const buckets = bucketsOf(
+    [minute(0, "WA"), minute(9, "AC"), minute(10, "AC"), minute(60)],
+    (each) => each,
+    60 * 60_000,
+    6,
+  );
+  assert.deepEqual(
+    buckets.map(({ accepted, rejected, pending }) => [accepted, rejected, pending]),
+    [
+      [1, 1, 0],
+      [1, 0, 0],
+      [0, 0, 0],
+      [0, 0, 0],
+      [0, 0, 0],
+      [0, 0, 1],
+    ],
+  );
+});
+
+function received(index: number, team: number, verdict: "AC" | "WA") {
+  return { id: hashOf(index), submitter: nodeOf(team), problem: "sum", at: index as Instant, index, verdict };
+}
+
+test("balloons: one for each team and problem, in the order of receipts, for ranked teams only", () => {
+  const teams = new Map([1, 2].map((team) => [nodeOf(team), { id: nodeOf(team), displayName: `${team}` }]));
+  const balloons = balloonsOf(
+    [received(5, 1, "AC"), received(4, 1, "AC"), received(3, 2, "WA"), received(2, 9, "AC"), received(6, 2, "AC")],
+    teams,
+  );
+  assert.deepEqual(
+    balloons.map(({ team, at, isFirst }) => [team, at, isFirst]),
+    [
+      [nodeOf(1), 4, true],
+      [nodeOf(2), 6, false],
+    ],
+  );
+});
+
+test("printing: a wish reads as words, comes back as it was, and fits into a letter", () => {
+  const text = "x".repeat(PRINTED_CHARACTERS_MAX);
+  const letter = encodePrintRequest({ title: "notes\n[print] y".repeat(20), text });
+  assert.ok(letter.length <= LETTER_CHARACTERS_MAX);
+  assert.equal((decodePrintRequest(letter) as { readonly text: string }).text, text);
+  const wish = { title: "A, 0:42:10", submission: hashOf(7) };
+  assert.equal(encodePrintRequest(wish), `[print] A, 0:42:10\nsubmission ${hashOf(7)}`);
+  assert.deepEqual(decodePrintRequest(encodePrintRequest(wish)), wish);
+  assert.equal(decodePrintRequest("May I print something?"), undefined);
+});

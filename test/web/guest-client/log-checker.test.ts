@@ -1,0 +1,74 @@
+/** A browser that reads the log itself: what holds, what a lying host cannot make hold. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { submissionOf } from "../../../sessions/index.ts";
+import { ContestWorld, plainScenario, realKeys } from "../../../sim/index.ts";
+import { encodeCertificate } from "../../../src/ledger/certificates/roster.ts";
+import { codec, committed, type Hash, openManifest, STORED } from "../../../src/model/index.ts";
+import { fastSigner, fastVerifier } from "../../../src/node/identity/index.ts";
+import { LogChecker, type ReadLog } from "../../../web/guest-client/log-checker.ts";
+
+function base64(bytes: Uint8Array): string {
+  return Buffer.from(bytes).toString("base64");
+}
+
+const workload = [0, 1, 2].map((index) => ({
+  atMs: 8000 + 500 * index,
+  node: 1 + index,
+  problem: 0,
+  verdict: "AC" as const,
+  costMs: 20,
+}));
+const contest = new ContestWorld(
+  plainScenario({ participants: 5, clusterSize: 5, workload }),
+  realKeys(1, { signerOf: fastSigner, verifier: fastVerifier }),
+);
+contest.begin();
+contest.world.runUntil(20_000_000);
+const host = contest.world.hosts[1] ?? assert.fail();
+const state = contest.stateOf(host) ?? assert.fail();
+const groups = [...host.disk.read()].filter(([key]) => key.startsWith(STORED.log)).map(([, value]) => value);
+const [own] = contest.taken;
+const submission = own?.submission as Hash;
+const told = {
+  id: contest.contest,
+  manifest: openManifest(fastVerifier, contest.contest, contest.manifest) ?? assert.fail(),
+  manifestMessage: contest.manifest,
+  authorities: [],
+};
+
+/** As a host tells it, in two parts. */
+function reader(log: readonly Uint8Array[]): ReadLog {
+  return async (from) => {
+    const half = Math.ceil(log.length / 2);
+    return {
+      type: "log",
+      roster: from === 0 ? base64(encodeCertificate(state.rosterCertificate ?? assert.fail())) : null,
+      groups: (from === 0 ? log.slice(0, half) : log.slice(half)).map(base64),
+      isCut: from === 0,
+    };
+  };
+}
+
+test("an honest log: three of five signed", async () => {
+  const found = await new LogChecker(told, state.self, reader(groups)).check(submission);
+  const voters = submissionOf(state, submission)?.voters.length;
+  assert.deepEqual(found, { signed: voters, of: 5, fault: null });
+});
+
+test("a log in which a vote was changed, or a block left out, does not hold", async () => {
+  const changed = groups.map((group) => {
+    const body = codec.decode(committed, group, 4_000_000) ?? assert.fail();
+    const blocks = body.blocks.map((message) => {
+      const text = Buffer.from(message.body).toString("latin1");
+      return text.includes(submission)
+        ? { ...message, body: Buffer.from(text.replace("AC", "WA"), "latin1") }
+        : message;
+    });
+    return codec.encode(committed, { ...body, blocks });
+  });
+  for (const log of [changed, groups.toSpliced(3, 1)]) {
+    const found = await new LogChecker(told, state.self, reader(log)).check(submission);
+    assert.match(found?.fault ?? "it holds", /does not hold/);
+  }
+});

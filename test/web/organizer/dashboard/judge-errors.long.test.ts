@@ -1,0 +1,25 @@
+/** What no machine could judge, at the organizer's page. Long: a submission is given up after every group has tried it for a while. */
+import { test } from "node:test";
+import { NO_BROWSER, startBrowser } from "../../browser.ts";
+import { User } from "../user.ts";
+import { Hall, UNJUDGED } from "./hall.ts";
+import { dismiss, judgeAgain } from "./steps.ts";
+
+const GIVEN_UP_MS = 120_000;
+
+test("judge errors: told with their reason, tried again, dismissed", { skip: NO_BROWSER }, async (t) => {
+  const hall = await Hall.open();
+  t.after(async () => await hall.close());
+  await hall.service("sage").ask("open-contest", { inMs: null });
+  await hall.network.elected();
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const page = await browser.newPage();
+  page.setDefaultTimeout(GIVEN_UP_MS);
+  await page.goto(await hall.page("sage"));
+  await hall.network.submit("p2", "lamps", "python3", UNJUDGED);
+  await page.getByText("submission could not be judged").waitFor();
+  const user = new User(page);
+  await judgeAgain(user, "the fake was told to");
+  await dismiss(user, "the fake was told to");
+});

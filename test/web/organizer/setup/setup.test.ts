@@ -1,0 +1,90 @@
+/** From the first page of a machine that has nothing to a running contest, in Chromium, with the real command. */
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { writeFile } from "node:fs/promises";
+import path from "node:path";
+import process from "node:process";
+import { createInterface } from "node:readline";
+import { type TestContext, test } from "node:test";
+import { temporaryDirectory } from "../../../support/directories.ts";
+import { packageFiles } from "../../../support/folders.ts";
+import { zipOf } from "../../../support/zips.ts";
+import { NO_BROWSER, startBrowser } from "../../browser.ts";
+import { seriousViolations } from "../../accessibility.ts";
+import { openContest } from "../dashboard/steps.ts";
+import { User } from "../user.ts";
+import * as steps from "./steps.ts";
+
+const MAIN = path.resolve(import.meta.dirname, "../../../../bin/main.ts");
+/** Of 15; one more begins the rehearsal, which takes too long here (`rehearsal.long.test.ts`). */
+const CLICKS_MAX = 14;
+const LONG_MS = 60_000;
+
+/** A `dikast` that runs until the test is over. @returns its first JSON line of this type */
+async function started(t: TestContext, args: readonly string[], type: string): Promise<Record<string, unknown>> {
+  const flags = ["--json", "--no-open", "--sandbox", "fake", "--listen", "/ip4/127.0.0.1/tcp/0"];
+  const child = spawn(process.execPath, [MAIN, ...args, ...flags], {
+    stdio: ["ignore", "pipe", "inherit"],
+    env: { ...process.env, DIKAST_NEARBY: "off", DIKAST_BOOTSTRAPPED: "1" },
+  });
+  t.after(async () => {
+    const ended = new Promise((resolve) => child.once("exit", resolve));
+    if (child.exitCode === null && child.kill("SIGINT")) await ended;
+  });
+  const { promise, resolve } = Promise.withResolvers<Record<string, unknown>>();
+  createInterface({ input: child.stdout }).on("line", (line) => {
+    const news = JSON.parse(line) as Record<string, unknown>;
+    if (news["type"] === type) resolve(news);
+  });
+  return await promise;
+}
+
+async function packages(directory: string, names: readonly string[]): Promise<readonly string[]> {
+  return await Promise.all(
+    names.map(async (name) => {
+      const files = packageFiles(`name: ${name}\n`, {
+        "data/sample/1.in": "1\n",
+        "data/sample/1.ans": "1\n",
+        "submissions/accepted/right.py": "# @FAKE@ print 1\n",
+        "submissions/wrong_answer/wrong.py": "# @FAKE@ print 7\n",
+      });
+      const file = path.join(directory, `${name}.zip`);
+      await writeFile(file, zipOf(Object.entries(files).map(([entry, content]) => ({ name: entry, content }))));
+      return file;
+    }),
+  );
+}
+
+test("making a contest: from the first page to the start in few clicks", { skip: NO_BROWSER }, async (t) => {
+  const directory = await temporaryDirectory(t);
+  const zips = await packages(directory, ["sum", "chairs", "lamps"]);
+  const { address } = await started(t, ["web", "--data-dir", path.join(directory, "organizer")], "page");
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" });
+  context.setDefaultTimeout(LONG_MS);
+  const faults: string[] = [];
+  context.on("weberror", (error) => faults.push(String(error.error())));
+  const page = await context.newPage();
+  await page.goto(String(address));
+  const user = new User(page);
+
+  await steps.beginContest(user, "Spring Contest 2027");
+  await steps.addPackages(user, zips);
+  await steps.previewExamples(page);
+  await page.keyboard.press("Escape");
+  await steps.allJudged(user, zips.length);
+  await steps.fixAll(user);
+  const serious = await seriousViolations(page);
+  await steps.setDuration(user, 3);
+  const invite = await steps.openRegistration(user);
+  assert.match(invite, /^dikast:\/\//);
+
+  await started(t, ["join", invite, "--name", "Ada", "--data-dir", path.join(directory, "ada")], "ready");
+  await page.getByText("1 machine registered").waitFor();
+  await openContest(user);
+  t.diagnostic(`${user.clicks} clicks`);
+  assert.ok(user.clicks <= CLICKS_MAX, `${user.clicks} clicks`);
+  assert.deepEqual(faults, []);
+  assert.deepEqual(serious, []);
+});

@@ -1,0 +1,279 @@
+/** One guest in one browser: it goes on at another host when its own has gone, and loses nothing of what it said. */
+import { type ReadonlySignal, signal } from "@preact/signals-core";
+import type { GuestHost } from "../../src/api/operations/guests.ts";
+import type { PageEvent } from "../../src/api/operations/index.ts";
+import { encodePrintRequest } from "../../src/contest/index.ts";
+import { fromHex } from "../../src/model/bytes.ts";
+import type { NodeId } from "../../src/model/ids.ts";
+import { openPayload } from "../../src/model/sealed-box.ts";
+import { encodeMessage } from "../../src/model/signing.ts";
+import type { GuestClarifications, SubmissionView } from "../../sessions/index.ts";
+import {
+  isUnreachable,
+  type Name,
+  type ProgressOf,
+  NodeError,
+  type ReplyOf,
+  type RequestOf,
+  type Transport,
+} from "../transport.ts";
+import { takeKeyFromAddress } from "./address.ts";
+import { fromBase64 } from "./bytes.ts";
+import type { Checked } from "./log-checker.ts";
+import type { HostConnection } from "./host.ts";
+import { type HostStatus, Hosts } from "./hosts.ts";
+import { knownKey } from "./key.ts";
+import { GuestOutbox } from "./outbox.ts";
+import { registrationOf } from "./messages.ts";
+import { type GuestStorage, GuestStore } from "./store.ts";
+import { CheckedVerdicts } from "./verdicts.ts";
+
+export type { Checked } from "./log-checker.ts";
+export type { HostStatus } from "./hosts.ts";
+
+export interface GuestOptions {
+  /** The host that served this page: `location.origin`. */
+  readonly address: string;
+  /** Keeps the key, the contest, and what is in no log yet; `localStorage`. */
+  readonly storage: GuestStorage;
+  /** False: verdicts are not checked by themselves. */
+  readonly checks?: boolean;
+}
+
+/** Asks and listens as a node's own page does; `submit`, `ask` and `dispute` are signed here. */
+export interface Guest extends Transport {
+  readonly id: NodeId;
+  /** The contest's name; null: no host has answered yet. */
+  readonly contest: ReadonlySignal<string | null>;
+  /** As a sage admitted it; null: {@link register} first. */
+  readonly name: ReadonlySignal<string | null>;
+  readonly needsToken: ReadonlySignal<boolean>;
+  /** Why nobody can come in now; null: come in. */
+  readonly closed: ReadonlySignal<string | null>;
+  readonly status: ReadonlySignal<HostStatus>;
+  /** By submission, of own ones with a verdict. */
+  readonly checked: ReadonlySignal<ReadonlyMap<string, Checked>>;
+  /** @throws NodeError with the sage's reason (`DIKAST_REJECTED_NAME_TAKEN`, …) */
+  register(name: string, token: string | null): Promise<void>;
+  /** The key as text, for a file or a QR code: who has it is this guest. */
+  exportKey(): string;
+  /** Another device's key takes the place of this one; read everything anew afterwards. @throws NodeError when it is no key */
+  importKey(text: string): Promise<void>;
+  /** An address that opens the page at that host as this guest; the key stands behind the `#`, where no server sees it. */
+  addressAt(host: GuestHost): string;
+}
+
+/** Before a text that only this browser can open, in hex (`sessions/guests/view.ts`). */
+const SEALED = /^sealed:((?:[0-9a-f]{2})*)$/;
+
+/** A whole class comes in at the same moment: a host that is too busy for one of them is asked again, ever less often. */
+const REGISTER_MS_MAX = 60_000;
+const RETRY_FIRST_MS = 500;
+
+/** Does not wait for the host: the signals tell when it has answered. */
+export async function openGuest(options: GuestOptions): Promise<Guest> {
+  const guest = new BrowserGuest(options);
+  guest.connect();
+  return guest;
+}
+
+type OnProgress = (progress: unknown) => void;
+type Answer<N extends Name> = (request: RequestOf<N>, onProgress: OnProgress, stop?: AbortSignal) => Promise<unknown>;
+
+class BrowserGuest implements Guest {
+  readonly contest = signal<string | null>(null);
+  readonly name = signal<string | null>(null);
+  readonly needsToken = signal(false);
+  readonly closed = signal<string | null>(null);
+  readonly #checks: boolean;
+  readonly #store: GuestStore;
+  readonly #hosts: Hosts;
+  readonly #outbox: GuestOutbox;
+  readonly #verdicts: CheckedVerdicts;
+  /** What does not go to the host as it is asked. */
+  readonly #answers: { readonly [N in Name]?: Answer<N> };
+
+  constructor({ address, storage, checks = true }: GuestOptions) {
+    this.#checks = checks;
+    this.#store = new GuestStore(storage);
+    const brought = takeKeyFromAddress();
+    if (brought !== undefined) this.#store.saveKey(knownKey(brought));
+    this.#hosts = new Hosts(address, this.#store, (connection) => this.#entered(connection));
+    this.#outbox = new GuestOutbox(this.#hosts, this.#store);
+    this.#verdicts = new CheckedVerdicts(this.#hosts, () => this.id);
+    this.#answers = {
+      submit: async (request) => await this.#outbox.submit(request),
+      ask: async (...asked) => await this.#outbox.ask(...asked),
+      dispute: async (...asked) => await this.#outbox.dispute(...asked),
+      try: async (request, onProgress, stop) => await this.#try(request, onProgress, stop),
+      source: async ({ submission }) => await this.#source(submission),
+      status: async (request, _onNews, stop) =>
+        await this.#hosts.ask(async (host) => {
+          const { status } = (await host.read("status", request, stop)) as ReplyOf<"status">;
+          return { type: "status", status: this.#status(status, host) };
+        }, stop),
+      submissions: async (request, _onNews, stop) => {
+        const reply = (await this.#read("submissions", request, stop)) as ReplyOf<"submissions">;
+        return { type: "submissions", submissions: this.#withUnsent(reply.submissions) };
+      },
+      clarifications: async (request, _onNews, stop) =>
+        this.#opened((await this.#read("clarifications", request, stop)) as GuestClarifications),
+      // On paper it comes to the organizers as a question.
+      print: async (request) => {
+        const asked = await this.#outbox.ask({ problem: null, text: encodePrintRequest(request) }, () => {});
+        return { type: "printing", id: (asked as ReplyOf<"ask">).id };
+      },
+    };
+  }
+
+  get id(): NodeId {
+    return this.#store.key().signer.id;
+  }
+
+  get status(): ReadonlySignal<HostStatus> {
+    return this.#hosts.status;
+  }
+
+  get checked(): ReadonlySignal<ReadonlyMap<string, Checked>> {
+    return this.#verdicts.checked;
+  }
+
+  /** Every question tries again by itself. */
+  connect(): void {
+    this.#hosts.connect().catch(() => undefined);
+  }
+
+  #entered(connection: HostConnection): void {
+    const { invitation, contest, name } = connection;
+    this.contest.value = contest.manifest.name;
+    this.needsToken.value = invitation.needsToken;
+    this.closed.value = invitation.closed;
+    this.name.value = name;
+    void this.#outbox.presentAgain(connection);
+  }
+
+  async register(name: string, token: string | null): Promise<void> {
+    const until = Date.now() + REGISTER_MS_MAX;
+    for (let retryMs = RETRY_FIRST_MS; ; retryMs *= 2) {
+      try {
+        const reply = await this.#hosts.ask(async (host) => {
+          const message = registrationOf(this.#outbox.contextAt(host), name, token);
+          return await host.ask("register", { sealed: host.sealed(encodeMessage(message)) });
+        });
+        this.name.value = reply.name;
+        return;
+      } catch (error) {
+        if (!isUnreachable(error) || Date.now() > until) throw error;
+        await new Promise((resolve) => setTimeout(resolve, retryMs * (0.5 + Math.random())));
+      }
+    }
+  }
+
+  async ask<N extends Name>(
+    name: N,
+    request: RequestOf<N>,
+    onProgress: (progress: ProgressOf<N>) => void,
+    stop?: AbortSignal,
+  ): Promise<ReplyOf<N>> {
+    const answer: Answer<N> | undefined = this.#answers[name];
+    const reply =
+      answer?.(request, (progress) => onProgress(progress as ProgressOf<N>), stop) ?? this.#read(name, request, stop);
+    return (await reply) as ReplyOf<N>;
+  }
+
+  async #read(name: Name, request: object, stop?: AbortSignal): Promise<unknown> {
+    return await this.#hosts.ask(async (host) => await host.read(name, request, stop), stop);
+  }
+
+  async #try(request: RequestOf<"try">, onProgress: OnProgress, stop?: AbortSignal): Promise<unknown> {
+    const plain = new TextEncoder().encode(JSON.stringify(request));
+    const run = async (host: HostConnection): Promise<unknown> =>
+      await host.ask("sealed-try", { sealed: host.sealed(plain) }, onProgress, stop);
+    return await this.#hosts.ask(run, stop);
+  }
+
+  async #source(submission: RequestOf<"source">["submission"]): Promise<unknown> {
+    const { sealed } = await this.#hosts.ask(async (host) => await host.ask("sealed-source", { submission }));
+    const plain = openPayload(this.#store.key().box, fromBase64(sealed));
+    if (plain === undefined) throw new NodeError("DIKAST_NO_SOURCE", "the host sent something else");
+    return JSON.parse(new TextDecoder().decode(plain)) as unknown;
+  }
+
+  /** What no host has told yet comes from this browser. */
+  #withUnsent(known: readonly SubmissionView[]): readonly SubmissionView[] {
+    for (const each of known) this.#onSubmission(each);
+    const knownIds = new Set(known.map(({ submission }) => submission));
+    const unsent = this.#store.unlogged().flatMap(({ view }) => view ?? []);
+    return [...known, ...unsent.filter(({ submission }) => !knownIds.has(submission))];
+  }
+
+  #opened({ notices, questions, unread, readers }: GuestClarifications): ReplyOf<"clarifications"> {
+    const opened = questions.map((question) => ({
+      ...question,
+      text: this.#text(question.text),
+      answers: question.answers.map((answer) => ({ ...answer, text: this.#text(answer.text) })),
+    }));
+    for (const question of opened) if (unread.includes(question.id)) void this.#outbox.sealAgain(question, readers);
+    return { type: "clarifications", notices, questions: opened };
+  }
+
+  #text(text: string | null): string | null {
+    const sealed = SEALED.exec(text ?? "")?.[1];
+    if (sealed === undefined) return text;
+    const plain = this.#store.key().box.open(fromHex(sealed));
+    return plain === undefined ? null : new TextDecoder().decode(plain);
+  }
+
+  #status(status: ReplyOf<"status">["status"], { offsetMs }: HostConnection): ReplyOf<"status">["status"] {
+    return { ...status, node: this.id, clock: { offsetMs, uncertaintyMs: null } };
+  }
+
+  listen(onEvent: (event: PageEvent) => void, onLost: () => void): () => void {
+    const left = new AbortController();
+    const listening = async (): Promise<void> => {
+      const host = await this.#hosts.connect();
+      const unsubscribe = this.#hosts.watch(host, (closed) => (this.closed.value = closed));
+      try {
+        await host.listen((event) => onEvent(this.#onEvent(event, host)), left.signal);
+      } finally {
+        unsubscribe();
+        if (!left.signal.aborted) await this.#hosts.lost(host);
+      }
+    };
+    const ended = (): void => {
+      if (!left.signal.aborted) onLost();
+    };
+    listening().then(ended, ended);
+    return () => left.abort();
+  }
+
+  #onEvent(event: PageEvent, host: HostConnection): PageEvent {
+    this.#outbox.handle(event, host);
+    if (event.type === "submission") this.#onSubmission(event.submission);
+    return event.type === "status" ? { type: "status", status: this.#status(event.status, host) } : event;
+  }
+
+  /** A receipt ends what this browser keeps; a verdict is checked. */
+  #onSubmission(view: SubmissionView): void {
+    if (view.receivedAt !== null) this.#store.logged(view.submission);
+    if (this.#checks) this.#verdicts.handle(view);
+  }
+
+  exportKey(): string {
+    return `dikast-guest:${this.#store.key().text}`;
+  }
+
+  async importKey(text: string): Promise<void> {
+    const key = knownKey(text);
+    // What the other key signed is presented by its own browser.
+    for (const { id } of this.#store.unlogged()) this.#store.logged(id);
+    this.#store.saveKey(key);
+    this.#verdicts.forget();
+    this.#hosts.disconnect();
+    await this.#hosts.connect();
+  }
+
+  addressAt({ addresses: [address = ""] }: GuestHost): string {
+    return `${address}/#guest=${this.#store.key().text}`;
+  }
+}

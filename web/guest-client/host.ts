@@ -1,0 +1,176 @@
+/** One connection of a guest to one host: what it invites to, the session, questions and events. */
+import type { GuestOperations, GuestReplyOf, GuestRequestOf } from "../../src/api/operations/guests.ts";
+import type { PageEvent } from "../../src/api/operations/index.ts";
+import { type ContestId, type NodeId, parseHash } from "../../src/model/ids.ts";
+import { sealPayload } from "../../src/model/sealed-box.ts";
+import { authority, AUTHORITY_BYTES_MAX, Seats } from "../../src/model/messages/authority.ts";
+import { decode } from "../../src/model/codec.ts";
+import { type Manifest, openManifest } from "../../src/model/messages/manifest.ts";
+import { decodeMessage, encodeMessage, nobleVerifier, type SignedMessage } from "../../src/model/signing.ts";
+import { answerIn, UNREACHABLE, linesOf, NodeError, reading } from "../transport.ts";
+import { fromBase64, toBase64 } from "./bytes.ts";
+import { type GuestKey, secretBytes } from "./key.ts";
+import { entryTo } from "./messages.ts";
+
+/** A machine that was switched off answers nothing. One that a whole class enters at the same moment takes its time. */
+export const ENTER_MS_MAX = 20_000;
+/** The host gives a sign of life every few seconds. */
+const SILENCE_MS_MAX = 20_000;
+
+type Invitation = GuestReplyOf<"invitation">;
+
+export interface Contest {
+  readonly id: ContestId;
+  readonly manifest: Manifest;
+  readonly manifestMessage: SignedMessage;
+  readonly authorities: readonly SignedMessage[];
+}
+
+export class HostConnection {
+  readonly address: string;
+  readonly invitation: Invitation;
+  readonly contest: Contest;
+  /** The contest's time, less this machine's. */
+  readonly offsetMs: number;
+  readonly name: string | null;
+  readonly #session: string;
+
+  private constructor(
+    address: string,
+    invitation: Invitation,
+    contest: Contest,
+    offsetMs: number,
+    entered: GuestReplyOf<"enter">,
+  ) {
+    this.address = address;
+    this.invitation = invitation;
+    this.contest = contest;
+    this.offsetMs = offsetMs;
+    this.name = entered.name;
+    this.#session = entered.session;
+  }
+
+  /** `wanted`: the contest that this guest is in; null: any. @throws NodeError */
+  static async enter(address: string, key: GuestKey, wanted: string | null): Promise<HostConnection> {
+    const timeout = AbortSignal.timeout(ENTER_MS_MAX);
+    try {
+      const askedAt = Date.now();
+      const invitation = await post(address, "", "invitation", {}, () => {}, timeout);
+      const offsetMs = invitation.at - (askedAt + Date.now()) / 2;
+      const contest = contestOf(invitation);
+      if (wanted !== null && contest.id !== wanted)
+        throw new NodeError("DIKAST_GUEST_CONTEST", "that host serves another contest");
+      const at = Math.round(Date.now() + offsetMs);
+      const entry = toBase64(encodeMessage(entryTo({ key, contest: contest.id, at }, invitation.host.node)));
+      const entered = await post(address, "", "enter", { entry }, () => {}, timeout);
+      return new HostConnection(address, invitation, contest, offsetMs, entered);
+    } catch (error) {
+      if (timeout.aborted) throw new NodeError(UNREACHABLE, "the host does not answer");
+      throw error;
+    }
+  }
+
+  get host(): NodeId {
+    return this.invitation.host.node;
+  }
+
+  /** Who reads questions: the sages, and the organizer where it is none of them. */
+  readers(): readonly NodeId[] {
+    const { manifest, authorities, id } = this.contest;
+    const seats = seatsOf(manifest, authorities, id);
+    return [...seats.holders(), ...(seats.seats.includes(manifest.organizer) ? [] : [manifest.organizer])];
+  }
+
+  sealed(plain: Uint8Array): string {
+    return toBase64(sealPayload(this.host, plain, secretBytes));
+  }
+
+  /** @throws NodeError; `AbortError` after `signal` */
+  async ask<N extends keyof GuestOperations>(
+    name: N,
+    request: GuestRequestOf<N>,
+    onProgress: (progress: unknown) => void = () => {},
+    signal?: AbortSignal,
+  ): Promise<GuestReplyOf<N>> {
+    return await post(this.address, this.#session, name, request, onProgress, signal);
+  }
+
+  /** The node's own operations, as this guest sees them. */
+  async read(name: string, request: object, signal?: AbortSignal): Promise<unknown> {
+    return await post(
+      this.address,
+      this.#session,
+      name as "log",
+      request as { readonly from: number },
+      () => {},
+      signal,
+    );
+  }
+
+  /** Until the host has gone, or `signal`. */
+  async listen(onEvent: (event: PageEvent) => void, signal: AbortSignal): Promise<void> {
+    // `AbortSignal.any` is younger than many a school's tablets.
+    const stop = new AbortController();
+    const unsubscribe = (): void => stop.abort();
+    signal.addEventListener("abort", unsubscribe, { once: true });
+    let timer = setTimeout(unsubscribe, SILENCE_MS_MAX);
+    try {
+      signal.throwIfAborted();
+      const headers = { "x-dikast": this.#session };
+      const request = fetch(`${this.address}/guest/events`, { headers, signal: stop.signal });
+      const response = await reading(request, signal);
+      if (!response.ok) await answerIn(response, () => {}, signal);
+      for await (const line of linesOf(response, signal)) {
+        clearTimeout(timer);
+        timer = setTimeout(unsubscribe, SILENCE_MS_MAX);
+        if (line.startsWith("data: ")) onEvent(JSON.parse(line.slice(6)) as PageEvent);
+      }
+    } finally {
+      clearTimeout(timer);
+      signal.removeEventListener("abort", unsubscribe);
+    }
+  }
+}
+
+async function post<N extends keyof GuestOperations>(
+  address: string,
+  session: string,
+  name: N,
+  request: GuestRequestOf<N>,
+  onProgress: (progress: unknown) => void,
+  signal?: AbortSignal,
+): Promise<GuestReplyOf<N>> {
+  const options: RequestInit = {
+    method: "POST",
+    headers: { "content-type": "application/json", ...(session === "" ? {} : { "x-dikast": session }) },
+    body: JSON.stringify(request),
+  };
+  if (signal !== undefined) options.signal = signal;
+  return await answerIn(await reading(fetch(`${address}/guest/${name}`, options), signal), onProgress, signal);
+}
+
+/** Every host tells the same manifest: its signature is checked once. */
+let checked: { readonly signed: string; readonly manifest: Manifest } | undefined;
+
+/** Only what its organizer signed is the contest. @throws NodeError */
+function contestOf({ contest, manifest: signed, authorities }: Invitation): Contest {
+  const id = parseHash(contest) as ContestId | undefined;
+  const message = decodeMessage(fromBase64(signed));
+  const known = checked?.signed === `${contest}/${signed}` ? checked.manifest : undefined;
+  const manifest = known ?? (id && message && openManifest(nobleVerifier, id, message));
+  if (id === undefined || message === undefined || manifest === undefined)
+    throw new NodeError("DIKAST_GUEST_CONTEST", "the host tells of a contest that nobody signed");
+  checked = { signed: `${contest}/${signed}`, manifest };
+  const transfers = authorities.flatMap((each) => decodeMessage(fromBase64(each)) ?? []);
+  return { id, manifest, manifestMessage: message, authorities: transfers };
+}
+
+/** Who speaks as a sage, after the transfers that hold. */
+export function seatsOf(manifest: Manifest, transfers: readonly SignedMessage[], contest: ContestId): Seats {
+  const seats = new Seats(manifest);
+  for (const message of transfers) {
+    if (decode(authority, message.body, AUTHORITY_BYTES_MAX) !== undefined)
+      seats.apply(message, nobleVerifier, contest);
+  }
+  return seats;
+}

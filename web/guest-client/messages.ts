@@ -1,0 +1,153 @@
+/** What a guest says, in the shapes that nodes sign (`src/model/messages`). */
+import { encode } from "../../src/model/codec.ts";
+import type { ContestId, Hash, NodeId } from "../../src/model/ids.ts";
+import { parseHash } from "../../src/model/ids.ts";
+import type { Language } from "../../src/model/language.ts";
+import { DISPUTE_KIND, dispute } from "../../src/model/messages/disputes.ts";
+import { FILENAME, type Submission, SUBMISSION_KIND, submission } from "../../src/model/messages/evaluation.ts";
+import { GUEST_ENTRY_KIND, guestEntry } from "../../src/model/messages/guests.ts";
+import type { Manifest } from "../../src/model/messages/manifest.ts";
+import { QUESTION_KIND, question } from "../../src/model/messages/orders.ts";
+import { register } from "../../src/model/messages/registration.ts";
+import { type SignedMessage, signMessage } from "../../src/model/signing.ts";
+import type { SubmissionView } from "../../sessions/index.ts";
+import { NodeError } from "../transport.ts";
+import { fromBase64 } from "./bytes.ts";
+import { type GuestKey, secretBytes } from "./key.ts";
+
+const NONCE_BYTES = 16;
+/** Guests judge nothing: there is no profile of theirs. */
+const NO_PROFILE = parseHash("0".repeat(64)) as Hash;
+
+export interface SigningContext {
+  readonly key: GuestKey;
+  readonly contest: ContestId;
+  readonly manifest: Manifest;
+  /** The contest's time. */
+  readonly at: number;
+}
+
+export function entryTo({ key, contest, at }: Omit<SigningContext, "manifest">, host: NodeId): SignedMessage {
+  return signMessage(key.signer, contest, GUEST_ENTRY_KIND, encode(guestEntry, { host, at }));
+}
+
+export function registrationOf(
+  { key, contest, at }: SigningContext,
+  displayName: string,
+  token: string | null,
+): SignedMessage {
+  const capabilities = { languages: [], judgeProfile: NO_PROFILE, slots: 0 };
+  const body = { at, displayName, role: "guest", capabilities, region: "", addresses: [], token } as const;
+  return signMessage(
+    key.signer,
+    contest,
+    "register",
+    encoded(() => encode(register, { ...body, addresses: [] })),
+  );
+}
+
+export interface Program {
+  readonly problem: string;
+  readonly language: Language;
+  readonly filename: string;
+  readonly source: string;
+  readonly companions?: readonly { readonly filename: string; readonly source: string }[];
+}
+
+export function submissionOf(
+  context: SigningContext,
+  program: Program,
+): { readonly message: SignedMessage; readonly body: Submission } {
+  const { key, contest, at, manifest } = context;
+  const { language, filename, companions = [] } = program;
+  const bad = [program, ...companions].find((file) => !FILENAME.test(file.filename));
+  if (bad !== undefined) throw new NodeError("DIKAST_BAD_FILENAME", `${bad.filename} is no plain name of a file`);
+  const body: Submission = {
+    problem:
+      manifest.problems.find(({ id, label }) => id === program.problem || label === program.problem)?.id ??
+      program.problem,
+    language,
+    filename,
+    source: fromBase64(program.source),
+    companions: companions.map((file) => ({ filename: file.filename, source: fromBase64(file.source) })),
+    nonce: secretBytes(NONCE_BYTES),
+    at,
+  };
+  return {
+    message: signMessage(
+      key.signer,
+      contest,
+      SUBMISSION_KIND,
+      encoded(() => encode(submission, body)),
+    ),
+    body,
+  };
+}
+
+/** Sealed for the guest itself and for those who answer. */
+export function questionOf(
+  { key, contest, at }: SigningContext,
+  readers: readonly NodeId[],
+  {
+    problem,
+    text,
+    again = null,
+  }: { readonly problem: string | null; readonly text: string; readonly again?: Hash | null },
+): SignedMessage {
+  const box = key.box.seal([...new Set([...readers, key.signer.id])].sort(), new TextEncoder().encode(text));
+  const body = { nonce: secretBytes(NONCE_BYTES), at, problem, content: { type: "sealed", box }, again } as const;
+  return signMessage(
+    key.signer,
+    contest,
+    QUESTION_KIND,
+    encoded(() => encode(question, body)),
+  );
+}
+
+export function disputeOf({ key, contest, at }: SigningContext, view: SubmissionView, reason: string): SignedMessage {
+  const body = { submission: view.submission, attempt: Math.max(1, view.attempt), at, reason };
+  return signMessage(
+    key.signer,
+    contest,
+    DISPUTE_KIND,
+    encoded(() => encode(dispute, body)),
+  );
+}
+
+/** What a person wrote may be too long for its shape. */
+function encoded(encoding: () => Uint8Array): Uint8Array {
+  try {
+    return encoding();
+  } catch (error) {
+    throw new NodeError("DIKAST_TOO_LONG", error instanceof Error ? error.message : String(error));
+  }
+}
+
+/** As a node shows what it has not delivered yet. */
+export function queuedView(id: Hash, submitter: NodeId, { problem, language, at }: Submission): SubmissionView {
+  const nothing = {
+    cluster: null,
+    progress: null,
+    verdict: null,
+    scoreMicros: null,
+    costMax: null,
+    digest: null,
+  } as const;
+  const details = { memoryBytesMax: null, testsDone: null, tests: null, compileLog: null, refusal: null } as const;
+  return {
+    submission: id,
+    phase: "queued",
+    submitter,
+    problem,
+    language,
+    sentAt: at as NonNullable<SubmissionView["sentAt"]>,
+    receivedAt: null,
+    settledAt: null,
+    practice: false,
+    rejudging: false,
+    attempt: 0,
+    voters: [],
+    ...nothing,
+    ...details,
+  };
+}

@@ -1,0 +1,159 @@
+/** What a guest signed: kept in the browser until a log has it, and presented at every host that it enters. */
+import type { QuestionView } from "../../sessions/index.ts";
+import type { PageEvent } from "../../src/api/operations/index.ts";
+import type { NodeId } from "../../src/model/ids.ts";
+import { submissionIdOf } from "../../src/model/messages/evaluation.ts";
+import { requestIdOf } from "../../src/model/messages/orders.ts";
+import { encodeMessage, type SignedMessage } from "../../src/model/signing.ts";
+import { isUnreachable, NodeError, type ReplyOf, type RequestOf } from "../transport.ts";
+import { fromBase64, toBase64 } from "./bytes.ts";
+import type { HostConnection } from "./host.ts";
+import type { Hosts } from "./hosts.ts";
+import { disputeOf, type Program, queuedView, questionOf, type SigningContext, submissionOf } from "./messages.ts";
+import type { GuestStore } from "./store.ts";
+
+type OnProgress = (progress: unknown) => void;
+
+/** The contest says so, not the host's present state: no other one will take it either. */
+const FINAL: ReadonlySet<string> = new Set([
+  "DIKAST_DISQUALIFIED",
+  "DIKAST_UNKNOWN_PROBLEM",
+  "DIKAST_LANGUAGE_NOT_ALLOWED",
+  "DIKAST_SOURCE_TOO_LARGE",
+  "DIKAST_BAD_FILENAME",
+  "DIKAST_TOO_MANY",
+  "DIKAST_NOT_A_GUEST",
+  "DIKAST_FINALIZED",
+  "DIKAST_SPENT",
+  "DIKAST_HEARD_ALREADY",
+  "DIKAST_NO_JURY",
+  "DIKAST_NOT_DETERMINISTIC",
+  "DIKAST_OTHER_ATTEMPT",
+]);
+/** A host that has kept something for so long without a receipt may withhold it: another one hears of it, too. */
+const RESEND_MS = 15_000;
+const RESEND_MS_MAX = 240_000;
+
+export class GuestOutbox {
+  readonly #hosts: Hosts;
+  readonly #store: GuestStore;
+  readonly #sealedAgain = new Set<string>();
+  #isWatching = false;
+  #resendMs = RESEND_MS;
+
+  constructor(hosts: Hosts, store: GuestStore) {
+    this.#hosts = hosts;
+    this.#store = store;
+  }
+
+  /** From here on it is handed in, whatever becomes of the host. @throws NodeError when the contest does not take it */
+  async submit(program: Program): Promise<ReplyOf<"submit">> {
+    const context = this.contextAt(await this.#hosts.known());
+    const { message, body } = submissionOf(context, program);
+    const submission = submissionIdOf(message);
+    const view = queuedView(submission, context.key.signer.id, body);
+    this.#store.keep({ id: submission, message: toBase64(encodeMessage(message)), view });
+    this.#watch();
+    try {
+      await this.#hosts.ask(async (host) => await present(host, message));
+    } catch (error) {
+      if (!isUnreachable(error)) {
+        this.#store.logged(submission);
+        throw error;
+      }
+    }
+    return { type: "submitted", submission };
+  }
+
+  async ask(question: RequestOf<"ask">, onProgress: OnProgress, stop?: AbortSignal): Promise<unknown> {
+    const host = await this.#hosts.known();
+    return await this.#send(questionOf(this.contextAt(host), host.readers(), question), onProgress, stop);
+  }
+
+  /** A seat has a new holder, who cannot read what was sealed before. */
+  async sealAgain(
+    { id, problem, text }: Pick<QuestionView, "id" | "problem" | "text">,
+    readers: readonly NodeId[],
+  ): Promise<void> {
+    const name = `${id}/${readers.join()}`;
+    if (text === null || this.#sealedAgain.has(name)) return;
+    this.#sealedAgain.add(name);
+    const context = this.contextAt(await this.#hosts.connect());
+    // Another tab may have been quicker.
+    await this.#send(questionOf(context, readers, { problem, text, again: id }), () => {}).catch(() => undefined);
+  }
+
+  async dispute(
+    { submission, reason }: RequestOf<"dispute">,
+    onProgress: OnProgress,
+    stop?: AbortSignal,
+  ): Promise<unknown> {
+    const host = await this.#hosts.connect();
+    const reply = (await host.read("submission", { submission }, stop)) as ReplyOf<"submission">;
+    return await this.#send(disputeOf(this.contextAt(host), reply.submission, reason), onProgress, stop);
+  }
+
+  contextAt({ contest, offsetMs }: HostConnection): SigningContext {
+    const at = Math.round(Date.now() + offsetMs);
+    return { key: this.#store.key(), contest: contest.id, manifest: contest.manifest, at };
+  }
+
+  /** Until it is logged, or refused. */
+  async #send(message: SignedMessage, onProgress: OnProgress, stop?: AbortSignal): Promise<unknown> {
+    const id = requestIdOf(message);
+    this.#store.keep({ id, message: toBase64(encodeMessage(message)), view: null });
+    try {
+      const reply = await this.#hosts.ask(async (host) => await present(host, message, onProgress, stop), stop);
+      this.#store.logged(id);
+      return reply;
+    } catch (error) {
+      // Who left, or lost every host, presents it again at the next one.
+      if (stop?.aborted !== true && !isUnreachable(error)) this.#store.logged(id);
+      throw error;
+    }
+  }
+
+  /** At every host that is entered: it may be the first that hears of it. */
+  async presentAgain(host: HostConnection): Promise<void> {
+    for (const { id, message } of this.#store.unlogged()) {
+      await host.ask("present", { sealed: host.sealed(fromBase64(message)) }).catch((error: unknown) => {
+        if (error instanceof NodeError && FINAL.has(error.code)) this.#store.logged(id);
+      });
+    }
+  }
+
+  #watch(): void {
+    if (this.#isWatching) return;
+    this.#isWatching = true;
+    const before = new Set(this.#store.unlogged().map(({ id }) => id));
+    const timer: { unref?(): void } | number = setTimeout(() => {
+      this.#isWatching = false;
+      const left = this.#store.unlogged();
+      if (left.some(({ id }) => before.has(id))) void this.#presentElsewhere();
+      // A contest that is busy, or has no leader, is not asked ever more.
+      this.#resendMs = left.length > 0 ? Math.min(2 * this.#resendMs, RESEND_MS_MAX) : RESEND_MS;
+      if (left.length > 0) this.#watch();
+    }, this.#resendMs);
+    // Where there is no page, nothing waits for it.
+    if (typeof timer !== "number") timer.unref?.();
+  }
+
+  async #presentElsewhere(): Promise<void> {
+    try {
+      const other = await this.#hosts.another();
+      if (other !== undefined) await this.presentAgain(other);
+    } catch {
+      // It has gone, too: the next time asks another one.
+    }
+  }
+
+  /** A pause is over, or the contest has begun: what was too early is taken now. */
+  handle(event: PageEvent, host: HostConnection): void {
+    const isAgain = event.type === "changed" && event.what.includes("life");
+    if (isAgain && this.#store.unlogged().length > 0) void this.presentAgain(host);
+  }
+}
+
+async function present(host: HostConnection, message: SignedMessage, onProgress?: OnProgress, stop?: AbortSignal) {
+  return await host.ask("present", { sealed: host.sealed(encodeMessage(message)) }, onProgress, stop);
+}

@@ -1,0 +1,114 @@
+/** What a guest's browser remembers: its key, the contest, its hosts, and what it said that no log has yet. */
+import type { Hash } from "../../src/model/ids.ts";
+import type { GuestHost } from "../../src/api/operations/guests.ts";
+import type { SubmissionView } from "../../sessions/index.ts";
+import { type GuestKey, keyIn, newKey } from "./key.ts";
+
+export type GuestStorage = Pick<Storage, "getItem" | "setItem" | "removeItem">;
+
+/** Signed, and not seen in the log yet. */
+export interface Unlogged {
+  readonly id: Hash;
+  /** The signed message, in base64. */
+  readonly message: string;
+  /** Of submissions: what the page shows until a host tells it. */
+  readonly view: SubmissionView | null;
+}
+
+const KEY = "dikast/guest-key";
+const CONTEST = "dikast/guest-contest";
+const HOSTS = "dikast/guest-hosts";
+const UNLOGGED = "dikast/guest-unlogged/";
+const UNLOGGED_LIST = "dikast/guest-unlogged";
+
+/** Storage may be full or forbidden: then it lasts as long as the page. */
+export class GuestStore {
+  readonly #storage: GuestStorage;
+  readonly #memory = new Map<string, string>();
+  #key: GuestKey | undefined;
+
+  constructor(storage: GuestStorage) {
+    this.#storage = storage;
+  }
+
+  /** Made at the first visit. */
+  key(): GuestKey {
+    const text = this.#read(KEY) ?? "";
+    if (this.#key?.text === text) return this.#key;
+    const key = keyIn(text) ?? newKey();
+    this.saveKey(key);
+    return key;
+  }
+
+  saveKey(key: GuestKey): void {
+    this.#key = key;
+    this.#write(KEY, key.text);
+  }
+
+  get contest(): string | null {
+    return this.#read(CONTEST);
+  }
+
+  /** Another contest at the same address: what was said in the last one is of no use. */
+  saveContest(contest: string): void {
+    const known = this.contest;
+    if (known === contest) return;
+    if (known !== null) for (const { id } of this.unlogged()) this.logged(id);
+    this.#write(CONTEST, contest);
+  }
+
+  get hosts(): readonly GuestHost[] {
+    return (this.#parsed(HOSTS) ?? []) as readonly GuestHost[];
+  }
+
+  saveHosts(hosts: readonly GuestHost[]): void {
+    this.#write(HOSTS, JSON.stringify(hosts));
+  }
+
+  unlogged(): readonly Unlogged[] {
+    return this.#ids().flatMap((id) => (this.#parsed(UNLOGGED + id) as Unlogged | null) ?? []);
+  }
+
+  keep(unlogged: Unlogged): void {
+    this.#write(UNLOGGED + unlogged.id, JSON.stringify(unlogged));
+    this.#write(UNLOGGED_LIST, [...new Set([...this.#ids(), unlogged.id])].join(" "));
+  }
+
+  logged(id: string): void {
+    const left = this.#ids();
+    if (!left.includes(id)) return;
+    this.#write(UNLOGGED_LIST, left.filter((other) => other !== id).join(" "));
+    this.#memory.delete(UNLOGGED + id);
+    this.#storage.removeItem(UNLOGGED + id);
+  }
+
+  /** Read anew each time: other tabs of this browser write, too. */
+  #ids(): readonly string[] {
+    return (this.#read(UNLOGGED_LIST) ?? "").split(" ").filter((id) => id !== "");
+  }
+
+  #parsed(name: string): unknown {
+    try {
+      return JSON.parse(this.#read(name) ?? "null") as unknown;
+    } catch {
+      return null;
+    }
+  }
+
+  #read(name: string): string | null {
+    try {
+      return this.#memory.get(name) ?? this.#storage.getItem(name);
+    } catch {
+      return null;
+    }
+  }
+
+  #write(name: string, text: string): void {
+    try {
+      this.#storage.setItem(name, text);
+      this.#memory.delete(name);
+    } catch {
+      this.#memory.set(name, text);
+    }
+  }
+}

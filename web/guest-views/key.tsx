@@ -1,0 +1,86 @@
+/** A guest's key: it is the guest. It stays in this browser until somebody carries it to another device. */
+import { useRef, useState } from "preact/hooks";
+import type { Guest } from "../guest-client/index.ts";
+import { toast } from "../parts/announce.tsx";
+import { Icon } from "../parts/icon.tsx";
+import { QrCode } from "../parts/qr-code.tsx";
+import { guest } from "../state/guest.ts";
+import { read, stored } from "../state/settings.ts";
+import { loadTexts, t } from "../texts/index.ts";
+
+const FILE_BYTES_MAX = 16 * 1024;
+
+/** Who was registered for which contest here. Before the start another host does not know it: a sage says it once more. */
+export const registered = stored<string>("guest-registered", "", (value) => typeof value === "string");
+
+/** @throws NodeError when it holds no key */
+export async function takeKeyFile(of: Guest, file: File): Promise<void> {
+  await of.importKey((await file.slice(0, FILE_BYTES_MAX).text()).trim());
+  // Everything that was read belongs to the other one.
+  location.reload();
+}
+
+const KEY_IN_URL = /[#&]guest=([0-9a-f]{64})/;
+
+/** A link with somebody else's key would end who this browser is: it is asked for. Before anything else reads the address. */
+export async function askForKey(): Promise<void> {
+  const linkKey = KEY_IN_URL.exec(location.hash)?.[1];
+  if (linkKey === undefined || linkKey === read("dikast/guest-key") || registered.peek() === "") return;
+  await loadTexts();
+  if (!confirm(t().guest.otherKey)) history.replaceState(null, "", location.pathname);
+}
+
+/** In the settings. */
+export function GuestKey() {
+  const words = t().guest;
+  const [isShown, setShown] = useState(false);
+  const file = useRef<HTMLInputElement>(null);
+  const self = guest.value;
+  if (self === null) return null;
+  const { host } = self.status.value;
+  const name = self.name.value ?? "";
+  return (
+    <div class="setting">
+      <h3>{words.you(name)}</h3>
+      <p class="muted small">{words.keyMore}</p>
+      {isShown && host !== null && (
+        <div class="guest-code">
+          <QrCode text={self.addressAt(host)} label={words.code} />
+          <p class="small">{words.scan}</p>
+        </div>
+      )}
+      <div class="guest-buttons">
+        {!isShown && (
+          <button type="button" class="button" disabled={host === null} onClick={() => setShown(true)}>
+            {words.toDevice}
+          </button>
+        )}
+        <a
+          class="button"
+          download={`dikast-${name.replaceAll(/[^\p{L}\p{N}]+/gu, "-")}.key`}
+          href={`data:text/plain,${encodeURIComponent(`${self.exportKey()}\n`)}`}
+        >
+          <Icon name="download" />
+          {words.saveKey}
+        </a>
+        <button type="button" class="button" onClick={() => file.current?.click()}>
+          {words.openKey}
+        </button>
+        <input
+          ref={file}
+          type="file"
+          hidden
+          aria-label={words.openKey}
+          onChange={(event) => {
+            const [chosen] = event.currentTarget.files ?? [];
+            event.currentTarget.value = "";
+            if (chosen === undefined) return;
+            takeKeyFile(self, chosen).catch((error: unknown) =>
+              toast(error instanceof Error ? error.message : String(error), { tone: "bad" }),
+            );
+          }}
+        />
+      </div>
+    </div>
+  );
+}

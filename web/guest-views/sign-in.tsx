@@ -1,0 +1,128 @@
+/** What a guest sees first: a name, and in. */
+import { useSignal } from "@preact/signals";
+import { useEffect, useRef } from "preact/hooks";
+import type { Guest } from "../guest-client/index.ts";
+import { isUnreachable } from "../node.ts";
+import { Mark } from "../parts/icon.tsx";
+import { stored } from "../state/settings.ts";
+import { t } from "../texts/index.ts";
+import { registered, takeKeyFile } from "./key.tsx";
+
+const NAME_CHARACTERS_MAX = 60;
+const name = stored("name", "", (value) => typeof value === "string");
+/** What the code on the wall says behind its address. */
+const TOKEN = /[#&]token=([^&]+)/;
+const shown = stored<string>("guest-token", "", (value) => typeof value === "string");
+
+/** Before anything else reads the address. */
+export function takeToken(): void {
+  const token = TOKEN.exec(location.hash)?.[1];
+  if (token === undefined) return;
+  shown.value = decodeURIComponent(token);
+  const rest = location.hash.replace(TOKEN, "");
+  history.replaceState(null, "", location.pathname + (rest === "#" ? "" : rest));
+}
+
+export function SignIn({ guest }: { readonly guest: Guest }) {
+  const words = t().guest;
+  const isBusy = useSignal(false);
+  const fault = useSignal("");
+  const file = useRef<HTMLInputElement>(null);
+  const contest = guest.contest.value;
+  const closed = guest.closed.value;
+  const needsToken = guest.needsToken.value;
+
+  const attempt = async (work: () => Promise<void>): Promise<void> => {
+    isBusy.value = true;
+    fault.value = "";
+    try {
+      await work();
+    } catch (error) {
+      fault.value = isUnreachable(error) ? words.noHost : error instanceof Error ? error.message : String(error);
+    }
+    isBusy.value = false;
+  };
+
+  const self = `${guest.id}/${contest}`;
+  const register = async (): Promise<void> =>
+    await attempt(async () => {
+      await guest.register(name.value.trim(), needsToken ? shown.value.trim() : null);
+      registered.value = self;
+    });
+  useEffect(() => void (contest !== null && registered.peek() === self && register()), [self]);
+
+  if (contest === null)
+    return (
+      <div class="empty" aria-busy="true">
+        <span class="spinner" /> {words.looking}
+      </div>
+    );
+  return (
+    <div class="sheet entrance">
+      <header>
+        <Mark />
+        <h1>{contest}</h1>
+        <p>{words.lead}</p>
+      </header>
+      {closed !== null && <p class="message tone-slow">{closed}</p>}
+      <form
+        class="card padded"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void register();
+        }}
+      >
+        <label class="field">
+          {words.name}
+          <input
+            class="input"
+            required
+            autocomplete="nickname"
+            maxLength={NAME_CHARACTERS_MAX}
+            value={name.value}
+            onInput={(event) => (name.value = event.currentTarget.value)}
+          />
+        </label>
+        {needsToken && (
+          <label class="field">
+            {words.token}
+            <input
+              class="input"
+              required
+              autocomplete="off"
+              value={shown.value}
+              onInput={(event) => (shown.value = event.currentTarget.value)}
+            />
+            <span class="muted small">{words.tokenMore}</span>
+          </label>
+        )}
+        {fault.value !== "" && (
+          <p class="message tone-bad" role="alert">
+            {fault.value}
+          </p>
+        )}
+        <button type="submit" class="button primary" disabled={isBusy.value || name.value.trim() === ""}>
+          {isBusy.value ? words.entering : words.enter}
+        </button>
+      </form>
+      <details class="card padded">
+        <summary>{words.elsewhere}</summary>
+        <p>{words.elsewhereMore}</p>
+        <button type="button" class="button" onClick={() => file.current?.click()}>
+          {words.openKey}
+        </button>
+        <input
+          ref={file}
+          type="file"
+          hidden
+          aria-label={words.openKey}
+          onChange={(event) => {
+            const [chosen] = event.currentTarget.files ?? [];
+            event.currentTarget.value = "";
+            if (chosen !== undefined) void attempt(async () => await takeKeyFile(guest, chosen));
+          }}
+        />
+      </details>
+    </div>
+  );
+}

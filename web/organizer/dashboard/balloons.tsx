@@ -1,0 +1,146 @@
+/** Who solved what, in order: brought ones are ticked off, here and on every organizer's machine. Helpers see the same. */
+import { useState } from "preact/hooks";
+import type { BalloonView } from "../../../src/api/operations/index.ts";
+import { call } from "../../node.ts";
+import { toast } from "../../parts/announce.tsx";
+import { wallTime } from "../../parts/time.tsx";
+import { problems } from "../../state/contest.ts";
+import { t } from "../../texts/index.ts";
+import { colourOf } from "./colours.ts";
+import { useListFocus } from "./list-focus.ts";
+import { balloonsReply } from "./state.ts";
+
+/** Helpers take the first ones. */
+const SHOWN_MAX = 200;
+
+export function BalloonsTab() {
+  return (
+    <>
+      <Balloons />
+      <Colours />
+    </>
+  );
+}
+
+/** Needs nothing but its own operations: a helper's link has no others. */
+export function Balloons() {
+  const words = t().dashboard.balloons;
+  const [showsBrought, setShowsBrought] = useState(false);
+  const list = useListFocus<HTMLOListElement>();
+  const all = balloonsReply.value?.balloons ?? null;
+  if (all === null) return <div class="empty" aria-busy="true" />;
+  const waiting = all.filter(({ brought }) => brought === null);
+  const shown = showsBrought ? all.filter(({ brought }) => brought !== null).toReversed() : waiting;
+  const carried = all.filter(({ brought }) => brought !== null);
+  return (
+    <section class="balloons">
+      <div class="dashboard-bar">
+        <h2>{showsBrought ? words.brought : words.toBring(waiting.filter(({ isHidden }) => !isHidden).length)}</h2>
+        <button type="button" class="button plain" onClick={() => setShowsBrought(!showsBrought)}>
+          {showsBrought ? words.showWaiting : words.showBrought(all.length - waiting.length)}
+        </button>
+        <button type="button" class="button" onClick={() => print()} disabled={shown.length === 0}>
+          {t().dashboard.print}
+        </button>
+      </div>
+      {shown.length === 0 ? (
+        <p class="muted">{words.none}</p>
+      ) : (
+        <ol class="balloon-list" ref={list}>
+          {shown.slice(0, SHOWN_MAX).map((balloon) => (
+            <Row key={`${balloon.team}/${balloon.problem}`} balloon={balloon} carried={carried} />
+          ))}
+        </ol>
+      )}
+      {shown.length > SHOWN_MAX && <p class="muted">{t().dashboard.more(shown.length - SHOWN_MAX)}</p>}
+    </section>
+  );
+}
+
+/** `carried`: what any team has already. */
+function Row({ balloon, carried }: { readonly balloon: BalloonView; readonly carried: readonly BalloonView[] }) {
+  const words = t().dashboard.balloons;
+  const { team, displayName, place, problem, label, at, isFirst, isHidden, brought } = balloon;
+  const others = carried.filter((each) => each.team === team && each.problem !== problem);
+  const tick = async (isBrought: boolean): Promise<void> => {
+    try {
+      await call("tick-balloon", { team, problem, isBrought });
+      await balloonsReply.reload();
+    } catch (error) {
+      toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
+    }
+  };
+  return (
+    <li class="card balloon">
+      <label class="balloon-tick">
+        <input
+          type="checkbox"
+          checked={brought !== null}
+          onChange={(event) => void tick(event.currentTarget.checked)}
+          aria-label={words.tick(displayName, label)}
+        />
+      </label>
+      <Balloon balloon={balloon} />
+      <span class="balloon-team">
+        <strong>
+          {displayName}
+          {place !== "" && ` · ${place}`}
+        </strong>
+        <span class="muted small">
+          {wallTime(at)}
+          {brought !== null && ` · ${words.by(brought.by, wallTime(brought.at))}`}
+          {others.length > 0 && ` · ${words.has(others.map((each) => each.label).join(", "))}`}
+        </span>
+      </span>
+      {isFirst && <span class="verdict tone-good">{words.first}</span>}
+      {isHidden && (
+        <span class="verdict tone-pending" title={words.hiddenMore}>
+          {words.hidden}
+        </span>
+      )}
+    </li>
+  );
+}
+
+function Balloon({ balloon }: { readonly balloon: BalloonView }) {
+  return (
+    <span class="balloon-colour" style={{ backgroundColor: colourOf(balloon) }}>
+      <b>{balloon.label}</b>
+    </span>
+  );
+}
+
+function Colours() {
+  const words = t().dashboard.balloons;
+  const known = new Map(balloonsReply.value?.balloons.map((each) => [each.problem, each.colour]));
+  return (
+    <details class="card padded balloon-colours">
+      <summary>{words.colours}</summary>
+      <div class="dashboard-choices">
+        {problems.value?.map(({ id, label, name }) => (
+          <label key={id} class="dashboard-check">
+            <input
+              type="color"
+              value={hexOf(colourOf({ label, colour: known.get(id) ?? null }))}
+              onChange={(event) =>
+                void call("colour-balloon", { problem: id, colour: event.currentTarget.value }).then(
+                  async () => await balloonsReply.reload(),
+                )
+              }
+            />
+            {label}. {name}
+          </label>
+        ))}
+      </div>
+    </details>
+  );
+}
+
+/** The browser's colour field takes nothing else. */
+function hexOf(colour: string): string {
+  if (colour.startsWith("#")) return colour;
+  const context = document.createElement("canvas").getContext("2d");
+  if (context === null) return "#808080";
+  context.fillStyle = colour;
+  return context.fillStyle;
+}

@@ -1,0 +1,136 @@
+/** Orders about the contest's time: opening it, pause and extension, the freeze. */
+import { useState } from "preact/hooks";
+import { Dialog } from "../../parts/dialog.tsx";
+import { life, status } from "../../state/contest.ts";
+import { t } from "../../texts/index.ts";
+import { ActionButton } from "../action-button.tsx";
+import { order } from "../commands.ts";
+import { StartContest } from "./start.tsx";
+
+const MINUTE_MS = 60_000;
+
+export function ClockControls() {
+  const phase = status.value?.phase;
+  if (phase === undefined || status.value?.final === true) return null;
+  if (phase === "waiting" || phase === "joining") return <StartContest />;
+  return (
+    <div class="dashboard-clock">
+      {phase === "running" && <Pause />}
+      <Extension />
+      <Freeze />
+    </div>
+  );
+}
+
+function Pause() {
+  const words = t().dashboard.clock;
+  const [isOpen, setOpen] = useState(false);
+  const [reason, setReason] = useState("");
+  if (status.value?.paused === true)
+    return (
+      <ActionButton class="primary" onAction={async () => await order({ type: "resume" })}>
+        {words.resume}
+      </ActionButton>
+    );
+  return (
+    <>
+      <button type="button" class="button" onClick={() => setOpen(true)}>
+        {words.pause}
+      </button>
+      {isOpen && (
+        <Dialog title={words.pause} onClose={() => setOpen(false)}>
+          <p>{words.pauseMore}</p>
+          <label class="field">
+            {words.reason}
+            <input
+              class="input"
+              value={reason}
+              maxLength={200}
+              placeholder={words.reasonExample}
+              onInput={(event) => setReason(event.currentTarget.value)}
+            />
+          </label>
+          <div class="dialog-actions">
+            <ActionButton
+              class="primary"
+              onAction={async () => {
+                const given = await order({ type: "pause", reason: reason.trim() });
+                setOpen(false);
+                return given;
+              }}
+            >
+              {words.pause}
+            </ActionButton>
+          </div>
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+const MINUTES = [5, 10, 15, 30, 60, -5];
+
+function Extension() {
+  const words = t().dashboard.clock;
+  const [isOpen, setOpen] = useState(false);
+  const [own, setOwn] = useState(0);
+  const extend = async (minutes: number): Promise<unknown> => {
+    const given = await order({ type: "extend", byMs: minutes * MINUTE_MS });
+    setOpen(false);
+    return given;
+  };
+  return (
+    <>
+      <button type="button" class="button" onClick={() => setOpen(true)}>
+        {words.extend}
+      </button>
+      {isOpen && (
+        <Dialog title={words.extend} onClose={() => setOpen(false)}>
+          <p>{words.extendMore}</p>
+          <div class="dashboard-choices">
+            {MINUTES.map((minutes) => (
+              <ActionButton key={minutes} onAction={async () => await extend(minutes)}>
+                {words.minutes(minutes)}
+              </ActionButton>
+            ))}
+          </div>
+          <label class="field">
+            {words.ownMinutes}
+            <span class="dashboard-write">
+              <input
+                class="input"
+                type="number"
+                step={1}
+                onInput={(event) => setOwn(Math.trunc(event.currentTarget.valueAsNumber || 0))}
+              />
+              <ActionButton disabled={own === 0} onAction={async () => await extend(own)}>
+                {words.minutes(own)}
+              </ActionButton>
+            </span>
+          </label>
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+function Freeze() {
+  const words = t().dashboard.clock;
+  const state = life.value;
+  if (state === null) return null;
+  if (state.frozenFrom === null) {
+    // Lifted for good after the end: a freeze then would hide what everybody has seen.
+    if (state.over) return null;
+    return <ActionButton onAction={async () => await order({ type: "freeze" })}>{words.freeze}</ActionButton>;
+  }
+  // One that the plan began ends after the contest.
+  if (state.freeze === "auto" && !state.over) return null;
+  return (
+    <ActionButton
+      confirm={{ title: words.unfreeze, text: words.unfreezeMore, yes: words.unfreeze }}
+      onAction={async () => await order({ type: "unfreeze" })}
+    >
+      {words.unfreeze}
+    </ActionButton>
+  );
+}

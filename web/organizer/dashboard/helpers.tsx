@@ -1,0 +1,122 @@
+/** Links for those who carry balloons or paper: each can do that, and nothing else. */
+import { useState } from "preact/hooks";
+import type { HelperScope } from "../../../src/api/operations/index.ts";
+import { call, type ReplyOf } from "../../node.ts";
+import { CopyButton } from "../../parts/copy-button.tsx";
+import { QrCode } from "../../parts/qr-code.tsx";
+import { resource } from "../../resource.ts";
+import { t } from "../../texts/index.ts";
+import { ActionButton } from "../action-button.tsx";
+
+const helpersReply = resource("helpers", {});
+const SCOPES: readonly HelperScope[] = ["balloons", "printing"];
+
+export function HelpersTab() {
+  const words = t().dashboard.helpers;
+  const reply = helpersReply.value;
+  if (reply === null) return <div class="empty" aria-busy="true" />;
+  return (
+    <div class="dashboard-columns">
+      <section>
+        <h2>{words.title}</h2>
+        {reply.links.length === 0 ? (
+          <p class="muted">{words.none}</p>
+        ) : (
+          <ol class="entries">
+            {reply.links.map((link) => (
+              <Link key={link.id} link={link} reply={reply} />
+            ))}
+          </ol>
+        )}
+      </section>
+      <aside>
+        <Invitation place={reply.links.length === 0 ? "network" : reply.place} />
+      </aside>
+    </div>
+  );
+}
+
+type Reply = ReplyOf<"helpers">;
+
+function Link({ link, reply }: { readonly link: Reply["links"][number]; readonly reply: Reply }) {
+  const words = t().dashboard.helpers;
+  const { id, name, scopes, token } = link;
+  const address = `http://${reply.hosts[0] ?? "127.0.0.1"}:${reply.port}/?token=${token}`;
+  return (
+    <li class="card entry helper-link">
+      <QrCode text={address} label={words.code(name)} />
+      <div>
+        <strong>{name}</strong>
+        <p class="muted small">{scopes.map((scope) => words.scopes[scope]).join(", ")}</p>
+        <p class="dashboard-invite">
+          <code>{address}</code>
+        </p>
+        <div class="dashboard-choices">
+          <CopyButton text={address} label={name} />
+          <ActionButton
+            class="compact"
+            onAction={async () => {
+              await call("dismiss-helper", { id });
+              await helpersReply.reload();
+            }}
+          >
+            {words.end}
+          </ActionButton>
+        </div>
+      </div>
+    </li>
+  );
+}
+
+function Invitation({ place: before }: { readonly place: Reply["place"] }) {
+  const words = t().dashboard.helpers;
+  const [name, setName] = useState("");
+  const [scopes, setScopes] = useState<readonly HelperScope[]>(["balloons"]);
+  const [place, setPlace] = useState(before);
+  const invite = async (): Promise<void> => {
+    await call("invite-helper", { name: name.trim(), scopes, place });
+    setName("");
+    await helpersReply.reload();
+  };
+  return (
+    <div class="card padded dashboard-form">
+      <h2>{words.invite}</h2>
+      <label class="field">
+        {words.name}
+        <input class="input" maxLength={60} value={name} onInput={(event) => setName(event.currentTarget.value)} />
+      </label>
+      <fieldset class="dashboard-scopes">
+        <legend>{words.may}</legend>
+        {SCOPES.map((scope) => (
+          <label key={scope} class="dashboard-check">
+            <input
+              type="checkbox"
+              checked={scopes.includes(scope)}
+              onChange={(event) =>
+                setScopes(
+                  SCOPES.filter((each) => (each === scope ? event.currentTarget.checked : scopes.includes(each))),
+                )
+              }
+            />
+            {words.scopes[scope]}
+          </label>
+        ))}
+      </fieldset>
+      <label class="field">
+        {words.place}
+        <select
+          class="input"
+          value={place}
+          onChange={(event) => setPlace(event.currentTarget.value === "machine" ? "machine" : "network")}
+        >
+          <option value="network">{words.network}</option>
+          <option value="machine">{words.machine}</option>
+        </select>
+      </label>
+      {place === "network" && <p class="muted small">{words.networkMore}</p>}
+      <ActionButton class="primary" disabled={name.trim() === "" || scopes.length === 0} onAction={invite}>
+        {words.make}
+      </ActionButton>
+    </div>
+  );
+}

@@ -1,0 +1,131 @@
+/** Submissions that could not be judged, with the reasons; and other tests for a problem. */
+import { useEffect, useState } from "preact/hooks";
+import type { AdministrationView } from "../../../sessions/index.ts";
+import { call } from "../../node.ts";
+import { toast } from "../../parts/announce.tsx";
+import { ContestTime } from "../../parts/time.tsx";
+import { labelOf, life, problems } from "../../state/contest.ts";
+import { t } from "../../texts/index.ts";
+import { ActionButton } from "../action-button.tsx";
+import { order } from "../commands.ts";
+import { ordersReply, organizerName } from "./state.ts";
+
+export function JudgingTab() {
+  const words = t().dashboard.judging;
+  const letters = life.value?.deadLetters ?? [];
+  return (
+    <div class="dashboard-columns">
+      <section>
+        <div class="dashboard-bar">
+          <h2>{words.deadLetters}</h2>
+          {letters.length > 1 && (
+            <ActionButton onAction={async () => await order({ type: "replay", submission: null })}>
+              {words.replayAll}
+            </ActionButton>
+          )}
+        </div>
+        {letters.length === 0 ? (
+          <p class="muted">{words.none}</p>
+        ) : (
+          <ol class="entries">
+            {letters.map((letter) => (
+              <DeadLetter key={letter.submission} letter={letter} />
+            ))}
+          </ol>
+        )}
+      </section>
+      <aside>
+        <Replace />
+      </aside>
+    </div>
+  );
+}
+
+function DeadLetter({ letter }: { readonly letter: AdministrationView["deadLetters"][number] }) {
+  const words = t().dashboard.judging;
+  const { submission, displayName, problem, language, receivedAt, attempts, reason } = letter;
+  return (
+    <li class="card entry">
+      <p class="entry-head">
+        <strong>{displayName}</strong>
+        <span>{t().questions.problem(labelOf(problem))}</span>
+        <span>{t().editor.languages[language as keyof ReturnType<typeof t>["editor"]["languages"]]}</span>
+        <ContestTime at={receivedAt} />
+      </p>
+      <p class="said">{reason === "" ? words.noReason(attempts) : reason}</p>
+      <div class="dashboard-choices">
+        <ActionButton class="primary" onAction={async () => await order({ type: "replay", submission })}>
+          {words.replay}
+        </ActionButton>
+        <ActionButton
+          confirm={{ title: words.dismiss, text: words.dismissMore, yes: words.dismiss }}
+          onAction={async () => await order({ type: "dismiss", submission, reason: words.dismissReason })}
+        >
+          {words.dismiss}
+        </ActionButton>
+      </div>
+    </li>
+  );
+}
+
+function Replace() {
+  const words = t().dashboard.replace;
+  const [folder, setFolder] = useState("");
+  const [problem, setProblem] = useState("");
+  const [reason, setReason] = useState("");
+  useEffect(() => {
+    call("contest-folder", {}).then(
+      (reply) => setFolder(reply.folder ?? ""),
+      () => undefined,
+    );
+  }, []);
+  const replacements = ordersReply.value?.orders.filter((each) => each.order === "replace") ?? [];
+  const replace = async (): Promise<void> => {
+    await call("exchange-tests", { problem, folder: folder.trim(), reason: reason.trim() });
+    toast(words.done(labelOf(problem)), { tone: "good", href: "/rejudging" });
+    setReason("");
+    await ordersReply.reload();
+  };
+  return (
+    <div class="card padded dashboard-form">
+      <h2>{words.title}</h2>
+      <p class="muted small">{words.more}</p>
+      <label class="field">
+        {t().submissions.columns.problem}
+        <select class="input" value={problem} onChange={(event) => setProblem(event.currentTarget.value)}>
+          <option value="">{words.choose}</option>
+          {problems.value?.map(({ id, label, name }) => (
+            <option key={id} value={id}>
+              {label}. {name}
+            </option>
+          ))}
+        </select>
+      </label>
+      <label class="field">
+        {words.folder}
+        <input class="input" value={folder} onInput={(event) => setFolder(event.currentTarget.value)} />
+      </label>
+      <label class="field">
+        {t().dashboard.clock.reason}
+        <input class="input" maxLength={200} value={reason} onInput={(event) => setReason(event.currentTarget.value)} />
+      </label>
+      <ActionButton
+        disabled={problem === "" || folder.trim() === ""}
+        confirm={{ title: words.title, text: words.confirm, yes: words.replace }}
+        onAction={replace}
+      >
+        {words.replace}
+      </ActionButton>
+      {replacements.length > 0 && (
+        <ul class="dashboard-people">
+          {replacements.map(({ id, by, at, problem: changed, text }) => (
+            <li key={id}>
+              <strong>{labelOf(changed ?? "")}</strong> <ContestTime at={at} /> {organizerName(by)}
+              {text !== "" && `: ${text}`}
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,167 @@
+/** The evening's first screen: what needs the organizers, the questions that wait, and what is slow or odd. */
+import type { ComponentChildren } from "preact";
+import { CopyButton } from "../../parts/copy-button.tsx";
+import { Icon } from "../../parts/icon.tsx";
+import { milliseconds } from "../../parts/quantity.ts";
+import { duration } from "../../parts/time.tsx";
+import type { Tone } from "../../parts/verdict.tsx";
+import { life, nodeInfo, status } from "../../state/contest.ts";
+import { t } from "../../texts/index.ts";
+import type { Warning } from "./warnings.ts";
+import { OpenQuestions } from "./question-card.tsx";
+import { deadLetters, machines, nodes, warnings, openQuestions, waitingBalloons, waitingPrints } from "./state.ts";
+
+export function OverviewTab() {
+  const words = t().dashboard.now;
+  const isBefore = life.value === null;
+  return (
+    <div class="dashboard-columns">
+      <section>
+        {isBefore ? <Registered /> : <Waiting />}
+        {openQuestions.value.length > 0 && (
+          <>
+            <h2>{t().dashboard.questions.waiting}</h2>
+            <OpenQuestions />
+          </>
+        )}
+      </section>
+      <aside>
+        <Facts />
+        <h2>{words.warnings}</h2>
+        {warnings.value.length === 0 ? (
+          <p class="message tone-good">
+            <Icon name="check" />
+            {words.noWarnings}
+          </p>
+        ) : (
+          <ul class="dashboard-warnings">
+            {warnings.value.map((each, index) => (
+              <li key={index} class={`message tone-${toneOf(each)}`}>
+                {textOf(each)}
+              </li>
+            ))}
+          </ul>
+        )}
+      </aside>
+    </div>
+  );
+}
+
+/** Each with the way to it; nothing waits: one line says so. */
+function Waiting() {
+  const words = t().dashboard.now;
+  const isWrong = warnings.value.some((each) => toneOf(each) === "bad");
+  const waiting = [
+    { count: waitingBalloons.value.length, text: words.balloons, href: "/dashboard/balloons" },
+    { count: waitingPrints.value.length, text: words.prints, href: "/dashboard/printing" },
+    { count: deadLetters.value.length, text: words.deadLetters, href: "/dashboard/judging" },
+    { count: life.value?.unfinished.rejudgings ?? 0, text: words.rejudgings, href: "/rejudging" },
+  ].filter(({ count }) => count > 0);
+  if (waiting.length === 0 && openQuestions.value.length === 0)
+    return (
+      <div class="card empty">
+        <strong>{status.value?.phase === "ended" ? words.over : isWrong ? words.nothingBut : words.nothing}</strong>
+        {status.value?.phase === "ended" && (
+          <a class="button primary" href="/results">
+            {words.toResults}
+          </a>
+        )}
+      </div>
+    );
+  return (
+    <ul class="dashboard-waiting">
+      {waiting.map(({ count, text, href }) => (
+        <li key={href}>
+          <a class="card" href={href}>
+            <strong>{count}</strong>
+            <span>{text(count)}</span>
+          </a>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Before the start: who is there, and how others come. */
+function Registered() {
+  const words = t().dashboard.opening;
+  const present = machines.value?.filter(({ removed }) => removed === null) ?? [];
+  const own = nodes.value?.filter(({ removed }) => removed === null) ?? [];
+  const ready = own.filter(({ connected, problems }) => connected && problems === 1).length;
+  const invite = nodeInfo.value?.invite;
+  return (
+    <div class="card padded dashboard-form">
+      <p class="dashboard-large">{words.registered(present.length)}</p>
+      <p>
+        {words.ready(ready, own.length)} <a href="/dashboard/teams">{t().dashboard.tabs.teams}</a>
+      </p>
+      {invite != null && (
+        <div class="dashboard-invitation">
+          <span>{words.invite}</span> <code>{invite}</code> <CopyButton text={invite} label={words.invite} />
+          <a href="/make">{words.poster}</a>
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Facts() {
+  const words = t().dashboard.now;
+  const state = status.value;
+  if (state === null || life.value === null) return null;
+  const facts: readonly (readonly [string, ComponentChildren])[] = [
+    [words.judged, state.judged],
+    [words.pending, state.pending],
+    [words.teamsThere, `${nodes.value?.filter(({ connected }) => connected).length ?? 0} / ${state.registered}`],
+  ];
+  return (
+    <dl class="card padded dashboard-facts">
+      {facts.map(([name, value]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function toneOf({ type }: Warning): Tone {
+  if (type === "leaderless" || type === "disk" || type === "full-disks" || type === "minority") return "bad";
+  return type === "away" || type === "other-judge" || type === "unreached" ? "quiet" : "slow";
+}
+
+const NAMES_MAX = 6;
+
+function listed(names: readonly string[]): string {
+  const rest = names.length - NAMES_MAX;
+  return names.slice(0, NAMES_MAX).join(", ") + (rest > 0 ? ` +${rest}` : "");
+}
+
+function textOf(each: Warning): string {
+  const words = t().dashboard.warnings;
+  switch (each.type) {
+    case "leaderless":
+      return words.leaderless;
+    case "disk":
+      return each.text;
+    case "minority":
+      return words.minority(each.cluster + 1, each.there, each.members);
+    case "silent-leader":
+      return each.cluster === null ? words.silentLeader(each.name) : words.silentHead(each.name, each.cluster + 1);
+    case "slow":
+      return words.slow(duration(each.waitsMs));
+    case "clock":
+      return words.clock(each.name, milliseconds(Math.abs(each.offMs)), each.offMs > 0);
+    case "full-disks":
+      return words.fullDisks(listed(each.names));
+    case "other-judge":
+      return words.otherJudge(listed(each.names));
+    case "unreached":
+      return words.unreached(listed(each.names));
+    case "liar":
+      return each.isExcluded ? words.excluded(each.name) : words.quarantined(each.name);
+    case "away":
+      return words.away(each.names.length, listed(each.names));
+  }
+}

@@ -1,0 +1,115 @@
+/** What contestants want on paper: printed by this browser, then told to them. Helpers see the same. */
+import { useEffect, useState } from "preact/hooks";
+import type { PrintView } from "../../../src/api/operations/index.ts";
+import { call, type ReplyOf } from "../../node.ts";
+import { toast } from "../../parts/announce.tsx";
+import { wallTime } from "../../parts/time.tsx";
+import { t } from "../../texts/index.ts";
+import { ActionButton } from "../action-button.tsx";
+import { useListFocus } from "./list-focus.ts";
+import { printsReply } from "./state.ts";
+
+export function PrintingTab() {
+  return <Prints />;
+}
+
+type Files = ReplyOf<"print-pages">["files"];
+
+/** Needs nothing but its own operations: a helper's link has no others. */
+export function Prints() {
+  const words = t().dashboard.printing;
+  const [paper, setPaper] = useState<{ readonly request: PrintView; readonly files: Files } | null>(null);
+  useEffect(() => {
+    if (paper === null) return;
+    const clear = (): void => setPaper(null);
+    addEventListener("afterprint", clear, { once: true });
+    print();
+    return () => removeEventListener("afterprint", clear);
+  }, [paper]);
+  const all = printsReply.value?.prints ?? null;
+  if (all === null) return <div class="empty" aria-busy="true" />;
+  const waiting = all.filter(({ isPrinted }) => !isPrinted);
+  const printed = all.filter(({ isPrinted }) => isPrinted).toReversed();
+  const open = async (request: PrintView): Promise<void> => {
+    try {
+      setPaper({ request, files: (await call("print-pages", { id: request.id })).files });
+    } catch (error) {
+      toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
+    }
+  };
+  return (
+    <section class="prints">
+      <h2>{words.waiting(waiting.length)}</h2>
+      {waiting.length === 0 && <p class="muted">{words.none}</p>}
+      <Requests requests={waiting} onPrint={open} />
+      {printed.length > 0 && (
+        <>
+          <h2>{words.printed}</h2>
+          <Requests requests={printed} onPrint={open} />
+        </>
+      )}
+      {paper !== null && <Paper {...paper} />}
+    </section>
+  );
+}
+
+function Requests({
+  requests,
+  onPrint,
+}: {
+  readonly requests: readonly PrintView[];
+  readonly onPrint: (request: PrintView) => Promise<void>;
+}) {
+  const words = t().dashboard.printing;
+  const list = useListFocus<HTMLOListElement>();
+  return (
+    <ol class="balloon-list" ref={list}>
+      {requests.map((request) => (
+        <li key={request.id} class="card balloon">
+          <span class="balloon-team">
+            <strong>
+              {request.displayName}
+              {request.place !== "" && ` · ${request.place}`}
+            </strong>
+            <span class="muted small">
+              {request.title} · {wallTime(request.at)}
+            </span>
+          </span>
+          <ActionButton class={request.isPrinted ? "plain" : "primary"} onAction={async () => await onPrint(request)}>
+            {t().dashboard.print}
+          </ActionButton>
+          {!request.isPrinted && (
+            <ActionButton
+              onAction={async () => {
+                await call("print-done", { id: request.id });
+                await printsReply.reload();
+              }}
+            >
+              {words.done}
+            </ActionButton>
+          )}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Seen by the printer only. */
+function Paper({ request, files }: { readonly request: PrintView; readonly files: Files }) {
+  return (
+    <div class="paper">
+      {files.map(({ filename, text }) => (
+        <article key={filename}>
+          <header>
+            <strong>{request.displayName}</strong> {request.place} {filename} {wallTime(request.at)}
+          </header>
+          <ol>
+            {text.split("\n").map((line, index) => (
+              <li key={index}>{line}</li>
+            ))}
+          </ol>
+        </article>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,96 @@
+/** Questions with their answers, and notices to everybody. */
+import { useState } from "preact/hooks";
+import { Icon } from "../../parts/icon.tsx";
+import { Ago } from "../../parts/time.tsx";
+import { clarifications, labelOf, problems } from "../../state/contest.ts";
+import { t } from "../../texts/index.ts";
+import { ActionButton } from "../action-button.tsx";
+import { order } from "../commands.ts";
+import { OpenQuestions, QuestionCard } from "./question-card.tsx";
+import { openQuestions, organizerName, questions } from "./state.ts";
+
+const CHARACTERS_MAX = 4_000;
+
+export function ClarificationsTab() {
+  const words = t().dashboard.questions;
+  const answered = questions.value
+    .filter((question) => !openQuestions.value.includes(question))
+    .toSorted((a, b) => (b.answers.at(-1)?.at ?? 0) - (a.answers.at(-1)?.at ?? 0));
+  return (
+    <div class="dashboard-columns">
+      <section>
+        <h2>{words.waiting}</h2>
+        <OpenQuestions />
+        {answered.length > 0 && (
+          <>
+            <h2>{words.answered}</h2>
+            <ol class="entries">
+              {answered.map((question) => (
+                <QuestionCard key={question.id} question={question} />
+              ))}
+            </ol>
+          </>
+        )}
+      </section>
+      <aside>
+        <NoticeForm />
+        <ol class="entries">
+          {clarifications.value?.notices.toReversed().map(({ id, at, by, problem, text }) => (
+            <li key={id} class="card entry notice">
+              <p class="entry-head">
+                <strong>{organizerName(by)}</strong>
+                {problem !== null && <span>{t().questions.problem(labelOf(problem))}</span>}
+                <Ago at={at} />
+              </p>
+              <p class="said">{text}</p>
+            </li>
+          ))}
+        </ol>
+      </aside>
+    </div>
+  );
+}
+
+function NoticeForm() {
+  const words = t().dashboard.notice;
+  const [text, setText] = useState("");
+  const [problem, setProblem] = useState("");
+  return (
+    <div class="card padded dashboard-form">
+      <h2>{words.title}</h2>
+      <label class="field">
+        {t().questions.about}
+        <select class="input" value={problem} onChange={(event) => setProblem(event.currentTarget.value)}>
+          <option value="">{t().questions.general}</option>
+          {problems.value?.map(({ id, label, name }) => (
+            <option key={id} value={id}>
+              {label}. {name}
+            </option>
+          ))}
+        </select>
+      </label>
+      <label class="field">
+        {words.text}
+        <textarea
+          class="input"
+          maxLength={CHARACTERS_MAX}
+          value={text}
+          onInput={(event) => setText(event.currentTarget.value)}
+        />
+      </label>
+      <ActionButton
+        class="primary"
+        disabled={text.trim() === ""}
+        confirm={{ title: words.title, text: words.more, yes: words.send }}
+        onAction={async () => {
+          const given = await order({ type: "notice", problem: problem === "" ? null : problem, text: text.trim() });
+          setText("");
+          return given;
+        }}
+      >
+        <Icon name="send" />
+        {words.send}
+      </ActionButton>
+    </div>
+  );
+}

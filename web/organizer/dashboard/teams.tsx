@@ -1,0 +1,212 @@
+/** Who is registered and ready, machine by machine; and who may not take part. */
+import { useState } from "preact/hooks";
+import type { MachineView } from "../../../src/api/operations/index.ts";
+import { call } from "../../node.ts";
+import { toast } from "../../parts/announce.tsx";
+import { Dialog } from "../../parts/dialog.tsx";
+import { Table } from "../../parts/table.tsx";
+import { milliseconds } from "../../parts/quantity.ts";
+import type { Tone } from "../../parts/verdict.tsx";
+import { life, status } from "../../state/contest.ts";
+import { t } from "../../texts/index.ts";
+import { ActionButton } from "../action-button.tsx";
+import { order } from "../commands.ts";
+import { Organizers } from "./organizers.tsx";
+import { machines, machinesReply } from "./state.ts";
+
+/** As `dikast doctor` has it. */
+const CLOCK_OFF_MS = 1_000;
+
+/** Those that need a look come first; the search finds the others. */
+const SHOWN_MAX = 200;
+
+export function TeamsTab() {
+  const words = t().dashboard.teams;
+  const [search, setSearch] = useState("");
+  if (machines.value === null) return <div class="empty" aria-busy="true" />;
+  const wanted = search.trim().toLowerCase();
+  const shown = machines.value
+    .filter(({ displayName }) => displayName.toLowerCase().includes(wanted))
+    .toSorted((a, b) => rankOf(a) - rankOf(b) || a.displayName.localeCompare(b.displayName));
+  const present = machines.value.filter(({ removed }) => removed === null);
+  return (
+    <section class="dashboard-teams">
+      <div class="dashboard-bar">
+        <h2>{t().dashboard.opening.registered(present.length)}</h2>
+        <input
+          class="input dashboard-search"
+          type="search"
+          placeholder={t().board.search}
+          aria-label={t().board.search}
+          value={search}
+          onInput={(event) => setSearch(event.currentTarget.value)}
+        />
+      </div>
+      <div class="card">
+        <Table
+          caption={words.caption}
+          columns={[
+            { label: words.team },
+            { label: words.machine },
+            { label: words.problems, isNumber: true },
+            { label: words.clock },
+            { label: words.reach },
+            { label: words.group },
+            { label: "" },
+          ]}
+        >
+          {shown.slice(0, SHOWN_MAX).map((machine) => (
+            <Row key={machine.node} machine={machine} />
+          ))}
+        </Table>
+        {shown.length > SHOWN_MAX && <p class="muted padded">{t().dashboard.more(shown.length - SHOWN_MAX)}</p>}
+      </div>
+      <Organizers />
+    </section>
+  );
+}
+
+/** Those that need a look come first. */
+function rankOf(machine: MachineView): number {
+  const { removed, connected, problems, judges, clockOffMs, disk, isShortOfMemory, reach } = machine;
+  if (removed !== null) return 4;
+  if (machine.role === "guest") return 3;
+  if (!connected) return 0;
+  if (judges === false || Math.abs(clockOffMs ?? 0) > CLOCK_OFF_MS) return 1;
+  if (disk === "low" || disk === "nearly-full" || isShortOfMemory === true || reach === "none") return 1;
+  return problems === 1 ? 3 : 2;
+}
+
+function stateOf(machine: MachineView): readonly [Tone, string] {
+  const { removed, disqualified, connected, judges, role, problems, disk, isShortOfMemory } = machine;
+  const words = t().dashboard.teams;
+  if (removed !== null) return ["quiet", removed === "" ? words.removed : `${words.removed}: ${removed}`];
+  if (disqualified !== null)
+    return ["bad", disqualified === "" ? words.disqualified : `${words.disqualified}: ${disqualified}`];
+  if (role === "guest") return ["good", words.guest];
+  if (!connected) return ["bad", words.away];
+  if (disk === "nearly-full") return ["bad", words.diskFull];
+  if (judges === false) return ["slow", words.judgesNot];
+  if (disk === "low") return ["slow", words.diskLow];
+  if (isShortOfMemory === true) return ["slow", words.memoryLow];
+  if (problems !== null && problems < 1) return ["pending", words.fetching];
+  return ["good", role === "juror" ? words.juror : words.ready];
+}
+
+function Row({ machine }: { readonly machine: MachineView }) {
+  const words = t().dashboard.teams;
+  const { displayName, connected, problems, clockOffMs, reach, cluster, isCentralLeader, isClusterLeader } = machine;
+  const [tone, state] = stateOf(machine);
+  const isOff = clockOffMs !== null && Math.abs(clockOffMs) > CLOCK_OFF_MS;
+  return (
+    <tr>
+      <td>
+        <span class="dashboard-team">
+          <strong>{displayName}</strong>
+          {machine.removed === null && machine.role !== "juror" && <Seat machine={machine} />}
+        </span>
+      </td>
+      <td>
+        <span class={`verdict tone-${tone}`}>{state}</span>
+      </td>
+      <td class={problems === 1 ? "number dashboard-well" : "number"}>
+        {!connected || problems === null ? "" : `${Math.floor(problems * 100)} %`}
+      </td>
+      <td class={isOff ? "dashboard-bad" : "muted dashboard-well"}>
+        {clockOffMs === null || !connected
+          ? ""
+          : isOff
+            ? words.clockOff(milliseconds(Math.abs(clockOffMs)), clockOffMs > 0)
+            : words.clockRight}
+      </td>
+      <td class={reach === "none" ? "dashboard-bad" : "muted dashboard-well"}>
+        {reach === null || !connected ? "" : words.reached[reach]}
+      </td>
+      <td class="dashboard-well">
+        {cluster === null ? "" : cluster + 1}
+        {isCentralLeader ? ` · ${words.leader}` : isClusterLeader ? ` · ${words.head}` : ""}
+      </td>
+      <td class="number">
+        <Removal machine={machine} />
+      </td>
+    </tr>
+  );
+}
+
+/** Where the team sits: those who carry balloons and paper read it. */
+function Seat({ machine: { node, displayName, place } }: { readonly machine: MachineView }) {
+  const words = t().dashboard.teams;
+  const keep = async (text: string): Promise<void> => {
+    try {
+      await call("place-team", { team: node, place: text });
+    } catch (error) {
+      toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
+    }
+  };
+  return (
+    <input
+      class="input dashboard-seat"
+      maxLength={60}
+      placeholder={words.place}
+      aria-label={words.placeOf(displayName)}
+      // Not `value`: the row is drawn again and again, and what is being typed stays.
+      defaultValue={place}
+      onChange={(event) => void keep(event.currentTarget.value)}
+    />
+  );
+}
+
+/** A ban before the start is for good; a disqualification can be taken back. */
+function Removal({ machine }: { readonly machine: MachineView }) {
+  const words = t().dashboard.teams;
+  const [isOpen, setOpen] = useState(false);
+  const [reason, setReason] = useState("");
+  const { node, displayName, disqualified, removed, role } = machine;
+  if (removed !== null || status.value?.final === true) return null;
+  const isBefore = life.value === null;
+  if (!isBefore && role === "juror") return null;
+  if (disqualified !== null)
+    return (
+      <ActionButton
+        class="compact"
+        onAction={async () => await order({ type: "disqualify", node, out: false, reason: "" })}
+      >
+        {words.back}
+      </ActionButton>
+    );
+  const remove = async (): Promise<unknown> => {
+    const given = isBefore
+      ? await call("ban", { node, reason: reason.trim() })
+      : await order({ type: "disqualify", node, out: true, reason: reason.trim() });
+    setOpen(false);
+    await machinesReply.reload();
+    return given;
+  };
+  const verb = isBefore ? words.ban : words.disqualify;
+  return (
+    <>
+      <button type="button" class="button compact" onClick={() => setOpen(true)}>
+        {verb}
+      </button>
+      {isOpen && (
+        <Dialog title={`${verb}: ${displayName}`} onClose={() => setOpen(false)}>
+          <p>{isBefore ? words.banMore : words.disqualifyMore}</p>
+          <label class="field">
+            {t().dashboard.clock.reason}
+            <input
+              class="input"
+              maxLength={200}
+              value={reason}
+              onInput={(event) => setReason(event.currentTarget.value)}
+            />
+          </label>
+          <div class="dialog-actions">
+            <ActionButton class="primary" onAction={remove}>
+              {verb}
+            </ActionButton>
+          </div>
+        </Dialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,49 @@
+/** The contest as it is now, from its problems to the registration. */
+import { useEffect } from "preact/hooks";
+import type { Making } from "../../../src/api/operations/index.ts";
+import { Findings } from "./findings.tsx";
+import { Registration } from "./registration.tsx";
+import { Problems } from "./problems.tsx";
+import { Rehearsal } from "./rehearsal.tsx";
+import { Settings } from "./settings.tsx";
+import { countFixable, isChoosing, mend, reloadFromDisk } from "./state.ts";
+import { words } from "./texts/index.ts";
+
+export function Draft({ making }: { readonly making: Making }) {
+  const text = words();
+  useEffect(() => {
+    const update = (): void => void reloadFromDisk();
+    addEventListener("focus", update);
+    return () => removeEventListener("focus", update);
+  }, []);
+  const fixable = countFixable(making);
+  return (
+    <div class="sheet setup">
+      <div class="sheet-head">
+        <h1>{making.name}</h1>
+        <button type="button" class="button plain" onClick={() => (isChoosing.value = true)}>
+          {text.other}
+        </button>
+      </div>
+      <p class="muted small">{text.saved(making.folder)}</p>
+      <Problems making={making} />
+      {making.findings.length > 0 && (
+        <section class="card padded">
+          <h2>{text.findings.ofContest}</h2>
+          <Findings problem={null} findings={making.findings} />
+        </section>
+      )}
+      {fixable > 0 && (
+        <p class="message tone-slow">
+          <button type="button" class="button" onClick={() => void mend({ problem: null, rule: null })}>
+            {text.findings.fixAll(fixable)}
+          </button>
+          <span>{text.findings.fixAllMore}</span>
+        </p>
+      )}
+      <Settings making={making} />
+      <Rehearsal making={making} />
+      <Registration making={making} />
+    </div>
+  );
+}

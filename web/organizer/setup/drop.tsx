@@ -1,0 +1,154 @@
+/** Where packages are dropped, or chosen; says what came of them. */
+import { useSignal } from "@preact/signals";
+import { useRef } from "preact/hooks";
+import type { Taken } from "../../../src/api/operations/index.ts";
+import { Dialog } from "../../parts/dialog.tsx";
+import { Icon } from "../../parts/icon.tsx";
+import { attempt } from "./state.ts";
+import { words } from "./texts/index.ts";
+import { type Dropped, filesChosen, filesDropped, taken, upload } from "./upload.ts";
+
+interface Present {
+  readonly upload: string;
+  readonly names: readonly string[];
+}
+
+export function Drop() {
+  const text = words().problems;
+  const isOver = useSignal(false);
+  /** From 0 to 1; null: nothing is on its way. */
+  const sent = useSignal<number | null>(null);
+  const result = useSignal<Pick<Taken, "added" | "remarks"> | null>(null);
+  const present = useSignal<Present | null>(null);
+  const fault = useSignal("");
+  const last = useRef(Promise.resolve());
+  const files = useRef<HTMLInputElement>(null);
+  const folder = useRef<HTMLInputElement>(null);
+
+  const show = async (id: string, replaces: boolean): Promise<void> => {
+    present.value = null;
+    const reply = await taken(id, replaces);
+    if (reply.present.length > 0) present.value = { upload: id, names: reply.present };
+    else result.value = reply;
+  };
+  /** What is dropped meanwhile waits for its turn. */
+  const take = (work: () => Promise<void>): void => {
+    last.current = last.current.then(async () => {
+      [sent.value, fault.value, result.value] = [0, "", null];
+      fault.value = (await attempt(work)) ?? "";
+      sent.value = null;
+    });
+  };
+  const takeFiles = (dropped: readonly Dropped[] | Promise<readonly Dropped[]>): void =>
+    take(async () => {
+      const all = await dropped;
+      if (all.length > 0) await show(await upload(all, (part) => (sent.value = part)), false);
+    });
+
+  return (
+    <>
+      <div
+        class={isOver.value ? "setup-drop over" : "setup-drop"}
+        onDragOver={(event) => {
+          event.preventDefault();
+          isOver.value = true;
+        }}
+        onDragLeave={() => (isOver.value = false)}
+        onDrop={(event) => {
+          event.preventDefault();
+          isOver.value = false;
+          if (event.dataTransfer !== null) takeFiles(filesDropped(event.dataTransfer));
+        }}
+      >
+        <strong>{text.drop}</strong>
+        <span class="muted small">{text.dropMore}</span>
+        <span class="setup-buttons">
+          <button type="button" class="button" onClick={() => files.current?.click()}>
+            <Icon name="file" />
+            {text.files}
+          </button>
+          <button type="button" class="button" onClick={() => folder.current?.click()}>
+            <Icon name="plus" />
+            {text.directory}
+          </button>
+        </span>
+        <input
+          ref={files}
+          type="file"
+          multiple
+          hidden
+          aria-label={text.files}
+          onChange={(event) => {
+            takeFiles(filesChosen(event.currentTarget.files));
+            event.currentTarget.value = "";
+          }}
+        />
+        <input
+          ref={(element) => {
+            folder.current = element;
+            // No attribute of the standard.
+            element?.setAttribute("webkitdirectory", "");
+          }}
+          type="file"
+          hidden
+          aria-label={text.directory}
+          onChange={(event) => {
+            takeFiles(filesChosen(event.currentTarget.files));
+            event.currentTarget.value = "";
+          }}
+        />
+        {sent.value !== null && (
+          <span role="status">
+            <span class="spinner" /> {sent.value < 1 ? text.sending(Math.floor(sent.value * 100)) : text.reading}
+          </span>
+        )}
+      </div>
+      {fault.value !== "" && (
+        <p class="message tone-bad" role="alert">
+          {fault.value}
+        </p>
+      )}
+      {result.value !== null && (
+        <div class="message tone-good" role="status">
+          <span>{text.added(result.value.added.join(", "))}</span>
+          {result.value.remarks.length > 0 && (
+            <ul class="setup-remarks">
+              {result.value.remarks.map((remark) => (
+                <li key={remark}>{remark}</li>
+              ))}
+            </ul>
+          )}
+        </div>
+      )}
+      {present.value !== null && (
+        <Replace
+          present={present.value}
+          onDone={(id) => take(async () => await show(id, true))}
+          onLeave={() => (present.value = null)}
+        />
+      )}
+    </>
+  );
+}
+
+function Replace({
+  present,
+  onDone,
+  onLeave,
+}: {
+  readonly present: Present;
+  readonly onDone: (upload: string) => void;
+  readonly onLeave: () => void;
+}) {
+  const text = words().problems;
+  return (
+    <Dialog title={text.present} onClose={onLeave}>
+      <p>{text.presentMore(present.names.join(", "))}</p>
+      <div class="dialog-actions">
+        <button type="button" class="button primary" onClick={() => onDone(present.upload)}>
+          {text.replace}
+        </button>
+      </div>
+    </Dialog>
+  );
+}

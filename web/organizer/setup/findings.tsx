@@ -1,0 +1,125 @@
+/** What the check says, in its own sentences, each with what mends it. */
+import { useState } from "preact/hooks";
+import type { MakingFinding } from "../../../src/api/operations/index.ts";
+import { mend } from "./state.ts";
+import { words } from "./texts/index.ts";
+import { base64Of } from "./upload.ts";
+
+interface Group {
+  readonly first: MakingFinding;
+  readonly more: number;
+}
+
+/** Forty files with the same fault are one line: one click mends them all. */
+function grouped(findings: readonly MakingFinding[]): readonly Group[] {
+  const groups = Map.groupBy(findings, ({ rule, severity, mend: fix, message }) =>
+    fix === null ? `${severity} ${rule} ${message}` : `${severity} ${rule}`,
+  );
+  return Array.from(groups.values(), ([first, ...rest]) => ({ first: first as MakingFinding, more: rest.length }));
+}
+
+export function Findings({
+  problem,
+  findings,
+}: {
+  readonly problem: string | null;
+  readonly findings: readonly MakingFinding[];
+}) {
+  return (
+    <ul class="setup-findings">
+      {grouped(findings).map(({ first, more }) => (
+        <li key={`${first.rule} ${first.message}`} class={first.severity === "error" ? "tone-bad" : "tone-slow"}>
+          <span>
+            {wholeSentence(first, problem)}
+            {more > 0 && <small class="muted"> {words().findings.alsoIn(more)}</small>}
+            {first.advice !== null && <small class="setup-advice">{sentence(first.advice)}.</small>}
+          </span>
+          <FixInput problem={problem} finding={first} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Many messages say something about their file, which stands before them on a terminal. */
+const PREDICATE =
+  /^(?:is|are|was|were|has|have|had|holds?|must|needs?|got|ends?|cannot|can|would|does|do|names?|says?|lacks?|takes?) /;
+
+function wholeSentence({ message, file, line }: MakingFinding, problem: string | null): string {
+  const place = problem !== null && file.startsWith(`${problem}/`) ? file.slice(problem.length + 1) : file;
+  const where = line === null ? place : `${place}:${line}`;
+  return PREDICATE.test(message) ? `${where} ${message}.` : `${sentence(message)} (${where}).`;
+}
+
+function sentence(text: string): string {
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+}
+
+function FixInput({ problem, finding }: { readonly problem: string | null; readonly finding: MakingFinding }) {
+  const text = words().findings;
+  const { rule, mend: fix } = finding;
+  const [value, setValue] = useState("");
+  switch (fix?.type) {
+    case undefined:
+      return null;
+    case "button":
+      return (
+        <button type="button" class="button compact" onClick={() => void mend({ problem, rule })}>
+          {text.fix}
+        </button>
+      );
+    case "choice":
+      return (
+        <select
+          class="input compact"
+          aria-label={finding.message}
+          value=""
+          onChange={(event) => void mend({ problem, rule, value: event.currentTarget.value })}
+        >
+          <option value="">{text.choose}</option>
+          {fix.from.map((each) => (
+            <option key={each}>{each}</option>
+          ))}
+        </select>
+      );
+    case "text":
+      return (
+        <form
+          class="setup-remedy"
+          onSubmit={(event) => {
+            event.preventDefault();
+            void mend({ problem, rule, value });
+          }}
+        >
+          <input
+            class="input compact"
+            aria-label={finding.message}
+            value={value}
+            onInput={(event) => setValue(event.currentTarget.value)}
+          />
+          <button type="submit" class="button compact" disabled={value.trim() === ""}>
+            {text.fix}
+          </button>
+        </form>
+      );
+    case "file":
+      return (
+        <label class="button compact">
+          {text.file}
+          <input
+            type="file"
+            class="visually-hidden"
+            accept={fix.endings.join(",")}
+            onChange={(event) => {
+              const file = event.currentTarget.files?.[0];
+              if (file === undefined) return;
+              void file.arrayBuffer().then(async (bytes) => {
+                const source = base64Of(new Uint8Array(bytes));
+                await mend({ problem, rule, file: { name: file.name, source } });
+              });
+            }}
+          />
+        </label>
+      );
+  }
+}

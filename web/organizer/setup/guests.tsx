@@ -1,0 +1,130 @@
+/** The switch that lets contestants take part with a browser alone, and what leads them here: shown large in the room, or printed. */
+import { signal } from "@preact/signals";
+import { useEffect, useRef } from "preact/hooks";
+import { call } from "../../node.ts";
+import { CopyButton } from "../../parts/copy-button.tsx";
+import { Icon } from "../../parts/icon.tsx";
+import { QrCode } from "../../parts/qr-code.tsx";
+import { resource } from "../../resource.ts";
+import { status } from "../../state/contest.ts";
+import { nameOfHost } from "../../state/guest.ts";
+import { t } from "../../texts/index.ts";
+import { ActionButton } from "../action-button.tsx";
+import { words } from "./texts/index.ts";
+
+const guests = resource("guests", {});
+/** Who is here changes without an event. */
+const POLL_INTERVAL_MS = 5_000;
+
+export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: string) => void }) {
+  const text = words().guests;
+  const reply = guests.value;
+  const isOn = reply?.isOn === true;
+  useEffect(() => {
+    if (!isOn) return;
+    const timer = setInterval(() => void (document.hidden || guests.reload()), POLL_INTERVAL_MS);
+    return () => clearInterval(timer);
+  }, [isOn]);
+  if (reply === null) return null;
+  const turn = async (): Promise<void> => {
+    await call("serve-guests", { isOn: !isOn });
+    await guests.reload();
+  };
+  const [address, ...others] = reply.addresses;
+  return (
+    <section class="card padded setup-invite" aria-label={text.title}>
+      <div class="setup-section">
+        <h2>{text.title}</h2>
+        <p class="muted">{text.lead}</p>
+        {reply.fault !== null && <p class="message tone-bad">{text.failed(reply.fault)}</p>}
+        {address !== undefined && (
+          <>
+            <WayIn address={address} />
+            <div class="setup-buttons">
+              <CopyButton text={address} label={text.address} />
+              <button type="button" class="button" onClick={() => (isLarge.value = true)}>
+                {text.large}
+              </button>
+              <button type="button" class="button" onClick={() => onPrint(address)}>
+                <Icon name="file" />
+                {text.poster}
+              </button>
+            </div>
+            <p>
+              <strong>{text.count(reply.count)}.</strong>{" "}
+              {others.length > 0 && text.also(others.map((each) => each.split("/#")[0]).join(", "))}
+            </p>
+            {reply.others.length === 0 ? (
+              <p class="muted">{text.alone}</p>
+            ) : (
+              <p class="muted">{text.others(reply.others.map(nameOfHost).join(", "))}</p>
+            )}
+            {address.startsWith("http:") && <p class="muted small">{text.plain}</p>}
+          </>
+        )}
+        <div>
+          <ActionButton
+            class={isOn ? "" : "primary"}
+            {...(isOn ? { confirm: { title: text.close, text: text.closeMore, yes: text.close } } : {})}
+            onAction={turn}
+          >
+            {isOn ? text.close : text.open}
+          </ActionButton>
+        </div>
+      </div>
+      {address !== undefined && <QrCode text={address} label={text.code} />}
+      {isLarge.value && address !== undefined && <Wall address={address} />}
+    </section>
+  );
+}
+
+const isLarge = signal(false);
+
+/** For the projector: nothing but the way in. */
+function Wall({ address }: { readonly address: string }) {
+  const element = useRef<HTMLDialogElement>(null);
+  useEffect(() => {
+    element.current?.showModal();
+    // A browser may not allow it: the dialog covers the page all the same.
+    void element.current?.requestFullscreen?.().catch(() => undefined);
+  }, []);
+  return (
+    <dialog class="guests-wall" ref={element} aria-label={words().guests.title} onClose={() => (isLarge.value = false)}>
+      <GuestsPoster address={address} />
+      <button type="button" class="button plain" onClick={() => element.current?.close()}>
+        {t().common.close}
+      </button>
+    </dialog>
+  );
+}
+
+/** What can be typed; the code in the picture and the copied address hold both. */
+function WayIn({ address }: { readonly address: string }) {
+  const [typed, token] = address.split("/#token=");
+  return (
+    <>
+      <p class="guests-address">{typed}</p>
+      {token !== undefined && (
+        <p>
+          {words().guests.token} <code>{token}</code>
+        </p>
+      )}
+    </>
+  );
+}
+
+export function GuestsPoster({ address }: { readonly address: string }) {
+  const text = words().guests;
+  return (
+    <>
+      <h1>{status.value?.name ?? "dikast"}</h1>
+      <QrCode text={address} label={text.code} />
+      <WayIn address={address} />
+      <ol>
+        {text.steps.map((step) => (
+          <li key={step}>{step}</li>
+        ))}
+      </ol>
+    </>
+  );
+}

@@ -1,0 +1,154 @@
+/** How others come to the contest: the invite as text, as a file, and as a poster to print. */
+import { signal } from "@preact/signals";
+import { CopyButton } from "../../parts/copy-button.tsx";
+import { Icon } from "../../parts/icon.tsx";
+import { QrCode } from "../../parts/qr-code.tsx";
+import { resource } from "../../resource.ts";
+import { status } from "../../state/contest.ts";
+import { stored } from "../../state/settings.ts";
+import { humanLanguage } from "../../texts/index.ts";
+import { ClockControls } from "../dashboard/clock-controls.tsx";
+import { nodes, useMachines } from "../dashboard/state.ts";
+import { GuestsInvitation, GuestsPoster } from "./guests.tsx";
+import { words } from "./texts/index.ts";
+
+const HOUR_MS = 3_600_000;
+const HOURS = [2, 24, 72];
+const NEEDED = 3;
+const LINE_CHARACTERS_MAX = 200;
+
+/** The room, or where dikast is to be had. */
+const line = stored("poster-line", "", (value) => typeof value === "string");
+/** Null: for as long as people may register. */
+const validMs = signal<number | null>(null);
+/** What the printer gets: where guests come in; null: the invite. */
+const guestsPoster = signal<string | null>(null);
+const invitation = resource("invitation", () => ({ validMs: validMs.peek() }));
+
+export function Invitation() {
+  useMachines();
+  const text = words().invite;
+  const reply = invitation.value;
+  const { fault } = invitation;
+  const name = status.value?.name ?? "dikast";
+  const here = nodes.value?.filter(({ removed }) => removed === null).length ?? 0;
+  const invite = reply?.invite ?? null;
+  return (
+    <div class="sheet setup">
+      <div class="sheet-head">
+        <h1>{text.title}</h1>
+        <ClockControls />
+      </div>
+      <p>
+        <strong>{text.registered(here)}.</strong> {here < NEEDED && <span class="muted">{text.few}</span>}
+      </p>
+      {fault !== null && <p class="message tone-bad">{fault}</p>}
+      {invite === null ? (
+        <p class="muted">{text.wait}</p>
+      ) : (
+        <section class="card padded setup-invite">
+          <div class="setup-section">
+            <p class="muted">{text.lead}</p>
+            <label class="field">
+              {text.text}
+              <textarea
+                class="input"
+                readOnly
+                rows={4}
+                value={invite}
+                onFocus={(event) => event.currentTarget.select()}
+              />
+            </label>
+            <div class="setup-buttons">
+              <CopyButton text={invite} label={text.text} />
+              <a
+                class="button"
+                download={`${fileName(name)}.invite`}
+                href={`data:text/plain,${encodeURIComponent(`${invite}\n`)}`}
+              >
+                <Icon name="download" />
+                {text.file}
+              </a>
+              <button type="button" class="button" onClick={() => printPoster(null)}>
+                <Icon name="file" />
+                {text.poster}
+              </button>
+            </div>
+            <label class="field">
+              {text.line}
+              <input
+                class="input"
+                maxLength={LINE_CHARACTERS_MAX}
+                placeholder={text.lineExample}
+                value={line.value}
+                onInput={(event) => (line.value = event.currentTarget.value)}
+              />
+            </label>
+            {reply?.canExpire === true && (
+              <label class="setup-inline">
+                {text.valid}
+                <select
+                  class="input compact"
+                  value={validMs.value ?? ""}
+                  onChange={(event) => {
+                    validMs.value = Number(event.currentTarget.value) || null;
+                    void invitation.reload();
+                  }}
+                >
+                  <option value="">{text.lasting}</option>
+                  {HOURS.map((hours) => (
+                    <option key={hours} value={hours * HOUR_MS}>
+                      {text.hours(hours)}
+                    </option>
+                  ))}
+                </select>
+              </label>
+            )}
+          </div>
+          <QrCode text={invite} label={text.code} />
+        </section>
+      )}
+      <GuestsInvitation onPrint={printPoster} />
+      {guestsPoster.value !== null ? (
+        <section class="poster" aria-hidden="true">
+          <GuestsPoster address={guestsPoster.value} />
+        </section>
+      ) : (
+        invite !== null && <Poster name={name} invite={invite} />
+      )}
+    </div>
+  );
+}
+
+function printPoster(address: string | null): void {
+  guestsPoster.value = address;
+  // As soon as it is there.
+  setTimeout(() => print());
+}
+
+/** Only printers show it. */
+function Poster({ name, invite }: { readonly name: string; readonly invite: string }) {
+  const text = words().invite;
+  const startsAt = status.value?.startsAt ?? null;
+  return (
+    <section class="poster" aria-hidden="true">
+      <h1>{name}</h1>
+      {startsAt !== null && <p>{text.starts(dateOf(startsAt))}</p>}
+      {line.value.trim() !== "" && <p>{line.value}</p>}
+      <QrCode text={invite} label={text.code} />
+      <ol>
+        {text.steps.map((step) => (
+          <li key={step}>{step}</li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function dateOf(at: number): string {
+  return new Intl.DateTimeFormat(humanLanguage.value, { dateStyle: "full", timeStyle: "short" }).format(at);
+}
+
+function fileName(name: string): string {
+  return name.replaceAll(/[^\p{L}\p{N}]+/gu, "-").replaceAll(/^-+|-+$/g, "") || "contest";
+}

@@ -1,0 +1,117 @@
+/** A name for a new contest, or one that was begun before. */
+import { useSignal } from "@preact/signals";
+import { useEffect, useRef } from "preact/hooks";
+import { call, type ReplyOf, type RequestOf } from "../../node.ts";
+import { Ago } from "../../parts/time.tsx";
+import { attempt, messageOf, isChoosing } from "./state.ts";
+import { words } from "./texts/index.ts";
+
+const NAME_CHARACTERS_MAX = 200;
+
+export function NewContest() {
+  const text = words();
+  const name = useSignal("");
+  const path = useSignal("");
+  const fault = useSignal("");
+  const isBusy = useSignal(false);
+  const drafts = useSignal<ReplyOf<"drafts">["drafts"]>([]);
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    field.current?.focus();
+    call("drafts", {}).then(
+      (reply) => (drafts.value = reply.drafts),
+      (error: unknown) => (fault.value = messageOf(error)),
+    );
+  }, []);
+  const make = async (what: RequestOf<"make">): Promise<void> => {
+    isBusy.value = true;
+    fault.value = (await attempt(async () => await call("make", what))) ?? "";
+    isBusy.value = false;
+    if (fault.value === "") isChoosing.value = false;
+  };
+  return (
+    <div class="sheet setup">
+      <h1>{text.title}</h1>
+      <p class="muted">{text.lead}</p>
+      {fault.value !== "" && (
+        <p class="message tone-bad" role="alert">
+          {fault.value}
+        </p>
+      )}
+      <form
+        class="card padded setup-name"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void make({ name: name.value });
+        }}
+      >
+        <label class="field">
+          {text.name}
+          <input
+            ref={field}
+            class="input"
+            required
+            maxLength={NAME_CHARACTERS_MAX}
+            placeholder={text.nameExample}
+            value={name.value}
+            onInput={(event) => (name.value = event.currentTarget.value)}
+          />
+        </label>
+        <button type="submit" class="button primary" disabled={isBusy.value || name.value.trim() === ""}>
+          {text.begin}
+        </button>
+      </form>
+      {drafts.value.length > 0 && (
+        <section class="card padded">
+          <h2>{text.drafts}</h2>
+          <ul class="contests">
+            {drafts.value.map((draft) => (
+              <li key={draft.folder}>
+                <span>
+                  <strong>{draft.name}</strong>
+                  <small class="muted">
+                    <Ago at={draft.changedAt} /> · {draft.folder}
+                  </small>
+                </span>
+                <button
+                  type="button"
+                  class="button"
+                  disabled={isBusy.value}
+                  aria-label={`${text.resume}: ${draft.name}`}
+                  onClick={() => void make({ folder: draft.folder })}
+                >
+                  {text.resume}
+                </button>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      <details class="card padded">
+        <summary>{text.folder.title}</summary>
+        <form
+          class="setup-name"
+          onSubmit={(event) => {
+            event.preventDefault();
+            void make({ folder: path.value });
+          }}
+        >
+          <label class="field">
+            {text.folder.path}
+            <input
+              class="input"
+              required
+              spellcheck={false}
+              value={path.value}
+              onInput={(event) => (path.value = event.currentTarget.value)}
+            />
+            <small class="muted">{text.folder.more}</small>
+          </label>
+          <button type="submit" class="button" disabled={isBusy.value || path.value.trim() === ""}>
+            {text.folder.open}
+          </button>
+        </form>
+      </details>
+    </div>
+  );
+}

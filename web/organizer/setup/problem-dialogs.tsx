@@ -1,0 +1,114 @@
+/** One problem: as contestants will read it, and what the contest says differently from its package. */
+import { useEffect, useState } from "preact/hooks";
+import type { MakingProblem, ProblemPage } from "../../../src/api/operations/index.ts";
+import { call, type RequestOf } from "../../node.ts";
+import { Dialog } from "../../parts/dialog.tsx";
+import { lazy } from "../../parts/lazy.tsx";
+import { change, messageOf } from "./state.ts";
+import { words } from "./texts/index.ts";
+
+const Statement = lazy(async () => (await import("../../problem/statement.tsx")).Statement);
+
+export function Preview({ problem, onClose }: { readonly problem: string; readonly onClose: () => void }) {
+  const [page, setPage] = useState<ProblemPage | string | null>(null);
+  useEffect(() => {
+    call("preview", { problem }).then(
+      (reply) => setPage(reply.page),
+      (error: unknown) => setPage(messageOf(error)),
+    );
+  }, [problem]);
+  return (
+    <Dialog title={words().problems.preview} isWide onClose={onClose}>
+      {typeof page === "string" ? (
+        <p class="message tone-bad">{page}</p>
+      ) : page === null ? (
+        <div class="empty" aria-busy="true" />
+      ) : (
+        <Statement page={page} />
+      )}
+    </Dialog>
+  );
+}
+
+const WHOLE = /^\d{1,7}$/;
+const SECONDS = /^\d{1,3}(?:[.,]\d{1,3})?$/;
+
+/** Empty: nothing is said. */
+function numberIn(text: string): number | null {
+  return text.trim() === "" ? null : Number(text.replace(",", "."));
+}
+
+export function ChangeProblem({ problem, onClose }: { readonly problem: MakingProblem; readonly onClose: () => void }) {
+  const text = words().problems;
+  const { id, label, isLabelled, name, package: found } = problem;
+  const before = {
+    label: isLabelled ? label : "",
+    shownName: name,
+    timeLimit: found?.timeFrom === "contest" ? String(found.timeMs / 1000) : "",
+    points: String(problem.points ?? ""),
+    submissions: String(problem.submissionsMax ?? ""),
+  };
+  const [now, setNow] = useState(before);
+  const changes: Readonly<Record<keyof typeof before, () => RequestOf<"change-problem">["change"]>> = {
+    label: () => ({ type: "label", label: now.label }),
+    shownName: () => ({ type: "name", name: now.shownName }),
+    timeLimit: () => {
+      const seconds = numberIn(now.timeLimit);
+      return { type: "time", timeMs: seconds === null ? null : Math.round(seconds * 1000) };
+    },
+    points: () => ({ type: "points", count: numberIn(now.points) }),
+    submissions: () => ({ type: "submissions", count: numberIn(now.submissions) }),
+  };
+  const keys = Object.keys(changes) as (keyof typeof changes)[];
+  const save = async (): Promise<void> => {
+    for (const key of keys) if (now[key] !== before[key] && !(await change(id, changes[key]()))) return;
+    onClose();
+  };
+  return (
+    <Dialog title={text.changeTitle(label)} onClose={onClose}>
+      <form
+        class="setup-form"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void save();
+        }}
+      >
+        {keys.map((key) => (
+          <label key={key} class="field">
+            {text[key].name}
+            <input
+              class="input"
+              maxLength={200}
+              pattern={
+                key === "timeLimit"
+                  ? SECONDS.source
+                  : key === "points" || key === "submissions"
+                    ? WHOLE.source
+                    : undefined
+              }
+              value={now[key]}
+              onInput={(event) => {
+                const { value } = event.currentTarget;
+                setNow((old) => ({ ...old, [key]: value }));
+              }}
+            />
+            <small class="muted">{text[key].more}</small>
+          </label>
+        ))}
+        <div class="dialog-actions">
+          <button
+            type="button"
+            class="button"
+            title={text.leaveOutMore}
+            onClick={() => void change(id, { type: "leave-out" }).then((isDone) => isDone && onClose())}
+          >
+            {text.leaveOut}
+          </button>
+          <button type="submit" class="button primary">
+            {text.save}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,178 @@
+/** The contest's problems in their order: what was found in each package, and what to do about it. */
+import { useState } from "preact/hooks";
+import type { Making, MakingProblem } from "../../../src/api/operations/index.ts";
+import { Icon } from "../../parts/icon.tsx";
+import { bytes, milliseconds } from "../../parts/quantity.ts";
+import { Drop } from "./drop.tsx";
+import { Findings } from "./findings.tsx";
+import { ChangeProblem, Preview } from "./problem-dialogs.tsx";
+import { change, mend } from "./state.ts";
+import { words } from "./texts/index.ts";
+
+const MIB = 1024 * 1024;
+const NO_COLOR = "#b0b7bf";
+
+export function Problems({ making: { problems, beside } }: { readonly making: Making }) {
+  const text = words().problems;
+  return (
+    <section class="card padded setup-problems">
+      <h2>{text.title}</h2>
+      {problems.length > 0 && (
+        <ol class="setup-list">
+          {problems.map((problem, at) => (
+            <Problem key={problem.id} problem={problem} at={at} count={problems.length} />
+          ))}
+        </ol>
+      )}
+      {beside.length > 0 && (
+        <p class="message tone-quiet">
+          <span>{text.beside(beside.join(", "))}</span>
+          <button
+            type="button"
+            class="button compact"
+            onClick={() => void mend({ problem: null, rule: "package-unused" })}
+          >
+            {text.takeIn}
+          </button>
+        </p>
+      )}
+      <Drop />
+    </section>
+  );
+}
+
+function Problem({
+  problem,
+  at,
+  count,
+}: {
+  readonly problem: MakingProblem;
+  readonly at: number;
+  readonly count: number;
+}) {
+  const text = words().problems;
+  const [dialog, setDialog] = useState<"preview" | "change" | null>(null);
+  const { id, label, name, rgb, findings } = problem;
+  const errors = findings.filter(({ severity }) => severity === "error");
+  const hints = findings.filter(({ severity }) => severity === "warning");
+  const title = `${label}. ${name}`;
+  const close = (): void => setDialog(null);
+  return (
+    <li class="setup-problem">
+      <div class="setup-problem-head">
+        <input
+          type="color"
+          class="setup-color"
+          aria-label={text.color(title)}
+          title={text.color(title)}
+          value={rgb ?? NO_COLOR}
+          onChange={(event) => void change(id, { type: "color", rgb: event.currentTarget.value })}
+        />
+        <h3>{title}</h3>
+        <span class="setup-buttons">
+          <button
+            type="button"
+            class="button plain icon compact"
+            aria-label={text.up(title)}
+            title={text.up(title)}
+            disabled={at === 0}
+            onClick={() => void change(id, { type: "move", to: at - 1 })}
+          >
+            <Icon name="send" />
+          </button>
+          <button
+            type="button"
+            class="button plain icon compact setup-down"
+            aria-label={text.down(title)}
+            title={text.down(title)}
+            disabled={at === count - 1}
+            onClick={() => void change(id, { type: "move", to: at + 1 })}
+          >
+            <Icon name="send" />
+          </button>
+          <button
+            type="button"
+            class="button compact"
+            disabled={problem.package === null}
+            aria-label={`${text.preview}: ${title}`}
+            onClick={() => setDialog("preview")}
+          >
+            {text.preview}
+          </button>
+          <button
+            type="button"
+            class="button compact"
+            aria-label={`${text.change}: ${title}`}
+            onClick={() => setDialog("change")}
+          >
+            {text.change}
+          </button>
+        </span>
+      </div>
+      <Found problem={problem} />
+      {errors.length > 0 && <Findings problem={id} findings={errors} />}
+      {hints.length > 0 && (
+        <details>
+          <summary>{text.hints(hints.length)}</summary>
+          <Findings problem={id} findings={hints} />
+        </details>
+      )}
+      {dialog === "preview" && <Preview problem={id} onClose={close} />}
+      {dialog === "change" && <ChangeProblem problem={problem} onClose={close} />}
+    </li>
+  );
+}
+
+/** What the package holds, in words. */
+function Found({ problem }: { readonly problem: MakingProblem }) {
+  const text = words().problems;
+  const { package: found, judging, findings } = problem;
+  if (found === null) return <p class="tone-bad setup-state">{text.unread}</p>;
+  const facts = [
+    text.tests(found.tests, found.samples),
+    text.solutions(found.submissions),
+    found.timeFrom === "none" ? text.noTime : text.time(milliseconds(found.timeMs)),
+    bytes(found.memoryMiB * MIB),
+    ...(found.interactive ? [text.interactive] : []),
+    ...(found.scoring ? [text.scoring] : []),
+  ];
+  const { proposal } = judging;
+  return (
+    <>
+      <p class="muted small">{facts.join(" · ")}</p>
+      <Judging
+        judging={judging}
+        isRight={!findings.some(({ rule }) => rule.startsWith("verify-unexpected"))}
+        count={found.submissions}
+      />
+      {proposal !== null && found.timeFrom === "none" && (
+        <p class="muted small">{text.measured(milliseconds(proposal.timeMs), milliseconds(proposal.slowestMs))}</p>
+      )}
+    </>
+  );
+}
+
+function Judging({
+  judging: { state, text: news },
+  isRight,
+  count,
+}: {
+  readonly judging: MakingProblem["judging"];
+  readonly isRight: boolean;
+  readonly count: number;
+}) {
+  const text = words().problems;
+  if (state === "failed") return <p class="setup-state tone-slow">{text.notJudged(news)}</p>;
+  if (state === "done")
+    return isRight && count > 0 ? (
+      <p class="setup-state tone-good">
+        <Icon name="check" /> {text.judged}
+      </p>
+    ) : null;
+  return (
+    <p class="setup-state tone-quiet">
+      {state === "running" && <span class="spinner" />} {state === "running" ? text.judging : text.waiting}
+      {news !== "" && <small class="muted"> {news}</small>}
+    </p>
+  );
+}

@@ -1,0 +1,135 @@
+/** The last step: this node becomes the contest's sage. */
+import { useState } from "preact/hooks";
+import type { Making } from "../../../src/api/operations/index.ts";
+import { call } from "../../node.ts";
+import { Dialog } from "../../parts/dialog.tsx";
+import { attempt } from "./state.ts";
+import { words } from "./texts/index.ts";
+
+const PORT = 9000;
+
+export function Registration({ making }: { readonly making: Making }) {
+  const text = words().opening;
+  const [isOpen, setOpen] = useState(false);
+  const errors = [making, ...making.problems]
+    .flatMap(({ findings }) => findings)
+    .filter(({ severity }) => severity === "error").length;
+  return (
+    <section class="card padded setup-section">
+      <h2>{text.title}</h2>
+      <p class="muted">{text.lead}</p>
+      {errors > 0 && <p class="message tone-bad">{text.errors(errors)}</p>}
+      <div class="setup-buttons">
+        <button
+          type="button"
+          class="button primary"
+          disabled={making.problems.length === 0}
+          onClick={() => setOpen(true)}
+        >
+          {text.open}
+        </button>
+        {making.problems.length === 0 && <span class="muted">{text.needsProblems}</span>}
+      </div>
+      {isOpen && <Where served={making.served} onClose={() => setOpen(false)} />}
+    </section>
+  );
+}
+
+function Where({ served, onClose }: { readonly served: string | null; readonly onClose: () => void }) {
+  const text = words().opening;
+  const [isFar, setFar] = useState(false);
+  const [isNew, setNew] = useState(false);
+  const [host, setHost] = useState("");
+  const [port, setPort] = useState(String(PORT));
+  const [fault, setError] = useState("");
+  const [isBusy, setBusy] = useState(false);
+  const open = async (): Promise<void> => {
+    setBusy(true);
+    const refused = await attempt(async () => {
+      const place = isFar ? { port: Number(port), announce: host } : { port: 0, announce: "" };
+      await call("open-registration", { ...place, isNew });
+    });
+    // Else the node greets the page as the contest's.
+    if (refused !== null) setBusy(false);
+    setError(refused ?? "");
+  };
+  return (
+    <Dialog title={text.open} onClose={onClose}>
+      <form
+        class="setup-form"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void open();
+        }}
+      >
+        {served !== null && (
+          <fieldset>
+            <legend>{text.again(served)}</legend>
+            <Choice group="again" isChosen={!isNew} text={{ name: text.same }} onChoose={() => setNew(false)} />
+            <Choice group="again" isChosen={isNew} text={{ name: text.another }} onChoose={() => setNew(true)} />
+          </fieldset>
+        )}
+        <fieldset>
+          <legend>{text.where}</legend>
+          <Choice group="where" isChosen={!isFar} text={text.near} onChoose={() => setFar(false)} />
+          <Choice group="where" isChosen={isFar} text={text.far} onChoose={() => setFar(true)} />
+        </fieldset>
+        {isFar && (
+          <div class="setup-address">
+            <label class="field">
+              {text.address}
+              <input
+                class="input"
+                required
+                spellcheck={false}
+                placeholder="contest.example.org"
+                value={host}
+                onInput={(event) => setHost(event.currentTarget.value)}
+              />
+            </label>
+            <label class="field">
+              {text.port}
+              <input
+                class="input"
+                required
+                inputMode="numeric"
+                pattern="[0-9]{1,5}"
+                value={port}
+                onInput={(event) => setPort(event.currentTarget.value)}
+              />
+            </label>
+          </div>
+        )}
+        {fault !== "" && (
+          <p class="message tone-bad" role="alert">
+            {fault}
+          </p>
+        )}
+        <div class="dialog-actions">
+          <button type="submit" class="button primary" disabled={isBusy}>
+            {isBusy ? text.opening : text.open}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+interface ChoiceProps {
+  readonly group: string;
+  readonly isChosen: boolean;
+  readonly text: { readonly name: string; readonly more?: string };
+  readonly onChoose: () => void;
+}
+
+function Choice({ group, isChosen, text: { name, more }, onChoose }: ChoiceProps) {
+  return (
+    <label class="setup-choice">
+      <input type="radio" name={group} checked={isChosen} onChange={onChoose} />
+      <span>
+        {name}
+        {more !== undefined && <small class="muted">{more}</small>}
+      </span>
+    </label>
+  );
+}

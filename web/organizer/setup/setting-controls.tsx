@@ -1,0 +1,205 @@
+/** What a setting is changed with. */
+import type { Making } from "../../../src/api/operations/index.ts";
+import { t } from "../../texts/index.ts";
+import { DOCKER, EMBEDDED, type Field, type Value } from "./setting-fields.ts";
+import { words } from "./texts/index.ts";
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+
+interface ControlProps {
+  readonly name: string;
+  readonly label: string;
+  readonly field: Field;
+  readonly making: Making;
+  readonly onChange: (value: Value) => Promise<void>;
+}
+
+export function Control({ name, label, field, making, onChange }: ControlProps) {
+  const { settings, moments, durations } = making;
+  const written = settings[name];
+  const plain = typeof written === "string" ? written : "";
+  const save = (value: Value): void => void onChange(value);
+  switch (field.type) {
+    case "text":
+    case "number":
+      return (
+        <input
+          class="input"
+          aria-label={label}
+          inputMode={field.type === "number" ? "numeric" : undefined}
+          placeholder={field.standard}
+          value={plain}
+          onChange={(event) => save(event.currentTarget.value.trim() || null)}
+        />
+      );
+    case "truth":
+      return (
+        <select
+          class="input"
+          aria-label={label}
+          value={plain === "" ? String(field.standard) : plain}
+          onChange={(event) => save(event.currentTarget.value)}
+        >
+          <option value="true">{words().settings.yes}</option>
+          <option value="false">{words().settings.no}</option>
+        </select>
+      );
+    case "choice":
+      return (
+        <select
+          class="input"
+          aria-label={label}
+          value={field.from.includes(plain) ? plain : field.from[0]}
+          onChange={(event) => save(event.currentTarget.value)}
+        >
+          {field.from.map((each) => (
+            <option key={each} value={each}>
+              {words().settings.choices[each] ?? each}
+            </option>
+          ))}
+        </select>
+      );
+    case "duration":
+      return <Duration label={label} ms={durations[name] ?? 0} onChange={save} />;
+    case "moment":
+      return <Moment label={label} at={moments[name]} onChange={save} />;
+    case "start":
+      return <Start label={label} at={moments[name]} written={plain} onChange={save} />;
+    case "lines":
+      return (
+        <textarea
+          class="input"
+          aria-label={label}
+          spellcheck={false}
+          value={(typeof written === "string" ? [written] : (written ?? [])).join("\n")}
+          onChange={(event) => save(event.currentTarget.value.split(/[\s,]+/).filter((line) => line !== ""))}
+        />
+      );
+    case "languages":
+      return <Languages chosen={written} onChange={save} />;
+  }
+}
+
+interface Changed {
+  readonly label: string;
+  readonly onChange: (value: Value) => void;
+}
+
+function Duration({ label, ms, onChange }: Changed & { readonly ms: number }) {
+  const text = words().settings;
+  const parts = { hours: Math.floor(ms / HOUR_MS), minutes: Math.floor((ms % HOUR_MS) / MINUTE_MS) };
+  const part = (unit: keyof typeof parts) => (
+    <label class="setup-inline">
+      <input
+        class="input"
+        type="number"
+        min={0}
+        max={unit === "hours" ? 743 : 59}
+        aria-label={`${label}: ${text[unit]}`}
+        value={parts[unit]}
+        onChange={(event) => {
+          const changed = Math.floor(event.currentTarget.valueAsNumber) || 0;
+          const [hours, minutes] = unit === "hours" ? [changed, parts.minutes] : [parts.hours, changed];
+          onChange(`${hours}:${String(minutes).padStart(2, "0")}:00`);
+        }}
+      />
+      {text[unit]}
+    </label>
+  );
+  return (
+    <span class="setup-duration">
+      {part("hours")}
+      {part("minutes")}
+    </span>
+  );
+}
+
+function Moment({ label, at, onChange }: Changed & { readonly at: number | undefined }) {
+  return (
+    <input
+      class="input"
+      type="datetime-local"
+      aria-label={label}
+      value={at === undefined ? "" : localOf(at)}
+      onChange={(event) => onChange(instantOf(event.currentTarget.value))}
+    />
+  );
+}
+
+/** A new moment lies on the next full hour that leaves time to register. */
+function Start({
+  label,
+  at,
+  written,
+  onChange,
+}: Changed & { readonly at: number | undefined; readonly written: string }) {
+  const text = words().settings;
+  const isFixed = at !== undefined;
+  return (
+    <span class="setup-duration">
+      <select
+        class="input"
+        aria-label={label}
+        value={isFixed ? "time" : written === "" ? "hand" : "written"}
+        onChange={(event) => {
+          const next = Math.ceil((Date.now() + HOUR_MS) / HOUR_MS) * HOUR_MS;
+          onChange(event.currentTarget.value === "time" ? instantOf(localOf(next)) : null);
+        }}
+      >
+        <option value="hand">{text.byHand}</option>
+        <option value="time">{text.atTime}</option>
+        {written !== "" && !isFixed && <option value="written">{written}</option>}
+      </select>
+      {isFixed && <Moment label={`${label}: ${text.atTime}`} at={at} onChange={onChange} />}
+    </span>
+  );
+}
+
+function Languages({
+  chosen,
+  onChange,
+}: {
+  readonly chosen: string | readonly string[] | undefined;
+  readonly onChange: (value: Value) => void;
+}) {
+  const names = t().editor.languages;
+  const now: readonly string[] = chosen === undefined ? EMBEDDED : typeof chosen === "string" ? [chosen] : chosen;
+  const box = (language: keyof typeof names) => (
+    <label key={language} class="setup-inline">
+      <input
+        type="checkbox"
+        checked={now.includes(language)}
+        onChange={(event) =>
+          onChange(event.currentTarget.checked ? [...now, language] : now.filter((each) => each !== language))
+        }
+      />
+      {names[language]}
+    </label>
+  );
+  return (
+    <span class="setup-languages">
+      {EMBEDDED.map(box)}
+      {DOCKER.map(box)}
+      <small class="muted">{`${DOCKER.map((each) => names[each]).join(", ")}: ${words().settings.needsDocker}`}</small>
+    </span>
+  );
+}
+
+/** `2027-01-16T10:00`, by this machine's clock. */
+function localOf(at: number): string {
+  const shifted = new Date(at - new Date(at).getTimezoneOffset() * MINUTE_MS);
+  return shifted.toISOString().slice(0, 16);
+}
+
+function digits(value: number): string {
+  return String(value).padStart(2, "0");
+}
+
+/** With the zone that this machine has on that day. */
+function instantOf(local: string): string | null {
+  if (local === "") return null;
+  const east = -new Date(local).getTimezoneOffset();
+  const zone = `${east < 0 ? "-" : "+"}${digits(Math.floor(Math.abs(east) / 60))}:${digits(Math.abs(east) % 60)}`;
+  return `${local}:00${zone}`;
+}

@@ -1,0 +1,385 @@
+type Text = string;
+type Counted = (count: number) => string;
+
+/** A setting's name, and its meaning beside it. */
+export interface Explained {
+  readonly name: Text;
+  readonly more: Text;
+}
+
+export interface SetupTexts {
+  readonly title: Text;
+  readonly lead: Text;
+  readonly name: Text;
+  readonly nameExample: Text;
+  readonly begin: Text;
+  readonly drafts: Text;
+  readonly resume: Text;
+  readonly folder: { readonly title: Text; readonly more: Text; readonly path: Text; readonly open: Text };
+  readonly other: Text;
+  readonly saved: (folder: string) => string;
+  readonly problems: {
+    readonly title: Text;
+    readonly drop: Text;
+    readonly dropMore: Text;
+    readonly files: Text;
+    readonly directory: Text;
+    readonly sending: (percent: number) => string;
+    readonly reading: Text;
+    readonly added: (names: string) => string;
+    readonly present: Text;
+    readonly presentMore: (names: string) => string;
+    readonly replace: Text;
+    readonly tests: (count: number, samples: number) => string;
+    readonly solutions: Counted;
+    readonly interactive: Text;
+    readonly scoring: Text;
+    readonly time: (time: string) => string;
+    readonly noTime: Text;
+    readonly measured: (limit: string, slowest: string) => string;
+    readonly unread: Text;
+    readonly waiting: Text;
+    readonly judging: Text;
+    readonly judged: Text;
+    readonly notJudged: (reason: string) => string;
+    readonly hints: Counted;
+    readonly color: (problem: string) => string;
+    readonly up: (problem: string) => string;
+    readonly down: (problem: string) => string;
+    readonly preview: Text;
+    readonly change: Text;
+    readonly changeTitle: (label: string) => string;
+    readonly label: Explained;
+    readonly shownName: Explained;
+    readonly timeLimit: Explained;
+    readonly points: Explained;
+    readonly submissions: Explained;
+    readonly leaveOut: Text;
+    readonly leaveOutMore: Text;
+    readonly beside: (names: string) => string;
+    readonly takeIn: Text;
+    readonly save: Text;
+  };
+  readonly findings: {
+    readonly fix: Text;
+    readonly fixAll: Counted;
+    readonly fixAllMore: Text;
+    readonly choose: Text;
+    readonly file: Text;
+    readonly alsoIn: Counted;
+    readonly ofContest: Text;
+  };
+  readonly settings: {
+    readonly title: Text;
+    readonly lead: Text;
+    readonly more: Text;
+    readonly groups: Readonly<Record<"people" | "scoring" | "network", Text>>;
+    readonly hours: Text;
+    readonly minutes: Text;
+    readonly byHand: Text;
+    readonly atTime: Text;
+    readonly yes: Text;
+    readonly no: Text;
+    readonly needsDocker: Text;
+    readonly keys: Readonly<Record<string, Explained>>;
+    readonly choices: Readonly<Record<string, Text>>;
+  };
+  readonly rehearsal: {
+    readonly title: Text;
+    readonly lead: Text;
+    readonly participants: Text;
+    readonly start: Text;
+    readonly again: Text;
+    readonly stop: Text;
+    readonly progress: (asExpected: number, submissions: number) => string;
+    readonly states: Readonly<Record<"running" | "good" | "bad" | "stopped", Text>>;
+  };
+  readonly opening: {
+    readonly title: Text;
+    readonly lead: Text;
+    readonly open: Text;
+    readonly needsProblems: Text;
+    readonly errors: Counted;
+    readonly where: Text;
+    readonly near: Explained;
+    readonly far: Explained;
+    readonly address: Text;
+    readonly port: Text;
+    readonly again: (name: string) => string;
+    readonly same: Text;
+    readonly another: Text;
+    readonly opening: Text;
+  };
+  readonly invite: {
+    readonly title: Text;
+    readonly lead: Text;
+    readonly text: Text;
+    readonly file: Text;
+    readonly poster: Text;
+    readonly line: Text;
+    readonly lineExample: Text;
+    readonly code: Text;
+    readonly wait: Text;
+    readonly valid: Text;
+    readonly lasting: Text;
+    readonly hours: Counted;
+    readonly registered: Counted;
+    readonly few: Text;
+    readonly steps: readonly [Text, Text, Text];
+    readonly starts: (time: string) => string;
+  };
+  readonly guests: {
+    readonly title: Text;
+    readonly lead: Text;
+    readonly open: Text;
+    readonly close: Text;
+    readonly closeMore: Text;
+    readonly failed: (reason: string) => string;
+    readonly address: Text;
+    readonly token: Text;
+    readonly code: Text;
+    readonly large: Text;
+    readonly poster: Text;
+    readonly count: Counted;
+    readonly also: (addresses: string) => string;
+    readonly alone: Text;
+    readonly others: (names: string) => string;
+    readonly plain: Text;
+    readonly steps: readonly [Text, Text, Text];
+  };
+}
+
+const s = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`;
+
+export const en: SetupTexts = {
+  title: "Create a contest",
+  lead: "Start with a name. All other settings have defaults, and you can change them until registration opens.",
+  name: "Contest name",
+  nameExample: "Spring Contest 2027",
+  begin: "Create",
+  drafts: "Drafts",
+  resume: "Continue",
+  folder: {
+    title: "Open a folder on this machine",
+    more: "The folder can contain a contest.yaml or problem packages, or be empty.",
+    path: "Full path of the folder",
+    open: "Open",
+  },
+  other: "Switch contest",
+  saved: (folder) => `Saved automatically in ${folder}`,
+  problems: {
+    title: "Problems",
+    drop: "Drop problem packages here",
+    dropMore:
+      "Folders or ZIP files in Kattis, ICPC, DOMjudge or Polygon format, or a whole contest folder. You can drop several at once.",
+    files: "Choose ZIP files",
+    directory: "Choose a folder",
+    sending: (percent) => `Uploading, ${percent}%`,
+    reading: "Reading the packages",
+    added: (names) => `Added: ${names}`,
+    present: "Replace packages?",
+    presentMore: (names) =>
+      `The contest already contains ${names}. The new files will replace the old ones. Order, colour and label stay the same.`,
+    replace: "Replace",
+    tests: (count, samples) => `${s(count, "test")}, including ${s(samples, "sample")}`,
+    solutions: (count) => s(count, "reference solution"),
+    interactive: "interactive",
+    scoring: "partial scoring",
+    time: (time) => `${time} per test`,
+    noTime: "no time limit yet",
+    measured: (limit, slowest) => `The slowest accepted solution takes ${slowest}. Suggested time limit: ${limit}.`,
+    unread: "This package cannot be read.",
+    waiting: "Reference solutions are in the queue",
+    judging: "Judging the reference solutions",
+    judged: "All solutions get the expected verdict",
+    notJudged: (reason) => `The solutions could not be judged: ${reason}`,
+    hints: (count) => s(count, "warning"),
+    color: (problem) => `Balloon colour for ${problem}`,
+    up: (problem) => `Move ${problem} up`,
+    down: (problem) => `Move ${problem} down`,
+    preview: "Preview",
+    change: "Edit",
+    changeTitle: (label) => `Problem ${label}`,
+    label: { name: "Label", more: "Shown on the scoreboard. Leave empty for A, B, C… in order." },
+    shownName: { name: "Name", more: "Leave empty to use the name from the package." },
+    timeLimit: { name: "Time limit in seconds", more: "Per test. Leave empty to use the limit from the package." },
+    points: {
+      name: "Points",
+      more: "Points for a full solution in a scored contest. Leave empty to use the value from the package.",
+    },
+    submissions: { name: "Submission limit", more: "Per contestant. Leave empty to use the contest's setting." },
+    leaveOut: "Remove from contest",
+    leaveOutMore: "The package stays in the folder, and you can add it again.",
+    beside: (names) => `Not in the contest: ${names}`,
+    takeIn: "Add them",
+    save: "Save",
+  },
+  findings: {
+    fix: "Fix",
+    fixAll: (count) => `Fix automatically (${count})`,
+    fixAllMore: "Fixes line endings, missing time limits, duplicate colours and similar issues.",
+    choose: "Choose…",
+    file: "Add a file",
+    alsoIn: (count) => `and in ${s(count, "more place")}`,
+    ofContest: "Contest issues",
+  },
+  settings: {
+    title: "Settings",
+    lead: "The defaults are for an ICPC-style contest.",
+    more: "More settings",
+    groups: { people: "Registration", scoring: "Submissions and scoring", network: "Network" },
+    hours: "hours",
+    minutes: "minutes",
+    byHand: "manually",
+    atTime: "at a set time",
+    yes: "yes",
+    no: "no",
+    needsDocker: "require Docker on the judging machines",
+    keys: {
+      name: { name: "Name", more: "Shown on the scoreboard, the poster and the contestants' pages." },
+      start_time: { name: "Start", more: "The problems unlock on every machine at this time." },
+      duration: { name: "Duration", more: "You can extend it during the contest." },
+      scoreboard_freeze_duration: {
+        name: "Scoreboard freeze",
+        more: "How long before the end the public scoreboard stops updating. Use 0 for no freeze.",
+      },
+      registration: { name: "Who can register", more: "You get an invite to share when registration opens." },
+      allow_list: {
+        name: "Allowed IDs",
+        more: "One per line. Participants get their ID from `dikast init`.",
+      },
+      late_registration: {
+        name: "Late registration",
+        more: "Allow registration after the start. Late joiners get no extra time.",
+      },
+      registration_opens: { name: "Registration opens", more: "Leave empty to open it right away." },
+      registration_closes: { name: "Registration closes", more: "Leave empty to keep it open until the contest ends." },
+      languages: { name: "Languages", more: "The languages that contestants can submit in." },
+      scoreboard_type: { name: "Ranking", more: "How teams are ranked." },
+      score_mode: { name: "Score mode", more: "Which submissions count towards a problem's score." },
+      penalty_time: { name: "Penalty in minutes", more: "For each rejected attempt before the accepted one." },
+      compile_penalty: {
+        name: "Penalty for compilation errors",
+        more: "Count a compilation error as a rejected attempt.",
+      },
+      max_submissions: {
+        name: "Submission limit",
+        more: "Per contestant and problem. Leave empty for no limit.",
+      },
+      min_submission_interval: {
+        name: "Time between submissions",
+        more: "Minimum wait, for example 30s. Leave empty for none.",
+      },
+      evaluators: {
+        name: "Judging machines",
+        more: "A judging machine receives other contestants' source code. Judge-only machines do not compete.",
+      },
+      session_length: { name: "Session length", more: "How often clusters and leaders change, for example 10m." },
+      cluster_size: {
+        name: "Cluster size",
+        more: "An odd number, at least 3. A majority of the cluster decides each verdict.",
+      },
+      redundancy: {
+        name: "Initial judges",
+        more: "How many machines of a cluster judge first. The rest judge only if these disagree.",
+      },
+      checks_percent: { name: "Spot checks", more: "Percentage of verdicts that other machines judge again." },
+      council_size: { name: "Log replicas", more: "How many machines replicate the contest log. An odd number." },
+      keep_regions: { name: "Regions", more: "Form clusters from machines in the same region." },
+      id: { name: "Short name", more: "Used in file names and URLs. Letters, digits and - _ . only." },
+      formal_name: { name: "Formal name", more: "Used in exported results." },
+    },
+    choices: {
+      open: "anyone, including people who find it on this network",
+      token: "anyone with the invite",
+      "allow-list": "only listed IDs",
+      "pass-fail": "problems solved, then penalty (ICPC)",
+      score: "points (IOI)",
+      max: "best submission",
+      max_subtask: "best score on each subtask",
+      all: "all machines",
+      jurors: "judge-only machines",
+      "jurors-first": "judge-only machines, plus others if there are too few",
+    },
+  },
+  rehearsal: {
+    title: "Rehearsal",
+    lead: "Runs a private test contest on this machine. Simulated participants register, submit the reference solutions and judge them.",
+    participants: "Participants",
+    start: "Rehearse",
+    again: "Rehearse again",
+    stop: "Stop",
+    progress: (asExpected, submissions) => `${asExpected} of ${submissions} verdicts as expected`,
+    states: {
+      running: "The rehearsal is running. You can keep working on this page.",
+      good: "Rehearsal passed.",
+      bad: "Rehearsal failed.",
+      stopped: "Stopped.",
+    },
+  },
+  opening: {
+    title: "Registration",
+    lead: "Participants register with this machine, using the invite that you get in the next step. The problems stay locked until the start.",
+    open: "Open registration",
+    needsProblems: "A contest needs at least one problem.",
+    errors: (count) =>
+      `${s(count, "error")} above still ${count === 1 ? "needs" : "need"} fixing. Submissions may be judged incorrectly.`,
+    where: "Where are the participants?",
+    near: { name: "On this network", more: "For example, the same school, office or Wi-Fi." },
+    far: { name: "On other networks too", more: "Your router must forward the port to this machine." },
+    address: "Public address of this machine",
+    port: "Port",
+    again: (name) => `Registration for "${name}" was already opened from this folder.`,
+    same: "Continue that contest",
+    another: "Start a new contest; everyone registers again",
+    opening: "Opening…",
+  },
+  invite: {
+    title: "Invite participants",
+    lead: "Anyone with this invite can register.",
+    text: "Invite",
+    file: "Save as a file",
+    poster: "Print a poster",
+    line: "Extra line on the poster",
+    lineExample: "Room 204. Get dikast from the USB stick at the door.",
+    code: "QR code of the invite",
+    wait: "Preparing the invite…",
+    valid: "Valid",
+    lasting: "until registration closes",
+    hours: (count) => `for ${s(count, "hour")}`,
+    registered: (count) => (count === 0 ? "No machines registered yet" : `${s(count, "machine")} registered`),
+    few: "You need at least 3 machines, because they judge each other's submissions.",
+    steps: [
+      "Install dikast and run: dikast web",
+      "Paste your invite, or open a photo of this QR code.",
+      "Enter your name and press Join.",
+    ],
+    starts: (time) => `Starts ${time}`,
+  },
+  guests: {
+    title: "Guest access",
+    lead: "Guests compete in a browser, with nothing to install: on a phone, a Chromebook or a school computer. They connect to this machine, and the registered machines judge their submissions.",
+    open: "Turn on guest access",
+    close: "Turn off guest access",
+    closeMore:
+      "Connected guests will switch to another host. If there is none, they cannot continue until you turn it on again.",
+    failed: (reason) => `Guest access could not be turned on: ${reason}`,
+    address: "Address for guests",
+    token: "Entry code (needed if you type the address):",
+    code: "QR code of the address for guests",
+    large: "Show full screen",
+    poster: "Print a poster for guests",
+    count: (count) => (count === 0 ? "No guests connected" : `${s(count, "guest")} connected`),
+    also: (addresses) => `This machine is also reachable at ${addresses}.`,
+    alone:
+      "Guests have no backup host. Start another machine with --guests, and they will switch to it if this one fails.",
+    others: (names) => `If this machine fails, guests will switch to ${names}.`,
+    plain:
+      "The connection is not encrypted, so others on this network could read the traffic. Use --tls-cert to enable HTTPS.",
+    steps: [
+      "Connect to this room's network.",
+      "Scan the QR code, or type the address into a browser.",
+      "Enter your name and press Join.",
+    ],
+  },
+};
