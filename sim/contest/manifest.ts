@@ -38,6 +38,8 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
   const idOf = (node: number): NodeId => signerOf(node).id;
   const value = plainManifest(idOf(0), {
     name: `simulated ${scenario.seed}`,
+    protocol: scenario.protocol ?? PROTOCOL,
+    ...(scenario.fallback === false ? { fallback: false } : {}),
     durationMs: scenario.durationMs,
     sessionMs: scenario.sessionMs,
     problems: nodesFrom(0, scenario.problems).map((index) =>

@@ -42,6 +42,10 @@ export interface PlannedGuest {
 
 export interface Scenario {
   readonly seed: number;
+  /** The protocol version of the contest; absent: the newest. */
+  readonly protocol?: number;
+  /** False: the sages neither order nor judge when too few peers are left. */
+  readonly fallback?: boolean;
   /** Nodes 0 … sages−1 are sages, then participants, then jurors. */
   readonly sages: number;
   /** `sages`: nodes register; `given`: everybody holds the roster from the start, as in networks too large to gossip it. */

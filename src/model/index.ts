@@ -188,6 +188,7 @@ export {
   validateManifest,
   PROTOCOL,
   protocolOf,
+  versionOf,
   openManifest,
   problemEntry,
   type ProblemEntry,

@@ -7,7 +7,6 @@ import {
   hash,
   integer,
   list,
-  literal,
   nodeId,
   nullable,
   oneOf,
@@ -77,12 +76,17 @@ export const contestRules = struct({
   submissionIntervalMs: integer(0, 24 * 3_600_000),
 });
 
-/** What contests made now follow; those of version 1 say nothing of it. Its nodes refuse a manifest with that field. */
-export const PROTOCOL = 2;
+/** The protocol version of new contests. Older contests keep the rules of their own version (docs/ledger.md). */
+export const PROTOCOL = 3;
+
+/** The protocol version that a contest follows. A rule that changed asks for it: `versionOf(manifest) >= 3`. */
+export function versionOf({ protocol }: Pick<Manifest, "protocol">): number {
+  return protocol ?? 1;
+}
 
 export const manifest = struct({
-  /** How the log is read (docs/ledger.md): {@link PROTOCOL}, or absent for version 1. */
-  protocol: optional(literal(PROTOCOL)),
+  /** Absent in version 1. Read it with {@link versionOf}. */
+  protocol: optional(integer(2, PROTOCOL)),
   name: text(200),
   organizer: nodeId,
   /** Null: a sage opens the contest, by command or when enough nodes are registered; the roster then carries the start. */
@@ -106,6 +110,8 @@ export const manifest = struct({
   keepRegions: boolean,
   evaluators: oneOf(["all", "jurors", "jurors-first"]),
   attemptsMax: integer(1, 16),
+  /** False: the organizer's machines neither order nor judge when too few peers are left. Absent: they do. */
+  fallback: optional(boolean),
   sages: list(struct({ id: nodeId, addresses: list(text(MULTIADDR_CHARACTERS_MAX), 8) }), SAGES_MAX, 1),
   registration: struct({
     opensAt: nullable(integer(0, INSTANT_MAX)),

@@ -16,7 +16,7 @@ export interface Invite {
   readonly protocol?: number;
 }
 
-const PROTOCOLS: ReadonlySet<string> = new Set(["1", String(PROTOCOL)]);
+const PROTOCOLS: ReadonlySet<string> = new Set(Array.from({ length: PROTOCOL }, (_, index) => String(index + 1)));
 const INVITE_CHARACTERS_MAX = 4_000;
 /** As people send them around: with what they wrote before and after. */
 const TEXT_CHARACTERS_MAX = 4 * INVITE_CHARACTERS_MAX;
