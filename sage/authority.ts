@@ -1,6 +1,6 @@
 /**
- * Seats change hands (protocol.md §2 "Authority transfer"): a sage that leaves signs its seats over, and gets them back; where the
- * new holder is gone, it takes its own seat back by itself.
+ * Seat transfers (protocol.md §2). A sage that leaves signs its seats over and can get them back. If the new holder is
+ * gone, the sage reclaims its own seat.
  */
 import {
   STORED,
@@ -25,7 +25,7 @@ import { sendAdmissions } from "./registration.ts";
 import { forward, isNode, type Sage, signed, store } from "./state.ts";
 
 export const AUTHORITIES_KEY = STORED.sageAuthorities;
-/** Told directly to so many nodes; to more only by gossip. */
+/** Up to this many nodes are notified directly. Larger contests use only gossip. */
 const DIRECT_MAX = 256;
 
 export const NO_AUTHORITY: SageReply = {
@@ -74,8 +74,8 @@ function sign(s: Sage, seats: readonly NodeId[], to: NodeId, addresses: readonly
 }
 
 /**
- * Takes this sage's own seat back without its holder. Where the contest runs, the log tells everybody from which entry on; before
- * the roster is known, this sage first listens whether somebody has one.
+ * Reclaims this sage's own seat without its holder. In a running contest, the log fixes the entry from which that
+ * counts. Before the roster is known, this sage first listens for an existing one.
  */
 export function reclaim(s: Sage, addresses: readonly string[]): SageReply {
   const seat = s.self;
@@ -99,8 +99,8 @@ export function reclaim(s: Sage, addresses: readonly string[]): SageReply {
 }
 
 /**
- * What a former holder signed for this seat may be with others only. Called when the seat was reclaimed, and at a start that somebody
- * may have missed a reclaim before.
+ * Other nodes may hold the only copy of what a former holder signed for this seat. Called after a reclaim, and at a
+ * start before which a reclaim may have been missed.
  */
 export function beginListening(s: Sage): void {
   if (s.certificate === null) s.listenUntil = later(s.now, s.timing.listenMs);
@@ -129,7 +129,9 @@ function announce(s: Sage): void {
     if (node !== s.self) forward(s, node, message);
 }
 
-/** Tells former holders that were cut off while their seat was reclaimed: gossip says nothing twice. */
+/**
+ * Notifies former holders that were cut off while their seat was reclaimed, because gossip does not repeat messages.
+ */
 export function remindFormer(s: Sage): void {
   if (s.seats.lastReclaimed === null) return;
   const former = new Set(s.seats.chain.map(({ body }) => codec.decode(authority, body, AUTHORITY_BYTES_MAX)?.to));

@@ -22,7 +22,7 @@ export function expiryOf(token: string, given: string | null): number | undefine
   return Number.parseInt(seconds, 36) * 1000;
 }
 
-/** What the invitation claims, unchecked: for newcomers, which have nothing but the invitation. */
+/** The expiry that the invite claims, unchecked. New nodes have nothing but the invite. */
 export function claimedExpiryOf(given: string | null): number | undefined {
   const seconds = FORM.exec(given ?? "")?.[1];
   return seconds === undefined ? undefined : Number.parseInt(seconds, 36) * 1000;

@@ -89,7 +89,7 @@ const SYNC_TIMER = "sage/sync";
 /** Opaque to drivers. */
 export type SageState = Sage;
 
-/** Where a node that takes a seat over puts what it knows already. */
+/** The records in which a node that takes over a seat stores what it already knows. */
 export const SAGE_RECORDS = { authorities: AUTHORITIES_KEY, roster: ROSTER_KEY } as const;
 
 export interface SageView {
@@ -182,7 +182,7 @@ function onMessage(s: Sage, message: SignedMessage, from: NodeId): Validity {
   const isCarried = message.kind === "register" && from !== signer;
   if (isCarried) s.carriers.set(signer, from);
   const code = receive(s, message);
-  // A stranger's, or not a guest's: what is said to it finds it without help.
+  // The signer is not a known guest, so replies reach it without a host.
   if (isCarried && !s.guests.has(signer)) s.carriers.delete(signer);
   if (code === "ok") s.heardAt.set(message.signer, s.now);
   return { outcome: code === "ok" ? "accept" : code === "ignored" ? "ignore" : "reject", code };

@@ -90,7 +90,7 @@ function isSettled(s: Sage, { admission: known, message }: Admitted, request: Re
   const { roster } = s;
   const isKnown = ({ id }: { readonly id: NodeId }): boolean => id === known.node;
   if (roster === null || roster.members.some(isKnown) || roster.guests?.some(isKnown) === true) return true;
-  // A latecomer's; the log takes it only from the holder of a seat.
+  // A late joiner's admission, which the log accepts only from the holder of a seat.
   return known.at >= roster.startsAt && s.seats.heldBy(message.signer).length > 0;
 }
 
@@ -127,7 +127,7 @@ function refusalOf(s: Sage, request: Register, node: NodeId): Refused | undefine
       "not-open-yet",
       isGuest
         ? "nobody can come in until the contest starts; try again then"
-        : "registration is closed until the contest starts; then latecomers are let in, and this node asks again by itself",
+        : "registration is closed until the contest starts; this node will then register automatically as a late joiner",
     );
   if (Math.abs(request.at - s.now) > CLOCK_SKEW_MS_MAX) {
     return refuse(
@@ -228,7 +228,7 @@ function mergeAdmission(s: Sage, message: SignedMessage): boolean {
   if (value === undefined || !s.seats.wasSage(message.signer)) return false;
   const known = s.admitted.get(value.node);
   if (known !== undefined && !isNewer(value, message, known)) return false;
-  // What this sage signed a moment ago, or checked before it stored it, needs no second look.
+  // A message that this sage just signed, or checked before storing it, needs no second check.
   if (message.signer !== s.self && !verifyMessage(s.config.verifier, s.contest, message)) return false;
   if (known !== undefined) freeName(s, known.admission);
   s.admitted.set(value.node, { admission: value, message });
@@ -269,7 +269,7 @@ function mergeRemoval(s: Sage, message: SignedMessage): boolean {
   return true;
 }
 
-/** A sage's ban; a node's own withdrawal comes as the same kind of message, signed by itself. */
+/** A sage's ban. A node's withdrawal is the same kind of message, signed by that node. */
 export function ban(s: Sage, node: NodeId, reason: string): boolean {
   if (!s.admitted.has(node)) return false;
   const value: Removal = { node, at: s.now, reason: reason.slice(0, 200) };

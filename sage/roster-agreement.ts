@@ -51,7 +51,7 @@ export const BALLOT_TIMER = "sage/ballot";
 const BALLOTS_KEY = STORED.sageBallots;
 export const ROSTER_KEY = STORED.sageRoster;
 const CLOSED_KEY = STORED.sageClosed;
-/** A certificate goes to so many nodes directly as well; to more only by gossip. */
+/** A certificate is also sent directly to up to this many nodes. Larger contests use only gossip. */
 const DIRECT_MAX = 256;
 
 const storedBallots = codec.struct({
@@ -97,7 +97,7 @@ export function onPrepare(s: Sage, body: codec.ShapeOf<typeof rosterPrepare>, pr
   if (proposer !== s.self) setTimer(s, BALLOT_TIMER, 2 * s.timing.ballotMs + jitter(s, 2 * s.timing.ballotMs));
 }
 
-/** A certificate that a reclaim took its votes from still tells what was decided. */
+/** A certificate whose votes a reclaim invalidated still shows what was decided. */
 function acceptedOf({ ballots, certificate }: Sage): AcceptedRoster | null {
   return certificate === null ? ballots.accepted : { ballot: certificate.ballot, roster: certificate.roster };
 }
@@ -233,8 +233,8 @@ export function onVote(s: Sage, body: codec.ShapeOf<typeof rosterVote>, sage: No
 }
 
 /**
- * Another node's roster. One that only holders before a reclaim signed is what this sage must propose again: nodes that have it go on with the
- * very same contest.
+ * Handles another node's roster. If only holders before a reclaim signed it, this sage must propose it again, so that
+ * the nodes that have it continue with the same contest.
  */
 export function learnRoster(s: Sage, certificate: RosterCertificate): boolean {
   if (s.certificate !== null) return renew(s, certificate);

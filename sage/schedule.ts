@@ -1,4 +1,7 @@
-/** What a sage does when its time has come: opening, keys at the start, one reveal ahead of each session (protocol.md §2, §3). */
+/**
+ * A sage's scheduled work: opening the contest, releasing keys at the start, and one reveal before each session
+ * (protocol.md §2, §3).
+ */
 import { type Instant, later } from "../src/model/index.ts";
 import { keysMessage } from "./registration.ts";
 import { isSage, type Sage, setTimer, signed } from "./state.ts";

@@ -73,7 +73,7 @@ export interface Sage {
   readonly removed: Map<NodeId, { readonly removal: Removal; readonly message: SignedMessage }>;
   /** Display names taken, in lower case. */
   readonly names: Map<string, NodeId>;
-  /** Where registered nodes may be dialled, and when they were heard. */
+  /** The addresses of registered nodes, and when each was last heard. */
   readonly addresses: Map<NodeId, readonly string[]>;
   readonly heardAt: Map<NodeId, Instant>;
   /** Guests cannot be called: the nodes that presented them last. */

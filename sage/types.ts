@@ -1,4 +1,4 @@
-/** What goes into and comes out of a sage's machine. */
+/** The inputs and outputs of a sage's machine. */
 import type {
   Effect,
   Event,
@@ -17,7 +17,7 @@ export interface SageConfig {
   readonly seed: bigint;
   /** The signed manifest; it names this sage. The contest id is its hash. */
   readonly manifest: SignedMessage;
-  /** Own multiaddrs: what welcomed nodes are told. */
+  /** This sage's multiaddrs, which it sends to admitted nodes. */
   readonly addresses: readonly string[];
   /** `beaconChain(secret, links)` of the committed tip; empty: this sage reveals nothing. */
   readonly chain: readonly Hash[];
@@ -25,7 +25,10 @@ export interface SageConfig {
   readonly seat?: NodeId;
   /** The invitation's token, for invitations that expire; null: only newcomers with the plain token. */
   readonly token?: string | null;
-  /** Without a start in the manifest: the contest opens by itself when so many nodes are registered; null: by command. */
+  /**
+   * If the manifest has no start time, the contest opens automatically at this many registrations. Null: it opens by
+   * command.
+   */
   readonly openAtRegistered: number | null;
   /** From closing the registration to the start, for a contest opened by command or count. */
   readonly leadMs: number;
@@ -37,15 +40,15 @@ export interface SageConfig {
 export interface SageTiming {
   /** Admissions and proposals are sent again to the other sages this often. */
   readonly syncMs: number;
-  /** With a start in the manifest: registration closes so long before it. */
+  /** If the manifest has a start time, registration closes this long before it. */
   readonly closeLeadMs: number;
-  /** A registered node unheard for so long is `absent` in the roster. */
+  /** A registered node that was silent for this long is `absent` in the roster. */
   readonly absentMs: number;
   /** A ballot without a majority is followed by the next proposer's. */
   readonly ballotMs: number;
-  /** After a reclaim, and at the start of a node that may have missed one: no roster is proposed for so long. */
+  /** No roster is proposed for this long after a reclaim, or after the start of a node that may have missed one. */
   readonly listenMs: number;
-  /** The reveal of a session is published so long before it starts; at most half a session. */
+  /** How long before a session its reveal is published. At most half a session. */
   readonly revealLeadMs: number;
 }
 

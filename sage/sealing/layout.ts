@@ -30,7 +30,7 @@ export const PLAIN_BYTES_MAX = 8 * 1024 * 1024 * 1024;
 
 const MAGIC = new Uint8Array([0x44, 0x4b, 0x53, 0x45, 0x41, 0x4c, 0, 1]);
 
-/** What the header says, readable without a key; unchecked until a key has opened it. */
+/** The header's contents, readable without a key. They are unauthenticated until a key has opened the file. */
 export interface SealedLayout {
   readonly chunkBytes: number;
   readonly plainBytes: number;
@@ -52,7 +52,7 @@ export function layoutOf(plainBytes: number, chunkBytes: number): SealedLayout {
   return { chunkBytes, plainBytes, chunks, fileBytes: SEALED_HEADER_BYTES + plainBytes + chunks * TAG_BYTES };
 }
 
-/** Where a chunk lies in the sealed file: `[from, to)`. */
+/** The byte range `[from, to)` of a chunk in the sealed file. */
 export function sealedChunkRange(layout: SealedLayout, index: number): { readonly from: number; readonly to: number } {
   const from = SEALED_HEADER_BYTES + index * (layout.chunkBytes + TAG_BYTES);
   return { from, to: Math.min(layout.fileBytes, from + layout.chunkBytes + TAG_BYTES) };
@@ -92,7 +92,7 @@ export function decodeFields(header: Uint8Array): HeaderFields | undefined {
   };
 }
 
-/** What a sealed file promises about itself; for progress and bounds before there is a key. */
+/** The layout that a sealed file claims, for progress and bounds before there is a key. */
 export function readSealedLayout(header: Uint8Array): SealedLayout | undefined {
   const fields = decodeFields(header);
   return fields === undefined ? undefined : layoutOf(fields.plainBytes, fields.chunkBytes);

@@ -134,7 +134,7 @@ function isFull(m: Machine): boolean {
 }
 
 function textFailure(text: string): Failed | undefined {
-  if (text.trim() === "") return failed("empty", "there is no text");
+  if (text.trim() === "") return failed("empty", "the text is empty");
   if (text.length <= LETTER_CHARACTERS_MAX) return undefined;
   return failed("too-long", `the text has ${text.length} characters; at most ${LETTER_CHARACTERS_MAX} are allowed`);
 }

@@ -20,7 +20,7 @@ const SENTENCES: Readonly<Record<Exclude<AdministrationFailure, "unjudged" | "un
   "not-a-member": "only members of the contest may do this",
   "not-in-roster": "only members of the contest may ask",
   disqualified: "the organizers have disqualified this participant",
-  empty: "there is no text",
+  empty: "the text is empty",
   "too-long": "the text is too long",
   finalized: "the contest is final: its results cannot change",
   "not-started": "the contest has not started",

@@ -49,7 +49,7 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
     return tell(failed("not-a-guest", "this message was not signed by the guest it names"), true);
   if (message.kind === SUBMISSION_KIND) return tell(submitForGuest(m, live, message), true);
   if (message.kind !== QUESTION_KIND && message.kind !== DISPUTE_KIND)
-    return tell(failed("not-a-guest", "guests hand in, ask and dispute; nothing else"), true);
+    return tell(failed("not-a-guest", "guests can only submit, ask and dispute"), true);
   const done = doneWith(live, message);
   if (done !== undefined) return tell(done, true);
   const id = requestIdOf(message);

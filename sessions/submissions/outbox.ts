@@ -129,7 +129,7 @@ export function ownOutbox({ outbox, self }: Machine): readonly Hash[] {
 }
 
 function pauseReason(why: string): string {
-  return `the contest is paused${why === "" ? "" : ` (${why})`}: its organizers say when it goes on`;
+  return `the contest is paused${why === "" ? "" : ` (${why})`}: the organizers will announce when it resumes`;
 }
 
 export function restoreOutboxItem(m: Machine, value: Uint8Array): void {

@@ -1,4 +1,4 @@
-/** What a contest looks like in other tools: colours, where teams come from, medals. It changes nothing of who wins. */
+/** How a contest is presented in other tools: colors, organizations and medals. None of it affects the ranking. */
 import type { Medals } from "./awards.ts";
 
 export interface Appearance {
@@ -22,12 +22,12 @@ export interface ProblemAppearance {
 export interface TeamGroup {
   readonly id: string;
   readonly name: string;
-  /** Names on the board; `*` stands for any text, letter case does not matter. */
+  /** Team names. `*` matches any text, and letter case is ignored. */
   readonly teams: readonly string[];
 }
 
 export interface Organization extends TeamGroup {
-  /** Three letters, as ISO 3166-1 has them. */
+  /** The three-letter code of ISO 3166-1. */
   readonly country: string | null;
 }
 

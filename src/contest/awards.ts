@@ -1,4 +1,4 @@
-/** Who is honoured for what, by a board. */
+/** Computes the awards from a scoreboard. */
 import type { NodeId } from "../model/index.ts";
 import type { Board, BoardRow } from "./board.ts";
 

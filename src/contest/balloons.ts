@@ -1,4 +1,4 @@
-/** Who gets a balloon: each team one for each problem that it has solved, in the order in which they solved them. */
+/** Balloons: one for each problem that a team has solved, in the order of the solves. */
 import type { Instant, NodeId } from "../model/index.ts";
 import type { JudgedSubmission, Team } from "./rules.ts";
 

@@ -20,7 +20,7 @@ export function cellOf(
     : ioiCell(rules, problem, counted, isHidden);
 }
 
-/** A compile error is no try, unless the contest says so. */
+/** A compile error does not count as an attempt, unless the contest's rules say so. */
 function isTry(rules: ScoringRules, { verdict }: JudgedSubmission): boolean {
   return verdict !== "CE" || rules.compileErrorPenalty;
 }
@@ -92,7 +92,7 @@ function ioiCell(
   return { problem: id, attempts, pending, solved, minutes, penaltyMinutes: 0, pointsMicros: points };
 }
 
-/** More is better, whatever the package says of its points. One that is not accepted has none to be proud of. */
+/** Higher is better, whichever way the package's points run. A submission that is not accepted gets the worst score. */
 function scoreOf({ worstScoreMicros }: ScoredProblem, { verdict, scoreMicros }: JudgedSubmission): number {
   if (worstScoreMicros === undefined) return scoreMicros ?? 0;
   return verdict === "AC" ? Math.max(0, worstScoreMicros - (scoreMicros ?? worstScoreMicros)) : 0;

@@ -45,7 +45,7 @@ export type Happened =
       readonly type: "revealed";
       readonly team: NodeId;
       readonly problem: number;
-      /** Where the team stands now. */
+      /** The team's current position. */
       readonly place: number;
     }
   | { readonly type: "honoured"; readonly team: NodeId }
@@ -58,7 +58,7 @@ export function ceremonyOf(frozen: Board, whole: Board, awards: ReadonlyMap<Node
   let steps = 1 + whole.rows.length;
   for (const { team, cells } of whole.rows) {
     const before = shown.get(team)?.cells ?? [];
-    // What no judge has decided stays as it is.
+    // Submissions without a verdict stay unrevealed.
     const revealed = cells.flatMap((cell, problem) =>
       (before[problem]?.pending ?? 0) > cell.pending ? [[problem, cell] as const] : [],
     );

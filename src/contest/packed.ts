@@ -1,6 +1,6 @@
 /**
- * Standings on their way to a page. Two thousand teams hand in thirty thousand submissions: told by name, field by field, they are 7 MB, and
- * packed into short rows a third of it. What can be, is a place in the lists that go with them.
+ * A compact form of the standings for the page. With 2,000 teams and 30,000 submissions, named fields take 7 MB and
+ * short rows a third of that. Wherever possible, a value is an index into the accompanying lists.
  */
 import type { Hash, Instant, NodeId, Verdict } from "../model/index.ts";
 import type { JudgedSubmission, ScoringRules, Team } from "./rules.ts";

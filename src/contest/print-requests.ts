@@ -1,17 +1,17 @@
 /**
- * What a contestant wants on paper, as a question to the organizers: sealed like any other, logged, and kept until it is answered. Machines
- * that know nothing of it show the words, and a person can do what they say.
+ * A print request, sent as a question to the organizers: it is encrypted, logged and stored until it is answered, like
+ * any other. Nodes that do not know print requests show the text, which a person can follow.
  */
 import type { Hash } from "../model/index.ts";
 
 export type PrintRequest =
-  /** The files of an own submission, which the organizers have. */
+  /** The files of one of the contestant's submissions, which the organizers already have. */
   { readonly title: string; readonly submission: Hash } | { readonly title: string; readonly text: string };
 
 const MARK = "[print] ";
 const SUBMISSION = "submission ";
 const TITLE_CHARACTERS_MAX = 100;
-/** A letter has 4,000, with this one's head. */
+/** A question holds 4,000 characters, including this request's header. */
 export const PRINTED_CHARACTERS_MAX = 3_800;
 /** `parseHash` would bring the whole model into the contestants' page. */
 const HASH = /^[\da-f]{64}$/;

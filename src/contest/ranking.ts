@@ -17,7 +17,7 @@ export interface Ranking {
   /** In the board's order. */
   readonly rows: readonly UnrankedRow[];
   readonly first: ReadonlyMap<string, NodeId>;
-  /** Told of since then. */
+  /** The teams that changed since then. */
   readonly changedTeams: Set<NodeId>;
   readonly changedProblems: Set<string>;
 }
@@ -156,8 +156,8 @@ function compareRows(type: ScoringRules["type"], a: UnrankedRow, b: UnrankedRow)
 }
 
 /**
- * Who solved each of these problems first, wholly and by one submission: by receipt, not by verdict. Only teams of the board count. While an
- * earlier submission waits for its verdict no team is first yet.
+ * The first team to solve each problem fully with one submission, by the time of the receipt. Only ranked teams count.
+ * While an earlier submission waits for its verdict, no team is first yet.
  */
 function firstSolvers(
   { rules, teams, submissions }: Ranked,

@@ -1,4 +1,4 @@
-/** What the folds of a contest need to know: rules, problems and teams, and each submission's fate. */
+/** The inputs of a contest's folds: rules, problems, teams and each submission's result. */
 import type { Hash, NodeId, Instant, Verdict } from "../model/index.ts";
 import type { Timeline } from "./timeline.ts";
 
@@ -22,7 +22,7 @@ export interface ScoredProblem {
   readonly name: string;
   /** Points of a full solution, in millionths. */
   readonly pointsMicros: number;
-  /** A submission's `scoreMicros` that stands for all of them; null: there is no maximum, scores are the points. */
+  /** The `scoreMicros` of a full solution. Null if there is no maximum, in which case scores are the points. */
   readonly fullScoreMicros: number | null;
   /** Fewer points are better: a verdict's score counts for as much as it lies below this one. */
   readonly worstScoreMicros?: number;
@@ -33,7 +33,7 @@ export interface Team {
   readonly displayName: string;
 }
 
-/** One submission as the committed log tells it. */
+/** One submission according to the committed log. */
 export interface JudgedSubmission {
   readonly id: Hash;
   readonly submitter: NodeId;

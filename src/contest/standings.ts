@@ -1,6 +1,6 @@
 /**
- * The board as an incremental fold: told of teams and submissions, it recomputes only what they touch. Equal histories
- * give equal boards, whatever the order in which they were told.
+ * The scoreboard as an incremental fold. Given new teams and submissions, it recomputes only what they affect. Equal
+ * histories give equal scoreboards, in whatever order they were reported.
  */
 import type { NodeId } from "../model/index.ts";
 import type { Board } from "./board.ts";
@@ -12,7 +12,7 @@ export interface Standings {
   teams: ReadonlyMap<NodeId, Team>;
   /** By team, in the log's order. Few have many: a list takes a third of what a map does. */
   readonly submissions: Map<NodeId, readonly JudgedSubmission[]>;
-  /** The board shown last, and what was told since; one for each value of `hiddenFrom`. */
+  /** The last scoreboard and the changes since, one for each value of `hiddenFrom`. */
   shown: Ranking | undefined;
 }
 
@@ -52,7 +52,7 @@ export function forget(standings: Standings, submission: JudgedSubmission): void
 export function record(standings: Standings, submission: JudgedSubmission): void {
   const { submitter, id } = submission;
   const known = standings.submissions.get(submitter) ?? [];
-  // In the log's order: what is told is almost always new, or among the last ones.
+  // Stays in log order. The reported submission is almost always new, or among the last ones.
   let place = known.length;
   while (place > 0 && (known[place - 1] as JudgedSubmission).index > submission.index) place -= 1;
   const isKnown = known[place - 1]?.id === id;

@@ -6,7 +6,7 @@ import type { Instant } from "../model/index.ts";
 
 export interface Pause {
   readonly from: Instant;
-  /** Null: it goes on. */
+  /** Null while the pause continues. */
   readonly until: Instant | null;
 }
 
@@ -14,11 +14,11 @@ export interface Timeline {
   readonly startsAt: Instant;
   /** With extensions, without pauses. */
   readonly durationMs: number;
-  /** In order, apart from each other; only the last one may go on. */
+  /** In order and without overlap. Only the last one may be unfinished. */
   readonly pauses?: readonly Pause[];
 }
 
-/** Contest time at `at`: how much of the duration is over, in ms; below zero before the start. It stands still in a pause. */
+/** The contest time at `at`, in milliseconds since the start (negative before it). Pauses do not count. */
 export function elapsedMs({ startsAt, pauses = [] }: Timeline, at: number): number {
   let elapsed = at - startsAt;
   for (const { from, until } of pauses) {
@@ -38,7 +38,7 @@ export function instantOf({ startsAt, pauses = [] }: Timeline, elapsed: number):
   return Math.max(0, at) as Instant;
 }
 
-/** Null while a pause goes on before it. */
+/** Null while the contest is paused before its end. */
 export function endOf(timeline: Timeline): Instant | null {
   return instantOf(timeline, timeline.durationMs);
 }

@@ -43,7 +43,7 @@ import {
   type StoredRecord,
 } from "../model/index.ts";
 
-/** Tells a sage that was attached to a running node to begin. */
+/** The command that starts a sage that was attached to a running node. */
 export const SAGE_STARTED = "sage-started";
 
 const SAGE_PREFIX = "sage/";
@@ -70,9 +70,9 @@ export interface NodeMachine {
   mayRead(notice: { readonly type: string }): boolean;
   /** Null until it is known. */
   manifest(): Manifest | null;
-  /** Who speaks as a sage; null until the manifest is known. */
+  /** The current holders of the sages' seats. Null until the manifest is known. */
   seats(): Seats | null;
-  /** What the sage of this node has; null: it has none. */
+  /** The state of this node's sage, or null if it has none. */
   sage(): SageView | null;
   /** From now on this node speaks as a sage as well. The machine must be given the command {@link SAGE_STARTED} afterwards. */
   attachSage(config: SageConfig, records: readonly StoredRecord[]): void;
@@ -107,7 +107,7 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
     sage = restoreSage(given, [...inherited(participant, kept), ...kept.filter(isSages)]);
   };
   if (sageConfig !== null) attachSage(sageConfig, yield SAGE_RANGE);
-  /** Before the roster only a sage knows how many there are; it counts them when somebody asks. */
+  /** Before the roster, only a sage knows the number of registrations. It counts them on request. */
   const countRegistered = (): void => {
     if (sage !== null && participant.live === null) participant.registered = viewOfSage(sage).registered;
   };
@@ -140,7 +140,7 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
   };
 }
 
-/** What a node that becomes a sage knows already as a participant: who holds the seats, and the roster. */
+/** What a node that becomes a sage already knows as a participant: the seats' holders and the roster. */
 function inherited(participant: ParticipantState, kept: readonly StoredRecord[]): readonly StoredRecord[] {
   const { rosterCertificate: certificate, joining } = participant;
   const chain = joining.seats?.chain ?? [];
@@ -155,7 +155,7 @@ function inherited(participant: ParticipantState, kept: readonly StoredRecord[])
   return known.filter(({ key }) => !kept.some((record) => record.key === key));
 }
 
-/** What leads to effects and was no message. */
+/** The result of an event that is not a message. */
 function answered(effects: readonly Effect[]): StepResult {
   return { effects, validity: null };
 }

@@ -34,7 +34,7 @@ import type { Ledger } from "./state.ts";
 /** A term's leader takes submissions from its election on; until its first block is committed it only queues them. */
 const RECEIPT_LAG_MS_MAX = 60_000;
 
-/** Where the log does not hold. `code` is stable. */
+/** Where and why the log is invalid. `code` is stable. */
 export interface LogError {
   readonly code: string;
   /** Index of the block; −1: before the first one. */
@@ -75,7 +75,7 @@ export function beginLogAudit(
   };
 }
 
-/** The next committed blocks, no gap and nothing twice; the first thing that does not hold. */
+/** Audits the next committed blocks, which must follow without gaps or repeats. Returns the first error. */
 export function auditCommitted(audit: LogAudit, body: Committed): LogError | undefined {
   const { chain, rules } = audit;
   const blocks = parseBlocks(body.blocks);
@@ -110,10 +110,10 @@ const SENTENCES: Readonly<Record<string, string>> = {
   "bad-certificate": "the votes that should have elected its leader do not hold",
   "ignores-sealed-head": "its leader left out blocks that its voters held",
   "bad-council": "it sets a council that may not be one",
-  "forged-block": "its signature does not hold",
+  "forged-block": "its signature is invalid",
   "duplicate-member": "a council member acknowledges it twice",
   "no-majority": "no majority of the council acknowledged it",
-  "forged-ack": "an acknowledgement's signature does not hold",
+  "forged-ack": "an acknowledgement's signature is invalid",
   "tail-too-long": "too many blocks were committed at once",
 };
 
@@ -161,7 +161,7 @@ export interface AuditedSubmission {
   readonly revision: number;
 }
 
-/** What the log says in the end. */
+/** The final state of an audited log. */
 export interface AuditedContest {
   readonly head: LogHead;
   readonly startsAt: Instant;
@@ -174,7 +174,7 @@ export interface AuditedContest {
   readonly finalized: Finalized | null;
   readonly unfinished: Unfinished;
   readonly excluded: readonly NodeId[];
-  /** What came of disputed verdicts: both certificates are in the log, and were checked. */
+  /** The outcomes of disputes. Both certificates of each are in the log and were checked. */
   readonly disputes: readonly Heard[];
   /** Test data exchanged by order, by problem. */
   readonly revisions: ReadonlyMap<string, readonly Revision[]>;

@@ -99,7 +99,7 @@ export function moveCommitted(chain: Chain, blocks: readonly LinkedBlock[]): voi
   // A recovery from a head that turns out to be older than what was committed is none.
   const beyond = after.some((each) => each.view.recovered > end.view.recovered) ? [] : after;
   chain.committed = committedView(end.view);
-  // What follows in the tail was linked while older councils were in force too: they are no longer needed.
+  // The rest of the tail was linked while older councils were also in force. Those are no longer needed.
   chain.tail = beyond.map((each) => ({
     ...each,
     view: {

@@ -1,6 +1,6 @@
 /**
- * The fold of the committed log: pure, block by block. Equal logs give equal ledgers. An entry that does not hold is
- * void, on every node alike; nothing that a leader writes is believed before its certificate is checked (protocol.md §6.7).
+ * The fold of the committed log: pure, block by block. Equal logs give equal ledgers. An invalid entry is void on every
+ * node alike, and nothing that a leader writes is believed before its certificate is checked (protocol.md §6.7).
  */
 import { isOver, isPaused } from "../contest/index.ts";
 import {
@@ -100,7 +100,7 @@ function applyPlainEntry(
 ): LedgerChange | undefined {
   switch (entry.type) {
     case "term":
-      // Checked where blocks are linked: a log without a valid certificate is no log.
+      // The certificate was checked when the block was linked.
       ledger.central = entry.certificate;
       ledger.council = entry.council;
       return { type: "term", certificate: entry.certificate, council: entry.council };
@@ -141,7 +141,7 @@ function enterSession(ledger: Ledger, session: number, block: Block): readonly L
   return drawJuries(ledger, session, block);
 }
 
-/** What each cluster can judge: the languages that enough of its members have to form a majority. */
+/** For each cluster, the languages that enough of its members have to form a majority. */
 function languagesOfClusters(ledger: Ledger, session: number): readonly ReadonlySet<string>[] {
   return mapOf(ledger.maps, session)?.languages ?? [];
 }
@@ -177,7 +177,7 @@ function applyMap(ledger: Ledger, entry: EntryOf<"map">, block: Block): LedgerCh
   return fault === undefined ? { type: "map", session: entry.session } : voided("map", fault);
 }
 
-/** The session goes on with others in its cluster, which elects its leader again and keeps its tasks. */
+/** The session continues with new members in its cluster, which elects its leader again and keeps its tasks. */
 function applyRefill(ledger: Ledger, entry: EntryOf<"map">): LedgerChange {
   const fault = recordRefill(ledger.maps, entry, ledger.council, ledger.excluded);
   if (fault !== undefined) return voided("map", fault);

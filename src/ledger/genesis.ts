@@ -9,10 +9,10 @@ import { type Ledger, type LedgerBasis, newLedger } from "./state.ts";
 export function genesisOf(
   basis: LedgerBasis,
   verifier: Verifier,
-  /** Who speaks as a sage; transfers are learnt later. */
+  /** The holders of the sages' seats. Transfers are learned later. */
   seats: () => SageSeats | null,
   ledger: Ledger = newLedger(basis),
-  /** Where the reader goes on with other ones than the first. */
+  /** The current ledger, for a reader that replaces the first one. */
   current: () => Ledger = () => ledger,
 ): { readonly ledger: Ledger; readonly chain: Chain; readonly rules: LogRules } {
   const chain = newChain({

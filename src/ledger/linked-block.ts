@@ -105,7 +105,7 @@ export function parseBlocks(messages: readonly SignedMessage[]): readonly Parsed
   return parsed.every((each) => each !== undefined) ? parsed : undefined;
 }
 
-/** What a block became behind a given end of the log: it comes to a member again when it is committed. */
+/** The result of linking a block at a given log head. A member receives the block again when it is committed. */
 const links = memo<
   SignedMessage,
   { readonly from: LogView; readonly verifier: Verifier; readonly next: LinkedBlock }
@@ -186,7 +186,7 @@ export function compareHeads(a: LogHead, b: LogHead): number {
   return a.term - b.term || a.index - b.index;
 }
 
-/** What a member signs to acknowledge a block. */
+/** The statement that a member signs to acknowledge a block. */
 export function ackOf(next: LinkedBlock): Ack {
   return { index: next.block.index, term: next.block.term, hash: next.hash };
 }
@@ -216,7 +216,7 @@ function checkedCommitment(rules: LogRules, end: LinkedBlock, acks: Committed["a
 
 const ackDigests = memo<SignedMessage, { readonly contest: ContestId; readonly digest: Uint8Array }>();
 
-/** What every member signed that acknowledged the block. */
+/** The digest that every member who acknowledged the block signed. */
 function ackDigestOf(contest: ContestId, end: LinkedBlock): Uint8Array {
   const known = ackDigests.get(end.message);
   if (known?.contest === contest) return known.digest;

@@ -1,4 +1,4 @@
-/** What the committed log says, and what an entry of it did; the fold that makes it is in `fold.ts`. */
+/** The state that the committed log defines, and the changes that entries make. The fold is in `fold.ts`. */
 import { newStandings, type ScoringRules, type Standings } from "../contest/index.ts";
 import {
   type ContestId,
@@ -76,8 +76,8 @@ export interface Ledger {
 }
 
 /**
- * What an entry did, for code that acts on committed entries. Blocks are committed and folded in groups: `submission` and
- * `hearing` are told as they are after the last one; what the entry itself said stands beside them.
+ * The effect of an entry, for code that reacts to committed entries. Blocks are folded in groups, so `submission` and
+ * `hearing` show the state after the last block; the entry's own values are in the other fields.
  */
 export type LedgerChange =
   | { readonly type: "term"; readonly certificate: LeaderCertificate; readonly council: readonly NodeId[] }
@@ -98,7 +98,7 @@ export type LedgerChange =
       readonly node: NodeId;
       readonly doubt: Hash;
     }
-  /** A verdict is in doubt; `doubt` null: by lot. */
+  /** A verdict is disputed. `doubt` is null for a spot check. */
   | { readonly type: "disputed"; readonly hearing: Hearing; readonly doubt: Hash | null }
   /** A jury was drawn to hear it. */
   | { readonly type: "jury"; readonly hearing: Hearing; readonly jury: Jury }
@@ -117,7 +117,7 @@ export type LedgerChange =
   /** An open question can be read by the present holders of seats. */
   | { readonly type: "resealed"; readonly request: Hash }
   | { readonly type: "authority"; readonly message: SignedMessage }
-  /** A latecomer takes part from here on. */
+  /** A late joiner takes part from here on. */
   | { readonly type: "admitted"; readonly member: RosterGuest }
   /** The sages named this council, since a majority of the one before was gone for good. */
   | { readonly type: "recovered"; readonly council: readonly NodeId[] }

@@ -1,4 +1,4 @@
-/** One submission as the log tells it. */
+/** One submission according to the log. */
 import { type JudgedSubmission, record, type Standings } from "../contest/index.ts";
 import {
   type Block,
@@ -38,7 +38,7 @@ export interface LedgerSubmission {
   verdict: LedgerVerdict | null;
   /** Received after the end: judged, never counted. */
   readonly practice: boolean;
-  /** Who has its source for sure: the council that acknowledged the receipt. */
+  /** The nodes that surely have its source: the council that acknowledged the receipt. */
   readonly council: readonly NodeId[];
   /** Assignments before this one do not count towards `attemptsMax` (replayed, rejudged). */
   triesFrom: number;
@@ -47,7 +47,7 @@ export interface LedgerSubmission {
   /** Judged again under this order; `verdict` is still the old one. */
   rejudging: Hash | null;
   dismissed: boolean;
-  /** Why a dead letter has no verdict, as far as its leader had heard; empty: it had not. */
+  /** Why a dead letter has no verdict, as far as the leader knew. Empty if it did not know. */
   noVerdictReason: string;
 }
 
@@ -60,8 +60,8 @@ export interface LedgerVerdict {
 }
 
 /**
- * What stays of a certificate that holds. Reading gives new text and new lists each time, and notes of how it was checked hang on its
- * objects: for the whole contest only what is said is kept, in the words that are there already.
+ * The part of a valid certificate that is stored for the whole contest. Decoding allocates new strings and lists, with
+ * verification notes attached, so only the values are copied, reusing existing strings.
  */
 export function verdictOf(
   certificate: VerdictCertificate,
@@ -120,7 +120,7 @@ export function judged(submission: LedgerSubmission): JudgedSubmission {
   return entry;
 }
 
-/** What a verdict means for the board, as long as it is kept. */
+/** A verdict's scoreboard entry, cached for as long as the verdict lives. */
 const boardEntries = memo<LedgerVerdict, JudgedSubmission>();
 
 /** After a receipt or a verdict: the board, if it counts. */

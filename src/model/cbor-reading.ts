@@ -22,7 +22,10 @@ export function decodePlain(encoded: Uint8Array): unknown {
   return decodeBy(readPlain, encoded);
 }
 
-/** What the reader, put together from the pieces below, makes of all the bytes; undefined when it refuses them. Does not nest. */
+/**
+ * Decodes all the bytes with a reader composed of the functions below. Returns undefined if it refuses them. Not
+ * reentrant.
+ */
 export function decodeBy(reader: () => unknown, encoded: Uint8Array): unknown {
   input = encoded;
   position = 0;
@@ -130,7 +133,7 @@ function isNextText(text: string): boolean {
   return true;
 }
 
-/** What `choose` makes of the place after this key in the map that comes next; nothing of the map is read by it. */
+/** Calls `choose` at the value of this key in the next map, without consuming the map. */
 export function lookInMap<T>(key: Uint8Array, choose: () => T): T | undefined {
   const start = position;
   for (let left = readMap(); left > 0; left -= 1) {
@@ -197,7 +200,7 @@ function readLength(major: number): number {
   return readArgument(head & 31);
 }
 
-/** Where the text or the bytes end that begin after this head. */
+/** The end of the text or bytes that begin after this head. */
 function readEnd(major: number): number {
   const length = readLength(major);
   if (length > input.length - position) throw malformed;

@@ -19,7 +19,7 @@ export function constantsInText(text: string, constants: Constants | undefined):
   );
 }
 
-/** The same in a file; one that is no UTF-8 stays as it is. */
+/** Does the same in a file. A file that is not valid UTF-8 stays as it is. */
 export function constantsInFile(bytes: Uint8Array, constants: Constants | undefined): Uint8Array {
   if (constants === undefined) return bytes;
   let text: string;

@@ -1,4 +1,4 @@
-/** What a mistyped word probably means. */
+/** Suggests the word that a typo probably meant. */
 
 /** The nearest of the known words; undefined when none is near. Case, spaces and hyphens do not count. */
 export function nearestOf(name: string, known: readonly string[]): string | undefined {

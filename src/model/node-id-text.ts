@@ -41,7 +41,7 @@ export function nodeIdText(bytes: Uint8Array): string {
   return String.fromCharCode.apply(null, codes);
 }
 
-/** Its 39 bytes; undefined when it is no base58 of them. */
+/** The id's 39 bytes, or undefined if the text is not their base58 form. */
 export function nodeIdBytes(text: string): Uint8Array | undefined {
   if (text.length !== CHARACTERS || text[0] !== "1") return undefined;
   limbs.fill(0);

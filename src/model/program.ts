@@ -1,6 +1,6 @@
 /**
- * A program as people hand it over, made what judges take: its language told from `--language`, an ending or the source; texts in UTF-8;
- * names that every machine can keep. Shared by all that accepts sources: commands, the page, the hook.
+ * Normalizes a program for judging: the language comes from `--language`, the extension or the source; text becomes
+ * UTF-8; file names become valid on every system. Commands, the page and the Git hook all use it.
  */
 import { languageNamed, LANGUAGES, type Language, languageOfFile } from "./language.ts";
 import { FILENAME } from "./messages/evaluation.ts";
@@ -18,7 +18,7 @@ export type ReadProgram =
   | { readonly type: "refused"; readonly fault: "language" | "file"; readonly reason: string };
 
 const FILENAME_CHARACTERS_MAX = 100;
-/** How a main file of the language must end where its own ending says something else, or nothing. */
+/** The extension that a language's main file gets if its own is missing or suggests another language. */
 const ENDINGS: Readonly<Record<Language, string>> = {
   c: ".c",
   cpp: ".cpp",
@@ -31,7 +31,7 @@ const ENDINGS: Readonly<Record<Language, string>> = {
   rust: ".rs",
 };
 
-/** `files`: the main one first. `named`: the language as somebody typed it; undefined where nothing was said. */
+/** `files` has the main file first. `named` is the language as the user typed it, if any. */
 export function readProgram(files: readonly [GivenFile, ...GivenFile[]], named: string | undefined): ReadProgram {
   const [main, ...companions] = files;
   const language = named === undefined ? languageOf(main) : languageNamed(named);
@@ -61,11 +61,14 @@ function validateSource(source: Uint8Array): string | undefined {
   const decoded = decodeText(source);
   // A lone NUL among text is the compiler's business: C++ passes over it.
   return decoded.type === "refused" && source.includes(0) && !isTextWithFlaws(source)
-    ? "is no source text but binary data; hand in the source, not the compiled program"
+    ? "is binary data; submit the source code, not the compiled program"
     : undefined;
 }
 
-/** `sum.cpp.txt` is what Windows makes of `sum.cpp`; a name without a language is told by what only one language begins with. */
+/**
+ * Windows saves `sum.cpp` as `sum.cpp.txt`. If the name shows no language, an opening that only one language has
+ * decides.
+ */
 function languageOf({ filename, source }: GivenFile): Language | undefined {
   const named = languageOfFile(filename) ?? languageOfFile(withoutText(filename));
   if (named !== undefined || !/^[^.]*(?:\.txt)?$/i.test(filename)) return named;
@@ -96,7 +99,7 @@ function mainName(filename: string, language: Language): string {
   return `${kept.slice(0, FILENAME_CHARACTERS_MAX - 10) || "main"}${ENDINGS[language]}`;
 }
 
-/** Compilers know endings by their letters' case; only `.C` has one that means something. */
+/** Compilers treat extensions as case-sensitive. Only `.C` has a meaning in upper case. */
 function isSpeltPlainly(filename: string, language: Language): boolean {
   const ending = filename.slice(filename.lastIndexOf("."));
   return languageOfFile(filename) === language && (ending === ".C" || ending === ending.toLowerCase());

@@ -1,7 +1,7 @@
 /**
- * Sealed letters: words for a few readers in a log that everybody has. A random key seals the text; for each reader it is
- * wrapped with a Diffie-Hellman key of a one-time key and the reader's own (ECIES over secp256k1). Who sealed it is known by
- * the signature of the message around it.
+ * Sealed boxes: text for a few readers in a log that every node has. A random key encrypts the text. For each reader,
+ * that key is wrapped with the Diffie-Hellman key of a one-time key and the reader's key (ECIES over secp256k1). The
+ * signature of the enclosing message identifies the sender.
  *
  * Layout: version 1 ‖ one-time public key (33) ‖ readers (1) ‖ per reader: tag (8), wrapped key (48) ‖ sealed text.
  */
@@ -42,7 +42,7 @@ export function sealedBox(
   secretBytes: SecretBytes,
   sharedPoint: SharedPoint = nobleSharedPoint,
 ): SealingBox {
-  // The first multiplication makes tables: only who gets a letter pays for them.
+  // The first multiplication builds tables, so it is deferred until a box must be opened.
   let known: Uint8Array | undefined;
   return {
     seal: (readers, plain) => seal(readers, plain, secretBytes),
@@ -64,7 +64,7 @@ export function sealedBox(
   };
 }
 
-/** Of random 32 bytes hardly any are out of the group's range. */
+/** Almost no random 32 bytes are outside the group's range. */
 function secretKeyOf(secretBytes: SecretBytes): Uint8Array {
   for (;;) {
     const secret = secretBytes(KEY_BYTES);
@@ -106,7 +106,7 @@ function parse(box: Uint8Array) {
   };
 }
 
-/** Tells a reader which wrapped key is its own. */
+/** Lets a reader find its own wrapped key. */
 function tagOf(oneTime: Uint8Array, reader: Uint8Array): Uint8Array {
   return sha256(concat(domain("tag"), oneTime, reader)).subarray(0, TAG_BYTES);
 }
@@ -119,7 +119,7 @@ function domain(of: string): Uint8Array {
   return new TextEncoder().encode(`dikast/1/letter-${of}\0`);
 }
 
-/** A letter of any length for one reader: its key is sealed as above. */
+/** Encrypts a payload of any length for one reader. Its key is sealed as above. */
 export function sealPayload(reader: NodeId, plain: Uint8Array, secretBytes: SecretBytes): Uint8Array {
   const key = secretBytes(KEY_BYTES);
   const letter = seal([reader], key, secretBytes);

@@ -1,4 +1,6 @@
-/** What a value of the protocol may be, and its one encoding there and back. The shapes themselves are in `codec.ts`. */
+/**
+ * The interface of a shape: the values that it allows, and their one encoding. The shapes themselves are in `codec.ts`.
+ */
 import { encodeBy, poolEncodings } from "./cbor.ts";
 import { decodeBy } from "./cbor-reading.ts";
 import { PrivateFieldHost } from "./memo.ts";
@@ -9,7 +11,7 @@ export interface Shape<T> {
   readonly write: (value: unknown) => void;
   /** Reads what comes next if it is of the shape, and refuses it otherwise. */
   readonly read: () => T;
-  /** What its field `type` always says, for a struct that has such a field. */
+  /** The constant value of the field `type`, for a struct that has one. */
   readonly type?: string;
 }
 
@@ -37,7 +39,7 @@ export function shareEncodings(on: boolean): void {
 /** Larger ones are not worth the memory. */
 const REMEMBERED_BYTES_MAX = 16_384;
 
-/** What bytes were read as, while they live: a block or a certificate is looked at many times, and neither ever changes. */
+/** Caches what immutable bytes were decoded as, because a block or a certificate is read many times. */
 class Reading extends PrivateFieldHost {
   #of: unknown;
   #value: unknown;

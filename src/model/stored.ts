@@ -11,7 +11,7 @@ export const STORED = {
   seats: "session/seats",
   /** The message that opens the problems. */
   problemKeys: "session/problem-keys",
-  /** This node's admission, and the signed one of a latecomer. */
+  /** This node's admission, and a late joiner's signed one. */
   admission: "session/admission",
   signedAdmission: "session/signed-admission",
   /** The owner's own withdrawal. */
@@ -27,7 +27,7 @@ export const STORED = {
   /** Own submissions, and own orders, questions and disputes, until they are in the log. */
   outbox: "session/outbox/",
   letter: "session/letter/",
-  /** What this node promised and whom it voted for: binding after a restart. */
+  /** This node's promise and vote, which stay binding after a restart. */
   promise: "session/promise",
   clusterVote: "session/vote/cluster",
   recovery: "session/recovery",

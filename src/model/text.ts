@@ -8,7 +8,7 @@ export type Encoding = "utf-8" | "utf-16le" | "utf-16be" | "utf-32le" | "utf-32b
 
 export type DecodedText =
   | { readonly type: "text"; readonly text: string; readonly encoding: Encoding; readonly marked: boolean }
-  /** `reason`: the end of a sentence that begins with the file's name. `line`: from 1, where the place can be told. */
+  /** `reason` completes a sentence that begins with the file's name. `line` counts from 1, if the position is known. */
   | { readonly type: "refused"; readonly reason: string; readonly line: number | undefined };
 
 const MARKS: readonly (readonly [Encoding, readonly number[]])[] = [
@@ -19,23 +19,23 @@ const MARKS: readonly (readonly [Encoding, readonly number[]])[] = [
   ["utf-16le", [0xff, 0xfe]],
   ["utf-16be", [0xfe, 0xff]],
 ];
-/** As much tells UTF-16 without a mark from binary data. */
+/** This many bytes distinguish UTF-16 without a byte order mark from binary data. */
 const SAMPLE_BYTES = 4096;
 const LF = 0x0a;
 
-/** `cut`: the bytes are the beginning of a longer file, so half a character at the end is no fault. */
+/** `cut` means that the bytes are the start of a longer file, so half a character at the end is not an error. */
 export function decodeText(bytes: Uint8Array, options: { readonly cut?: boolean } = {}): DecodedText {
   const mark = MARKS.find(([, begin]) => begin.every((byte, index) => bytes[index] === byte));
   const [encoding, begin] = mark ?? [unmarkedEncoding(bytes), []];
   const body = bytes.subarray(begin.length);
   if (encoding === undefined)
-    return { type: "refused", reason: "is no text: it holds NUL bytes", line: lineAt(bytes, bytes.indexOf(0)) };
+    return { type: "refused", reason: "is not a text file: it contains NUL bytes", line: lineAt(bytes, bytes.indexOf(0)) };
   const text = decodeAs(body, encoding, options.cut === true);
   if (text !== undefined) return { type: "text", text, encoding, marked: mark !== undefined };
   if (encoding !== "utf-8")
     return { type: "refused", reason: `is damaged: it is no whole ${encoding}`, line: undefined };
   const reason = isMostlyUtf8(body)
-    ? "is in UTF-8, but for a character here that another encoding left; type it anew"
+    ? "is UTF-8 except for one character here that is in another encoding; type it again"
     : `is not in UTF-8 but, as it seems, in ${likelyCodePage(body)}; save it as UTF-8`;
   return { type: "refused", reason, line: lineAt(body, firstInvalidByte(body)) };
 }
@@ -63,12 +63,12 @@ export function markedToUtf8(bytes: Uint8Array): Uint8Array {
   return decoded.type === "text" && decoded.marked ? toUtf8(bytes) : bytes;
 }
 
-/** One way of ending lines, also for files of old Macs. */
+/** Normalizes line ends, including the lone CR of old Macs. */
 export function withPlainLineEnds(text: string): string {
   return text.includes("\r") ? text.replaceAll(/\r\n?/g, "\n") : text;
 }
 
-/** What a person wrote, however it was saved: also with `ö` as two characters, as macOS keeps it. */
+/** Normalizes text however it was saved, including the decomposed `ö` that macOS writes. */
 export function plainText(text: string): string {
   return withPlainLineEnds(text).normalize("NFC");
 }
@@ -96,8 +96,8 @@ function decodeUtf32(bytes: Uint8Array, little: boolean, cut: boolean): string |
 }
 
 /**
- * UTF-16 without a mark shows by zeros in one half of its units: line ends, spaces and digits have them in every script. Undefined for
- * what is no text.
+ * UTF-16 without a byte order mark has zeros in one half of its units, from line ends, spaces and digits in every
+ * script. Returns undefined for binary data.
  */
 function unmarkedEncoding(bytes: Uint8Array): Encoding | undefined {
   const sample = bytes.subarray(0, SAMPLE_BYTES);
@@ -115,7 +115,7 @@ function unmarkedEncoding(bytes: Uint8Array): Encoding | undefined {
   return text === undefined || /[\0-\x08\x0e-\x1f\ufffe\uffff]/.test(text) ? undefined : encoding;
 }
 
-/** Where the first byte stands that is no UTF-8: behind the longest beginning that may still become text. */
+/** The position of the first byte that is not valid UTF-8. */
 function firstInvalidByte(bytes: Uint8Array): number {
   let [good, bad] = [0, bytes.length];
   while (good + 1 < bad) {
@@ -144,17 +144,22 @@ const CODE_PAGES: readonly {
   { label: "windows-1251", name: "Windows-1251", letters: /[А-Яа-яёії]/gu, common: [0xe0, 0xff] },
 ];
 const KANA = /[\u3040-\u30ff]/gu;
-/** A difference of less says nothing. */
+/** A smaller difference is not significant. */
 const SHARE_EQUAL = 0.1;
 
-/** Whether most characters beyond ASCII are whole: somebody pasted into the file, or an old program added to it. */
+/**
+ * Whether most non-ASCII characters are valid, as when a user pasted into the file or an old program appended to it.
+ */
 function isMostlyUtf8(bytes: Uint8Array): boolean {
   const beyond = new TextDecoder().decode(bytes).match(/[^\0-\x7f]/gu) ?? [];
   const faults = beyond.filter((character) => character === "\uFFFD").length;
   return faults <= beyond.length / 3;
 }
 
-/** For people only: letters that stand alone among ASCII are Western, runs of others are looked at in turn. */
+/**
+ * A guess for messages only: single letters among ASCII suggest a Western code page, and runs of letters are tried
+ * against the others.
+ */
 function likelyCodePage(bytes: Uint8Array): string {
   const sample = bytes.subarray(0, SAMPLE_BYTES * 16);
   // Half of its characters end with an ASCII byte, so runs say nothing.

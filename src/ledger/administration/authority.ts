@@ -1,6 +1,6 @@
 /**
- * Who speaks for the contest while it runs (protocol.md §2 "Authority transfer"): the log carries every transfer of a seat, so that
- * all nodes count the same orders. Folded here; `transfers.ts` brings them into the log.
+ * Who speaks for a running contest (protocol.md §2). The log carries every seat transfer, so that all nodes accept the
+ * same commands. This file folds them; `transfers.ts` gets them logged.
  */
 import {
   type EntryOf,
@@ -12,17 +12,20 @@ import {
 } from "../../model/index.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 
-/** Who holds a seat, and an organizer whose key is none of the seats: where it is one, its right goes with the seat. */
+/**
+ * True for the holder of a seat, and for an organizer whose key is not a seat. If the key is a seat, its right follows
+ * the seat.
+ */
 export function speaksFor(seats: Seats, { organizer }: Pick<Manifest, "organizer">, node: NodeId): boolean {
   return seats.isHolder(node) || (node === organizer && !seats.seats.includes(node));
 }
 
-/** Who may order, by the log so far. */
+/** Whether the node may issue admin commands, according to the log so far. */
 export function mayOrder(ledger: Ledger, node: NodeId): boolean {
   return speaksFor(ledger.administration.seats, ledger.basis.manifest, node);
 }
 
-/** Who reads questions and private answers; sorted. */
+/** The nodes that can read questions and private answers, sorted. */
 export function readersOf({ administration, basis }: Ledger): readonly NodeId[] {
   const { organizer } = basis.manifest;
   return [

@@ -1,4 +1,7 @@
-/** Into a contest that runs (protocol.md §2 "Latecomers"): a sage's admission in the log. Folded here; `latecomer.ts` brings it there. */
+/**
+ * Admission to a running contest (protocol.md §2 "Late joiners"). This file folds a sage's admission; `late-joiner.ts`
+ * gets it logged.
+ */
 import { isOver, setTeams } from "../../contest/index.ts";
 import {
   type Admission,
@@ -27,7 +30,7 @@ export function openAdmission(message: SignedMessage): Admission | undefined {
   return message.kind === ADMISSION_KIND ? codec.decode(admissionShape, message.body, REGISTER_BYTES_MAX) : undefined;
 }
 
-/** Why it does not hold at this place of the log; its signature aside. */
+/** Why the admission is invalid at this position of the log. The signature is checked elsewhere. */
 export function validateAdmission(
   ledger: Ledger,
   signer: NodeId,

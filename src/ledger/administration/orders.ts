@@ -1,4 +1,4 @@
-/** Folding orders. One that does not hold is void on every node alike, with the same code. */
+/** Folds admin commands. An invalid one is void on every node, with the same code. */
 import {
   elapsedMs,
   forget,
@@ -127,7 +127,8 @@ function validateExtension(ledger: Ledger, byMs: number, at: number): OrderError
 function validateUnfreeze(ledger: Ledger, at: number): OrderError | undefined {
   const { administration } = ledger;
   if (hiddenFrom(ledger, at) === null) return "not-frozen";
-  // Pulling the cover off while people compete would tell some what others do not see: only a freeze by order may end early.
+  // Unfreezing during the contest would show some contestants what others cannot see, so only a manual freeze may end
+  // early.
   return administration.freeze.type === "auto" && !isOver(administration.timeline, at) ? "not-over" : undefined;
 }
 
@@ -138,7 +139,7 @@ function validateRejudging(ledger: Ledger, id: Hash, type: "rejudge-apply" | "re
   return type === "rejudge-apply" && rejudging.status === "judging" ? "still-judging" : undefined;
 }
 
-/** What keeps the contest from being finalized. */
+/** The work that prevents finalizing the contest. */
 export interface Unfinished {
   readonly isRunning: boolean;
   readonly unjudged: number;
@@ -171,7 +172,10 @@ function validateFinalize(ledger: Ledger, board: Hash, at: number): OrderError |
   return boardHashOf(signedBoardOf(ledger.standings)) === board ? undefined : "other-board";
 }
 
-/** What the organizer signs when the contest is finalized, of a board by `signedBoardOf`. Boards are plain data in a fixed order. */
+/**
+ * The hash that the organizer signs at finalization, of a scoreboard from `signedBoardOf`. Scoreboards are plain data
+ * in a fixed order.
+ */
 export function boardHashOf(board: Board): Hash {
   return hashOf(new TextEncoder().encode(JSON.stringify(board)));
 }
@@ -283,7 +287,7 @@ function setTimeline(ledger: Ledger, change: Partial<Ledger["administration"]["t
   setRules(ledger.standings, { ...ledger.standings.rules, ...ledger.administration.timeline });
 }
 
-/** Who is ranked. */
+/** The ranked teams. */
 export function teamsOf(ledger: Ledger): readonly { readonly id: NodeId; readonly displayName: string }[] {
   return rankedOf(ledger.maps).filter(({ id }) => !ledger.administration.disqualified.has(id));
 }

@@ -1,4 +1,4 @@
-/** What the log says about the contest's administration beyond submissions: orders, questions, pauses, the freeze, rejudgings, the end. */
+/** The administrative state in the log: commands, questions, pauses, the freeze, rejudgings and the end. */
 import type { Timeline } from "../../contest/index.ts";
 import {
   type Action,
@@ -74,14 +74,18 @@ export interface Finalized {
   readonly board: Hash;
 }
 
-/** auto: as the manifest says · on: from an instant, by order · off: by order, which lifted the freeze that began at `from`. */
+/**
+ * - auto: as the manifest says.
+ * - on: from an instant, by command.
+ * - off: a command lifted the freeze that began at `from`.
+ */
 export type Freeze =
   | { readonly type: "auto" }
   | { readonly type: "on"; readonly from: Instant }
   | { readonly type: "off"; readonly from: Instant; readonly at: Instant };
 
 export interface ContestAdministration {
-  /** Who speaks as a sage, by the log. */
+  /** The holders of the sages' seats, according to the log. */
   readonly seats: Seats;
   timeline: Timeline;
   freeze: Freeze;

@@ -1,7 +1,7 @@
 /**
- * Whether evidence proves what it says. Every offence needs the accused's own signatures, and an honest machine never
- * signs such a pair, whatever is lost or restarted: votes are stored before they are sent, blocks too, and a leader that
- * restarts does not lead its old term. So honest nodes cannot be framed (protocol.md §9).
+ * Checks whether evidence proves its claim. Every offence needs the accused's own signatures, and an honest machine
+ * never signs such a pair, even after losses or restarts: votes and blocks are stored before they are sent, and a
+ * restarted leader does not lead its old term. Honest nodes therefore cannot be framed (protocol.md §9).
  */
 import {
   BLOCK_BYTES_MAX,

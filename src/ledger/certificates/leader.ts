@@ -49,7 +49,7 @@ export function validateCentralCertificate(
   return votesHold(check, certificate) ? undefined : "forged-vote";
 }
 
-/** Whether every vote in it was cast by whom it says. */
+/** Whether every vote in the certificate was signed by the voter that it names. */
 export function votesHold(check: CertificateCheck, certificate: LeaderCertificate): boolean {
   const digests = digestsOf(check.contest, certificate);
   return certificate.votes.every((one, index) =>
@@ -62,7 +62,10 @@ interface Digested {
   readonly digests: readonly Uint8Array[];
 }
 
-/** What its voters signed. A certificate comes by gossip, in the log and with bearings, and is checked each time. */
+/**
+ * The digest that the voters signed. A certificate arrives by gossip, in the log and in status replies, and is checked
+ * each time.
+ */
 const digested = memo<LeaderCertificate, Digested>();
 
 function digestsOf(contest: ContestId, certificate: LeaderCertificate): readonly Uint8Array[] {

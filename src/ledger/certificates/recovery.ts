@@ -10,7 +10,7 @@ import {
   type Verifier,
 } from "../../model/index.ts";
 
-/** Who speaks as a sage; `Seats` of the contest. */
+/** The holders of the sages' seats, as in the contest's `Seats`. */
 export interface SageSeats {
   wasSage(node: NodeId): boolean;
   areMajority(nodes: Iterable<NodeId>): boolean;

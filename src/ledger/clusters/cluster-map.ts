@@ -11,7 +11,7 @@ import {
   type RosterMember,
 } from "../../model/index.ts";
 
-/** No cluster is smaller while there are so many nodes: two of three can outvote one. */
+/** No cluster is smaller if there are enough nodes, because two of three can outvote one. */
 export const CLUSTER_SIZE_MIN = 3;
 
 export interface ClusterMap {
@@ -71,7 +71,10 @@ export function clusterSizes(nodes: number, wanted: number): readonly number[] {
   return Array.from({ length: count }, (_, index) => small + (index < nodes % count ? 1 : 0));
 }
 
-/** Who may evaluate: a node with a language, of a role that the manifest lets evaluate; jurors alone where enough are there. */
+/**
+ * The eligible evaluators: nodes with a language and a role that the manifest allows. Only jurors, if there are enough
+ * of them.
+ */
 export function evaluatorsOf(inputs: Omit<ClusterMapInputs, "beacon">): readonly RosterMember[] {
   const able = inputs.members.filter(
     ({ id, capabilities }) =>

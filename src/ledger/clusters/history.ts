@@ -30,7 +30,7 @@ interface Anchor {
 
 export interface SessionMap {
   readonly map: ClusterMap;
-  /** What each cluster can judge: languages that a majority of it has. */
+  /** For each cluster, the languages that a majority of its members can judge. */
   readonly languages: readonly ReadonlySet<string>[];
 }
 
@@ -39,7 +39,9 @@ export interface MapHistory {
   readonly roster: Roster;
   readonly rosterHash: Hash;
   members: ReadonlyMap<NodeId, RosterMember>;
-  /** They hand in, ask and dispute from browsers. Not members: what is drawn, elected or counted here never sees them. */
+  /**
+   * Guests submit, ask and dispute from browsers. They are not members, so they are never drawn, elected or counted.
+   */
   guests: ReadonlyMap<NodeId, RosterGuest>;
   /** Admitted after the roster was signed, in the order of the log. */
   latecomers: readonly RosterMember[];
@@ -51,7 +53,7 @@ export interface MapHistory {
 const ANCHORS_MAX = 64;
 
 const NO_NODES: ReadonlySet<NodeId> = new Set();
-/** So many nodes at least are left, or all of a smaller roster. */
+/** At least this many nodes remain, or all of a smaller roster. */
 const LEFT_MIN = 3;
 /**
  * Inputs are reused for this many sessions. Then nodes reported dead are drawn again; otherwise a map of dead nodes only would never be
@@ -86,7 +88,7 @@ export function newMapHistory(contest: Hash, manifest: Manifest, roster: Roster,
   };
 }
 
-/** Members and guests: who hands in, asks and disputes. */
+/** True for members and guests, who may submit, ask and dispute. */
 export function takesPart({ members, guests }: MapHistory, node: NodeId): boolean {
   return members.has(node) || guests.has(node);
 }
@@ -96,7 +98,7 @@ export function participantIn({ members, guests }: MapHistory, node: NodeId): No
   return (members.get(node) ?? guests.get(node))?.id;
 }
 
-/** Who stands on the board unless it is disqualified: participants in the order of their admission, then guests. */
+/** The teams on the scoreboard, unless disqualified: participants in the order of their admission, then guests. */
 export function rankedOf({ members, guests }: MapHistory): readonly RosterGuest[] {
   return [...[...members.values()].filter(({ role }) => role === "participant"), ...guests.values()];
 }
@@ -190,7 +192,10 @@ function validateDeadList(
   return isSortedSet(named) ? undefined : "unsorted";
 }
 
-/** Who is excluded. With too few left to outvote anybody, liars evaluate too: a majority of all three is better than no verdict. */
+/**
+ * The excluded nodes. If too few are left to outvote anyone, liars evaluate too: a majority of three is better than no
+ * verdict.
+ */
 function barredFrom(history: MapHistory, dead: readonly NodeId[], excluded: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
   return history.members.size - new Set([...dead, ...excluded]).size < LEFT_MIN ? NO_NODES : excluded;
 }

@@ -1,4 +1,7 @@
-/** The session clock (protocol.md §3): session `s` lasts `[start + s·L, start + (s+1)·L)`. It goes on after the contest's end, for what is pending. */
+/**
+ * The session clock (protocol.md §3): session `s` lasts `[start + s·L, start + (s+1)·L)`. It keeps running after the
+ * contest's end, for pending work.
+ */
 import { type Instant, later, type Manifest } from "../../model/index.ts";
 
 export interface SessionClock {

@@ -1,4 +1,4 @@
-/** What evaluators found, apart from the task they were given. */
+/** An evaluator's result, without the task that it belongs to. */
 import type { Statement } from "../../model/index.ts";
 
 /** Whether two evaluators found the same. */

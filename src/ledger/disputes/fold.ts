@@ -1,4 +1,7 @@
-/** Folding disputes: which doubts open a hearing, who is drawn to hear it, and what its result does (protocol.md §7, §9). */
+/**
+ * Folds disputes: which challenges open a hearing, who is drawn to hear it, and what its result does (protocol.md §7,
+ * §9).
+ */
 import {
   type Block,
   codec,
@@ -45,7 +48,7 @@ export type DisputeError =
   | "finalized"
   | "no-dissent";
 
-/** A doubt as a message says it; the signature is not checked here. */
+/** A challenge as a message states it. The signature is not checked here. */
 export interface SignedChallenge {
   readonly id: ReturnType<typeof requestIdOf>;
   readonly signer: NodeId;
@@ -74,7 +77,7 @@ export function openChallenge(message: SignedMessage): SignedChallenge | undefin
   return result && { id, signer, submission: result.submission, attempt: result.attempt, reason: "", result };
 }
 
-/** Why a doubt would be void now. Its own node asks before it sends it, every node when it is logged. */
+/** Why a challenge would be void now. Its sender checks before sending, and every node checks when it is logged. */
 export function validateChallenge(ledger: Ledger, doubt: SignedChallenge): DisputeError | undefined {
   const { disputes, basis, administration } = ledger;
   if (!takesPart(ledger.maps, doubt.signer)) return "not-in-roster";
@@ -194,8 +197,8 @@ function openHearing(ledger: Ledger, submission: LedgerSubmission, doubt: Signed
 }
 
 /**
- * Every task may turn out to be one whose answer becomes known: a few settled verdicts are drawn by the beacon of a session that
- * began after they were signed, and are heard as if somebody doubted them.
+ * Spot checks. A few settled verdicts are drawn by the beacon of a session that began after they were signed, and are
+ * heard as if they had been disputed. An evaluator therefore never knows which of its results will be checked.
  */
 function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant): readonly LedgerChange[] {
   const { disputes, basis, administration } = ledger;
@@ -225,7 +228,7 @@ function newHearing(submission: LedgerSubmission, before: LedgerVerdict, at: Ins
   return { submission, before, by: null, reason: "", dissents: new Map(), at, from, heard: 0, jury: null };
 }
 
-/** A session begins: every verdict in doubt gets a jury of its own, or has had its chances. */
+/** At the start of a session, each disputed verdict gets its own jury, unless it has used up its chances. */
 export function drawJuries(ledger: Ledger, session: number, block: Block): readonly LedgerChange[] {
   const { index } = block;
   const at = block.at as Instant;
@@ -245,7 +248,7 @@ export function drawJuries(ledger: Ledger, session: number, block: Block): reado
     const revision = submission.assignments[before.statement.attempt - 1]?.revision ?? 0;
     const assignment = { session, cluster: JURY, at, revision, index, jury: drawn.members };
     submission.assignments = [...submission.assignments, assignment];
-    // What a jury tries is no attempt of the contest's.
+    // A jury's runs do not count as the contest's attempts.
     submission.triesFrom += 1;
     const jury = { session, attempt: submission.assignments.length, ...drawn };
     hearing.jury = jury;

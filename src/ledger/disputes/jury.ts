@@ -1,6 +1,6 @@
 /**
- * Who hears a dispute: drawn by lot from everybody who can judge and had nothing to do with the verdict, more of them than
- * the cluster has, and by a beacon that was unknown when the dispute was logged (protocol.md §7).
+ * The jury of a dispute (protocol.md §7). It is drawn by lot from all nodes that can judge and were not involved in the
+ * verdict. It is larger than the cluster, and its beacon was unknown when the dispute was logged.
  */
 import { EVALUATORS_MAX, type Hash, hashOfText, type NodeId } from "../../model/index.ts";
 import { mapOf } from "../clusters/history.ts";
@@ -13,12 +13,12 @@ const JURY_MIN = 3;
 
 type Challenge = Pick<Hearing, "submission" | "before" | "by" | "dissents">;
 
-/** Equal results that decide: two thirds of the jury, and more than had signed the verdict in doubt. */
+/** The number of equal results that decide: two thirds of the jury, and more than signed the disputed verdict. */
 export function juryQuorum(size: number, votes: number): number {
   return Math.max(JURY_MIN, Math.ceil((2 * size) / 3), votes + 1);
 }
 
-/** Whether so many may be there in a session to come: who is away now may be back. */
+/** Whether a future session could have enough jurors. Absent nodes may come back. */
 export function mayHaveJury(ledger: Ledger, doubt: Challenge): boolean {
   const { evaluators, judgeProfile } = ledger.basis.manifest;
   const able = ledger.basis.roster.members.filter(

@@ -72,8 +72,8 @@ export function suspendVotes({ quarantine }: Ledger, node: NodeId, index: number
 }
 
 /**
- * The members whose results count for a task that the block `index` assigned: not the submitter, nor who was suspended before.
- * Where too few would be left for any majority all count: a verdict that is doubted is better than none.
+ * The members whose results count for a task assigned in block `index`: all except the submitter and those suspended
+ * earlier. If too few would be left for a majority, all count, because a disputable verdict is better than none.
  */
 export function electorate(
   { quarantine }: Ledger,

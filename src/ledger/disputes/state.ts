@@ -1,4 +1,4 @@
-/** What the log says about disputes (protocol.md §7, §9). */
+/** The state of disputes in the log (protocol.md §7, §9). */
 import type { Hash, Instant, NodeId, Statement } from "../../model/index.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 
@@ -11,12 +11,15 @@ export const CHECKS_MAX = 16;
 /** Juries of one dispute, a session each: members may be away, or lie, and the leader that asks them too. */
 export const HEARINGS_MAX = 3;
 
-/** One verdict in doubt, from the entry that doubts it to the jury's certificate. */
+/** One disputed verdict, from the entry that disputes it to the jury's certificate. */
 export interface Hearing {
   readonly submission: LedgerSubmission;
-  /** The verdict in doubt; it stays in force until a jury says otherwise. */
+  /** The disputed verdict. It stays in force until a jury overturns it. */
   readonly before: LedgerVerdict;
-  /** Who disputes it without a result of its own, and pays if it is right; null: an outvoted evaluator, or the lot. */
+  /**
+   * The node that disputes without a result of its own, and pays if the verdict is right. Null for an outvoted
+   * evaluator or a spot check.
+   */
   readonly by: NodeId | null;
   readonly reason: string;
   /** Signed results of the same task that say something else. */
@@ -59,7 +62,7 @@ export interface Heard {
 }
 
 export interface DisputeBook {
-  /** By submission: one verdict is in doubt once. */
+  /** By submission. A verdict has at most one open hearing. */
   readonly open: Map<Hash, Hearing>;
   /** In the order of their ends. */
   readonly heard: Heard[];

@@ -1,6 +1,6 @@
 /**
- * Whether each task of a block went to the cluster that the logged loads say (protocol.md §6.3, §9 "favouring a cluster").
- * A leader cuts a block from the log before it and from nothing else, so everybody who has that log can tell.
+ * Checks that each task of a block went to the cluster that the logged loads require (protocol.md §6.3, §9). A leader
+ * builds a block only from the log before it, so every node with that log can check.
  */
 import type { Block, EntryOf } from "../../model/index.ts";
 import { chooseCluster, recordAssigned, recordDone } from "./scheduler.ts";

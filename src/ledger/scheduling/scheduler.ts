@@ -34,7 +34,7 @@ export interface Scheduler {
   readonly byLanguage: Map<string, LeastLoaded>;
 }
 
-/** As if it had tried so often in vain: only where no other is left. */
+/** Counts as this many failed attempts, so that the cluster is chosen only if no other is left. */
 const UNFIT = 1_000_000;
 /** Bounds the load's sum to a safe integer for millions of tasks. */
 const COST_MAX = 1_000_000_000;
@@ -69,7 +69,7 @@ export function markLed(scheduler: Scheduler, cluster: number): void {
   weigh(scheduler, cluster, entry);
 }
 
-/** Who was found to lie may be most of a cluster: others get its work. */
+/** Known liars may make up most of a cluster. Other clusters then get its work. */
 export function markFit(scheduler: Scheduler, isFit: (cluster: number) => boolean): void {
   for (const [index, cluster] of scheduler.clusters.entries()) cluster.fit = isFit(index);
   scheduler.byLanguage.clear();
@@ -193,7 +193,7 @@ export function addLoad(scheduler: Scheduler, cluster: number, cost: number): vo
   weigh(scheduler, cluster, entry);
 }
 
-/** `tookMs`: from assignment to verdict, as the blocks' times tell. Weight 1/4, integers only. */
+/** `tookMs` is the time from assignment to verdict, by the blocks' times. The weight is 1/4, in integers only. */
 export function learnCost(
   scheduler: Scheduler,
   problem: string,

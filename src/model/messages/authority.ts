@@ -1,7 +1,7 @@
 /**
- * Who may speak as a sage (protocol.md §2 "Authority transfer"). The manifest names the seats; the holder of one may sign it over to
- * another node, which may sign it back. Where that one is gone, the seat's own key takes it back without it: a reclaim, which outranks
- * every transfer before it. The chain of all this is told to everybody along with the manifest.
+ * Who may speak as a sage (protocol.md §2). The manifest names the seats. A holder may sign a seat over to another
+ * node, which may sign it back. If that node is gone, the seat's own key can reclaim it, which outranks every earlier
+ * transfer. The chain of transfers is distributed with the manifest.
  */
 import { decode, hash, integer, list, nodeId, nullable, type ShapeOf, struct, text } from "../codec.ts";
 import type { ContestId, Hash, NodeId } from "../ids.ts";
@@ -11,9 +11,11 @@ import { INSTANT_MAX, MULTIADDR_CHARACTERS_MAX, type Manifest } from "./manifest
 export const AUTHORITY_KIND = "authority";
 export const AUTHORITIES_KIND = "authorities";
 export const AUTHORITY_BYTES_MAX = 8 * 1024;
-/** Serials of one reign: a reclaim begins the next one, so it counts whatever was signed before and was not heard of. */
+/**
+ * The serials of one epoch. A reclaim begins the next epoch, so it outranks earlier transfers that it never heard of.
+ */
 export const EPOCH_SERIALS = 1000;
-/** Transfers of one seat in one reign. */
+/** The most transfers of one seat in one epoch. */
 export const TRANSFERS_MAX = 100;
 /** Reclaims of one seat. */
 export const RECLAIMS_MAX = 16;
@@ -31,7 +33,7 @@ export const authority = struct({
   /** 1 for the seat's first transfer; each one counts on. A reclaim's is the next multiple of {@link EPOCH_SERIALS}. */
   serial: integer(1, AUTHORITY_SERIAL_MAX),
   to: nodeId,
-  /** Where the new holder is dialled. */
+  /** The new holder's addresses. */
   addresses: list(text(MULTIADDR_CHARACTERS_MAX), 8),
   at: integer(0, INSTANT_MAX),
   /** A reclaim's: the roster that its signer knows; votes of earlier holders count for no other one. Null: none, or no reclaim. */
@@ -72,7 +74,7 @@ export class Seats {
     return this.#chain;
   }
 
-  /** Who speaks as a sage now; sorted, each once. */
+  /** The current holders, sorted and without duplicates. */
   holders(): readonly NodeId[] {
     return [...new Set(this.#holders.values())].sort();
   }
@@ -81,7 +83,7 @@ export class Seats {
     return this.#holders.get(seat);
   }
 
-  /** What a node holds now; sorted. */
+  /** The seats that a node holds now, sorted. */
   heldBy(node: NodeId): readonly NodeId[] {
     return this.#seats.filter((seat) => this.#holders.get(seat) === node);
   }
@@ -148,7 +150,7 @@ export class Seats {
     this.#serials.set(seat, serial);
     this.#ever.set(to, new Set([...(this.#ever.get(to) ?? []), seat]));
     if (isReclaim(value, message.signer)) {
-      // Anew, so that the last one comes last.
+      // Reinserted, so that the newest entry comes last.
       this.#reigns.delete(seat);
       this.#reigns.set(seat, { holders: new Set([seat]), roster });
     } else this.#reigns.get(seat)?.holders.add(to);

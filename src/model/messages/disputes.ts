@@ -1,4 +1,6 @@
-/** Disputes (protocol.md §7, §9): somebody holds that a certified verdict is wrong, and a jury runs the submission again. */
+/**
+ * Disputes (protocol.md §7, §9): a node claims that a certified verdict is wrong, and a jury runs the submission again.
+ */
 import { hash, integer, type ShapeOf, struct, text } from "../codec.ts";
 import { signedMessage } from "../signing.ts";
 import { ATTEMPTS_MAX, COMMITMENT_SET_BYTES_MAX } from "./evaluation.ts";
@@ -8,10 +10,13 @@ export const DISPUTE_KIND = "dispute";
 export const DISPUTE_BYTES_MAX = 2048;
 export const DISPUTE_REASON_CHARACTERS_MAX = 300;
 
-/** Signed by a member of the roster. An evaluator that was outvoted sends its signed result instead: that says the same, and binds it. */
+/**
+ * Signed by a member of the roster. An outvoted evaluator sends its signed result instead, which makes the same claim
+ * and commits it.
+ */
 export const dispute = struct({
   submission: hash,
-  /** Whose verdict is in doubt: only the verdict in force can be disputed. */
+  /** The attempt whose verdict is disputed. Only the verdict in force can be disputed. */
   attempt: integer(1, ATTEMPTS_MAX),
   at: integer(0, INSTANT_MAX),
   /** For people; empty: none given. */

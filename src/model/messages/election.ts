@@ -32,7 +32,10 @@ export type LogHead = ShapeOf<typeof logHead>;
 /** Null: the central scope. */
 export const scope = nullable(integer(0, CLUSTERS_MAX));
 
-/** What a voter signs: its one vote of (scope, session, round). A central vote is also the §5 `Sealed` promise and tells the voter's log head. */
+/**
+ * The statement that a voter signs: its one vote in a scope, session and round. A central vote is also the `Sealed`
+ * promise of §5 and reports the voter's log head.
+ */
 export const vote = struct({
   cluster: scope,
   session: integer(0, SESSIONS_MAX),

@@ -88,7 +88,10 @@ export const taskName = struct(task);
 /** One evaluation of a submission by one cluster. */
 export type Task = ShapeOf<typeof taskName>;
 
-/** What each evaluator signs; equal statements of more than half of the cluster are the verdict certificate (§6.6). */
+/**
+ * The statement that each evaluator signs. Equal statements from more than half of the cluster form the verdict
+ * certificate (§6.6).
+ */
 export const statement = struct({
   ...task,
   verdict: oneOf(VERDICTS),
@@ -184,7 +187,10 @@ export type Refusal = (typeof REFUSALS)[number];
 /** central leader → submitter; with a time to retry when it is not for good. */
 export const refusal = struct({ submission: hash, code: oneOf(REFUSALS), retryMs: nullable(integer(0, 3_600_000)) });
 
-/** central leader → submitter: of the others in the cluster that lacks least so many could judge it and are there, and so many it takes. */
+/**
+ * central leader → submitter: how many evaluators the best-staffed cluster has for the submission, and how many it
+ * needs.
+ */
 export const shortage = struct({ submission: hash, there: integer(0, 1000), needed: integer(1, 1000) });
 
 export const DETAIL_BYTES_MAX = 512 * 1024;

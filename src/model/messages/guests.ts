@@ -9,12 +9,12 @@ export const PAGE_CHARACTERS_MAX = 200;
 export const PAGE_ADDRESS = /^https?:\/\/[A-Za-z0-9.:[\]-]+$/;
 
 export const HOSTING_BYTES_MAX = 12 * 1024;
-/** host → all: here guests open the page. Those who lose their host go on at another one. */
+/** host → all: the addresses where guests open the page, so that guests who lose their host can fail over. */
 export const hosting = struct({
   at: integer(0, INSTANT_MAX),
   /** None: it serves them no more. */
   pages: list(text(PAGE_CHARACTERS_MAX, PAGE_ADDRESS), PAGES_MAX),
-  /** Until the roster is there: a sage's word that the signer takes part. */
+  /** Until the roster exists: a sage's admission of the signer. */
   admission: nullable(signedMessage),
 });
 export type Hosting = ShapeOf<typeof hosting>;

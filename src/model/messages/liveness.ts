@@ -38,6 +38,8 @@ export const leaderHint = struct({
 });
 export const LEADER_HINT_BYTES_MAX = 192 * 1024;
 
-/** Anyone → anyone: what does your clock read (§3)? `at` is the asker's own reading and comes back unchanged. */
+/**
+ * anyone → anyone: a request for the clock's reading (§3). `at` is the sender's own reading and comes back unchanged.
+ */
 export const timeRequest = struct({ at: integer(0, INSTANT_MAX) });
 export const timeAnswer = struct({ at: integer(0, INSTANT_MAX), clock: integer(0, INSTANT_MAX) });

@@ -25,7 +25,7 @@ import { CLUSTERS_MAX, DEAD_MAX, EPOCHS_MAX, reveal, SESSIONS_MAX } from "./rost
 export const BLOCK_KIND = "block";
 export const ACK_KIND = "ack";
 export const COUNCIL_MAX = 15;
-/** A block is cut at so many entries or bytes. */
+/** A block is cut at this many entries or bytes. */
 export const BLOCK_ENTRIES_MAX = 4096;
 export const BLOCK_BYTES_MAX = 1024 * 1024;
 
@@ -83,7 +83,7 @@ const evidenceEntry = struct({
 /** A majority of the council was gone for good: the sages named this one (§5). Second entry of a term's first block. */
 const recoveryEntry = struct({ type: literal("recovery"), recovery });
 
-/** What organizers say (§5); its signer's right is checked in the fold. */
+/** An admin command (§5). The fold checks its signer's right. */
 const orderEntry = struct({ type: literal("order"), message: signedMessage });
 /** A seat among the sages has a new holder (§2): from here on its orders count, and no longer those of its former holder. */
 const authorityEntry = struct({ type: literal("authority"), message: signedMessage });
@@ -93,7 +93,7 @@ const questionEntry = struct({ type: literal("question"), message: signedMessage
 /** A sage admits a node while the contest runs (§2): from here on it is a member. */
 const admissionEntry = struct({ type: literal("admission"), message: signedMessage });
 
-/** A verdict is in doubt (§7): a signed dispute, or the signed result of an evaluator that was outvoted. */
+/** A verdict is challenged (§7) by a signed dispute, or by the signed result of an outvoted evaluator. */
 const disputeEntry = struct({ type: literal("dispute"), message: signedMessage });
 
 /** A quarantined evaluator judged a task right (§9). */
@@ -130,7 +130,7 @@ export const block = struct({
 });
 export type Block = ShapeOf<typeof block>;
 
-/** A council member's word: under this term I hold the log up to this block. */
+/** A council member's statement that it holds the log up to this block in this term. */
 export const ack = struct({ index: integer(0, BLOCKS_MAX), term: integer(0, TERM_MAX), hash });
 export type Ack = ShapeOf<typeof ack>;
 

@@ -47,7 +47,10 @@ export const problemEntry = struct({
   package: nullable(hash),
   /** Points of a full solution on the board, in millionths. */
   pointsMicros: integer(0, 1_000_000_000_000),
-  /** What a verdict's score is for a full solution: 1,000,000 for pass-fail problems. Null: there is no maximum, scores are the points. */
+  /**
+   * The score of a full solution: 1,000,000 for pass-fail problems. Null if there is no maximum, in which case scores
+   * are the points.
+   */
   fullScoreMicros: nullable(integer(1, 1_000_000_000_000)),
   /**
    * Fewer points are better: the worst score that counts. A verdict's score stands for as many points as it lies below; `fullScoreMicros`
@@ -56,7 +59,7 @@ export const problemEntry = struct({
   worstScoreMicros: optional(integer(1, 1_000_000_000_000)),
   /** Languages that this problem takes; absent: all of the contest. */
   languages: optional(list(oneOf(LANGUAGES), LANGUAGES.length, 1)),
-  /** What one participant may hand in while the contest runs; null: as often as it likes. */
+  /** How many submissions one participant may make during the contest. Null means no limit. */
   submissionsMax: nullable(integer(1, SUBMISSIONS_MAX)),
   sourceBytesMax: integer(1, 1024 * 1024),
   /** Expected cost of judging one submission, the scheduler's first guess. */
@@ -103,7 +106,7 @@ export const manifest = struct({
   clusterSize: integer(1, 99),
   /** Members asked first; null: the smallest majority. */
   redundancy: nullable(integer(1, 99)),
-  /** So many of a hundred settled verdicts are drawn by lot and run again by a jury (§9). */
+  /** The percentage of settled verdicts that are drawn by lot and run again by a jury (§9). */
   checksPercent: integer(0, 100),
   councilSize: integer(1, 15),
   /** Clusters are drawn inside regions where possible (§3). */
@@ -135,7 +138,7 @@ export type Manifest = ShapeOf<typeof manifest>;
 export type ProblemEntry = ShapeOf<typeof problemEntry>;
 export type ContestRules = ShapeOf<typeof contestRules>;
 
-/** @throws TypeError when the value is out of bounds; {@link validateManifest} tells why in words. */
+/** @throws TypeError if the value is out of bounds. {@link validateManifest} explains why. */
 export function signManifest(signer: Signer, value: Manifest): SignedMessage {
   return signMessage(signer, undefined, MANIFEST_KIND, encode(manifest, value));
 }
@@ -158,7 +161,7 @@ export function openManifest(verifier: Verifier, wanted: ContestId, message: Sig
   return verifyMessage(verifier, undefined, message) ? value : undefined;
 }
 
-/** What is wrong with a manifest beyond its shape, in words for its author. */
+/** Checks a manifest beyond its shape, and returns a sentence for its author. */
 export function validateManifest(value: Manifest): string | undefined {
   const sages = new Set<string>(value.sages.map((sage) => sage.id));
   if (sages.size !== value.sages.length) return "a sage is named twice";

@@ -1,6 +1,6 @@
 /**
- * What organizers and participants say while the contest runs: orders of the organizer or a sage, and
- * questions of participants. Both are signed, ordered by the central leader in the log, and checked by every follower.
+ * Admin commands from the organizer or a sage, and questions from participants. Both are signed, ordered in the log by
+ * the central leader, and checked by every follower.
  */
 import {
   boolean,
@@ -99,7 +99,10 @@ export type Action = ShapeOf<typeof action>;
 export const order = struct({ nonce: bytes(16, 16), at: integer(0, INSTANT_MAX), action });
 export type Order = ShapeOf<typeof order>;
 
-/** Signed by a member of the roster. `again`: no new question, but an open one sealed anew, since a sage's seat has a new holder. */
+/**
+ * Signed by a member of the roster. `again` names an open question that is encrypted again because a sage's seat has a
+ * new holder.
+ */
 export const question = struct({
   nonce: bytes(16, 16),
   at: integer(0, INSTANT_MAX),

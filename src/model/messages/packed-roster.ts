@@ -33,7 +33,7 @@ import {
 const KEY_BYTES = 33;
 const KINDS_MAX = 60_000;
 
-/** What members have in common: mostly all of a contest are of a few kinds. */
+/** The properties that members share. Most contests have only a few combinations. */
 const memberKind = struct({ role: oneOf(ROLES), capabilities, region: text(32) });
 
 const packedRoster = struct({
@@ -119,7 +119,7 @@ function unpack({ packed: _packed, kinds, keys, kindOf, names, absent, ...others
   return { ...others, members, absent: away };
 }
 
-/** Eight bytes of its key, which tell a contest's members apart. */
+/** Eight bytes of the member's key, which are enough to distinguish a contest's members. */
 export function markOf(id: NodeId): string {
   return String.fromCharCode(...publicKeyOf(id).subarray(1, 1 + MARK_BYTES));
 }
@@ -140,7 +140,7 @@ export const heardMarks = {
   },
 };
 
-/** What admitted nodes take in a packed roster: a sage admits no more than fit. */
+/** Tracks the space that admitted nodes take in a packed roster, so that a sage admits no more than fit. */
 export class RosterSpace {
   readonly #kinds = new Set<string>();
   #bytes = 0;

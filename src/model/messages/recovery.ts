@@ -9,7 +9,7 @@ const RECOVERY_COUNCIL_MAX = 15;
 const SAGES_MAX = 31;
 export const RECOVERY_BYTES_MAX = 16 * 1024;
 
-/** What a sage signs: from this head on, which must be committed, the log goes on with this council. */
+/** The statement that a sage signs: from this committed head on, the log continues with this council. */
 export const recoveryStatement = struct({
   /** Higher ones replace lower ones of the same head. */
   attempt: integer(1, RECOVERIES_MAX),

@@ -8,7 +8,7 @@ export const REGISTER_BYTES_MAX = 8 * 1024;
 export const DISPLAY_NAME_CHARACTERS_MAX = 60;
 /** No control characters, no surrounding white space: names appear on terminals and boards. */
 export const DISPLAY_NAME = /^(?! )[^\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+(?<! )$/u;
-/** What makes two names one: neither letter case nor width nor spaces tell teams apart. */
+/** The key by which names are compared. Letter case, character width and spaces do not distinguish teams. */
 export function nameKey(name: string): string {
   return name.normalize("NFKC").toLowerCase().replaceAll(/\s+/g, " ");
 }
@@ -67,7 +67,7 @@ export const admission = struct({
 });
 export type Admission = ShapeOf<typeof admission>;
 
-/** A node's withdrawal (signed by itself) or ban (signed by a sage); it wins over every admission. */
+/** A node's withdrawal (signed by that node) or ban (signed by a sage). It overrides every admission. */
 export const removal = struct({ node: nodeId, at: integer(0, INSTANT_MAX), reason: text(200) });
 export type Removal = ShapeOf<typeof removal>;
 

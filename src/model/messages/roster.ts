@@ -47,8 +47,8 @@ export const roster = struct({
 export type Roster = ShapeOf<typeof roster>;
 
 /**
- * What a sage signs: the hash, so that the certificate stays small beside the roster. Votes of different ballots do not
- * add up; a roster agreed upon in several ballots is the same roster.
+ * A sage signs the roster's hash, so that the certificate stays small. Votes of different ballots do not add up, and a
+ * roster agreed on in several ballots is the same roster.
  */
 export const rosterVote = struct({
   epoch: integer(0, EPOCHS_MAX),
@@ -71,11 +71,14 @@ export const problemKeys = struct({
   keys: list(struct({ problem: text(60, SHORT_NAME), key: bytes(32, 32) }), PROBLEMS_MAX),
 });
 
-/** So many ids leave room for a roster in the same message. */
+/** This many ids leave room for a roster in the same message. */
 export const HEARD_MAX = 10_000;
 export const MARK_BYTES = 8;
 
-/** sage → sages: I propose the roster of this epoch in this ballot; close the registration and tell me what you know (Paxos, phase 1). */
+/**
+ * sage → sages: proposes this epoch's roster in this ballot, and asks them to close registration and report their state
+ * (Paxos, phase 1).
+ */
 export const rosterPrepare = struct({ epoch: integer(0, EPOCHS_MAX), ballot: integer(0, BALLOTS_MAX) });
 /** sage → proposer: nothing of a lower ballot any more; what I accepted before. Admissions come ahead as messages of their own. */
 export const rosterPromise = struct({

@@ -78,7 +78,7 @@ import {
 } from "./roster.ts";
 import { MESSAGE_BYTES_MAX } from "../signing.ts";
 
-/** urgent: keeps leaders in office · normal · bulk: data that somebody catches up with. */
+/** Urgent messages keep leaders in office. Bulk messages carry data that a node catches up with. */
 export type Priority = "urgent" | "normal" | "bulk";
 
 interface MessageRow<T> {
@@ -375,7 +375,7 @@ export const MESSAGES = {
 } as const;
 
 export type MessageKind = keyof typeof MESSAGES;
-/** What a message of this kind says. */
+/** The body of a message of this kind. */
 export type BodyOf<Kind extends MessageKind> = ShapeOf<(typeof MESSAGES)[Kind]["shape"]>;
 
 export function isMessageKind(kind: string): kind is MessageKind {
