@@ -31,7 +31,7 @@ const DIRECT_MAX = 256;
 export const NO_AUTHORITY: SageReply = {
   type: "failed",
   code: "no-authority",
-  reason: "another node speaks for this sage; take the authority back with `dikast sage transfer --back`",
+  reason: "another node holds this sage's authority; take it back with `dikast sage transfer --back`",
 };
 
 /** Everything that this sage holds, to another sage or a registered node. */
@@ -40,7 +40,7 @@ export function transfer(s: Sage, to: NodeId, addresses: readonly string[]): Sag
   if (held.length === 0) return NO_AUTHORITY;
   const registered = isNode(s, to) && !s.removed.has(to);
   if (to === s.self || !(registered || s.seats.wasSage(to)))
-    return { type: "failed", code: "unknown-node", reason: "no such node is registered, and none of the sages" };
+    return { type: "failed", code: "unknown-node", reason: "that node is neither registered nor a sage" };
   return sign(s, held, to, addresses);
 }
 
@@ -80,9 +80,9 @@ function sign(s: Sage, seats: readonly NodeId[], to: NodeId, addresses: readonly
 export function reclaim(s: Sage, addresses: readonly string[]): SageReply {
   const seat = s.self;
   if (!s.seats.seats.includes(seat))
-    return { type: "failed", code: "no-authority", reason: "this node is none of the sages that the contest names" };
+    return { type: "failed", code: "no-authority", reason: "this node is not one of the contest's sages" };
   if (s.seats.holderOf(seat) === seat)
-    return { type: "failed", code: "no-authority", reason: "this node has its authority already" };
+    return { type: "failed", code: "no-authority", reason: "this node already has its authority" };
   const value = {
     seat,
     serial: s.seats.nextReclaim(seat),

@@ -1,6 +1,6 @@
 /**
- * Invitations that expire: `<seconds since 1970, base 36>.<first 16 bytes of HMAC-SHA-256(token, seconds), hex>`. Every sage has the
- * token, so every sage can check them, and only sages can make them.
+ * Invitations that expire: `<seconds since 1970, base 36>.<first 16 bytes of HMAC-SHA-256(token, seconds), hex>`. Every
+ * sage has the token, so every sage can check them, and only sages can make them.
  */
 import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
@@ -14,7 +14,10 @@ export function expiringToken(token: string, untilMs: number): string {
   return `${seconds}.${proofOf(token, seconds)}`;
 }
 
-/** When a token made by {@link expiringToken} expires, in milliseconds since 1970; undefined unless it was made from this token. */
+/**
+ * When a token made by {@link expiringToken} expires, in milliseconds since 1970; undefined unless it was made from
+ * this token.
+ */
 export function expiryOf(token: string, given: string | null): number | undefined {
   const match = FORM.exec(given ?? "");
   const seconds = match?.[1];

@@ -228,7 +228,10 @@ function onStarted(s: Sage): void {
   else if (s.closed) setTimer(s, BALLOT_TIMER, s.timing.ballotMs);
 }
 
-/** An empty list asks for what another one has. A node that takes the last seat over while the contest runs asks the former holders. */
+/**
+ * An empty list asks for what another one has. A node that takes the last seat over while the contest runs asks the
+ * former holders.
+ */
 function askForAdmissions(s: Sage): void {
   const asked = new Set([...(s.closed ? [] : othersOf(s)), ...(s.admitted.size === 0 ? s.seats.seats : [])]);
   for (const sage of asked) if (sage !== s.self) send(s, sage, "admissions", { messages: [] });
@@ -287,7 +290,7 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
   switch (command.type) {
     case "open-contest":
       if (!isSage(s)) return NO_AUTHORITY;
-      if (s.closed) return { type: "failed", code: "already-open", reason: "the contest is opening or open already" };
+      if (s.closed) return { type: "failed", code: "already-open", reason: "the contest is already open or opening" };
       if (presentOf(s) === 0)
         return {
           type: "failed",
@@ -298,7 +301,7 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
         return {
           type: "failed",
           code: "opening",
-          reason: "this sage hears first whether the contest is open already; try again in a few seconds",
+          reason: "this sage is still checking whether the contest is already open; try again in a few seconds",
         };
       open(s, command.inMs);
       return { type: "opening" };

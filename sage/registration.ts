@@ -110,7 +110,10 @@ function refusalOf(s: Sage, request: Register, node: NodeId): Refused | undefine
   // A guest has no command line.
   const isGuest = request.role === "guest";
   if (isGuest && s.manifest.protocol === undefined)
-    return refuse("not-allowed", "this contest was made by a version of dikast that knows no guests; join with a node");
+    return refuse(
+      "not-allowed",
+      "this contest was created by a version of dikast without guests; install dikast to join",
+    );
   if (registration.opensAt !== null && s.now < registration.opensAt) {
     return refuse("not-open-yet", `registration opens at ${utcText(registration.opensAt)}`);
   }
@@ -126,7 +129,7 @@ function refusalOf(s: Sage, request: Register, node: NodeId): Refused | undefine
     return refuse(
       "not-open-yet",
       isGuest
-        ? "nobody can come in until the contest starts; try again then"
+        ? "registration is closed until the contest starts; try again then"
         : "registration is closed until the contest starts; this node will then register automatically as a late joiner",
     );
   if (Math.abs(request.at - s.now) > CLOCK_SKEW_MS_MAX) {
@@ -140,7 +143,7 @@ function refusalOf(s: Sage, request: Register, node: NodeId): Refused | undefine
     if (fault !== undefined) return fault;
   }
   if (registration.policy === "allow-list" && !registration.allowed.includes(node)) {
-    return refuse("not-allowed", `this node is not on the list of this contest; give the organizer its id: ${node}`);
+    return refuse("not-allowed", `this node is not on this contest's allow list; give the organizer its id: ${node}`);
   }
   const holder = s.names.get(nameKey(request.displayName));
   if (holder !== undefined && holder !== node)
@@ -160,10 +163,10 @@ function validateToken(s: Sage, token: string | null, wanted: string | null): Re
   if (untilMs === undefined)
     return refuse(
       "wrong-token",
-      "the invitation's token is not the one of this contest; ask the organizer for the invite",
+      "the invite's token is not valid for this contest; ask the organizer for a new invite",
     );
   if (s.now < untilMs) return undefined;
-  return refuse("expired", `the invitation expired at ${utcText(untilMs)}; ask the organizer for a new one`);
+  return refuse("expired", `the invite expired at ${utcText(untilMs)}; ask the organizer for a new one`);
 }
 
 function removedReason({ removal, message }: { readonly removal: Removal; readonly message: SignedMessage }): string {
@@ -177,7 +180,8 @@ function greet(s: Sage, node: NodeId, { message }: Admitted): void {
   const peers = [...s.addresses].filter(([peer]) => peer !== node);
   const first = Math.floor(jitter(s, peers.length));
   const some = [...peers.slice(first), ...peers.slice(0, first)].slice(0, PEERS_IN_WELCOME_MAX);
-  // A node that knows only the manifest rejects messages from a sage whose seat was transferred: send the transfers first.
+  // A node that knows only the manifest rejects messages from a sage whose seat was transferred: send the transfers
+  // first.
   if (s.seats.chain.length > 0) {
     forward(s, node, s.config.manifest);
     sendAuthorities(s, node);

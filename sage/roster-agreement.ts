@@ -1,7 +1,7 @@
 /**
- * The sages agree on one roster: single-decree Paxos (Lamport, "Paxos made simple"), whose acceptances are the signatures
- * of the published certificate. A promise closes the registration and shows the sage's reveal of session 0: no node can
- * register an id that fits a known draw (protocol.md §2, §3).
+ * The sages agree on one roster: single-decree Paxos (Lamport, "Paxos made simple"), whose acceptances are the
+ * signatures of the published certificate. A promise closes the registration and shows the sage's reveal of session 0:
+ * no node can register an id that fits a known draw (protocol.md §2, §3).
  */
 import {
   STORED,

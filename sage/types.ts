@@ -53,7 +53,10 @@ export interface SageTiming {
 }
 
 export type SageCommand =
-  /** Closes the registration and starts the contest in `inMs` (null: the configured lead). Answer: `opening` or `failed`. */
+  /**
+   * Closes the registration and starts the contest in `inMs` (null: the configured lead). Answer: `opening` or
+   * `failed`.
+   */
   | { readonly type: "open-contest"; readonly inMs: number | null }
   | { readonly type: "registrations" }
   /** Signs the seats of this sage over to another sage or a registered node. Answer: `transferred` or `failed`. */

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import path from "node:path";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
-/** The packages' own JavaScript: what lies in `node_modules/.bin` is a shell script on Windows. */
+/** The packages' own JavaScript, because the files in `node_modules/.bin` are shell scripts on Windows. */
 const tool = (name: string, ...args: string[]): readonly string[] => [path.join(ROOT, "node_modules", name), ...args];
 
 const steps = [

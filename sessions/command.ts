@@ -31,7 +31,7 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
         reply(
           m,
           request,
-          { type: "failed", code: "unknown-submission", reason: "this node knows no such submission" },
+          { type: "failed", code: "unknown-submission", reason: "this node does not know that submission" },
           true,
         );
       return;
@@ -51,7 +51,7 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
             reason:
               m.live === null
                 ? "this node is not registered"
-                : "the registration is closed: stop the node instead (dikast stop), the others carry on without it",
+                : "the registration is closed: stop the node instead (dikast stop), and the others continue without it",
           },
           true,
         );

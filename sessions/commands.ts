@@ -32,7 +32,10 @@ export type ParticipantCommand =
    * `serving`.
    */
   | { readonly type: "serve-guests"; readonly pages: readonly string[] }
-  /** One try with a guest's signed registration. Answer: `guest-registered`, `guest-rejected`; none, if nothing answers in time: ask again. */
+  /**
+   * One try with a guest's signed registration. Answer: `guest-registered`, `guest-rejected`; none, if nothing answers
+   * in time: ask again.
+   */
   | { readonly type: "register-guest"; readonly message: SignedMessage }
   /**
    * A message that a guest signed. The reply is that of `submit`, `ask` or `dispute`. Repeating the message is

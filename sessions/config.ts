@@ -53,7 +53,10 @@ export interface ParticipantConfig {
   readonly buggify?: (site: string) => boolean;
   /** For the simulator, whose nodes share ledgers; absent: each node has its own. */
   readonly folding?: Folding;
-  /** For the simulator: no observer reads this node's notices of blocks and of other nodes' submissions, so it gives none. */
+  /**
+   * For the simulator: no observer reads this node's notices of blocks and of other nodes' submissions, so it gives
+   * none.
+   */
   readonly isUnattended?: boolean;
   /** Seals questions and private answers for their readers; without it they are open in the log. */
   readonly letterBox?: LetterBox;

@@ -91,7 +91,10 @@ export function backOff(m: Machine, attempts: number): number {
   return bound / 2 + randomWait(m, bound / 2);
 }
 
-/** Before every instant. V8 writes a field that only holds numbers in place; with null it would allocate at every message. */
+/**
+ * Before every instant. V8 writes a field that only holds numbers in place; with null it would allocate at every
+ * message.
+ */
 const NEVER = Number.NEGATIVE_INFINITY as Instant;
 
 export function lastHeardAt(m: Machine, node: NodeId): Instant | null {

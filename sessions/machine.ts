@@ -81,7 +81,10 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
   return m;
 }
 
-/** Nothing has effects between steps. A list of its own would live until the node's next step, and be moved by the collector. */
+/**
+ * Nothing has effects between steps. A list of its own would live until the node's next step, and be moved by the
+ * collector.
+ */
 const BETWEEN_STEPS: ParticipantEffect[] = [];
 Object.freeze(BETWEEN_STEPS);
 

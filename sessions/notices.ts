@@ -13,7 +13,10 @@ export type Notice =
   | { readonly type: "name-refused"; readonly name: string; readonly stays: string; readonly reason: string }
   /** A seat among the sages has a new holder; `from` is `to` where a reclaim is all that this node heard of. */
   | { readonly type: "authority-passed"; readonly seat: NodeId; readonly from: NodeId; readonly to: NodeId }
-  /** A sage took its seat back and opened the contest without the roster that this node has: what it does counts nowhere else. */
+  /**
+   * A sage took its seat back and opened the contest without the roster that this node has: what it does counts nowhere
+   * else.
+   */
   | { readonly type: "roster-superseded" }
   | { readonly type: "roster"; readonly epoch: number; readonly members: number; readonly startsAt: Instant }
   | { readonly type: "keys-released"; readonly keys: readonly { readonly problem: string; readonly key: string }[] }
@@ -159,7 +162,10 @@ export type Notice =
     }
   /** Judged again; the old verdict stays until the rejudging is applied. */
   | { readonly type: "rejudged"; readonly submission: Hash; readonly before: Verdict; readonly after: Verdict }
-  /** Its signed results contradicted verdicts again and again: they count for nothing until it has judged right on trial. `index`: of the block. */
+  /**
+   * Its signed results contradicted verdicts again and again: they count for nothing until it has judged right on
+   * trial. `index`: of the block.
+   */
   | { readonly type: "quarantined"; readonly node: NodeId; readonly index: number }
   | { readonly type: "released"; readonly node: NodeId; readonly index: number }
   /**

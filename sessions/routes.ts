@@ -132,7 +132,10 @@ function learnLeader(
     : learnClusterLeader(m, live, body, announcement);
 }
 
-/** Sages' own messages, and what travels inside others, are not for this machine. A kind that is missing here does not compile. */
+/**
+ * Sages' own messages, and what travels inside others, are not for this machine. A kind that is missing here does not
+ * compile.
+ */
 type SessionKind = Exclude<
   MessageKind,
   | "register"

@@ -229,7 +229,10 @@ export interface Live {
   /** Proofs against nodes, until they are logged. */
   readonly accused: Map<NodeId, Evidence>;
   ended: boolean;
-  /** administration/collecting, at sages: submissions whose sources are not in the store, with how often they were asked for. */
+  /**
+   * administration/collecting, at sages: submissions whose sources are not in the store, with how often they were asked
+   * for.
+   */
   readonly uncollected: Map<Hash, number>;
   /** How many of the most recently requested sources have not arrived. */
   awaitedSources: number;

@@ -1,7 +1,12 @@
-/** Every timing constant of the session protocol, in milliseconds where it does not say otherwise; the simulator varies them within their legal ranges. */
+/**
+ * Every timing constant of the session protocol, in milliseconds where it does not say otherwise; the simulator varies
+ * them within their legal ranges.
+ */
 
 export interface Timing {
-  /** Leader → members, central leader → council and cluster leaders; every second one or so is echoed (protocol.md §8). */
+  /**
+   * Leader → members, central leader → council and cluster leaders; every second one or so is echoed (protocol.md §8).
+   */
   readonly heartbeatMs: number;
   /** The longest silence before a leader is replaced. Its voters then start a new round. */
   readonly suspectMs: number;

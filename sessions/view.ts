@@ -93,7 +93,10 @@ function phaseOf(m: Machine): Phase {
   return isOver(live.ledger.administration.timeline, m.now) ? "ended" : "running";
 }
 
-/** Null before the roster is known. The same object until the board changes. `full`: organizers may look behind the freeze. */
+/**
+ * Null before the roster is known. The same object until the board changes. `full`: organizers may look behind the
+ * freeze.
+ */
 export function boardOf(m: Machine, full = false): Board | null {
   const { live } = m;
   if (live === null) return null;

@@ -64,7 +64,10 @@ export interface Status {
   readonly clock: { readonly offsetMs: number; readonly uncertaintyMs: number | null };
 }
 
-/** queued: no receipt yet · accepted: the receipt is committed · assigned · settled · dead-letter: JE after all attempts. */
+/**
+ * queued: no receipt yet · accepted: the receipt is committed · assigned · settled · dead-letter: JE after all
+ * attempts.
+ */
 export type SubmissionPhase = "queued" | "accepted" | "assigned" | "settled" | "dead-letter";
 
 export interface SubmissionView {
@@ -115,6 +118,9 @@ export interface PeerView {
   readonly isClusterLeader: boolean;
   readonly isCentralLeader: boolean;
   readonly onCouncil: boolean;
-  /** quarantined: its results do not count until it has judged right on trial · excluded: proved to have lied (protocol.md §9). */
+  /**
+   * quarantined: its results do not count until it has judged right on trial · excluded: proved to have lied
+   * (protocol.md §9).
+   */
   readonly standing: "good" | "quarantined" | "excluded";
 }

@@ -1,6 +1,6 @@
 /**
- * Sealing of statements and tests (protocol.md §2 "Bundles"): distributed in advance, opened everywhere by 32 bytes at the start. Pure
- * functions over chunks; the caller reads and writes files.
+ * Sealing of statements and tests (protocol.md §2 "Bundles"): distributed in advance, opened everywhere by 32 bytes at
+ * the start. Pure functions over chunks; the caller reads and writes files.
  *
  * ```ts
  * const sealer = createSealer({ key, plainBytes, contentHash });

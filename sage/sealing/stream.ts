@@ -1,12 +1,13 @@
 /**
- * XChaCha20-Poly1305 (draft-irtf-cfrg-xchacha-03) over chunks in the STREAM construction: Hoang, Reyhanitabar, Rogaway, Vizár, "Online
- * Authenticated-Encryption and its Nonce-Reuse Misuse-Resistance", CRYPTO 2015, §7. The nonce of a chunk is
- * `prefix (19) ‖ index (4, big-endian) ‖ last (1)`: no chunk can be moved, dropped, repeated or cut off unnoticed.
+ * XChaCha20-Poly1305 (draft-irtf-cfrg-xchacha-03) over chunks in the STREAM construction: Hoang, Reyhanitabar, Rogaway,
+ * Vizár, "Online Authenticated-Encryption and its Nonce-Reuse Misuse-Resistance", CRYPTO 2015, §7. The nonce of a chunk
+ * is `prefix (19) ‖ index (4, big-endian) ‖ last (1)`: no chunk can be moved, dropped, repeated or cut off unnoticed.
  *
- * Two additions. The prefix is derived from key and content, so that packing a corrected package with the same key never uses a nonce for
- * two texts. And the header commits to the key: without that, one sealed file could be made to open to different tests under different keys
- * (Albertini et al., "How to Abuse and Fix Authenticated Encryption Without Key Commitment", USENIX Security 2022), and a dishonest
- * organizer could hand different tests to different nodes.
+ * Two additions. The prefix is derived from key and content, so that packing a corrected package with the same key
+ * never uses a nonce for two texts. And the header commits to the key: without that, one sealed file could be made to
+ * open to different tests under different keys (Albertini et al., "How to Abuse and Fix Authenticated Encryption
+ * Without Key Commitment", USENIX Security 2022), and a dishonest organizer could hand different tests to different
+ * nodes.
  */
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hmac } from "@noble/hashes/hmac.js";
@@ -36,7 +37,10 @@ const utf8 = new TextEncoder();
 const PREFIX_DOMAIN = utf8.encode("dikast/1/sealing/nonce\0");
 const COMMITMENT_DOMAIN = utf8.encode("dikast/1/sealing/key\0");
 
-/** XChaCha20-Poly1305: 32-byte key, 24-byte nonce, 16-byte tag behind the text. `decrypt` throws where the tag does not fit. */
+/**
+ * XChaCha20-Poly1305: 32-byte key, 24-byte nonce, 16-byte tag behind the text. `decrypt` throws where the tag does not
+ * fit.
+ */
 export type Aead = (
   key: Uint8Array,
   nonce: Uint8Array,
@@ -59,7 +63,9 @@ export interface Sealer {
   readonly layout: SealedLayout;
   /** Comes before the first chunk. */
   readonly header: Uint8Array;
-  /** Chunk `index` of the plain text; all but the last hold `layout.chunkBytes` bytes. Equal arguments give equal bytes. */
+  /**
+   * Chunk `index` of the plain text; all but the last hold `layout.chunkBytes` bytes. Equal arguments give equal bytes.
+   */
   readonly seal: (index: number, plain: Uint8Array) => Uint8Array;
 }
 

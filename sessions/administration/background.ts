@@ -49,7 +49,10 @@ export function pumpBackground(m: Machine, live: Live): void {
   setTimer(m, BACKGROUND_TIMER, m.timing.suspectMs);
 }
 
-/** Receipts whose sources none of this leader's voters had: their council may have changed between, or the sages have them. */
+/**
+ * Receipts whose sources none of this leader's voters had: their council may have changed between, or the sages have
+ * them.
+ */
 function fetchMissing(m: Machine, live: Live, leading: Leading): void {
   for (const id of leading.missingBodies) {
     const submission = live.ledger.pending.get(id);

@@ -1,6 +1,6 @@
 /**
- * Sages gather the sources of all submissions while the contest runs, for rejudgings and for the archive (protocol.md §10).
- * They ask the councils that acknowledged the receipts; what was missed is asked for again, also after a restart.
+ * Sages gather the sources of all submissions while the contest runs, for rejudgings and for the archive (protocol.md
+ * §10). They ask the councils that acknowledged the receipts; what was missed is asked for again, also after a restart.
  */
 import {
   encodeMessage,

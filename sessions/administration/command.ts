@@ -67,7 +67,10 @@ function ask(
   reply: Reply,
 ): void {
   if (!takesPart(live.ledger.maps, m.self)) {
-    reply(failed("not-a-member", "only registered members of the contest ask; organizers post notices"), true);
+    reply(
+      failed("not-a-member", "only registered contestants can request clarifications; organizers post announcements"),
+      true,
+    );
     return;
   }
   const wrong = textFailure(text);
@@ -104,7 +107,7 @@ function notOrganizer(m: Machine): Failed {
   const reason =
     holder === undefined
       ? "this needs the organizer's or a sage's node; name its data directory with --data-dir"
-      : `the authority of this sage is with ${nameOf(m, holder)}; give the order there, or take it back with \`dikast sage transfer --back\``;
+      : `the authority of this sage is with ${nameOf(m, holder)}; run the command there, or take it back with \`dikast sage transfer --back\``;
   return failed("not-an-organizer", reason);
 }
 

@@ -95,7 +95,10 @@ export interface RejudgingPreview extends RejudgingView {
     readonly beforeScoreMicros: number;
     readonly afterScoreMicros: number;
   }[];
-  /** How many of the submissions that were judged again went from which verdict to which; also those that stay as they are. */
+  /**
+   * How many of the submissions that were judged again went from which verdict to which; also those that stay as they
+   * are.
+   */
   readonly verdicts: readonly {
     readonly before: Verdict;
     readonly after: Verdict;

@@ -15,7 +15,7 @@ export function failed(code: AdministrationFailure, reason: string): Failed {
 }
 
 const SENTENCES: Readonly<Record<Exclude<AdministrationFailure, "unjudged" | "unanswered">, string>> = {
-  "not-joined": "the contest has not begun, or this node does not know it yet",
+  "not-joined": "the contest has not started, or this node has not heard that it has",
   "not-an-organizer": "only the organizer and the sages may do this",
   "not-a-member": "only members of the contest may do this",
   "not-in-roster": "only members of the contest may ask",
@@ -26,20 +26,20 @@ const SENTENCES: Readonly<Record<Exclude<AdministrationFailure, "unjudged" | "un
   "not-started": "the contest has not started",
   over: "the contest is over",
   "not-over": "the contest is still running",
-  paused: "the contest is paused already",
+  paused: "the contest is already paused",
   "not-paused": "the contest is not paused",
   "too-short": "the new end would be in the past",
-  frozen: "the board is frozen already",
-  "not-frozen": "the board is not frozen",
+  frozen: "the scoreboard is already frozen",
+  "not-frozen": "the scoreboard is not frozen",
   "unknown-problem": "the contest has no such problem",
   "unknown-question": "there is no such question; see `dikast clarify list`",
-  "nothing-selected": "no judged submission fits the selection",
+  "nothing-selected": "no judged submission matches the selection",
   "unknown-rejudging": "there is no such rejudging; see `dikast rejudge list`",
-  "still-judging": "some submissions are not judged again yet; see `dikast rejudge show`",
-  "rejudging-ended": "that rejudging was applied or cancelled already",
+  "still-judging": "some submissions have not been rejudged yet; see `dikast rejudge show`",
+  "rejudging-ended": "that rejudging was already applied or cancelled",
   "no-dead-letter": "there is no such dead letter; see `dikast dead-letters list`",
   "unknown-node": "there is no such participant, or nothing to change; see `dikast peers`",
-  "other-board": "the board changed meanwhile; look at it and finalize again",
+  "other-board": "the scoreboard has changed; review it and finalize again",
   "too-many": "too many requests are waiting; try again later",
 };
 
@@ -56,5 +56,5 @@ export function faulty(ledger: Ledger, code: AdministrationFailure, at: number):
       : "",
     unanswered > 0 ? `${counted(unanswered, "question is", "questions are")} not answered (dikast clarify list)` : "",
   ];
-  return failed(code, `the contest cannot be final yet: ${open.filter((part) => part !== "").join("; ")}`);
+  return failed(code, `the contest cannot be finalized yet: ${open.filter((part) => part !== "").join("; ")}`);
 }

@@ -1,6 +1,6 @@
 /**
- * Orders and questions of this node on their way into the log: stored before they are sent, sent to the leader until they are
- * logged (as submissions are, protocol.md §6.1). And at the leader: from the message to the log's queue.
+ * Orders and questions of this node on their way into the log: stored before they are sent, sent to the leader until
+ * they are logged (as submissions are, protocol.md §6.1). And at the leader: from the message to the log's queue.
  */
 import {
   STORED,

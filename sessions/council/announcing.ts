@@ -62,7 +62,10 @@ function announceAhead(m: Machine, live: Live, committed: readonly LinkedBlock[]
   for (const node of waiting) forward(m, node, message);
 }
 
-/** A contestant for the receipt and the verdict, evaluators for the assignment: they sign nothing that the log does not ask for. */
+/**
+ * A contestant for the receipt and the verdict, evaluators for the assignment: they sign nothing that the log does not
+ * ask for.
+ */
 function whoWaits({ ledger, sessions }: Live, entry: LogEntry): readonly NodeId[] {
   if (entry.type === "receipt") return [entry.submitter];
   if (entry.type === "assignment")

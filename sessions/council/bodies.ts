@@ -1,6 +1,6 @@
 /**
- * Bodies of submissions: blocks only name them. A node that acknowledges a block, or continues from it, holds the bodies of its receipts
- * (protocol.md §5).
+ * Bodies of submissions: blocks only name them. A node that acknowledges a block, or continues from it, holds the
+ * bodies of its receipts (protocol.md §5).
  */
 import {
   STORED,
@@ -52,7 +52,10 @@ export function requestBodies(m: Machine, from: readonly NodeId[], ids: readonly
   }
 }
 
-/** Keeps what it does not have; the writes go with the block that needs them. Bodies are checked by their hash's use: the receipt names it. */
+/**
+ * Keeps what it does not have; the writes go with the block that needs them. Bodies are checked by their hash's use:
+ * the receipt names it.
+ */
 export function keepBodies(m: Machine, live: Live, messages: readonly SignedMessage[]): readonly StoreWrite[] {
   const writes: StoreWrite[] = [];
   for (const message of messages) {

@@ -15,7 +15,10 @@ export const CENSORSHIP_TIMER = "censorship";
  */
 const REMINDERS_BEFORE_ELECTION = 3;
 
-/** `isRefused`: by this node's own reading of the rules. One submission of each submitter is watched: any receipt clears the leader. */
+/**
+ * `isRefused`: by this node's own reading of the rules. One submission of each submitter is watched: any receipt clears
+ * the leader.
+ */
 export function watchPresented(
   m: Machine,
   live: Live,
@@ -31,7 +34,10 @@ export function watchPresented(
   if (live.presented.size === 1) setTimer(m, CENSORSHIP_TIMER, m.timing.censorshipMs / REMINDERS_BEFORE_ELECTION);
 }
 
-/** A submitter with any receipt since then is limited or refused, not censored; and a member that is behind knows nothing. */
+/**
+ * A submitter with any receipt since then is limited or refused, not censored; and a member that is behind knows
+ * nothing.
+ */
 export function onCensorshipTimer(m: Machine, live: Live): void {
   const term = live.leader === null ? -1 : termOfCertificate(live.leader);
   const isBehind = live.catchUp.target > live.chain.committed.head.index;

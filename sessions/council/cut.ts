@@ -1,4 +1,7 @@
-/** Cutting a block: as much of the leader's queue as one block holds, with the assignments that follow from it (protocol.md §6.3). */
+/**
+ * Cutting a block: as much of the leader's queue as one block holds, with the assignments that follow from it
+ * (protocol.md §6.3).
+ */
 import {
   APPEND_BODIES_MAX,
   BLOCK_BYTES_MAX,
@@ -27,7 +30,9 @@ interface Cut {
   readonly bodies: SignedMessage[];
   bytes: number;
   bodyBytes: number;
-  /** Loads are planned on the ledger's own scheduler and taken back: the fold of the committed block puts them there. */
+  /**
+   * Loads are planned on the ledger's own scheduler and taken back: the fold of the committed block puts them there.
+   */
   readonly undo: (() => void)[];
 }
 

@@ -1,6 +1,7 @@
 /**
- * The central leader: orders everything in blocks that the council acknowledges (protocol.md §5). One block is in flight
- * at a time; what comes meanwhile is the next one, so that an idle leader answers at once and a busy one batches.
+ * The central leader: orders everything in blocks that the council acknowledges (protocol.md §5). One block is in
+ * flight at a time; what comes meanwhile is the next one, so that an idle leader answers at once and a busy one
+ * batches.
  */
 import {
   type appendRefused,
@@ -242,7 +243,8 @@ export function onAck(m: Machine, live: Live, body: Ack, signer: NodeId, signatu
 function commitIfAcknowledged(m: Machine, live: Live, leading: Leading): void {
   const flight = leading.inFlight;
   if (flight === null) return;
-  // An adopted block below it may have been committed by its own leader meanwhile: the rest of the tail is what is left.
+  // An adopted block below it may have been committed by its own leader meanwhile: the rest of the tail is what is
+  // left.
   const blocks = live.chain.tail;
   const end = blocks.at(-1);
   if (end?.hash !== flight.end.hash || !majorityOfEach(end.view.councils, new Set(flight.acks.keys()))) return;

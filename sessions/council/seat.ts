@@ -18,7 +18,8 @@ import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 
 export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof append>, signer: NodeId): Validity {
-  // The leader of the promised term itself proves its right by its certificate, even if this node voted for another one.
+  // The leader of the promised term itself proves its right by its certificate, even if this node voted for another
+  // one.
   if (body.term < live.promised) {
     const head = endOf(live.chain).head;
     send(m, signer, "append-refused", { term: body.term, promised: live.promised, head });

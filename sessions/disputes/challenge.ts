@@ -1,4 +1,7 @@
-/** Distrust on their way into the log: an outvoted evaluator's own, those that a leader saw, and those that people have (protocol.md §7). */
+/**
+ * Distrust on their way into the log: an outvoted evaluator's own, those that a leader saw, and those that people have
+ * (protocol.md §7).
+ */
 import { DISPUTE_KIND, type Hash, requestIdOf, type SignedMessage, type Statement } from "../../src/model/index.ts";
 import { signed } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";

@@ -10,19 +10,19 @@ export interface DisputeFailed {
 }
 
 const SENTENCES: Readonly<Record<DisputeFailed["code"], string>> = {
-  "not-joined": "the contest has not begun, or this node does not know it yet",
+  "not-joined": "the contest has not started, or this node has not heard that it has",
   "not-in-roster": "only registered members can dispute a verdict",
   excluded: "this node is excluded: its disputes do not count",
   "not-deterministic":
     "this contest judges with native tools: another run proves nothing. Ask the organizers to rejudge",
-  "unknown-submission": "this node knows no such submission",
+  "unknown-submission": "this node does not know that submission",
   "not-settled": "the submission has no verdict yet",
-  "other-attempt": "the submission has another verdict by now",
-  "being-judged": "it is being rejudged already",
-  "heard-already": "this verdict was disputed already",
+  "other-attempt": "the submission's verdict has changed",
+  "being-judged": "the submission is already being rejudged",
+  "heard-already": "this verdict has already been disputed",
   spent: `you have no disputes left: ${DISPUTES_LOST_MAX} are lost or open`,
   "too-many": "too many disputes are open: try again later",
-  "no-jury": "not enough uninvolved machines for a jury: ask the organizers to rejudge",
+  "no-jury": "there are not enough uninvolved machines for a dispute panel: ask the organizers to rejudge",
   finalized: "the contest is final: its results cannot change",
   "no-dissent": "that result does not contradict the verdict",
   "too-long": `the reason may have ${DISPUTE_REASON_CHARACTERS_MAX} characters`,

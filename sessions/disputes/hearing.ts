@@ -1,6 +1,7 @@
 /**
- * The central leader lets the juries of the session work: it fetches the source, asks every juror, freezes their commitments and
- * gathers their results, as a cluster's leader does (protocol.md §6.5, §7). The next leader begins again; jurors keep their results.
+ * The central leader lets the juries of the session work: it fetches the source, asks every juror, freezes their
+ * commitments and gathers their results, as a cluster's leader does (protocol.md §6.5, §7). The next leader begins
+ * again; jurors keep their results.
  */
 import { JURY } from "../../src/model/index.ts";
 import { coordinateJury } from "../evaluation/coordinator.ts";

@@ -1,4 +1,6 @@
-/** Results on trial on their way into the log: from the cluster's leader, who froze the commitments (protocol.md §9). */
+/**
+ * Results on trial on their way into the log: from the cluster's leader, who froze the commitments (protocol.md §9).
+ */
 import {
   COMMITMENT_SET_KIND,
   type CommitmentSet,

@@ -48,9 +48,10 @@ export function beginCentralElection(m: Machine, live: Live, session: number): v
 }
 
 /**
- * A node that may stand either follows a leader and watches it, or stands: a timer of its own runs all the time. Called when its
- * right, the leader or its trust in the leader may have changed. A right may come before or after everything else: a member
- * that voted for a candidate which is gone since may be elected by its cluster, as the only one who can stand.
+ * A node that may stand either follows a leader and watches it, or stands: a timer of its own runs all the time. Called
+ * when its right, the leader or its trust in the leader may have changed. A right may come before or after everything
+ * else: a member that voted for a candidate which is gone since may be elected by its cluster, as the only one who can
+ * stand.
  */
 export function watchOrStand(m: Machine, live: Live): void {
   const election = live.centralElection;
@@ -72,7 +73,10 @@ function isFollowed(m: Machine, live: Live, leader: LeaderCertificate): boolean 
   return leader.leader === m.self ? live.leading !== null : isTrusted(live, leader);
 }
 
-/** The election opens when every cluster that stands first has a leader, or after a grace time with a majority of them, or at last without. */
+/**
+ * The election opens when every cluster that stands first has a leader, or after a grace time with a majority of them,
+ * or at last without.
+ */
 function considerOpening(m: Machine, live: Live): void {
   const election = live.centralElection;
   const view = live.sessions[0];
@@ -222,7 +226,10 @@ export function onVoteRefused(
   return ACCEPT;
 }
 
-/** Wins with a majority of every council in force at the end of the log it holds, counting only voters whose heads it holds. */
+/**
+ * Wins with a majority of every council in force at the end of the log it holds, counting only voters whose heads it
+ * holds.
+ */
 export function tryWin(m: Machine, live: Live): void {
   const election = live.centralElection;
   if (election.role.type !== "candidate") return;

@@ -42,8 +42,9 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
 }
 
 /**
- * A candidate gives its vote to one of a higher term, or to one that goes before it in its own term; to the latter only once its first
- * requests had time to be answered: the votes that are on their way may be enough, and would be lost with its own.
+ * A candidate gives its vote to one of a higher term, or to one that goes before it in its own term; to the latter only
+ * once its first requests had time to be answered: the votes that are on their way may be enough, and would be lost
+ * with its own.
  */
 function isOvertaken(m: Machine, live: Live, term: number, other: NodeId): boolean {
   const election = live.centralElection;

@@ -129,7 +129,9 @@ function standForCluster(m: Machine, live: Live, election: Election, view: Sessi
   countVotes(m, live, election, view);
 }
 
-/** Everybody who has not voted for this node yet: requests are lost, and come before their receivers enter the session. */
+/**
+ * Everybody who has not voted for this node yet: requests are lost, and come before their receivers enter the session.
+ */
 function askVoters(m: Machine, election: Election, view: SessionView): void {
   const { role } = election;
   if (role.type !== "candidate") return;
@@ -174,7 +176,8 @@ function countVotes(m: Machine, live: Live, election: Election, view: SessionVie
     votes: [...votes].map(([voter, cast]) => ({ voter, ...cast })),
   };
   const announcement = signed(m, "leader", certificate);
-  // Directly to the cluster, which waits for it. Everybody else learns it from the log, and at once who may stand first.
+  // Directly to the cluster, which waits for it. Everybody else learns it from the log, and at once who may stand
+  // first.
   for (const member of view.members) if (member !== m.self) forward(m, member, announcement);
   if (standsFirst(m, view.drawn.map, view.cluster)) publish(m, announcement);
   emit(m, { type: "cluster-led", certificate, won: true });
@@ -241,7 +244,8 @@ function settle(
   // Every node that knows the leader continues from its round. Rounds that one node ran through alone are forgotten.
   election.round = certificate.round;
   if (certificate.leader === m.self && !won) {
-    // It led before it was restarted, and lost what it was doing: a new round makes the central leader hand it out again.
+    // It led before it was restarted, and lost what it was doing: a new round makes the central leader hand it out
+    // again.
     nextRound(m, live, election, view, "leader-silent");
     return;
   }
@@ -257,8 +261,8 @@ function settle(
 }
 
 /**
- * The leader lives after all: a member that began a round against it alone comes back. Without this a member that missed a few
- * heartbeats would ask for votes, be refused, and belong to no leader until the session's end.
+ * The leader lives after all: a member that began a round against it alone comes back. Without this a member that
+ * missed a few heartbeats would ask for votes, be refused, and belong to no leader until the session's end.
  */
 export function returnToLeader(m: Machine, live: Live, view: SessionView, leader: NodeId, round: number): boolean {
   const election = live.clusterElection;

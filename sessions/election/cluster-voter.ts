@@ -45,8 +45,9 @@ export function onClusterVoteRequest(m: Machine, live: Live, body: VoteRequest, 
 }
 
 /**
- * A candidate gives its vote to one of a higher round, or to one that goes before it in its own round. To the latter only once its first
- * requests had time to be answered, if it can win without that one: the votes that are on their way would be lost with its own.
+ * A candidate gives its vote to one of a higher round, or to one that goes before it in its own round. To the latter
+ * only once its first requests had time to be answered, if it can win without that one: the votes that are on their way
+ * would be lost with its own.
  */
 function isOvertaken(
   m: Machine,

@@ -35,8 +35,8 @@ function hasReserve({ timing }: Machine, { sessions: [view] }: Live): boolean {
 }
 
 /**
- * Whether this node needs to hear of another cluster's leader: of its own, of those that stand first, and of all while it leads the
- * contest. The log knows the others ({@link leaderOf}).
+ * Whether this node needs to hear of another cluster's leader: of its own, of those that stand first, and of all while
+ * it leads the contest. The log knows the others ({@link leaderOf}).
  */
 export function concernsNode(m: Machine, live: Live, { session, cluster }: LeaderCertificate): boolean {
   const [view] = live.sessions;

@@ -89,8 +89,8 @@ export function electionTimeout(m: Machine, voters: readonly NodeId[], failures:
 }
 
 /**
- * A request or its answer may be lost, or have come before the voter entered the session. Twice as long each time: as long as
- * no round trip is known, a slow network would be given more than it carries.
+ * A request or its answer may be lost, or have come before the voter entered the session. Twice as long each time: as
+ * long as no round trip is known, a slow network would be given more than it carries.
  */
 export function requestRetry(m: Machine, voters: readonly NodeId[], asks: number): number {
   const first = Math.max(m.timing.electionTimeoutMinMs * RETRY_PART, RETRY_ROUND_TRIPS * roundTrip(m, voters));
@@ -108,8 +108,8 @@ export function announcementWait(m: Machine, voters: readonly NodeId[]): number 
 const ANNOUNCEMENT_ROUND_TRIPS = 3 / 2;
 
 /**
- * The highest round that honest nodes can have come to by now: each one takes an election timer, but for a few. Higher ones
- * are made up, to use the rounds of a session up or to make voters promise a round that cannot be won.
+ * The highest round that honest nodes can have come to by now: each one takes an election timer, but for a few. Higher
+ * ones are made up, to use the rounds of a session up or to make voters promise a round that cannot be won.
  */
 export function roundBound(m: Machine, sinceMs: number): number {
   const honest = ROUNDS_SLACK + Math.floor((ROUNDS_PER_TIMEOUT * Math.max(0, sinceMs)) / m.timing.electionTimeoutMinMs);
@@ -119,7 +119,10 @@ export function roundBound(m: Machine, sinceMs: number): number {
 const ROUNDS_SLACK = 64;
 const ROUNDS_PER_TIMEOUT = 4;
 
-/** The upper median of what was measured to the voters: a majority is enough, and a few slow or lying ones delay no election. */
+/**
+ * The upper median of what was measured to the voters: a majority is enough, and a few slow or lying ones delay no
+ * election.
+ */
 export function roundTrip(m: Machine, voters: readonly NodeId[]): number {
   const measured = voters.map((voter) => m.peers.get(voter)?.rttMs ?? null).filter((rttMs) => rttMs !== null);
   const known =

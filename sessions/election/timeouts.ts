@@ -82,19 +82,19 @@ export function noteConnection(m: Machine, election: Election, peer: NodeId, isC
  * The milliseconds until a silent leader is suspected, for setting the timer. Without a connection it returns the
  * earliest possible moment, because round trips are measured again until then.
  */
-export function missedIn(m: Machine, election: Election, patience: number): number {
+export function missedIn(m: Machine, election: Election, timeoutMs: number): number {
   const { heardAt, disconnectedAt } = election;
   const dialledAt = disconnectedAt === null ? m.now : disconnectedAt + DIAL_BEATS * m.timing.heartbeatMs;
-  const missedAt = heardAt + patience;
+  const missedAt = heardAt + timeoutMs;
   const inMs = Math.max(0, (m.now < dialledAt ? Math.min(dialledAt, missedAt) : missedAt) - m.now);
   election.missedAt = (m.now + inMs) as Instant;
   return inMs;
 }
 
 /** The timer of {@link missedIn} fired. @returns how long to wait on before the leader is missed; 0: it is. */
-export function waitOn(m: Machine, election: Election, patience: number, { heartbeatMs }: ClusterTiming): number {
-  const leftMs = election.heardAt + patience - m.now;
-  if (leftMs >= 1) return missedIn(m, election, patience);
+export function waitOn(m: Machine, election: Election, timeoutMs: number, { heartbeatMs }: ClusterTiming): number {
+  const leftMs = election.heardAt + timeoutMs - m.now;
+  if (leftMs >= 1) return missedIn(m, election, timeoutMs);
   if (m.now - election.missedAt < TIMER_LAG_BEATS * heartbeatMs) return 0;
   const readingMs = READING_BEATS * heartbeatMs;
   election.missedAt = (m.now + readingMs) as Instant;

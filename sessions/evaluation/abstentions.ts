@@ -1,7 +1,7 @@
 /**
- * At the central leader: members of a cluster say that they cannot judge a task. When no majority can come of the others, it
- * moves on before its time is up (protocol.md §6.8). Each abstention carries its member's own signature: the cluster's leader
- * cannot give a task up alone.
+ * At the central leader: members of a cluster say that they cannot judge a task. When no majority can come of the
+ * others, it moves on before its time is up (protocol.md §6.8). Each abstention carries its member's own signature: the
+ * cluster's leader cannot give a task up alone.
  */
 import type { NodeId, Task } from "../../src/model/index.ts";
 import { mapOf } from "../../src/ledger/clusters/history.ts";
@@ -43,7 +43,10 @@ export function countAbstention(m: Machine, live: Live, task: Task, member: Node
   return true;
 }
 
-/** Another cluster may fare better at once, and after the last attempt none will. The same one is given a moment: its trouble may pass. */
+/**
+ * Another cluster may fare better at once, and after the last attempt none will. The same one is given a moment: its
+ * trouble may pass.
+ */
 function isWorthHurrying({ ledger, basis }: Live, { id, assignments, triesFrom, language }: LedgerSubmission): boolean {
   if (assignments.length - triesFrom >= basis.manifest.attemptsMax) return true;
   const { scheduler } = ledger;

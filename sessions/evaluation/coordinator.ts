@@ -1,4 +1,7 @@
-/** The leader of the assigned cluster: asks members, gathers equal results, makes the verdict certificate (protocol.md §6.4–6.6). */
+/**
+ * The leader of the assigned cluster: asks members, gathers equal results, makes the verdict certificate (protocol.md
+ * §6.4–6.6).
+ */
 import {
   abstention,
   type Assignment,
@@ -248,7 +251,9 @@ export function onTaskProgress(m: Machine, live: Live, task: Task, signer: NodeI
   if (asked !== undefined) asked.heardAt = m.now;
 }
 
-/** A verdict when enough agree; a freeze when enough have committed; more members when neither can come of those asked. */
+/**
+ * A verdict when enough agree; a freeze when enough have committed; more members when neither can come of those asked.
+ */
 function advance(m: Machine, live: Live, held: CoordinatedTask): void {
   if (held.certificate !== null) return;
   const needed = held.quorum;

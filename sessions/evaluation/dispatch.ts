@@ -1,4 +1,7 @@
-/** The central leader's side of judging: hands committed assignments out, takes verdicts in, moves what takes too long (protocol.md §6.3, §6.7, §6.8). */
+/**
+ * The central leader's side of judging: hands committed assignments out, takes verdicts in, moves what takes too long
+ * (protocol.md §6.3, §6.7, §6.8).
+ */
 import {
   type Assignment,
   ASSIGNMENT_BYTES_MAX,

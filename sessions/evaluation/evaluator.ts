@@ -1,4 +1,7 @@
-/** One evaluator: runs what its cluster leader asks, a bounded number at a time, and signs what came out (protocol.md §6.5). */
+/**
+ * One evaluator: runs what its cluster leader asks, a bounded number at a time, and signs what came out (protocol.md
+ * §6.5).
+ */
 import {
   type Assignment,
   codec,
@@ -91,7 +94,7 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
     progressAt: m.now,
   };
   if (live.evaluator.queue.size >= QUEUE_MAX) {
-    abstain(m, job, "too many evaluations wait at this node");
+    abstain(m, job, "too many evaluations are queued on this node");
     return ACCEPT;
   }
   live.evaluator.queue.set(id, job);
@@ -138,8 +141,8 @@ function juryIn(live: Live, { submission, attempt }: Task): readonly NodeId[] | 
 }
 
 /**
- * The live contest's before rejudgings, practice and juries, unless these have waited for long; in a lane the first task of
- * the participant served longest ago: one that sends in many delays no other (§6.2).
+ * The live contest's before rejudgings, practice and juries, unless these have waited for long; in a lane the first
+ * task of the participant served longest ago: one that sends in many delays no other (§6.2).
  */
 export function fairest(live: Live, now: Instant): readonly [string, EvaluationJob] | undefined {
   const { queue, served } = live.evaluator;
@@ -297,7 +300,10 @@ function sendCommitment(m: Machine, task: Task, result: SignedMessage, leader: N
   send(m, leader, COMMITMENT_KIND, { ...task, commitment: commitmentOf(result) });
 }
 
-/** The leader froze the commitments: the result itself, to the leader and the standbys, if this node's own is among them. */
+/**
+ * The leader froze the commitments: the result itself, to the leader and the standbys, if this node's own is among
+ * them.
+ */
 export function onCommitmentSet(m: Machine, live: Live, body: CommitmentSet, signer: NodeId): Validity {
   const { submission, attempt, session, cluster } = body;
   const task = { submission, attempt, session, cluster };

@@ -1,4 +1,7 @@
-/** Two members stand by for their leader: they hold the reveals too, and publish the verdict if it does not (protocol.md §6.5, §6.6). */
+/**
+ * Two members stand by for their leader: they hold the reveals too, and publish the verdict if it does not (protocol.md
+ * §6.5, §6.6).
+ */
 import {
   type CommitmentSet,
   commitmentOf,

@@ -44,7 +44,7 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
   const { live } = m;
   if (live === null) return tell(failed("not-joined", notBegun(m)), true);
   if (!live.ledger.maps.guests.has(message.signer))
-    return tell(failed("not-registered", "this key belongs to no guest of the contest"), true);
+    return tell(failed("not-registered", "this key does not belong to a guest of this contest"), true);
   if (!verifyMessage(m.config.verifier, m.contest, message))
     return tell(failed("not-a-guest", "this message was not signed by the guest it names"), true);
   if (message.kind === SUBMISSION_KIND) return tell(submitForGuest(m, live, message), true);
@@ -84,9 +84,12 @@ function roomFailure(m: Machine, message: SignedMessage): Omit<Failed, "type"> |
     if (other.signer === message.signer) own += 1;
   }
   if (own >= GUEST_SUBMISSIONS_MAX)
-    return { code: "outbox-full", reason: `${GUEST_SUBMISSIONS_MAX} submissions wait for their verdicts` };
+    return {
+      code: "outbox-full",
+      reason: `${GUEST_SUBMISSIONS_MAX} submissions are already waiting for their verdicts`,
+    };
   return all >= SUBMISSIONS_MAX || bytes > BYTES_MAX
-    ? { code: "outbox-full", reason: "this host has too much to present; another one may take it" }
+    ? { code: "outbox-full", reason: "this host is overloaded; another host may accept the submission" }
     : undefined;
 }
 

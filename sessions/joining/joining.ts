@@ -1,4 +1,7 @@
-/** From an invitation to a place in the roster (protocol.md §2): register until welcomed, then ask until the roster is known. */
+/**
+ * From an invitation to a place in the roster (protocol.md §2): register until welcomed, then ask until the roster is
+ * known.
+ */
 import {
   STORED,
   type Admission,

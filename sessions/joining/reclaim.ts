@@ -1,6 +1,6 @@
 /**
- * A sage took its seat back from a node that is gone (protocol.md §2 "Authority transfer"): what only the other one signed, this node
- * shows to it. Its own admission, and the roster, if it has one.
+ * A sage took its seat back from a node that is gone (protocol.md §2 "Authority transfer"): what only the other one
+ * signed, this node shows to it. Its own admission, and the roster, if it has one.
  */
 import { AUTHORITIES_KIND, type Authority, type NodeId, type RosterCertificate } from "../../src/model/index.ts";
 import { notify, send } from "../effects.ts";

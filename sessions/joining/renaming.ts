@@ -1,9 +1,15 @@
-/** Another name before the start: a registered node whose owner gives it one registers once more; its old admission holds until then. */
+/**
+ * Another name before the start: a registered node whose owner gives it one registers once more; its old admission
+ * holds until then.
+ */
 import type { Admission, Rejection } from "../../src/model/index.ts";
 import { notify } from "../effects.ts";
 import type { Machine } from "../state.ts";
 
-/** Whether a sage is still to be asked. Only a name that its owner chose counts: the one that a node makes up would undo an earlier choice. */
+/**
+ * Whether a sage is still to be asked. Only a name that its owner chose counts: the one that a node makes up would undo
+ * an earlier choice.
+ */
 export function wantsOtherName({ admission, config, joining, live }: Machine): boolean {
   if (config.isNameChosen !== true || joining.isNameRefused === true) return false;
   return live === null && admission !== null && admission.displayName !== config.displayName;

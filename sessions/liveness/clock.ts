@@ -1,7 +1,7 @@
 /**
- * Correcting this node's clock against sages and peers (protocol.md §3). Each answer bounds the difference of two clocks by
- * half of its round trip; the median of many is right as long as most of them are honest and right. The correction is
- * gradual once the contest runs: no node is suspected because a clock jumped.
+ * Correcting this node's clock against sages and peers (protocol.md §3). Each answer bounds the difference of two
+ * clocks by half of its round trip; the median of many is right as long as most of them are honest and right. The
+ * correction is gradual once the contest runs: no node is suspected because a clock jumped.
  */
 import {
   type codec,
@@ -17,7 +17,10 @@ import { sourcesOf } from "../log/catch-up.ts";
 import type { ClockState, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 
-/** Longer round trips are smoothed as in TCP (RFC 6298). A shorter one counts at once: busy processes answer late, and never too early. */
+/**
+ * Longer round trips are smoothed as in TCP (RFC 6298). A shorter one counts at once: busy processes answer late, and
+ * never too early.
+ */
 const RTT_WEIGHT = 1 / 8;
 export const CLOCK_SAMPLES_MAX = 64;
 /** Clocks drift, so a sample expires after this time. */

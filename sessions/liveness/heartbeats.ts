@@ -309,7 +309,10 @@ export function onStatusReply(m: Machine, live: Live, body: BodyOf<"bearings">, 
   return ACCEPT;
 }
 
-/** Ahead of a session: connections to those who will vote with this node, so that the first votes need not wait for a dial. */
+/**
+ * Ahead of a session: connections to those who will vote with this node, so that the first votes need not wait for a
+ * dial.
+ */
 export function greetNextCluster(m: Machine, live: Live, session: number): void {
   const map = mapOf(live.ledger.maps, session)?.map;
   const cluster = map?.clusterOf.get(m.self);

@@ -1,11 +1,13 @@
 /**
- * A majority of a council is gone for good (protocol.md §5): no node can win a term or commit a block any more. Each sage
- * watches the council; when for `recoveryMs` it heard less than a majority of one, it proposes another one, of the members
- * that are left and others that it hears, from the highest committed head that anybody showed it. With the signatures of a
- * majority of the sages that council elects the next leader, whose first block carries them: everybody sees it in the log.
+ * A majority of a council is gone for good (protocol.md §5): no node can win a term or commit a block any more. Each
+ * sage watches the council; when for `recoveryMs` it heard less than a majority of one, it proposes another one, of the
+ * members that are left and others that it hears, from the highest committed head that anybody showed it. With the
+ * signatures of a majority of the sages that council elects the next leader, whose first block carries them: everybody
+ * sees it in the log.
  *
  * A sage signs one statement for each head, and another one only after four times as long: had the old council, or one
- * recovered before, merely been unreachable for sages all that time, the log would fork. That is what the time-out is for.
+ * recovered before, merely been unreachable for sages all that time, the log would fork. That is what the time-out is
+ * for.
  */
 import {
   codec,

@@ -3,7 +3,9 @@ import type { Hash, NodeId } from "../../src/model/index.ts";
 import type { LedgerVerdict } from "../../src/ledger/submission.ts";
 import type { Machine, SubmissionDetail, EvaluatorReport } from "../state.ts";
 
-/** Own submissions whose tests and compiler output are kept, and as many of guests; the log keeps the verdicts of all. */
+/**
+ * Own submissions whose tests and compiler output are kept, and as many of guests; the log keeps the verdicts of all.
+ */
 const DETAILS_MAX = 1000;
 /** Enough for a class's contest on a node that serves guests. */
 const GUEST_DETAILS_MAX = 5000;

@@ -1,4 +1,7 @@
-/** A submitter's outbox: stored before it is sent, sent until the receipt is committed, kept until the verdict (protocol.md §6.1). */
+/**
+ * A submitter's outbox: stored before it is sent, sent until the receipt is committed, kept until the verdict
+ * (protocol.md §6.1).
+ */
 import {
   STORED,
   decodeMessage,
@@ -66,10 +69,10 @@ export function keepSubmission(m: Machine, id: Hash, message: SignedMessage, sub
 export function notBegun({ manifest, now }: Pick<Machine, "manifest" | "now">): string {
   if (manifest === null) return "this node has not heard of the contest yet: `dikast doctor` says why";
   const { startsAt } = manifest;
-  if (startsAt === null) return "the contest has not begun: its organizer opens it";
+  if (startsAt === null) return "the contest has not started: the organizer will start it";
   return startsAt > now
-    ? `the contest has not begun: it starts at ${utcText(startsAt)}`
-    : "the contest should have begun, and this node has not heard of it: does a sage run? `dikast doctor` says more";
+    ? `the contest has not started: it starts at ${utcText(startsAt)}`
+    : "the contest should have started, but this node has not heard from the organizer's machine. Is it running? `dikast doctor` says more";
 }
 
 interface Failure {
@@ -119,7 +122,7 @@ export function failureOf(m: Machine, live: Live, command: Program, submitter: N
       return fail("too-many", `the contest allows ${submissionsMax} submissions for ${problem.label}`);
   }
   if (submitter === m.self && ownOutbox(m).length >= OUTBOX_MAX)
-    return fail("outbox-full", `${OUTBOX_MAX} submissions wait for their verdicts`);
+    return fail("outbox-full", `${OUTBOX_MAX} submissions are already waiting for their verdicts`);
   return undefined;
 }
 

@@ -1,4 +1,7 @@
-/** Token buckets (protocol.md §6.2): a burst, then one submission for each refill; one for each submitter, one for all together. */
+/**
+ * Token buckets (protocol.md §6.2): a burst, then one submission for each refill; one for each submitter, one for all
+ * together.
+ */
 import { type Instant, later, type NodeId } from "../../src/model/index.ts";
 import type { Timing } from "../timing.ts";
 
@@ -7,7 +10,10 @@ export interface Bucket {
   refilledAt: Instant;
 }
 
-/** Submissions of all submitters together: twice what one core of a leader takes on (`bench/leader.ts`), with two seconds of it at once. */
+/**
+ * Submissions of all submitters together: twice what one core of a leader takes on (`bench/leader.ts`), with two
+ * seconds of it at once.
+ */
 const OVERALL_BURST = 4000;
 const OVERALL_REFILL_MS = 0.5;
 

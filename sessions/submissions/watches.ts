@@ -16,7 +16,7 @@ export function watch(m: Machine, request: string, submission: Hash): void {
     reply(
       m,
       request,
-      { type: "failed", code: "unknown-submission", reason: "this node knows no such submission" },
+      { type: "failed", code: "unknown-submission", reason: "this node does not know that submission" },
       true,
     );
     return;

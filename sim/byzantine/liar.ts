@@ -37,7 +37,7 @@ export const LIAR_ROLES = [
   "censoring",
   /** Announces itself as leader with made-up votes. */
   "forging",
-  /** Answers everything it hears with junk to somebody. */
+  /** Answers every message with junk to a random peer. */
   "flooding",
   /** Sends old messages of others again. */
   "replaying",
@@ -53,7 +53,10 @@ export const LIAR_ROLES = [
   "stalling",
   /** Commits to what others committed to, instead of evaluating. */
   "copying",
-  /** Wants elections without end: refuses what it acknowledges, asks for votes of rounds that no node has reached, and complains of censorship. */
+  /**
+   * Wants elections without end: refuses what it acknowledges, asks for votes of rounds that no node has reached, and
+   * complains of censorship.
+   */
   "stirring",
   /** As central leader gives tasks to the cluster it likes. */
   "favouring",
@@ -154,7 +157,10 @@ function forge({ contest, signer, random }: LiarContext): NonNullable<Intercepto
   };
 }
 
-/** Refusals and requests with the highest rounds there are, and a submission that no honest leader accepts, shown to everybody. */
+/**
+ * Refusals and requests with the highest rounds there are, and a submission that no honest leader accepts, shown to
+ * everybody.
+ */
 function stir({ contest, signer, others, random }: LiarContext): NonNullable<Interceptor["outbound"]> {
   const sign = <T>(kind: string, shape: codec.Shape<T>, value: T): SignedMessage =>
     signMessage(signer, contest, kind, codec.encode(shape, value));

@@ -1,6 +1,7 @@
 /**
- * No task goes to a cluster that has work while another one that could judge it has none (protocol.md §6.3, §9 "favouring a
- * cluster"). That is less than the loads say, and needs no costs: whichever way they are counted, no work is the least.
+ * No task goes to a cluster that has work while another one that could judge it has none (protocol.md §6.3, §9
+ * "favouring a cluster"). That is less than the loads say, and needs no costs: whichever way they are counted, no work
+ * is the least.
  */
 import type { Block, EntryOf, Hash, NodeId } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
@@ -17,11 +18,14 @@ export const assignments: CheckerMaker = ({ contest, isHonest, maps, model }) =>
   const wrong = new Set<string>();
   /** Their clusters may be passed over. */
   const suspended = new Set<NodeId>();
-  /** A leader that favours clusters may have done so without this checker knowing better: in that session it knows nothing. */
+  /**
+   * A leader that favours clusters may have done so without this checker knowing better: in that session it knows
+   * nothing.
+   */
   let isUnsure = false;
   const hasWork = (cluster: number): boolean => [...tasks.values()].includes(cluster);
   const idleBeside = ({ submission, cluster }: EntryOf<"assignment">): number | undefined => {
-    // Where nodes have drawn the session anew, a number may mean a cluster that is no more.
+    // If nodes have redrawn the session, a number may refer to a cluster that no longer exists.
     if (maps.clustersOf(session, 0).length !== 1) return undefined;
     return [...led].find((other) => {
       if (other === cluster || hasWork(other) || tried.get(submission)?.has(other) === true) return false;

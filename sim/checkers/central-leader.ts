@@ -1,7 +1,7 @@
 /**
- * Invariant 7 for the central scope: a living majority has a central leader within a few of the longest rounds, whatever
- * happens to everybody else; and a node that may stand while it follows no living leader has a timer that makes it stand. The next
- * session begins a new election, and would hide one that does not end.
+ * Invariant 7 for the central scope: a living majority has a central leader within a few of the longest rounds,
+ * whatever happens to everybody else; and a node that may stand while it follows no living leader has a timer that
+ * makes it stand. The next session begins a new election, and would hide one that does not end.
  */
 import { CENTRAL_ELECTION_TIMER, DEFAULT_TIMING, type ParticipantState, type Timing } from "../../sessions/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
@@ -23,11 +23,11 @@ interface Wait {
 export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
   const { scenario, world } = contest;
   const timing = { ...DEFAULT_TIMING, ...scenario.timing };
-  const patienceMs = Object.keys(scenario.liars).length === 0 ? 0 : GIVEN_UP_AFTER * timing.censorshipMs;
+  const graceMs = Object.keys(scenario.liars).length === 0 ? 0 : GIVEN_UP_AFTER * timing.censorshipMs;
   // The first may all be gone.
   const clusters = Math.ceil(nodeCount(scenario) / CLUSTER_SIZE_MIN);
   const hasReserve = timing.standingClusters < clusters;
-  const limitMs = centralLimitMs(timing) + patienceMs + (hasReserve ? reserveMs(timing, 0) : 0);
+  const limitMs = centralLimitMs(timing) + graceMs + (hasReserve ? reserveMs(timing, 0) : 0);
   const longestMs = longestWaitMs(timing) + reserveMs(timing, clusters);
   let wait: Wait | undefined;
 
@@ -43,10 +43,14 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
     return found;
   };
 
-  /** The same session for all, a majority of each council in force, and of one cluster at least: somebody may stand and win. */
+  /**
+   * All nodes are in one session, with a majority of each council in force and of at least one cluster, so a candidate
+   * can win.
+   */
   const sessionOfMajority = (living: readonly Host[]): number | undefined => {
     const states = living.map((host) => contest.stateOf(host)).filter((state) => state !== undefined);
-    // A name that runs twice may lead the only cluster with a log that nobody shares: it stands again and again, and never wins.
+    // An identity that runs twice may lead the only cluster with a log that no other node shares. It runs for election
+    // again and again, and never wins.
     if (scenario.twin !== null && nodeCount(scenario) - scenario.sages < 2 * CLUSTER_SIZE_MIN) return undefined;
     const nodes = new Set<NodeId>(living.map(({ id }) => id));
     const holds = (members: readonly NodeId[]): boolean =>

@@ -54,7 +54,8 @@ function isClusterVerdict(
     .clustersOf(said.session, said.cluster)
     .some((cluster) => [...signers].filter((signer) => cluster.includes(signer)).length * 2 > cluster.length);
   if (!isProved || !wasRefilled) return isProved;
-  // Others took places in the cluster while it judged: whose votes count depends on the order of the log, so the log is asked.
+  // Others took places in the cluster while it judged: whose votes count depends on the order of the log, so the log is
+  // asked.
   return contest.world.hosts.some((host) => {
     const logged = contest.stateOf(host)?.live?.ledger.submissions.get(said.submission);
     return logged?.verdict?.statement.attempt === said.attempt;

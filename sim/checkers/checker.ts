@@ -1,4 +1,4 @@
-/** What every checker of an invariant is: it looks on, and throws when what it guards does not hold. */
+/** The interface of an invariant checker: it observes the run, and throws when its invariant is violated. */
 import type { Notice } from "../../sessions/index.ts";
 import type { Effect, Event, SignedMessage } from "../../src/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
@@ -6,7 +6,7 @@ import type { Host } from "../world/host.ts";
 import type { SeenMaps } from "./seen-maps.ts";
 import type { CommittedBlock, LogModel } from "./log-model.ts";
 
-/** An invariant of protocol.md does not hold. */
+/** An invariant is violated. */
 export class Violation extends Error {
   override readonly name = "Violation";
   readonly code = "DIKAST_VIOLATION";
@@ -23,8 +23,8 @@ export interface Checker {
   /** Stable name; the number is protocol.md's. */
   readonly name: string;
   /**
-   * The kinds of messages that it looks at; all when absent. `sent` hears of no others, and `stepped` of no step that neither
-   * handles nor sends one of them nor tells anything: most steps are heartbeats.
+   * The kinds of messages that it looks at; all when absent. `sent` hears of no others, and `stepped` of no step that
+   * neither handles nor sends one of them nor tells anything: most steps are heartbeats.
    */
   readonly kinds?: readonly string[];
   /** After every step of every node, before its effects are carried out. */

@@ -1,6 +1,6 @@
 /**
- * Invariant 5 for clusters: nodes with the same log draw the same clusters. A node that learns of a session's inputs late
- * enters the session anew, so that only its last word counts.
+ * Invariant 5 for clusters: nodes with the same log draw the same clusters. A node that learns a session's inputs late
+ * enters the session again, so only its last report counts.
  */
 import { type Notice, statusOf } from "../../sessions/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";

@@ -1,6 +1,6 @@
 /**
- * Invariant 7 for clusters: one that has a leader gets work. Only the log says so to everybody, and only the central leader writes it;
- * most clusters' leaders are announced to nobody else (protocol.md §4).
+ * Invariant 7 for clusters: a cluster that has a leader gets work. Most cluster leaders become known only through the
+ * log, which only the central leader writes (protocol.md §4).
  */
 import { DEFAULT_TIMING } from "../../sessions/index.ts";
 import type { Host } from "../world/host.ts";

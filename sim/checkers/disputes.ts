@@ -1,6 +1,7 @@
 /**
- * Invariant 8: what a jury found is in force on every node, and only evaluators that signed something else are excluded; a jury
- * is made of others than the verdict's cluster, and outnumbers its signers; an honest evaluator that was outvoted is heard.
+ * Invariant 8: what a jury found is in force on every node, and only evaluators that signed something else are
+ * excluded; a jury is made of others than the verdict's cluster, and outnumbers its signers; an honest evaluator that
+ * was outvoted is heard.
  */
 import { peersOf, statusOf, submissionOf } from "../../sessions/index.ts";
 import type { Hash, NodeId } from "../../src/model/index.ts";

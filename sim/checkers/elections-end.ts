@@ -1,7 +1,7 @@
 /**
- * Invariant 7 for the clusters' elections: once faults have ended, a cluster has a leader within a few rounds, and whatever
- * the faults, a node without a leader goes on: a timer of its own ends its round. The next session begins a new election, and
- * would hide one that does not end.
+ * Invariant 7 for cluster elections: once faults have ended, a cluster has a leader within a few rounds. Whatever the
+ * faults, a node without a leader has a timer that ends its round. The next session begins a new election, which would
+ * hide one that never ends.
  */
 import { CLUSTER_ELECTION_TIMER, DEFAULT_TIMING, isElecting, statusOf } from "../../sessions/index.ts";
 import type { Host } from "../world/host.ts";

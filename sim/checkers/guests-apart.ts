@@ -1,6 +1,6 @@
 /**
- * Invariant of guests (protocol.md §2): what they hand in is judged once, though their hosts die; and none of them votes, leads, judges or sits
- * anywhere, whatever the lot.
+ * Invariant for guests (protocol.md §2): their submissions are judged once, even if their hosts die, and they never
+ * vote, lead, judge or sit on a council.
  */
 import type { LogEntry, NodeId } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";

@@ -75,7 +75,8 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
       return;
     }
     const most = held.get(node);
-    // An old vote that is sent again says what was true then; and once two blocks are committed at one place, one of them goes.
+    // An old vote that is sent again says what was true then; and once two blocks are committed at one place, one of
+    // them goes.
     if (most === undefined || cast.head === null || contradicted.size > 0) return;
     if (termOf(cast.session, cast.round) > most.term && isBelow(cast.head, most)) {
       const told = `${cast.head.term}/${cast.head.index} after it held ${most.term}/${most.index}`;

@@ -21,8 +21,8 @@ export const liveness: CheckerMaker = (context) => ({
 });
 
 /**
- * What has not settled yet, in words; undefined when all has. `isTimeUp`: a dispute may stay open until it has had its sessions,
- * since a liar may bring one at any time.
+ * What has not settled yet, in words; undefined when all has. `isTimeUp`: a dispute may stay open until it has had its
+ * sessions, since a liar may bring one at any time.
  */
 export function unsettled({ contest, isHonest }: CheckerContext, isTimeUp = false): string | undefined {
   const ofGuests = contest.guests.unsettled();
@@ -68,7 +68,7 @@ function unsettledAt(host: Host, contest: CheckerContext["contest"], isTimeUp: b
   // Juries are drawn when a later session begins.
   const { sessionMs, livenessMs } = contest.scenario;
   const { ledger } = state.live ?? {};
-  // Where nearly everybody had a part in it, nobody is left to hear it.
+  // If nearly every node was involved, none is left to hear it.
   const heard = [...(ledger?.disputes.open.values() ?? [])].filter((each) => ledger && mayHaveJury(ledger, each));
   const due = heard.filter(({ at }) => !isTimeUp || state.now - at > DISPUTE_SESSIONS * sessionMs);
   if (due.length > 0 && sessionMs < livenessMs) return `${due.length} disputes are open`;

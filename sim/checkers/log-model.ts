@@ -1,7 +1,7 @@
 /**
  * What the committed log means for submissions, as simply as can be: the first receipt of a submission counts, and the
- * first verdict of a logged attempt or the first dead letter after it; whatever comes later is void. Made from protocol.md,
- * not from the production fold, and knows no certificates: checkers compare.
+ * first verdict of a logged attempt or the first dead letter after it; whatever comes later is void. Made from
+ * protocol.md, not from the production fold, and knows no certificates: checkers compare.
  */
 import {
   type Block,
@@ -20,7 +20,10 @@ export interface ModelSubmission {
   readonly id: Hash;
   readonly submitter: NodeId;
   readonly at: number;
-  /** The assignments of each attempt that may hold: first one of a leader that favours a cluster, then one of an honest leader. */
+  /**
+   * The assignments of each attempt that may hold: first one of a leader that favours a cluster, then one of an honest
+   * leader.
+   */
   readonly attempts: { readonly session: number; readonly cluster: number }[][];
   settled: "no" | "verdict" | "dead-letter";
   /** In force. */

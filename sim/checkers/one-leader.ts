@@ -1,16 +1,26 @@
-/** Invariant 1: at most one leader certificate per (scope, session, round); at most one central leader commits per term. */
+/**
+ * Invariant 1: at most one leader certificate per (scope, session, round); at most one central leader commits per term.
+ */
 import { codec, ELECTION_BYTES_MAX, type NodeId, VOTE_KIND, vote } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "1-one-leader";
 
 export const oneLeader: CheckerMaker = ({ contest, isHonest }) => {
-  /** By scope, session, round and the clusters that the believing node knows: late inputs change a session's clusters. */
+  /**
+   * By scope, session, round and the clusters that the believing node knows: late inputs change a session's clusters.
+   */
   const elected = new Map<string, NodeId>();
   const maps = new Map<number, string>();
-  /** Votes that honest nodes told of before they sent them, or sent: one that was just durable when its node died is not told of. */
+  /**
+   * Votes that honest nodes told of before they sent them, or sent: one that was just durable when its node died is not
+   * told of.
+   */
   const cast = new Set<string>();
-  /** An elected leader never sends its own vote: where it died when that was just durable, its log tells of it after the restart. */
+  /**
+   * An elected leader never sends its own vote: where it died when that was just durable, its log tells of it after the
+   * restart.
+   */
   const died = new Set<NodeId>();
   contest.world.observers.push({ crashed: (host) => died.add(host.id) });
   const committing = new Map<number, NodeId>();

@@ -1,6 +1,6 @@
 /**
- * Invariant 9: while enough others are there, no verdict rests on somebody who was quarantined or excluded before its task was
- * assigned; and where no node lies, none is quarantined.
+ * Invariant 9: while enough other nodes are present, no verdict rests on a node that was quarantined or excluded before
+ * its task was assigned. If no node lies, none is quarantined.
  */
 import { type Block, JURY, type NodeId, type Statement } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";

@@ -8,7 +8,10 @@ const TRIPS_MS = 500;
 /** A clock that is set right runs slower by so much. */
 const SLOWEST = 1.3;
 
-/** How long a leader that nothing waits for is silent before its cluster misses it, at most (`sessions/election/first-clusters.ts`). */
+/**
+ * How long a leader that nothing waits for is silent before its cluster misses it, at most
+ * (`sessions/election/first-clusters.ts`).
+ */
 function silenceMs({ suspectMs, deadMs }: Timing): number {
   return Math.max(suspectMs, 2 * deadMs);
 }
@@ -19,7 +22,10 @@ export function longestWaitMs(timing: Timing): number {
   return SLOWEST * (silenceMs(timing) + 1.5 * electionSpreadMaxMs + 1.25 * electionTimeoutMaxMs);
 }
 
-/** A leader that stands only where none of the first does (`standingClusters`) waits so much longer, in silence and then for them. */
+/**
+ * A leader that stands only where none of the first does (`standingClusters`) waits so much longer, in silence and then
+ * for them.
+ */
 export function reserveMs({ deadMs, centralOpenMs, electionSpreadMaxMs }: Timing, clusters: number): number {
   return SLOWEST * (2 * deadMs + centralOpenMs + Math.max(electionSpreadMaxMs, clusters * TRIPS_MS));
 }

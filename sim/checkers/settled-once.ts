@@ -1,6 +1,7 @@
 /**
- * Invariant 3: a submission has one receipt time and one settled verdict; one that holds a receipt is eventually settled.
- * Every node must tell the same of it, and what its own node took on is never lost, though every node be killed at once.
+ * Invariant 3: a submission has one receipt time and one settled verdict; one that holds a receipt is eventually
+ * settled. Every node must tell the same of it, and what its own node took on is never lost, though every node be
+ * killed at once.
  */
 import type { Hash } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";

@@ -1,6 +1,6 @@
 /**
- * Invariant 3 at its root: a node that acknowledges a block, or leads with it, has the sources of the receipts in it on its disk, so
- * that a committed receipt's source outlives whatever its block outlives (protocol.md §5).
+ * Invariant 3 at its root: a node that acknowledges a block, or leads with it, has the sources of the receipts in it on
+ * its disk, so that a committed receipt's source outlives whatever its block outlives (protocol.md §5).
  */
 import {
   STORED,

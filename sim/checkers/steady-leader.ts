@@ -1,6 +1,7 @@
 /**
- * Invariant 7 for leaders: one member's word that it promised a higher term stops no leader. Only a leader whose block has found
- * no majority for half of `suspectMs` stands down for it (protocol.md §5); a single liar could do it for ever.
+ * Invariant 7 for leaders: one member's word that it promised a higher term stops no leader. Only a leader whose block
+ * has found no majority for half of `suspectMs` stands down for it (protocol.md §5); a single liar could do it for
+ * ever.
  */
 import { DEFAULT_TIMING, type Notice } from "../../sessions/index.ts";
 import type { Host } from "../world/host.ts";

@@ -165,7 +165,7 @@ export class ContestWorld {
     this.world.after(random.between(1000, THINKING_MICROS_MAX), () => this.#dispute(host, submission, DISPUTE_TRIES));
   }
 
-  /** Somebody may have been quicker, or too few be left to hear it: then the node says no. */
+  /** The node refuses if another one was quicker, or if too few are left to hear the dispute. */
   #dispute(host: Host, submission: Hash, tries: number): void {
     if (host.status !== "up") {
       if (tries > 0) this.world.after(RETRY_MICROS, () => this.#dispute(host, submission, tries - 1));

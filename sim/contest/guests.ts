@@ -1,6 +1,6 @@
 /**
- * Guests of a simulated contest: browsers without a machine of their own. Each talks to one node that serves guests, goes on at another one when
- * that is gone, and presents again there what it has seen no receipt of (`web/guest-client/` does the same).
+ * Guests of a simulated contest: browsers without a machine of their own. Each talks to one host, fails over when that
+ * host is gone, and presents again whatever has no receipt yet, as `web/guest-client/` does.
  */
 import type { ParticipantReply, ParticipantState } from "../../sessions/index.ts";
 import {
@@ -70,7 +70,7 @@ export class GuestCrowd {
       const browser = new Browser(this.#place, guest, this.#signers[guest] as Signer, this.#hosts, this);
       this.#place.world.at(comesMs * 1000, () => browser.look());
       for (const [index, { atMs, ...planned }] of submissions.entries())
-        this.#place.world.at(atMs * 1000, () => browser.handIn(index, planned));
+        this.#place.world.at(atMs * 1000, () => browser.submit(index, planned));
     }
   }
 
@@ -126,7 +126,8 @@ class Browser {
       return;
     }
     if (state.guests.pages.length === 0) world.command(host.index, { type: "serve-guests", pages: [PAGE] } as never);
-    // A sage may admit a guest in the moment in which others close the registration: the page sees that it is left out, and asks again.
+    // A sage may admit a guest in the moment in which others close the registration: the page sees that it is left out,
+    // and asks again.
     const isLeftOut = state.live !== null && !state.live.ledger.maps.guests.has(this.#signer.id);
     if (isLeftOut) this.#crowd.registered.delete(this.#guest);
     if (!this.#crowd.registered.has(this.#guest)) return this.#register(host, state);
@@ -155,13 +156,13 @@ class Browser {
   }
 
   /** Signed as soon as the contest takes submissions; from then on it is the browser's promise. */
-  handIn(index: number, planned: { readonly verdict: Verdict; readonly costMs: number }): void {
+  submit(index: number, planned: { readonly verdict: Verdict; readonly costMs: number }): void {
     const { world, scenario, contest, plannedOf } = this.#place;
     const host = world.hosts[this.#hosts[this.#host] ?? 0];
     const state = host?.status === "up" ? this.#place.stateOf(host) : undefined;
     const hasBegun = state?.live != null && state.now >= state.live.basis.startsAt;
     if (host === undefined || !hasBegun || !state.live?.ledger.maps.guests.has(this.#signer.id)) {
-      world.after(POLL_INTERVAL_MICROS, () => this.handIn(index, planned));
+      world.after(POLL_INTERVAL_MICROS, () => this.submit(index, planned));
       return;
     }
     const serial = GUEST_KEYS_FROM + this.#guest * 1000 + index;

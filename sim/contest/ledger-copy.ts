@@ -1,6 +1,6 @@
 /**
- * A ledger that goes on by itself from where another one is. What never changes once it is made (verdicts, certificates, orders) is in
- * both; whatever a later block may change is copied. A test folds on and compares.
+ * An independent copy of a ledger. Immutable values (verdicts, certificates, commands) are shared, and whatever a later
+ * block may change is copied. A test continues the fold on both and compares them.
  */
 import type { Heard } from "../../src/ledger/disputes/state.ts";
 import type { Ledger, LedgerChange } from "../../src/ledger/state.ts";

@@ -1,4 +1,6 @@
-/** The production machines as nodes of the world: a participant or juror, or a sage with its session machine beside it. */
+/**
+ * The production machines as nodes of the world: a participant or juror, or a sage with its session machine beside it.
+ */
 import { beaconChain, type SageConfig } from "../../sage/index.ts";
 import { checkInvariants, type NodeRole, type ParticipantConfig, type ParticipantState } from "../../sessions/index.ts";
 import { type NodeMachine, nodeMachine, SAGE_STARTED } from "../../src/core/index.ts";
@@ -99,7 +101,10 @@ function bootParticipant(parts: NodeParts, boot: Boot, role: NodeRole = roleOf(p
   return new SimulatedNode(parts, machine, wasSage ? null : asSage);
 }
 
-/** A class, since a step of one node among thousands waits for memory: each closure on its way would be two more places to read. */
+/**
+ * A class, since a step of one node among thousands waits for memory: each closure on its way would be two more places
+ * to read.
+ */
 class SimulatedNode implements ContestMachine {
   readonly participant: ParticipantState;
   readonly #machine: NodeMachine;
@@ -118,7 +123,8 @@ class SimulatedNode implements ContestMachine {
   step(event: Event): StepResult {
     const result = this.#machine.step(event);
     if (this.#asSage === null || !mayHaveSeat(event, result) || !holdsSeat(this.participant)) return result;
-    // A seat was signed over to this node. What a real node fetches beside it is the keys, of which there are none here.
+    // A seat was signed over to this node. What a real node fetches beside it is the keys, of which there are none
+    // here.
     this.#machine.attachSage(this.#asSage, []);
     this.#asSage = null;
     const started = this.#machine.step({

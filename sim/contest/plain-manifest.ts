@@ -1,4 +1,6 @@
-/** A manifest with nothing unusual in it, for simulated contests and those of tests: each names what it wants otherwise. */
+/**
+ * A manifest with nothing unusual in it, for simulated contests and those of tests: each names what it wants otherwise.
+ */
 import { hashOf, type Manifest, type NodeId, type ProblemEntry, PROTOCOL } from "../../src/model/index.ts";
 
 const NONCE_BYTES = 32;

@@ -35,7 +35,7 @@ export interface PlannedSubmission {
 }
 
 export interface PlannedGuest {
-  /** Virtual milliseconds; after the start it comes as a latecomer. */
+  /** Virtual milliseconds. After the start, the node is a late joiner. */
   readonly comesMs: number;
   readonly submissions: readonly { readonly atMs: number; readonly verdict: Verdict; readonly costMs: number }[];
 }
@@ -48,7 +48,9 @@ export interface Scenario {
   readonly fallback?: boolean;
   /** Nodes 0 … sages−1 are sages, then participants, then jurors. */
   readonly sages: number;
-  /** `sages`: nodes register; `given`: everybody holds the roster from the start, as in networks too large to gossip it. */
+  /**
+   * `sages`: nodes register; `given`: everybody holds the roster from the start, as in networks too large to gossip it.
+   */
   readonly joining: "sages" | "given";
   readonly participants: number;
   readonly jurors: number;
@@ -59,7 +61,10 @@ export interface Scenario {
   readonly checksPercent: number;
   readonly attemptsMax: number;
   readonly evaluators: "all" | "jurors" | "jurors-first";
-  /** Whether others may join the only cluster of a session when it lacks members; contests of earlier versions do without. */
+  /**
+   * Whether others may join the only cluster of a session when it lacks members; contests of earlier versions do
+   * without.
+   */
   readonly fillsClusters: boolean;
   readonly sessionMs: number;
   readonly durationMs: number;
@@ -88,14 +93,17 @@ export interface Scenario {
   readonly liars: Readonly<Record<number, LiarRole>>;
   /** This node's identity runs a second time, with unmodified code and a disk of its own; null: none does. */
   readonly twin: number | null;
-  /** How often a machine does at one of its sites what it may do but seldom would; 0 is never, as in production. */
+  /** How often a machine takes a legal but rare path at one of its sites. 0 is never, as in production. */
   readonly maybe: number;
   readonly workload: readonly PlannedSubmission[];
   /** Who takes part from a browser, through nodes that serve guests; absent: none does. */
   readonly guests?: readonly PlannedGuest[];
   /** Who disputes verdicts: no submitter · those whose verdict is wrong · they, and many whose verdict is right. */
   readonly disputers: "none" | "wronged" | "quarrelsome";
-  /** Nodes that tell observers of every block and submission; the others tell of their own. Absent: all. It changes no run. */
+  /**
+   * Nodes that tell observers of every block and submission; the others tell of their own. Absent: all. It changes no
+   * run.
+   */
   readonly attended?: "all" | "sages";
   readonly faults: readonly Fault[];
   /** Faults stop here; the network heals and everything must settle within `livenessMs`. */

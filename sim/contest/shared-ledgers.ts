@@ -1,7 +1,8 @@
 /**
- * One ledger for all simulated nodes whose logs end with the same block: equal logs give equal ledgers (docs/ledger.md), and ten thousand
- * copies would take all memory and most of the time. Some exist at once, as blocks reach the nodes one after the other; the last node that
- * leaves one behind takes it along. Nothing that a node can observe changes; a test compares.
+ * One ledger for all simulated nodes whose logs end with the same block: equal logs give equal ledgers
+ * (docs/ledger.md), and ten thousand copies would take all memory and most of the time. Some exist at once, as blocks
+ * reach the nodes one after the other; the last node that leaves one behind takes it along. Nothing that a node can
+ * observe changes; a test compares.
  */
 import type { Folding, Resumed } from "../../sessions/index.ts";
 import { applyBlock } from "../../src/ledger/fold.ts";
@@ -11,14 +12,19 @@ import { type Hash, InvariantError, type StoredRecord, type Verifier } from "../
 import { copyOfLedger } from "./ledger-copy.ts";
 import { groupsOf } from "./stored-log.ts";
 
-/** Nodes that come later are told from these what a block did; one that is further behind folds it anew. */
+/**
+ * Nodes that arrive later get a block's changes from this cache. A node that is further behind folds the block again.
+ */
 const CHANGES_MAX = 400;
 /** Ledgers that no node holds, kept for the next one that is needed: to bring one on costs less than to copy one. */
 const FREE_MAX = 8;
 /** The last blocks: those that a ledger is behind by as a rule. */
 const BLOCKS_MAX = 400;
 
-/** A node that starts trusts what it checked before, but no proofs: each block is folded with the verifier of the first time. */
+/**
+ * A node that starts trusts what it checked before, but no proofs: each block is folded with the verifier of the first
+ * time.
+ */
 interface Folded {
   readonly block: LinkedBlock;
   readonly verifier: Verifier;
@@ -174,7 +180,10 @@ export class SharedLedgers {
   }
 }
 
-/** Undefined where the disk lacks something, or has more than the node had folded: it lost what was on its way, or was wiped. */
+/**
+ * Undefined where the disk lacks something, or has more than the node had folded: it lost what was on its way, or was
+ * wiped.
+ */
 function resumedFrom({ ledger, end }: Shared, records: readonly StoredRecord[]): Resumed | undefined {
   const groups = end === null ? undefined : groupsOf(records, end.hash);
   return end === null || groups === undefined ? undefined : { ledger, end, recent: groups };

@@ -1,7 +1,7 @@
 /**
  * Ideal signatures: a keyed tag in place of elliptic curves, some hundred times faster. Unforgeable by construction
- * within one world: tags are made only by the signers handed out, and without the signer of an identity there is no way to
- * its key. Ids look like real ones, so that every codec accepts them.
+ * within one world: tags are made only by the signers handed out, and without the signer of an identity there is no way
+ * to its key. Ids look like real ones, so that every codec accepts them.
  */
 import {
   equalBytes,

@@ -1,4 +1,6 @@
-/** A 4-ary min-heap of (time, sequence, payload) in typed arrays: no object per event, four children in one cache line. */
+/**
+ * A 4-ary min-heap of (time, sequence, payload) in typed arrays: no object per event, four children in one cache line.
+ */
 import type { EventQueue, QueueEntry } from "./queue.ts";
 
 const CAPACITY_INITIAL = 256;

@@ -1,4 +1,6 @@
-/** A rolling hash of everything that happened: equal seeds must give equal hashes on every machine. Not cryptographic. */
+/**
+ * A rolling hash of everything that happened: equal seeds must give equal hashes on every machine. Not cryptographic.
+ */
 
 export class TraceHash {
   #a = 0x9e3779b9 | 0;
@@ -43,7 +45,10 @@ function finalize(word: number): number {
 
 const SAMPLED_BYTES = 16;
 
-/** 32 bits of a signature, for feeding messages into a trace: of its first 128 bits, which depend on all that was signed. */
+/**
+ * 32 bits of a signature, for feeding messages into a trace: of its first 128 bits, which depend on all that was
+ * signed.
+ */
 export function fingerprint(signature: Uint8Array): number {
   let hash = 0x811c9dc5 ^ signature.length;
   const end = Math.min(signature.length, SAMPLED_BYTES);

@@ -2,7 +2,8 @@
 export const V8_FLAGS: readonly string[] = [
   // What the nodes have under way dies young. The space grows only as far as a run needs it.
   "--max-semi-space-size=128",
-  // Nodes that start make objects that last; V8 would go on to put messages made by the same code among the old ones.
+  // Starting nodes create long-lived objects, and V8 would then also put messages made by the same code into the old
+  // generation.
   "--no-allocation-site-pretenuring",
   // A run has one core: the others are for other runs.
   "--no-parallel-scavenge",

@@ -15,7 +15,10 @@ export type Fault =
   | (At & { readonly type: "crash-all"; readonly downMs: readonly number[] })
   /** The leader of that moment. `cluster` null: the central leader. */
   | (At & { readonly type: "crash-leader"; readonly cluster: number | null; readonly downMs: number })
-  /** The node that sends the next message of this kind dies with it: a restart at this step of an election, or of a block. */
+  /**
+   * The node that sends the next message of this kind dies with it: a restart at this step of an election, or of a
+   * block.
+   */
   | (At & { readonly type: "crash-speaker"; readonly word: Word; readonly skip: number; readonly downMs: number })
   | (At & { readonly type: "pause-leader"; readonly cluster: number | null; readonly forMs: number })
   /** The leader of that moment is cut off from all nodes. */

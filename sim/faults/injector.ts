@@ -18,7 +18,7 @@ export type LeaderLookup = (cluster: number | null) => number | undefined;
 export class FaultInjector {
   readonly #world: World;
   readonly #leaderOf: LeaderLookup;
-  /** Faults that hold each node down or stopped: it goes on when the last one ends. */
+  /** The number of faults that keep each node down or stopped. It resumes when the last one ends. */
   readonly #down: Int32Array;
   readonly #paused: Int32Array;
   /** Factors of latency that hold now. */
@@ -64,7 +64,7 @@ export class FaultInjector {
     }
   }
 
-  /** No more faults; the network heals and everybody not in `leftDown` goes on. */
+  /** Ends all faults: the network heals, and every node not in `leftDown` resumes. */
   heal(leftDown: readonly number[]): void {
     this.#over = true;
     this.#world.network.healAll();
@@ -146,8 +146,8 @@ export class FaultInjector {
   }
 
   /**
-   * The slowest of several counts: their product would put messages minutes behind, in order before all that follow them on
-   * their connection, and no network does that to a connection that stays open.
+   * The slowest of several counts: their product would put messages minutes behind, in order before all that follow
+   * them on their connection, and no network does that to a connection that stays open.
    */
   #slow(factor: number, forMs: number): void {
     const { network } = this.#world;

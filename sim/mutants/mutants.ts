@@ -1,7 +1,7 @@
 /**
- * Mutants: the protocol with one duty left out. Each must be caught by the proving ground; a checker that catches nothing
- * is broken. A mutant is a replacement in source files, made while they are loaded, so that the production code has no
- * hooks for it; one that no longer fits its file is an error.
+ * Mutants: the protocol with one duty left out. Simulation testing must catch each of them, because a checker that
+ * catches nothing is broken. A mutant is a replacement in source files, made while they are loaded, so the production
+ * code has no hooks for it. A mutant that no longer fits its file is an error.
  */
 
 export interface Edit {
@@ -123,7 +123,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: "sealed-head-ignored",
-    what: "a new leader goes on without what its voters hold",
+    what: "a new leader continues without what its voters hold",
     edits: [
       {
         file: CENTRAL_ELECTION,
@@ -298,7 +298,7 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   one(
     "liar-stays",
-    "an evaluator that signed a wrong verdict goes on judging",
+    "an evaluator that signed a wrong verdict keeps judging",
     "src/ledger/disputes/fold.ts",
     "ledger.excluded.add(node);",
     "",

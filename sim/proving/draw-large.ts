@@ -1,6 +1,6 @@
 /**
- * Draws contests of 200 to 1,000 nodes: there most clusters' leaders stand for nothing, the log is told in larger pieces, and no node
- * is connected to all others. Faults, network, timing and liars are those of {@link drawScenario}.
+ * Draws contests of 200 to 1,000 nodes: there most clusters' leaders stand for nothing, the log is told in larger
+ * pieces, and no node is connected to all others. Faults, network, timing and liars are those of {@link drawScenario}.
  */
 import { Randomness } from "../engine/random.ts";
 import { type PlannedSubmission, type Scenario } from "../contest/scenario.ts";

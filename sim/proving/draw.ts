@@ -26,13 +26,14 @@ export function drawScenario(seed: number): Scenario {
   const size = randomness.stream(-1, "draw/size");
   const sages = size.pick([1, 1, 2, 3]);
   // One session for the whole run, as in a real contest's first minutes: the next session does not help.
-  const evening = randomness.stream(-1, "draw/evening");
-  const isOneSession = evening.chance(0.25);
-  const isOneCluster = isOneSession && evening.chance(0.6);
+  // tidy-allow: the label seeds the stream, so a new one would change the world of every recorded seed.
+  const smallContest = randomness.stream(-1, "draw/evening");
+  const isOneSession = smallContest.chance(0.25);
+  const isOneCluster = isOneSession && smallContest.chance(0.6);
   // A plot needs a jury to come out, and a jury a later session.
   const hasPlot = !isOneSession && randomness.stream(-1, "draw/plot").chance(0.3);
   const drawnParticipants = Math.max(hasPlot ? PLOT_PARTICIPANTS_MIN : 0, size.between(3, 12));
-  const participants = isOneCluster ? evening.between(3, 5) : drawnParticipants;
+  const participants = isOneCluster ? smallContest.between(3, 5) : drawnParticipants;
   const drawnJurors = size.chance(0.25) ? size.between(1, 4) : 0;
   const jurors = isOneCluster ? 0 : drawnJurors;
   const nodes = sages + participants + jurors;
@@ -40,20 +41,21 @@ export function drawScenario(seed: number): Scenario {
   const sessionMs = isOneSession ? LONG_SESSION_MS : drawnSessionMs;
   const drawnSafetyMs = size.between(10_000, 40_000);
   // Long enough for a majority to be without a leader for too long while others come and go.
-  const safetyMs = isOneCluster ? evening.between(40_000, 160_000) : drawnSafetyMs;
+  const safetyMs = isOneCluster ? smallContest.between(40_000, 160_000) : drawnSafetyMs;
   const network = randomness.stream(-1, "draw/network");
   const timing = drawTiming(randomness.stream(-1, "draw/timing"));
   const disk = randomness.stream(-1, "draw/disk");
   const clock = randomness.stream(-1, "draw/clock");
   const work = randomness.stream(-1, "draw/workload");
   const down = randomness.stream(-1, "draw/left-down");
-  // One machine that is away or mute, and submissions wait for it, rightly: for good in a cluster of three, in one of four until the next session.
+  // One machine that is away or mute, and submissions wait for it, rightly: for good in a cluster of three, in one of
+  // four until the next session.
   const isEachNeeded =
     isOneCluster || participants + jurors <= (isOneSession ? CLUSTER_SIZE_MIN + 1 : CLUSTER_SIZE_MIN);
   const drawnBad = drawBadNode(randomness, sages, participants, isOneSession ? LEADING_LIARS : []);
   const bad: BadNode =
     isEachNeeded && drawnBad.type === "liar" && drawnBad.role === "mute" ? { ...drawnBad, role: "stalling" } : drawnBad;
-  // One node at most is no help in the end: of three members of a cluster two must be left.
+  // At most one node stays down, because two of a cluster's three members must be left.
   const mayStayDown = bad.type === "none" && !isEachNeeded;
   const faults = [
     ...drawFaults(randomness, nodes, safetyMs),
@@ -286,7 +288,10 @@ function drawRestarts(randomness: Randomness, safetyMs: number): Fault[] {
 
 const RESTARTS_MAX = 8;
 
-/** People come and go: sessions as in traces, many short ones and a few long ones. Each crash stands alone, as any fault. */
+/**
+ * People come and go: sessions as in traces, many short ones and a few long ones. Each crash stands alone, as any
+ * fault.
+ */
 function drawChurn(randomness: Randomness, sages: number, nodes: number, safetyMs: number): Fault[] {
   const random = randomness.stream(-1, "draw/churn");
   if (random.chance(0.85)) return [];

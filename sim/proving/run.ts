@@ -50,9 +50,9 @@ export interface RunOptions {
 }
 
 /**
- * What no majority of crash-tolerant voters can uphold when one of them votes twice, forgets or runs twice; a leader that
- * meets the other one's blocks no longer knows its own log's end. Then it must
- * have contradicted itself with its own signature; that is all that is asked, and the run ends there.
+ * What no majority of crash-tolerant voters can uphold when one of them votes twice, forgets or runs twice; a leader
+ * that meets the other one's blocks no longer knows its own log's end. Then it must have contradicted itself with its
+ * own signature; that is all that is asked, and the run ends there.
  */
 const SPLIT: ReadonlySet<string> = new Set(["1-one-leader", "2-committed-log", "machine"]);
 

@@ -1,4 +1,6 @@
-/** Shrinks a failing scenario to a small one that fails in the same way: delta debugging over faults, work and liars. */
+/**
+ * Shrinks a failing scenario to a small one that fails in the same way: delta debugging over faults, work and liars.
+ */
 import type { Scenario } from "../contest/scenario.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { RunResult } from "./run.ts";

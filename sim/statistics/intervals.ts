@@ -57,8 +57,8 @@ export function wrongMajority(nodes: number, bad: number, size: number): number 
 }
 
 /**
- * P[split vote] of `up` of `servers` running servers whose election timers are spread uniformly, `l` = one-way latency /
- * spread (Ongaro, "Consensus: bridging theory and practice", 2014, §9.2).
+ * P[split vote] of `up` of `servers` running servers whose election timers are spread uniformly, `l` = one-way latency
+ * / spread (Ongaro, "Consensus: bridging theory and practice", 2014, §9.2).
  */
 export function splitVote(servers: number, up: number, l: number): number {
   const c = up - Math.floor(servers / 2) + 1;

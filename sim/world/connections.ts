@@ -1,4 +1,7 @@
-/** Which neighbours of the overlay know of a connection to each other. They learn of starts, crashes and cuts after a while. */
+/**
+ * Which neighbours of the overlay know of a connection to each other. They learn of starts, crashes and cuts after a
+ * while.
+ */
 import type { RandomStream } from "../engine/random.ts";
 import type { Host } from "./host.ts";
 import type { Network } from "./network.ts";

@@ -53,7 +53,9 @@ export class VirtualDisk {
     for (const writes of pending.slice(0, count)) this.#apply(writes);
   }
 
-  /** Power is gone: a random prefix of what was on its way had reached the platter. Returns how many writes were lost. */
+  /**
+   * Power is gone: a random prefix of what was on its way had reached the platter. Returns how many writes were lost.
+   */
   crash(): number {
     const kept = this.#pending.length === 0 ? 0 : this.#random.integer(this.#pending.length + 1);
     const lost = this.#pending.length - kept;

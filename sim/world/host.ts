@@ -34,7 +34,10 @@ export type HostStatus = "up" | "paused" | "down";
 const READ_MICROS = 200;
 /** A machine that sets more timers than this has lost count of them. */
 const TIMERS_MAX = 100_000;
-/** A cleared timer whose queue entry comes up so soon is kept for the next one of its key. Each task has one that would stay for minutes. */
+/**
+ * A cleared timer whose queue entry comes up so soon is kept for the next one of its key. Each task has one that would
+ * stay for minutes.
+ */
 const REUSED_MICROS = 10_000_000;
 const NO_INTERCEPTORS: readonly Interceptor[] = [];
 
@@ -43,7 +46,7 @@ export interface HostWorld {
   /** Virtual microseconds since the world began. */
   readonly now: number;
   stepped(host: Host, event: Event, effects: readonly Effect[], validity: Validity | null): void;
-  /** Gossip that the host accepted goes on to its neighbours. */
+  /** Forwards gossip that the host accepted to its neighbors. */
   forward(host: Host, gossip: GossipContext): void;
   send(from: Host, to: NodeId, message: SignedMessage): void;
   publish(from: Host, message: SignedMessage): void;
@@ -164,7 +167,7 @@ export class Host {
     else this.handle(() => ({ type: "message-received", at: this.#at(), from, via, message }), gossip);
   }
 
-  /** Hands one event to the machine, now or when the process goes on; `make` is asked for it then. */
+  /** Delivers one event to the machine, now or when the process resumes. `make` is called at that moment. */
   handle(make: () => Event, gossip?: GossipContext): void {
     if (this.status === "up") this.step(make(), gossip);
     else if (this.status === "paused") this.#backlog.push(() => this.handle(make, gossip));

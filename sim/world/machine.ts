@@ -1,4 +1,7 @@
-/** What the world needs of a machine, whichever it is: the production ones of `sessions/` and `sage/`, or a toy in a test. */
+/**
+ * What the world needs of a machine, whichever it is: the production ones of `sessions/` and `sage/`, or a toy in a
+ * test.
+ */
 import type { Effect, Event, NodeId, StepResult } from "../../src/model/index.ts";
 
 export interface Machine {

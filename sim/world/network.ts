@@ -1,6 +1,6 @@
 /**
- * The virtual network: when a message sent now arrives, if at all. Links are streams (in order per pair while connected)
- * over a lossy, jittery, partitionable net; gossip hops are unordered.
+ * The virtual network: when a message sent now arrives, if at all. Links are streams (in order per pair while
+ * connected) over a lossy, jittery, partitionable net; gossip hops are unordered.
  */
 import type { RandomStream, Randomness } from "../engine/random.ts";
 import { drawLatency, type LatencyModel } from "./latency.ts";
@@ -104,7 +104,7 @@ export class Network {
     return this.#cuts.size > 0 && (this.blocked(a, b) || this.blocked(b, a));
   }
 
-  /** The pair's streams are gone; the next message dials anew. */
+  /** Closes the pair's streams. The next message dials again. */
   disconnect(a: number, b: number): void {
     this.#streams.close(a, b);
   }

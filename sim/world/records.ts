@@ -1,14 +1,20 @@
 /**
- * The records on one node's disk. Ten thousand nodes store the same log: such records are kept once for all of them, for as long as a disk
- * has them, and each disk notes where they are.
+ * The records on one node's disk. Ten thousand nodes store the same log: such records are kept once for all of them,
+ * for as long as a disk has them, and each disk notes where they are.
  */
 import { equalBytes, memo } from "../../src/model/index.ts";
 import { Places } from "./places.ts";
 import { SortedKeys } from "./sorted-keys.ts";
 
-/** Values under one key that are kept at a time: some nodes are told of a block before the others, with other blocks around it. */
+/**
+ * Values under one key that are kept at a time: some nodes are told of a block before the others, with other blocks
+ * around it.
+ */
 const VARIANTS_MAX = 8;
-/** Records that were read last: who reads them next finds what was noted about them. A council stores so many in a busy minute. */
+/**
+ * Records that were read last: who reads them next finds what was noted about them. A council stores so many in a busy
+ * minute.
+ */
 const READ_MAX = 512;
 
 interface Entry {

@@ -1,4 +1,7 @@
-/** Keys in order, in short runs: a new one moves those of its run alone. Sources are stored by their hashes, so they come in no order. */
+/**
+ * Keys in order, in short runs: a new one moves those of its run alone. Sources are stored by their hashes, so they
+ * come in no order.
+ */
 
 const RUN_MAX = 512;
 

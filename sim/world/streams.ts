@@ -1,6 +1,6 @@
 /**
- * When the last message on each stream arrives. One table of numbers with open addressing: a map for each node costs four reads from
- * memory for a message instead of one, and an allocation once times exceed 31 bits.
+ * When the last message on each stream arrives. One table of numbers with open addressing: a map for each node costs
+ * four reads from memory for a message instead of one, and an allocation once times exceed 31 bits.
  */
 
 const SLOTS_INITIAL = 1024;

@@ -157,8 +157,8 @@ export class World implements HostWorld {
   }
 
   /** Runs until `done`, looking every `everyMicros`; false when `limitMicros` came first. */
-  runWhile(goesOn: () => boolean, limitMicros: number, everyMicros = 50_000): boolean {
-    while (goesOn()) {
+  runWhile(shouldContinue: () => boolean, limitMicros: number, everyMicros = 50_000): boolean {
+    while (shouldContinue()) {
       if (this.now >= limitMicros) return false;
       this.runUntil(Math.min(limitMicros, this.now + everyMicros));
     }

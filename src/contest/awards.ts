@@ -20,7 +20,10 @@ export type Award =
 
 const MEDALS = ["gold", "silver", "bronze"] as const satisfies readonly Medal[];
 
-/** In this order: winner, medal, first solutions. Teams that share a rank share its medal, and the ranks after them are fewer. */
+/**
+ * In this order: winner, medal, first solutions. Teams that share a rank share its medal, and the ranks after them are
+ * fewer.
+ */
 export function awardsOf(
   { rows }: Pick<Board, "rows">,
   medals: Medals,

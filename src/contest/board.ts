@@ -3,7 +3,10 @@ import type { NodeId } from "../model/index.ts";
 
 export interface BoardCell {
   readonly problem: string;
-  /** Judged attempts up to and including the first accepted one (ICPC), all judged ones (IOI); compile errors only where the rules say so. */
+  /**
+   * Judged attempts up to and including the first accepted one (ICPC), all judged ones (IOI); compile errors only where
+   * the rules say so.
+   */
   readonly attempts: number;
   /** Receipts without a verdict, and frozen ones. */
   readonly pending: number;

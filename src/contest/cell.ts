@@ -5,7 +5,10 @@ import { elapsedMs, isOver } from "./timeline.ts";
 
 const MINUTE_MS = 60_000;
 
-/** `hiddenFrom`: submissions received at or after it count as pending (the freeze). Submissions after the end do not count. */
+/**
+ * `hiddenFrom`: submissions received at or after it count as pending (the freeze). Submissions after the end do not
+ * count.
+ */
 export function cellOf(
   rules: ScoringRules,
   problem: ScoredProblem,
@@ -52,8 +55,8 @@ function icpcCell(
 }
 
 /**
- * The best score counts, at the time it was first reached: of one submission (`max`), or put together from the best of each group
- * (`max_subtask`, the rule of the IOI since 2017). Submissions without groups count as a whole in both.
+ * The best score counts, at the time it was first reached: of one submission (`max`), or put together from the best of
+ * each group (`max_subtask`, the rule of the IOI since 2017). Submissions without groups count as a whole in both.
  */
 function ioiCell(
   rules: ScoringRules,

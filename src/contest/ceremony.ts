@@ -1,7 +1,7 @@
 /**
- * The ceremony after a contest, as the ICPC's resolver holds it: from the last row up, what the freeze has hidden is revealed, one problem
- * of one team at a time. A team that has solved it moves up, and the row is the next one's that stands there; a row without anything hidden
- * is final. Its end is the whole board.
+ * The ceremony after a contest, as the ICPC's resolver holds it: from the last row up, what the freeze has hidden is
+ * revealed, one problem of one team at a time. A team that has solved it moves up, and the row is the next one's that
+ * stands there; a row without anything hidden is final. Its end is the whole board.
  *
  * ```ts
  * const ceremony = ceremonyOf(boardOf(fold, hiddenFrom), boardOf(fold, null), awardsOf(boardOf(fold, null), medals));

@@ -1,6 +1,6 @@
 /**
- * The board from the cells of all teams. One verdict changes one team's row and perhaps who was first: with the ranking before it, only
- * that is computed again, so that two thousand teams follow a contest at the price of sorting them.
+ * The board from the cells of all teams. One verdict changes one team's row and perhaps who was first: with the ranking
+ * before it, only that is computed again, so that two thousand teams follow a contest at the price of sorting them.
  */
 import type { NodeId } from "../model/index.ts";
 import type { Board, BoardCell, BoardRow } from "./board.ts";

@@ -77,9 +77,10 @@ export function boardOf(standings: Standings, hiddenFrom: number | null): Board 
 }
 
 /**
- * The whole board in the form whose hash organizers sign when they finalize. Every node folds that order and holds it void unless the
- * hash is its own board's, so this form can never change: contests that were finalized before compile errors stopped to count as tries
- * counted them here, and nodes of both versions agree on it. It is computed only for the hash; what people see is {@link boardOf}.
+ * The whole board in the form whose hash organizers sign when they finalize. Every node folds that order and holds it
+ * void unless the hash is its own board's, so this form can never change: contests that were finalized before compile
+ * errors stopped to count as tries counted them here, and nodes of both versions agree on it. It is computed only for
+ * the hash; what people see is {@link boardOf}.
  */
 export function signedBoardOf({ rules, teams, submissions }: Standings): Board {
   const signed = { ...rules, signed: true } as const;

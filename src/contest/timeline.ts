@@ -1,6 +1,6 @@
 /**
- * The contest's time: from the start, without the pauses, to an end that may be moved. All of it follows from the log, so that
- * every node's clock of the contest shows the same.
+ * The contest's time: from the start, without the pauses, to an end that may be moved. All of it follows from the log,
+ * so that every node's clock of the contest shows the same.
  */
 import type { Instant } from "../model/index.ts";
 

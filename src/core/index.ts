@@ -1,7 +1,7 @@
 /**
- * One node as the driver and the simulator run it: the session machine alone, or beside it the sage's, behind one `step`. Messages of a
- * kind in `SAGE_KINDS`, timers and records `sage/…` go to the sage, everything else to the session machine; what the sage publishes, the
- * session machine of the same node hears as received from itself.
+ * One node as the driver and the simulator run it: the session machine alone, or beside it the sage's, behind one
+ * `step`. Messages of a kind in `SAGE_KINDS`, timers and records `sage/…` go to the sage, everything else to the
+ * session machine; what the sage publishes, the session machine of the same node hears as received from itself.
  */
 import {
   checkInvariants,
@@ -74,7 +74,10 @@ export interface NodeMachine {
   seats(): Seats | null;
   /** The state of this node's sage, or null if it has none. */
   sage(): SageView | null;
-  /** From now on this node speaks as a sage as well. The machine must be given the command {@link SAGE_STARTED} afterwards. */
+  /**
+   * From now on this node speaks as a sage as well. The machine must be given the command {@link SAGE_STARTED}
+   * afterwards.
+   */
   attachSage(config: SageConfig, records: readonly StoredRecord[]): void;
 }
 
@@ -194,8 +197,8 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
 }
 
 /**
- * The sage's effects, each publication followed by what the own session machine makes of it. What it sends to its own node is for guests
- * whom that node serves.
+ * The sage's effects, each publication followed by what the own session machine makes of it. What it sends to its own
+ * node is for guests whom that node serves.
  */
 function withOwnPublications(
   participant: ParticipantState,

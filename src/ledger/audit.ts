@@ -103,13 +103,13 @@ const SENTENCES: Readonly<Record<string, string>> = {
   "not-next": "its index does not follow",
   "wrong-previous": "it does not name the block before it",
   "old-term": "its term is over",
-  "clock-back": "its time lies before the block before it",
+  "clock-back": "its time is earlier than the previous block's",
   "not-the-leader": "its signer does not lead its term",
   "term-without-certificate": "its term begins without a certificate",
   "unexpected-term-entry": "it begins a term in the middle of one",
-  "bad-certificate": "the votes that should have elected its leader do not hold",
+  "bad-certificate": "the votes for its leader are invalid",
   "ignores-sealed-head": "its leader left out blocks that its voters held",
-  "bad-council": "it sets a council that may not be one",
+  "bad-council": "it sets an invalid council",
   "forged-block": "its signature is invalid",
   "duplicate-member": "a council member acknowledges it twice",
   "no-majority": "no majority of the council acknowledged it",
@@ -183,7 +183,9 @@ export interface AuditedContest {
 /** Why a node may not hand on what its log and store hold; the organizers may always. */
 export type ReadAccessError = "running" | "frozen";
 
-/** `running`: others' sources are secret until the contest is over · `frozen`: so are the verdicts that the board hides. */
+/**
+ * `running`: others' sources are secret until the contest is over · `frozen`: so are the verdicts that the board hides.
+ */
 export function validateReadAccess({ ledger }: LogAudit, node: NodeId, at: number): ReadAccessError | undefined {
   if (mayOrder(ledger, node)) return undefined;
   if (hiddenFrom(ledger, at) !== null) return "frozen";

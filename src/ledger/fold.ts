@@ -43,7 +43,9 @@ import { type LedgerSubmission, rescore, verdictOf } from "./submission.ts";
 import { biasedAssignments } from "./scheduling/biased-assignments.ts";
 import { costOf, firstGuess, type Ledger, type LedgerChange } from "./state.ts";
 
-/** Folds one committed block. `verifier`: how signatures in it are checked; those of the own store were checked before. */
+/**
+ * Folds one committed block. `verifier`: how signatures in it are checked; those of the own store were checked before.
+ */
 export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): readonly LedgerChange[] {
   const changes: LedgerChange[] = [];
   if (block.term > ledger.term) {

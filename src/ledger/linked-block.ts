@@ -2,9 +2,10 @@
  * What may follow what in the contest log (protocol.md §5): links, terms, the leader's right to append, and the
  * acknowledgements that commit. Pure: the same checks for council members, candidates and everyone who only follows.
  *
- * A block is committed once members of a majority of *every* council in force from the last committed block up to it hold
- * it under its own term. A leader is elected by the same majorities. Any two such sets share a member for the council of
- * the last block that both sides know to be committed, so that a committed block is in every later leader's log.
+ * A block is committed once members of a majority of *every* council in force from the last committed block up to it
+ * hold it under its own term. A leader is elected by the same majorities. Any two such sets share a member for the
+ * council of the last block that both sides know to be committed, so that a committed block is in every later leader's
+ * log.
  */
 import {
   ACK_KIND,

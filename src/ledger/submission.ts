@@ -23,7 +23,10 @@ export interface LedgerSubmission {
   /** The block that holds its receipt. */
   readonly block: number;
   phase: "accepted" | "assigned" | "settled" | "dead-letter";
-  /** Logged assignments; attempt n is the n-th. Replaced rather than added to: a list that grows has room for sixteen more. */
+  /**
+   * Logged assignments; attempt n is the n-th. Replaced rather than added to: a list that grows has room for sixteen
+   * more.
+   */
   assignments: readonly {
     readonly session: number;
     readonly cluster: number;

@@ -1,6 +1,6 @@
 /**
- * Reads the one deterministic form of plain data (`cbor.ts`): as a whole, or piece by piece where a shape says what must come. Both
- * accept exactly the same bytes.
+ * Reads the one deterministic form of plain data (`cbor.ts`): as a whole, or piece by piece where a shape says what
+ * must come. Both accept exactly the same bytes.
  */
 import { ARRAY, BYTES, DEPTH_MAX, FALSE, MAP, NEGATIVE, NULL, TEXT, TRUE, TWO_32, UNSIGNED } from "./cbor.ts";
 
@@ -17,7 +17,9 @@ const malformed = new Malformed();
 let input: Uint8Array = EMPTY;
 let position = 0;
 
-/** The value of which `encoded` is the deterministic encoding; undefined when there is none. Byte strings are copies. */
+/**
+ * The value of which `encoded` is the deterministic encoding; undefined when there is none. Byte strings are copies.
+ */
 export function decodePlain(encoded: Uint8Array): unknown {
   return decodeBy(readPlain, encoded);
 }

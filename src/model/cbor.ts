@@ -1,8 +1,8 @@
 /**
  * The one deterministic form of plain data (RFC 8949 §4.2.1): integers, text, bytes, arrays, maps with text keys,
- * booleans, null. Everything else is refused: floats, tags, undefined, indefinite lengths, integers beyond the safe range,
- * longer heads than needed, keys out of order. So what is read has exactly one encoding and need not be encoded again to
- * compare. Checked against an independent implementation in the tests.
+ * booleans, null. Everything else is refused: floats, tags, undefined, indefinite lengths, integers beyond the safe
+ * range, longer heads than needed, keys out of order. So what is read has exactly one encoding and need not be encoded
+ * again to compare. Checked against an independent implementation in the tests.
  */
 
 /** Deeper nesting than any shape has; bounds the recursion. */
@@ -206,7 +206,8 @@ export function writeText(text: string): void {
     const start = written;
     writeHead(TEXT, length);
     const out = scratch;
-    // `| 0` keeps it a small integer: where V8 has come to keep `written` as any number, each character allocated another one.
+    // `| 0` keeps it a small integer: where V8 has come to keep `written` as any number, each character allocated
+    // another one.
     const from = written | 0;
     let index = 0;
     for (; index < length; index += 1) {

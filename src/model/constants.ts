@@ -1,4 +1,7 @@
-/** Constants of a problem (format 2025-09, "Constants"): `{{name}}` in the package's programs and texts stands for a value of problem.yaml. */
+/**
+ * Constants of a problem (format 2025-09, "Constants"): `{{name}}` in the package's programs and texts stands for a
+ * value of problem.yaml.
+ */
 
 /** By name, as they are written in problem.yaml; other ways to write one by `name.variant`. */
 export type Constants = Readonly<Record<string, string>>;

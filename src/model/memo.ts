@@ -8,8 +8,8 @@
  * lengths.get(bytes); // 3
  * ```
  *
- * All memos share their code, and so what the engine has learnt of it. What is asked for with every message has a class of
- * its own instead, which extends {@link PrivateFieldHost}.
+ * All memos share their code, and so what the engine has learnt of it. What is asked for with every message has a class
+ * of its own instead, which extends {@link PrivateFieldHost}.
  */
 export interface Memo<K extends object, V> {
   readonly get: (key: K) => V | undefined;

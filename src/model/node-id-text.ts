@@ -1,6 +1,6 @@
 /**
- * Ids of nodes as base58 and back. All have one length, so that four digits are converted at a time: a general conversion takes thirty
- * times as long, and a roster names up to 100,000.
+ * Ids of nodes as base58 and back. All have one length, so that four digits are converted at a time: a general
+ * conversion takes thirty times as long, and a roster names up to 100,000.
  */
 const ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 const FOUR = 58 ** 4;

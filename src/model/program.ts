@@ -83,8 +83,8 @@ function withoutText(filename: string): string {
 }
 
 /**
- * `A .cpp` → `A.cpp`, `SUM.CPP` → `SUM.cpp`, `my solution (1).py` → `my_solution_1.py`: no other file names the main one, so its name may change.
- * Java's must be that of its class and is left alone where it can be kept.
+ * `A .cpp` → `A.cpp`, `SUM.CPP` → `SUM.cpp`, `my solution (1).py` → `my_solution_1.py`: no other file names the main
+ * one, so its name may change. Java's must be that of its class and is left alone where it can be kept.
  */
 function mainName(filename: string, language: Language): string {
   const plain = languageOfFile(filename) === undefined ? withoutText(filename) : filename;

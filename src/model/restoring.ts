@@ -1,6 +1,6 @@
 /**
- * How a machine gets its stored records back: it asks for one range after the other, so that a driver reads a long contest in pieces and
- * never holds all of it.
+ * How a machine gets its stored records back: it asks for one range after the other, so that a driver reads a long
+ * contest in pieces and never holds all of it.
  */
 import type { StoredRecord } from "./machine.ts";
 

@@ -69,8 +69,8 @@ class Reading extends PrivateFieldHost {
 }
 
 /**
- * The value, or undefined when the bytes are longer than `bytesMax`, not CBOR, not in the one deterministic form, or not
- * of the shape. Nothing is parsed before the length is checked.
+ * The value, or undefined when the bytes are longer than `bytesMax`, not CBOR, not in the one deterministic form, or
+ * not of the shape. Nothing is parsed before the length is checked.
  */
 export function decode<T>(of: Shape<T>, encoded: Uint8Array, bytesMax: number): T | undefined {
   const value = decodeOnce(of, encoded, bytesMax);

@@ -1,6 +1,7 @@
 /**
- * Keys of the records that a node's machines store, below `machine/` in its database. They are read by later versions, archives and
- * audits: a key or what lies below it is never given another meaning. Those that end in `/` are followed by an id or a number.
+ * Keys of the records that a node's machines store, below `machine/` in its database. They are read by later versions,
+ * archives and audits: a key or what lies below it is never given another meaning. Those that end in `/` are followed
+ * by an id or a number.
  */
 export const STORED = {
   /** The contest's signed manifest. */

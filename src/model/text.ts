@@ -1,7 +1,8 @@
 /**
- * Text as people's programs save it, as one string: with or without a byte order mark, in UTF-8, UTF-16 or UTF-32. Every file that
- * people write (settings, statements, samples, sources) is read through here. What is in no Unicode encoding is refused, because its code
- * page cannot be told for certain; the refusal names the likely one and the place.
+ * Text as people's programs save it, as one string: with or without a byte order mark, in UTF-8, UTF-16 or UTF-32.
+ * Every file that people write (settings, statements, samples, sources) is read through here. What is in no Unicode
+ * encoding is refused, because its code page cannot be told for certain; the refusal names the likely one and the
+ * place.
  */
 
 export type Encoding = "utf-8" | "utf-16le" | "utf-16be" | "utf-32le" | "utf-32be";
@@ -29,11 +30,15 @@ export function decodeText(bytes: Uint8Array, options: { readonly cut?: boolean 
   const [encoding, begin] = mark ?? [unmarkedEncoding(bytes), []];
   const body = bytes.subarray(begin.length);
   if (encoding === undefined)
-    return { type: "refused", reason: "is not a text file: it contains NUL bytes", line: lineAt(bytes, bytes.indexOf(0)) };
+    return {
+      type: "refused",
+      reason: "is not a text file: it contains NUL bytes",
+      line: lineAt(bytes, bytes.indexOf(0)),
+    };
   const text = decodeAs(body, encoding, options.cut === true);
   if (text !== undefined) return { type: "text", text, encoding, marked: mark !== undefined };
   if (encoding !== "utf-8")
-    return { type: "refused", reason: `is damaged: it is no whole ${encoding}`, line: undefined };
+    return { type: "refused", reason: `is damaged: it is not valid ${encoding}`, line: undefined };
   const reason = isMostlyUtf8(body)
     ? "is UTF-8 except for one character here that is in another encoding; type it again"
     : `is not in UTF-8 but, as it seems, in ${likelyCodePage(body)}; save it as UTF-8`;
@@ -107,7 +112,8 @@ function unmarkedEncoding(bytes: Uint8Array): Encoding | undefined {
   const [even = 0, odd = 0] = zeros;
   // A letter whose low half is zero (`Ā`) is rare in any text.
   if (Math.max(odd, even) <= 4 * Math.min(odd, even)) return undefined;
-  // A NUL or two in plain text, as exports of fixed width leave them, make no UTF-16: of that, a quarter at least would be zeros, or no UTF-8.
+  // A NUL or two in plain text, as exports of fixed width leave them, make no UTF-16: of that, a quarter at least would
+  // be zeros, or no UTF-8.
   if (odd + even < sample.length / 4 && decodeAs(sample, "utf-8", true) !== undefined) return undefined;
   const encoding = odd > even ? "utf-16le" : "utf-16be";
   const text = decodeAs(sample, encoding, true);

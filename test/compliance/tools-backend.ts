@@ -11,11 +11,11 @@ export async function checkToolsBackend(backend: ToolsBackend, happen: () => Pro
   let heard = 0;
   const leave = backend.listen(() => (heard += 1));
   await happen();
-  await eventually("the log goes on", () => (backend.contest()?.blocks ?? 0) > before.blocks && heard > 0);
+  await eventually("the log grows", () => (backend.contest()?.blocks ?? 0) > before.blocks && heard > 0);
   leave();
   const now = backend.contest();
   assert.ok(now !== null && now.at >= now.ledger.blockAt);
-  // A running node's log goes on meanwhile.
+  // A running node's log grows meanwhile.
   const board = boardOf(now.ledger.standings, null);
   // The log up to here is the same whenever it is folded.
   const past = await backend.past(now.blocks);

@@ -20,7 +20,7 @@ const table: readonly (readonly [string, Timeline, number, elapsed: number, over
   ["at the pause's end", paused, 1300, 100, false, false],
   ["after the pause", paused, 1600, 400, false, false],
   ["the end, moved by the pause", paused, 1700, 500, true, false],
-  ["a pause that goes on", open, 99_999, 100, false, true],
+  ["an unfinished pause", open, 99_999, 100, false, true],
 ];
 for (const [situation, timeline, now, elapsed, over, stands] of table) {
   test(`timeline: ${situation}`, () => {
@@ -31,7 +31,7 @@ for (const [situation, timeline, now, elapsed, over, stands] of table) {
   });
 }
 
-test("timeline: the end: moved by pauses before it, hidden by one that goes on", () => {
+test("timeline: the end: moved by pauses before it, hidden by an unfinished one", () => {
   assert.deepEqual([endOf(plain), endOf(paused), endOf(open)], [1500, 1700, null]);
 });
 

@@ -119,6 +119,6 @@ test("store: a write failed on a full disk: nothing is acknowledged that is not 
   store = await openStore(directory);
   const there = (await store.read({ from: "", to: "\u007f" })).map(({ key }) => key);
   assert.deepEqual(there, acknowledged);
-  await store.write([{ key: "goes on", value: new Uint8Array(1) }]);
+  await store.write([{ key: "continues", value: new Uint8Array(1) }]);
   await store.close();
 });

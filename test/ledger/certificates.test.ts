@@ -139,7 +139,7 @@ for (const [situation, certificate, submitter, fault] of verdictCases) {
   });
 }
 
-test("verdict: a certificate looked at twice: its signatures are checked once, and anew for another contest or verifier", () => {
+test("verdict: a certificate looked at twice: its signatures are checked once, and again for another contest or verifier", () => {
   let checked = 0;
   const counting = { contest, verifier: { verify: (...of: Parameters<typeof nobleVerifier.verify>) => count(of) } };
   const count = (of: Parameters<typeof nobleVerifier.verify>): boolean => {

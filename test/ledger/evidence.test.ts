@@ -1,4 +1,4 @@
-/** Evidence (protocol.md §9): what proves a lie, and that nobody can be framed. */
+/** Evidence (protocol.md §9): what proves a lie, and that no honest node can be framed. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { evidenceHolds } from "../../src/ledger/certificates/evidence.ts";

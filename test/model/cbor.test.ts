@@ -105,7 +105,7 @@ describe("model: deterministic CBOR", () => {
     ["keys out of order", "a2616201616101"],
     ["a longer key first", "a262616101616201"],
     ["a key twice", "a2616101616102"],
-    ["a key that is no text", "a10101"],
+    ["a key that is not text", "a10101"],
     ["the key __proto__", "a1695f5f70726f746f5f5f01"],
     ["text that is no UTF-8", "61ff"],
     ["a list longer than its bytes", "9b0000000100000000"],

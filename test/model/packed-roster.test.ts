@@ -23,7 +23,7 @@ import { fc } from "../support/properties.ts";
 
 const PROFILE = hashOf(new Uint8Array([1]));
 
-/** Any 33 bytes that look like a key: nobody checks the point before it signs. */
+/** Any 33 bytes that look like a key. The point is not checked until it signs. */
 function keyOf(number: number): Uint8Array {
   const key = new Uint8Array(33);
   let state = number + 1;

@@ -11,7 +11,7 @@ function read(filename: string, source: string | Uint8Array = "print(1)\n", name
   return program.type === "program" ? [program.language, program.files[0].filename] : [program.reason];
 }
 
-test("program: names as people's files have them: the language, and a name that can be handed in", () => {
+test("program: names as people's files have them: the language, and a name that can be submitted", () => {
   const cases: readonly (readonly [string, Language, string])[] = [
     ["A .cpp", "cpp", "A.cpp"],
     ["SUM.CPP", "cpp", "SUM.cpp"],

@@ -63,7 +63,7 @@ test("text: code pages that look alike: both are named; one foreign letter in UT
 
 test("text: a NUL in plain text: no UTF-16, and refused with its line", () => {
   const decoded = decodeText(utf8("name: Äpfel\nauthor: Ada\0\nlicense: cc0\n"));
-  assert.deepEqual(decoded, { type: "refused", reason: "is no text: it holds NUL bytes", line: 2 });
+  assert.deepEqual(decoded, { type: "refused", reason: "is not a text file: it contains NUL bytes", line: 2 });
   assert.equal(decodeText(units("苹果苹果苹果苹果苹果\n", false)).type, "text", "few zeros, but no UTF-8");
 });
 

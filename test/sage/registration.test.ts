@@ -160,7 +160,7 @@ const REFUSALS: readonly Refusal[] = [
   {
     id: "between closing and start",
     at: STARTS_AT - 4000,
-    says: /^not-open-yet: .*until the contest starts; then latecomers are let in/,
+    says: /^not-open-yet: .*until the contest starts; this node will then register automatically/,
   },
   {
     id: "between closing and start, without late registration",
@@ -186,7 +186,7 @@ const REFUSALS: readonly Refusal[] = [
     registration: { policy: "token", tokenHash },
     at: LATE_AT,
     request: { token: expiringToken("secret", STARTS_AT) },
-    says: /^expired: the invitation expired at 2027-.*ask the organizer for a new one/,
+    says: /^expired: the invite expired at 2027-.*ask the organizer for a new one/,
   },
   {
     id: "not on the list",
@@ -205,7 +205,7 @@ const REFUSALS: readonly Refusal[] = [
 for (const { id, registration, at, request, says } of REFUSALS) {
   test(`registration: ${id}: refused with the reason and the way out`, () => {
     const sage = new OneSage(registration);
-    // Where the registration is open at all, somebody is there already: a contest of nobody has no roster.
+    // Wherever registration is open, one node has registered already, because an empty contest has no roster.
     sage.register(ada, { token: "secret" });
     if (at !== undefined) sage.until(at);
     assert.match(sage.refused(bea, request), says);
@@ -213,7 +213,7 @@ for (const { id, registration, at, request, says } of REFUSALS) {
   });
 }
 
-test("registration: the same request again: the same admission; a changed one is signed anew until the registration closes", () => {
+test("registration: the same request again: the same admission; a changed one is signed again until the registration closes", () => {
   const sage = new OneSage();
   const first = sage.admitted(ada);
   sage.until(OPENS_AT + 1000);
@@ -240,7 +240,7 @@ test("registration: who comes while the contest runs: admitted from the start on
   assert.deepEqual(kinds, ["reject"]);
 });
 
-test("registration: admitted at the last moment, but not in the roster: admitted anew once the contest runs", () => {
+test("registration: admitted at the last moment, but not in the roster: admitted again once the contest runs", () => {
   const sage = new OneSage();
   sage.register(ada);
   sage.until(STARTS_AT - 4000);
@@ -318,7 +318,7 @@ test("registration: everybody has withdrawn: the contest is not opened for nobod
   };
   sage.register(bea);
   sage.feed(bea, REMOVAL_KIND, codec.encode(removal, { node: bea.id, at: OPENS_AT, reason: "" }));
-  // Of somebody who never was here.
+  // The removal of a node that never registered.
   sage.feed(cyd, REMOVAL_KIND, codec.encode(removal, { node: cyd.id, at: OPENS_AT, reason: "" }));
   assert.equal(viewOfSage(sage.state).registered, 0);
   assert.equal((open() as { readonly code?: string }).code, "nobody-registered");

@@ -18,7 +18,7 @@ import {
 import { contestOf, STARTS_AT } from "./support/contest.ts";
 import { configOf } from "./support/network.ts";
 
-/** One node of three, asked by hand: nobody else answers anything. */
+/** One node of three, driven by hand. The others never answer. */
 class LoneVoter {
   readonly #contest = contestOf(3, { sessionMs: 60_000 });
   readonly stored = new Map<string, Uint8Array>();

@@ -1,4 +1,4 @@
-/** Guests (protocol.md §2): they hand in through nodes that serve them, and count for nothing that is drawn, elected or voted on. */
+/** Guests (protocol.md §2) submit through their hosts, and are never drawn, elected or counted in a vote. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boardOf, clarificationsFor, seenBy, standingsView, submissionOf } from "../../sessions/index.ts";
@@ -58,7 +58,7 @@ test("a guest's submission: kept, judged, on every board; tests and progress rea
   assert.equal(network.submission(2, id).tests, null, "no other node hears of them");
 });
 
-test("the same message at two hosts is one submission; a host that was killed goes on with it", () => {
+test("the same message at two hosts is one submission; a host that was killed resumes it", () => {
   const { network, guest } = contestWithGuests();
   const message = submissionBy(network, guest, "twice");
   const id = submissionIdOf(message);

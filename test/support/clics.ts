@@ -25,7 +25,7 @@ export function schemaChecker(version: ApiVersion): (name: string, value: unknow
   };
 }
 
-/** Of the schema of one object of an endpoint. */
+/** The name of the schema for one object of an endpoint. */
 export function nameOf(endpoint: string): string {
   return endpoint.endsWith("s") ? endpoint.slice(0, -1) : endpoint;
 }

@@ -110,7 +110,7 @@ export class ContestMaker {
     this.contest = contest;
     const certificate = this.#roster(signers, contest);
     const audit = beginLogAudit(TRUSTING, contest, manifest, new Seats(manifest), certificate);
-    if (audit === undefined) throw new Error("the made roster does not hold");
+    if (audit === undefined) throw new Error("the made-up roster is invalid");
     this.audit = audit;
     this.#council = audit.chain.committed.councils[0] ?? [];
     this.#leader = this.#signerOf(this.#council[0] as NodeId);
@@ -188,7 +188,7 @@ export class ContestMaker {
     return { cluster, session: 0, round: 0, leader, votes };
   }
 
-  /** Of the last block, or of the next one. */
+  /** The time of the last block, or of the next one. */
   get at(): number {
     return this.#at;
   }

@@ -25,13 +25,13 @@ export interface LiveNetworkOptions {
   readonly sessionMs?: number;
   /** A further sage, `sage2`: the machine of another organizer. */
   readonly hasSecondSage?: boolean;
-  /** Somebody opens it: `start` returns when everybody is registered. */
+  /** The test opens the contest, so `start` returns once all nodes are registered. */
   readonly isOpenedByHand?: boolean;
   readonly timing?: Partial<Timing>;
   readonly onNotice?: (node: string, notice: NodeNotice) => void;
 }
 
-/** A busy machine takes its time; a network that stands still does so for the rest of a session, which is longer. */
+/** Long enough for a busy machine. A stalled network stays stalled for the rest of a session, which is longer. */
 const ANSWER_MS = 30_000;
 const VERDICT_MS = 300_000;
 
@@ -69,7 +69,7 @@ export class LiveNetwork {
     );
   }
 
-  /** Of the participants. */
+  /** The participants' names. */
   get names(): readonly string[] {
     return Array.from({ length: this.#options.participants }, (_, index) => `p${index + 1}`);
   }

@@ -12,7 +12,7 @@ import { MemoryStore } from "./memory-store.ts";
 
 const LIMITS = { timeMs: 1500, memoryMiB: 256, outputMiB: 8, codeKiB: 64 } as ProblemLimits;
 
-/** Of the made-up teams `p0`, `p1`, …, as contest.yaml would say it. */
+/** The appearance of the made-up teams `p0`, `p1`, …, as contest.yaml would give it. */
 const MADE_APPEARANCE: Appearance = {
   formalName: "The Spring Contest",
   medals: { gold: 1, silver: 1, bronze: 2 },
@@ -21,7 +21,7 @@ const MADE_APPEARANCE: Appearance = {
   groups: [{ id: "guests", name: "Guests", teams: ["*3"] }],
 };
 
-/** Of a node where all problems are open, and each submission's tests are known. */
+/** The knowledge of a node on which all problems are open and each submission's tests are known. */
 export function madeKnowledge(role: Role): Knowledge {
   return {
     limits: new Map([
@@ -120,7 +120,7 @@ export class MadeBackend implements ToolsBackend {
   }
 }
 
-/** Of a node whose contest runs and has its leaders. */
+/** The status of a node whose contest is running and has its leaders. */
 export const QUIET_STATUS = {
   phase: "running",
   endsAt: 1_000_000,

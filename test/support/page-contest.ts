@@ -72,7 +72,7 @@ export class PageContest {
     if (opened.code !== 0) throw new Error(opened.stderr);
   }
 
-  /** Again, after {@link kill}: it goes on where it was. */
+  /** After {@link kill}, joining again resumes where the node was. */
   join(name: string): void {
     const web = name === READER ? [] : ["--web", "off"];
     this.#start(name, "join", this.#invite, "--name", name, ...web);

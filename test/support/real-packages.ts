@@ -36,7 +36,7 @@ export async function assembleContest(names: readonly string[], parent: string =
   return { directory, [Symbol.asyncDispose]: () => rm(directory, { recursive: true, force: true }) };
 }
 
-/** The originals may be read-only folders; copies must be removable by whoever made them. */
+/** The originals may be read-only folders, but the test must be able to remove its copies. */
 async function copyFolder(from: string, to: string): Promise<void> {
   await mkdir(to, { recursive: true });
   for (const entry of await readdir(from, { withFileTypes: true })) {

@@ -1,4 +1,4 @@
-/** A node for the API that answers nothing by itself; a test gives what it is about. */
+/** A node for the API without answers of its own. Each test supplies the ones that it needs. */
 import { FakeSandbox } from "../../sandbox/index.ts";
 import type { ServiceNode } from "../../src/api/service/index.ts";
 import { type ContestId, hashOf, nobleSigner } from "../../src/model/index.ts";

@@ -49,7 +49,7 @@ function isBeside(name: string): boolean {
   return !path.isAbsolute(name) && !path.normalize(name).startsWith("..");
 }
 
-/** Where a scenario's file is; beside kept results it lies in their folder, wherever it came from. */
+/** The path of a scenario's file. With stored results, the file is in their folder, wherever it came from. */
 function placeOf(folder: string, name: string): string {
   const place = path.resolve(folder, name);
   const kept = path.join(folder, path.basename(name));
@@ -65,7 +65,7 @@ function readText(file: string): string {
     return readFileSync(file, "utf8");
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    const reason = code === "ENOENT" ? "there is no such file" : code === "EISDIR" ? "it is a folder" : String(error);
+    const reason = code === "ENOENT" ? "the file does not exist" : code === "EISDIR" ? "it is a folder" : String(error);
     throw new InputError(`${file} cannot be read: ${reason}`);
   }
 }

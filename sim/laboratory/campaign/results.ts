@@ -1,6 +1,6 @@
 /**
- * The folder of a study's results. Each run that ends is one line of `journal.jsonl`, whatever order they end in; all else is
- * made of it: what was interrupted goes on, and ends in the same bytes.
+ * The folder of a study's results. Each finished run is one line of `journal.jsonl`, in any order. Everything else is
+ * derived from the journal, so an interrupted study resumes and ends with the same bytes.
  */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -37,10 +37,10 @@ export interface Manifest {
   readonly title: string;
   readonly question: string;
   readonly version: string;
-  /** Of the code that decides the numbers. */
+  /** The hash of the code that determines the numbers. */
   readonly code: string;
   readonly node: string;
-  /** Of the scenario's settings and files. */
+  /** The hash of the scenario's settings and files. */
   readonly scenario: string;
   readonly seeds: number;
   readonly runs: number;
@@ -68,7 +68,8 @@ export class Results {
   }
 
   /**
-   * @param mode what the results are opened for: a report may be of runs that other code made, new runs may not join them
+   * @param mode what the results are opened for: a report may be of runs that other code made, new runs may not join
+   * them
    * @throws MixError
    */
   open(mode: "run" | "fresh" | "report"): void {
@@ -123,7 +124,7 @@ export class Results {
     return path.join(this.folder, name);
   }
 
-  /** A line that was torn by a crash is no run. */
+  /** A line that a crash tore does not count as a run. */
   #readJournal(): void {
     const file = this.#path("journal.jsonl");
     if (!existsSync(file)) return;
@@ -167,7 +168,7 @@ function parsed(text: string): unknown {
   }
 }
 
-/** In the order of `runs.csv`: run, seed, where it lies on each axis, measures, trace. */
+/** In the order of `runs.csv`: run, seed, the value on each axis, measures, trace. */
 export function rowOf(study: Study, { run, values, trace }: RunRecord): readonly (Value | null)[] {
   const { seed, point } = runOf(study, run);
   const places = coordinatesOf(study, point);

@@ -1,4 +1,6 @@
-/** What a study found: an estimate for each point and measure, and what changes from one value of an axis to the next. */
+/**
+ * What a study found: an estimate for each point and measure, and what changes from one value of an axis to the next.
+ */
 import {
   type Axis,
   coordinatesOf,

@@ -29,7 +29,7 @@ export interface Behaviour {
 export interface RoleContext {
   /** Its index in the world. */
   readonly node: number;
-  /** Drawn from the run's seed: `Math.random` would make runs that nobody can repeat. */
+  /** Drawn from the run's seed, because `Math.random` would make runs unrepeatable. */
   readonly random: RandomStream;
   /** Indices of all nodes with the same role, in this run. */
   readonly accomplices: readonly number[];

@@ -6,7 +6,7 @@ export interface Watched {
   readonly contest: ContestWorld;
   readonly fromMs: number;
   readonly toMs: number;
-  /** Whoever judges otherwise than honest nodes do, by node. */
+  /** The nodes that judge differently from honest ones. */
   readonly dishonest: ReadonlySet<number>;
 }
 

@@ -1,12 +1,14 @@
 /**
- * What an event costs the processor of the node that it comes to: deciphering and checking it, all that follows, and writing
- * what is sent. Measured with `node bench/simulator/message-cost.ts 1600` on a shared two-thread virtual machine (EPYC), with
- * libsecp256k1. What libp2p does for a message is not in it.
+ * What an event costs the processor of the node that it comes to: deciphering and checking it, all that follows, and
+ * writing what is sent. Measured with `node bench/simulator/message-cost.ts 1600` on a shared two-thread virtual
+ * machine (EPYC), with libsecp256k1. What libp2p does for a message is not in it.
  */
 import type { Event } from "../../../src/model/index.ts";
 import type { Point } from "../scenario/index.ts";
 
-/** Microseconds of a message without content, and more for each kilobyte; by kind of message, or type of another event. */
+/**
+ * Microseconds of a message without content, and more for each kilobyte; by kind of message, or type of another event.
+ */
 const COSTS: Readonly<Record<string, readonly [number, number]>> = {
   ack: [169, 0],
   append: [234, 24],

@@ -1,4 +1,6 @@
-/** One run: a point of a study with one seed. Equal ones give equal numbers and the same trace hash on every machine. */
+/**
+ * One run: a point of a study with one seed. Equal ones give equal numbers and the same trace hash on every machine.
+ */
 import type { Notice } from "../../../sessions/index.ts";
 import { ContestWorld, idealKeys, withShortCuts } from "../../index.ts";
 import { EVALUATOR_ROLES, KEYS, type Point } from "../scenario/index.ts";
@@ -13,7 +15,7 @@ import { castOf, measuredTime, number, scenarioOf } from "./scenario.ts";
 import { submissionGauge } from "./submissions.ts";
 import { type NodeTraffic, trafficGauge } from "./traffic.ts";
 
-/** What lies beside a scenario, read. */
+/** The contents of the files beside a scenario. */
 export interface Surroundings {
   readonly extension: Extension;
   readonly matrix: LatencyMatrix | undefined;
@@ -46,7 +48,8 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     ...Object.keys(extension.roles),
   ];
   const cast = castOf(point, seed, roles);
-  // The gauges here hear of a submission from a sage or its submitter; a researcher's own code and a replay may listen to any node.
+  // The gauges here hear of a submission from a sage or its submitter; a researcher's own code and a replay may listen
+  // to any node.
   const isHeard =
     listeners.prepared !== undefined || Object.keys({ ...extension.measures, ...extension.roles }).length > 0;
   const attended = isHeard ? "all" : "sages";

@@ -25,7 +25,10 @@ export function number(point: Point, key: string): number {
   return typeof value === "number" ? value : 0;
 }
 
-/** By role: its nodes. Shares are taken from one order of the nodes, so that a larger share adds nodes and exchanges none. */
+/**
+ * By role: its nodes. Shares are taken from one order of the nodes, so that a larger share adds nodes and exchanges
+ * none.
+ */
 export function castOf(point: Point, seed: number, roles: readonly string[]): ReadonlyMap<string, readonly number[]> {
   const [sages, nodes] = [number(point, "sages"), number(point, "nodes")];
   const order = new Randomness(seed)

@@ -8,7 +8,7 @@ const SAMPLE_MICROS = 50_000;
 /** A sample sees a submission come and go half a sample late; many of them even out. */
 const LITTLE_TOLERANCE = 0.02;
 
-/** @param records filled in while the run goes on */
+/** @param records filled in during the run */
 export function submissionGauge(watched: Watched, records: SubmissionRecord[]): Gauge {
   const { contest, fromMs, toMs } = watched;
   const { world } = contest;
@@ -78,8 +78,9 @@ export function submissionGauge(watched: Watched, records: SubmissionRecord[]): 
 }
 
 /**
- * L = λW: the mean number of submissions in the log without a verdict is their rate times their stay. L is counted in the
- * first sage's ledger, stays are told by its notices: when the two differ, something was not counted or counted twice.
+ * L = λW: the mean number of submissions in the log without a verdict is their rate times their stay. L is counted in
+ * the first sage's ledger, stays are told by its notices: when the two differ, something was not counted or counted
+ * twice.
  */
 class LittlesLaw {
   readonly #watched: Watched;
@@ -113,7 +114,7 @@ class LittlesLaw {
     return Math.max(0, Math.min(toMs, this.#watched.toMs) - Math.max(fromMs, this.#watched.fromMs));
   }
 
-  /** @throws RangeError when the law does not hold */
+  /** @throws RangeError if the law is violated */
   check(): number {
     const { fromMs, toMs } = this.#watched;
     for (const since of this.#since.values()) this.#stayedMs += this.#within(since, toMs);
@@ -122,7 +123,7 @@ class LittlesLaw {
     // Few submissions: one sample more or less is a large share.
     const noise = 4 * Math.sqrt((counted + 1) / this.#samples.length);
     if (Math.abs(counted - told) > LITTLE_TOLERANCE * counted + noise)
-      throw new RangeError(`Little's law does not hold: ${counted} submissions were pending, ${told} by their stays`);
+      throw new RangeError(`Little's law is violated: ${counted} submissions were pending, ${told} by their stays`);
     return counted;
   }
 }

@@ -80,7 +80,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "60 s",
     min: 1000,
     max: 86_400_000,
-    about: "clusters and leaders are drawn anew after so long",
+    about: "clusters and leaders are drawn again after this time",
   },
   { section: "contest", name: "keepRegions", kind: "flag", standard: "no", about: "clusters are drawn within regions" },
   {

@@ -21,7 +21,7 @@ function spread(name: string, about: string): readonly Measure[] {
 export const MEASURES: readonly Measure[] = [
   { name: "submissions", unit: "count", about: "submissions made in the measured time" },
   { name: "throughput", unit: "rate", about: "verdicts a second" },
-  { name: "unjudged", unit: "share", about: "submissions without a verdict when patience ended" },
+  { name: "unjudged", unit: "share", about: "submissions still without a verdict at the end of the run" },
   { name: "wrongVerdicts", unit: "share", about: "first verdicts that are wrong" },
   { name: "wrongAtEnd", unit: "share", about: "verdicts that are wrong after disputes and checks" },
   ...spread("verdictLatency", "from submitting to the verdict at the submitter"),

@@ -22,7 +22,10 @@ const PLOT = ["x", "y", "lines", "logX", "logY"] as const;
 export const SEEDS_MAX = 1_000_000;
 const POINTS_MAX = 10_000;
 
-/** @param own what the file named by `extension` adds; without it unknown roles and measures are no mistakes where there is such a file */
+/**
+ * @param own what the file named by `extension` adds; without it unknown roles and measures are no mistakes where there
+ * is such a file
+ */
 export function readStudy(text: string, own?: OwnNames): Reading {
   return new Reader(text, own).read();
 }

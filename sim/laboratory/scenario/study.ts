@@ -45,7 +45,7 @@ export interface Run {
   readonly point: number;
 }
 
-/** Where a point lies on each axis. */
+/** A point's value on each axis. */
 export function coordinatesOf(study: Pick<Study, "axes">, point: number): readonly number[] {
   let rest = point;
   return study.axes

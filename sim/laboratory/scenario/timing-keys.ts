@@ -3,7 +3,7 @@ import { DEFAULT_TIMING, type Timing } from "../../../sessions/index.ts";
 import type { Key } from "./key.ts";
 
 const TIMING_ABOUT: Readonly<Record<keyof Timing, string>> = {
-  heartbeatMs: "a leader's sign of life",
+  heartbeatMs: "the interval between a leader's heartbeats",
   suspectMs: "a leader silent for so long is replaced, at the latest",
   suspicion: "how soon it is missed: as its heartbeats came lately, or always after `suspect`, as in Raft",
   deadMs: "a member silent for so long is dead",
@@ -22,7 +22,7 @@ const TIMING_ABOUT: Readonly<Record<keyof Timing, string>> = {
   standingClusters: "the leaders of so many clusters stand for the central election first",
   announcePerThousandMs: "a leader collects committed blocks for so long for each thousand members",
   catchUpMs: "a missing block is asked for after so long",
-  evaluationSilentMs: "an evaluator without a sign of life for so long is late",
+  evaluationSilentMs: "an evaluator that is silent for this long is late",
   assignmentMs: "the longest a cluster may hold a task",
   standbyMs: "a standby publishes a verdict itself after so long",
   evaluationMaxMs: "an evaluation that runs longer is abandoned",

@@ -1,4 +1,7 @@
-/** Every key of a scenario file: what it means, its unit and what holds without it. Checks, the file of `sim new` and the docs' table are made of it. */
+/**
+ * Every key of a scenario file: what it means, its unit and what holds without it. Checks, the file of `sim new` and
+ * the docs' table are made of it.
+ */
 import { BASIC_KEYS } from "./basic-keys.ts";
 import type { Key, Section, Value } from "./key.ts";
 import { ROLE_KEYS } from "./role-keys.ts";
@@ -32,7 +35,7 @@ export function valueOf(key: Key, text: string): Value | undefined {
   return parseAmount(word, key.kind);
 }
 
-/** Of a key that is left out. */
+/** The default value of an omitted key. */
 export function standardOf(key: Key): Value {
   return valueOf(key, key.standard) as Value;
 }

@@ -1,6 +1,6 @@
 /**
- * When real machines were up, as the Repository of Availability Traces writes it (`.avt`): a line for each machine, with its
- * name, the number of its sessions, and each one's start and end in seconds.
+ * When real machines were up, as the Repository of Availability Traces writes it (`.avt`): a line for each machine,
+ * with its name, the number of its sessions, and each one's start and end in seconds.
  */
 import type { RandomStream } from "../../index.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Measured round trips between places, as the King data set has them: a square of numbers in microseconds, a row a line;
- * or a line `1,2 40120` for each pair, as p2psim reads them. Zero or less off the diagonal: not measured.
+ * Measured round trips between places, as the King data set has them: a square of numbers in microseconds, a row a
+ * line; or a line `1,2 40120` for each pair, as p2psim reads them. Zero or less off the diagonal: not measured.
  */
 
 export interface LatencyMatrix {

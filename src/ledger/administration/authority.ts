@@ -36,7 +36,10 @@ export function readersOf({ administration, basis }: Ledger): readonly NodeId[] 
   ].sort();
 }
 
-/** A transfer counts once, in its seat's order; a seat's holder may sign two different ones, of which the first in the log holds. */
+/**
+ * A transfer counts once, in its seat's order; a seat's holder may sign two different ones, of which the first in the
+ * log holds.
+ */
 export function applyAuthority(ledger: Ledger, { message }: EntryOf<"authority">, verifier: Verifier): LedgerChange {
   const entry: LogEntry["type"] = "authority";
   if (!ledger.administration.seats.apply(message, verifier, ledger.basis.contest))

@@ -1,4 +1,7 @@
-/** Judging again: which submissions, and what becomes of the new verdicts. The old ones are in force until the organizer applies them. */
+/**
+ * Judging again: which submissions, and what becomes of the new verdicts. The old ones are in force until the organizer
+ * applies them.
+ */
 import type { Hash, Instant, NodeId, Selection, Verdict } from "../../model/index.ts";
 import { recordDone } from "../scheduling/scheduler.ts";
 import type { Ledger } from "../state.ts";

@@ -104,8 +104,8 @@ export interface ContestAdministration {
   readonly revisions: Map<string, Revision[]>;
   finalized: Finalized | null;
   /**
-   * The lane behind the live contest's: submissions to be judged (again) that the leader assigns a few at a time, so that
-   * no verdict of the live contest waits for a rejudging or for practice. In the order in which they came.
+   * The lane behind the live contest's: submissions to be judged (again) that the leader assigns a few at a time, so
+   * that no verdict of the live contest waits for a rejudging or for practice. In the order in which they came.
    */
   readonly waiting: Map<Hash, LedgerSubmission>;
   readonly inWork: Set<Hash>;

@@ -1,4 +1,7 @@
-/** Signatures inside certificates come again and again: in announcements, in blocks, in verdicts. Those that held are remembered. */
+/**
+ * Signatures inside certificates come again and again: in announcements, in blocks, in verdicts. Those that held are
+ * remembered.
+ */
 import { type NodeId, type Verifier } from "../../model/index.ts";
 
 /** Less than 1 MB. Emptied half by half: the older half goes. */

@@ -60,7 +60,10 @@ function isDoubleVote(one: SignedMessage, two: SignedMessage): boolean {
   return sameElection && a.candidate !== b.candidate;
 }
 
-/** Only what is false in itself: whether the voters are the right ones depends on the log, and honest nodes may be behind. */
+/**
+ * Only what is false in itself: whether the voters are the right ones depends on the log, and honest nodes may be
+ * behind.
+ */
 function isFalseAnnouncement(check: CertificateCheck, message: SignedMessage): boolean {
   const certificate = opened("leader", leaderCertificate, message, ELECTION_BYTES_MAX);
   if (certificate?.leader !== message.signer) return false;

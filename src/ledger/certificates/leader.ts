@@ -35,7 +35,10 @@ export function validateClusterCertificate(
   return votesHold(check, certificate) ? undefined : "forged-vote";
 }
 
-/** Undefined when votes of a majority of each council elected the central leader. Members of no council do not count, nor harm. */
+/**
+ * Undefined when votes of a majority of each council elected the central leader. Members of no council do not count,
+ * nor harm.
+ */
 export function validateCentralCertificate(
   check: CertificateCheck,
   certificate: LeaderCertificate,

@@ -1,4 +1,6 @@
-/** Checking a verdict (protocol.md §6.6): equal statements signed by more than half of the cluster, the submitter aside. */
+/**
+ * Checking a verdict (protocol.md §6.6): equal statements signed by more than half of the cluster, the submitter aside.
+ */
 import {
   codec,
   memo,
@@ -37,7 +39,9 @@ export function validateVerdict(
   return isGenuine(check, certificate) ? undefined : "forged-result";
 }
 
-/** A leader looks at a certificate when it comes and again when its block is committed: its signatures are checked once. */
+/**
+ * A leader looks at a certificate when it comes and again when its block is committed: its signatures are checked once.
+ */
 const genuine = memo<VerdictCertificate, CertificateCheck>();
 
 function isGenuine(check: CertificateCheck, certificate: VerdictCertificate): boolean {

@@ -1,6 +1,6 @@
 /**
- * Which nodes evaluate together in a session: a pure function of the session's beacon, the roster, the nodes known to be
- * away, and region hints (protocol.md §3). Anyone recomputes it.
+ * Which nodes evaluate together in a session: a pure function of the session's beacon, the roster, the nodes known to
+ * be away, and region hints (protocol.md §3). Anyone recomputes it.
  */
 import {
   CLUSTERS_MAX,

@@ -49,15 +49,17 @@ export interface MapHistory {
   readonly anchors: Anchor[];
 }
 
-/** Verdicts of sessions older than this many logged maps no longer settle; their tasks were given to others long ago. */
+/**
+ * Verdicts of sessions older than this many logged maps no longer settle; their tasks were given to others long ago.
+ */
 const ANCHORS_MAX = 64;
 
 const NO_NODES: ReadonlySet<NodeId> = new Set();
 /** At least this many nodes remain, or all of a smaller roster. */
 const LEFT_MIN = 3;
 /**
- * Inputs are reused for this many sessions. Then nodes reported dead are drawn again; otherwise a map of dead nodes only would never be
- * replaced.
+ * Inputs are reused for this many sessions. Then nodes reported dead are drawn again; otherwise a map of dead nodes
+ * only would never be replaced.
  */
 const INPUTS_SERVE = 2;
 
@@ -118,9 +120,9 @@ export function admitMember(history: MapHistory, member: RosterMember): void {
 }
 
 /**
- * Inputs for the session at hand, where it has one cluster and that lacks members: others take the place of those who are away. The
- * beacon stays, and no more nodes are left out than join, so that a leader can choose no more than with the next session's
- * inputs. The code of what is wrong with them.
+ * Inputs for the session at hand, where it has one cluster and that lacks members: others take the place of those who
+ * are away. The beacon stays, and no more nodes are left out than join, so that a leader can choose no more than with
+ * the next session's inputs. The code of what is wrong with them.
  */
 export function recordRefill(
   history: MapHistory,
@@ -179,7 +181,10 @@ export function recordInputs(
   return undefined;
 }
 
-/** The council acknowledges this very entry: a leader that calls most of it dead, or nearly everybody, is cut off itself. */
+/**
+ * The council acknowledges this very entry: a leader that calls most of it dead, or nearly everybody, is cut off
+ * itself.
+ */
 function validateDeadList(
   history: MapHistory,
   named: readonly NodeId[],

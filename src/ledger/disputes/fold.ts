@@ -116,8 +116,8 @@ function validateHearing(
 }
 
 /**
- * Its own signed result must say something else than the verdict in force, about a task that the log gave to it: the verdict's,
- * another attempt with the same test data, or what a jury heard.
+ * Its own signed result must say something else than the verdict in force, about a task that the log gave to it: the
+ * verdict's, another attempt with the same test data, or what a jury heard.
  */
 function validateDissent(
   ledger: Ledger,
@@ -290,7 +290,10 @@ export function validateJuryVerdict(
   return validateVerdict(check, certificate, members, hearing.submission.submitter, { quorum });
 }
 
-/** An evaluator that signed something else than the jury found lied; a disputer that was wrong without a result has one dispute less. */
+/**
+ * An evaluator that signed something else than the jury found lied; a disputer that was wrong without a result has one
+ * dispute less.
+ */
 function close(
   ledger: Ledger,
   hearing: Hearing,
@@ -333,7 +336,9 @@ function close(
   return [{ type: "heard", submission, heard }, ...exclude(ledger, heard.liars, index), ...cleared];
 }
 
-/** Both certificates, or the result and the certificate, are in the log: the proof that anyone can check and run again. */
+/**
+ * Both certificates, or the result and the certificate, are in the log: the proof that anyone can check and run again.
+ */
 function exclude(ledger: Ledger, nodes: readonly NodeId[], index: number): readonly LedgerChange[] {
   return nodes
     .filter((node) => !ledger.excluded.has(node))

@@ -1,7 +1,7 @@
 /**
- * Quarantine (protocol.md §9): an evaluator that contradicted verdicts again and again, and that no jury has condemned or
- * vindicated, is asked on trial. Its results count for nothing until enough of them, committed to before anything was revealed,
- * agreed with the verdicts.
+ * Quarantine (protocol.md §9): an evaluator that contradicted verdicts again and again, and that no jury has condemned
+ * or vindicated, is asked on trial. Its results count for nothing until enough of them, committed to before anything
+ * was revealed, agreed with the verdicts.
  */
 import {
   type Block,

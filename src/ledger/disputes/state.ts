@@ -43,7 +43,10 @@ export interface Jury {
   readonly quorum: number;
 }
 
-/** upheld: the jury found the same · overturned: something else, which is in force now · undecided: no jury came to a result. */
+/**
+ * upheld: the jury found the same · overturned: something else, which is in force now · undecided: no jury came to a
+ * result.
+ */
 export type Outcome = "upheld" | "overturned" | "undecided";
 
 export interface Heard {

@@ -1,6 +1,6 @@
 /**
- * Finds the least loaded of thousands of clusters in a few steps: a tournament over their loads, in which each node of the tree knows the
- * least load below it.
+ * Finds the least loaded of thousands of clusters in a few steps: a tournament over their loads, in which each node of
+ * the tree knows the least load below it.
  */
 export class LeastLoaded {
   readonly #leaves: number;

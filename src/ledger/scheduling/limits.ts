@@ -1,6 +1,6 @@
 /**
- * The contest's own limits (manifest: `submissionsMax` of a problem, `submissionIntervalMs`): how often one participant may submit. Folded
- * from the log, so that no leader makes exceptions; practice knows no limits.
+ * The contest's own limits (manifest: `submissionsMax` of a problem, `submissionIntervalMs`): how often one participant
+ * may submit. Folded from the log, so that no leader makes exceptions; practice knows no limits.
  */
 import type { Instant, Manifest, NodeId } from "../../model/index.ts";
 

@@ -17,8 +17,9 @@ export interface SchedulerCluster {
 }
 
 /**
- * Which of equally loaded clusters gets a task. `placed`: the first one from a place on that the submission's hash names.
- * `hashed`, in contests of protocol 1: the one with the least hash of submission and cluster, which takes a hash for each.
+ * Which of equally loaded clusters gets a task. `placed`: the first one from a place on that the submission's hash
+ * names. `hashed`, in contests of protocol 1: the one with the least hash of submission and cluster, which takes a hash
+ * for each.
  */
 export type Ties = "placed" | "hashed";
 
@@ -53,7 +54,9 @@ export function resetClusters(scheduler: Scheduler, session: number, languages: 
   scheduler.byLanguage.clear();
 }
 
-/** The same session with more members in its clusters: they keep what they have to do, and elect their leaders again. */
+/**
+ * The same session with more members in its clusters: they keep what they have to do, and elect their leaders again.
+ */
 export function refillClusters(scheduler: Scheduler, languages: readonly ReadonlySet<string>[]): void {
   scheduler.clusters = languages.map((each, index) => {
     const { load = 0, tasks = 0 } = scheduler.clusters[index] ?? {};
@@ -86,8 +89,8 @@ function weightOf({ languages, led, fit, load }: SchedulerCluster, language: str
 }
 
 /**
- * The least loaded cluster; those in `tried` come last: they had it already. Undefined when no cluster with a leader has the
- * language.
+ * The least loaded cluster; those in `tried` come last: they had it already. Undefined when no cluster with a leader
+ * has the language.
  */
 export function chooseCluster(
   scheduler: Scheduler,

@@ -36,7 +36,10 @@ export const authority = struct({
   /** The new holder's addresses. */
   addresses: list(text(MULTIADDR_CHARACTERS_MAX), 8),
   at: integer(0, INSTANT_MAX),
-  /** A reclaim's: the roster that its signer knows; votes of earlier holders count for no other one. Null: none, or no reclaim. */
+  /**
+   * A reclaim's: the roster that its signer knows; votes of earlier holders count for no other one. Null: none, or no
+   * reclaim.
+   */
   roster: nullable(hash),
 });
 export type Authority = ShapeOf<typeof authority>;
@@ -120,7 +123,10 @@ export class Seats {
     return this.#reigns.has(seat);
   }
 
-  /** Whether these signers of a roster speak for more than half of the seats; holders before a reclaim only for the roster that it names. */
+  /**
+   * Whether these signers of a roster speak for more than half of the seats; holders before a reclaim only for the
+   * roster that it names.
+   */
   maySign(roster: Hash, voters: readonly NodeId[]): boolean {
     const seats = this.#seats.filter((seat) => {
       const reign = this.#reigns.get(seat);
@@ -139,7 +145,9 @@ export class Seats {
     return seats.size * 2 > this.#seats.length;
   }
 
-  /** Takes a transfer in. False unless it is the next one of its seat, genuine, and signed by the holder; or a reclaim. */
+  /**
+   * Takes a transfer in. False unless it is the next one of its seat, genuine, and signed by the holder; or a reclaim.
+   */
   apply(message: SignedMessage, verifier: Verifier, contest: ContestId): boolean {
     if (message.kind !== AUTHORITY_KIND) return false;
     const value = decode(authority, message.body, AUTHORITY_BYTES_MAX);

@@ -103,8 +103,8 @@ export const statement = struct({
   testsDone: integer(0, 100_000),
   digest: hash,
   /**
-   * In a jury only (§7): a hash of its task and every test's result. The disputed statement is in the log for everybody; this
-   * cannot be made of it.
+   * In a jury only (§7): a hash of its task and every test's result. The disputed statement is in the log for
+   * everybody; this cannot be made of it.
    */
   witness: nullable(hash),
 });
@@ -133,8 +133,9 @@ export const assignments = struct({ assignments: list(assignment, ASSIGNMENTS_MA
 export const ASSIGNMENTS_BYTES_MAX = 2 * ASSIGNMENT_BYTES_MAX;
 
 /**
- * evaluator → cluster leader, before anybody's result is known (§6.5): `H(evaluator ‖ task ‖ statement ‖ signature)`, see
- * {@link commitmentOf}. The evaluator's own signature hides the result: no other node can make it to try results out.
+ * evaluator → cluster leader, before anybody's result is known (§6.5): `H(evaluator ‖ task ‖ statement ‖ signature)`,
+ * see {@link commitmentOf}. The evaluator's own signature hides the result: no other node can make it to try results
+ * out.
  */
 export const commitment = struct({ ...task, commitment: hash });
 export const COMMITMENT_KIND = "commitment";
@@ -145,7 +146,10 @@ export function commitmentOf(result: SignedMessage): Hash {
   );
 }
 
-/** cluster leader → evaluators and standbys: these commitments count, no later ones. Each set contains the ones before it. */
+/**
+ * cluster leader → evaluators and standbys: these commitments count, no later ones. Each set contains the ones before
+ * it.
+ */
 export const commitmentSet = struct({
   ...task,
   commitments: list(
@@ -159,8 +163,8 @@ export const COMMITMENT_SET_KIND = "commitment-set";
 export const COMMITMENT_SET_BYTES_MAX = 96 * 1024;
 
 /**
- * evaluator → cluster leader: this machine could not decide. In the kind `hindrance`, cluster leader → central leader, best effort: why there
- * is no verdict yet.
+ * evaluator → cluster leader: this machine could not decide. In the kind `hindrance`, cluster leader → central leader,
+ * best effort: why there is no verdict yet.
  */
 export const abstention = struct({ ...task, reason: text(300) });
 /** evaluator → cluster leader and submitter, best effort. */

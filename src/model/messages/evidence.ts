@@ -1,4 +1,7 @@
-/** Evidence (protocol.md §9): the accused's own signatures contradict each other, or its announcement contradicts itself. */
+/**
+ * Evidence (protocol.md §9): the accused's own signatures contradict each other, or its announcement contradicts
+ * itself.
+ */
 import { list, nodeId, oneOf, type ShapeOf, struct } from "../codec.ts";
 import { signedMessage } from "../signing.ts";
 
@@ -11,9 +14,14 @@ export const OFFENCES = [
   "fork",
   /** Two results of one task, where judging is deterministic. */
   "double-result",
-  /** A result that a jury's re-execution proved wrong: the log has both certificates, no message of this kind does (§7). */
+  /**
+   * A result that a jury's re-execution proved wrong: the log has both certificates, no message of this kind does (§7).
+   */
   "wrong-result",
-  /** A block that gives a task to another cluster than the logged loads say: every node that has the log before it sees it (§6.3). */
+  /**
+   * A block that gives a task to another cluster than the logged loads say: every node that has the log before it sees
+   * it (§6.3).
+   */
   "wrong-assignment",
 ] as const;
 export type Offence = (typeof OFFENCES)[number];

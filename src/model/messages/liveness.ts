@@ -29,7 +29,10 @@ export const echo = struct({
   dead: list(nodeId, DEAD_REPORTED_MAX),
 });
 
-/** A node that came back, or hears no leader, asks who leads. Also tells the central leader that a node thought dead is there. */
+/**
+ * A node that came back, or hears no leader, asks who leads. Also tells the central leader that a node thought dead is
+ * there.
+ */
 export const hello = struct({ session: integer(0, SESSIONS_MAX), head: logHead });
 export const leaderHint = struct({
   central: nullable(leaderCertificate),

@@ -40,7 +40,10 @@ const termEntry = struct({
 const councilEntry = struct({ type: literal("council"), council: list(nodeId, COUNCIL_MAX, 1) });
 /** A cluster has a leader (again). */
 const clusterLeaderEntry = struct({ type: literal("cluster-leader"), certificate: leaderCertificate });
-/** The inputs of the cluster map of a session that has not started yet, or of the one at hand, whose cluster lacks members (§3). */
+/**
+ * The inputs of the cluster map of a session that has not started yet, or of the one at hand, whose cluster lacks
+ * members (§3).
+ */
 const mapEntry = struct({
   type: literal("map"),
   session: integer(0, SESSIONS_MAX),
@@ -85,7 +88,10 @@ const recoveryEntry = struct({ type: literal("recovery"), recovery });
 
 /** An admin command (§5). The fold checks its signer's right. */
 const orderEntry = struct({ type: literal("order"), message: signedMessage });
-/** A seat among the sages has a new holder (§2): from here on its orders count, and no longer those of its former holder. */
+/**
+ * A seat among the sages has a new holder (§2): from here on its orders count, and no longer those of its former
+ * holder.
+ */
 const authorityEntry = struct({ type: literal("authority"), message: signedMessage });
 /** A participant asks. */
 const questionEntry = struct({ type: literal("question"), message: signedMessage });
@@ -137,8 +143,8 @@ export type Ack = ShapeOf<typeof ack>;
 const ackSignature = struct({ member: nodeId, signature: bytes(SIGNATURE_BYTES, SIGNATURE_BYTES) });
 
 /**
- * Committed blocks: the last one was acknowledged in its own term by a majority of every council in force since the last
- * committed block; the ones before it (adopted from earlier leaders) are committed through it.
+ * Committed blocks: the last one was acknowledged in its own term by a majority of every council in force since the
+ * last committed block; the ones before it (adopted from earlier leaders) are committed through it.
  */
 export const committed = struct({ blocks: list(signedMessage, 1024, 1), acks: list(ackSignature, 4 * COUNCIL_MAX, 1) });
 export type Committed = ShapeOf<typeof committed>;

@@ -53,8 +53,8 @@ export const problemEntry = struct({
    */
   fullScoreMicros: nullable(integer(1, 1_000_000_000_000)),
   /**
-   * Fewer points are better: the worst score that counts. A verdict's score stands for as many points as it lies below; `fullScoreMicros`
-   * is what lies between the worst and the best.
+   * Fewer points are better: the worst score that counts. A verdict's score stands for as many points as it lies below;
+   * `fullScoreMicros` is what lies between the worst and the best.
    */
   worstScoreMicros: optional(integer(1, 1_000_000_000_000)),
   /** Languages that this problem takes; absent: all of the contest. */
@@ -92,7 +92,9 @@ export const manifest = struct({
   protocol: optional(integer(2, PROTOCOL)),
   name: text(200),
   organizer: nodeId,
-  /** Null: a sage opens the contest, by command or when enough nodes are registered; the roster then carries the start. */
+  /**
+   * Null: a sage opens the contest, by command or when enough nodes are registered; the roster then carries the start.
+   */
   startsAt: nullable(integer(0, INSTANT_MAX)),
   durationMs: integer(1000, DURATION_MS_MAX),
   sessionMs: integer(1000, DURATION_MS_MAX),
@@ -126,7 +128,10 @@ export const manifest = struct({
     allowed: list(nodeId, 1000),
     /** Whether nodes may still be admitted after the start, with the next epoch. */
     late: boolean,
-    /** Members that are present join the only cluster of the current session when it lacks some; absent: they wait for the next session. */
+    /**
+     * Members that are present join the only cluster of the current session when it lacks some; absent: they wait for
+     * the next session.
+     */
     fillsClusters: optional(boolean),
   }),
   /** Tips of the sages' hash chains (§3), sorted by sage. */

@@ -77,8 +77,8 @@ export const action = union(
   /** A dead letter that no cluster can judge counts for nothing. */
   struct({ type: literal("dismiss"), submission: hash, reason }),
   /**
-   * Other test data from here on: what is assigned later is judged with the new bundle. The contest runs, so that its key need
-   * not be kept.
+   * Other test data from here on: what is assigned later is judged with the new bundle. The contest runs, so that its
+   * key need not be kept.
    */
   struct({
     type: literal("replace"),

@@ -1,6 +1,6 @@
 /**
- * The roster as bytes. From protocol 2 on it is packed: keys in place of ids, and what many members have in common once. So 100,000
- * members take little more than 15,000 took (protocol.md §2).
+ * The roster as bytes. From protocol 2 on it is packed: keys in place of ids, and what many members have in common
+ * once. So 100,000 members take little more than 15,000 took (protocol.md §2).
  */
 import {
   bytes,

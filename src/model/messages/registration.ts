@@ -31,7 +31,10 @@ export const SLOTS_MAX = 1024;
 
 export const ROLES = ["participant", "juror"] as const;
 export type Role = (typeof ROLES)[number];
-/** A guest takes part from a browser, through a node that serves it: it judges, votes and leads nothing (protocol.md §2 "Guests"). */
+/**
+ * A guest takes part from a browser, through a node that serves it: it judges, votes and leads nothing (protocol.md §2
+ * "Guests").
+ */
 export const REGISTERED_ROLES = [...ROLES, "guest"] as const;
 export type RegisteredRole = (typeof REGISTERED_ROLES)[number];
 
@@ -96,7 +99,9 @@ export const peerAddresses = struct({
 export type PeerAddresses = ShapeOf<typeof peerAddresses>;
 
 export const WELCOME_BYTES_MAX = 512 * 1024;
-/** sage → node: the admission with everything a new node needs. The roster follows as its own message once it exists. */
+/**
+ * sage → node: the admission with everything a new node needs. The roster follows as its own message once it exists.
+ */
 export const welcome = struct({
   admission: signedMessage,
   manifest: signedMessage,

@@ -80,14 +80,19 @@ export const MARK_BYTES = 8;
  * (Paxos, phase 1).
  */
 export const rosterPrepare = struct({ epoch: integer(0, EPOCHS_MAX), ballot: integer(0, BALLOTS_MAX) });
-/** sage → proposer: nothing of a lower ballot any more; what I accepted before. Admissions come ahead as messages of their own. */
+/**
+ * sage → proposer: nothing of a lower ballot any more; what I accepted before. Admissions come ahead as messages of
+ * their own.
+ */
 export const rosterPromise = struct({
   epoch: integer(0, EPOCHS_MAX),
   ballot: integer(0, BALLOTS_MAX),
   accepted: nullable(struct({ ballot: integer(0, BALLOTS_MAX), roster: bytes(ROSTER_BYTES_MAX - SAGES_MAX * 200) })),
   /** The reveal of session 0: registration is closed. */
   reveal: nullable(reveal),
-  /** Registered nodes this sage has heard of lately; sorted. Of more than {@link HEARD_MAX} none: their marks say it. */
+  /**
+   * Registered nodes this sage has heard of lately; sorted. Of more than {@link HEARD_MAX} none: their marks say it.
+   */
   heard: list(nodeId, DEAD_MAX),
   /** {@link markOf} each of them, one after the other. */
   marks: optional(bytes(ROSTER_MEMBERS_MAX * MARK_BYTES)),

@@ -31,7 +31,7 @@ test("authority: a seat signed over while the contest runs: its holder orders, t
   const network = new AdministeredContest(5);
   const { sage } = network;
   assert.equal(code(network.order(PAUSE, 2)), "not-an-organizer");
-  // Nobody but those two hears of it: the others learn it from the log.
+  // Only those two hear of it. The others learn it from the log.
   network.passSeat(1, sage, 2, [sage, 2]);
   assert.equal(code(network.order(PAUSE, sage)), "not-an-organizer");
   assert.equal(code(network.order(PAUSE, 2)), "ordered");

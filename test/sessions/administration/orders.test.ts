@@ -139,7 +139,7 @@ test("administration: the freeze: no notice and no answer tells others' verdicts
     ]);
   for (const other of [1, 2, 3, 4]) {
     const all = `${asked(other)}${told[other]?.join("")}`;
-    // Of the one from before the freeze, and what it becomes.
+    // The verdict from before the freeze, and what it becomes.
     assert.deepEqual(verdictsIn(all), ['"RE"', '"TLE"'], `machine ${other}`);
     assert.equal(
       told[other]?.some((line) => line.includes(hidden) && line.includes("verdict")),

@@ -56,7 +56,7 @@ class Registration {
     this.#world.world.start(0);
   }
 
-  /** Starts a node anew from what it stored; `name` null: its owner gives none. */
+  /** Restarts a node from its store. `name` is null if its owner gives none. */
   start(signer: Signer, name: string | null): ParticipantState {
     const node = NODES.indexOf(signer);
     this.#names.set(signer, name);

@@ -12,7 +12,7 @@ const SEEDS = [302, 51_626];
 
 describe("simulator: a ledger's copy", () => {
   for (const seed of SEEDS) {
-    it(`seed ${seed}: goes on as the original does, and leaves it alone`, () => {
+    it(`seed ${seed}: continues as the original does, and leaves it alone`, () => {
       const scenario = drawScenario(seed);
       const contest = new ContestWorld(scenario, idealKeys(scenario.seed), true);
       contest.begin();

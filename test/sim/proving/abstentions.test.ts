@@ -1,4 +1,7 @@
-/** A submission that nobody can judge: every evaluator says so, and nobody waits for what cannot come (protocol.md §6.8). */
+/**
+ * A submission that no evaluator can judge: each reports that, and no node waits for a result that cannot come
+ * (protocol.md §6.8).
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";

@@ -1,4 +1,4 @@
-/** Whoever is banned while it waits for the start hears of it, also if it was away at that moment. */
+/** A node that is banned before the start learns of it, even if it was away at that moment. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { isRegistered } from "../../../sessions/index.ts";

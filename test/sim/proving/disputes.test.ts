@@ -196,7 +196,7 @@ describe("disputes", () => {
   });
 });
 
-/** One cluster of everybody: nobody is left for a jury. */
+/** All nodes are in one cluster, so none is left for a jury. */
 function lonely(role: EvaluatorRole): Scenario {
   return plainScenario({
     participants: 5,
@@ -224,7 +224,7 @@ describe("quarantine", () => {
     assert.equal(result.sometimes["excluded for wrong-result"], undefined);
   });
 
-  it("an evaluator goes on lying: it stays on trial", () => {
+  it("an evaluator keeps lying: it stays on trial", () => {
     const result = runScenario(lonely("wrong"));
     assert.equal(result.failure, undefined);
     assert.equal(result.sometimes["quarantined"], 6);

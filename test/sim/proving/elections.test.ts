@@ -34,7 +34,7 @@ describe("simulator: one cluster, one long session", () => {
       for (const participants of [3, 4]) {
         for (const downMs of [50, 1500, 200_000]) {
           for (const times of RESTARTS) {
-            // Of three nodes two must be left.
+            // Two of three nodes must be left.
             if (downMs === 200_000 && times.length > 1) continue;
             const faults = times.map((atMs) => ({ type: "crash-speaker", atMs, word, skip: 0, downMs }) as const);
             const { failure } = runScenario(contestOf(participants, faults));

@@ -1,10 +1,10 @@
-/** Guests in the proving ground: their hosts die, and what they signed is judged once; no lot ever draws one of them. */
+/** Guests in the simulator: their hosts die, their submissions are judged once, and no lot ever draws a guest. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { ContestWorld, idealKeys, plainScenario, runScenario } from "../../../sim/index.ts";
 
 const guests = Array.from({ length: 6 }, (_, guest) => ({
-  // The last ones are latecomers.
+  // The last ones join late.
   comesMs: guest < 4 ? 100 * guest : 15_000 + 100 * guest,
   submissions: [0, 1].map((index) => ({
     atMs: 9000 + 1500 * guest + 4000 * index,

@@ -1,4 +1,7 @@
-/** A sage hands its only seat to a participant, who dies or is cut off: it takes the seat back by itself (protocol.md §2). */
+/**
+ * A sage transfers its only seat to a participant, which dies or is cut off. The sage reclaims the seat (protocol.md
+ * §2).
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Notice, statusOf } from "../../../sessions/index.ts";
@@ -30,7 +33,7 @@ class Story {
     this.wait(2);
   }
 
-  /** Now all have come, and the contest opens by itself. */
+  /** All nodes have now registered, and the contest opens automatically. */
   completes(): void {
     for (const node of [SECRET, LATE]) this.world.start(node);
   }
@@ -139,7 +142,7 @@ describe("simulator: a sage takes its authority back from a node that is gone", 
       assert.equal(story.ask(HEIR, { type: "open-contest", inMs: 0 } as never), "no-authority");
     });
 
-  it("the heir opened the contest and died, its sage does not know: asked back, it goes on with that very contest", () => {
+  it("the heir opened the contest and died, its sage does not know: asked back, it continues with that very contest", () => {
     const story = new Story(4);
     story.handOver();
     story.world.crash(SAGE);
@@ -164,7 +167,7 @@ describe("simulator: a sage takes its authority back from a node that is gone", 
     story.cutOff(HEIR);
     assert.equal(story.reclaim(), "transferred");
     assert.equal(story.order(SAGE, "resume"), "ordered");
-    // It takes itself for the sage still; nobody hears it, and the order waits.
+    // It still believes that it is the sage. No other node hears it, and the command waits.
     const wish = { type: "notice", problem: null, text: "Go home." };
     assert.equal(story.ask(HEIR, { type: "order", wish } as never), "sent");
     story.heal();

@@ -224,7 +224,7 @@ describe("simulator: world", () => {
     assert.deepEqual(links, ["peer-connected", "peer-disconnected", "peer-connected"]);
   });
 
-  it("pause: events wait and come in order when the process goes on", () => {
+  it("pause: events wait and come in order when the process resumes", () => {
     const { world, heard } = toys(2, (event, node) =>
       event.type === "started" && node === 0 ? [send(0, 1, "a"), send(0, 1, "b")] : [],
     );

@@ -6,7 +6,7 @@ import { fastSigner, fastVerifier } from "../../../src/node/identity/fast-crypto
 /** Few: thousands are run by `npm run test:long` and `dikast sim test`. */
 const SEEDS = [1, 2, 3, 4, 6];
 
-describe("simulator: proving ground", () => {
+describe("simulator: random worlds", () => {
   for (const seed of SEEDS) {
     it(`seed ${seed}, twice: every invariant holds, equal trace hashes`, () => {
       const scenario = drawScenario(seed);
@@ -17,7 +17,7 @@ describe("simulator: proving ground", () => {
   }
 
   for (const [seed, what] of [
-    [50, "a garbled source told no cost, and time stood still"],
+    [50, "a garbled source told no cost, and time stopped"],
     [302, "a twin broke the log: its own signatures must show it"],
     [2090, "a group that repeated committed blocks hid all later ones from a restart"],
     [51626, "a node that caught up told the jury's verdict as the cluster's"],
@@ -87,7 +87,7 @@ describe("simulator: proving ground", () => {
     );
   });
 
-  it("every node killed at once while work is pending: the contest goes on and nothing is lost", () => {
+  it("every node killed at once while work is pending: the contest continues and nothing is lost", () => {
     const participants = 9;
     const result = runScenario(
       plainScenario({
@@ -116,7 +116,7 @@ describe("simulator: proving ground", () => {
       }),
     );
     assert.equal(result.failure, undefined, result.failure?.what);
-    // Whoever got no answer submits again, so that there may be more.
+    // A submitter that got no answer submits again, so there may be more.
     assert.ok((result.sometimes["log: settled"] ?? 0) >= 12);
     assert.equal(result.faults["crash-all"], 2);
   });

@@ -24,7 +24,7 @@ const MUST_HAPPEN = [
 const SEEDS = 500;
 const FIRST = 10_000;
 
-describe("simulator: proving ground, long", () => {
+describe("simulator: random worlds, long", () => {
   const seen = new Map<string, number>();
   for (let first = FIRST; first < FIRST + SEEDS; first += 50) {
     it(`seeds ${first}–${first + 49}: every invariant holds, twice with equal trace hashes`, () => {

@@ -1,4 +1,4 @@
-/** Latecomers (protocol.md §2): a sage's admission in the log makes a member of a node, on all nodes alike. */
+/** Late joiners (protocol.md §2): a sage's admission in the log makes a node a member, on all nodes alike. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boardOf, isRegistered } from "../../../sessions/index.ts";
@@ -63,7 +63,7 @@ test("latecomers: admitted while the contest runs: its submission is judged, all
     },
   });
   network.wait(5000);
-  assert.ok(asked.includes("register"), "it asks for a place by itself");
+  assert.ok(asked.includes("register"), "it asks to register automatically");
   const state = statesOf(network)[late] as ReturnType<typeof statesOf>[number];
   assert.equal(isRegistered(state), false);
   const [early] = network.ask(late, {
@@ -117,7 +117,7 @@ for (const fillsClusters of [true, undefined]) {
       assert.match(waits ?? "", /too few machines: it takes 2 others to judge it, and 1 is there/);
     }
     welcomeTo(network, late, admitted(network, late));
-    // Dead is who was silent for 20 s here, and the leader looks twice as seldom.
+    // A node counts as dead after 20 s of silence here, and the leader checks every 40 s.
     network.wait(60_000);
     const verdicts = (): readonly unknown[] =>
       submissions.map((id, machine) => network.submission(machine, id).verdict);

@@ -1,4 +1,6 @@
-/** How soon a leader is missed (protocol.md §4): what is gone soon, what only stood still for a moment never. */
+/**
+ * The leader timeout (protocol.md §4): a dead leader is detected quickly, and a briefly stalled one is never replaced.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Notice } from "../../../sessions/index.ts";
@@ -65,7 +67,7 @@ describe("simulator: a leader is missed", () => {
     });
   });
 
-  it("all its connections end, and are there again after a dial: it goes on", () => {
+  it("all its connections end, and are there again after a dial: it stays the leader", () => {
     withShortCuts({}, () => {
       const led = new Led();
       const { world, leader } = led;
@@ -84,7 +86,7 @@ describe("simulator: a leader is missed", () => {
     });
   });
 
-  it("it gets no processor for 300 ms again and again: it goes on", () => {
+  it("it gets no processor for 300 ms again and again: it stays the leader", () => {
     withShortCuts({}, () => {
       const led = new Led();
       const { world } = led;
@@ -99,7 +101,7 @@ describe("simulator: a leader is missed", () => {
     });
   });
 
-  it("all processes stand still for a second, as on one machine, and it comes back last: it goes on", () => {
+  it("all processes stall for a second, as on one machine, and it comes back last: it stays the leader", () => {
     withShortCuts({}, () => {
       const led = new Led();
       const { world } = led;
