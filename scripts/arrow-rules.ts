@@ -16,7 +16,12 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   // What differs between operating systems.
   "src/platform": { folders: [], packages: ["node:*"], pure: false },
   "src/files": { folders: [], packages: ["node:*"], pure: false },
-  "src/packages": { folders: ["src/model", "src/contest", "src/files", "src/platform"], packages: "any", pure: false },
+  "src/yaml": { folders: [], packages: ["yaml"], pure: true },
+  "src/packages": {
+    folders: ["src/model", "src/contest", "src/files", "src/platform", "src/yaml"],
+    packages: "any",
+    pure: false,
+  },
   "src/ledger": { folders: ["src/model", "src/contest"], packages: [], pure: true },
   "src/clics": { folders: ["src/model", "src/contest", "src/ledger"], packages: [], pure: true },
   "src/statements": { folders: [], packages: ["temml", "markdown-it*", "yaml"], pure: true },
@@ -84,7 +89,16 @@ const RULES: Readonly<Record<string, FolderRule>> = {
     pure: false,
   },
   "src/contest-making": {
-    folders: ["src/model", "src/contest", "src/packages", "src/statements", "src/files", "src/api", "sandbox"],
+    folders: [
+      "src/model",
+      "src/contest",
+      "src/packages",
+      "src/statements",
+      "src/files",
+      "src/yaml",
+      "src/api",
+      "sandbox",
+    ],
     packages: ["node:*", "yaml"],
     pure: false,
   },
@@ -119,7 +133,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
     pure: false,
   },
   // What a study asks for and what comes out, as plain data.
-  "sim/laboratory/scenario": { folders: ["src/model", "sessions", "sim"], packages: ["yaml"], pure: true },
+  "sim/laboratory/scenario": { folders: ["src/model", "src/yaml", "sessions", "sim"], packages: ["yaml"], pure: true },
   "sim/laboratory/statistics": { folders: [], packages: [], pure: true },
   "sim/laboratory/figures": { folders: [], packages: [], pure: true },
   "sim/laboratory/worlds": { folders: ["sim"], packages: [], pure: true },

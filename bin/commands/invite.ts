@@ -1,8 +1,9 @@
 /** `dikast invite`: how others join. */
 import { writeFile } from "node:fs/promises";
 import process from "node:process";
-import { type Command, InvalidArgumentError } from "commander";
+import type { Command } from "commander";
 import { ask } from "../support/api.ts";
+import { positiveDuration } from "../support/durations.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, print, printJson } from "../support/output.ts";
 import { qrCode } from "../support/qr-code.ts";
@@ -19,7 +20,11 @@ export function registerInvite(program: Command): void {
     .description("show the invite of the contest that this sage serves: as text, as a QR code, or as a file")
     .option("--qr", "as a QR code on the terminal")
     .option("--out <file>", "into a file, which `dikast join FILE` takes")
-    .option("--valid <duration>", "an invite that expires, such as 2h or 30m (with `registration: token`)", duration)
+    .option(
+      "--valid <duration>",
+      "an invite that expires, such as 2h or 30m (with `registration: token`)",
+      positiveDuration,
+    )
     .addHelpText(
       "after",
       "\nExamples:\n  dikast invite --qr\n  dikast invite --out spring.invite\n  dikast invite --valid 2h\n",
@@ -52,15 +57,6 @@ export function registerInvite(program: Command): void {
       else if (options.qr === true) showCode(invite);
       else if (options.out === undefined) print(invite);
     });
-}
-
-const UNITS_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-
-function duration(text: string): number {
-  const match = /^(\d{1,6})([smhd])$/.exec(text);
-  const ms = Number(match?.[1]) * (UNITS_MS[match?.[2] ?? ""] ?? Number.NaN);
-  if (!(ms > 0)) throw new InvalidArgumentError("a duration such as 90s, 30m, 2h or 3d is needed");
-  return ms;
 }
 
 function showCode(invite: string): void {

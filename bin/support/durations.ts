@@ -1,10 +1,31 @@
-/** Durations on the command line. */
+/** Durations on the command line, in milliseconds. */
 import { InvalidArgumentError } from "commander";
-import { parseDurationMs } from "../../src/packages/index.ts";
+import { expectedDuration, numberWithoutUnit, parseDurationMs } from "../../src/model/duration-text.ts";
+import { CommandError, EXIT_USAGE } from "./output.ts";
 
-/** `60`, `90s`, `2m`, in milliseconds: for options that count seconds where no unit is given. */
+/** For options where a plain number means seconds. */
 export function secondsOrDuration(text: string): number {
   const ms = parseDurationMs(text);
-  if (ms === undefined) throw new InvalidArgumentError("a number of seconds, or a duration such as 2m30s, is needed");
+  if (ms === undefined) throw new InvalidArgumentError(`It must be a number of seconds or ${expectedDuration(text)}.`);
   return ms;
+}
+
+/** For options that need a unit, and more than zero. */
+export function positiveDuration(text: string): number {
+  const ms = withUnit(text) ?? 0;
+  if (ms <= 0) throw new InvalidArgumentError(`It must be ${expectedDuration(text)}.`);
+  return ms;
+}
+
+/** For arguments that need a unit and may be negative, such as `-5m`. */
+export function signedDuration(text: string): number {
+  const [, sign, rest = ""] = /^([-+]?)(.*)$/s.exec(text.trim()) ?? [];
+  const ms = withUnit(rest);
+  if (ms === undefined)
+    throw new CommandError("DIKAST_USAGE", `"${text}" is not ${expectedDuration(rest)}`, EXIT_USAGE);
+  return sign === "-" ? -ms : ms;
+}
+
+function withUnit(text: string): number | undefined {
+  return numberWithoutUnit(text) === undefined ? parseDurationMs(text) : undefined;
 }

@@ -2,7 +2,6 @@
 import process from "node:process";
 import type { ApiClient, ApiCommand } from "../../src/api/client/index.ts";
 import type { Hash } from "../../src/model/index.ts";
-import { parseDurationMs } from "../../src/packages/index.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
 import { checked, withApi } from "./api.ts";
 import type { SharedOptions } from "./options.ts";
@@ -58,16 +57,6 @@ export function byPrefix<T>(items: readonly T[], idOf: (item: T) => string, pref
     found.length === 0 ? `there is no ${what} ${prefix}` : `${found.length} ids begin with ${prefix}; give more of it`,
     EXIT_USAGE,
   );
-}
-
-/** `90s`, `10m`, `1h30m`, `-5m`; in ms. A bare number would be read differently by different people. */
-export function parseDuration(text: string): number {
-  const [, sign = "", rest = ""] = /^([-+]?)(.*)$/.exec(text.trim()) ?? [];
-  const ms = /^[\d.]+$/.test(rest) ? undefined : parseDurationMs(rest);
-  if (ms === undefined) {
-    throw new CommandError("DIKAST_USAGE", `"${text}" is no duration: 10m, 90s, 1h30m, -5m`, EXIT_USAGE);
-  }
-  return sign === "-" ? -ms : ms;
 }
 
 /** The words themselves, or standard input for `-`. */

@@ -2,7 +2,7 @@
 import path from "node:path";
 import { writeAtomic } from "../files/index.ts";
 import type { Finding } from "../packages/check/index.ts";
-import { CONTEST_KEYS, readContestYaml } from "../packages/contest-yaml/index.ts";
+import { CONTEST_KEYS, type ContestYaml, readContestYaml } from "../packages/contest-yaml/index.ts";
 import { parseDurationMs, readContestFile } from "../packages/index.ts";
 import { MakingError } from "./errors.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
@@ -53,6 +53,20 @@ function withShorterFreeze(text: string, duration: Value): string {
   return withValue(text, CONTEST_KEYS.freezeDuration, `${Math.floor(durationMs / FREEZE_PART / MINUTE_MS)}m`);
 }
 
+function refuse(message: string): never {
+  throw new MakingError("DIKAST_SETTING", message);
+}
+
+/** Undefined if the text is invalid. */
+export function settingsIn(text: string): ContestYaml | undefined {
+  try {
+    return readContestYaml(text, "contest.yaml", refuse, () => undefined);
+  } catch (error) {
+    if (error instanceof MakingError) return undefined;
+    throw error;
+  }
+}
+
 /** `edit` gets the text of contest.yaml; a new one is made where there is none. @throws MakingError: what is wrong with the new text */
 export async function editSettings(folder: string, edit: (text: string) => string): Promise<void> {
   const present = await readContestFile(folder, "contest", () => undefined);
@@ -60,14 +74,7 @@ export async function editSettings(folder: string, edit: (text: string) => strin
   const before = present?.text ?? "";
   const after = edit(before);
   if (after === before) return;
-  readContestYaml(
-    after,
-    file,
-    (message) => {
-      throw new MakingError("DIKAST_SETTING", message);
-    },
-    () => undefined,
-  );
+  readContestYaml(after, file, refuse, () => undefined);
   await writeAtomic(path.join(folder, file), after);
 }
 

@@ -5,15 +5,15 @@ import { counted } from "../model/words.ts";
 import { testsOf } from "../model/problem.ts";
 import type { Finding } from "../packages/check/index.ts";
 import { CONTEST_DURATION_DEFAULT_MS, CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
-import { type ContestProblem, parseDurationMs, parseInstantMs, type ProblemPackage } from "../packages/index.ts";
+import { type ContestProblem, parseInstantMs, type ProblemPackage } from "../packages/index.ts";
 import { adviceFor, mendOf } from "./advice.ts";
 import type { Judged, Jury } from "./jury.ts";
 import { type NamedProblem, namedProblems } from "./problem-list.ts";
 import type { Reading } from "./reading.ts";
+import { settingsIn } from "./settings.ts";
 import { writtenIn } from "./yaml-edit.ts";
 
 const NOT_READ: Judged = { state: "done", text: "", findings: [], proposal: null };
-const MOMENTS = ["start", "registrationOpens", "registrationCloses"] as const;
 /** Told where the packages are shown: they are there to be dropped. */
 const OF_AN_EMPTY_FOLDER = new Set(["no-problems"]);
 
@@ -32,13 +32,15 @@ export function viewOf({ folder, reading, jury, rehearsal, served }: Seen): Maki
     const written = keys === CONTEST_KEYS.problems ? undefined : writtenIn(text, keys);
     if (written !== undefined) settings[keys[0]] = written;
   }
-  const moments = MOMENTS.flatMap((name) => {
-    const [key] = CONTEST_KEYS[name];
+  // The form shows the ranking in effect, which depends on the problems if the file does not state it.
+  if (contest !== undefined) settings[CONTEST_KEYS.rules[0]] = contest.rules === "ioi" ? "score" : "pass-fail";
+  const moments = Object.keys(settings).flatMap((key) => {
     const at = parseInstantMs(String(settings[key] ?? ""));
     return at === undefined ? [] : [[key, at] as const];
   });
   const [[durationKey], [freezeKey]] = [CONTEST_KEYS.duration, CONTEST_KEYS.freezeDuration];
-  const stated = (key: string): number | undefined => parseDurationMs(String(settings[key] ?? ""));
+  // The contest cannot be read while it has no problems, but its settings can.
+  const stated = contest ?? settingsIn(text);
   const named =
     namedProblems(text) ??
     contest?.problems.map(({ id }) => ({ id })) ??
@@ -63,8 +65,8 @@ export function viewOf({ folder, reading, jury, rehearsal, served }: Seen): Maki
     settings,
     moments: Object.fromEntries(moments),
     durations: {
-      [durationKey]: contest?.durationMs ?? stated(durationKey) ?? CONTEST_DURATION_DEFAULT_MS,
-      [freezeKey]: contest?.freezeDurationMs ?? stated(freezeKey) ?? 0,
+      [durationKey]: stated?.durationMs ?? CONTEST_DURATION_DEFAULT_MS,
+      [freezeKey]: stated?.freezeDurationMs ?? 0,
     },
     problems,
     beside: findings.flatMap(({ rule, file }) => (rule === "package-unused" ? [file] : [])),

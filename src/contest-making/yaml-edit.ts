@@ -3,6 +3,7 @@
  * these files by hand, too.
  */
 import { type Document, isMap, isScalar, parseDocument, type Scalar } from "yaml";
+import { cleanYaml, YAML_OPTIONS } from "../yaml/index.ts";
 
 interface Place {
   /** As the file spells it. */
@@ -17,16 +18,14 @@ const LAYOUT = { lineWidth: 0, flowCollectionPadding: false } as const;
 export function entryIn(text: string, keys: readonly string[]): unknown {
   const place = placeOf(text, keys);
   if (place === undefined) return undefined;
-  return (parseDocument(text.slice(place.start, place.end), { schema: "core" }).toJS() as Record<string, unknown>)[
-    place.key
-  ];
+  return (parseDocument(text.slice(place.start, place.end), YAML_OPTIONS).toJS() as Record<string, unknown>)[place.key];
 }
 
 /** As it was written: `5:00:00`, `"07"` without its quotes; lists item by item, other things not at all. */
 export function writtenIn(text: string, keys: readonly string[]): string | readonly string[] | undefined {
   const place = placeOf(text, keys);
   if (place === undefined) return undefined;
-  const value = parseDocument(text.slice(place.start, place.end), { schema: "core" }).get(place.key, true);
+  const value = parseDocument(text.slice(place.start, place.end), YAML_OPTIONS).get(place.key, true);
   if (isScalar(value)) return value.value === null ? undefined : sourceOf(value);
   const items = (value as { readonly items?: readonly unknown[] } | undefined)?.items ?? [];
   return items.every((item) => isScalar(item)) && !isMap(value) ? items.map((item) => sourceOf(item)) : undefined;
@@ -45,12 +44,13 @@ export function editedYaml(
   keys: readonly [string, ...string[]],
   edit: (entry: Document, key: string) => void,
 ): string {
-  const clean = text.replace(/^\uFEFF/, "");
+  const clean = cleanYaml(text);
   const place = placeOf(clean, keys);
   const isWhole = place === undefined && isFlow(clean);
-  const entry = parseDocument(isWhole ? clean : place === undefined ? "{}" : clean.slice(place.start, place.end), {
-    schema: "core",
-  });
+  const entry = parseDocument(
+    isWhole ? clean : place === undefined ? "{}" : clean.slice(place.start, place.end),
+    YAML_OPTIONS,
+  );
   if (isMap(entry.contents) && place === undefined && !isWhole) entry.contents.flow = false;
   edit(entry, place?.key ?? keys[0]);
   const isEmpty = isMap(entry.contents) && entry.contents.items.length === 0;
@@ -82,12 +82,12 @@ export function withValue(text: string, keys: readonly [string, ...string[]], va
 }
 
 function isFlow(text: string): boolean {
-  const { contents } = parseDocument(text, { schema: "core" });
+  const { contents } = parseDocument(text, YAML_OPTIONS);
   return isMap(contents) && contents.flow === true;
 }
 
 function placeOf(text: string, keys: readonly string[]): Place | undefined {
-  const { contents } = parseDocument(text, { schema: "core" });
+  const { contents } = parseDocument(text, YAML_OPTIONS);
   if (!isMap(contents)) return undefined;
   for (const wanted of keys) {
     for (const { key, value } of contents.items) {

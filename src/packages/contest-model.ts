@@ -1,5 +1,6 @@
 /** What a contest folder says. */
 import type { Medals, Organization, TeamGroup } from "../contest/index.ts";
+import type { ContestSettings } from "../contest/settings/index.ts";
 import type { Language } from "../model/language.ts";
 import type { Warning } from "./errors.ts";
 import type { ProblemPackage } from "./model.ts";
@@ -86,6 +87,8 @@ export interface Contest {
   readonly formalName: string | undefined;
   readonly organizations: readonly Organization[];
   readonly groups: readonly TeamGroup[];
+  /** The rows of the table of settings that have no field above. */
+  readonly settings: ContestSettings;
   /** In the order of their labels. */
   readonly problems: readonly ContestProblem[];
   /** Warnings about the contest and every package, the latter's files below the package's folder. */

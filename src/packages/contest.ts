@@ -1,6 +1,7 @@
 /** Reads a contest folder: see `readContest`. */
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, join, relative, sep } from "node:path";
+import { CONTEST_SETTINGS } from "../contest/settings/index.ts";
 import { CONTEST_PROBLEMS_MAX } from "./bounds.ts";
 import { readContestFile } from "./contest-files.ts";
 import type { Contest, ContestProblem } from "./contest-model.ts";
@@ -13,6 +14,8 @@ import {
   readProblemset,
 } from "./contest-yaml/index.ts";
 import { ContestError, type Fail, PackageError, type Warning } from "./errors.ts";
+import { mergeJudgingSettings } from "./judging-settings.ts";
+import { readLibraries } from "./libraries.ts";
 import { misnamedSettings } from "./misnamed.ts";
 import type { ProblemPackage } from "./model.ts";
 import { readPackage } from "./package.ts";
@@ -22,40 +25,7 @@ const badValue: Fail = (message, position) => {
   throw new ContestError("DIKAST_CONTEST_BAD_VALUE", message, position);
 };
 
-const UNNAMED: ContestYaml = {
-  id: undefined,
-  name: undefined,
-  start: { type: "unset" },
-  durationMs: undefined,
-  freezeDurationMs: undefined,
-  penaltyMs: undefined,
-  compilePenalty: undefined,
-  rules: undefined,
-  scoreMode: undefined,
-  submissionsMax: undefined,
-  submissionIntervalMs: undefined,
-  languages: undefined,
-  medals: undefined,
-  formalName: undefined,
-  organizations: [],
-  groups: [],
-  network: {
-    sessionLengthMs: undefined,
-    clusterSize: undefined,
-    redundancy: undefined,
-    checksPercent: undefined,
-    councilSize: undefined,
-    evaluators: undefined,
-    keepRegions: undefined,
-    registration: undefined,
-    registrationOpensMs: undefined,
-    registrationClosesMs: undefined,
-    lateRegistration: undefined,
-    allowed: undefined,
-    sages: undefined,
-  },
-  problems: undefined,
-};
+const NO_SETTINGS: ContestYaml = readContestYaml("{}", "contest.yaml", badValue, () => {});
 
 /**
  * Reads a folder that holds `contest.yaml` beside problem packages (or below `problems/`), or only packages: then labels are A,
@@ -71,7 +41,7 @@ export async function readContest(directory: string): Promise<Contest> {
   const warnings: Warning[] = [];
   const warn = (warning: Warning): void => void warnings.push(warning);
   const settings = await readContestFile(root, "contest", warn);
-  const yaml = settings === undefined ? UNNAMED : readContestYaml(settings.text, settings.file, badValue, warn);
+  const yaml = settings === undefined ? NO_SETTINGS : readContestYaml(settings.text, settings.file, badValue, warn);
   const entries = await readEntries(root, yaml.problems, warn);
   const problems = entries === undefined ? await allPackages(root, warnings) : await namedPackages(root, entries);
   if (problems.length === 0) {
@@ -79,6 +49,7 @@ export async function readContest(directory: string): Promise<Contest> {
       file: directory,
     });
   }
+  const libraries = yaml.libraries === undefined ? {} : { libraries: await readLibraries(root, yaml.libraries) };
   const scoring = problems.some((problem) => problem.package.problem.type === "scoring");
   const id =
     yaml.id ??
@@ -96,9 +67,9 @@ export async function readContest(directory: string): Promise<Contest> {
     durationMs: yaml.durationMs ?? CONTEST_DURATION_DEFAULT_MS,
     freezeDurationMs: yaml.freezeDurationMs,
     penaltyMs: yaml.penaltyMs ?? PENALTY_DEFAULT_MS,
-    compilePenalty: yaml.compilePenalty ?? false,
+    compilePenalty: yaml.compilePenalty ?? CONTEST_SETTINGS.compilePenalty.default,
     rules: yaml.rules ?? (scoring ? "ioi" : "icpc"),
-    scoreMode: yaml.scoreMode ?? "max",
+    scoreMode: yaml.scoreMode ?? CONTEST_SETTINGS.scoreMode.default,
     submissionIntervalMs: yaml.submissionIntervalMs ?? 0,
     languages: yaml.languages,
     network: yaml.network,
@@ -106,9 +77,18 @@ export async function readContest(directory: string): Promise<Contest> {
     formalName: yaml.formalName,
     organizations: yaml.organizations,
     groups: yaml.groups,
+    settings: yaml.settings,
     problems: problems.map((problem) => ({
       ...problem,
       submissionsMax: problem.submissionsMax ?? yaml.submissionsMax,
+      package: {
+        ...problem.package,
+        problem: {
+          ...problem.package.problem,
+          ...mergeJudgingSettings({ timeFactors: yaml.timeFactors ?? {} }, problem.package.problem),
+          ...libraries,
+        },
+      },
     })),
     warnings: [
       ...warnings,
@@ -248,7 +228,7 @@ function withLimits(read: ProblemPackage, entry: ProblemEntry | undefined): Prob
   return {
     ...read,
     timeLimitSource: timeMs === undefined ? read.timeLimitSource : "package",
-    problem: { ...read.problem, limits },
+    problem: { ...read.problem, limits, ...mergeJudgingSettings(read.problem, entry.judging) },
   };
 }
 

@@ -15,6 +15,8 @@ export interface Warning extends Position {
   readonly message: string;
 }
 
+export type Warn = (warning: Warning) => void;
+
 /** `problem.yaml:12`, or only the file. */
 export function formatPosition(position: Position): string {
   return position.line === undefined ? position.file : `${position.file}:${position.line}`;

@@ -12,7 +12,7 @@
 export { readContest } from "./contest.ts";
 export { readContestFile } from "./contest-files.ts";
 export type { Contest, ContestNetwork, ContestProblem, ContestStart } from "./contest-model.ts";
-export { parseDurationMs, parseInstantMs } from "./durations.ts";
+export { parseDurationMs } from "../model/duration-text.ts";
 export {
   ContestError,
   formatPosition,
@@ -22,6 +22,7 @@ export {
   type Position,
   type Warning,
 } from "./errors.ts";
+export { parseInstantMs } from "./instants.ts";
 export { secondsToMs, TIME_LIMIT_DEFAULT_MS, TIME_LIMIT_MS_MAX, timeLimitFrom } from "./limits.ts";
 export type {
   Expectation,

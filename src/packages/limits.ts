@@ -2,7 +2,7 @@
 import type { ProblemLimits } from "../model/problem.ts";
 import type { Warning } from "./errors.ts";
 import type { PackageFormat, TimeMultipliers } from "./model.ts";
-import type { YamlMap } from "./yaml.ts";
+import type { AmountUnit, YamlMap } from "./yaml.ts";
 
 /** Where a package states no time limit and nothing was measured. */
 export const TIME_LIMIT_DEFAULT_MS = 5_000;
@@ -43,9 +43,9 @@ export function readLimits(
   format: PackageFormat,
   warn: (warning: Warning) => void,
 ): ReadLimits {
-  const given = (key: string, max: number): number | undefined => {
+  const given = (key: string, max: number, unit?: AmountUnit): number | undefined => {
     const value = map?.get(key);
-    const stated = value?.number({ above: 0 });
+    const stated = unit === undefined ? value?.number({ above: 0 }) : value?.amount(unit, { above: 0 });
     if (value === undefined || stated === undefined || stated <= max) return stated;
     warn({
       ...value.position,
@@ -53,16 +53,16 @@ export function readLimits(
     });
     return max;
   };
-  const amount = (key: string, fallback: number, max: number): number =>
-    Math.max(1, Math.ceil(given(key, max) ?? fallback));
+  const amount = (key: string, fallback: number, max: number, unit: AmountUnit = "MiB"): number =>
+    Math.max(1, Math.ceil(given(key, max, unit) ?? fallback));
   const seconds = (key: string, fallbackS: number): number =>
-    Math.max(1, Math.ceil((given(key, TIME_LIMIT_MS_MAX / 1000) ?? fallbackS) * 1000));
-  const limitS = given("time_limit", TIME_LIMIT_MS_MAX / 1000);
+    Math.max(1, Math.ceil((given(key, TIME_LIMIT_MS_MAX / 1000, "seconds") ?? fallbackS) * 1000));
+  const limitS = given("time_limit", TIME_LIMIT_MS_MAX / 1000, "seconds");
   return {
     limits: {
       memoryMiB: amount("memory", 2048, MEMORY_MIB_MAX),
       outputMiB: amount("output", 8, OUTPUT_MIB_MAX),
-      codeKiB: amount("code", 128, CODE_KIB_MAX),
+      codeKiB: amount("code", 128, CODE_KIB_MAX, "KiB"),
       compilationTimeMs: seconds("compilation_time", 60),
       compilationMemoryMiB: amount("compilation_memory", 2048, MEMORY_MIB_MAX),
       validationTimeMs: seconds("validation_time", 60),
@@ -70,7 +70,7 @@ export function readLimits(
       validationOutputMiB: amount("validation_output", 8, OUTPUT_MIB_MAX),
     },
     timeMs: limitS === undefined ? undefined : secondsToMs(limitS),
-    passesMax: amount("validation_passes", 2, PASSES_MAX),
+    passesMax: Math.ceil(given("validation_passes", PASSES_MAX) ?? 2),
     multipliers: format === "legacy" ? legacyMultipliers(map) : modernMultipliers(map),
   };
 }

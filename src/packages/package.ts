@@ -78,6 +78,7 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
     root,
     ...(grader === undefined ? {} : { grader }),
     ...(includes.length === 0 ? {} : { includes }),
+    ...yaml.judging,
     ...(yaml.fileWriting ? { fileWriting: true } : {}),
     ...(languages === undefined ? {} : { languages }),
     ...(Object.keys(yaml.constants).length === 0 ? {} : { constants: yaml.constants }),

@@ -1,6 +1,7 @@
 /** `problem.yaml` of both families of the format, read into one shape. */
 import { CONSTANT_NAME, type Constants } from "../model/constants.ts";
-import type { Fail, Warning } from "./errors.ts";
+import type { Fail, Warn } from "./errors.ts";
+import { JUDGING_KEYS, type JudgingSettings, readJudgingSettings } from "./judging-settings.ts";
 import { LEGACY_LIMIT_KEYS, MODERN_LIMIT_KEYS, OLD_MULTIPLIERS, readLimits, type ReadLimits } from "./limits.ts";
 import type { PackageFormat, Person } from "./model.ts";
 import { readFlags, words } from "./scoring.ts";
@@ -78,12 +79,16 @@ const KEYS: Readonly<Record<PackageFormat, readonly string[]>> = {
   "2025-09": MODERN_KEYS,
 };
 
-export function readProblemYaml(text: string, fail: Fail, warn: (warning: Warning) => void): ProblemYaml {
-  const map = parseYaml(text, "problem.yaml", fail);
+export function readProblemYaml(
+  text: string,
+  fail: Fail,
+  warn: Warn,
+): ProblemYaml & { readonly judging: JudgingSettings } {
+  const map = parseYaml(text, "problem.yaml", fail, warn);
   if (text.trim() === "") warn({ file: "problem.yaml", message: "is empty: was it saved? Everything has its default" });
   const format = formatOf(map);
   const legacy = format === "legacy";
-  for (const unknown of map.unknown(KEYS[format])) {
+  for (const unknown of map.unknown([...KEYS[format], ...JUDGING_KEYS])) {
     warn({ ...unknown.position, message: unknown.message });
   }
   const limitsMap = map.get("limits")?.map();
@@ -94,7 +99,7 @@ export function readProblemYaml(text: string, fail: Fail, warn: (warning: Warnin
     warn({ ...unknown.position, message: unknown.message });
   }
   const read = readLimits(limitsMap, format, warn);
-  return legacy ? readLegacy(map, format, read) : readModern(map, format, read);
+  return { ...(legacy ? readLegacy : readModern)(map, format, read), judging: readJudgingSettings(map, warn) };
 }
 
 function formatOf(map: YamlMap): PackageFormat {

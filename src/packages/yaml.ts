@@ -1,16 +1,28 @@
-/**
- * YAML with positions: every complaint names the file and the line. Values are read through `YamlMap`, which converts
- * and checks; whatever does not fit goes to the `Fail` that the reader was given.
- */
-import { isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument } from "yaml";
+/** Typed access to YAML values. A value that does not fit is passed to the reader's `Fail` with its file and line. */
+import { isAlias, isMap, isScalar, isSeq, type LineCounter } from "yaml";
+import { parseDurationMs } from "../model/duration-text.ts";
 import { bareWord, nearestOf } from "../model/index.ts";
+import { parseYamlText } from "../yaml/index.ts";
 import { YAML_BYTES_MAX } from "./bounds.ts";
-import type { Fail, Position } from "./errors.ts";
+import type { Fail, Position, Warn } from "./errors.ts";
 
-const NUMBER = /^[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$/;
+const NUMBER = /^[+-]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$/;
 
-/** What terminals take for a colour. */
-// oxlint-disable-next-line no-control-regex -- it begins with one.
+/** Judges write MB for MiB, so both mean the same here. */
+const SIZE = /^(\d{1,12}(?:\.\d{1,6})?) ?([kmg])(?:i?b|(?:ilo|ega|iga)bytes?)?$/i;
+/** Each unknown key is compared with every known key, so their number is bounded. */
+const UNKNOWN_KEYS_MAX = 100;
+
+export type AmountUnit = "seconds" | "MiB" | "KiB";
+
+interface Bounds {
+  readonly min?: number;
+  readonly max?: number;
+  readonly above?: number;
+}
+
+/** A terminal's escape sequence for a colour. */
+// oxlint-disable-next-line no-control-regex -- the sequence begins with a control character.
 const COLOUR_CODE = /\u001B\[[0-9;]*m/g;
 
 interface Context {
@@ -23,7 +35,7 @@ interface NodeLike {
   readonly range?: readonly number[] | null | undefined;
 }
 
-/** One value and where it stands. */
+/** A value and its position in the file. */
 export class YamlValue {
   readonly #context: Context;
   readonly #node: unknown;
@@ -48,9 +60,11 @@ export class YamlValue {
     return this.#context.fail(message, this.position);
   }
 
-  /** `fail` with the name of the value in front. */
-  expected(what: string): never {
-    return this.fail(`"${this.path}" must be ${what}, not ${this.#describe()}`);
+  /** Fails with "KEY must be WHAT, not VALUE: CAUSE". */
+  expected(what: string, cause?: string): never {
+    return this.fail(
+      `"${this.path}" must be ${what}, not ${this.#describe()}${cause === undefined ? "" : `: ${cause}`}`,
+    );
   }
 
   get isMap(): boolean {
@@ -86,11 +100,11 @@ export class YamlValue {
     return this.expected("a string");
   }
 
-  /** A name, as boards and terminals show it: on one line, without control characters that exports leave. Undefined where nothing is left. */
+  /** A name on one line, without the control characters that some exports contain. Undefined if nothing is left. */
   name(): string | undefined {
     const text = this.string()
       .replaceAll(COLOUR_CODE, "")
-      .replaceAll(/\s*\p{Cc}\s*/gu, " ")
+      .replaceAll(/[\s\p{Cc}]+/gu, (blank) => (/\p{Cc}/u.test(blank) ? " " : blank))
       .trim();
     return text === "" ? undefined : text;
   }
@@ -103,10 +117,26 @@ export class YamlValue {
   }
 
   /** A finite number; digits in quotes are accepted. */
-  number(bounds: { readonly min?: number; readonly max?: number; readonly above?: number } = {}): number {
+  number(bounds: Bounds = {}): number {
     const value = this.#scalar();
     const number = typeof value === "string" && NUMBER.test(value.trim()) ? Number(value) : value;
     if (typeof number !== "number" || !Number.isFinite(number)) return this.expected("a number");
+    return this.#within(number, bounds);
+  }
+
+  /** A number in `unit`, or a text with its own unit such as `500 ms` or `1 GB`. */
+  amount(unit: AmountUnit, bounds: Bounds = {}): number {
+    if (!this.isString || this.isNumber) return this.number(bounds);
+    if (unit === "seconds")
+      return this.#within((parseDurationMs(this.string()) ?? this.expected("a number of seconds")) / 1000, bounds);
+    const [, digits, prefix = ""] = SIZE.exec(this.string().trim()) ?? this.expected(`a number of ${unit}`);
+    return this.#within(
+      Number(digits) * 1024 ** ("kmg".indexOf(prefix.toLowerCase()) - (unit === "MiB" ? 1 : 0)),
+      bounds,
+    );
+  }
+
+  #within(number: number, bounds: Bounds): number {
     if (bounds.above !== undefined && number <= bounds.above) return this.expected(`greater than ${bounds.above}`);
     if (bounds.min !== undefined && number < bounds.min) return this.expected(`at least ${bounds.min}`);
     if (bounds.max !== undefined && number > bounds.max) return this.expected(`at most ${bounds.max}`);
@@ -118,7 +148,7 @@ export class YamlValue {
     return Number.isSafeInteger(number) ? number : this.expected("a whole number");
   }
 
-  /** Also YAML 1.1's words, which other tools write and read. */
+  /** Also accepts YAML 1.1's `yes`, `no`, `on` and `off`, which other tools write. */
   boolean(): boolean {
     const value = this.#scalar();
     if (typeof value === "boolean") return value;
@@ -132,7 +162,7 @@ export class YamlValue {
     return this.#node.items.map((item, index) => this.#child(item, `${this.path}[${index}]`));
   }
 
-  /** A list of strings, or one string that stands for a list of one. */
+  /** A list of strings, or a single string. */
   strings(): readonly string[] {
     return this.isList ? this.list().map((item) => item.string()) : [this.string()];
   }
@@ -182,7 +212,7 @@ export class YamlMap {
     return this.#self.position;
   }
 
-  /** The value of the first of these keys that is there and not empty; the keys are spellings of one thing. */
+  /** The value of the first of these alternative keys that is present and not empty. */
   get(...keys: readonly string[]): YamlValue | undefined {
     for (const key of keys) {
       const value = (this.#entries.get(key) ?? this.#entries.get(this.#spelt(key)))?.value;
@@ -191,7 +221,7 @@ export class YamlMap {
     return undefined;
   }
 
-  /** `Time-Limit` for `time_limit`: as the file writes a key that it does not have in its own spelling. */
+  /** The file's own spelling of a key, such as `Time-Limit` for `time_limit`. */
   #spelt(key: string): string {
     const wanted = bareWord(key);
     return [...this.#entries.keys()].find((name) => bareWord(name) === wanted) ?? key;
@@ -208,10 +238,10 @@ export class YamlMap {
     const strange = [...this.#entries].filter(([name]) => {
       if (known.includes(name)) return false;
       const meant = known.find((each) => bareWord(each) === bareWord(name));
-      // In two spellings only the right one counts.
+      // If a key appears in two spellings, only the standard one is used.
       return meant === undefined || this.#entries.has(meant);
     });
-    return strange.map(([name, { key }]) => {
+    return strange.slice(0, UNKNOWN_KEYS_MAX).map(([name, { key }]) => {
       const nearest = nearestOf(name, known);
       const hint = nearest === undefined ? "" : `; did you mean "${nearest}"?`;
       const path = this.#self.path === "" ? name : `${this.#self.path}.${name}`;
@@ -221,44 +251,21 @@ export class YamlMap {
 }
 
 /**
- * No-break spaces, as in text copied from a web page, are spaces.
- *
- * Parses one YAML document whose top is a map; an empty document is an empty map. Aliases are refused: nothing in the formats
- * needs them and they are how small files become large.
+ * Parses a document whose top level is a map; an empty document is an empty map. Aliases are refused, because no format
+ * needs them and they let a small file expand into a large one.
  */
-export function parseYaml(text: string, file: string, fail: Fail): YamlMap {
-  const top = parseYamlValue(text, file, fail);
+export function parseYaml(text: string, file: string, fail: Fail, warn?: Warn): YamlMap {
+  const top = parseYamlValue(text, file, fail, warn);
   if (top.isNull) return new YamlMap(top, new Map());
-  if (!top.isMap) return fail('must hold "key: value" lines', top.position);
+  if (!top.isMap) return fail('must consist of "key: value" lines, with a space after each colon', top.position);
   return top.map();
 }
 
-/** The same for a document that may be a list. */
-export function parseYamlValue(text: string, file: string, fail: Fail): YamlValue {
-  if (text.length > YAML_BYTES_MAX) return fail(`larger than ${YAML_BYTES_MAX} bytes`, { file });
-  if (/^\s*```/.test(text))
-    return fail(
-      "begins with a code fence (```), as text copied from a page does: take it and the one at the end away",
-      {
-        file,
-        line: 1,
-      },
-    );
-  const lines = new LineCounter();
-  const document = parse(text.replace(/^\uFEFF/, "").replaceAll("\u00A0", " "), lines, file, fail);
-  const error = document.errors[0];
-  if (error !== undefined) {
-    const sentence = error.message.split("\n")[0]?.replace(/ at line \d+, column \d+:?$/, "") ?? "not YAML";
-    return fail(`not valid YAML: ${sentence}`, { file, line: lines.linePos(error.pos[0]).line });
-  }
+/** Like `parseYaml`, for a document that may be a list. */
+export function parseYamlValue(text: string, file: string, fail: Fail, warn?: Warn): YamlValue {
+  if (text.length > YAML_BYTES_MAX) return fail(`is larger than ${YAML_BYTES_MAX} bytes`, { file });
+  const { document, lines, errors, warnings } = parseYamlText(text);
+  for (const { message, line } of errors) fail(message, { file, line });
+  for (const { message, line } of warnings) warn?.({ file, line, message });
   return new YamlValue({ file, lines, fail }, document.contents, "");
-}
-
-function parse(text: string, lines: LineCounter, file: string, fail: Fail): ReturnType<typeof parseDocument> {
-  try {
-    return parseDocument(text, { lineCounter: lines, schema: "core", uniqueKeys: true, strict: true });
-  } catch (error) {
-    // The parser recurses: thousands of nested brackets exhaust its stack.
-    return fail(`not valid YAML: ${error instanceof RangeError ? "nested too deeply" : String(error)}`, { file });
-  }
 }

@@ -70,6 +70,9 @@ for (const [key, value, says] of REFUSED) {
 
 test("making: settings: a contest shorter than its freeze hides its last fifth", async (t) => {
   const { ask, making } = await makingRig(t);
+  await ask("set-setting", { key: "duration", value: "2:00:00" });
+  assert.equal((await making()).durations["scoreboard_freeze_duration"], 1_440_000, "the template's share");
+  await ask("set-setting", { key: "scoreboard_freeze_duration", value: "1:30:00" });
   await ask("set-setting", { key: "duration", value: "1:00:00" });
   const { durations } = await making();
   assert.deepEqual(durations, { duration: 3_600_000, scoreboard_freeze_duration: 720_000 });

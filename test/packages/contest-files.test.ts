@@ -59,7 +59,7 @@ test("contest files: problems.yaml: by ordinal; empty as BAPCtools makes it: eve
   );
   assert.equal((await read({ "problems.yaml": "# nothing yet\n" })).problems.length, 3);
   assert.deepEqual(messagesOf(await read({ "problems.yaml": "" })), [
-    "problems.yaml: is empty: was it saved? Every problem beside it is taken",
+    "problems.yaml: is empty, so every problem in the folder is used; was it saved?",
   ]);
   const twice = await read({ "contest.yaml": "problems: [reserve]\n", "problems.yaml": PROBLEMS });
   assert.deepEqual(
@@ -128,7 +128,7 @@ problems:
 
 test("contest files: keys: what nobody knows is told, what looks like a slip is an error", async () => {
   assert.deepEqual(messagesOf(await read({ "contest.yaml": "wallpaper_theme: blue\nDuration: 2:00:00\n" })), [
-    'contest.yaml: unknown key "wallpaper_theme"; it is passed over',
+    'contest.yaml: unknown key "wallpaper_theme"; it is ignored',
   ]);
   assert.equal((await read({ "contest.yaml": "Duration: 2:00:00\n" })).durationMs, 7_200_000);
   await assert.rejects(read({ "contest.yaml": "dura_tion: 1:00:00\nduratoin: 2:00:00\n" }), ContestError);
@@ -151,7 +151,7 @@ test("contest files: names as terminals and databases export them: on one line, 
 });
 
 test("contest files: an empty file, as a failed save leaves it: told", async () => {
-  assert.match(messagesOf(await read({ "contest.yaml": "\n" })).join(), /^contest\.yaml: is empty: was it saved\?/);
+  assert.match(messagesOf(await read({ "contest.yaml": "\n" })).join(), /^contest\.yaml: is empty, .* was it saved\?/);
   assert.match(messagesOf(await read({ "orchard/problem.yaml": "" })).join(), /orchard\/problem\.yaml: is empty/);
 });
 

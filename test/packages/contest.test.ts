@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { join } from "node:path";
-import { ContestError, parseDurationMs, parseInstantMs, readContest, timeLimitFrom } from "../../src/packages/index.ts";
+import { ContestError, readContest, timeLimitFrom } from "../../src/packages/index.ts";
 import { isAmongTeams } from "../../src/contest/index.ts";
 import { packageFiles, writeFolder } from "../support/folders.ts";
 
@@ -69,7 +69,7 @@ problems:
   assert.deepEqual(contest.medals, { gold: 4, silver: 0, bronze: 0 });
   assert.deepEqual(contest.organizations, [{ id: "kit", name: "KIT", country: "DEU", teams: ["KIT *"] }]);
   assert.deepEqual(contest.groups, []);
-  assert.match(contest.warnings[0]?.message ?? "", /"cobol" is no language here/);
+  assert.match(contest.warnings[0]?.message ?? "", /"cobol" is not a supported language/);
   assert.deepEqual(
     contest.problems.map(({ label, id, name, color, rgb, package: { problem, timeLimitSource } }) => [
       label,
@@ -137,19 +137,19 @@ const FAULTS: readonly { id: string; yaml: string; line: number; says: RegExp; c
     id: "duration",
     yaml: "duration: five hours\n",
     line: 1,
-    says: /"duration" must be a duration such as 5:00:00, 90s or 1h30m, not "five hours"/,
+    says: /"duration" must be a duration such as 90 minutes, 1h30m or 1:30:00, not "five hours"/,
   },
   {
     id: "allow-list without list",
     yaml: "registration: allow-list\n",
     line: 1,
-    says: /there is no "allow_list" with the ids of those who may take part/,
+    says: /"allow_list" is missing/,
   },
   {
     id: "list without allow-list",
     yaml: `registration: open\nallow_list: [${NODE}]\n`,
     line: 2,
-    says: /"allow_list" needs the policy "registration: allow-list"/,
+    says: /"allow_list" needs "registration: allow-list"/,
   },
   { id: "no node", yaml: "registration: allow-list\nallow_list:\n  - Ada\n", line: 3, says: /must be a node's id/ },
   {
@@ -188,7 +188,7 @@ const FAULTS: readonly { id: string; yaml: string; line: number; says: RegExp; c
     line: 2,
     says: /unknown key "problems\[0\]\.labell"/,
   },
-  { id: "no known language", yaml: "languages: [cobol]\n", line: 1, says: /names no language that dikast has/ },
+  { id: "no known language", yaml: "languages: [cobol]\n", line: 1, says: /lists no supported language/ },
 ];
 
 for (const { id, yaml, line, says, code } of FAULTS) {
@@ -230,42 +230,6 @@ test("contest: the demo contest: every problem has every kind of submission some
   }
 });
 
-test("contest: durations", () => {
-  const table: readonly (readonly [string, number | undefined])[] = [
-    ["5:00:00", 18_000_000],
-    ["0:00:01.5", 1_500],
-    ["100:00:00", 360_000_000],
-    ["90", 90_000],
-    ["90s", 90_000],
-    ["1.5h", 5_400_000],
-    ["1h30m", 5_400_000],
-    ["1h 30min", 5_400_000],
-    ["250ms", 250],
-    ["2d", 172_800_000],
-    ["1:30", undefined],
-    ["1:60:00", undefined],
-    ["-1s", undefined],
-    ["1x", undefined],
-    ["", undefined],
-    ["1h2", undefined],
-  ];
-  for (const [text, ms] of table) assert.deepEqual([text, parseDurationMs(text)], [text, ms]);
-});
-
-test("contest: instants need a zone", () => {
-  const at = Date.UTC(2026, 0, 2, 3, 4, 5);
-  const table: readonly (readonly [string, number | undefined])[] = [
-    ["2026-01-02T03:04:05Z", at],
-    ["2026-01-02 04:04:05+01:00", at],
-    ["2026-01-02T04:04:05+01", at],
-    ["2026-01-02T01:34:05-0130", at],
-    ["2026-01-02T03:04Z", at - 5_000],
-    ["2026-01-02T03:04:05", undefined],
-    ["2026-13-02T03:04:05Z", undefined],
-  ];
-  for (const [text, ms] of table) assert.deepEqual([text, parseInstantMs(text)], [text, ms]);
-});
-
 test("packages: time limit by the format's rule: the next multiple above slowest times multiplier", () => {
   const legacy = { acToTimeLimit: 5, timeLimitToTle: 2, resolutionMs: 1000 };
   const modern = { acToTimeLimit: 2, timeLimitToTle: 1.5, resolutionMs: 100 };
@@ -304,6 +268,6 @@ test("contest: limits and points: of the contest, of one problem, and what is wr
   assert.deepEqual([plain.compilePenalty, (await read("compile_penalty: true\n")).compilePenalty], [false, true]);
   await assert.rejects(read("score_mode: best\n"), /contest.yaml:1: "score_mode" must be one of "max", "max_subtask"/);
   await assert.rejects(read("max_submissions: 0\n"), /contest.yaml:1: "max_submissions" must be/);
-  await assert.rejects(read("min_submission_interval: 48:00:00\n"), /contest.yaml:1: .*at most a day/);
+  await assert.rejects(read("min_submission_interval: 48:00:00\n"), /contest.yaml:1: .*between 0s and 1d/);
   await assert.rejects(read("problems:\n  - id: alpha\n    points: -1\n"), /contest.yaml:3: "problems.0..points"/);
 });

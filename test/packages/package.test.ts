@@ -249,7 +249,7 @@ const BAD_VALUES: readonly { id: string; yaml: string; line: number; says: RegEx
     id: "memory is text",
     yaml: "name: N\nlimits:\n  memory: lots\n",
     line: 3,
-    says: /"limits.memory" must be a number, not "lots"/,
+    says: /"limits.memory" must be a number of MiB, not "lots"/,
   },
   { id: "memory is 0", yaml: "limits: { memory: 0 }\n", line: 1, says: /"limits.memory" must be greater than 0/ },
   {
@@ -262,8 +262,8 @@ const BAD_VALUES: readonly { id: string; yaml: string; line: number; says: RegEx
   { id: "version", yaml: "problem_format_version: 1999\n", line: 1, says: /one of "legacy"/ },
   { id: "limits is a list", yaml: "limits: [1]\n", line: 1, says: /"limits" must be a map, not a list/ },
   { id: "not YAML", yaml: "name: N\nlimits: {memory: 1\n", line: 3, says: /not valid YAML/ },
-  { id: "twice", yaml: "name: N\nname: M\n", line: 2, says: /not valid YAML: Map keys must be unique/ },
-  { id: "a list", yaml: "- name\n", line: 1, says: /must hold "key: value" lines/ },
+  { id: "twice", yaml: "name: N\nname: M\n", line: 2, says: /not valid YAML: the key "name" appears twice/ },
+  { id: "a list", yaml: "- name\n", line: 1, says: /must consist of "key: value" lines/ },
   { id: "alias", yaml: "name: &a N\nsource: *a\n", line: 2, says: /aliases are not accepted/ },
   { id: "both types", yaml: `${MODERN}type: [pass-fail, scoring]\n`, line: 4, says: /exclude each other/ },
 ];

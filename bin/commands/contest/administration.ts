@@ -3,7 +3,8 @@ import type { Command } from "commander";
 import type { AdministrationView, PeerView } from "../../../sessions/index.ts";
 import { ask, withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
-import { byPrefix, giveOrder, parseDuration } from "../../support/orders.ts";
+import { signedDuration } from "../../support/durations.ts";
+import { byPrefix, giveOrder } from "../../support/orders.ts";
 import { counted, print, printable, printJson, shortId, styled, table } from "../../support/output.ts";
 
 export function registerAdministration(contest: Command): void {
@@ -24,7 +25,7 @@ export function registerAdministration(contest: Command): void {
         const { endsAt } = (await ask(options, { type: "life" })).life;
         return endsAt === null ? "the contest's length has changed" : `the contest now ends at ${clock(endsAt)}`;
       };
-      await giveOrder(options, { type: "extend", byMs: parseDuration(text) }, done);
+      await giveOrder(options, { type: "extend", byMs: signedDuration(text) }, done);
     });
   withSharedOptions(contest.command("pause"))
     .description("stop the contest's clock: no submissions until you resume; the end moves by the length of the pause")

@@ -9,6 +9,7 @@ import {
   type ProblemKeys,
   saveKeys,
 } from "../../../src/node/packing/index.ts";
+import { withoutDefaults } from "../../../src/contest/settings/index.ts";
 import type { ProblemEntry } from "../../../src/model/index.ts";
 import { packBundle, planBundle } from "../../../src/packages/bundle/index.ts";
 import { checkContest, formatFinding } from "../../../src/packages/check/index.ts";
@@ -175,6 +176,7 @@ function description(contest: Contest, problems: readonly ProblemEntry[]): objec
     submissionIntervalMs,
     languages: languages ?? null,
     network,
+    settings: withoutDefaults(contest.settings),
     problems: problems.map((problem) => ({ ...problem, ...colors.get(problem.id) })),
   };
 }

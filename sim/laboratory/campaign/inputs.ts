@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
+import { decodeText } from "../../../src/model/text.ts";
 import type { Extension, OwnMeasure, OwnRole, Surroundings } from "../run/index.ts";
 import { NO_EXTENSION } from "../run/index.ts";
 import { KEY_OF, KEYS, MEASURE_OF, type OwnNames, type Problem, readStudy, type Study } from "../scenario/index.ts";
@@ -61,8 +62,14 @@ function ownNames({ roles, measures }: Extension): OwnNames {
 }
 
 function readText(file: string): string {
+  const decoded = decodeText(readBytes(file));
+  if (decoded.type === "text") return decoded.text;
+  throw new InputError(`${file}${decoded.line === undefined ? "" : `:${decoded.line}`} ${decoded.reason}`);
+}
+
+function readBytes(file: string): Uint8Array {
   try {
-    return readFileSync(file, "utf8");
+    return readFileSync(file);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const reason = code === "ENOENT" ? "the file does not exist" : code === "EISDIR" ? "it is a folder" : String(error);

@@ -1,4 +1,5 @@
 /** Amounts as people write them, and the one unit that the laboratory computes in. */
+import { numberWithoutUnit, parseDurationMs } from "../../../src/model/duration-text.ts";
 
 /** Milliseconds · fraction of 1 · per second · bits per second · whole number · any number. */
 export type Unit = "duration" | "share" | "rate" | "bandwidth" | "count" | "number";
@@ -39,6 +40,12 @@ const AMOUNT = /^([+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)\s*(\D*)$/i;
 
 /** In the base unit; undefined when it is no amount of this kind. Durations and bandwidths need their unit, but for 0. */
 export function parseAmount(text: string, unit: Unit): number | undefined {
+  const amount = parseScaled(text, unit);
+  return amount ?? (unit === "duration" && numberWithoutUnit(text) === undefined ? parseDurationMs(text) : undefined);
+}
+
+/** Unlike `parseDurationMs`, this keeps fractions of a millisecond, which latencies need. */
+function parseScaled(text: string, unit: Unit): number | undefined {
   const match = AMOUNT.exec(text.trim());
   if (match === null) return undefined;
   const [, digits = "", name = ""] = match;

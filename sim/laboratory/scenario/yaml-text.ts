@@ -1,5 +1,6 @@
-/** A YAML text whose every part knows its place, and the mistakes found in it. */
-import { isMap, isScalar, LineCounter, parseDocument, type Node, type YAMLMap } from "yaml";
+/** A scenario's YAML with the position of every node, and the mistakes found in it. */
+import { isMap, isScalar, LineCounter, type Node, type YAMLMap } from "yaml";
+import { parseYamlText } from "../../../src/yaml/index.ts";
 
 export interface Problem {
   readonly line: number;
@@ -19,24 +20,21 @@ const FILE_CHARACTERS_MAX = 1_000_000;
 export class YamlText {
   readonly problems: Problem[] = [];
   readonly #text: string;
-  readonly #lines = new LineCounter();
+  #lines = new LineCounter();
 
   constructor(text: string) {
     this.#text = text;
   }
 
-  /** Undefined when it is no map; the problems say why. */
+  /** Returns undefined if the text is not a map; `problems` says why. */
   top(): YAMLMap | undefined {
     if (this.#text.length > FILE_CHARACTERS_MAX) {
       this.problems.push({ line: 1, column: 1, message: "the file is longer than a million characters" });
       return undefined;
     }
-    const document = parseDocument(this.#text.replace(/^\uFEFF/, ""), { lineCounter: this.#lines, schema: "core" });
-    for (const error of document.errors.slice(0, PROBLEMS_MAX)) {
-      const { line, col } = this.#lines.linePos(error.pos[0]);
-      const sentence = error.message.split("\n")[0]?.replace(/ at line \d+, column \d+:?$/, "") ?? "not YAML";
-      this.problems.push({ line, column: col, message: `not valid YAML: ${sentence}` });
-    }
+    const { document, lines, errors } = parseYamlText(this.#text);
+    this.#lines = lines;
+    this.problems.push(...errors);
     if (this.problems.length > 0) return undefined;
     if (isMap(document.contents)) return document.contents;
     this.problems.push({ line: 1, column: 1, message: 'a scenario consists of "key: value" lines' });
@@ -57,12 +55,12 @@ export class YamlText {
     });
   }
 
-  /** Nothing after the colon, or only comments: as if the key were not there. */
+  /** A key without a value counts as omitted. */
   map(entry: Entry): readonly Entry[] {
     const { value } = entry;
     if (value === null || (isScalar(value) && value.value === null)) return [];
     if (isMap(value)) return this.entries(value);
-    this.fail(value, `"${entry.name}" holds keys of its own, one a line`);
+    this.fail(value, `"${entry.name}" must contain keys of its own, one per line`);
     return [];
   }
 
@@ -74,7 +72,7 @@ export class YamlText {
   string(entry: Entry | undefined): string | undefined {
     if (entry === undefined) return undefined;
     const text = this.scalarText(entry.value)?.trim();
-    if (text === undefined) this.fail(entry.value ?? entry.key, `"${entry.name}" is text`);
+    if (text === undefined) this.fail(entry.value ?? entry.key, `"${entry.name}" must be text`);
     return text;
   }
 }

@@ -5,6 +5,7 @@
 import { copyFile, mkdir, mkdtemp, open, readdir, readFile, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { createReadStream } from "node:fs";
+import { withDefaults } from "../../contest/settings/index.ts";
 import { codec, type ProblemEntry, problemEntry } from "../../model/index.ts";
 import { isZipFile, unpackPackageZip } from "../../packages/archive/index.ts";
 import { unpackBundle } from "../../packages/bundle/index.ts";
@@ -27,6 +28,7 @@ export type ContestPlan = Pick<
   | "submissionIntervalMs"
   | "languages"
   | "network"
+  | "settings"
 >;
 
 /** Sealed already, by `dikast contest pack`. */
@@ -142,6 +144,7 @@ function parseDescription(text: string, file: string): Omit<PackedContest, "type
     submissionIntervalMs: (submissionIntervalMs ?? 0) as number,
     languages: (languages ?? undefined) as ContestPlan["languages"],
     network: network as ContestPlan["network"],
+    settings: withDefaults({ ...(value["settings"] as object | undefined) }),
     entries,
   };
 }

@@ -1,9 +1,10 @@
-/** What a manifest says where contest.yaml says nothing. */
+/** The manifest's values for settings that contest.yaml omits. */
+import { CONTEST_SETTINGS } from "../../contest/settings/index.ts";
+
 export const DEFAULTS = {
-  sessionMs: 10 * 60_000,
-  clusterSize: 5,
-  councilSize: 5,
-  /** A jury is some ten evaluations, a verdict three or more: so much work on top is a tenth. */
-  checksPercent: 3,
+  sessionMs: CONTEST_SETTINGS.sessionLength.default,
+  clusterSize: CONTEST_SETTINGS.clusterSize.default,
+  councilSize: CONTEST_SETTINGS.councilSize.default,
+  checksPercent: CONTEST_SETTINGS.checksPercent.default,
   attemptsMax: 4,
 } as const;

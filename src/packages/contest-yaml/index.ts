@@ -1,22 +1,27 @@
-/** `contest.yaml`, with `problems` in it or in a `problemset.yaml` beside it. Names are DOMjudge's and CLICS' where they mean the same. */
+/** Parses contest.yaml and the lists of problems beside it. The settings are defined in src/contest/settings. */
 import type { Medals, Organization, TeamGroup } from "../../contest/index.ts";
-import { languageNamed, LANGUAGES, type Language } from "../../model/language.ts";
+import { CONTEST_SETTINGS, type ContestSettings, withDefaults } from "../../contest/settings/index.ts";
+import { languageNamed, type Language } from "../../model/language.ts";
 import { nearestOf } from "../../model/nearest.ts";
-import { SUBMISSIONS_MAX } from "../../model/messages/manifest.ts";
+import type { Problem } from "../../model/problem.ts";
 import type { ContestNetwork, ContestStart } from "../contest-model.ts";
-import type { Fail, Warning } from "../errors.ts";
+import type { Fail, Warn } from "../errors.ts";
+import { readTimeFactors, unknownLanguage } from "../judging-settings.ts";
 import { parseYaml, parseYamlValue, type YamlMap, type YamlValue } from "../yaml.ts";
-import { FOREIGN, SPELLINGS } from "./keys.ts";
+import { CONTEST_KEYS, FOREIGN } from "./keys.ts";
 import { readNetwork } from "./network.ts";
 import { type ProblemEntry, readProblemEntry } from "./problem-entries.ts";
 import { readGroups, readOrganizations } from "./teams.ts";
-import { readDuration, readFreeze, readInterval, readPenalty, readStart } from "./times.ts";
+import { readEnd, readFreeze, readStart } from "./times.ts";
+import { readSettings } from "./values.ts";
 
-/** Each key with all its spellings, ours first. */
-export { SPELLINGS as CONTEST_KEYS } from "./keys.ts";
+export { CONTEST_KEYS } from "./keys.ts";
 export type { ProblemEntry } from "./problem-entries.ts";
-export { CONTEST_DURATION_DEFAULT_MS, PENALTY_DEFAULT_MS } from "./times.ts";
 
+export const CONTEST_DURATION_DEFAULT_MS: number = CONTEST_SETTINGS.duration.default;
+export const PENALTY_DEFAULT_MS: number = CONTEST_SETTINGS.penalty.default;
+
+/** An omitted setting is undefined. */
 export interface ContestYaml {
   readonly id: string | undefined;
   readonly name: string | undefined;
@@ -37,68 +42,73 @@ export interface ContestYaml {
   readonly formalName: string | undefined;
   readonly organizations: readonly Organization[];
   readonly groups: readonly TeamGroup[];
-  /** Undefined where the file names none. */
+  readonly timeFactors: Problem["timeFactors"];
+  /** Names the folder of libraries. */
+  readonly libraries: YamlValue | undefined;
+  readonly settings: ContestSettings;
   readonly problems: readonly ProblemEntry[] | undefined;
 }
 
-export function readContestYaml(text: string, file: string, fail: Fail, warn: (warning: Warning) => void): ContestYaml {
-  const map = parseYaml(text, file, fail);
-  if (text.trim() === "") warn({ file, message: "is empty: was it saved? Everything has its default" });
+export function readContestYaml(text: string, file: string, fail: Fail, warn: Warn): ContestYaml {
+  const map = parseYaml(text, file, fail, warn);
+  if (text.trim() === "") warn({ file, message: "is empty, so every setting has its default; was it saved?" });
   checkKeys(map, fail, warn);
-  const start = readStart(map.get(...SPELLINGS.start));
-  const durationMs = readDuration(map, start);
+  const stated = readSettings(map, warn);
+  const get = (name: keyof typeof CONTEST_KEYS): YamlValue | undefined => map.get(...CONTEST_KEYS[name]);
+  const start = readStart(get("start"));
+  const durationMs = stated.duration ?? readEnd(get("end"), start, warn);
   return {
-    id: readId(map.get(...SPELLINGS.id)),
-    name: (map.get(...SPELLINGS.name) ?? map.get(...SPELLINGS.formalName))?.name(),
+    id: readId(get("id")),
+    name: stated.name ?? stated.formalName,
     start,
     durationMs,
-    freezeDurationMs: readFreeze(map, durationMs, start),
-    penaltyMs: readPenalty(map.get(...SPELLINGS.penalty)),
-    compilePenalty: map.get(...SPELLINGS.compilePenalty)?.boolean(),
-    rules: readRules(map.get(...SPELLINGS.rules)),
-    scoreMode: map.get(...SPELLINGS.scoreMode)?.oneOf(["max", "max_subtask"]),
-    submissionsMax: map.get(...SPELLINGS.submissionsMax)?.integer({ min: 1, max: SUBMISSIONS_MAX }),
-    submissionIntervalMs: readInterval(map.get(...SPELLINGS.submissionInterval)),
-    languages: readLanguages(map.get(...SPELLINGS.languages), warn),
-    network: readNetwork(map),
-    medals: readMedals(map.get(...SPELLINGS.medals)),
-    formalName: map.get(...SPELLINGS.formalName)?.string(),
-    organizations: readOrganizations(map.get(...SPELLINGS.organizations)),
-    groups: readGroups(map.get(...SPELLINGS.groups)),
-    problems: readEntries(map.get(...SPELLINGS.problems), warn),
+    freezeDurationMs: readFreeze(map, durationMs ?? CONTEST_DURATION_DEFAULT_MS, start, warn),
+    penaltyMs: stated.penalty,
+    compilePenalty: stated.compilePenalty,
+    rules: stated.rules && (stated.rules === "score" ? "ioi" : "icpc"),
+    scoreMode: stated.scoreMode,
+    submissionsMax: stated.submissionsMax,
+    submissionIntervalMs: stated.submissionInterval,
+    languages: readLanguages(get("languages"), warn),
+    network: readNetwork(map, stated),
+    medals: readMedals(get("medals")),
+    formalName: stated.formalName,
+    organizations: readOrganizations(get("organizations")),
+    groups: readGroups(get("groups")),
+    timeFactors: readTimeFactors(get("timeFactors"), warn),
+    libraries: get("libraries"),
+    settings: withDefaults(stated),
+    problems: readEntries(get("problems"), warn),
   };
 }
 
-/** A key that looks like a slip is an error: a misspelt `durration` must not pass in silence. Others belong to some other tool. */
-function checkKeys(map: YamlMap, fail: Fail, warn: (warning: Warning) => void): void {
-  const known = Object.values(SPELLINGS).flat();
+/** A key that looks like a typo (`durration`) is an error. Other unknown keys may belong to another tool. */
+function checkKeys(map: YamlMap, fail: Fail, warn: Warn): void {
+  const known = Object.values(CONTEST_KEYS).flat();
   for (const { name, position, message } of map.unknown([...known, ...FOREIGN])) {
     if (nearestOf(name, known) !== undefined) fail(message, position);
-    warn({ ...position, message: `${message}; it is passed over` });
+    warn({ ...position, message: `${message}; it is ignored` });
   }
 }
 
 /**
- * `problems.yaml` (CLICS, DOMjudge, BAPCtools): a list; `problemset.yaml`: the same below `problems:`. Undefined for a file that names
- * none.
+ * Parses `problems.yaml` (a list, as in CLICS, DOMjudge and BAPCtools) or `problemset.yaml` (the same list under
+ * `problems:`). Returns undefined if the file lists no problems.
  */
 export function readProblemset(
   text: string,
   file: string,
   fail: Fail,
-  warn: (warning: Warning) => void = () => {},
+  warn: Warn = () => {},
 ): readonly ProblemEntry[] | undefined {
-  const top = parseYamlValue(text, file, fail);
-  if (text.trim() === "") warn({ file, message: "is empty: was it saved? Every problem beside it is taken" });
+  const top = parseYamlValue(text, file, fail, warn);
+  if (text.trim() === "") warn({ file, message: "is empty, so every problem in the folder is used; was it saved?" });
   if (top.isNull) return undefined;
-  return readEntries(top.isMap ? top.map().get(...SPELLINGS.problems) : top, warn);
+  return readEntries(top.isMap ? top.map().get(...CONTEST_KEYS.problems) : top, warn);
 }
 
-/** In the order of their ordinals where all have one. An empty list names no problems: the folders do. */
-function readEntries(
-  value: YamlValue | undefined,
-  warn: (warning: Warning) => void,
-): readonly ProblemEntry[] | undefined {
+/** Sorts by ordinal if every entry has one. An empty list counts as no list. */
+function readEntries(value: YamlValue | undefined, warn: Warn): readonly ProblemEntry[] | undefined {
   const entries = value?.list().map((item) => readProblemEntry(item, warn)) ?? [];
   if (entries.length === 0) return undefined;
   if (entries.some(({ ordinal }) => ordinal === undefined)) return entries;
@@ -111,16 +121,9 @@ function readId(value: YamlValue | undefined): string | undefined {
   return /^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$/.test(id) ? id : value.expected("letters, digits, - _ . (at most 64)");
 }
 
-function readRules(value: YamlValue | undefined): "icpc" | "ioi" | undefined {
-  if (value === undefined) return undefined;
-  const text = value.oneOf(["icpc", "ioi", "pass-fail", "score"]);
-  return text === "icpc" || text === "pass-fail" ? "icpc" : "ioi";
-}
-
-/** Ranks that a medal is for. */
 const MEDAL_RANKS_MAX = 1000;
 
-/** As DOMjudge writes them. The ceremony's numbers can be changed until it begins, so what makes no sense here is no error. */
+/** DOMjudge's format. The numbers can still be changed at the ceremony, so an invalid one counts as zero. */
 function readMedals(value: YamlValue | undefined): Medals | undefined {
   if (value?.isMap !== true) return undefined;
   const map = value.map();
@@ -133,23 +136,22 @@ function readMedals(value: YamlValue | undefined): Medals | undefined {
   return isOff || gold + silver + bronze === 0 ? undefined : { gold, silver, bronze };
 }
 
-/** A list of ids or of maps with `id` or `name` (as in DOMjudge); languages that dikast does not have are left out with a warning. */
-function readLanguages(
-  value: YamlValue | undefined,
-  warn: (warning: Warning) => void,
-): readonly Language[] | undefined {
+/** A list of names, or of maps with `id` or `name` as in DOMjudge. */
+function readLanguages(value: YamlValue | undefined, warn: Warn): readonly Language[] | undefined {
   if (value === undefined) return undefined;
   const languages = (value.isList ? value.list() : [value]).flatMap((item) => {
     const map = item.isMap ? item.map() : undefined;
     const named = map === undefined ? item : (map.get("id", "name") ?? item.fail('a language needs an "id"'));
-    const name = named.string();
-    const language = languageNamed(name);
-    if (language === undefined) {
-      warn({ ...named.position, message: `"${name}" is no language here (there are ${LANGUAGES.join(", ")})` });
-      return [];
-    }
-    return [language];
+    // People also write the list without its brackets.
+    return named
+      .string()
+      .split(/,(?![^(]{0,40}\))/)
+      .flatMap((name) => {
+        const language = languageNamed(name);
+        if (language === undefined) warn({ ...named.position, message: unknownLanguage(name.trim()) });
+        return language ?? [];
+      });
   });
-  if (languages.length === 0) return value.fail('"languages" names no language that dikast has');
+  if (languages.length === 0) return value.fail('"languages" lists no supported language');
   return [...new Set(languages)];
 }

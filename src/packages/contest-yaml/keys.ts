@@ -1,49 +1,15 @@
-/** The keys of contest.yaml: how each may be spelt, and what others mean that is passed over. */
+/** The keys of contest.yaml. */
+import { CONTEST_SETTINGS, type SettingName } from "../../contest/settings/index.ts";
 
-export const SPELLINGS = {
-  id: ["id", "short_name", "short-name", "shortname"],
-  name: ["name"],
-  formalName: ["formal_name", "formal-name"],
-  start: ["start_time", "start-time", "start"],
-  duration: ["duration"],
-  end: ["end_time", "end-time"],
-  freezeDuration: [
-    "scoreboard_freeze_duration",
-    "scoreboard-freeze-duration",
-    "scoreboard-freeze-length",
-    "freeze_duration",
-  ],
-  freezeTime: ["scoreboard_freeze_time", "scoreboard-freeze-time", "scoreboard-freeze", "freeze_time", "freeze"],
-  penalty: ["penalty_time", "penalty-time", "penalty"],
-  compilePenalty: ["compile_penalty", "compile-penalty"],
-  rules: ["scoreboard_type", "scoreboard-type", "rules", "scoring"],
-  scoreMode: ["score_mode", "score-mode"],
-  submissionsMax: ["max_submissions", "max-submissions"],
-  submissionInterval: ["min_submission_interval", "min-submission-interval"],
-  languages: ["languages"],
-  medals: ["medals", "awards"],
-  problems: ["problems", "problemset"],
-  sessionLength: ["session_length", "session-length"],
-  clusterSize: ["cluster_size", "cluster-size"],
-  redundancy: ["redundancy"],
-  checksPercent: ["checks_percent", "checks-percent"],
-  councilSize: ["council_size", "council-size"],
-  evaluators: ["evaluators"],
-  keepRegions: ["keep_regions", "keep-regions"],
-  registration: ["registration"],
-  registrationOpens: ["registration_opens", "registration-opens"],
-  registrationCloses: ["registration_closes", "registration-closes"],
-  late: ["late_registration", "late-registration"],
-  allowed: ["allow_list", "allow-list", "allowed"],
-  sages: ["sages"],
-  organizations: ["organizations", "affiliations"],
-  groups: ["groups"],
-} as const;
+/** Each setting's keys, with `_` and with `-`; the preferred one comes first. */
+export const CONTEST_KEYS = Object.fromEntries(
+  Object.entries(CONTEST_SETTINGS).map(([name, { keys }]): [string, readonly string[]] => [
+    name,
+    [...new Set(keys.flatMap((key) => [key, key.replaceAll("_", "-")]))],
+  ]),
+) as Readonly<Record<SettingName, readonly [string, ...string[]]>>;
 
-/**
- * Keys of others that mean nothing here: of CLICS (2010 to 2026), DOMjudge, BAPCtools and their kin. They are passed over in silence, in
- * whatever spelling.
- */
+/** Keys of CLICS (2010 to 2026), DOMjudge and BAPCtools that dikast does not need. They are ignored without a warning. */
 export const FOREIGN = [
   "uuid",
   "activate_time",

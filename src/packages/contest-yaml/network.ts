@@ -1,49 +1,40 @@
-/** Who takes part and how the network works, in contest.yaml. */
+/** The settings that say who takes part and how the network works. */
+import type { StatedSettings } from "../../contest/settings/index.ts";
 import { parseHash, parseNodeId } from "../../model/ids.ts";
 import type { ContestNetwork, SageEntry } from "../contest-model.ts";
 import type { YamlMap, YamlValue } from "../yaml.ts";
-import { SPELLINGS } from "./keys.ts";
-import { duration, readInstant } from "./times.ts";
+import { CONTEST_KEYS } from "./keys.ts";
 
-/** As many as a manifest takes. */
+/** The limits of a manifest. */
 const ALLOWED_MAX = 1000;
 const OTHER_SAGES_MAX = 30;
 
-export function readNetwork(map: YamlMap): ContestNetwork {
-  const integer = (keys: readonly string[], min: number, max: number): number | undefined =>
-    map.get(...keys)?.integer({ min, max });
+export function readNetwork(map: YamlMap, stated: StatedSettings): ContestNetwork {
+  const allowed = map.get(...CONTEST_KEYS.allowed);
+  if (stated.registration !== "allow-list") allowed?.fail('"allow_list" needs "registration: allow-list"');
+  else if (allowed === undefined)
+    map.get(...CONTEST_KEYS.registration)?.fail('registration is "allow-list", but "allow_list" is missing');
   return {
-    sessionLengthMs: duration(map.get(...SPELLINGS.sessionLength), 1_000),
-    clusterSize: integer(SPELLINGS.clusterSize, 1, 101),
-    redundancy: integer(SPELLINGS.redundancy, 1, 101),
-    checksPercent: integer(SPELLINGS.checksPercent, 0, 100),
-    councilSize: integer(SPELLINGS.councilSize, 1, 101),
-    evaluators: map.get(...SPELLINGS.evaluators)?.oneOf(["all", "jurors", "jurors-first"]),
-    keepRegions: map.get(...SPELLINGS.keepRegions)?.boolean(),
-    registration: readPolicy(map),
-    registrationOpensMs: readInstant(map.get(...SPELLINGS.registrationOpens)),
-    registrationClosesMs: readInstant(map.get(...SPELLINGS.registrationCloses)),
-    lateRegistration: map.get(...SPELLINGS.late)?.boolean(),
-    allowed: readAllowed(map.get(...SPELLINGS.allowed)),
-    sages: readSages(map.get(...SPELLINGS.sages)),
+    sessionLengthMs: stated.sessionLength,
+    clusterSize: stated.clusterSize,
+    redundancy: stated.redundancy,
+    checksPercent: stated.checksPercent,
+    councilSize: stated.councilSize,
+    evaluators: stated.evaluators,
+    keepRegions: stated.keepRegions,
+    registration: stated.registration,
+    registrationOpensMs: stated.registrationOpens,
+    registrationClosesMs: stated.registrationCloses,
+    lateRegistration: stated.late,
+    allowed: readAllowed(allowed),
+    sages: readSages(map.get(...CONTEST_KEYS.sages)),
   };
-}
-
-function readPolicy(map: YamlMap): ContestNetwork["registration"] {
-  const policy = map.get(...SPELLINGS.registration);
-  const found = policy?.oneOf(["open", "token", "allow-list"]);
-  const allowed = map.get(...SPELLINGS.allowed);
-  if (found === "allow-list" && allowed === undefined)
-    policy?.fail('registration is "allow-list", but there is no "allow_list" with the ids of those who may take part');
-  if (found !== "allow-list" && allowed !== undefined)
-    allowed.fail('"allow_list" needs the policy "registration: allow-list"');
-  return found;
 }
 
 function readAllowed(value: YamlValue | undefined): readonly string[] | undefined {
   if (value === undefined) return undefined;
   const items = value.list();
-  if (items.length === 0 || items.length > ALLOWED_MAX) value.fail(`"allow_list" names 1 to ${ALLOWED_MAX} nodes`);
+  if (items.length === 0 || items.length > ALLOWED_MAX) value.fail(`"allow_list" must list 1 to ${ALLOWED_MAX} nodes`);
   return [...new Set(items.map(readNode))];
 }
 
@@ -54,7 +45,7 @@ function readNode(item: YamlValue): string {
 function readSages(value: YamlValue | undefined): readonly SageEntry[] | undefined {
   if (value === undefined) return undefined;
   const items = value.list();
-  if (items.length > OTHER_SAGES_MAX) value.fail(`"sages" names at most ${OTHER_SAGES_MAX} others`);
+  if (items.length > OTHER_SAGES_MAX) value.fail(`"sages" may list at most ${OTHER_SAGES_MAX} sages`);
   const sages = items.map((item): SageEntry => {
     const map = item.map();
     const strange = map.unknown(["id", "addresses", "address", "beacon"])[0];
@@ -69,7 +60,7 @@ function readSages(value: YamlValue | undefined): readonly SageEntry[] | undefin
         beacon && (parseHash(beacon.string()) ?? beacon.expected("64 hex digits, as `dikast sage card` prints them")),
     };
   });
-  if (new Set(sages.map(({ id }) => id)).size !== sages.length) value.fail("a sage is named twice");
+  if (new Set(sages.map(({ id }) => id)).size !== sages.length) value.fail("a sage is listed twice");
   return sages;
 }
 

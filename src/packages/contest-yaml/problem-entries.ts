@@ -1,14 +1,17 @@
 /** The problems of a contest, in contest.yaml or in a problemset.yaml beside it. */
+import { PROBLEM_SETTINGS } from "../../contest/settings/index.ts";
 import { SUBMISSIONS_MAX } from "../../model/messages/manifest.ts";
 import { nearestOf } from "../../model/nearest.ts";
-import type { Position, Warning } from "../errors.ts";
+import type { Position, Warn } from "../errors.ts";
+import { type JudgingSettings, readJudgingSettings } from "../judging-settings.ts";
+import { secondsToMs } from "../limits.ts";
 import type { YamlMap, YamlValue } from "../yaml.ts";
 
 export interface ProblemEntry {
   readonly label: string | undefined;
   /** The package's folder. */
   readonly id: string;
-  /** Further names of the folder, should there be none of that one: older files give the same thing other keys. */
+  /** Folder names to try if `id` does not exist. Older files name the folder under other keys. */
   readonly otherIds: readonly string[];
   readonly ordinal: number | undefined;
   readonly name: string | undefined;
@@ -20,26 +23,12 @@ export interface ProblemEntry {
   readonly codeKiB: number | undefined;
   readonly pointsMicros: number | undefined;
   readonly submissionsMax: number | undefined;
+  readonly judging: JudgingSettings;
   readonly position: Position;
 }
 
-const PROBLEM_KEYS = [
-  "label",
-  "letter",
-  "id",
-  "short_name",
-  "name",
-  "color",
-  "rgb",
-  "time_limit",
-  "memory_limit",
-  "output_limit",
-  "code_limit",
-  "ordinal",
-  "points",
-  "max_submissions",
-];
-/** Keys of CLICS and DOMjudge without a meaning here. */
+const PROBLEM_KEYS = PROBLEM_SETTINGS.flatMap(({ keys }) => keys);
+/** Keys of CLICS and DOMjudge that dikast does not need. */
 const FOREIGN_KEYS = [
   "uuid",
   "externalid",
@@ -68,22 +57,23 @@ const NO_EXTRAS = {
   codeKiB: undefined,
   pointsMicros: undefined,
   submissionsMax: undefined,
+  judging: {},
 } as const;
 
 /** A folder's name, or a map with `id` (or `short-name`) and the rest. */
-export function readProblemEntry(item: YamlValue, warn: (warning: Warning) => void): ProblemEntry {
+export function readProblemEntry(item: YamlValue, warn: Warn): ProblemEntry {
   if (!item.isMap) return { ...NO_EXTRAS, id: folderName(item), position: item.position };
   const map = item.map();
   for (const { name, position, message } of map.unknown([...PROBLEM_KEYS, ...FOREIGN_KEYS])) {
     if (nearestOf(name, PROBLEM_KEYS) !== undefined) item.fail(message);
-    warn({ ...position, message: `${message}; it is passed over` });
+    warn({ ...position, message: `${message}; it is ignored` });
   }
   const label = map.get("label", "letter");
   const rgb = map.get("rgb");
   const points = map.get("points")?.number({ min: 0, max: POINTS_MAX });
-  const limit = map.get("time_limit")?.number({ above: 0, max: 600 });
-  const amount = (key: string): number | undefined => {
-    const given = map.get(key)?.number({ above: 0, max: 1_000_000 });
+  const limit = map.get("time_limit")?.amount("seconds", { above: 0, max: 600 });
+  const amount = (key: string, unit: "MiB" | "KiB"): number | undefined => {
+    const given = map.get(key)?.amount(unit, { above: 0, max: 1_000_000 });
     return given === undefined ? undefined : Math.ceil(given);
   };
   const [id, ...otherIds] = foldersOf(item, map);
@@ -95,12 +85,13 @@ export function readProblemEntry(item: YamlValue, warn: (warning: Warning) => vo
     name: nameOf(map.get("name")),
     color: map.get("color")?.name(),
     rgb: rgb === undefined ? undefined : readRgb(rgb),
-    timeLimitMs: limit === undefined ? undefined : Math.ceil(Number((limit * 1000).toFixed(6))),
-    memoryMiB: amount("memory_limit"),
-    outputMiB: amount("output_limit"),
-    codeKiB: amount("code_limit"),
+    timeLimitMs: limit === undefined ? undefined : secondsToMs(limit),
+    memoryMiB: amount("memory_limit", "MiB"),
+    outputMiB: amount("output_limit", "MiB"),
+    codeKiB: amount("code_limit", "KiB"),
     pointsMicros: points === undefined ? undefined : Math.round(points * 1_000_000),
     submissionsMax: map.get("max_submissions")?.integer({ min: 1, max: SUBMISSIONS_MAX }),
+    judging: readJudgingSettings(map, warn),
     position: item.position,
   };
 }

@@ -1,87 +1,61 @@
-/** Durations and instants in contest.yaml. */
+/** The start, the end and the freeze, each of which can be written in several ways. */
+import { CONTEST_DURATION_MAX_MS, CONTEST_SETTINGS } from "../../contest/settings/index.ts";
+import { formatDurationText, parseDurationMs } from "../../model/duration-text.ts";
 import type { ContestStart } from "../contest-model.ts";
-import { parseContestTimeMs, parseDurationMs, parseInstantMs } from "../durations.ts";
+import type { Warn } from "../errors.ts";
 import type { YamlMap, YamlValue } from "../yaml.ts";
-import { SPELLINGS } from "./keys.ts";
-
-/** Without `contest.yaml`, or where it does not say. */
-export const CONTEST_DURATION_DEFAULT_MS = 5 * 3_600_000;
-export const PENALTY_DEFAULT_MS = 20 * 60_000;
-
-/** A day more than the longest contests people hold. */
-const DURATION_MS_MAX = 31 * 86_400_000;
-
-export function duration(value: YamlValue | undefined, minMs: number): number | undefined {
-  if (value === undefined) return undefined;
-  const ms = parseDurationMs(value.string());
-  if (ms === undefined) return value.expected("a duration such as 5:00:00, 90s or 1h30m");
-  if (ms < minMs || ms > DURATION_MS_MAX)
-    return value.expected(`between ${minMs / 1000} s and ${DURATION_MS_MAX / 86_400_000} days`);
-  return ms;
-}
-
-export function readInstant(value: YamlValue | undefined): number | undefined {
-  if (value === undefined) return undefined;
-  return parseInstantMs(value.string()) ?? value.expected('a time with its zone such as "2026-11-21T10:00:00+01:00"');
-}
-
-/** `duration`, or what lies between the start and `end_time`. */
-export function readDuration(map: YamlMap, start: ContestStart): number | undefined {
-  const length = duration(map.get(...SPELLINGS.duration), 1_000);
-  const end = map.get(...SPELLINGS.end);
-  if (length !== undefined || end === undefined) return length;
-  const ms = sinceStart(end, start);
-  return ms >= 1_000 && ms <= DURATION_MS_MAX
-    ? ms
-    : end.expected(`after the start, by at most ${DURATION_MS_MAX / 86_400_000} days`);
-}
-
-/** A time that is given from the start (`+4:00`, `4:00:00`, `4h`) or as an instant, in milliseconds of the contest. */
-function sinceStart(value: YamlValue, start: ContestStart): number {
-  const text = value.string();
-  const ms = parseContestTimeMs(text) ?? parseDurationMs(text.replace(/^\+/, ""));
-  if (ms !== undefined) return ms;
-  const at = parseInstantMs(text) ?? value.expected("a time from the start such as 4:00:00, or one with its zone");
-  return start.type === "absolute"
-    ? at - start.epochMs
-    : value.fail(`"${value.path}" is a date, but "start_time" is none; give it from the start, such as 4:00:00`);
-}
+import { readDuration, readInstant, TIME_EXAMPLE, warnIfNoUnit } from "./values.ts";
 
 export function readStart(value: YamlValue | undefined): ContestStart {
   if (value === undefined) return { type: "unset" };
-  const text = value.string();
-  const epochMs = parseInstantMs(text);
-  if (epochMs !== undefined) return { type: "absolute", epochMs };
-  const inMs = text.startsWith("+") ? parseDurationMs(text.slice(1)) : undefined;
-  if (inMs !== undefined && inMs <= DURATION_MS_MAX) return { type: "relative", inMs };
-  return value.expected(
-    'a time with its zone such as "2026-11-21T10:00:00+01:00", or a duration from now such as "+30s"',
-  );
+  const delay = /^(?:\+|in )(.*)$/i.exec(value.string())?.[1];
+  const inMs = delay === undefined ? undefined : parseDurationMs(delay);
+  if (inMs !== undefined && inMs <= CONTEST_DURATION_MAX_MS) return { type: "relative", inMs };
+  return { type: "absolute", epochMs: readInstant(value, `${TIME_EXAMPLE}, or a delay such as "+30s"`) };
 }
 
-export function readFreeze(map: YamlMap, durationMs: number | undefined, start: ContestStart): number | undefined {
-  const length = map.get(...SPELLINGS.freezeDuration);
-  const at = map.get(...SPELLINGS.freezeTime);
-  const contestMs = durationMs ?? CONTEST_DURATION_DEFAULT_MS;
+/** The duration that `end_time` implies. */
+export function readEnd(value: YamlValue | undefined, start: ContestStart, warn: Warn): number | undefined {
+  if (value === undefined) return undefined;
+  const ms = sinceStart(value, start, warn);
+  if (ms >= 1_000 && ms <= CONTEST_DURATION_MAX_MS) return ms;
+  return value.expected(`after the start, by at most ${formatDurationText(CONTEST_DURATION_MAX_MS)}`);
+}
+
+/** How long before the end the scoreboard freezes. */
+export function readFreeze(map: YamlMap, contestMs: number, start: ContestStart, warn: Warn): number | undefined {
   const within = (value: YamlValue, ms: number): number => {
     if (ms < 0) return value.fail(`"${value.path}" is before the start`);
-    return ms <= contestMs ? ms : value.fail(`"${value.path}" is longer than the contest`);
+    if (ms <= contestMs) return ms;
+    const [freeze, contest] = [ms, contestMs].map(formatDurationText);
+    return value.fail(
+      `"${value.path}" (${freeze}) is longer than the contest (${contest}); shorten it, or write ` +
+        '"scoreboard_freeze_duration: 20%" to freeze the last fifth',
+    );
   };
-  if (length !== undefined) return within(length, duration(length, 0) ?? 0);
-  return at === undefined ? undefined : contestMs - within(at, sinceStart(at, start));
+  const length = map.get(...CONTEST_SETTINGS.freezeDuration.keys);
+  if (length !== undefined) return within(length, freezeLength(length, contestMs, warn));
+  const at = map.get(...CONTEST_SETTINGS.freezeTime.keys);
+  return at === undefined ? undefined : contestMs - within(at, sinceStart(at, start, warn));
 }
 
-/** Minutes where it is a number, as in DOMjudge; else a duration. */
-export function readPenalty(value: YamlValue | undefined): number | undefined {
-  if (value === undefined) return undefined;
-  return value.isNumber ? Math.round(value.number({ min: 0, max: 10_000 }) * 60_000) : duration(value, 0);
+function freezeLength(value: YamlValue, contestMs: number, warn: Warn): number {
+  const percent = /^(\d{1,3}(?:\.\d{1,3})?) ?%$/.exec(value.string().trim())?.[1];
+  if (percent !== undefined) return Math.floor((contestMs * Number(percent)) / 100 / 1000) * 1000;
+  return readDuration(value, { minMs: 0, maxMs: CONTEST_DURATION_MAX_MS }, warn);
 }
 
-const INTERVAL_MS_MAX = 24 * 3_600_000;
-
-/** Seconds where it is a number, as in CMS; else a duration. */
-export function readInterval(value: YamlValue | undefined): number | undefined {
-  if (value === undefined) return undefined;
-  const ms = value.isNumber ? Math.round(value.number({ min: 0, max: 86_400 }) * 1000) : (duration(value, 0) ?? 0);
-  return ms <= INTERVAL_MS_MAX ? ms : value.expected("at most a day");
+/** Reads `+4:00` (hours first, as in DOMjudge), a duration, or a date and time. */
+function sinceStart(value: YamlValue, start: ContestStart, warn: Warn): number {
+  const [, sign, rest = ""] = /^([+-]?)(.*)$/s.exec(value.string().trim()) ?? [];
+  const ms = parseDurationMs(/^\d+:\d\d$/.test(rest) ? `${rest}:00` : rest);
+  if (ms !== undefined) {
+    warnIfNoUnit(value, warn);
+    return sign === "-" ? -ms : ms;
+  }
+  const at = readInstant(value, `a duration since the start such as 4:00:00, or ${TIME_EXAMPLE}`);
+  if (start.type === "absolute") return at - start.epochMs;
+  return value.fail(
+    `"${value.path}" is a date, but "start_time" is not; give the time since the start, such as 4:00:00`,
+  );
 }

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { rm, writeFile } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test, type TestContext } from "node:test";
 import { nobleSigner } from "../../../src/model/index.ts";
@@ -42,6 +42,8 @@ test("check: the template's comments: every one of them is a setting that can be
   const directory = await newContest(t);
   const keys = [...contestYaml("x").matchAll(/^ *# ([a-z_]+): (.+)$/gm)];
   assert.ok(keys.length >= 9, `${keys.length}`);
+  await mkdir(path.join(directory, "lib"));
+  await writeFile(path.join(directory, "lib", "dsu.hpp"), "struct dsu;\n");
   for (const [line] of keys) {
     const text = contestYaml("x").replace(line, line.replace("# ", ""));
     // The list needs its policy, and real ids in place of the template's shortened ones.
@@ -207,7 +209,11 @@ const FAULTS: readonly (readonly [string, Readonly<Record<string, string | Uint8
     /\[language-unsolved\]/,
   ],
   ["YAML that is none", { "contest.yaml": "a: [\n" }, /^contest.yaml:\d+: error: not valid YAML/],
-  ["points under ICPC rules", { [YAML]: "type: scoring\n" }, /^contest.yaml:\d+: warning: points do not count/],
+  [
+    "points under ICPC rules",
+    { [YAML]: "type: scoring\n", "contest.yaml": "rules: icpc\n" },
+    /^contest.yaml:\d+: warning: points do not count/,
+  ],
 ];
 
 test("check: one fault at a time: its finding names file, line and rule", async (t) => {

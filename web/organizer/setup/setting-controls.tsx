@@ -1,44 +1,53 @@
-/** What a setting is changed with. */
+/** The form controls for contest settings. */
 import type { Making } from "../../../src/api/operations/index.ts";
+import { controlOf, defaultText, type Setting } from "../../../src/contest/settings/index.ts";
 import { t } from "../../texts/index.ts";
-import { DOCKER, EMBEDDED, type Field, type Value } from "./setting-fields.ts";
 import { words } from "./texts/index.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
+const EMBEDDED = ["c", "cpp", "python3", "javascript", "typescript"] as const;
+const DOCKER = ["java", "kotlin", "go", "rust"] as const;
+
+/** Null restores the default. */
+export type Value = string | readonly string[] | null;
 
 interface ControlProps {
-  readonly name: string;
   readonly label: string;
-  readonly field: Field;
+  readonly row: Setting;
   readonly making: Making;
   readonly onChange: (value: Value) => Promise<void>;
 }
 
-export function Control({ name, label, field, making, onChange }: ControlProps) {
+export function Control({ label, row, making, onChange }: ControlProps) {
+  const [name] = row.keys;
+  const control = controlOf(row);
+  const choices = row.kind.type === "choice" ? row.kind.choices : {};
   const { settings, moments, durations } = making;
   const written = settings[name];
   const plain = typeof written === "string" ? written : "";
   const save = (value: Value): void => void onChange(value);
-  switch (field.type) {
+  switch (control) {
+    case "none":
+      return null;
     case "text":
     case "number":
       return (
         <input
           class="input"
           aria-label={label}
-          inputMode={field.type === "number" ? "numeric" : undefined}
-          placeholder={field.standard}
+          inputMode={control === "number" ? "numeric" : undefined}
+          placeholder={defaultText(row)}
           value={plain}
           onChange={(event) => save(event.currentTarget.value.trim() || null)}
         />
       );
-    case "truth":
+    case "boolean":
       return (
         <select
           class="input"
           aria-label={label}
-          value={plain === "" ? String(field.standard) : plain}
+          value={String(plain === "" ? row.default : /^(?:true|yes|on)$/i.test(plain))}
           onChange={(event) => save(event.currentTarget.value)}
         >
           <option value="true">{words().settings.yes}</option>
@@ -50,19 +59,19 @@ export function Control({ name, label, field, making, onChange }: ControlProps) 
         <select
           class="input"
           aria-label={label}
-          value={field.from.includes(plain) ? plain : field.from[0]}
+          value={Object.hasOwn(choices, plain) ? plain : (defaultText(row) ?? Object.keys(choices)[0])}
           onChange={(event) => save(event.currentTarget.value)}
         >
-          {field.from.map((each) => (
+          {Object.entries(choices).map(([each, meaning]) => (
             <option key={each} value={each}>
-              {words().settings.choices[each] ?? each}
+              {words().settings.choices[each] ?? meaning}
             </option>
           ))}
         </select>
       );
-    case "duration":
+    case "hours-and-minutes":
       return <Duration label={label} ms={durations[name] ?? 0} onChange={save} />;
-    case "moment":
+    case "time":
       return <Moment label={label} at={moments[name]} onChange={save} />;
     case "start":
       return <Start label={label} at={moments[name]} written={plain} onChange={save} />;

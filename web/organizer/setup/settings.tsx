@@ -1,14 +1,19 @@
-/** Settings of contest.yaml, each with its meaning beside it; what is changed is written at once. */
+/** The form for contest.yaml, made from the table of settings. Every change is saved immediately. */
 import { signal } from "@preact/signals";
+import { Fragment } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { Making } from "../../../src/api/operations/index.ts";
+import { controlOf, type Section, SECTIONS, type Setting, settingsIn } from "../../../src/contest/settings/index.ts";
 import { call } from "../../node.ts";
-import { Control } from "./setting-controls.tsx";
-import { type Field, type Fields, FIRST, NETWORK, PEOPLE, SCORING, type Value } from "./setting-fields.ts";
+import { Control, type Value } from "./setting-controls.tsx";
 import { attempt } from "./state.ts";
 import { words } from "./texts/index.ts";
 
-/** "Only those on a list" was chosen, and the list is still to be written: without one the contest could not be read. */
+const MORE_SECTIONS = (Object.keys(SECTIONS) as Section[]).filter(
+  (section) => section !== "basics" && settingsIn(section).some((row) => controlOf(row) !== "none"),
+);
+
+/** "allow-list" was chosen but cannot be saved yet, because the file is invalid without a list. */
 const wantsList = signal(false);
 
 export function Settings({ making }: { readonly making: Making }) {
@@ -17,37 +22,39 @@ export function Settings({ making }: { readonly making: Making }) {
     <section class="card padded setup-section">
       <h2>{text.title}</h2>
       <p class="muted">{text.lead}</p>
-      <Table fields={FIRST} making={making} />
+      <Table section="basics" making={making} />
       <details>
         <summary>{text.more}</summary>
-        <h3>{text.groups.people}</h3>
-        <Table fields={PEOPLE} making={making} />
-        <h3>{text.groups.scoring}</h3>
-        <Table fields={SCORING} making={making} />
-        <h3>{text.groups.network}</h3>
-        <Table fields={NETWORK} making={making} />
+        {MORE_SECTIONS.map((section) => (
+          <Fragment key={section}>
+            <h3>{text.groups[section] ?? SECTIONS[section]}</h3>
+            <Table section={section} making={making} />
+          </Fragment>
+        ))}
       </details>
     </section>
   );
 }
 
-function Table({ fields, making }: { readonly fields: Fields; readonly making: Making }) {
+function Table({ section, making }: { readonly section: Section; readonly making: Making }) {
   const isListed = wantsList.value || making.settings["registration"] === "allow-list";
   return (
     <div class="setup-settings">
-      {fields
-        .filter(([key]) => key !== "allow_list" || isListed)
-        .map(([key, field]) => (
-          <Setting key={key} name={key} field={field} making={making} />
+      {settingsIn(section)
+        .filter((row) => controlOf(row) !== "none" && (row.keys[0] !== "allow_list" || isListed))
+        .map((row) => (
+          <Field key={row.keys[0]} row={row} making={making} />
         ))}
     </div>
   );
 }
 
-function Setting({ name, field, making }: { readonly name: string; readonly field: Field; readonly making: Making }) {
-  const text = words().settings.keys[name];
+function Field({ row, making }: { readonly row: Setting; readonly making: Making }) {
+  const [name] = row.keys;
+  const help = row.ifOmitted === undefined ? row.help : `${row.help} Default: ${row.ifOmitted}.`;
+  const text = words().settings.keys[name] ?? { name: row.label, more: help };
   const id = useId();
-  const [fault, setError] = useState("");
+  const [error, setError] = useState("");
   const save = async (value: Value): Promise<void> => {
     if (name === "registration") {
       wantsList.value = value === "allow-list" && making.settings["allow_list"] === undefined;
@@ -60,23 +67,17 @@ function Setting({ name, field, making }: { readonly name: string; readonly fiel
   const settings = wantsList.value ? { ...making.settings, registration: "allow-list" } : making.settings;
   return (
     <div class="setup-setting" role="group" aria-labelledby={id} aria-describedby={`${id}-more`}>
-      <strong id={id}>{text?.name ?? name}</strong>
+      <strong id={id}>{text.name}</strong>
       <div>
-        <Control
-          name={name}
-          label={text?.name ?? name}
-          field={field}
-          making={{ ...making, settings }}
-          onChange={save}
-        />
-        {fault !== "" && (
+        <Control label={text.name} row={row} making={{ ...making, settings }} onChange={save} />
+        {error !== "" && (
           <small class="tone-bad setup-state" role="alert">
-            {fault}
+            {error}
           </small>
         )}
       </div>
       <small id={`${id}-more`} class="muted">
-        {text?.more}
+        {text.more}
       </small>
     </div>
   );

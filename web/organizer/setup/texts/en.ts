@@ -73,7 +73,8 @@ export interface SetupTexts {
     readonly title: Text;
     readonly lead: Text;
     readonly more: Text;
-    readonly groups: Readonly<Record<"people" | "scoring" | "network", Text>>;
+    /** `groups`, `keys` and `choices` translate the English texts in the table of contest settings. */
+    readonly groups: Readonly<Record<string, Text>>;
     readonly hours: Text;
     readonly minutes: Text;
     readonly byHand: Text;
@@ -227,7 +228,7 @@ export const en: SetupTexts = {
     title: "Settings",
     lead: "The defaults are for an ICPC-style contest.",
     more: "More settings",
-    groups: { people: "Registration", scoring: "Submissions and scoring", network: "Network" },
+    groups: {},
     hours: "hours",
     minutes: "minutes",
     byHand: "manually",
@@ -235,72 +236,8 @@ export const en: SetupTexts = {
     yes: "yes",
     no: "no",
     needsDocker: "require Docker on the judging machines",
-    keys: {
-      name: { name: "Name", more: "Shown on the scoreboard, the poster and the contestants' pages." },
-      start_time: { name: "Start", more: "The problems unlock on every machine at this time." },
-      duration: { name: "Duration", more: "You can extend it during the contest." },
-      scoreboard_freeze_duration: {
-        name: "Scoreboard freeze",
-        more: "How long before the end the public scoreboard stops updating. Use 0 for no freeze.",
-      },
-      registration: { name: "Who can register", more: "You get an invite to share when registration opens." },
-      allow_list: {
-        name: "Allowed IDs",
-        more: "One per line. Participants get their ID from `dikast init`.",
-      },
-      late_registration: {
-        name: "Late registration",
-        more: "Allow registration after the start. Late joiners get no extra time.",
-      },
-      registration_opens: { name: "Registration opens", more: "Leave empty to open it right away." },
-      registration_closes: { name: "Registration closes", more: "Leave empty to keep it open until the contest ends." },
-      languages: { name: "Languages", more: "The languages that contestants can submit in." },
-      scoreboard_type: { name: "Ranking", more: "How teams are ranked." },
-      score_mode: { name: "Score mode", more: "Which submissions count towards a problem's score." },
-      penalty_time: { name: "Penalty in minutes", more: "For each rejected attempt before the accepted one." },
-      compile_penalty: {
-        name: "Penalty for compilation errors",
-        more: "Count a compilation error as a rejected attempt.",
-      },
-      max_submissions: {
-        name: "Submission limit",
-        more: "Per contestant and problem. Leave empty for no limit.",
-      },
-      min_submission_interval: {
-        name: "Time between submissions",
-        more: "Minimum wait, for example 30s. Leave empty for none.",
-      },
-      evaluators: {
-        name: "Judging machines",
-        more: "A judging machine receives other contestants' source code. Judge-only machines do not compete.",
-      },
-      session_length: { name: "Session length", more: "How often clusters and leaders change, for example 10m." },
-      cluster_size: {
-        name: "Cluster size",
-        more: "An odd number, at least 3. A majority of the cluster decides each verdict.",
-      },
-      redundancy: {
-        name: "Initial judges",
-        more: "How many machines of a cluster judge first. The rest judge only if these disagree.",
-      },
-      checks_percent: { name: "Spot checks", more: "Percentage of verdicts that other machines judge again." },
-      council_size: { name: "Log replicas", more: "How many machines replicate the contest log. An odd number." },
-      keep_regions: { name: "Regions", more: "Form clusters from machines in the same region." },
-      id: { name: "Short name", more: "Used in file names and URLs. Letters, digits and - _ . only." },
-      formal_name: { name: "Formal name", more: "Used in exported results." },
-    },
-    choices: {
-      open: "anyone, including people who find it on this network",
-      token: "anyone with the invite",
-      "allow-list": "only listed IDs",
-      "pass-fail": "problems solved, then penalty (ICPC)",
-      score: "points (IOI)",
-      max: "best submission",
-      max_subtask: "best score on each subtask",
-      all: "all machines",
-      jurors: "judge-only machines",
-      "jurors-first": "judge-only machines, plus others if there are too few",
-    },
+    keys: {},
+    choices: {},
   },
   rehearsal: {
     title: "Rehearsal",

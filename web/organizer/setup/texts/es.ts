@@ -82,7 +82,7 @@ export const es: SetupTexts = {
     title: "Ajustes",
     lead: "Los valores predeterminados son los de un concurso tipo ICPC.",
     more: "Más ajustes",
-    groups: { people: "Inscripción", scoring: "Envíos y puntuación", network: "Red" },
+    groups: { people: "Inscripción", scoring: "Envíos y puntuación", network: "Red", results: "Resultados" },
     hours: "horas",
     minutes: "minutos",
     byHand: "manual",

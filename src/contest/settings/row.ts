@@ -1,0 +1,76 @@
+/** What a row of the table of contest settings can say. */
+
+/** The kind of a value decides how it is parsed, which control the form shows, and how the reference describes it. */
+export type SettingKind =
+  | { readonly type: "text" }
+  | { readonly type: "boolean" }
+  | { readonly type: "integer"; readonly min: number; readonly max: number }
+  /** `choices` maps each value to its description; `aliases` maps other words to one of the values. */
+  | {
+      readonly type: "choice";
+      readonly choices: Readonly<Record<string, string>>;
+      readonly aliases?: Readonly<Record<string, string>>;
+    }
+  /** Parsed to milliseconds. A number without a unit counts in `unit`; without `unit`, in seconds with a warning. */
+  | {
+      readonly type: "duration";
+      readonly minMs: number;
+      readonly maxMs: number;
+      readonly unit?: "seconds" | "minutes";
+    }
+  /** A date and time with a time zone, parsed to milliseconds since 1970. */
+  | { readonly type: "time" }
+  /** `readContestYaml` parses it with a reader of its own. `syntax` describes the value in the reference. */
+  | { readonly type: "custom"; readonly syntax: string };
+
+export type SettingControl =
+  | "text"
+  | "number"
+  | "boolean"
+  | "choice"
+  | "hours-and-minutes"
+  | "time"
+  | "start"
+  | "lines"
+  | "languages"
+  /** The setting can be changed in the file only. */
+  | "none";
+
+export const SECTIONS = {
+  basics: "Name and times",
+  people: "Registration",
+  scoring: "Submissions and scoring",
+  network: "Network",
+  results: "Results and exports",
+  problems: "Problems",
+} as const;
+
+export interface Setting {
+  /** The key in contest.yaml, then the keys that other tools use for the same thing. */
+  readonly keys: readonly [string, ...string[]];
+  readonly section: keyof typeof SECTIONS;
+  readonly kind: SettingKind;
+  /** The name in the form. */
+  readonly label: string;
+  /** Full sentences for the template, the form and the reference. */
+  readonly help: string;
+  /** The value of an omitted key. A duration is in milliseconds. */
+  readonly default?: string | number | boolean;
+  /** What an omitted key means if there is no `default`. It follows "Default: ". */
+  readonly ifOmitted?: string;
+  /** YAML that the template shows in a comment instead of the default. */
+  readonly example?: string;
+  /** YAML that a new contest starts with. */
+  readonly initial?: string;
+  /** The control in the form, if it is not the usual one for the kind. */
+  readonly control?: SettingControl;
+}
+
+/** The type of a parsed value. */
+export type ValueOf<Kind> = Kind extends { readonly type: "text" }
+  ? string
+  : Kind extends { readonly type: "boolean" }
+    ? boolean
+    : Kind extends { readonly type: "choice"; readonly choices: infer Choices }
+      ? keyof Choices
+      : number;

@@ -1,0 +1,119 @@
+/** Dates and times as people type them. */
+
+export type ParsedInstant =
+  | { readonly type: "instant"; readonly epochMs: number }
+  /** `reason` names the cause; it is undefined if the text does not look like a date and time at all. */
+  | { readonly type: "refused"; readonly reason: string | undefined };
+
+const TEXT_LENGTH_MAX = 120;
+const MINUTE_MS = 60_000;
+const DAY_MS = 86_400_000;
+const MONTHS = "january february march april may june july august september october november december".split(" ");
+const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? /i;
+const DATE_TIME_ZONE =
+  /^(.*?\d)(?:T|,? (?:at )?)(\d{1,2})(?::(\d{2})(?::(\d{2})(?:[.,](\d{1,9}))?)?(?: ?([ap])\.?m\b\.?)?| ?([ap])\.?m\b\.?) ?(.*)$/i;
+
+/** Abbreviations that mean one offset everywhere, in minutes east of UTC. IST, CST, BST and PST have several meanings. */
+const ABBREVIATIONS = new Map(
+  Object.entries({ z: 0, utc: 0, gmt: 0, cest: 120, eest: 180, msk: 180, jst: 540, kst: 540, edt: -240, pdt: -420 }),
+);
+
+/** Returns milliseconds since 1970, or undefined. See `parseInstant`. */
+export function parseInstantMs(text: string): number | undefined {
+  const parsed = parseInstant(text);
+  return parsed.type === "instant" ? parsed.epochMs : undefined;
+}
+
+/**
+ * Reads `2026-11-21T10:00:00+01:00`, `2027-06-25 9:00 Asia/Kolkata`, `25.06.2027 9:00 UTC+2`, `June 25, 2027 9am UTC`
+ * and the like. A time zone is required, so that every machine reads the same instant.
+ */
+export function parseInstant(text: string): ParsedInstant {
+  const plain = text.slice(0, TEXT_LENGTH_MAX).normalize("NFKC").replaceAll("−", "-").replaceAll(/\s+/g, " ").trim();
+  const match = text.length > TEXT_LENGTH_MAX ? null : DATE_TIME_ZONE.exec(plain.replace(WEEKDAY, ""));
+  if (match === null) return refused(parseDate(plain) === undefined ? undefined : "the time of day is missing");
+  const [, dateText = "", hourText, minute = "0", second = "0", fraction = "", half, bareHalf, zone = ""] = match;
+  const dayMs = parseDate(dateText);
+  if (typeof dayMs !== "number") return refused(dayMs);
+  const hour = toHour(Number(hourText), (half ?? bareHalf)?.toLowerCase());
+  const seconds = hour * 3600 + Number(minute) * 60 + Number(second);
+  if (!(seconds <= 86_400) || Number(minute) > 59 || Number(second) > 59)
+    return refused("there is no such time of day");
+  return inZone(dayMs + seconds * 1000 + Number(fraction.padEnd(3, "0").slice(0, 3)), zone);
+}
+
+function refused(reason: string | undefined): ParsedInstant {
+  return { type: "refused", reason };
+}
+
+function toHour(hour: number, half: string | undefined): number {
+  if (half === undefined) return hour;
+  return hour < 1 || hour > 12 ? Number.NaN : (hour % 12) + (half === "p" ? 12 : 0);
+}
+
+/** Midnight of that day in UTC, the reason why the date is refused, or undefined if the text is not a date. */
+function parseDate(text: string): number | string | undefined {
+  const parts = text
+    .toLowerCase()
+    .replace(/(\d)(?:st|nd|rd|th)\b/, "$1")
+    .split(/[-/., ]+/);
+  if (parts.length !== 3) return undefined;
+  const [first = 0, second = 0, third = 0] = parts.map(toDatePart);
+  if ([first, second, third].some(Number.isNaN)) return undefined;
+  if (first > 999) return midnight(first, second, third);
+  if (third < 1000) return "write the year with four digits";
+  const named = parts.findIndex((part) => /^[a-z]/.test(part));
+  // Dates with dots put the day first in every country that writes them.
+  if (named === 1 || (named < 0 && (first > 12 || first === second || text.includes("."))))
+    return midnight(third, second, first);
+  if (named === 0 || second > 12) return midnight(third, first, second);
+  return "the day and the month could be in either order; write the year first, as in 2027-06-25";
+}
+
+function toDatePart(part: string): number {
+  if (/^\d{1,4}$/.test(part)) return Number(part);
+  return (part.length >= 3 && MONTHS.findIndex((month) => month.startsWith(part)) + 1) || Number.NaN;
+}
+
+function midnight(year: number, month: number, day: number): number | string {
+  const date = new Date(Date.UTC(year, month - 1, day));
+  // `Date` turns April 31 into May 1.
+  return date.getUTCMonth() === month - 1 && date.getUTCDate() === day ? date.getTime() : "there is no such date";
+}
+
+function inZone(wallMs: number, written: string): ParsedInstant {
+  // An offset wins over a name that follows it in brackets: `+01:00[Europe/Paris]`.
+  const zone = written.replace(/^(.*\d) ?[([].*[)\]]$/, "$1").replace(/^[([](.*)[)\]]$/, "$1");
+  if (zone === "") return refused("the time zone is missing; add one such as Europe/Amsterdam, UTC or +01:00");
+  const [, sign, hours, minutes = "0"] = /^(?:(?:utc|gmt) ?)?([+-])(\d{1,2})(?::?([0-5]\d))?$/i.exec(zone) ?? [];
+  const east =
+    sign === undefined
+      ? ABBREVIATIONS.get(zone.toLowerCase())
+      : (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes));
+  if (east !== undefined)
+    return Math.abs(east) < 24 * 60
+      ? { type: "instant", epochMs: wallMs - east * MINUTE_MS }
+      : refused(`there is no time zone "${zone}"`);
+  if (!zone.includes("/"))
+    return refused(`"${zone}" does not identify one time zone; write a name such as Asia/Kolkata or an offset`);
+  return inNamedZone(wallMs, zone.replaceAll(" ", "_"));
+}
+
+/** If clocks go back and show this time twice, the first one counts. */
+function inNamedZone(wallMs: number, timeZone: string): ParsedInstant {
+  let format: Intl.DateTimeFormat;
+  try {
+    format = new Intl.DateTimeFormat("sv-SE", { timeZone, hourCycle: "h23", dateStyle: "short", timeStyle: "medium" });
+  } catch {
+    return refused(`there is no time zone "${timeZone}"`);
+  }
+  const shownMs = (at: number): number =>
+    Date.parse(`${format.format(at).replace(" ", "T")}Z`) + (((at % 1000) + 1000) % 1000);
+  // The offset at this time is the zone's offset either a day before or a day after.
+  const offsets = [-DAY_MS, DAY_MS].map((away) => shownMs(wallMs + away) - (wallMs + away));
+  const candidates = offsets.map((offset) => wallMs - offset).sort((a, b) => a - b);
+  const epochMs = candidates.find((at) => shownMs(at) === wallMs);
+  return epochMs === undefined
+    ? refused(`clocks in ${timeZone} skip this time when daylight saving time begins`)
+    : { type: "instant", epochMs };
+}
