@@ -58,7 +58,7 @@ test("text: code pages that look alike: both are named; one foreign letter in UT
   assert.match(reasonOf([0xd1, 0xe5, 0xe7, 0xee, 0x20, 0xc4, 0xee, 0xf0, 0xe0]), /in Windows-1251;/, "Сезо Дора");
   assert.match(reasonOf([0xb8, 0xd7, 0xb5, 0xf6]), /in EUC-KR or GBK;/, "缸钓");
   assert.match(reasonOf([0xc4, 0xe3, 0xca, 0xc7, 0xd2, 0xbb]), /in GBK;/, "你是一");
-  assert.match(reasonOf(utf8("Größe für alle\n"), [0x4d, 0xfc, 0x6c]), /^2: is in UTF-8, but for a character here/);
+  assert.match(reasonOf(utf8("Größe für alle\n"), [0x4d, 0xfc, 0x6c]), /^2: is UTF-8 except for one character here/);
 });
 
 test("text: a NUL in plain text: no UTF-16, and refused with its line", () => {

@@ -179,7 +179,7 @@ const REFUSALS: readonly Refusal[] = [
   {
     id: "no token",
     registration: { policy: "token", tokenHash },
-    says: /^wrong-token: .*ask the organizer for the invite/,
+    says: /^wrong-token: .*ask the organizer for a new invite/,
   },
   {
     id: "late with an expired invite",

@@ -7,7 +7,7 @@ import { drawJury, juryQuorum } from "../../src/ledger/disputes/jury.ts";
 import {
   addFault,
   suspendVotes,
-  validateClear,
+  clearFault,
   electorate,
   isQuarantined,
 } from "../../src/ledger/disputes/quarantine.ts";
@@ -157,7 +157,7 @@ test("quarantine: two faults bar from later tasks on; a jury that agrees takes o
   assert.deepEqual(electorate(ledger, members, e, 8), [b, c, d]);
   suspendVotes(ledger, b, 7);
   assert.deepEqual(electorate(ledger, members, e, 8), [a, b, c, d], "two of five are no majority");
-  assert.deepEqual(validateClear(ledger, a, hash("two"), 9), [{ type: "released", node: a, index: 9 }]);
+  assert.deepEqual(clearFault(ledger, a, hash("two"), 9), [{ type: "released", node: a, index: 9 }]);
   assert.ok(!isQuarantined(ledger, a));
   assert.deepEqual(electorate(ledger, members, e, 10), [a, c, d]);
 });

@@ -29,7 +29,7 @@ import { validateVerdict } from "../certificates/verdict.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { type LedgerSubmission, type LedgerVerdict, rescore, verdictOf } from "../submission.ts";
 import { sameFinding } from "./finding.ts";
-import { addFault, suspendVotes, validateClear } from "./quarantine.ts";
+import { addFault, suspendVotes, clearFault } from "./quarantine.ts";
 import { drawJury, mayHaveJury } from "./jury.ts";
 import { CHECKS_MAX, DISPUTES_LOST_MAX, type Heard, type Hearing, HEARINGS_MAX, HEARINGS_OPEN_MAX } from "./state.ts";
 
@@ -332,7 +332,7 @@ function close(
   disputes.heard.push(heard);
   if (submission.verdict !== null) disputes.decided.set(submission.verdict, heard);
   const vindicated = found === undefined ? [] : [...dissents.keys()].filter((node) => !liars.has(node));
-  const cleared = vindicated.flatMap((node) => validateClear(ledger, node, submission.id, index));
+  const cleared = vindicated.flatMap((node) => clearFault(ledger, node, submission.id, index));
   return [{ type: "heard", submission, heard }, ...exclude(ledger, heard.liars, index), ...cleared];
 }
 

@@ -49,7 +49,7 @@ export function addFault(ledger: Ledger, node: NodeId, submission: Hash, index: 
 }
 
 /** A jury found what the node had found. */
-export function validateClear(ledger: Ledger, node: NodeId, submission: Hash, index: number): readonly LedgerChange[] {
+export function clearFault(ledger: Ledger, node: NodeId, submission: Hash, index: number): readonly LedgerChange[] {
   const known = ledger.quarantine.faults.get(node);
   known?.delete(submission);
   const isFree = (known?.size ?? 0) < FAULTS_MAX;
