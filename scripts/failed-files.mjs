@@ -1,11 +1,11 @@
-/** A reporter of Node's test runner: the files in which something failed, a line each. */
+/** A reporter of Node's test runner: it prints each file with a failure on its own line. */
 // The runner asks for a default export.
 // oxlint-disable-next-line import/no-default-export
 export default async function* failedFiles(events) {
-  const told = new Set();
+  const reported = new Set();
   for await (const { type, data } of events) {
-    if (type !== "test:fail" || data.file === undefined || told.has(data.file)) continue;
-    told.add(data.file);
+    if (type !== "test:fail" || data.file === undefined || reported.has(data.file)) continue;
+    reported.add(data.file);
     yield `${data.file}\n`;
   }
 }

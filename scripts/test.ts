@@ -1,7 +1,9 @@
 /**
- * `npm test`: every `test/**\/*.test.ts` but the long ones; `npm run test:long`: the long ones (`*.long.test.ts`).
- * Arguments that are paths (or parts of paths) choose among them. `--again`: a few files that failed run once more, alone: real networks and
- * browsers sometimes fail beside other tests on a busy machine. What is broken fails twice.
+ * `npm test` runs every `*.test.ts` except the long ones, and `npm run test:long` runs the `*.long.test.ts` files.
+ * Other arguments select the files whose path contains one of them.
+ *
+ * With `--again`, a few failed files run once more, one at a time. A file that passes then is reported as flaky: the
+ * run succeeds, so that an unrelated change is not blocked, but the cause still has to be fixed.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -10,9 +12,9 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
-/** A test file that takes longer hangs. */
+/** A test file that takes longer than this is assumed to hang. */
 const FILE_TIMEOUT_MS = 10 * 60 * 1000;
-/** More failures than these are no accident. */
+/** If more files than this fail, the cause is not flakiness, and nothing is retried. */
 const AGAIN_MAX = 4;
 const LONG_FILE_TIMEOUT_MS = 60 * 60 * 1000;
 
@@ -34,13 +36,23 @@ for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => ch
 process.on("disconnect", () => child?.kill("SIGTERM"));
 
 let code = await run(files, 2);
-const failed = existsSync(report) ? readFileSync(report, "utf8").split("\n").filter(Boolean) : [];
+const failed = failedFiles();
 if (code === 1 && args.includes("--again") && failed.length > 0 && failed.length <= AGAIN_MAX) {
-  console.log(`\nonce more, one after the other: ${failed.map((file) => path.relative(ROOT, file)).join(", ")}\n`);
+  console.log(`\nRetrying, one at a time: ${failed.join(", ")}\n`);
   code = await run(failed, 1);
+  const failedAgain = failedFiles();
+  // An interrupted retry says nothing about the files that it did not reach.
+  const flaky = code === 0 || code === 1 ? failed.filter((file) => !failedAgain.includes(file)) : [];
+  for (const file of flaky) console.log(`FLAKY ${file}: it failed, and passed on retry`);
 }
 rmSync(path.dirname(report), { recursive: true, force: true });
 process.exit(code);
+
+/** The files in which the last run had a failure. */
+function failedFiles(): readonly string[] {
+  const lines = existsSync(report) ? readFileSync(report, "utf8").split("\n").filter(Boolean) : [];
+  return lines.map((file) => path.relative(ROOT, file));
+}
 
 async function run(chosen: readonly string[], concurrency: number): Promise<number> {
   child = spawn(
@@ -55,7 +67,7 @@ async function run(chosen: readonly string[], concurrency: number): Promise<numb
       `--test-reporter-destination=${report}`,
       ...chosen,
     ],
-    // No sage of a test is told to the networks of this machine.
+    // Tests must not announce their contests on this machine's networks.
     { cwd: ROOT, stdio: "inherit", env: { ...process.env, DIKAST_NEARBY: "off" } },
   );
   const { promise, resolve } = Promise.withResolvers<number>();
