@@ -6,6 +6,7 @@
  *     node bench/board.ts [teams] [problems]
  */
 import type { CDPSession } from "playwright-core";
+import { median } from "./support/statistics.ts";
 import { startBrowser } from "../test/web/browser.ts";
 import { fakeContest } from "../test/web/contest.ts";
 import { openStage } from "../test/web/stage.ts";
@@ -17,10 +18,6 @@ const QUIET_MS = 4_000;
 const UPDATES = 60;
 const teams = Number(process.argv[2] ?? 2_000);
 const problems = Number(process.argv[3] ?? 13);
-
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
-}
 
 function medians(paints: readonly Paint[]): Paint {
   return { ms: median(paints.map(({ ms }) => ms)), busyMs: median(paints.map(({ busyMs: busy }) => busy)) };

@@ -7,6 +7,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { availableParallelism, tmpdir } from "node:os";
 import path from "node:path";
+import { median } from "./support/statistics.ts";
 import { createWasmSandbox } from "../sandbox/index.ts";
 import type { Notice } from "../sessions/index.ts";
 import { NodeService } from "../src/api/service/index.ts";
@@ -50,11 +51,6 @@ function onNotice(_node: string, notice: Notice): void {
   if (notice.type === "evaluation-started") seen.firstStart ??= now;
   if (notice.type === "evaluation-finished") seen.finished.push(now);
   if (notice.type === "verdict-settled") seen.settled ??= now;
-}
-
-function median(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  return sorted[Math.floor(sorted.length / 2)] ?? Number.NaN;
 }
 
 function percentile95(values: readonly number[]): number {

@@ -7,6 +7,7 @@ import { globSync, readFileSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { availableParallelism, tmpdir } from "node:os";
 import path from "node:path";
+import { median } from "./support/statistics.ts";
 import { createWasmSandbox } from "../sandbox/index.ts";
 import type { Notice } from "../sessions/index.ts";
 import { type OwnMeasure, perform, pointOf, readStudy } from "../sim/laboratory/index.ts";
@@ -23,10 +24,6 @@ interface Measured {
   readonly times: readonly number[];
   /** From the start of an evaluation to its end. */
   readonly evaluations: readonly number[];
-}
-
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 }
 
 async function real(): Promise<Measured> {

@@ -9,6 +9,7 @@ import { spawn } from "node:child_process";
 import { loadavg } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
+import { median } from "./support/statistics.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
 const starts = Number(process.argv[2] ?? 5);
@@ -67,6 +68,5 @@ for (let count = 0; count < starts; count += 1) {
   all.push(await startOnce());
   told(`${count + 2}`, all.at(-1) as Started);
 }
-const median = (key: keyof Started): number =>
-  all.map((each) => each[key]).toSorted((a, b) => a - b)[Math.floor(all.length / 2)] ?? Number.NaN;
-told("median", { addressMs: median("addressMs"), pageMs: median("pageMs"), readyMs: median("readyMs") });
+const medianOf = (key: keyof Started): number => median(all.map((each) => each[key]));
+told("median", { addressMs: medianOf("addressMs"), pageMs: medianOf("pageMs"), readyMs: medianOf("readyMs") });

@@ -6,6 +6,7 @@
 import { spawnSync } from "node:child_process";
 import { chmodSync, cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { buildCommit } from "../bin/support/version.ts";
 import { buildClient } from "../src/servers/page/index.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
@@ -45,6 +46,6 @@ const published = Object.fromEntries(
 );
 writeFileSync(
   path.join(DIST, "package.json"),
-  `${JSON.stringify({ ...published, bin: { dikast: "bin/dikast.js" } }, null, 2)}\n`,
+  `${JSON.stringify({ ...published, gitHead: buildCommit() ?? undefined, bin: { dikast: "bin/dikast.js" } }, null, 2)}\n`,
 );
 console.log(`built ${path.relative(process.cwd(), DIST) || "dist"}`);

@@ -2,6 +2,7 @@
  * What each short cut of the simulator is worth (`sim/crypto/short-cuts.ts`): the same seeds without one of them, in turns, as processor time
  * against all of them. `node bench/simulator/short-cuts.ts [SEEDS [ROUNDS]]`
  */
+import { median } from "../support/statistics.ts";
 import { codec, useSigningDigest } from "../../src/model/index.ts";
 import { poolEncodings } from "../../src/model/cbor.ts";
 import { drawScenario, idealKeys, runScenario } from "../../sim/index.ts";
@@ -47,9 +48,8 @@ for (let round = 0; round <= rounds; round += 1) {
     if (round > 0) times.set(name, [...(times.get(name) ?? []), ms]);
   }
 }
-const medianOf = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
-const all = medianOf(times.get("all of them") ?? []);
+const all = median(times.get("all of them") ?? []);
 for (const [name, each] of times) {
-  const ms = medianOf(each);
+  const ms = median(each);
   console.log(`${name.padEnd(36)} ${Math.round(ms)} ms ${(ms / all).toFixed(2)}×`);
 }

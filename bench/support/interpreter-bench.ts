@@ -4,6 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
+import { median } from "./statistics.ts";
 import { RUN_PROCESS_FLAGS } from "../../sandbox/wasm/evaluator/process-flags.ts";
 import { COST_PER_VIRTUAL_MS } from "../../sandbox/wasm/meter/index.ts";
 import { ENGINE_STACK_MIB } from "../../sandbox/wasm/wasi/index.ts";
@@ -169,14 +170,6 @@ function numbers(): Uint8Array {
     lines.push(seed % 1_000_000);
   }
   return new TextEncoder().encode(`${lines.join("\n")}\n`);
-}
-
-export function median(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  const middle = sorted.length >> 1;
-  return sorted.length % 2 === 1
-    ? (sorted[middle] ?? NaN)
-    : ((sorted[middle - 1] ?? NaN) + (sorted[middle] ?? NaN)) / 2;
 }
 
 /** The median and the worst of ratios, as text. */

@@ -10,15 +10,17 @@ import { print, printable, printJson, styled } from "../support/output.ts";
 type Clarifications = Extract<AdministrationReply, { readonly type: "clarifications" }>;
 
 export function registerClarify(program: Command): void {
-  const clarify = program.command("clarify").description("ask the organizers, answer, and read what was said");
+  const clarify = program
+    .command("clarify")
+    .description("ask the organizers for a clarification, answer one, or read them");
   registerAsk(clarify);
   registerAnswer(clarify);
   registerList(clarify);
   clarify.addHelpText(
     "after",
     `
-Questions are sealed for the organizers, private answers for who asked: others have them in their log and cannot read
-them. An answer to all is read by everybody, with the question unless --no-quote is given.
+Only the organizers can read a question, and only its author can read a private answer. An answer sent with --all is
+public, and quotes the question unless you add --no-quote.
 
 Examples:
   dikast clarify ask --problem B "May the list be empty?"
@@ -30,9 +32,9 @@ Examples:
 
 function registerAsk(clarify: Command): void {
   withSharedOptions(clarify.command("ask"))
-    .description("ask the organizers; they alone can read it")
+    .description("send a private question to the organizers")
     .argument("<text...>", "the question; - reads standard input")
-    .option("-p, --problem <problem>", "the problem's short name or its letter on the board")
+    .option("-p, --problem <problem>", "the problem's letter or short name")
     .action(async (words: readonly string[], options: SharedOptions & { readonly problem?: string }) => {
       const text = await textFrom(words);
       await withApi(options, async (api) => {
@@ -40,7 +42,7 @@ function registerAsk(clarify: Command): void {
           api,
           options,
           { type: "ask", problem: options.problem ?? null, text },
-          "asked; dikast clarify list shows the answer",
+          "question sent; `dikast clarify list` shows the answer",
         );
       });
     });
@@ -53,26 +55,31 @@ interface AnswerOptions extends SharedOptions {
 
 function registerAnswer(clarify: Command): void {
   withSharedOptions(clarify.command("answer"))
-    .description("answer a question, in private or to all (organizers)")
-    .argument("<question>", "the beginning of its id")
+    .description("answer a question, privately or publicly (organizers)")
+    .argument("<question>", "the question's id, or a prefix of it")
     .argument("<text...>", "the answer; - reads standard input")
-    .option("--all", "to everybody")
-    .option("--no-quote", "with --all: without the question")
+    .option("--all", "send the answer to everyone")
+    .option("--no-quote", "with --all: do not quote the question")
     .action(async (prefix: string, words: readonly string[], options: AnswerOptions) => {
       const text = await textFrom(words);
       await withApi(options, async (api) => {
         const { questions } = await clarificationsOf(api);
         const question = byPrefix(questions, ({ id }) => id, prefix, "question").id;
         const wish = { type: "answer", question, toAll: options.all === true, quote: options.quote, text } as const;
-        await deliver(api, options, { type: "order", wish }, options.all === true ? "answered to all" : "answered");
+        await deliver(
+          api,
+          options,
+          { type: "order", wish },
+          options.all === true ? "answer sent to everyone" : "answered",
+        );
       });
     });
 }
 
 function registerList(clarify: Command): void {
   withSharedOptions(clarify.command("list"))
-    .description("notices, questions and answers that you may read")
-    .option("--unanswered", "only questions without an answer")
+    .description("list announcements, questions and answers")
+    .option("--unanswered", "show only unanswered questions")
     .action(async (options: SharedOptions & { readonly unanswered?: true }) => {
       await withApi(options, async (api) => {
         const all = await clarificationsOf(api);
@@ -89,9 +96,9 @@ async function clarificationsOf(api: ApiClient): Promise<Clarifications> {
 }
 
 function show(notices: Clarifications["notices"], questions: readonly QuestionView[]): void {
-  if (notices.length + questions.length === 0) print("nothing was asked or announced");
+  if (notices.length + questions.length === 0) print("there are no announcements or questions");
   for (const { at, problem, text } of notices) {
-    print(`${clock(at)}  ${styled("bold", "notice")}${about(problem)}`);
+    print(`${clock(at)}  ${styled("bold", "announcement")}${about(problem)}`);
     print(indented(text));
   }
   for (const question of questions) {

@@ -1,4 +1,4 @@
-/** `dikast dead-letters`: submissions that no cluster could judge. */
+/** `dikast dead-letters`: submissions that could not be judged. */
 import type { Command } from "commander";
 import type { AdministrationView } from "../../sessions/index.ts";
 import { ask, checked, withApi } from "../support/api.ts";
@@ -7,44 +7,54 @@ import { byPrefix, deliver } from "../support/orders.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, table } from "../support/output.ts";
 
 export function registerDeadLetters(program: Command): void {
-  const letters = program.command("dead-letters").description("submissions that no cluster could judge (JE)");
+  const letters = program.command("dead-letters").description("manage submissions that could not be judged (JE)");
   withSharedOptions(letters.command("list"))
-    .description("submissions that wait for the organizers")
+    .description("list submissions that need an organizer's decision")
     .action(async (options: SharedOptions) => {
       const { life } = await ask(options, { type: "life" });
       if (options.json === true) printJson({ type: "dead-letters", deadLetters: life.deadLetters });
-      else print(life.deadLetters.length === 0 ? "there are no dead letters" : table(life.deadLetters.map(rowOf)));
+      else
+        print(
+          life.deadLetters.length === 0
+            ? "no submissions are waiting for a decision"
+            : table(life.deadLetters.map(rowOf)),
+        );
     });
   withSharedOptions(letters.command("replay"))
-    .description("try again, with new attempts (organizers)")
-    .argument("[submission]", "the beginning of its id")
-    .option("--all", "all of them")
+    .description("try to judge a submission again (organizers)")
+    .argument("[submission]", "the submission's id, or a prefix of it")
+    .option("--all", "retry all of them")
     .action(async (prefix: string | undefined, options: SharedOptions & { readonly all?: true }) => {
       if ((prefix === undefined) !== (options.all === true)) {
-        throw new CommandError("DIKAST_USAGE", "name one submission, or say --all", EXIT_USAGE);
+        throw new CommandError("DIKAST_USAGE", "name one submission, or use --all", EXIT_USAGE);
       }
       await withApi(options, async (api) => {
         const { life } = checked(await api.request({ type: "life" }));
         const submission = prefix === undefined ? null : one(life, prefix);
-        await deliver(api, options, { type: "order", wish: { type: "replay", submission } }, "tried again");
+        await deliver(
+          api,
+          options,
+          { type: "order", wish: { type: "replay", submission } },
+          "queued for judging again",
+        );
       });
     });
   withSharedOptions(letters.command("dismiss"))
-    .description("drop a submission that no cluster can judge (organizers)")
-    .argument("<submission>", "the beginning of its id")
-    .option("--reason <text>", "for the log", "")
+    .description("discard a submission that cannot be judged (organizers)")
+    .argument("<submission>", "the submission's id, or a prefix of it")
+    .option("--reason <text>", "the reason, for the audit log", "")
     .action(async (prefix: string, options: SharedOptions & { readonly reason: string }) => {
       await withApi(options, async (api) => {
         const { life } = checked(await api.request({ type: "life" }));
         const wish = { type: "dismiss", submission: one(life, prefix), reason: options.reason } as const;
-        await deliver(api, options, { type: "order", wish }, "it counts for nothing");
+        await deliver(api, options, { type: "order", wish }, "dismissed; the submission does not count");
       });
     });
   letters.addHelpText(
     "after",
     `
-The last column is what the last cluster's leader heard from its evaluators; "no answer in time": none of them answered, or none
-of the clusters tried had a majority. Their sources are in the zip of \`dikast export --submissions FILE\`.
+The last column of the list is the error that the judges reported. "no answer in time" means that no judge answered, or
+that the judges never reached a majority. \`dikast export --submissions FILE\` exports the source code.
 
 Examples:
   dikast dead-letters list
@@ -53,7 +63,7 @@ Examples:
   );
 }
 
-/** The whole is in --json. */
+/** `--json` prints the full reason. */
 const REASON_CHARACTERS_MAX = 160;
 
 function one(life: AdministrationView, prefix: string) {

@@ -16,27 +16,24 @@ const PARTICIPANTS_MAX = 200;
 export function registerDemo(program: Command): void {
   program
     .command("demo")
-    .description("run a contest network on this machine: one sage and participants as real processes")
+    .description("run a demo contest on this machine, with one organizer and several participants")
     .option(
       "--nodes <n>",
-      `participants; the sage comes on top (${PARTICIPANTS_MIN} to ${PARTICIPANTS_MAX})`,
+      `number of participants, not counting the organizer (${PARTICIPANTS_MIN} to ${PARTICIPANTS_MAX})`,
       number(1, 10_000),
       9,
     )
-    .option(
-      "--contest <directory>",
-      "a folder with contest.yaml and problem packages, or of packages only (default: the demo contest)",
-    )
-    .option("--once", "hand in every example submission, compare the verdicts with what their folders say, and end")
-    .option("--concurrency <k>", "with --once: submissions at the same time", number(1, 1_000), 1)
-    .option("--session-length <seconds>", "how often leaders are elected anew", number(10, 86_400), 60)
-    .option("--cluster-size <n>", "members of a cluster (default: what the contest says, else 3)", number(1, 99))
-    .option("--port <port>", "the sage's port on 127.0.0.1; 0 takes any free one", number(0, 65_535), 0)
-    .option("--web <port>", "the page's port on 127.0.0.1; 0 takes any free one, off serves none", readWebPort, 0)
+    .option("--contest <directory>", "a contest folder, or a folder of problem packages (default: the demo contest)")
+    .option("--once", "submit every jury solution, check the verdicts, and exit")
+    .option("--concurrency <k>", "with --once: how many submissions to judge at a time", number(1, 1_000), 1)
+    .option("--session-length <seconds>", "time between leader elections", number(10, 86_400), 60)
+    .option("--cluster-size <n>", "judges per cluster (default: the contest's setting, or 3)", number(1, 99))
+    .option("--port <port>", "the organizer's port on 127.0.0.1; 0 picks a free port", number(0, 65_535), 0)
+    .option("--web <port>", "the page's port on 127.0.0.1; 0 picks a free port, off disables the page", readWebPort, 0)
     .option("--no-open", "do not open the page in the browser")
     .option("--json", "print JSON Lines; with --once the last line is the summary")
     .addOption(
-      new Option("--sandbox <kind>", "fake: verdicts by marks in the sources")
+      new Option("--sandbox <kind>", "fake: take verdicts from markers in the source code")
         .choices(["wasm", "fake"])
         .default("wasm")
         .hideHelp(),
@@ -44,13 +41,12 @@ export function registerDemo(program: Command): void {
     .addHelpText(
       "after",
       `
-It prints what happens: who registers, how clusters are drawn, who is elected with whose votes, how submissions travel,
-which evaluators signed a verdict, and the board. It stays up, elects new leaders every session, and takes submissions
-from a second terminal with the command it prints. Ctrl-C ends it and removes its temporary data.
+The demo prints what happens in the network: registrations, elections, submissions, verdicts and the scoreboard. It keeps
+running, and prints a command that you can use to submit from a second terminal. Ctrl-C stops it and removes its data.
 
-With --once it hands in everything under each problem's submissions/ through different participants, waits, compares,
-prints a table, compares the boards of all nodes, and ends with exit code 0 only if every verdict is as its folder says
-and all boards are equal (3 if not). A participant that dies meanwhile is started again and catches up.
+With --once it submits everything in each problem's submissions/ folder, prints a table of the verdicts, and compares the
+scoreboards of all nodes. The exit code is 0 if every verdict is the expected one and all scoreboards match, and 3 if not.
+A participant that crashes is restarted and catches up.
 
 Examples:
   dikast demo
@@ -62,7 +58,7 @@ Examples:
     .action(begin);
 }
 
-/** The page comes first: what a network needs takes longer to load than the page to appear. */
+/** Starts the page first, because it appears long before the network has loaded. */
 async function begin(options: DemoOptions): Promise<void> {
   if (options.nodes < PARTICIPANTS_MIN || options.nodes > PARTICIPANTS_MAX) {
     const range = `${PARTICIPANTS_MIN} to ${PARTICIPANTS_MAX}`;
@@ -78,23 +74,23 @@ async function begin(options: DemoOptions): Promise<void> {
     const { runDemo } = await import("../demo/run.ts");
     await runDemo({ directory, page, interrupted }, options);
   } catch (error) {
-    // Open pages tell why, too.
+    // Open pages show the reason too.
     await page?.stop(error);
     removeDirectory(directory);
     throw error;
   }
 }
 
-/** A campaign needs none. */
+/** `--once` runs without a page. */
 async function startDemoPage(directory: string, options: DemoOptions): Promise<DemoPage | undefined> {
   const { web, open, once: isCampaign, json, nodes } = options;
-  // Without its contest the demo ends in a moment, and says why.
+  // If the contest is missing, the demo is about to fail with a message.
   const isMissing = options.contest !== undefined && !existsSync(options.contest);
   if (web === "off" || isCampaign === true || isMissing) return undefined;
   const page = await DemoPage.start({ directory, port: web, participants: nodes });
   const address = page.server.addressWithToken;
   if (json === true) printJson({ type: "page", at: Date.now(), address });
-  else print(`The contest in your browser: ${styled("bold", address)}\n`);
+  else print(`Open the contest in your browser: ${styled("bold", address)}\n`);
   if (open && json !== true) await showPage(page.server, directory);
   return page;
 }
@@ -103,7 +99,7 @@ function number(min: number, max: number): (text: string) => number {
   return (text) => {
     const value = Number(text);
     if (!Number.isSafeInteger(value) || value < min || value > max) {
-      throw new InvalidArgumentError(`a whole number from ${min} to ${max} is needed`);
+      throw new InvalidArgumentError(`Expected an integer from ${min} to ${max}.`);
     }
     return value;
   };

@@ -1,4 +1,4 @@
-/** `dikast dispute`: has a jury of other machines run a judged submission again. */
+/** `dikast dispute`: has a panel of other machines run a judged submission again. */
 import type { Command } from "commander";
 import type { DisputeReply, DisputeView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
@@ -11,18 +11,18 @@ type Disputes = Extract<DisputeReply, { readonly type: "disputes" }>;
 
 export function registerDispute(program: Command): void {
   withSharedOptions(program.command("dispute"))
-    .description("challenge a verdict: a jury of other machines runs the submission again")
-    .argument("[submission]", "the beginning of its id; without it: all disputes and what came of them")
-    .option("--reason <text>", "for the log", "")
+    .description("dispute a verdict, so that other machines judge the submission again")
+    .argument("[submission]", "the submission's id, or a prefix of it (default: list all disputes)")
+    .option("--reason <text>", "the reason, for the audit log", "")
     .addHelpText(
       "after",
       `
-Judging is deterministic, so another run shows who is right. When the next session begins, a jury is drawn from
-machines that had no part in the verdict, more of them than had signed it. If the jury finds another verdict, that one
-counts, and the machines that signed the wrong one judge and lead no more. If it finds the same, you have lost one of
-your three disputes.
+Judging is deterministic, so running the submission again shows whether the verdict was right. When the next session
+starts, a panel is drawn from machines that had no part in the verdict; it is larger than the group that signed it. If the
+panel reaches a different verdict, that verdict counts, and the machines that signed the wrong one are excluded from
+judging. If the verdict is confirmed, you lose one of your three disputes.
 
-An outvoted machine disputes by itself; the side that was wrong is excluded.
+A judge that is outvoted opens a dispute automatically. The side that turns out to be wrong is excluded.
 
 Examples:
   dikast dispute 3fa2 --reason "my output for the sample is right"
@@ -44,7 +44,7 @@ async function dispute(
 ): Promise<void> {
   const { submissions } = checked(await api.request({ type: "submissions", of: null, countMax: 10_000 }));
   const { submission } = byPrefix(submissions, (each) => each.submission, prefix, "submission");
-  const done = "disputed; `dikast dispute` shows what comes of it";
+  const done = "dispute opened; `dikast dispute` shows the outcome";
   await deliver(api, options, { type: "dispute", submission, reason: options.reason }, done);
 }
 
@@ -55,7 +55,7 @@ async function disputesOf(api: ApiClient): Promise<Disputes> {
 function show({ disputes, left }: Disputes, { json }: SharedOptions): void {
   if (json === true) printJson({ type: "disputes", disputes, left });
   else {
-    print(disputes.length === 0 ? "no verdict was disputed" : table(disputes.map(rowOf)));
+    print(disputes.length === 0 ? "there are no disputes" : table(disputes.map(rowOf)));
     print(`you have ${counted(left, "dispute", "disputes")} left`);
   }
 }
@@ -63,7 +63,11 @@ function show({ disputes, left }: Disputes, { json }: SharedOptions): void {
 function rowOf(view: DisputeView): string[] {
   const { submission, displayName, problem, byName, dissenters, before, after, liars } = view;
   const who =
-    byName === null ? (dissenters.length > 0 ? `${dissenters.length} outvoted` : "by lot") : printable(byName);
+    byName === null
+      ? dissenters.length > 0
+        ? counted(dissenters.length, "outvoted judge")
+        : "random audit"
+      : printable(byName);
   const verdicts = [before, after === before ? null : after].filter((verdict) => verdict !== null).map(verdictText);
   return [
     submission.slice(0, 8),
@@ -78,14 +82,14 @@ function rowOf(view: DisputeView): string[] {
 function stateText({ state, jury, quorum }: DisputeView): string {
   switch (state) {
     case "waiting":
-      return "a jury is drawn with the next session";
+      return "waiting for a panel to be drawn";
     case "hearing":
-      return quorum === 0 ? "being heard" : `${jury.length} jurors run it again, ${quorum} decide`;
+      return quorum === 0 ? "being heard" : `${jury.length} judges are running it again; ${quorum} must agree`;
     case "upheld":
       return "the verdict stands";
     case "overturned":
       return styled("bold", "overturned");
     case "undecided":
-      return styled("yellow", "no jury came to a result: the organizers may rejudge it");
+      return styled("yellow", "the panel reached no decision; the organizers can rejudge it");
   }
 }

@@ -1,10 +1,10 @@
-/** `dikast hook …`: committing is handing in. */
+/** `dikast hook …`: submit by committing to Git. */
 import process from "node:process";
 import type { Command } from "commander";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { GitRepository } from "../hook/git.ts";
 import { HOOK_NAME, installHook, LOG_FILE, uninstallHook } from "../hook/install.ts";
-import { handIn, type HookNode } from "../hook/run.ts";
+import { submitCommit, type HookNode } from "../hook/run.ts";
 import { checked, withApi } from "../support/api.ts";
 import { contestsNamed } from "../../src/node/config/index.ts";
 import { rootDirectory } from "../support/options.ts";
@@ -18,48 +18,47 @@ interface HookOptions {
 }
 
 export function registerHook(program: Command): void {
-  const hook = program.command("hook").description("hand in solutions by committing them to a Git repository");
+  const hook = program.command("hook").description("submit solutions by committing them to a Git repository");
   withHookOptions(hook.command("install"))
-    .summary("put the hook into a repository")
+    .summary("install the hook in a repository")
     .description(
-      `Put a ${HOOK_NAME} hook into your repository: each commit then hands in the solutions that it adds or changes, as committed, through the
-running node. It works in the background: a commit never waits for it and never fails because of it. Hooks of others are left alone.`,
+      `Install a ${HOOK_NAME} hook that submits the solutions added or changed by each commit, through your running node. It runs in the background, so it never delays a commit or makes it fail. An existing hook is never overwritten.`,
     )
-    .option("--contest <id>", "only while the node takes part in this contest (the beginning of its id will do)")
+    .option("--contest <id>", "submit only to this contest (its id, or a prefix of it)")
     .addHelpText(
       "after",
       `
-Which file is a solution of which problem is told by its path: the nearest folder, or else the file's name, that is a problem's
-letter or short name; the language is told by the ending.
+The path decides which problem a file solves: the nearest folder, or else the file name, must be a problem's letter or
+short name. The file extension decides the language.
 
   A/solution.cpp            problem A, C++
   hello.py                  problem hello, Python
   week1/lanterns/main.js    problem lanterns, JavaScript
 
-Not handed in: files that name no problem, content that was handed in before, commits with [skip dikast] in the message.
-What happened is in .git/${LOG_FILE}. While no node runs, commits wait and are handed in after the next one.`,
+The hook skips files that match no problem, content that was already submitted, and commits with [skip dikast] in the
+message. It logs to .git/${LOG_FILE}. If no node is running, the commit is submitted together with the next one.`,
     )
     .action(async (options: HookOptions) => {
       const repository = await GitRepository.open(options.repository);
-      // Git runs the hook elsewhere, and mostly without this shell's environment.
+      // Git runs the hook in another directory, and usually without this shell's environment.
       const args = [
         ...(options.contest === undefined ? [] : ["--contest", options.contest]),
         ...(isUsualDirectory(options) ? [] : ["--data-dir", rootDirectory(options)]),
       ];
       const file = await installHook(repository, args);
       if (options.json === true) printJson({ type: "hook-installed", file });
-      else print(`Committed solutions are handed in from now on (${file}).`);
+      else print(`Installed ${file}. Solutions that you commit are now submitted.`);
     });
   withHookOptions(hook.command("uninstall"))
-    .description("take the hook out of a repository")
+    .description("remove the hook from a repository")
     .action(async (options: HookOptions) => {
       const removed = await uninstallHook(await GitRepository.open(options.repository));
       if (options.json === true) printJson({ type: "hook-uninstalled", removed });
-      else print(removed ? "The hook is gone." : "There was no hook.");
+      else print(removed ? "Removed the hook." : "No hook was installed.");
     });
   withHookOptions(hook.command("run", { hidden: true }))
-    .description("what the hook does: hand in the last commit")
-    .option("--contest <id>", "only while the node takes part in this contest")
+    .description("submit the last commit (the hook runs this)")
+    .option("--contest <id>", "submit only to this contest")
     .action(run);
 }
 
@@ -70,17 +69,17 @@ function isUsualDirectory({ dataDir }: HookOptions): boolean {
 function withHookOptions(command: Command): Command {
   return command
     .option("--repository <dir>", "the repository", ".")
-    .option("--data-dir <dir>", "the node's data directory, where it is not the usual one")
-    .option("--json", "JSON Lines");
+    .option("--data-dir <dir>", "the node's data directory (default: ~/.dikast)")
+    .option("--json", "print JSON Lines");
 }
 
 async function run(options: HookOptions): Promise<void> {
   const repository = await GitRepository.open(options.repository);
   const commit = await repository.head();
-  const report = await handIn(repository, commit, nodeThrough(options)).catch((error: unknown) => {
-    // The hook's log is the only place where anybody sees it.
+  const report = await submitCommit(repository, commit, nodeThrough(options)).catch((error: unknown) => {
+    // The hook's log is the only place where the user can see this error.
     process.stdout.write(
-      `${new Date().toISOString()} ${commit.slice(0, 10)} waits: ${error instanceof Error ? error.message : String(error)}\n`,
+      `${new Date().toISOString()} ${commit.slice(0, 10)} postponed: ${error instanceof Error ? error.message : String(error)}\n`,
     );
     throw error;
   });
@@ -91,10 +90,10 @@ async function run(options: HookOptions): Promise<void> {
   for (const reason of report.skipped) print(`${head} ${reason}`);
 }
 
-/** Connects when it is asked: a node that is down must leave the commit waiting. */
+/** Connects on demand, so that a commit stays queued if the node is down. */
 function nodeThrough(options: HookOptions): HookNode {
   const { contest, ...others } = options;
-  // One that is not known here is told below, in words of the hook.
+  // An unknown contest is reported below, with the hook's own message.
   const isKnown = contest !== undefined && contestsNamed(rootDirectory(options), contest).length > 0;
   const request = async <T>(use: (api: ApiClient) => Promise<T>): Promise<T> =>
     await withApi(isKnown ? options : others, use);
@@ -103,7 +102,7 @@ function nodeThrough(options: HookOptions): HookNode {
       await request(async (api) => {
         const { contest } = checked(await api.request({ type: "node" }));
         if (options.contest !== undefined && !contest.startsWith(options.contest))
-          throw new CommandError("DIKAST_HOOK_OTHER_CONTEST", `the node takes part in another contest (${contest})`);
+          throw new CommandError("DIKAST_HOOK_OTHER_CONTEST", `the node is in a different contest (${contest})`);
         const { board } = checked(await api.request({ type: "board" }));
         return board?.problems.map(({ id, label }) => ({ id, label }));
       }),

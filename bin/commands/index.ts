@@ -1,99 +1,139 @@
-/** The program and its commands; each is loaded when it is needed. */
-import type { Command as CommandType } from "commander";
+/** The program and its table of commands. Only the command that runs is loaded; `dikast --help` loads none. */
+import process from "node:process";
 import { Command } from "commander";
 import { fitParagraphs } from "../support/paragraphs.ts";
 import { version } from "../support/version.ts";
 
-type Register = (program: CommandType) => void;
+type Register = (program: Command) => void;
+/** The line in `dikast --help`, and the module that defines the command. */
+type Row = readonly [summary: string, load: () => Promise<Register>];
 
-/** In the order of the help text. */
-const COMMANDS: Readonly<Record<string, () => Promise<Register>>> = {
-  demo: async () => (await import("./demo.ts")).registerDemo,
-  init: async () => (await import("./init.ts")).registerInit,
-  sage: async () => (await import("./sage.ts")).registerSage,
-  registration: async () => (await import("./registration.ts")).registerRegistration,
-  invite: async () => (await import("./invite.ts")).registerInvite,
-  open: async () => (await import("./open.ts")).registerOpen,
-  join: async () => (await import("./join.ts")).registerJoin,
-  web: async () => (await import("./web.ts")).registerWeb,
-  doctor: async () => (await import("./doctor.ts")).registerDoctor,
-  problems: async () => (await import("./problems.ts")).registerProblems,
-  statement: async () => (await import("./problems.ts")).registerStatement,
-  submit: async () => (await import("./submit.ts")).registerSubmit,
-  submissions: async () => (await import("./submissions.ts")).registerSubmissions,
-  status: async () => (await import("./status.ts")).registerStatus,
-  board: async () => (await import("./board.ts")).registerBoard,
-  clarify: async () => (await import("./clarify.ts")).registerClarify,
-  notice: async () => (await import("./notice.ts")).registerNotice,
-  rejudge: async () => (await import("./rejudge.ts")).registerRejudge,
-  dispute: async () => (await import("./dispute.ts")).registerDispute,
-  "dead-letters": async () => (await import("./dead-letters.ts")).registerDeadLetters,
-  export: async () => (await import("./export.ts")).registerExport,
-  audit: async () => (await import("./audit.ts")).registerAudit,
-  similar: async () => (await import("./similar.ts")).registerSimilar,
-  peers: async () => (await import("./peers.ts")).registerPeers,
-  token: async () => (await import("./token.ts")).registerToken,
-  trace: async () => (await import("./trace.ts")).registerTrace,
-  log: async () => (await import("./log.ts")).registerLog,
-  stop: async () => (await import("./stop.ts")).registerStop,
-  hook: async () => (await import("./hook.ts")).registerHook,
-  contest: async () => (await import("./contest.ts")).registerContest,
-  run: async () => (await import("./run.ts")).registerRun,
-  test: async () => (await import("./test.ts")).registerTest,
-  verify: async () => (await import("./verify.ts")).registerVerify,
-  sim: async () => (await import("./sim.ts")).registerSim,
+/** By heading, in the order of the help text. */
+// biome-ignore format: one row per command
+const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
+  "Getting started": {
+    demo: ["run a demo contest on this machine", async () => (await import("./demo.ts")).registerDemo],
+    web: ["open the contest in your browser", async () => (await import("./web.ts")).registerWeb],
+    join: ["join a contest with an invite", async () => (await import("./join.ts")).registerJoin],
+    doctor: ["check that this machine is ready", async () => (await import("./doctor.ts")).registerDoctor],
+  },
+  Contestants: {
+    problems: ["list the problems", async () => (await import("./problems.ts")).registerProblems],
+    statement: ["show a problem's statement", async () => (await import("./problems.ts")).registerStatement],
+    run: ["compile and run a program in the sandbox", async () => (await import("./run.ts")).registerRun],
+    test: ["run a solution on a problem's samples", async () => (await import("./test.ts")).registerTest],
+    submit: ["submit a solution", async () => (await import("./submit.ts")).registerSubmit],
+    submissions: ["list your submissions", async () => (await import("./submissions.ts")).registerSubmissions],
+    board: ["show the scoreboard", async () => (await import("./board.ts")).registerBoard],
+    clarify: ["ask, answer and read clarifications", async () => (await import("./clarify.ts")).registerClarify],
+    dispute: ["dispute a verdict", async () => (await import("./dispute.ts")).registerDispute],
+    hook: ["submit by committing to Git", async () => (await import("./hook.ts")).registerHook],
+  },
+  Organizers: {
+    contest: ["create, check and control a contest", async () => (await import("./contest.ts")).registerContest],
+    verify: ["judge the jury solutions of problem packages", async () => (await import("./verify.ts")).registerVerify],
+    sage: ["host a contest as its organizer", async () => (await import("./sage.ts")).registerSage],
+    invite: ["print an invite", async () => (await import("./invite.ts")).registerInvite],
+    registration: ["list, ban or withdraw registrations", async () => (await import("./registration.ts")).registerRegistration],
+    open: ["start the contest", async () => (await import("./open.ts")).registerOpen],
+    notice: ["post an announcement", async () => (await import("./notice.ts")).registerNotice],
+    rejudge: ["rejudge submissions", async () => (await import("./rejudge.ts")).registerRejudge],
+    "dead-letters": ["manage submissions that could not be judged", async () => (await import("./dead-letters.ts")).registerDeadLetters],
+    export: ["export results, submissions or an archive", async () => (await import("./export.ts")).registerExport],
+    audit: ["verify a contest archive offline", async () => (await import("./audit.ts")).registerAudit],
+    similar: ["find copied solutions", async () => (await import("./similar.ts")).registerSimilar],
+  },
+  "Your node": {
+    status: ["show the state of the node and the contest", async () => (await import("./status.ts")).registerStatus],
+    peers: ["list the other nodes", async () => (await import("./peers.ts")).registerPeers],
+    trace: ["show a submission's timeline", async () => (await import("./trace.ts")).registerTrace],
+    log: ["show the node's log", async () => (await import("./log.ts")).registerLog],
+    token: ["manage tokens for the HTTP API", async () => (await import("./token.ts")).registerToken],
+    init: ["create a data directory with a new key", async () => (await import("./init.ts")).registerInit],
+    stop: ["stop the running node", async () => (await import("./stop.ts")).registerStop],
+  },
+  Research: {
+    sim: ["simulate contest networks", async () => (await import("./sim.ts")).registerSim],
+  },
 };
 
-/** Where the terminal does not say, as commander has it. */
+/** Commander's own width if there is no terminal. */
 const HELP_COLUMNS = 80;
 
 const AFTER_HELP = `
+Examples:
+  dikast demo                           try a whole contest on this machine
+  dikast sage --contest my-contest/     host a contest and print its invite
+  dikast join dikast://…                join a contest
+  dikast submit sum.cpp --problem A --watch
+
 Exit codes:
-  0    done; for \`submit --watch\`: accepted
-  1    it could not be done; one sentence says why
-  2    the command line is wrong
-  3    \`submit --watch\`: judged, but not accepted; \`audit\`: something does not hold;
-       \`demo --once\`: a verdict was not as expected, or boards differ
+  0    success; for \`submit --watch\`, the solution was accepted
+  1    the command failed; the message says why
+  2    the command line is invalid
+  3    the command ran, but the result is negative: a verdict other than
+       AC, an invalid archive, or an unexpected verdict in \`demo --once\`
   130  interrupted
 
-With --json every line on standard output is one JSON object with a "type"; errors are {"type":"error","code",…}.
+With --json, every line of standard output is a JSON object with a "type" field. Errors have the type "error" and a "code".
 
-Settings come from the command line, else from the environment (DIKAST_…), else from dikast.yaml in the data
-directory or in the working directory. The data directory is ~/.dikast unless --data-dir or DIKAST_DATA_DIR says
-otherwise.
-
-Try it:
-  dikast demo                          a whole contest network on this machine
-  dikast sage --contest my-contest/    serve a contest and print the invite
-  dikast join dikast://…             take part
-  dikast submit sum.cpp --problem A --watch
+Settings come from the command line first, then from the environment (DIKAST_…), then from dikast.yaml in the data
+directory or the working directory. The data directory is ~/.dikast unless you set --data-dir or DIKAST_DATA_DIR.
 `;
 
-export function createProgram(): CommandType {
+export function createProgram(): Command {
   return new Command("dikast")
-    .description(
-      "Programming contests without a server: the contestants' own machines elect leaders, judge and certify.",
-    )
+    .description("Programming contests without a server: the contestants' own machines judge and keep the score.")
     .version(version(), "-V, --version", "print the version")
-    .helpOption("-h, --help", "explain a command")
-    .showHelpAfterError("(dikast --help explains the commands)")
+    .helpOption("-h, --help", "show help")
+    .commandsGroup("Help:")
+    .helpCommand("help [command]", "show help for a command")
+    .showHelpAfterError("(run dikast --help for a list of commands)")
     .addHelpText("after", AFTER_HELP)
     .exitOverride()
     .enablePositionalOptions()
-    .configureHelp({ sortOptions: false })
+    .configureHelp({ sortOptions: false, subcommandTerm: commandTerm })
     .configureOutput({
       writeOut: (text) => void process.stdout.write(fitParagraphs(text, process.stdout.columns ?? HELP_COLUMNS)),
     });
 }
 
-/** Loads the command that `args` name; all of them for help and for mistakes. */
-export async function loadCommands(program: CommandType, args: readonly string[]): Promise<void> {
-  const named = args.find((arg) => !arg.startsWith("-"));
-  const wanted = named !== undefined && Object.hasOwn(COMMANDS, named) ? [named] : Object.keys(COMMANDS);
-  for (const name of wanted) {
-    const register = await COMMANDS[name]?.();
-    register?.(program);
+/** Top-level commands are listed by name alone, because their arguments are unknown until they are loaded. */
+function commandTerm(command: Command): string {
+  if (command.parent?.parent === null) return command.name();
+  const args = command.registeredArguments.map((argument) => {
+    const name = `${argument.name()}${argument.variadic ? "..." : ""}`;
+    return argument.required ? `<${name}>` : `[${name}]`;
+  });
+  return [command.name(), ...args].join(" ");
+}
+
+/** Loads the command that `args` name. If they name none, empty commands stand in for the help and for suggestions. */
+export async function loadCommands(program: Command, args: readonly string[]): Promise<void> {
+  const [first, second] = args.filter((arg) => !arg.startsWith("-"));
+  const named = first === "help" ? second : first;
+  const isKnown = Object.values(GROUPS).some((rows) => Object.hasOwn(rows, named ?? ""));
+  await addCommands(program, (name) => (name === named ? "load" : isKnown ? "skip" : "list"));
+}
+
+/** For the reference page and for shell completion. */
+export async function loadAllCommands(program: Command): Promise<void> {
+  await addCommands(program, () => "load");
+}
+
+async function addCommands(program: Command, modeOf: (name: string) => "load" | "list" | "skip"): Promise<void> {
+  for (const [heading, rows] of Object.entries(GROUPS)) {
+    for (const [name, [summary, load]] of Object.entries(rows)) {
+      const mode = modeOf(name);
+      if (mode === "skip") continue;
+      if (mode === "load") (await load())(program);
+      else program.command(name);
+      program.commands
+        .find((command) => command.name() === name)
+        ?.summary(summary)
+        .helpGroup(`${heading}:`)
+        .exitOverride()
+        .showHelpAfterError(`(run dikast ${name} --help for usage)`);
+    }
   }
-  for (const command of program.commands)
-    command.exitOverride().showHelpAfterError(`(dikast ${command.name()} --help explains it)`);
 }

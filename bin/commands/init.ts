@@ -8,12 +8,13 @@ import { print, printJson } from "../support/output.ts";
 
 export function registerInit(program: Command): void {
   withDirectoryOptions(program.command("init"))
-    .description("make a data directory with a new key; the key is the node's identity")
+    .description("create a data directory with a new key, which is the node's identity")
     .addHelpText(
       "after",
       `
-The key lies in the file "key" of the data directory, readable by you only. Anyone who has it can submit in your name.
-Without it you are a new participant. An existing key is kept. \`sage\` and \`join\` do this by themselves.
+The key is stored in the file "key" in the data directory, and only you can read it. Anyone with this key can submit as
+you; if you lose it, you become a new participant. An existing key is never replaced. \`join\` and \`sage\` create the key
+automatically, so you rarely need this command.
 
 Example:
   dikast init --data-dir ~/contest
@@ -35,6 +36,6 @@ Example:
       const { id } = fastSigner(key);
       const created = existing === undefined;
       if (options.json === true) printJson({ type: "initialized", node: id, dataDirectory: directory, created });
-      else print(`${created ? "made" : "kept"} the key of node ${id} in ${directory}`);
+      else print(`${created ? "created the key" : "kept the existing key"} of node ${id} in ${directory}`);
     });
 }

@@ -14,7 +14,7 @@ import { type Membership, type Prepared, runDaemon, type Served } from "../suppo
 import type { Follow } from "../support/follow.ts";
 import { inviteText, openInvite } from "../support/invites.ts";
 import { printGuests } from "../support/guests-address.ts";
-import { Window } from "../support/window/index.ts";
+import { NodeConsole } from "../support/window/index.ts";
 import { type DaemonOptions, settingsOf, withDaemonOptions } from "../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, Progress, styled } from "../support/output.ts";
 
@@ -26,27 +26,27 @@ interface JoinOptions extends DaemonOptions {
 
 export function registerJoin(program: Command): void {
   withDaemonOptions(program.command("join"))
-    .description("take part in a contest with an invite; runs until it is stopped")
+    .description("join a contest with an invite, and run until stopped")
     .argument(
       "[invite]",
-      "dikast://… as the sage prints it, or a file that holds it; - reads standard input; none goes on where it was",
+      "the invite (dikast://…), a file that contains it, or - for standard input (default: resume the last contest)",
     )
-    .option("--role <role>", "participant, juror (only evaluates) or observer (only watches)", "participant")
-    .option("--contest <name>", "without an invite: which contest of this data directory to go on with, by name or id")
-    .option("--verbose", "also tell of leaders, votes, and others' submissions (the log has them always)")
+    .option("--role <role>", "participant, juror (only judges) or observer (only watches)", "participant")
+    .option("--contest <name>", "without an invite: the contest to resume, by name or id")
+    .option("--verbose", "also print network events and other people's submissions")
     .option("--stop-with-input", "stop when standard input ends")
     .addHelpText(
       "after",
       `
-The node registers with the sage, then keeps the contest running with the others: it votes, may lead, and evaluates
-submissions of others in a sandbox. Submit with \`dikast submit\` from another terminal. A node that was stopped, killed
-or cut off goes on where it was; what it has submitted is delivered when the network is back.
+Your node registers with the organizer and then helps to run the contest, which includes judging other people's
+submissions in a sandbox. Leave it running, and submit from the page or with \`dikast submit\` in another terminal. If the
+node is stopped or loses its connection, it resumes where it left off and delivers any queued submissions.
 
 Examples:
   dikast join dikast://5f0c…/check/a81f03 --name "Team Kattis"
   dikast join --data-dir ~/contest
   dikast join "$INVITE" --role juror --slots 4
-  dikast join "$INVITE" --role observer --guests    # others take part here with a browser alone
+  dikast join "$INVITE" --role observer --guests    # host contestants who only have a browser
 `,
     )
     .action(async (text: string | undefined, options: JoinOptions) => {
@@ -55,7 +55,8 @@ Examples:
       const role = roleOf(options.role);
       const line = text === "-" ? firstLine() : undefined;
       line?.catch(() => undefined);
-      // What standard input says is waited for when all else is ready, where no other contest's place could be meant.
+      // In an empty data directory the location does not depend on the invite, so the node can start while it waits for
+      // standard input.
       const isFirst = line !== undefined && contestsIn(root).length === 0;
       const known = isFirst ? undefined : chosen(root, (await line) ?? (await inviteText(text)), options.contest, role);
       const settings = {
@@ -80,11 +81,14 @@ Examples:
 }
 
 interface Chosen extends Membership {
-  /** The contest's place in the data directory. */
+  /** The contest's folder in the data directory. */
   readonly directory: string;
 }
 
-/** The contest of an invite; without one that of `named`, else the last one of this data directory. Before anything is started: a mistake is told at once. */
+/**
+ * Picks the invite's contest, else the named one, else the last one used. This runs before the node starts, so that a
+ * mistake is reported at once.
+ */
 function chosen(root: string, text: string | undefined, named: string | undefined, role: Membership["role"]): Chosen {
   const all = contestsIn(root);
   if (text === undefined) {
@@ -92,7 +96,7 @@ function chosen(root: string, text: string | undefined, named: string | undefine
     if (last !== undefined) return last;
     throw new CommandError(
       "DIKAST_NO_INVITE",
-      "this data directory belongs to no contest yet: an invite is needed",
+      "this data directory has no contest yet; give an invite: dikast join INVITE",
       EXIT_USAGE,
     );
   }
@@ -108,7 +112,7 @@ function chosen(root: string, text: string | undefined, named: string | undefine
   return {
     role,
     ...invite,
-    // A returning node has the name of the last time.
+    // A returning node keeps its previous name.
     displayName: (earlier ?? all[0])?.displayName ?? null,
     directory: placeOfContest(root, invite.contest),
   };
@@ -124,21 +128,21 @@ async function authorityOf(directory: string, { contest }: Membership): Promise<
 
 function roleOf(text: string): Membership["role"] {
   if (text === "participant" || text === "juror" || text === "observer") return text;
-  throw new CommandError("DIKAST_USAGE", `--role is "${text}"; expected is participant, juror or observer`, EXIT_USAGE);
+  throw new CommandError("DIKAST_USAGE", `--role must be participant, juror or observer, not "${text}"`, EXIT_USAGE);
 }
 
 async function firstLine(): Promise<string> {
   const lines = createInterface({ input: process.stdin });
   for await (const line of lines) {
     lines.close();
-    // Closing pauses it, and then its end would go unnoticed.
+    // Closing pauses the stream, and then its end would go unnoticed.
     process.stdin.resume();
     return line;
   }
-  throw new CommandError("DIKAST_NO_INVITE", "standard input ended before an invite came", EXIT_USAGE);
+  throw new CommandError("DIKAST_NO_INVITE", "standard input ended without an invite", EXIT_USAGE);
 }
 
-/** What a sage will not change its mind about by itself. */
+/** Rejections that retrying cannot fix. */
 const FINAL: ReadonlySet<string> = new Set([
   "closed",
   "wrong-token",
@@ -162,52 +166,52 @@ function onReady(
   if (options.json === true) {
     printJson({ type: "ready", node: node.id, contest: node.contest, addresses: node.addresses(), page, api, guests });
     follow((notice) => printJson({ at: Date.now(), ...notice }));
-    void tellIfUnanswered(node, (asked) => printJson({ at: Date.now(), type: "unanswered", asked }), sages);
+    void reportIfUnanswered(node, (asked) => printJson({ at: Date.now(), type: "unanswered", asked }), sages);
     return;
   }
-  print("your node is up; leave it running, Ctrl-C stops it");
-  if (page !== null) print(`the contest in your browser: ${styled("bold", page)}`);
-  if (api !== null) print(`for other tools: ${api}`);
+  print("your node is running; leave it open, and press Ctrl-C to stop it");
+  if (page !== null) print(`open the contest in your browser: ${styled("bold", page)}`);
+  if (api !== null) print(`HTTP API: ${api}`);
   printGuests(guests);
-  const window: Window = new Window({
+  const output: NodeConsole = new NodeConsole({
     node,
     verbose: options.verbose === true,
-    // Said at the end.
+    // A final rejection is printed when the command exits.
     isSilent: isFinalRejection,
     line: (notice) =>
       notice.type === "problem-changed"
-        ? problemLine(notice as unknown as ProblemStatus, node, window.progress)
+        ? problemLine(notice as unknown as ProblemStatus, node, output.progress)
         : undefined,
   });
-  follow((notice) => window.hear(notice));
+  follow((notice) => output.onNotice(notice));
   const asked = addressesOf(sages).join(", ");
-  if (!isAnswered(node)) window.say(`asking ${sages.length === 1 ? "the sage" : "the sages"} at ${asked} …`);
-  void tellIfUnanswered(node, () => window.say(styled("yellow", unansweredText(node, sages))), sages);
-  void showReadiness(node, window.progress);
+  if (!isAnswered(node)) output.say(`contacting the organizer at ${asked} …`);
+  void reportIfUnanswered(node, () => output.say(styled("yellow", unansweredText(node, sages))), sages);
+  void showReadiness(node, output.progress);
 }
 
-/** A sage that is reached and says nothing knows no such contest. */
+/** A sage that is connected but silent does not know this contest. */
 function unansweredText(node: RunningNode, sages: Membership["sages"]): string {
   const asked = addressesOf(sages).join(", ");
   const isReached = node.peers().some(({ id, connected }) => connected && sages.some((sage) => sage.id === id));
   return isReached
-    ? `the sage at ${asked} is there, but does not know this contest: is the invite the right one, and whole? This node goes on asking.`
-    : `no answer from ${asked} yet; this node goes on asking. Does the sage run? Can this machine reach that address (network, firewall, VPN)? Is the invite whole? If the sage has moved, ask the organizer for a new invite.`;
+    ? `the organizer's machine at ${asked} is reachable, but does not know this contest. Check that the invite is correct and complete. Still trying.`
+    : `no answer from ${asked} yet; still trying. Check that the organizer's node is running, that no firewall or VPN blocks the address, and that the invite is complete. If the organizer's address has changed, ask for a new invite.`;
 }
 
-/** How long a sage in reach may take to answer. */
+/** How long a reachable sage may take to answer. */
 const ANSWER_MS_MAX = 4_000;
 
-async function tellIfUnanswered(
+async function reportIfUnanswered(
   node: RunningNode,
-  tell: (asked: readonly string[]) => void,
+  report: (asked: readonly string[]) => void,
   sages: Membership["sages"],
 ): Promise<void> {
   await delay(ANSWER_MS_MAX, undefined, { ref: false });
-  if (!isAnswered(node)) tell(addressesOf(sages));
+  if (!isAnswered(node)) report(addressesOf(sages));
 }
 
-/** Somebody has told this node what the contest is. */
+/** True once the node has received the contest's manifest. */
 function isAnswered(node: RunningNode): boolean {
   return node.status().name !== null;
 }
@@ -216,12 +220,12 @@ function addressesOf(sages: Membership["sages"]): readonly string[] {
   return sages.flatMap(({ addresses }) => addresses);
 }
 
-/** Only a node that was not admitted, or was banned: one that is registered goes on whatever else it is told. */
+/** Stops a node that was refused or banned. A registered node keeps running after any other rejection. */
 function endIfRejected(notice: { readonly type: string }, end: (reason: unknown) => void): void {
   if (!isFinalRejection(notice)) return;
   const { code, reason } = notice;
   const named = `DIKAST_REJECTED_${code.toUpperCase().replaceAll("-", "_")}` as const;
-  const said = code === "banned" ? "" : "the sage did not register this node: ";
+  const said = code === "banned" ? "" : "the organizer's node refused your registration: ";
   end(new CommandError(named, said + printable(reason)));
 }
 
@@ -235,34 +239,34 @@ function isFinalRejection(notice: { readonly type: string }): notice is Rejectio
   return notice.type === "registration-rejected" && FINAL.has((notice as Rejection).code);
 }
 
-/** The last fault told of each problem. */
-const told = new Map<string, string | null>();
+/** The last error printed for each problem. */
+const reportedErrors = new Map<string, string | null>();
 
 function problemLine(status: ProblemStatus, node: RunningNode, progress: Progress): string | undefined {
   const { state, chunksDone, chunksTotal, fault } = status;
   const label = node.problems().find(({ id }) => id === status.problem)?.label ?? status.problem;
-  // It is tried again and again; said once.
-  if (state === "failed" && told.get(label) !== fault) {
-    told.set(label, fault);
+  // The download is retried forever, so each error is printed only once.
+  if (state === "failed" && reportedErrors.get(label) !== fault) {
+    reportedErrors.set(label, fault);
     return styled("red", `problem ${label}: ${printable(fault ?? "")}`);
   }
   if (state === "fetching" && chunksTotal > 0)
-    progress.show(`fetching problem ${label}: ${Math.floor((100 * chunksDone) / chunksTotal)} %`);
+    progress.show(`downloading problem ${label}: ${Math.floor((100 * chunksDone) / chunksTotal)} %`);
   return undefined;
 }
 
-/** How long joining may take before the screen says what is missing. */
+/** How long joining may take before the checklist shows what is missing. */
 const READY_MS_MAX = 30_000;
-const LOOK_MS = 250;
+const POLL_INTERVAL_MS = 250;
 
-/** One screen, once everything is there or it takes too long; and again when what was waited for has come. */
+/** Prints the checklist when the node is ready or the timeout passes, and again if it becomes ready later. */
 async function showReadiness(node: RunningNode, progress: Progress): Promise<void> {
-  for (const endMs = Date.now() + READY_MS_MAX; Date.now() < endMs && !isSettled(node); ) await delay(LOOK_MS);
+  for (const endMs = Date.now() + READY_MS_MAX; Date.now() < endMs && !isSettled(node); ) await delay(POLL_INTERVAL_MS);
   const readiness = await node.readiness();
   progress.clear();
   printReadiness(readiness);
   if (readiness.ready || !readiness.healthy) return;
-  while (!isSettled(node)) await delay(LOOK_MS, undefined, { ref: false });
+  while (!isSettled(node)) await delay(POLL_INTERVAL_MS, undefined, { ref: false });
   printReadiness(await node.readiness());
 }
 

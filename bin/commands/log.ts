@@ -1,4 +1,4 @@
-/** `dikast log`: what a node has logged, for a person. */
+/** `dikast log`: prints a node's log in readable form. */
 import { createReadStream, existsSync } from "node:fs";
 import { open, stat } from "node:fs/promises";
 import path from "node:path";
@@ -17,19 +17,19 @@ interface LogOptions extends SharedOptions {
 }
 
 const LINES_MAX = 1_000_000;
-const LOOK_MS = 250;
+const POLL_INTERVAL_MS = 250;
 
 export function registerLog(program: Command): void {
   withSharedOptions(program.command("log"))
-    .description("read a node's log, whether it runs or not")
-    .option("-n, --lines <n>", "how many of the last lines", readCount, 100)
-    .addOption(new Option("--level <level>", "only what is at least so urgent").choices(LEVEL_NAMES).default("info"))
-    .option("-f, --follow", "go on with what is logged from now on")
+    .description("show a node's log, even if the node is not running")
+    .option("-n, --lines <n>", "number of lines to show", readCount, 100)
+    .addOption(new Option("--level <level>", "the lowest level to show").choices(LEVEL_NAMES).default("info"))
+    .option("-f, --follow", "keep printing new lines")
     .addHelpText(
       "after",
       `
-The file (log/dikast.log in the contest's data directory) has one JSON object a line, for other tools; how much a node logs says
-its --log-level.
+The log is stored in log/dikast.log in the contest's data directory, with one JSON object per line. The node's
+--log-level option sets how much it logs.
 
 Examples:
   dikast log --follow
@@ -40,7 +40,10 @@ Examples:
     .action(async (options: LogOptions) => {
       const file = path.join(dataDirectory(options), LOG_FILE);
       if (!existsSync(file))
-        throw new CommandError("DIKAST_NO_LOG", `there is no log at ${file}: no node ran with this data directory`);
+        throw new CommandError(
+          "DIKAST_NO_LOG",
+          `there is no log at ${file}, because no node has run with this data directory`,
+        );
       const say = (entry: LogLine): void =>
         options.json === true ? printJson({ type: "log", entry }) : print(logLineText(entry));
       const { size } = await stat(file);
@@ -62,13 +65,13 @@ async function lastLines(
     const line = readLogLine(text);
     if (line === undefined || !isAtLeast(line, level)) continue;
     found.push(line);
-    // Seldom, so that it costs nothing.
+    // Trimming in batches keeps this linear.
     if (found.length >= 2 * lines) found.splice(0, found.length - lines);
   }
   return found.slice(-lines);
 }
 
-/** Until it is interrupted. A node that starts again may have moved the file aside. */
+/** Runs until interrupted. A node that restarts may rotate the file. */
 async function follow(file: string, from: number, level: Level, say: (entry: LogLine) => void): Promise<never> {
   let position = from;
   let rest = "";
@@ -83,16 +86,16 @@ async function follow(file: string, from: number, level: Level, say: (entry: Log
       const lines = (rest + buffer.toString("latin1", 0, bytesRead)).split("\n");
       rest = lines.pop() ?? "";
       for (const text of lines) {
-        // Characters may lie on both sides of a read; lines do not.
+        // A read may split a character, so only complete lines are decoded.
         const line = readLogLine(Buffer.from(text, "latin1").toString("utf8"));
         if (line !== undefined && isAtLeast(line, level)) say(line);
       }
-    } else await delay(LOOK_MS);
+    } else await delay(POLL_INTERVAL_MS);
   }
 }
 
 function readCount(text: string): number {
   const count = /^\d{1,7}$/.test(text) ? Number(text) : 0;
-  if (count < 1 || count > LINES_MAX) throw new InvalidArgumentError("a number from 1 to 1000000 is needed");
+  if (count < 1 || count > LINES_MAX) throw new InvalidArgumentError("Expected a number from 1 to 1000000.");
   return count;
 }

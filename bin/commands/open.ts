@@ -11,19 +11,19 @@ const EVALUATORS_MIN = 3;
 
 export function registerOpen(program: Command): void {
   withSharedOptions(program.command("open"))
-    .description("start the contest of the running sage now")
-    .option("--in <time>", "start in so many seconds, or in 2m30s", secondsOrDuration)
+    .description("close registration and start the contest (organizers)")
+    .option("--in <time>", "start after a delay, such as 60 or 2m30s", secondsOrDuration)
     .addHelpText("after", "\nExample:\n  dikast open --in 60 --data-dir sage\n")
     .action(async (options: SharedOptions & { readonly in?: number }) => {
       const reply = await ask(options, { type: "open-contest", inMs: options.in ?? null });
       if (options.json === true) return printJson(reply);
-      print("the registration is closed; the contest starts");
+      print("registration is closed, and the contest is starting");
       const taking = (await registrationsOf(options)).filter(({ removed }) => !removed).length;
       if (taking < EVALUATORS_MIN)
         print(
           styled(
             "yellow",
-            `only ${counted(taking, "node takes", "nodes take")} part: ${EVALUATORS_MIN} are needed to judge, because nobody may judge their own submission. Invite another one (\`dikast invite\`), also as a juror (--role juror)`,
+            `only ${counted(taking, "node is", "nodes are")} registered, but judging needs ${EVALUATORS_MIN}, because a node never judges its own submission. Add another machine with \`dikast invite\`; it can join as a judge only (--role juror)`,
           ),
         );
     });

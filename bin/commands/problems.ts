@@ -7,17 +7,18 @@ import type { Sample } from "../../src/api/operations/index.ts";
 import { ask, checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, counted, print, printable, printJson, styled, table } from "../support/output.ts";
-import { printTurns, TALK_MARKS } from "./judging/tried.ts";
+import { printTurns, INTERACTION_LEGEND } from "./judging/tried.ts";
 import { plainStatement } from "../support/statement-text.ts";
 
 export function registerProblems(program: Command): void {
   withSharedOptions(program.command("problems"))
-    .description("show the contest's problems, and which of them can be read on your node")
+    .description("list the contest's problems and their download status")
     .addHelpText("after", "\nExample:\n  dikast problems --json | jq -r .problems[].label\n")
     .action(async (options: SharedOptions) => {
       const { problems } = await ask(options, { type: "problems" });
       if (options.json === true) return printJson({ type: "problems", problems });
-      if (problems.length === 0) return print("the problems are not known yet: no sage has answered (dikast doctor)");
+      if (problems.length === 0)
+        return print("the problem list has not arrived from the organizer yet; run `dikast doctor` to see why");
       print(
         table(
           problems.map((problem) => [
@@ -36,13 +37,13 @@ function stateText({ state, chunksDone, chunksTotal, fault }: ProblemView): stri
     case "open":
       return "open";
     case "sealed":
-      return "here, sealed until the start";
+      return "downloaded, locked until the start";
     case "fetching":
-      return `being fetched, ${Math.floor((100 * chunksDone) / Math.max(1, chunksTotal))} %`;
+      return `downloading, ${Math.floor((100 * chunksDone) / Math.max(1, chunksTotal))} %`;
     case "wanted":
-      return "not here yet";
+      return "not downloaded yet";
     case "failed":
-      return `not readable: ${printable(fault ?? "")}`;
+      return `unavailable: ${printable(fault ?? "")}`;
   }
 }
 
@@ -52,24 +53,24 @@ interface StatementOptions extends SharedOptions {
 }
 
 /** The API writes bytes as base64. */
-type Told = Omit<ProblemText, "files"> & {
+type SerializedStatement = Omit<ProblemText, "files"> & {
   readonly files: readonly { readonly path: string; readonly bytes: string }[];
 };
 
 export function registerStatement(program: Command): void {
   withSharedOptions(program.command("statement"))
-    .description("read a problem: statement, limits and samples")
-    .argument("<problem>", "its letter or short name")
-    .option("--language <code>", "the statement's language, such as en or sv (default: en, else the first)")
-    .option("--out <directory>", "write statement, samples and attachments into a new folder instead")
+    .description("show a problem's statement, limits and samples")
+    .argument("<problem>", "the problem's letter or short name")
+    .option("--language <code>", "the statement's language, such as en or sv (default: en, or the first available)")
+    .option("--out <directory>", "save the statement, samples and attachments to a new folder")
     .addHelpText(
       "after",
       `
-Statements are on your own disk: this works without the network, from the start of the contest on.
+Statements are stored on your machine, so once the contest has started this works offline.
 
 Examples:
   dikast statement A
-  dikast statement A --out A          # with a statement in PDF, images, attachments
+  dikast statement A --out A          # also saves PDFs, images and attachments
 `,
     )
     .action(async (problem: string, options: StatementOptions) => {
@@ -83,11 +84,12 @@ Examples:
     });
 }
 
-async function writeOut({ label, files }: Told, out: string, json: boolean): Promise<void> {
+async function writeOut({ label, files }: SerializedStatement, out: string, json: boolean): Promise<void> {
   if ((await stat(out).catch(() => undefined)) !== undefined)
-    throw new CommandError("DIKAST_FILE_EXISTS", `"${out}" exists already; name a new folder`);
+    throw new CommandError("DIKAST_FILE_EXISTS", `"${out}" already exists; choose a new folder`);
   for (const file of files) {
-    // Paths inside a package were checked when it was unpacked; this folder is somebody's own.
+    // The paths were checked when the package was unpacked. They are filtered again because this is the user's own
+    // folder.
     const target = path.join(out, ...file.path.split("/").filter((part) => part !== ".." && part !== "."));
     await mkdir(path.dirname(target), { recursive: true });
     await writeFile(target, Buffer.from(file.bytes, "base64"), { flag: "wx" });
@@ -99,18 +101,18 @@ async function writeOut({ label, files }: Told, out: string, json: boolean): Pro
       directory: out,
       files: files.map(({ path: name }) => name),
     });
-  else print(`problem ${label}: ${counted(files.length, "file")} in ${out}`);
+  else print(`problem ${label}: saved ${counted(files.length, "file")} to ${out}`);
 }
 
-function show(statement: Told, samples: readonly Sample[], language: string | undefined): void {
+function show(statement: SerializedStatement, samples: readonly Sample[], language: string | undefined): void {
   const { label, name, limits, files } = statement;
   print(styled("bold", `${label}  ${printable(name)}`));
-  print(`time limit ${limits.timeMs / 1000} s, memory ${limits.memoryMiB} MiB\n`);
+  print(`time limit ${limits.timeMs / 1000} s, memory limit ${limits.memoryMiB} MiB\n`);
   print(textOf(statement, language));
   for (const sample of samples) {
     print(styled("bold", `\nSample ${sample.name}`));
     if (sample.type === "interaction") {
-      print(`${TALK_MARKS}:`);
+      print(`${INTERACTION_LEGEND}:`);
       printTurns(sample.turns);
     } else print(`input:\n${printable(sample.input).trimEnd()}\noutput:\n${printable(sample.answer).trimEnd()}`);
   }
@@ -121,7 +123,7 @@ function show(statement: Told, samples: readonly Sample[], language: string | un
 
 const STATEMENT = /^(?:problem_)?statement\/problem(?:\.([a-z]{2,3}(?:-[A-Z]{2})?))?\.(tex|md|pdf)$/;
 
-function textOf({ label, files }: Told, language: string | undefined): string {
+function textOf({ label, files }: SerializedStatement, language: string | undefined): string {
   const found = files.flatMap(({ path: file, bytes }) => {
     const match = STATEMENT.exec(file);
     return match === null ? [] : [{ language: match[1] ?? "en", type: match[2] ?? "", bytes }];
@@ -132,7 +134,7 @@ function textOf({ label, files }: Told, language: string | undefined): string {
   if (language !== undefined && inLanguage.length === 0)
     throw new CommandError(
       "DIKAST_NO_STATEMENT",
-      `there is no statement in "${language}"; there is ${languages.join(", ")}`,
+      `there is no statement in "${language}"; available languages: ${languages.join(", ")}`,
     );
   const readable = inLanguage.find(({ type }) => type !== "pdf");
   if (readable !== undefined) return plainStatement(decoded(readable.bytes), readable.type === "tex" ? "tex" : "md");

@@ -1,4 +1,4 @@
-/** `dikast registration …`: who takes part, seen and changed before the contest begins. */
+/** `dikast registration …`: view and change who takes part, before the contest starts. */
 import type { Command } from "commander";
 import { ask } from "../support/api.ts";
 import { nodeNamed, registrationsOf } from "../support/nodes.ts";
@@ -8,14 +8,14 @@ import { print, printable, printJson, shortId, styled, table } from "../support/
 export function registerRegistration(program: Command): void {
   const registration = program
     .command("registration")
-    .description("see who is registered, ban somebody, withdraw yourself");
+    .description("list registrations, ban a participant, or withdraw");
   withSharedOptions(registration.command("list"))
-    .description("show everybody who registered with the running sage")
+    .description("list everyone who has registered (organizers)")
     .addHelpText("after", "\nExample:\n  dikast registration list --json\n")
     .action(async (options: SharedOptions) => {
       const registrations = await registrationsOf(options);
       if (options.json === true) return printJson({ type: "registrations", registrations });
-      const header = ["name", "role", "registered", "by sage", "id", ""].map((text) => styled("bold", text));
+      const header = ["name", "role", "registered", "admitted by", "id", ""].map((text) => styled("bold", text));
       const rows = registrations.map(({ displayName, role, at, admittedBy, node, removed, reason }) => [
         printable(displayName),
         role,
@@ -28,32 +28,32 @@ export function registerRegistration(program: Command): void {
       print(`${registrations.filter(({ removed }) => !removed).length} registered`);
     });
   withSharedOptions(registration.command("ban"))
-    .description("remove somebody from the contest before it begins, on the running sage")
-    .argument("<node>", "its name, its id, or the end of it")
-    .option("--reason <sentence>", "what the node is told", "")
+    .description("ban a participant before the contest starts (organizers)")
+    .argument("<node>", "the participant's name, node id, or the end of the id")
+    .option("--reason <sentence>", "the reason, which the participant sees", "")
     .addHelpText(
       "after",
       `
-A ban holds for the node's key, with all sages, and cannot be taken back. Once the contest runs, who cheats is excluded by
-proof; no command can remove a participant any more.
+A ban applies to the node's key, on all organizers' nodes, and cannot be undone. It works only before the start. During
+the contest, a node that is proven to misbehave is excluded automatically.
 
 Example:
-  dikast registration ban Mallory --reason "not of our school"
+  dikast registration ban Mallory --reason "not a student here"
 `,
     )
     .action(async (name: string, options: SharedOptions & { readonly reason: string }) => {
       const { node, displayName } = await nodeNamed(options, name);
       await ask(options, { type: "ban", node, reason: options.reason });
       if (options.json === true) printJson({ type: "banned", node, displayName });
-      else print(`${printable(displayName)} (${node}) is removed`);
+      else print(`${printable(displayName)} (${node}) is banned`);
     });
   withSharedOptions(registration.command("withdraw"))
-    .description("withdraw your own node's registration; it may go on watching")
+    .description("withdraw your registration; you can still watch the contest")
     .addHelpText(
       "after",
       `
-Possible until the registration closes. A withdrawal is final for this key: to take part after all, join with a new data
-directory. Once the contest runs there is nothing to withdraw from: stop the node, the others carry on.
+You can withdraw until registration closes. This is final for your key: to take part after all, join with a new data
+directory. To leave a running contest, just stop your node.
 
 Example:
   dikast registration withdraw
@@ -62,6 +62,6 @@ Example:
     .action(async (options: SharedOptions) => {
       await ask(options, { type: "withdraw" });
       if (options.json === true) printJson({ type: "withdrawn" });
-      else print("this node's registration is withdrawn");
+      else print("your registration has been withdrawn");
     });
 }

@@ -1,6 +1,7 @@
-/** `dikast rejudge`: judges submissions again beside the verdicts in force, shows what would change, and applies it. */
+/** `dikast rejudge`: judges submissions again, previews the changes, and applies them. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
+import { formatPoints } from "../../src/model/format.ts";
 import type { RejudgingPreview, RejudgingView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { isLanguage, LANGUAGES, parseHash, type Selection, VERDICTS, type Verdict } from "../../src/model/index.ts";
@@ -34,24 +35,24 @@ const POLL_MS = 300;
 
 export function registerRejudge(program: Command): void {
   const rejudge = withSharedOptions(program.command("rejudge"))
-    .description("judge submissions again; shows what would change before it is applied (organizers)")
-    .option("--submission <id>", "one submission: its id or the beginning of it")
-    .option("-p, --problem <problem>", "of one problem: its short name or its letter on the board")
-    .option("-l, --language <language>", `in one language: ${LANGUAGES.join(", ")}`)
-    .option("--verdict <verdict>", `with one verdict: ${VERDICTS.join(", ")}`)
-    .option("--all", "every submission that counts")
-    .option("--reason <text>", "for the log", "")
-    .option("--preview", "only show what would change (this is the default)")
-    .option("--apply", "apply it as soon as everything is judged again")
+    .description("rejudge submissions and preview the changes before applying them (organizers)")
+    .option("--submission <id>", "one submission, by id or a prefix of it")
+    .option("-p, --problem <problem>", "submissions for one problem, by letter or short name")
+    .option("-l, --language <language>", `submissions in one language: ${LANGUAGES.join(", ")}`)
+    .option("--verdict <verdict>", `submissions with one verdict: ${VERDICTS.join(", ")}`)
+    .option("--all", "all submissions, except practice ones")
+    .option("--reason <text>", "the reason, for the audit log", "")
+    .option("--preview", "only show what would change (default)")
+    .option("--apply", "apply the new verdicts as soon as rejudging finishes")
     .addHelpText(
       "after",
       `
-The clusters judge the submissions again, a few at a time behind those of the running contest. The old verdicts and the
-board stay as they are; then the changes are shown: verdicts old → new, and the rows of the board that move. Nothing
-counts before \`rejudge apply\`; \`rejudge cancel\` drops it.
+Submissions are rejudged a few at a time, at a lower priority than new ones. The command then shows which verdicts and
+scoreboard rows would change. The old verdicts count until you run \`rejudge apply\`; \`rejudge cancel\` discards the
+new ones.
 
 Examples:
-  dikast rejudge --problem C --reason "wrong answer file of test 7"
+  dikast rejudge --problem C --reason "fixed the answer file of test 7"
   dikast rejudge --submission 3fa2 --apply
   dikast rejudge list
   dikast rejudge apply 91c0
@@ -61,18 +62,18 @@ Examples:
       await withApi(options, async (api) => await start(api, options));
     });
   withSharedOptions(rejudge.command("list"))
-    .description("all rejudgings")
+    .description("list all rejudgings")
     .action(async (_: object, command: Command) => {
       const options = command.optsWithGlobals<SharedOptions>();
       await withApi(options, async (api) => {
         const rejudgings = await rejudgingsOf(api);
         if (options.json === true) printJson({ type: "rejudgings", rejudgings });
-        else print(rejudgings.length === 0 ? "nothing was judged again" : table(rejudgings.map(rowOf)));
+        else print(rejudgings.length === 0 ? "there are no rejudgings" : table(rejudgings.map(rowOf)));
       });
     });
   withSharedOptions(rejudge.command("show"))
-    .description("what a rejudging changes")
-    .argument("<rejudging>", "the beginning of its id")
+    .description("show what a rejudging changes")
+    .argument("<rejudging>", "the rejudging's id, or a prefix of it")
     .action(async (prefix: string, _: object, command: Command) => {
       const options = command.optsWithGlobals<SharedOptions>();
       await withApi(options, async (api) => {
@@ -80,14 +81,14 @@ Examples:
         show(await previewOf(api, id), options);
       });
     });
-  end(rejudge, "apply", "make the new verdicts count", "applied");
-  end(rejudge, "cancel", "drop the new verdicts; the old ones stay", "cancelled");
+  end(rejudge, "apply", "apply the new verdicts", "applied");
+  end(rejudge, "cancel", "discard the new verdicts and keep the old ones", "cancelled");
 }
 
 function end(rejudge: Command, type: "apply" | "cancel", what: string, done: string): void {
   withSharedOptions(rejudge.command(type))
     .description(what)
-    .argument("<rejudging>", "the beginning of its id")
+    .argument("<rejudging>", "the rejudging's id, or a prefix of it")
     .action(async (prefix: string, _: object, command: Command) => {
       const options = command.optsWithGlobals<SharedOptions>();
       await withApi(options, async (api) => {
@@ -100,11 +101,11 @@ function end(rejudge: Command, type: "apply" | "cancel", what: string, done: str
 async function start(api: ApiClient, options: RejudgeOptions): Promise<void> {
   const selection = await selectionOf(api, options);
   const wish = { type: "rejudge", selection, reason: options.reason } as const;
-  const id = await deliver(api, options, { type: "order", wish }, "ordered; waiting for the new verdicts");
+  const id = await deliver(api, options, { type: "order", wish }, "rejudging started; waiting for the new verdicts");
   const progress = new Progress();
   let preview = await previewOf(api, id);
   while (preview.status === "judging") {
-    progress.show(`${preview.judged} of ${preview.submissions} judged again`);
+    progress.show(`${preview.judged} of ${preview.submissions} rejudged`);
     await delay(POLL_MS);
     preview = await previewOf(api, id);
   }
@@ -114,7 +115,7 @@ async function start(api: ApiClient, options: RejudgeOptions): Promise<void> {
     const apply = { type: "rejudge-apply", rejudging: id } as const;
     await deliver(api, options, { type: "order", wish: apply }, "applied");
   } else if (options.json !== true && preview.status === "judged") {
-    print(`\nnothing counts yet: dikast rejudge apply ${id.slice(0, 8)}, or dikast rejudge cancel ${id.slice(0, 8)}`);
+    print(`\nnot applied yet; run dikast rejudge apply ${id.slice(0, 8)}, or dikast rejudge cancel ${id.slice(0, 8)}`);
   }
 }
 
@@ -127,12 +128,12 @@ async function selectionOf(api: ApiClient, options: RejudgeOptions): Promise<Sel
     verdict === undefined &&
     options.all !== true
   ) {
-    throw usage("say what to judge again: --submission, --problem, --language, --verdict, or --all");
+    throw usage("choose what to rejudge with --submission, --problem, --language, --verdict or --all");
   }
   if (language !== undefined && !isLanguage(language))
-    throw usage(`there is no language ${language}: ${LANGUAGES.join(", ")}`);
+    throw usage(`unknown language ${language}; expected one of ${LANGUAGES.join(", ")}`);
   if (verdict !== undefined && !VERDICTS.includes(verdict as Verdict))
-    throw usage(`there is no verdict ${verdict}: ${VERDICTS.join(", ")}`);
+    throw usage(`unknown verdict ${verdict}; expected one of ${VERDICTS.join(", ")}`);
   if (problem !== undefined) await mustBeKnown(api, problem);
   return {
     submission: submission === undefined ? null : await submissionId(api, submission),
@@ -147,7 +148,9 @@ async function mustBeKnown(api: ApiClient, problem: string): Promise<void> {
   const isIt = ({ id, label }: { readonly id: string; readonly label: string }): boolean =>
     id === problem || label.toLowerCase() === problem.toLowerCase();
   if (!problems.some(isIt))
-    throw usage(`there is no problem ${problem}: ${problems.map(({ id, label }) => `${label} (${id})`).join(", ")}`);
+    throw usage(
+      `unknown problem ${problem}; expected one of ${problems.map(({ id, label }) => `${label} (${id})`).join(", ")}`,
+    );
 }
 
 async function submissionId(api: ApiClient, given: string): Promise<NonNullable<Selection["submission"]>> {
@@ -167,13 +170,13 @@ async function rejudgingsOf(api: ApiClient): Promise<readonly RejudgingView[]> {
 
 async function previewOf(api: ApiClient, rejudging: string): Promise<RejudgingPreview> {
   const id = parseHash(rejudging);
-  if (id === undefined) throw usage(`${rejudging} is no id`);
+  if (id === undefined) throw usage(`${rejudging} is not a valid id`);
   return checked(await api.request({ type: "rejudging", rejudging: id })).rejudging;
 }
 
 function rowOf({ id, at, status, judged, submissions, changed, reason }: RejudgingView): string[] {
   const time = new Date(at).toLocaleTimeString();
-  return [id.slice(0, 8), time, status, `${judged}/${submissions} judged`, `${changed} change`, printable(reason)];
+  return [id.slice(0, 8), time, status, `${judged}/${submissions} judged`, `${changed} changed`, printable(reason)];
 }
 
 function show(preview: RejudgingPreview, options: SharedOptions): void {
@@ -198,10 +201,10 @@ function show(preview: RejudgingPreview, options: SharedOptions): void {
       ),
     );
   }
-  if (failed.length > 0) print(`  ${failed.length} could not be judged again; their verdicts stay`);
-  if (rows.length === 0) print("the board does not change");
+  if (failed.length > 0) print(`  ${failed.length} could not be rejudged and keep their verdicts`);
+  if (rows.length === 0) print("the scoreboard does not change");
   else {
-    print("the board changes:");
+    print("scoreboard changes:");
     print(
       table(
         rows.map(({ displayName, before, after }) => [
@@ -216,5 +219,5 @@ function show(preview: RejudgingPreview, options: SharedOptions): void {
 function standing(of: RejudgingPreview["rows"][number]["before"]): string {
   if (of === null) return "not ranked";
   const { rank, solved, penaltyMinutes, pointsMicros } = of;
-  return `rank ${rank}: ${pointsMicros > 0 ? `${pointsMicros / 1_000_000} points` : `${solved} solved, ${penaltyMinutes} min`}`;
+  return `rank ${rank}: ${pointsMicros > 0 ? `${formatPoints(pointsMicros)} points` : `${solved} solved, ${penaltyMinutes} min`}`;
 }

@@ -3,6 +3,7 @@ import { isUtf8 } from "node:buffer";
 import process from "node:process";
 import { buffer } from "node:stream/consumers";
 import type { Command } from "commander";
+import { formatBytes, formatMs } from "../../src/model/format.ts";
 import type { RunResult } from "../../sandbox/index.ts";
 import { ApiError } from "../../src/api/client/index.ts";
 import type { Language } from "../../src/model/language.ts";
@@ -19,7 +20,6 @@ import {
   withSandbox,
 } from "./judging/sandbox-choice.ts";
 import { type Program, runningNode, tryInNode } from "./judging/trial.ts";
-import { formatMemory, formatMs } from "../support/figures.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 
 interface RunOptions extends SharedOptions {
@@ -33,18 +33,17 @@ interface RunOptions extends SharedOptions {
 
 export function registerRun(program: Command): void {
   withSharedOptions(program.command("run"))
-    .summary("run a program in the sandbox")
     .description(
-      `Compile a program and run it once in the sandbox, under the same rules as a submission but without a problem.
+      `Compile a program and run it once in the sandbox that judges submissions.
 
-Its output goes to standard output; its errors, and then one line with verdict, virtual time and memory, go to standard error. Virtual time is counted in executed instructions: it is the same on every machine.
+The program's output goes to standard output. Its error output, and a summary of verdict, time and memory, go to standard error. Time is virtual: it is computed from the instructions executed, so it is the same on every machine.
 
-Exit code 0 if the program ended with 0 within its limits, 3 if not.`,
+The exit code is 0 if the program exited with 0 within its limits, and 3 if not.`,
     )
-    .argument("<file>", "the source; further files of the program may follow")
-    .argument("[more...]", "headers and modules of the program")
-    .option("--stdin <file>", "what the program reads (default: this command's own input, piped or typed)")
-    .option("--time-limit <seconds>", "virtual seconds", positiveNumber, 10)
+    .argument("<file>", "the main source file")
+    .argument("[more...]", "additional headers and modules")
+    .option("--stdin <file>", "read the program's input from a file (default: standard input)")
+    .option("--time-limit <seconds>", "time limit, in virtual seconds", positiveNumber, 10)
     .option("--memory <MiB>", "memory limit", positiveNumber, 2048)
     .option("--output <MiB>", "output limit", positiveNumber, 8)
     .addOption(languageOption())
@@ -61,26 +60,26 @@ Examples:
     )
     .action(async (file: string, more: string[], options: RunOptions, command: Command) => {
       const files = [file, ...more];
-      // A node's sandbox has the usual limits.
-      const isUsual = ["sandbox", "timeLimit", "memory", "output"].every(
+      // The node's sandbox always applies the default limits.
+      const hasDefaultLimits = ["sandbox", "timeLimit", "memory", "output"].every(
         (name) => command.getOptionValueSource(name) === "default",
       );
       const program = await readProgramOf(files, options.language);
       await withInterrupt(async (signal) => {
         const stdin = await readStdin(options.stdin, signal);
         const startMs = performance.now();
-        const result = isUsual ? await runInNode(program, stdin, options, signal) : undefined;
+        const result = hasDefaultLimits ? await runInNode(program, stdin, options, signal) : undefined;
         if (result === undefined) await runHere(files, stdin, options);
-        else tell(file, program.language, result, performance.now() - startMs, options);
+        else report(file, program.language, result, performance.now() - startMs, options);
       });
     });
 }
 
-/** With its input a line of the node's API. */
+/** The input and the source must fit into one request to the node. */
 const NODE_INPUT_BYTES_MAX = 512 * 1024;
 const NODE_SOURCE_BYTES_MAX = 512 * 1024;
 
-/** Undefined where no node runs, or the node's way of speaking cannot carry it: text alone, and not much of it. */
+/** Undefined if no node is running, or if its API cannot carry the job: it takes only a limited amount of text. */
 async function runInNode(
   program: Program,
   stdin: Uint8Array,
@@ -108,7 +107,7 @@ async function runInNode(
       compileLog: tried.compileLog,
     };
   } catch (error) {
-    // It is busy, or has no such language: there is another way.
+    // The node is busy or lacks the language, so the caller runs the program elsewhere.
     if (error instanceof ApiError) return undefined;
     throw error;
   } finally {
@@ -135,12 +134,12 @@ async function runHere(files: readonly string[], stdin: Uint8Array, options: Run
       },
       { signal },
     );
-    tell(files[0] ?? "", language, result, performance.now() - startMs, options);
+    report(files[0] ?? "", language, result, performance.now() - startMs, options);
     return result.verdict === "AC" ? 0 : EXIT_NOT_ACCEPTED;
   });
 }
 
-function tell(file: string, language: Language, result: RunResult, wallMs: number, options: RunOptions): void {
+function report(file: string, language: Language, result: RunResult, wallMs: number, options: RunOptions): void {
   if (options.json === true) printResult(file, language, result, wallMs);
   else printText(result, wallMs);
   process.exitCode = result.verdict === "AC" ? 0 : EXIT_NOT_ACCEPTED;
@@ -153,12 +152,12 @@ function say(text: string): void {
   process.stderr.write(`${text}\n`);
 }
 
-/** Waits for the end of what is piped or typed, and says so where somebody may not expect it. */
+/** Reads standard input to its end, with a hint if the user may not expect the wait. */
 async function readStdin(file: string | undefined, signal: AbortSignal): Promise<Uint8Array> {
   if (file !== undefined && file !== "-") return await readInput(file, STDIN_BYTES_MAX);
   const end = process.platform === "win32" ? "Ctrl-Z and Enter" : "Ctrl-D";
-  if (process.stdin.isTTY) say(`type what the program reads, then ${end}`);
-  const timer = setTimeout(() => say("waiting for the end of standard input, which the program reads"), QUIET_MS_MAX);
+  if (process.stdin.isTTY) say(`type the program's input, then press ${end}`);
+  const timer = setTimeout(() => say("waiting for the program's input on standard input"), QUIET_MS_MAX);
   process.stdin.once("data", () => clearTimeout(timer));
   const aborted = Promise.withResolvers<never>();
   const abort = (): void => aborted.reject(signal.reason as Error);
@@ -177,7 +176,7 @@ function printText(result: RunResult, wallMs: number): void {
   process.stderr.write(result.stderr);
   if (result.compileLog !== "") process.stderr.write(`${result.compileLog.trimEnd()}\n`);
   const why = result.trap ?? ((result.exitCode ?? 0) === 0 ? undefined : `exit code ${result.exitCode}`);
-  const figures = `${formatMs(result.virtualMs)} virtual, ${formatMemory(result.memoryBytes)}, ${formatMs(wallMs)} in all`;
+  const figures = `${formatMs(result.virtualMs)} virtual, ${formatBytes(result.memoryBytes)}, ${formatMs(wallMs)} total`;
   process.stderr.write(`${result.verdict}${why === undefined ? "" : ` (${why})`}: ${figures}\n`);
 }
 

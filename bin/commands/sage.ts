@@ -23,7 +23,7 @@ import { type DaemonContext, type Prepared, runDaemon, type Served } from "../su
 import type { Follow } from "../support/follow.ts";
 import { noticeLine } from "../support/notices.ts";
 import { NodeNames } from "../support/window/names.ts";
-import { Window } from "../support/window/index.ts";
+import { NodeConsole } from "../support/window/index.ts";
 import { type DaemonOptions, settingsOf, withDaemonOptions } from "../support/options.ts";
 import { CommandError, print, printable, printJson, styled } from "../support/output.ts";
 import { askAsNewcomer } from "../../src/node/sages/index.ts";
@@ -31,8 +31,8 @@ import { printGuests } from "../support/guests-address.ts";
 import { inviteText, openInvite } from "../support/invites.ts";
 import { settleContest } from "./judging/verification.ts";
 import { registerCard } from "./sage/card.ts";
-import { placeOfSage } from "./sage/place.ts";
-import { movedAsAsked, tellChanges } from "./sage/restart.ts";
+import { sageFolder } from "./sage/place.ts";
+import { withRequestedAddresses, reportChanges } from "./sage/restart.ts";
 import { registerTransfer } from "./sage/transfer.ts";
 
 const WARNINGS_SHOWN_MAX = 12;
@@ -51,44 +51,44 @@ interface SageOptions extends DaemonOptions {
 }
 
 export function registerSage(program: Command): void {
-  // `dikast sage transfer --data-dir D`: the option is the subcommand's.
+  // In `dikast sage transfer --data-dir D`, the option belongs to the subcommand.
   const sage = program.command("sage").enablePositionalOptions();
   withDaemonOptions(sage)
-    .description("serve a contest: register participants, start it, help newcomers")
-    .option("--join <invite>", "be a further sage of a contest whose contest.yaml names this one (`dikast sage card`)")
+    .description("host a contest as its organizer: register participants and start it")
+    .option("--join <invite>", "join as an additional organizer node that contest.yaml lists (see `dikast sage card`)")
     .option(
       "--contest <path>",
-      "a folder with contest.yaml and problem packages, or of packages only; a zip of it; or what `contest pack` wrote",
+      "a contest folder, a folder of problem packages, a zip of either, or a file written by `contest pack`",
     )
-    .option("--keys <file>", "the keys of a packed contest (default: its name with .keys.json)")
-    .option("--open-at <n>", "start the contest by itself when so many nodes are registered", wholeNumber)
+    .option("--keys <file>", "the key file of a packed contest (default: its name plus .keys.json)")
+    .option("--open-at <n>", "start the contest automatically once this many nodes have registered", wholeNumber)
     .addOption(
-      new Option("--lead <seconds>", "from the end of the registration to the start")
+      new Option("--lead <seconds>", "delay between the end of registration and the start")
         .argParser(secondsOrDuration)
         .default(5_000, "5"),
     )
-    .option("--session-length <seconds>", "instead of what the contest says", secondsOrDuration)
-    .option("--cluster-size <n>", "instead of what the contest says", wholeNumber)
-    .option("--new", "make another contest, though this data directory has one from the same folder")
-    .option("--verbose", "also tell of leaders, votes and verdicts (the log has them always)")
+    .option("--session-length <seconds>", "override the contest's session length", secondsOrDuration)
+    .option("--cluster-size <n>", "override the contest's cluster size", wholeNumber)
+    .option("--new", "create a new contest, even if this data directory already has one from the same folder")
+    .option("--verbose", "also print elections and verdicts")
     .option("--stop-with-input", "stop when standard input ends")
     .addHelpText(
       "after",
       `
-The first start reads the contest, seals its problems and prints the invite; participants need nothing else. Later
-starts with the same data directory go on with the same contest, also without --contest; what has changed in its folder
-since then is told. Another folder is another contest, with its own place in the data directory; --contest also takes
-the name of one that is there.
+A sage is an organizer's node. On its first start it reads the contest, encrypts the problems and prints the invite, which
+is all that participants need. Later starts with the same data directory resume the contest, even without --contest, and
+report any changes in its folder. A different folder creates a different contest. --contest also accepts the name of a
+contest that is already in the data directory.
 
-A contest with a start time starts by itself. Without one it starts when --open-at nodes are registered, or when you
-say \`dikast open\`. The sage may be stopped once the contest runs: the participants carry it.
+A contest with a start time starts automatically. Otherwise it starts when you run \`dikast open\`, or when --open-at nodes
+have registered. Once the contest is running, you can stop the sage: the participants' machines keep it going.
 
 Examples:
   dikast sage --contest spring/ --port 9000
   dikast sage --contest spring.zip --data-dir sage
   dikast sage --contest spring.packed --keys spring.packed.keys.json
   dikast sage --contest packages/ --open-at 9 --json
-  dikast sage --contest spring/ --guests    # a class takes part with browsers alone: it opens the address or scans the code
+  dikast sage --contest spring/ --guests    # for contestants who only have a browser
   dikast sage --join dikast://… --data-dir sage2
 `,
     )
@@ -97,7 +97,7 @@ Examples:
       const given = await settingsOf(options);
       const root = rootOf(given.dataDirectory);
       const joined = options.join === undefined ? undefined : await joinedInvite(options.join);
-      const { directory, source } = await placeOfSage(root, {
+      const { directory, source } = await sageFolder(root, {
         contest: options.contest,
         joined,
         isNew: options.new === true,
@@ -119,7 +119,7 @@ Examples:
           onReady(node, json, options.verbose === true, places, follow);
           if (served === undefined || source === null) return;
           const compared = { source, keys: options.keys, organized: served, overrides: overridesOf(options) };
-          void tellChanges(node, compared, json);
+          void reportChanges(node, compared, json);
         },
       });
     });
@@ -142,7 +142,7 @@ async function prepare(
       ? joined === undefined
         ? await organizeNew(context, options)
         : await joinSages(context, joined)
-      : await movedAsAsked(context.settings, known);
+      : await withRequestedAddresses(context.settings, known);
   return {
     role: "sage",
     contest: organized.contest,
@@ -154,7 +154,7 @@ async function prepare(
   };
 }
 
-/** How long a further sage waits for one that serves the contest. */
+/** How long an additional sage waits for a sage that already serves the contest. */
 const JOIN_MS_MAX = 60_000;
 
 async function joinSages(
@@ -165,19 +165,22 @@ async function joinSages(
   if (card === undefined) {
     throw new CommandError(
       "DIKAST_NO_CARD",
-      "this data directory has no sage's card yet: make one with `dikast sage card`, and let the organizer put it into contest.yaml",
+      "this data directory has no sage card yet; create one with `dikast sage card`, and ask the organizer to add it to contest.yaml",
     );
   }
   const signal = AbortSignal.timeout(JOIN_MS_MAX);
-  process.stderr.write("asking the contest's other sages …\n");
+  process.stderr.write("contacting the contest's other sages …\n");
   const found = await askAsNewcomer({ secretKey, contest: invite.contest, sages: invite.sages, signal });
   if (found === "unreachable")
-    throw new CommandError("DIKAST_NO_SAGE", "no sage of the invite answers; is it running, and is its port open?");
+    throw new CommandError(
+      "DIKAST_NO_SAGE",
+      "none of the sages in the invite answered; check that one is running and that its port is open",
+    );
   const manifest = found === "unknown" ? undefined : openManifest(fastVerifier, invite.contest, found.manifest);
   if (found === "unknown" || manifest === undefined) {
     throw new CommandError(
       "DIKAST_NOT_A_SAGE",
-      `the contest does not name this sage (${signer.id}): its contest.yaml needs the lines of \`dikast sage card\` before its first start`,
+      `the contest does not list this sage (${signer.id}); add the output of \`dikast sage card\` to contest.yaml before the contest's first start`,
     );
   }
   return await keepOrganized(settings.dataDirectory, {
@@ -194,7 +197,7 @@ async function organizeNew(context: DaemonContext, options: SageOptions): Promis
   if (options.contest === undefined) {
     throw new CommandError(
       "DIKAST_NO_CONTEST",
-      "this data directory holds no contest yet; name one with --contest DIR, or join another sage with --join INVITE",
+      "this data directory has no contest yet; give one with --contest DIR, or join another sage with --join INVITE",
     );
   }
   const work = path.join(context.settings.dataDirectory, "contest-source");
@@ -214,16 +217,16 @@ async function organizeFrom(
 ): Promise<OrganizedContest> {
   const keys = options.keys === undefined ? undefined : path.resolve(options.keys);
   const source = await openContestSource(path.resolve(given), work, keys);
-  // Before the sandbox is waited for: a mistake in the file is told at once.
+  // Read before waiting for the sandbox, so that a mistake in the files is reported at once.
   const read = source.type === "folder" ? await readContest(source.directory) : source.contest;
-  if ("warnings" in read) tellWarnings(read.warnings);
+  if ("warnings" in read) printWarnings(read.warnings);
   const judging = await sandbox();
   const { profile } = judging;
   const contest =
     "entries" in read
       ? read
       : await settleContest(read, judging, ({ id }) =>
-          process.stderr.write(`measuring the time limit of ${id}: its package states none\n`),
+          process.stderr.write(`measuring a time limit for ${id}, because its package does not set one\n`),
         );
   return await organize({
     dataDirectory: settings.dataDirectory,
@@ -239,12 +242,12 @@ async function organizeFrom(
   });
 }
 
-/** What the folder says and dikast reads in another way, or not at all. */
-function tellWarnings(warnings: readonly Warning[]): void {
+/** Prints the settings that dikast ignores or interprets differently. */
+function printWarnings(warnings: readonly Warning[]): void {
   for (const warning of warnings.slice(0, WARNINGS_SHOWN_MAX))
     process.stderr.write(`${styled("yellow", printable(`note: ${formatWarning(warning)}`))}\n`);
   if (warnings.length > WARNINGS_SHOWN_MAX)
-    process.stderr.write(`… and ${warnings.length - WARNINGS_SHOWN_MAX} more: dikast contest check tells them all\n`);
+    process.stderr.write(`… and ${warnings.length - WARNINGS_SHOWN_MAX} more; dikast contest check lists them all\n`);
 }
 
 function overridesOf({
@@ -284,29 +287,29 @@ function onReady(
   print(styled("bold", manifest?.name ?? "contest"));
   for (const problem of manifest?.problems ?? []) print(`  ${problem.label}  ${problem.name}  (${problem.id})`);
   if (invite !== null) {
-    print("\nEverybody takes part with:\n");
+    print("\nParticipants join with:\n");
     print(`  ${commandLine(["dikast", "join", invite])}\n`);
   }
-  if (page !== null) print(`The contest in your browser: ${styled("bold", page)}\n`);
-  if (api !== null) print(`For other tools: ${api}\n`);
+  if (page !== null) print(`Open the contest in your browser: ${styled("bold", page)}\n`);
+  if (api !== null) print(`HTTP API: ${api}\n`);
   printGuests(guests);
   const warning = node.diskWarning();
   if (warning !== null) print(styled("red", printable(warning)));
   const names = new NodeNames(node);
-  const window = new Window({
+  const output = new NodeConsole({
     node,
     verbose,
     line: (notice) => {
-      names.hear(notice);
+      names.onNotice(notice);
       return ORGANIZING.has(notice.type) ? noticeLine(notice as Parameters<typeof noticeLine>[0], names) : undefined;
     },
   });
-  follow((notice) => window.hear(notice));
+  follow((notice) => output.onNotice(notice));
   if (manifest?.startsAt === null && node.status().phase !== "running" && node.status().phase !== "ended")
-    window.say("Start it when everybody is there: dikast open\n");
+    output.say("When everyone has joined, start the contest with: dikast open\n");
 }
 
-/** Who comes, and what an organizer has to know; votes, leaders and verdicts with --verbose. */
+/** Events that an organizer always sees. Votes, leaders and verdicts need --verbose. */
 const ORGANIZING: ReadonlySet<string> = new Set([
   "admitted",
   "latecomer",
@@ -324,7 +327,6 @@ const ORGANIZING: ReadonlySet<string> = new Set([
 ]);
 
 export function wholeNumber(text: string): number {
-  if (!/^\d{1,9}$/.test(text) || Number(text) === 0)
-    throw new InvalidArgumentError("a positive whole number is needed");
+  if (!/^\d{1,9}$/.test(text) || Number(text) === 0) throw new InvalidArgumentError("Expected a positive integer.");
   return Number(text);
 }

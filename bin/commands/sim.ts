@@ -1,16 +1,14 @@
-/** `dikast sim …`: the simulator, as a proving ground of the protocol and as a laboratory. */
+/** `dikast sim …`: the simulator, for studies and for testing the protocol. */
 import type { Command } from "commander";
 import { registerScenario } from "./sim/scenario.ts";
 import { registerRerun } from "./sim/rerun.ts";
 import { registerStudy } from "./sim/study.ts";
-import { registerProving } from "./sim/proving.ts";
+import { registerSimulationTests } from "./sim/proving.ts";
 
 export function registerSim(program: Command): void {
-  const sim = program
-    .command("sim")
-    .description("simulate contest networks: studies with figures, and the proving ground of the protocol");
+  const sim = program.command("sim").description("simulate contest networks, for research studies and protocol tests");
   registerScenario(sim);
   registerStudy(sim);
   registerRerun(sim);
-  registerProving(sim);
+  registerSimulationTests(sim);
 }

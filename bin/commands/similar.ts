@@ -25,19 +25,19 @@ const PAIRS_PRINTED = 20;
 export function registerSimilar(program: Command): void {
   program
     .command("similar")
-    .description("find copied solutions, whatever their names, loops and layout")
-    .argument("<archive>", "an archive that `dikast export --archive` wrote, or a folder of solutions")
-    .option("--template <file...>", "what everybody was given: it counts for nothing", [])
-    .option("--out <file>", "write a report that opens offline in a browser")
-    .option("--least <share>", "what the report and the list begin with, 0 to 1", share, 0.08)
-    .option("--json", "print JSON Lines: every pair of one language, the most alike first")
+    .description("find copied solutions, even with renamed variables, rewritten loops or a different layout")
+    .argument("<archive>", "an archive written by `dikast export --archive`, or a folder of solutions")
+    .option("--template <file...>", "starter code that everyone was given, which is ignored", [])
+    .option("--out <file>", "write an HTML report that works offline")
+    .option("--least <share>", "the lowest similarity to list, from 0 to 1", share, 0.08)
+    .option("--json", "print JSON Lines: every pair in the same language, most similar first")
     .addHelpText(
       "after",
       `
-It compares what the programs compute: expressions in a normal form, weighed by how rare they are among all of them. Of an
-archive it takes each contestant's last accepted solution of each problem, and compares those of one problem.
+dikast compares what the programs compute. It normalizes their expressions and gives more weight to rare ones. From an
+archive it takes each contestant's last accepted solution to each problem, and compares solutions to the same problem.
 
-A high place is a reason to read both programs, not a proof.
+A high similarity is a reason to read both programs. It is not proof of copying.
 
 Examples:
   dikast similar spring.dikast-archive --out similar.html
@@ -46,12 +46,12 @@ Examples:
     )
     .action(async (from: string, options: SimilarOptions) => {
       const found = statSync(from, { throwIfNoEntry: false });
-      if (found === undefined) throw new CommandError("DIKAST_NO_FILE", `there is no ${from}`, EXIT_USAGE);
+      if (found === undefined) throw new CommandError("DIKAST_NO_FILE", `${from} does not exist`, EXIT_USAGE);
       const solutions = found.isDirectory() ? solutionsIn(from) : await solutionsOf(from);
       if (solutions.length > SOLUTIONS_MAX)
         throw new CommandError(
           "DIKAST_TOO_MANY",
-          `${from} holds ${solutions.length} solutions; ${SOLUTIONS_MAX} can be compared at once: take a folder for each problem`,
+          `${from} contains ${solutions.length} solutions, but the limit is ${SOLUTIONS_MAX}; compare one problem at a time`,
         );
       const templates = options.template.flatMap((file) => solutionIn(path.dirname(file), path.basename(file)) ?? []);
       const comparison = await compareSolutions(solutions, templates);
@@ -59,11 +59,11 @@ Examples:
         const title = `Similar solutions in ${path.basename(path.resolve(from))}`;
         await writeAtomic(options.out, similarityReport(comparison, { title, least: options.least }));
       }
-      tell(comparison, solutions.length, options);
+      report(comparison, solutions.length, options);
     });
 }
 
-function tell({ pairs, leftOut }: Comparison, solutions: number, { json, least, out }: SimilarOptions): void {
+function report({ pairs, leftOut }: Comparison, solutions: number, { json, least, out }: SimilarOptions): void {
   if (json === true) {
     for (const { left, right, similarity } of pairs)
       printJson({ type: "pair", left: left.name, right: right.name, similarity: Number(similarity.toFixed(6)) });
@@ -75,14 +75,14 @@ function tell({ pairs, leftOut }: Comparison, solutions: number, { json, least, 
     print(`${String(Math.round(100 * similarity)).padStart(3)} %  ${printable(left.name)}  ${printable(right.name)}`);
   if (shown.length > PAIRS_PRINTED) print(`and ${shown.length - PAIRS_PRINTED} more pairs`);
   print(
-    `${counted(solutions, "solution", "solutions")}, ${counted(pairs.length, "pair", "pairs")} compared${shown.length === 0 ? "; none is unusually alike" : ""}`,
+    `${counted(solutions, "solution", "solutions")}, ${counted(pairs.length, "pair", "pairs")} compared${shown.length === 0 ? "; none are unusually similar" : ""}`,
   );
   if (leftOut.length > 0)
-    print(`${counted(leftOut.length, "solution", "solutions")} left out: their language's structure is not read here`);
-  if (out !== undefined) print(`the report is in ${printable(out)}`);
+    print(`${counted(leftOut.length, "solution", "solutions")} skipped, because their language is not supported`);
+  if (out !== undefined) print(`wrote the report to ${printable(out)}`);
 }
 
-/** By their paths inside the folder. */
+/** Solutions are named by their paths inside the folder. */
 function solutionsIn(folder: string): readonly Solution[] {
   const files = globSync("**/*", { cwd: folder, exclude: (name) => /(^|[\\/])(\.|node_modules)/.test(name) });
   return files.toSorted().flatMap((file) => solutionIn(folder, file) ?? []);
@@ -100,7 +100,7 @@ function solutionIn(folder: string, file: string): Solution | undefined {
 function textOf(bytes: Uint8Array, name: string): string {
   const decoded = decodeText(bytes);
   if (decoded.type === "text") return decoded.text;
-  process.stderr.write(`${printable(name)} ${decoded.reason}; it is compared as far as it can be read\n`);
+  process.stderr.write(`${printable(name)} ${decoded.reason}; comparing the readable parts\n`);
   return new TextDecoder("latin1").decode(bytes);
 }
 
@@ -115,7 +115,7 @@ async function solutionsOf(archive: string): Promise<readonly Solution[]> {
       reexecute: "all",
       directory,
     });
-    if (!result.ok) throw new CommandError("DIKAST_ARCHIVE_FAULT", `${archive} does not hold: ${result.fault.reason}`);
+    if (!result.ok) throw new CommandError("DIKAST_ARCHIVE_FAULT", `${archive} is invalid: ${result.fault.reason}`);
     const { kept, log } = result.audited;
     const last = new Map<string, KeptSubmission>();
     for (const each of kept)
@@ -141,6 +141,6 @@ async function solutionsOf(archive: string): Promise<readonly Solution[]> {
 function share(text: string): number {
   const value = Number(text);
   if (text.trim() === "" || !(value >= 0 && value <= 1))
-    throw new InvalidArgumentError("a number from 0 to 1 is needed");
+    throw new InvalidArgumentError("Expected a number from 0 to 1.");
   return value;
 }

@@ -1,12 +1,12 @@
 /** `dikast status`: where the contest and the own node are. */
 import type { Command } from "commander";
+import { formatDuration } from "../../src/model/format.ts";
 import type { Status } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printable, printJson, shortId, styled, table, widthOf } from "../support/output.ts";
-import { duration } from "../support/window/milestones.ts";
 
 export function registerStatus(program: Command): void {
   withSharedOptions(program.command("status"))
@@ -76,14 +76,14 @@ function phaseText(status: Status, { pausedFor }: People): string {
 
 function endText({ phase, endsAt, durationMs, paused }: Status): string {
   if (paused) return "moves along with the pause";
-  if (endsAt === null) return durationMs === null ? "not set" : `${duration(durationMs)} after the start`;
-  return phase === "running" ? `${time(endsAt)} (${duration(endsAt - Date.now())} left)` : time(endsAt);
+  if (endsAt === null) return durationMs === null ? "not set" : `${formatDuration(durationMs)} after the start`;
+  return phase === "running" ? `${time(endsAt)} (${formatDuration(endsAt - Date.now())} left)` : time(endsAt);
 }
 
 function startText({ startsAt, phase }: Status): string {
   if (startsAt === null) return "when the organizer opens it";
   return phase === "waiting" || phase === "joining"
-    ? `${time(startsAt)} (in ${duration(startsAt - Date.now())})`
+    ? `${time(startsAt)} (in ${formatDuration(startsAt - Date.now())})`
     : time(startsAt);
 }
 

@@ -1,9 +1,9 @@
-/** `dikast submissions`: what became of one's own submissions. */
+/** `dikast submissions`: the user's own submissions and their verdicts. */
 import type { Command } from "commander";
+import { formatMs } from "../../src/model/format.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { checked, withApi } from "../support/api.ts";
-import { formatMs } from "../support/figures.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix } from "../support/orders.ts";
 import { print, printJson, table, verdictText } from "../support/output.ts";
@@ -13,12 +13,12 @@ const SHOWN_MAX = 10_000;
 
 export function registerSubmissions(program: Command): void {
   withSharedOptions(program.command("submissions"))
-    .description("what became of what you have submitted")
-    .argument("[submission]", "one of them, by the beginning of its id: also tests and compiler output")
+    .description("list your submissions and their verdicts")
+    .argument("[submission]", "show one submission with its tests and compiler output, by id or a prefix of it")
     .addHelpText(
       "after",
       `
-Tests and compiler output are told by an evaluator and kept by the running node for its last 1,000 submissions.
+The running node keeps test results and compiler output for your last 1,000 submissions.
 
 Examples:
   dikast submissions
@@ -40,7 +40,8 @@ Examples:
         const labels = new Map(problems.map(({ id, label }) => [id, label]));
         const [one] = shown;
         if (prefix !== undefined && one !== undefined) print(wholeOf(one, labels, info));
-        else print(all.length === 0 ? "nothing submitted yet" : table(all.map((each) => rowOf(each, labels, info))));
+        else
+          print(all.length === 0 ? "you have no submissions yet" : table(all.map((each) => rowOf(each, labels, info))));
       });
     });
 }
@@ -56,7 +57,7 @@ function rowOf(view: SubmissionView, labels: Labels, info: NodeInfo): string[] {
 
 function outcomeOf(view: SubmissionView): string {
   const outcome = view.verdict === null ? phaseText(view) : verdictText(view.verdict);
-  const notes = [view.practice && view.verdict !== null ? "practice" : "", view.rejudging ? "judged again" : ""];
+  const notes = [view.practice && view.verdict !== null ? "practice" : "", view.rejudging ? "rejudged" : ""];
   const noted = notes.filter((note) => note !== "").join(", ");
   return noted === "" ? outcome : `${outcome} (${noted})`;
 }

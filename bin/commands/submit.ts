@@ -1,4 +1,4 @@
-/** `dikast submit`: hands in a solution. */
+/** `dikast submit`: submits a solution. */
 import process from "node:process";
 import type { Command } from "commander";
 import type { SubmissionView } from "../../sessions/index.ts";
@@ -33,17 +33,17 @@ const SOURCE_BYTES_MAX = 1024 * 1024;
 
 export function registerSubmit(program: Command): void {
   withSharedOptions(program.command("submit"))
-    .description("hand in a solution through the running node")
-    .argument("<file...>", "the source file; of several the first is the main one")
-    .requiredOption("-p, --problem <problem>", "the problem's short name or its letter on the board")
-    .option("-l, --language <language>", `instead of what the file's ending says: ${LANGUAGES.join(", ")}`)
+    .description("submit a solution")
+    .argument("<file...>", "the source files; the first is the main one")
+    .requiredOption("-p, --problem <problem>", "the problem's letter or short name")
+    .option("-l, --language <language>", `override the language given by the file extension: ${LANGUAGES.join(", ")}`)
     .option("-w, --watch", "wait for the verdict")
     .addHelpText(
       "after",
       `
-The node signs and stores the submission, then delivers it for as long as it takes, also through a cut network; the
-command may end long before. With --watch it waits for the verdict: exit code 0 for accepted, 3 for any other verdict.
-\`dikast submissions\` shows later what became of it.
+Your node signs and stores the submission, and keeps trying to deliver it even if the network is down. The command does
+not wait for that. With --watch it waits for the verdict, and exits with 0 if the solution is accepted and 3 if not.
+\`dikast submissions\` shows your verdicts at any time.
 
 Examples:
   dikast submit sum.cpp --problem A --watch
@@ -69,7 +69,7 @@ Examples:
     });
 }
 
-/** What is wrong with the command line has its own exit code here, and codes of its own. */
+/** `submit` reports bad arguments with its own released error codes and exit codes. */
 function asUsage(error: unknown): never {
   if (!(error instanceof CommandError)) throw error;
   switch (error.code) {
@@ -88,7 +88,7 @@ async function watch(api: ApiClient, submission: Hash, json: boolean): Promise<v
   const progress = new Progress();
   process.once("SIGINT", () => {
     progress.clear();
-    process.stderr.write("dikast: the submission goes on without this command\n");
+    process.stderr.write("dikast: stopped watching; the submission is still being judged\n");
     process.exit(EXIT_INTERRUPTED);
   });
   let last: SubmissionView | undefined;
@@ -107,7 +107,7 @@ async function watch(api: ApiClient, submission: Hash, json: boolean): Promise<v
     if (last.progress !== null) progress.show(`test ${last.progress.done} of ${last.progress.total}`);
   }
   progress.clear();
-  if (last === undefined) throw new CommandError("DIKAST_API_CLOSED", "the node stopped before the verdict");
+  if (last === undefined) throw new CommandError("DIKAST_API_CLOSED", "the node stopped before the verdict arrived");
   const view = await withDetail(api, last);
   if (!json) print(verdictLines(view, await api.request({ type: "node" })).join("\n"));
   else if (view !== last) printJson({ type: "submission", submission: view });

@@ -1,4 +1,4 @@
-/** `dikast token`: lets scripts and tools in that ask a node over HTTP. */
+/** `dikast token`: access tokens for the node's HTTP API. */
 import { type Command, InvalidArgumentError } from "commander";
 import { newToken, revokeToken, type Scope, SCOPES, tokensIn } from "../../src/servers/integrations/tokens/index.ts";
 import { secondsOrDuration } from "../support/durations.ts";
@@ -10,25 +10,26 @@ interface NewOptions extends SharedOptions {
   readonly valid?: number;
 }
 
-/** Scopes for a script that hands in solutions. */
+/** The scopes that a submit script needs. */
 const USUAL: readonly Scope[] = ["read", "submit"];
 
 export function registerToken(program: Command): void {
-  const token = program.command("token").description("let scripts and tools in that ask this node over HTTP (--api)");
+  const token = program.command("token").description("manage access tokens for the node's HTTP API (--api)");
   withDirectoryOptions(token.command("new"))
-    .description("make a token and print it; it is shown only once")
-    .argument("<name>", "what it is for, to know it again")
-    .option("--scope <scopes...>", `what it may do: ${SCOPES.join(", ")} (default: ${USUAL.join(" ")})`, readScope)
-    .option("--valid <duration>", "how long, as in 2h (default: until it is revoked)", secondsOrDuration)
+    .description("create a token and print it; it is shown only once")
+    .argument("<name>", "a name to recognize the token by")
+    .option("--scope <scopes...>", `its permissions: ${SCOPES.join(", ")} (default: ${USUAL.join(" ")})`, readScope)
+    .option("--valid <duration>", "how long it is valid, such as 2h (default: until revoked)", secondsOrDuration)
     .addHelpText(
       "after",
       `
-  read     what you see: own submissions, problems, the board, answers
-  submit   hand in, and ask the organizers
-  contest  the Contest API as organizers see it, at a sage's node: hidden verdicts and sources
-  metrics  /metrics, where the node listens for other machines
+  read     your submissions, the problems, the scoreboard and clarifications
+  submit   submit solutions and ask questions
+  contest  on an organizer's node, the full Contest API with hidden verdicts and source code
+  metrics  /metrics, if the node listens for other machines
 
-A node takes it at once, as \`Authorization: Bearer TOKEN\`, or as the password of any user name.
+A running node accepts a new token immediately. Send it as \`Authorization: Bearer TOKEN\`, or as the password in basic
+authentication with any user name.
 
 Examples:
   dikast token new editor
@@ -44,12 +45,12 @@ Examples:
       else print(made);
     });
   withDirectoryOptions(token.command("list"))
-    .description("show all tokens, without what lets in")
+    .description("list all tokens, without their secrets")
     .action(async (options: SharedOptions) => {
       const tokens = await tokensIn(rootDirectory(options));
       if (options.json === true) return printJson({ type: "tokens", tokens });
       if (tokens.length === 0) return print("there are no tokens");
-      const header = ["name", "may", "made", "until"].map((text) => styled("bold", text));
+      const header = ["name", "scopes", "created", "expires"].map((text) => styled("bold", text));
       print(
         table([
           header,
@@ -63,8 +64,8 @@ Examples:
       );
     });
   withDirectoryOptions(token.command("revoke"))
-    .description("refuse a token from now on")
-    .argument("<name>", "as in `dikast token list`")
+    .description("revoke a token")
+    .argument("<name>", "the token's name, as shown by `dikast token list`")
     .action(async (name: string, options: SharedOptions) => {
       if (!(await revokeToken(rootDirectory(options), name)))
         throw new CommandError("DIKAST_NO_TOKEN", `there is no token "${name}"; \`dikast token list\` shows them`);
@@ -77,10 +78,9 @@ function day(at: number | null): string {
   return at === null ? "-" : new Date(at).toLocaleString();
 }
 
-/** One after the other, or with commas between them. */
+/** Scopes may be separate arguments or comma-separated. */
 function readScope(text: string, others: readonly Scope[] = []): readonly Scope[] {
   const scopes = text.split(",").map((part) => SCOPES.find((each) => each === part.trim()));
-  if (scopes.includes(undefined))
-    throw new InvalidArgumentError(`there is no such scope; there are ${SCOPES.join(", ")}`);
+  if (scopes.includes(undefined)) throw new InvalidArgumentError(`Expected one of ${SCOPES.join(", ")}.`);
   return [...new Set([...others, ...(scopes as readonly Scope[])])];
 }

@@ -1,8 +1,8 @@
-/** `dikast trace`: a submission's way through the contest. */
+/** `dikast trace`: the timeline of a submission. */
 import type { Command } from "commander";
 import type { Trace, TraceSpan } from "../../src/api/operations/index.ts";
+import { formatMs } from "../../src/model/format.ts";
 import { checked, withApi } from "../support/api.ts";
-import { formatMs } from "../support/figures.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix } from "../support/orders.ts";
 import { counted, print, printable, printJson, shortId, styled, table, verdictText } from "../support/output.ts";
@@ -10,26 +10,26 @@ import { phaseText } from "../support/submissions.ts";
 
 const SEARCHED_MAX = 10_000;
 
-/** What the node does meanwhile. */
+/** What the node is doing during each span. */
 const WORDS: Readonly<Record<TraceSpan["name"], string>> = {
-  deliver: "hands it in: until the leader has it",
-  order: "leads: until the council keeps the receipt",
-  assign: "leads: until a cluster is given it",
-  wait: "has other work first",
+  deliver: "sends it to the leader",
+  order: "replicates the receipt to the council",
+  assign: "assigns it to a cluster",
+  wait: "is busy with other submissions",
   evaluate: "compiles and runs it",
-  certify: "leads: from the last result that counts until the verdict is logged",
-  show: "hears of the verdict: until it is on the board",
+  certify: "certifies and logs the verdict",
+  show: "updates the scoreboard",
 };
 
 export function registerTrace(program: Command): void {
   withSharedOptions(program.command("trace"))
-    .description("a submission's way with times, node by node, until it is on the board")
-    .argument("[submission]", "the beginning of its id (default: the last one that this node knows)")
+    .description("show a submission's timeline across the network")
+    .argument("[submission]", "the submission's id, or a prefix of it (default: the latest submission)")
     .addHelpText(
       "after",
       `
-Times are the contest clock's. Nodes remember their part of the last 2,000 submissions while they run, and tell it to the
-submitter and to the organizers; of others' submissions you see what the log says.
+Times are by the contest clock. Running nodes remember their part in the last 2,000 submissions, and share it with the
+submitter and the organizers. For other people's submissions you see only what the contest log records.
 
 Examples:
   dikast trace
@@ -40,7 +40,7 @@ Examples:
       await withApi(options, async (api) => {
         const { submissions } = checked(await api.request({ type: "submissions", of: null, countMax: SEARCHED_MAX }));
         const [last] = submissions;
-        if (last === undefined) return print("nothing submitted yet");
+        if (last === undefined) return print("there are no submissions yet");
         const { submission } =
           prefix === undefined ? last : byPrefix(submissions, (each) => each.submission, prefix, "submission");
         const { trace } = await api.call("trace", { submission });
@@ -52,9 +52,7 @@ Examples:
 
 function wordsOf(name: TraceSpan["name"], attempt: number | null): string {
   if (attempt === null || attempt === 1) return WORDS[name];
-  return name === "assign"
-    ? `leads: until it gives it out again (attempt ${attempt})`
-    : `${WORDS[name]} (attempt ${attempt})`;
+  return name === "assign" ? `assigns it again (attempt ${attempt})` : `${WORDS[name]} (attempt ${attempt})`;
 }
 
 function textOf({ submission, spans, silent }: Trace): string {
@@ -62,7 +60,7 @@ function textOf({ submission, spans, silent }: Trace): string {
   const begun = spans[0]?.from ?? 0;
   const whole = spans.reduce((latest, { to }) => Math.max(latest, to), begun) - begun;
   const outcome = verdict === null ? phaseText(submission) : verdictText(verdict);
-  // What took no time is for programs.
+  // Empty spans appear only in `--json`.
   const rows = spans
     .filter(({ from, to }) => to > from)
     .map(({ name, node, displayName, attempt, from, to }) => [
@@ -71,12 +69,12 @@ function textOf({ submission, spans, silent }: Trace): string {
       printable(displayName === "" ? shortId(node) : displayName),
       wordsOf(name, attempt),
     ]);
-  const header = ["at", "took", "node", "what it does"].map((text) => styled("bold", text));
-  const lines = [submission.submission, `${problem}, ${language}: ${outcome}, ${formatMs(whole)} in all`, ""];
+  const header = ["at", "took", "node", "activity"].map((text) => styled("bold", text));
+  const lines = [submission.submission, `${problem}, ${language}: ${outcome}, ${formatMs(whole)} total`, ""];
   lines.push(table([header, ...rows], [0, 1]));
   if (silent.length > 0) {
     const names = silent.map(shortId).join(", ");
-    lines.push("", `${counted(silent.length, "node", "nodes")} had to do with it and did not tell: ${names}`);
+    lines.push("", `${counted(silent.length, "node", "nodes")} took part but did not report: ${names}`);
   }
   return lines.join("\n");
 }

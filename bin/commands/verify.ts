@@ -1,5 +1,6 @@
 /** `dikast verify PACKAGE…`: every example submission must get what its folder and its tag say. */
 import type { Command } from "commander";
+import { formatBytes, formatMs, formatPoints } from "../../src/model/format.ts";
 import { formatWarning, type ProblemPackage, readContest, readPackage } from "../../src/packages/index.ts";
 import { mkdtemp, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -18,7 +19,7 @@ import {
   styled,
 } from "../support/output.ts";
 import { positiveNumber, type SandboxKind, sandboxOption, withSandbox } from "./judging/sandbox-choice.ts";
-import { type Column, formatHeader, formatMemory, formatMs, formatPoints, formatRow } from "../support/figures.ts";
+import { type Column, formatHeader, formatRow } from "../support/figures.ts";
 import {
   type Outcome,
   type SettledPackage,
@@ -259,7 +260,7 @@ class TablePrinter {
         line.verdict ?? "-",
         line.score === null ? "" : formatPoints(line.score * 1_000_000),
         line.virtualMsMax === null ? "" : formatMs(line.virtualMsMax),
-        line.memoryBytesMax === null ? "" : formatMemory(line.memoryBytesMax),
+        line.memoryBytesMax === null ? "" : formatBytes(line.memoryBytesMax),
         `${end}${note === "" ? "" : printable(`: ${note}`)}`,
       ])}\n`,
     );

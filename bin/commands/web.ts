@@ -1,4 +1,4 @@
-/** `dikast web`: opens the page of this machine's node; without a node, the first page, where one joins a contest. */
+/** `dikast web`: opens the running node's page or, if no node is running, the start page. */
 import { mkdir } from "node:fs/promises";
 import type { Command } from "commander";
 import { claimedExpiryOf } from "../../sage/index.ts";
@@ -25,16 +25,14 @@ import { makerFor, makingPage } from "./web/making.ts";
 export function registerWeb(program: Command): void {
   withDaemonOptions(program.command("web"))
     .description("open the contest in the browser")
-    .option("--contest <name>", "which contest of this data directory, by name or id (default: the one that runs)")
+    .option("--contest <name>", "which contest in this data directory, by name or id (default: the running one)")
     .addHelpText(
       "after",
       `
-Where a node runs with this data directory, its page is opened again. Where none runs, a first page is: there you join a
-contest with an invite, make one of your own, or go on with an earlier one, and this command becomes its node; leave it
-running.
+If a node is running with this data directory, its page opens. Otherwise a start page opens, where you can join a contest
+with an invite, create your own, or resume an earlier one. This command then runs your node, so leave it open.
 
-The page answers to this machine only, and only to the browser that was opened by this command or with the address that
-it prints.
+The page is available only on this machine, and only through the address that this command opens or prints.
 
 Examples:
   dikast web
@@ -45,17 +43,16 @@ Examples:
     .action(async (options: DaemonOptions) => {
       const settings = await settingsOf(options);
       const root = rootDirectory(options);
-      if (settings.web === "off")
-        throw new CommandError("DIKAST_USAGE", "`dikast web` is the page: --web off leaves nothing of it");
+      if (settings.web === "off") throw new CommandError("DIKAST_USAGE", "`dikast web` cannot be used with --web off");
       if (await reopened(dataDirectory(options), options, settings.web)) return;
       await mkdir(root, { recursive: true, mode: 0o700 });
       const { server, choice } = await firstPage(root, options, settings);
       keepPage(server);
-      await become(program, await choice, options);
+      await runAsNode(program, await choice, options);
     });
 }
 
-/** Opens the page of the node that runs; false: none does. */
+/** Opens the running node's page. Returns false if no node is running. */
 async function reopened(directory: string, options: DaemonOptions, port: number): Promise<boolean> {
   const api = await connectApi(directory).catch((error: unknown) => {
     if (error instanceof ApiError) return undefined;
@@ -65,20 +62,20 @@ async function reopened(directory: string, options: DaemonOptions, port: number)
   const { address } = await api.request({ type: "page" });
   api.close();
   if (address === null) {
-    // It was started without a page: this command serves one, for as long as it runs.
+    // The node was started without a page, so this command serves one for as long as it runs.
     const backend = new RemoteService({ dataDirectory: directory, version: version() });
     const server = await startPage({ dataDirectory: directory, port, backend });
-    await told(server.addressWithToken, directory, options);
+    await announcePage(server.addressWithToken, directory, options);
     return await new Promise<never>(() => {});
   }
-  await told(address, directory, options);
+  await announcePage(address, directory, options);
   return true;
 }
 
-async function told(address: string, directory: string, { open, json }: DaemonOptions): Promise<void> {
+async function announcePage(address: string, directory: string, { open, json }: DaemonOptions): Promise<void> {
   if (json === true) return printJson({ type: "page", address });
   if (open !== false && mayOpenBrowser() && (await openBrowser(address, directory))) print("opened in your browser");
-  print(`the contest in your browser: ${styled("bold", address)}`);
+  print(`open the contest in your browser: ${styled("bold", address)}`);
 }
 
 function earlierOf({ contest, name, role, displayName, usedAt }: KnownContest): EarlierContest {
@@ -106,7 +103,7 @@ async function firstPage(
     making: makingPage(maker),
     ...looksNearby(nearby),
   });
-  // Whatever is chosen, nothing is made any more.
+  // Once the user has chosen a contest, editing is over.
   const choice = backend.choice.then(async (chosen) => {
     await maker.close();
     return chosen;
@@ -114,21 +111,21 @@ async function firstPage(
   const server = await startPage({ dataDirectory: root, port: web === "off" ? 0 : web, backend });
   if (options.json === true) printJson({ type: "page", address: server.addressWithToken });
   else {
-    print("no node runs yet: choose a contest in your browser, and this command becomes its node");
+    print("no node is running yet; choose a contest in your browser, and leave this command running");
     print(styled("bold", server.addressWithToken));
     if (options.open !== false) await showPage(server, root);
   }
   return { server, choice };
 }
 
-/** As `dikast join` or `dikast sage` does it, with the same options. */
-async function become(program: Command, choice: Choice, options: DaemonOptions): Promise<void> {
+/** Continues as `dikast join` or `dikast sage`, with the same options. */
+async function runAsNode(program: Command, choice: Choice, options: DaemonOptions): Promise<void> {
   const { json, open: _open, web: _web, contest: _contest, name, ...given } = options;
   const [command, ...args] = commandFor(choice, rootDirectory(options));
   if (command === "sage") registerSage(program);
   else registerJoin(program);
   const called = choice.type === "join" ? choice.name : name;
-  // What the page says wins.
+  // Settings from the page override the command line.
   const { port: _port, listen: _listen, ...rest } = given;
   const kept = args.some((arg) => arg.startsWith("--port=")) ? rest : given;
   const flags = flagsOf({ ...kept, ...(called === undefined ? {} : { name: called }) });

@@ -1,10 +1,11 @@
 /**
- * `npm start` is a chain of processes, and killing its first one tells the others nothing: they would go on without anybody. The demo
- * watches the chain up to npm, and ends when a link of it is gone.
+ * `npm start` is a chain of processes, and killing the first one does not notify the others. The demo watches the chain
+ * up to npm, and exits when a link is gone.
  */
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import process from "node:process";
+import { isAlive } from "../../src/platform/index.ts";
 
 export interface ProcessFacts {
   readonly parent: number;
@@ -17,9 +18,9 @@ type Look = (pid: number) => ProcessFacts | undefined;
 
 /** npm, a shell, and the launcher that finds the right Node. */
 const LINKS_MAX = 6;
-const LOOK_MS = 500;
+const POLL_INTERVAL_MS = 500;
 
-/** Undefined when there is no such process, or this system does not tell. */
+/** Undefined if there is no such process, or if this system does not expose it. */
 export function factsOf(pid: number): ProcessFacts | undefined {
   if (process.platform === "linux") {
     try {
@@ -63,15 +64,6 @@ export function watchNpm(onGone: () => void): void {
     if ([...chain].every(([pid, started]) => isAlive(pid) && factsOf(pid)?.started === started)) return;
     clearInterval(timer);
     onGone();
-  }, LOOK_MS);
+  }, POLL_INTERVAL_MS);
   timer.unref();
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "EPERM";
-  }
 }

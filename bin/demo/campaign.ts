@@ -1,4 +1,4 @@
-/** `demo --once`: hands in every example submission, waits for the verdicts and compares them with what their folders say. */
+/** `demo --once`: submits every jury solution and compares each verdict with the one that its folder expects. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { SubmissionView } from "../../sessions/index.ts";
@@ -24,17 +24,20 @@ export interface AttemptResult {
   readonly by: string;
   readonly verdict: Verdict | undefined;
   readonly asExpected: boolean;
-  /** From handing in to the verdict at the submitter; undefined without one, or when a node died meanwhile. */
+  /**
+   * From submitting until the submitter has the verdict. Undefined if there was no verdict, or a node crashed
+   * meanwhile.
+   */
   readonly tookMs: number | undefined;
   readonly voters: number;
   readonly remark: string;
 }
 
-/** Longer than any judging of one submission; then the campaign goes on without it. */
+/** Longer than judging any submission can take. After this, the campaign continues without the verdict. */
 const VERDICT_MS_MAX = 240_000;
 const RETRY_MS = 200;
 
-/** What can be handed in, and what was left out with the reason. */
+/** The solutions that can be submitted, and the skipped ones with their reasons. */
 export function attemptsOf(
   contest: Contest,
   languages: readonly string[],
@@ -48,10 +51,10 @@ export function attemptsOf(
     for (const { path: name, files, language, expectation } of problem.package.submissions) {
       const leave = (reason: string): void => void leftOut.push({ submission: `${problem.id}/${name}`, reason });
       const [file] = files;
-      if (language === undefined || file === undefined) leave(`no language that dikast knows`);
-      else if (!languages.includes(language)) leave(`the sandbox here has no ${language}`);
+      if (language === undefined || file === undefined) leave("its language is unknown");
+      else if (!languages.includes(language)) leave(`the sandbox does not support ${language}`);
       else if (files.length > COMPANIONS_MAX + 1) leave(`more than ${COMPANIONS_MAX + 1} files`);
-      else if (expectation === undefined) leave(`nothing says what it should get`);
+      else if (expectation === undefined) leave("it has no expected verdict");
       else {
         attempts.push({
           label: problem.label,
@@ -67,7 +70,7 @@ export function attemptsOf(
   return { attempts, leftOut };
 }
 
-/** Hands in through the participants in turn, `concurrency` at a time. */
+/** Submits through the participants in turn, `concurrency` at a time. */
 export async function runCampaign(
   attempts: readonly Attempt[],
   participants: readonly NodeProcess[],
@@ -102,7 +105,7 @@ async function judged(attempt: Attempt, node: NodeProcess): Promise<AttemptResul
   let remark = "";
   while (performance.now() < endMs) {
     try {
-      submission ??= await handIn(attempt, node, files);
+      submission ??= await submit(attempt, node, files);
       const view = await settled(node, submission, endMs);
       if (view === undefined) break;
       const asExpected = meets(view, attempt.expectation);
@@ -114,7 +117,7 @@ async function judged(attempt: Attempt, node: NodeProcess): Promise<AttemptResul
       if (error instanceof ApiError) {
         // The node's process died: it is being restarted and has the submission in its store, unless it never got it.
         restarts += 1;
-        remark = "its node died and came back";
+        remark = "its node crashed and restarted";
       } else if (code === "DIKAST_UNKNOWN_SUBMISSION") submission = undefined;
       else if (!RETRIED.has(code ?? "")) {
         return {
@@ -144,7 +147,7 @@ async function judged(attempt: Attempt, node: NodeProcess): Promise<AttemptResul
 /** A node that has just been restarted knows the contest only after a moment. */
 const RETRIED: ReadonlySet<string> = new Set(["DIKAST_DEMO_CHILD", "DIKAST_NOT_JOINED", "DIKAST_NOT_STARTED"]);
 
-async function handIn(
+async function submit(
   { problem, language }: Attempt,
   node: NodeProcess,
   [main, ...companions]: readonly { readonly filename: string; readonly source: string }[],
@@ -162,7 +165,7 @@ async function settled(node: NodeProcess, submission: Hash, endMs: number): Prom
   return last;
 }
 
-/** Whether the verdict, and the score where the folder says something about it, are as they should be. */
+/** True if the verdict is as expected, and the score too if the package specifies one. */
 function meets(view: SubmissionView, expectation: Expectation): boolean {
   if (view.verdict === null || !expectation.verdicts.includes(view.verdict)) return false;
   const { scoreMicros: range } = expectation;

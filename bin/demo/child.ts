@@ -6,10 +6,10 @@ import process from "node:process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 
-/** What a process says on standard error is kept for the message, should it fail. */
-const COMPLAINT_CHARACTERS_MAX = 2_000;
+/** How much of a process's standard error is kept for the error message. */
+const STDERR_CHARACTERS_MAX = 2_000;
 const STOP_MS_MAX = 4_000;
-const LAST_WORDS_MS = 500;
+const OUTPUT_GRACE_MS = 500;
 
 export class ChildError extends Error {
   override readonly name = "ChildError";
@@ -27,9 +27,9 @@ export class Child {
   readonly #process: ChildProcess;
   readonly #ready = Promise.withResolvers<Readonly<Record<string, unknown>>>();
   readonly #warm = Promise.withResolvers<void>();
-  readonly #onNews: (line: Readonly<Record<string, unknown>>) => void;
+  readonly #onProgress: (line: Readonly<Record<string, unknown>>) => void;
   readonly #exited = Promise.withResolvers<string>();
-  #complaint = "";
+  #stderr = "";
   #hasExited = false;
 
   /** `script` is run by this Node; its first JSON line of type `ready` tells that it is up. */
@@ -38,12 +38,12 @@ export class Child {
     script: string,
     args: readonly string[],
     environment: Readonly<Record<string, string>> = {},
-    onNews: (line: Readonly<Record<string, unknown>>) => void = () => undefined,
+    onProgress: (line: Readonly<Record<string, unknown>>) => void = () => undefined,
     /** A command that starts it, such as `ip netns exec …`. */
     through: readonly string[] = [],
   ) {
     this.name = name;
-    this.#onNews = onNews;
+    this.#onProgress = onProgress;
     const [program = "", ...rest] = [...through, process.execPath, ...NODE_FLAGS, script, ...args];
     this.#process = spawn(program, rest, {
       stdio: ["pipe", "pipe", "pipe"],
@@ -56,8 +56,8 @@ export class Child {
     this.#process.on("error", (error) => this.#onExit(error.message));
     this.#process.on("exit", (code, signal) => {
       const reason = signal ?? `exit code ${code}`;
-      // Its last words may still be on their way; whatever it started may keep their pipe open.
-      const timer = setTimeout(() => this.#onExit(reason), LAST_WORDS_MS);
+      // Its last output may still be in the pipe, but a grandchild may keep the pipe open forever.
+      const timer = setTimeout(() => this.#onExit(reason), OUTPUT_GRACE_MS);
       this.#process.on("close", () => {
         clearTimeout(timer);
         this.#onExit(reason);
@@ -67,7 +67,7 @@ export class Child {
       createInterface({ input: this.#process.stdout }).on("line", (line) => this.#onLine(line));
     }
     this.#process.stderr?.setEncoding("utf8").on("data", (text: string) => {
-      this.#complaint = (this.#complaint + text).slice(-COMPLAINT_CHARACTERS_MAX);
+      this.#stderr = (this.#stderr + text).slice(-STDERR_CHARACTERS_MAX);
     });
   }
 
@@ -84,12 +84,12 @@ export class Child {
     return this.#exited.promise;
   }
 
-  /** What it said when it was up. @throws ChildError when it ended instead. */
+  /** The process's `ready` line. @throws ChildError if it exited instead. */
   get ready(): Promise<Readonly<Record<string, unknown>>> {
     return this.#ready.promise;
   }
 
-  /** Resolves when it says so, or when it has ended. */
+  /** Resolves when the process reports that it is warm, or when it exits. */
   get warm(): Promise<void> {
     return this.#warm.promise;
   }
@@ -98,7 +98,7 @@ export class Child {
     this.#process.stdin?.write(`${line}\n`);
   }
 
-  /** Asks it to end by closing its input; ends it hard if it does not. */
+  /** Closes its input to ask it to exit, and kills it after a timeout. */
   async stop(): Promise<void> {
     if (this.#hasExited) return;
     this.#process.stdin?.end();
@@ -113,7 +113,7 @@ export class Child {
 
   #onLine(line: string): void {
     if (line === '{"type":"warm"}') this.#warm.resolve();
-    if (line.startsWith('{"type":"warmed"')) this.#onNews(JSON.parse(line) as Readonly<Record<string, unknown>>);
+    if (line.startsWith('{"type":"warmed"')) this.#onProgress(JSON.parse(line) as Readonly<Record<string, unknown>>);
     if (!line.startsWith('{"type":"ready"')) return;
     this.#ready.resolve(JSON.parse(line) as Readonly<Record<string, unknown>>);
   }
@@ -121,8 +121,8 @@ export class Child {
   #onExit(reason: string): void {
     if (this.#hasExited) return;
     this.#hasExited = true;
-    const lines = this.#complaint.trim().split("\n");
-    // Before the error there may be news ("measuring the time limit …").
+    const lines = this.#stderr.trim().split("\n");
+    // Progress messages ("measuring a time limit …") may precede the error.
     const error = lines.find((line) => line.startsWith("dikast: ")) ?? lines.at(-1);
     const words = error?.replace(/^dikast: /, "");
     this.#ready.reject(new ChildError(words === undefined || words === "" ? `${this.name} ended (${reason})` : words));
@@ -136,7 +136,7 @@ const NODE_FLAGS: readonly string[] = ["--max-semi-space-size=8", "--disable-war
 
 const CHECKOUT_COMMAND = path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "dikast");
 
-/** How a person calls this program in a second terminal; `checkout` is where a checkout has it. */
+/** The command that runs this program in a second terminal. `checkout` is the launcher's path in a checkout. */
 export function commandName(
   platform: NodeJS.Platform = process.platform,
   checkout = CHECKOUT_COMMAND,
@@ -146,6 +146,6 @@ export function commandName(
   const paths = platform === "win32" ? path.win32 : path.posix;
   const near = paths.relative(workingDirectory, checkout);
   const name = near.startsWith("..") ? checkout : near;
-  // Windows runs no file without an ending; `dikast.cmd` is beside it. Without the folder it would look elsewhere first.
+  // Windows needs a file extension, hence `dikast.cmd`. Without a folder in front, it would search the PATH.
   return platform === "win32" ? `${name.includes(paths.sep) ? "" : `.${paths.sep}`}${name}.cmd` : name;
 }

@@ -7,7 +7,7 @@ export function checkClusterSize(clusterSize: number, nodes: number): void {
     throw new CommandError(
       "DIKAST_TOO_FEW_NODES",
       `the contest's clusters have ${clusterSize} members, but there are ${nodes} participants; ` +
-        `give --nodes ${clusterSize} or more, or a smaller --cluster-size`,
+        `use --nodes ${clusterSize} or more, or a smaller --cluster-size`,
       EXIT_USAGE,
     );
   }

@@ -1,4 +1,4 @@
-/** Participants that begin in one process, each with the life of a process of its own. */
+/** Participants that start in one process, each behind the interface of a separate process. */
 import type { Child } from "./child.ts";
 import type { NodeLife } from "./node-process.ts";
 
@@ -12,7 +12,7 @@ export class Crowd {
     this.#start = start;
   }
 
-  /** Started when the first one is asked for. */
+  /** Starts the process on first use. */
   get child(): Child {
     return (this.#child ??= this.#start());
   }

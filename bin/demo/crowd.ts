@@ -1,7 +1,8 @@
 /**
- * Several participants of the demo in one process: what a node loads is loaded once, and what one has made quick is quick for all.
- * Arguments: the evaluator's socket (or `fake`), then the data directories, each with its node's name. Reads the invite; says `ready`
- * with the nodes' ids when all are up; ends when its input does, or when one of them fails: the demo starts each again by itself.
+ * Runs several demo participants in one process, so that code is loaded and optimized only once.
+ * Arguments: the evaluator's socket (or `fake`), then a name and a data directory for each node. The process reads the
+ * invite from standard input and prints `ready` with the node ids. It exits when its input ends or a node fails; the
+ * demo then restarts each node in its own process.
  */
 import path from "node:path";
 import process from "node:process";
@@ -37,7 +38,7 @@ async function join(name: string, dataDirectory: string, evaluator: string, invi
   const store = await openStore(path.join(dataDirectory, "store"));
   const membership = { role: "participant", ...(await invited) } as const;
   const sandbox = openSandbox(settings);
-  sandbox.catch(() => undefined); // Told to the first judging that needs it.
+  sandbox.catch(() => undefined); // The first evaluation that needs the sandbox reports the error.
   const node = await startNode({
     ...membership,
     settings,
@@ -72,7 +73,7 @@ const end = (): void => ended.resolve();
 createInterface({ input: process.stdin })
   .on("line", (line) => invite.resolve(openInvite(line)))
   .on("close", end);
-// A library's forgotten promise must not end three nodes.
+// An unhandled rejection in a library must not stop several nodes.
 process.on("unhandledRejection", (error) => process.stderr.write(`${String(error)}\n`));
 
 const [evaluator = "fake", ...places] = process.argv.slice(2);

@@ -1,8 +1,9 @@
-/** The demo's data directories: temporary, removed at the end; what a killed demo left is removed by the next one. */
+/** The demo's temporary data directory. If a demo is killed, the next one removes what it left behind. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
+import { isAlive } from "../../src/platform/index.ts";
 
 const PREFIX = "dikast-demo-";
 
@@ -27,14 +28,5 @@ function removeLeftovers(): void {
     } catch {
       // Not ours, or just being made or removed by another demo.
     }
-  }
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "EPERM";
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The evaluator that all nodes of a demo share: one warm compiler and few run workers instead of ten of each. Says `ready`
- * when it takes work; gets its compilers and runtimes ready when it is told `warm`, and says `warmed` of each language, then `warm`.
+ * The evaluator that all demo nodes share, so that there is one warm compiler instead of ten. It prints `ready` when it
+ * accepts work. On the input line `warm` it loads its toolchains, prints `warmed` for each language, and then `warm`.
  */
 import process from "node:process";
 import { createInterface } from "node:readline";
@@ -9,7 +9,7 @@ import { printJson } from "../support/output.ts";
 
 const [socket, workers] = process.argv.slice(2);
 if (socket === undefined || workers === undefined) throw new RangeError("usage: evaluator SOCKET WORKERS");
-// Its processes start when it gets ready: until the network is up the cores belong to the nodes.
+// Lazy, because the nodes need the cores until the network is up.
 const host = await serveEvaluator(socket, { workers: Number(workers), lazy: true });
 const input = createInterface({ input: process.stdin });
 input.on("line", (line) => {
@@ -22,7 +22,7 @@ printJson({ type: "ready", languages: host.profile.languages });
 async function warm(): Promise<void> {
   const startedMs = performance.now();
   const languages = host.profile.languages.map(async (language) => {
-    // If it fails, the first submission will tell what is wrong.
+    // If this fails, the first submission reports the error.
     await host.warm([language]).catch(() => undefined);
     printJson({ type: "warmed", language, tookMs: Math.round(performance.now() - startedMs) });
   });

@@ -1,15 +1,15 @@
-/** Tells a person what happens in the network: every event once, whichever nodes report it. */
+/** Prints what happens in the network: each event once, however many nodes report it. */
 import type { NodeId } from "../../src/model/index.ts";
 import { noticeLine, type NoticeNames } from "../support/notices.ts";
 import { print, printJson, styled } from "../support/output.ts";
 import type { AnyNotice, NodeProcess } from "./node-process.ts";
 
-/** Events told by name of the node they happen at. */
+/** Events that are printed with the name of the reporting node. */
 const LOCAL: ReadonlySet<string> = new Set(["evaluation-finished", "escalated", "caught-up", "submission-refused"]);
-/** The sage tells of registrations itself; what every node says of itself would be ten lines of the same. */
+/** The sage already reports registrations, so each node's own report would only repeat them. */
 const SILENT: ReadonlySet<string> = new Set(["contest-known", "registered", "vote-cast", "keys-released", "roster"]);
-/** Remembered events; old ones do not come again. */
-const TOLD_MAX = 20_000;
+/** How many events are remembered for deduplication. Old ones do not recur. */
+const SEEN_MAX = 20_000;
 
 export interface NarratorCounts {
   readonly sessions: number;
@@ -23,7 +23,7 @@ export class Narrator {
   readonly #json: boolean;
   readonly #names: NoticeNames;
   readonly #startedMs = Date.now();
-  readonly #told = new Set<string>();
+  readonly #seen = new Set<string>();
   readonly #sessions = new Set<number>();
   readonly #elections = new Set<string>();
   #clusters = 0;
@@ -38,7 +38,7 @@ export class Narrator {
     return { sessions: this.#sessions.size, clusters: this.#clusters, elections: this.#elections.size };
   }
 
-  /** While everything is being stopped, farewells are no news. */
+  /** Suppresses the disconnects that are reported during shutdown. */
   silence(): void {
     this.#quiet = true;
   }
@@ -47,7 +47,7 @@ export class Narrator {
     if (!this.#json && !this.#quiet) print(`${this.#time()} ${line}`);
   }
 
-  /** A line of a block that needs no time. */
+  /** Prints a line without a timestamp. */
   plain(line: string): void {
     if (!this.#json && !this.#quiet) print(line);
   }
@@ -56,12 +56,12 @@ export class Narrator {
     if (this.#json) printJson({ type, at: Date.now(), ...fields });
   }
 
-  hear(node: NodeProcess, notice: AnyNotice): void {
+  onNotice(node: NodeProcess, notice: AnyNotice): void {
     this.#count(notice);
     const key = keyOf(node, notice);
-    if (this.#quiet || key === undefined || this.#told.has(key)) return;
-    if (this.#told.size >= TOLD_MAX) this.#told.clear();
-    this.#told.add(key);
+    if (this.#quiet || key === undefined || this.#seen.has(key)) return;
+    if (this.#seen.size >= SEEN_MAX) this.#seen.clear();
+    this.#seen.add(key);
     if (this.#json) {
       printJson({ at: Date.now(), reporter: node.name, ...notice });
       return;
@@ -86,7 +86,7 @@ export class Narrator {
   }
 }
 
-/** What makes two reports the same event; undefined for what is not reported. */
+/** The key by which duplicate reports are recognized. Undefined for events that are not printed. */
 function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
   switch (notice.type) {
     case "authority-passed":

@@ -53,9 +53,9 @@ const NAMES = [
 /** From the last registration to the start: time to learn the roster and to connect to each other. */
 const LEAD_SECONDS = 1.5;
 
-/** Processes that participants begin in: more of them load the same again, fewer leave cores idle. */
+/** How many processes the participants share. More would load the same code again; fewer would leave cores idle. */
 const CROWDS = Math.max(2, Math.min(4, availableParallelism()));
-/** The evaluator and the sage, whom all wait for, get the processor first. */
+/** A delay that gives the processor to the evaluator and the sage first, because everything waits for them. */
 const START_GAP_MS = 130;
 
 export class DemoNetwork {
@@ -127,7 +127,7 @@ export class DemoNetwork {
     return [this.sage, ...this.participants];
   }
 
-  /** Every process is up and knows the sage. @throws what the first one that failed said */
+  /** Resolves when every process is up and knows the sage. @throws the error of the first process that failed */
   async ready(): Promise<void> {
     this.sage.start();
     setTimeout(() => this.participants.forEach((node) => node.start()), START_GAP_MS);
@@ -140,12 +140,12 @@ export class DemoNetwork {
     }
   }
 
-  /** What its sandbox can judge. */
+  /** The languages that the sandbox can judge. */
   async languages(): Promise<readonly string[]> {
     return this.#evaluator === undefined ? LANGUAGES : ((await this.#evaluator.ready)["languages"] as string[]);
   }
 
-  /** Gets compilers and runtimes ready; they wait until the network is up, so that it is up sooner. */
+  /** Loads the compilers and runtimes. Calling this after the network is up makes the network start sooner. */
   async warm(): Promise<void> {
     this.#evaluator?.writeLine("warm");
     await this.#evaluator?.warm;
@@ -157,7 +157,7 @@ export class DemoNetwork {
     await this.#evaluator?.stop();
   }
 
-  /** For exit handlers: nothing of it survives. */
+  /** Kills every process synchronously, for exit handlers. */
   kill(): void {
     for (const node of this.nodes) node.kill();
     this.#evaluator?.kill();

@@ -11,14 +11,14 @@ export type AnyNotice = Notice | SageNotice;
 export type NodeLife = Pick<Child, "pid" | "hasExited" | "exited" | "ready" | "stop" | "kill">;
 
 export interface NodeProcessOptions {
-  /** On the board. */
+  /** The name on the scoreboard. */
   readonly name: string;
   readonly dataDirectory: string;
   /** Starts a process: the first, or another one after a death. */
   readonly spawn: (restart: boolean) => NodeLife;
-  /** Without it the node tells nothing, which costs it something too. */
+  /** If omitted, the node is not subscribed to, which saves it some work. */
   readonly onNotice?: (node: NodeProcess, notice: AnyNotice) => void;
-  /** Before it was up for the first time it is not started again: that would fail the same way. */
+  /** A node that never came up is not restarted, because it would fail in the same way. */
   readonly onDied: (node: NodeProcess, reason: string, startsAgain: boolean) => void;
 }
 
@@ -118,7 +118,7 @@ export class NodeProcess {
 
   async #listen(api: ApiClient, onNotice: (node: NodeProcess, notice: AnyNotice) => void): Promise<void> {
     try {
-      // The machines' own come first; what nodes add has types of its own, which the demo does not ask for.
+      // The demo uses only the state machines' notices. Those added by the node have other types and are ignored.
       for await (const body of api.stream({ type: "subscribe" }))
         if (body.type === "notice") onNotice(this, body.notice as AnyNotice);
     } catch (error) {

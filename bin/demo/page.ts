@@ -1,4 +1,4 @@
-/** The demo's page: there before the network is, then the contest as its first participant sees it. */
+/** The demo's page. It shows startup progress, and then the contest as the first participant sees it. */
 import type { RemoteService } from "../../src/api/client/index.ts";
 import { type PageServer, StartingBackend } from "../../src/servers/page/index.ts";
 import { startPage } from "../support/page.ts";
@@ -13,11 +13,11 @@ export interface DemoPageOptions {
 
 export class DemoPage {
   readonly server: PageServer;
-  /** What browsers load. */
+  /** Resolves when the page's client is built. */
   readonly built: Promise<void>;
   readonly #starting: StartingBackend;
   readonly #total: number;
-  readonly #told = new Set<string>();
+  readonly #seen = new Set<string>();
   #remote: RemoteService | undefined;
 
   constructor(server: PageServer, starting: StartingBackend, participants: number) {
@@ -26,7 +26,7 @@ export class DemoPage {
     this.#starting = starting;
     // The sage, each registration, the roster, the central leader.
     this.#total = participants + 3;
-    this.#tell("the sage starts");
+    this.#report("starting the organizer's node");
   }
 
   static async start({ directory, port, participants }: DemoPageOptions): Promise<DemoPage> {
@@ -35,11 +35,11 @@ export class DemoPage {
     return new DemoPage(server, starting, participants);
   }
 
-  hear(notice: AnyNotice): void {
+  onNotice(notice: AnyNotice): void {
     if (this.#remote !== undefined) return;
-    if (notice.type === "admitted") this.#tell(`${notice.displayName} is registered`);
-    if (notice.type === "roster") this.#tell("the sage has signed the list of participants");
-    if (notice.type === "leader-elected" && notice.scope === "central") this.#tell("a central leader is elected");
+    if (notice.type === "admitted") this.#report(`${notice.displayName} is registered`);
+    if (notice.type === "roster") this.#report("the list of participants is signed");
+    if (notice.type === "leader-elected" && notice.scope === "central") this.#report("a leader is elected");
   }
 
   /** The network is up. */
@@ -50,16 +50,16 @@ export class DemoPage {
     this.server.setBackend(this.#remote);
   }
 
-  /** `failure`: why there is no contest; open pages are told. */
+  /** Open pages show `failure` as the reason why there is no contest. */
   async stop(failure?: unknown): Promise<void> {
     await this.server.close(failure);
     this.#remote?.close();
   }
 
-  /** Every node tells the same news. */
-  #tell(text: string): void {
-    if (this.#told.has(text)) return;
-    this.#told.add(text);
-    this.#starting.tell({ text, done: this.#told.size - 1, total: this.#total });
+  /** Every node reports the same events, so duplicates are dropped. */
+  #report(text: string): void {
+    if (this.#seen.has(text)) return;
+    this.#seen.add(text);
+    this.#starting.tell({ text, done: this.#seen.size - 1, total: this.#total });
   }
 }

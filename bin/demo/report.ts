@@ -1,4 +1,5 @@
 /** What `demo --once` finds: the table, the boards of all nodes side by side, the summary line. */
+import { formatMs } from "../../src/model/format.ts";
 import type { Board } from "../../src/contest/index.ts";
 import { styled, table, verdictText } from "../support/output.ts";
 import type { AttemptResult } from "./campaign.ts";
@@ -34,7 +35,7 @@ export function resultLine({
     attempt.path,
     attempt.expectation.verdicts.join("/"),
     verdict === undefined ? "-" : verdictText(verdict),
-    tookMs === undefined ? "-" : `${(tookMs / 1000).toFixed(2)} s`,
+    tookMs === undefined ? "-" : formatMs(tookMs),
     `${voters}`,
     by,
     remark,

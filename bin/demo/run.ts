@@ -1,8 +1,9 @@
-/** What `dikast demo` does: a network plays a contest, and this process tells of it. */
+/** `dikast demo`: runs a contest network and prints what happens in it. */
 import { existsSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
+import { formatMs } from "../../src/model/format.ts";
 import type { ReplyOf } from "../../src/api/operations/index.ts";
 import type { Board } from "../../src/contest/index.ts";
 import { type Contest, formatWarning, readContest } from "../../src/packages/index.ts";
@@ -34,7 +35,7 @@ export interface DemoOptions {
   readonly sandbox: "wasm" | "fake";
 }
 
-/** What is there before the network. */
+/** What exists before the network starts. */
 export interface DemoStage {
   readonly directory: string;
   readonly page: DemoPage | undefined;
@@ -44,7 +45,7 @@ export interface DemoStage {
 const CLUSTER_SIZE_DEFAULT = 3;
 const READY_MS_MAX = 120_000;
 
-/** Ends the process when the demo has ended. @throws what is wrong with the contest, or why its network did not start */
+/** Exits the process when the demo ends. @throws if the contest is invalid or the network does not start */
 export async function runDemo({ directory, page, interrupted }: DemoStage, options: DemoOptions): Promise<void> {
   const contest = await loadContest(options.contest);
   const clusterSize = options.clusterSize ?? contest.network.clusterSize ?? CLUSTER_SIZE_DEFAULT;
@@ -55,9 +56,9 @@ export async function runDemo({ directory, page, interrupted }: DemoStage, optio
     options.json === true,
     namesOf(() => network.nodes, labels),
   );
-  tellContest(narrator, contest, options);
-  const boardNews = new BoardNews(narrator);
-  // Where both have to be built, somebody waits for the page already.
+  printContest(narrator, contest, options);
+  const boardPrinter = new BoardPrinter(narrator);
+  // If both need building, the page goes first, because the user is already waiting for it.
   await page?.built;
   const root = fileURLToPath(new URL("../..", import.meta.url));
   const programs = [entry("main"), entry("demo/evaluator"), entry("demo/crowd")] as const;
@@ -82,18 +83,18 @@ export async function runDemo({ directory, page, interrupted }: DemoStage, optio
       narrator.event("warmed", { language, tookMs });
     },
     onNotice: (node, notice) => {
-      narrator.hear(node, notice);
-      page?.hear(notice);
+      narrator.onNotice(node, notice);
+      page?.onNotice(notice);
       if (notice.type === "board-changed" && options.once !== true)
-        boardNews.changed(() => node.request({ type: "board" }));
+        boardPrinter.changed(() => node.request({ type: "board" }));
     },
     onDied: (node, reason, startsAgain) => {
-      const after = startsAgain ? "; it is started again" : "";
-      narrator.say(styled(["yellow", "bold"], `the process of ${node.name} has died (${reason})${after}`));
+      const after = startsAgain ? "; restarting it" : "";
+      narrator.say(styled(["yellow", "bold"], `the process of ${node.name} crashed (${reason})${after}`));
       narrator.event("node-died", { name: node.name, reason });
     },
   });
-  // Whatever ends this process in a way that still runs handlers: nothing stays behind.
+  // Clean up on every exit that still runs handlers.
   process.on("exit", () => {
     network.kill();
     removeDirectory(directory);
@@ -101,7 +102,7 @@ export async function runDemo({ directory, page, interrupted }: DemoStage, optio
   try {
     const done = await Promise.race([present(network, narrator, contest, options, page), interrupted.promise]);
     if (typeof done === "string") {
-      narrator.say(`${done}: ending`);
+      narrator.say(`${done}: stopping`);
       if (options.once === true) process.exitCode = done === "SIGINT" ? 130 : 143;
     }
   } finally {
@@ -116,7 +117,7 @@ export async function runDemo({ directory, page, interrupted }: DemoStage, optio
 
 async function loadContest(given: string | undefined): Promise<Contest> {
   const directory = given === undefined ? demoContest() : path.resolve(given);
-  if (!existsSync(directory)) throw new CommandError("DIKAST_NO_CONTEST", `there is no folder ${directory}`);
+  if (!existsSync(directory)) throw new CommandError("DIKAST_NO_CONTEST", `the folder ${directory} does not exist`);
   const contest = await readContest(directory);
   if (contest.problems.length === 0) {
     throw new CommandError(
@@ -132,7 +133,7 @@ function demoContest(): string {
   return fileURLToPath(new URL("../../examples/demo", import.meta.url));
 }
 
-function tellContest(narrator: Narrator, contest: Contest, { nodes }: DemoOptions): void {
+function printContest(narrator: Narrator, contest: Contest, { nodes }: DemoOptions): void {
   narrator.plain(styled("bold", contest.name));
   for (const { label, name, id } of contest.problems) narrator.plain(`  ${label}  ${name} (${id})`);
   for (const warning of contest.warnings) narrator.plain(styled("yellow", `  note: ${formatWarning(warning)}`));
@@ -163,14 +164,14 @@ async function present(
   if (first !== undefined) await page?.show(first.dataDirectory);
   const warm = network.warm();
   if (options.sandbox !== "fake") {
-    narrator.say("getting compilers and runtimes ready (seconds; the first time on a machine about a minute) …");
+    narrator.say("loading compilers and runtimes (a few seconds, or up to a minute the first time) …");
   }
   if (options.once === true) {
     await warm;
     await once(network, narrator, contest, options);
     return undefined;
   }
-  tellHowToSubmit(network, narrator, contest);
+  printSubmitCommand(network, narrator, contest);
   return await new Promise<never>(() => {});
 }
 
@@ -198,7 +199,7 @@ async function leadersElected(network: DemoNetwork): Promise<void> {
 async function once(network: DemoNetwork, narrator: Narrator, contest: Contest, options: DemoOptions): Promise<void> {
   const { attempts, leftOut } = attemptsOf(contest, await network.languages());
   for (const { submission, reason } of leftOut) {
-    narrator.say(styled("yellow", `left out: ${submission}: ${reason}`));
+    narrator.say(styled("yellow", `skipped ${submission}: ${reason}`));
     narrator.event("left-out", { submission, reason });
   }
   const results = await runCampaign(attempts, network.participants, options.concurrency, (result) => {
@@ -225,10 +226,12 @@ async function once(network: DemoNetwork, narrator: Narrator, contest: Contest, 
   if (options.json === true) printJson(summary);
   else {
     print(
-      equal ? `all ${network.nodes.length} boards are equal` : styled("red", `boards differ: ${different.join(", ")}`),
+      equal
+        ? `all ${network.nodes.length} scoreboards match`
+        : styled("red", `scoreboards differ: ${different.join(", ")}`),
     );
     print(
-      `${summary.asExpected} of ${summary.submissions} verdicts as expected${leftOut.length === 0 ? "" : ` (${leftOut.length} left out)`} · ${summary.sessions} sessions · ${summary.clusters} clusters · ` +
+      `${summary.asExpected} of ${summary.submissions} verdicts as expected${leftOut.length === 0 ? "" : ` (${leftOut.length} skipped)`} · ${summary.sessions} sessions · ${summary.clusters} clusters · ` +
         `${summary.elections} elections · verdict after ${seconds(summary.verdictMsP50)} (median), ${seconds(summary.verdictMsP95)} (p95)`,
     );
   }
@@ -236,10 +239,10 @@ async function once(network: DemoNetwork, narrator: Narrator, contest: Contest, 
 }
 
 function seconds(ms: number | null): string {
-  return ms === null ? "-" : `${(ms / 1000).toFixed(2)} s`;
+  return ms === null ? "-" : formatMs(ms);
 }
 
-function tellHowToSubmit(network: DemoNetwork, narrator: Narrator, contest: Contest): void {
+function printSubmitCommand(network: DemoNetwork, narrator: Narrator, contest: Contest): void {
   const [node] = network.participants;
   const [problem] = contest.problems;
   if (node === undefined || problem === undefined) return;
@@ -251,13 +254,13 @@ function tellHowToSubmit(network: DemoNetwork, narrator: Narrator, contest: Cont
   const command = commandLine([commandName(), ...words]);
   narrator.plain(`\nSubmit as ${node.name} from a second terminal:\n\n  ${styled("bold", command)}\n`);
   narrator.plain(
-    `The others' data directories are beside it: ${network.participants.map(({ name }) => name.toLowerCase()).join(", ")}. Ctrl-C ends the demo.\n`,
+    `The participants' data directories are in the same folder: ${network.participants.map(({ name }) => name.toLowerCase()).join(", ")}. Ctrl-C ends the demo.\n`,
   );
   narrator.event("submit-command", { command });
 }
 
 /** Prints the board after changes, at most once in a while, and only when it differs from the last one. */
-class BoardNews {
+class BoardPrinter {
   readonly #narrator: Narrator;
   #timer: NodeJS.Timeout | undefined;
   #last = "";

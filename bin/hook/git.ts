@@ -1,4 +1,4 @@
-/** What the hook asks of Git. */
+/** The Git operations that the hook needs. */
 import { execFile } from "node:child_process";
 import path from "node:path";
 import { CommandError } from "../support/output.ts";
@@ -23,19 +23,19 @@ export class GitRepository {
         missing ? "DIKAST_GIT_MISSING" : "DIKAST_GIT_NO_REPOSITORY",
         missing
           ? `git cannot be run in "${directory}": is it installed?`
-          : `"${directory}" is no Git repository; make one with  git init`,
+          : `"${directory}" is not a Git repository; create one with \`git init\``,
       );
     }
     if (inside.trim() !== "true") throw new CommandError("DIKAST_GIT_BARE", `"${directory}" has no working tree`);
     return repository;
   }
 
-  /** Where hooks lie, also with `core.hooksPath` and in worktrees. */
+  /** The hooks folder, respecting `core.hooksPath` and worktrees. */
   async hooksDirectory(): Promise<string> {
     return path.resolve(this.#directory, (await this.#text("rev-parse", "--git-path", "hooks")).trim());
   }
 
-  /** The repository's own folder, for a log and what was submitted. */
+  /** The .git folder, where the hook keeps its log and state. */
   async gitDirectory(): Promise<string> {
     return path.resolve(this.#directory, (await this.#text("rev-parse", "--git-dir")).trim());
   }

@@ -1,4 +1,4 @@
-/** Putting the hook into a repository, and taking it out again. */
+/** Installs and removes the Git hook. */
 import { chmod, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
@@ -7,7 +7,7 @@ import type { GitRepository } from "./git.ts";
 import { replaceFile } from "../../src/files/index.ts";
 
 export const HOOK_NAME = "post-commit";
-/** Says that a hook is ours. */
+/** Identifies a hook that dikast installed. Released versions wrote this text, so it must not change. */
 const MARK = '# Made by "dikast hook install"';
 export const LOG_FILE = "dikast-hook.log";
 
@@ -22,7 +22,7 @@ export async function installHook(repository: GitRepository, args: RunArguments)
   if ((await ownerOf(file)) === "foreign") {
     throw new CommandError(
       "DIKAST_HOOK_FOREIGN",
-      `there is a ${HOOK_NAME} hook already (${file}), which is left alone; to have both, add this line to it:\n  ${line}`,
+      `a ${HOOK_NAME} hook already exists (${file}) and was not changed; to use both, add this line to it:\n  ${line}`,
     );
   }
   await mkdir(directory, { recursive: true });
@@ -32,14 +32,14 @@ export async function installHook(repository: GitRepository, args: RunArguments)
   return file;
 }
 
-/** Whether there was a hook of ours. @throws CommandError if the hook is another one. */
+/** Returns whether dikast's hook was installed. @throws CommandError if the hook belongs to another tool. */
 export async function uninstallHook(repository: GitRepository): Promise<boolean> {
   const file = path.join(await repository.hooksDirectory(), HOOK_NAME);
   const owner = await ownerOf(file);
   if (owner === "foreign")
     throw new CommandError(
       "DIKAST_HOOK_FOREIGN",
-      `the ${HOOK_NAME} hook (${file}) was not made by dikast; it is left alone`,
+      `the ${HOOK_NAME} hook (${file}) was not installed by dikast, so it was not removed`,
     );
   await rm(file, { force: true });
   return owner === "ours";
@@ -54,7 +54,7 @@ async function ownerOf(file: string): Promise<"nobody" | "ours" | "foreign"> {
   return text.includes(MARK) ? "ours" : "foreign";
 }
 
-/** In the background, with its own output: a commit neither waits for it nor fails with it. */
+/** Runs in the background with its own output, so that a commit neither waits for it nor fails with it. */
 function commandLine(args: RunArguments): string {
   const words = [process.execPath, process.argv[1] ?? "dikast", "hook", "run", ...args].map(quoted).join(" ");
   return `(${words} </dev/null >>"$(git rev-parse --git-dir)/${LOG_FILE}" 2>&1 &)`;
@@ -62,7 +62,7 @@ function commandLine(args: RunArguments): string {
 
 function script(line: string): string {
   return `#!/bin/sh
-${MARK}: hands in committed solutions. Remove it with "dikast hook uninstall".
+${MARK}: submits committed solutions. Remove it with "dikast hook uninstall".
 ${line}
 exit 0
 `;

@@ -3,7 +3,7 @@ import { type Language, languageOfFile } from "../../src/model/index.ts";
 
 export interface HookProblem {
   readonly id: string;
-  /** The letter on the board. */
+  /** The letter on the scoreboard. */
   readonly label: string;
 }
 
@@ -15,8 +15,9 @@ export interface Solution {
 }
 
 /**
- * `A/solution.cpp`, `hello.py`, `week 1/lanterns/main.py`: the problem is the nearest folder, or else the file's name without ending, that is a
- * problem's letter or short name, whatever its case. Files in hidden folders, and with endings of no language, are none.
+ * For paths such as `A/solution.cpp`, `hello.py` or `week 1/lanterns/main.py`, the problem is the nearest folder, or
+ * else the file's stem, that matches a problem's letter or short name in any case. Files in hidden folders or with an
+ * unknown extension are not solutions.
  */
 export function solutionOf(path: string, problems: readonly HookProblem[]): Solution | undefined {
   const parts = path.split("/");

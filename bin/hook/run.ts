@@ -21,9 +21,9 @@ export interface HookReport {
 }
 
 interface State {
-  /** Hashes of problem and content: nothing is handed in twice, also after `commit --amend` and `rebase`. */
+  /** Hashes of problem and content, so that nothing is submitted twice, even after `commit --amend` or `rebase`. */
   readonly submitted: readonly string[];
-  /** Commits that could not be handed in; tried again after the next one. */
+  /** Commits that could not be submitted. They are retried after the next commit. */
   readonly waiting: readonly string[];
 }
 
@@ -31,18 +31,21 @@ const STATE_FILE = "dikast-hook.json";
 const SOURCE_BYTES_MAX = 1024 * 1024;
 const SUBMITTED_MAX = 2_000;
 const WAITING_MAX = 50;
-/** A commit with more is a collection, not somebody's work of the moment. */
+/** A commit with more solutions is probably an import of old work. */
 const SOLUTIONS_PER_COMMIT_MAX = 8;
 const LOCK_WAIT_MS = 60_000;
 const LOCK_STALE_MS = 120_000;
 const SKIP = /\[(?:skip dikast|dikast skip|no submit)\]/i;
 
-/** Hands in what `commit` holds, and what waits from before. @throws what the node or Git throw; the commit then waits. */
-export async function handIn(repository: GitRepository, commit: string, node: HookNode): Promise<HookReport> {
+/**
+ * Submits the solutions in `commit` and in any queued commits. @throws errors of the node or Git; the commit then stays
+ * queued.
+ */
+export async function submitCommit(repository: GitRepository, commit: string, node: HookNode): Promise<HookReport> {
   const file = path.join(await repository.gitDirectory(), STATE_FILE);
   const release = await locked(`${file}.lock`);
   try {
-    return await handInAll(repository, commit, node, file);
+    return await submitQueued(repository, commit, node, file);
   } finally {
     await release();
   }
@@ -60,12 +63,17 @@ async function locked(file: string): Promise<() => Promise<void>> {
     const info = await stat(file).catch(() => undefined);
     // Left behind by one that was killed.
     if (info !== undefined && Date.now() - info.mtimeMs > LOCK_STALE_MS) await rm(file, { force: true });
-    else if (Date.now() > endMs) throw new Error("another commit is being handed in");
+    else if (Date.now() > endMs) throw new Error("another commit is being submitted");
     else await new Promise((resolve) => setTimeout(resolve, 50));
   }
 }
 
-async function handInAll(repository: GitRepository, commit: string, node: HookNode, file: string): Promise<HookReport> {
+async function submitQueued(
+  repository: GitRepository,
+  commit: string,
+  node: HookNode,
+  file: string,
+): Promise<HookReport> {
   const state = await loadState(file);
   const commits = [...new Set([...state.waiting, commit])];
   const submitted = new Set(state.submitted);
@@ -74,9 +82,9 @@ async function handInAll(repository: GitRepository, commit: string, node: HookNo
   try {
     const problems = await node.problems();
     if (problems === undefined)
-      throw new Error("the contest's problems are not known yet; the commit is handed in with the next one");
+      throw new Error("the contest's problems are not known yet; this commit will be submitted with the next one");
     for (const each of commits) {
-      await handInOne(repository, each, problems, node, submitted, report);
+      await submitSolutionsOf(repository, each, problems, node, submitted, report);
       done += 1;
     }
   } finally {
@@ -86,7 +94,7 @@ async function handInAll(repository: GitRepository, commit: string, node: HookNo
   return report;
 }
 
-async function handInOne(
+async function submitSolutionsOf(
   repository: GitRepository,
   commit: string,
   problems: readonly HookProblem[],
@@ -98,12 +106,14 @@ async function handInOne(
   const message = await repository.message(commit).catch(() => undefined);
   if (message === undefined) return;
   if (SKIP.test(message)) {
-    report.skipped.push("the commit's message says that it is not to be handed in");
+    report.skipped.push("skipped, as the commit message asks");
     return;
   }
   const found = (await repository.changedFiles(commit)).flatMap((name) => solutionOf(name, problems) ?? []);
   if (found.length > SOLUTIONS_PER_COMMIT_MAX) {
-    report.skipped.push(`${found.length} solutions in one commit: hand them in with  dikast submit`);
+    report.skipped.push(
+      `this commit has ${found.length} solutions, which is too many; submit them with \`dikast submit\``,
+    );
     return;
   }
   for (const solution of found) {
@@ -114,7 +124,7 @@ async function handInOne(
     }
     const key = createHash("sha256").update(`${solution.problem}\0${solution.language}\0`).update(source).digest("hex");
     if (submitted.has(key)) {
-      report.skipped.push(`${solution.path}: the same content was handed in before`);
+      report.skipped.push(`${solution.path}: the same content was already submitted`);
       continue;
     }
     const submission = await node.submit(solution, path.posix.basename(solution.path), source);

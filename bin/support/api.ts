@@ -1,4 +1,4 @@
-/** One question to the running node. */
+/** Requests to the running node. */
 import { type AnswerTo, type ApiClient, type ApiCommand, connectApi, type Failed } from "../../src/api/client/index.ts";
 import { dataDirectory, type SharedOptions } from "./options.ts";
 import { CommandError } from "./output.ts";
@@ -20,10 +20,10 @@ export async function ask<Command extends ApiCommand>(
   return await withApi(options, async (api) => checked(await api.request(command)));
 }
 
-/** What the node answered, unless it is a failure. */
+/** Returns the node's reply. @throws CommandError if the reply is a failure. */
 export function checked<Reply>(reply: Reply): Exclude<Reply, Failed> {
   const { type, code, reason } = (reply ?? {}) as Partial<Failed>;
   if (type !== "failed") return reply as Exclude<Reply, Failed>;
   const named = `DIKAST_${(code ?? "failed").toUpperCase().replaceAll("-", "_")}` as const;
-  throw new CommandError(named, reason ?? code ?? "the node could not do it");
+  throw new CommandError(named, reason ?? code ?? "the node could not complete the request");
 }

@@ -1,17 +1,18 @@
-/** The board as text, in as many columns as there are: what matters least is left out first. */
+/** The scoreboard as text. On a narrow terminal, the least important details are dropped first. */
+import { formatPoints } from "../../src/model/format.ts";
 import type { Board, BoardCell, BoardRow } from "../../src/contest/index.ts";
 import { columns, fitted, printable, styled, table, widthOf } from "./output.ts";
 
-/** How much a cell says, from `+2 143` (two wrong tries, minute 143) over `+2` to `+`. */
+/** Levels of detail in a cell: `+2 143` (two wrong attempts, solved in minute 143), `+2`, or `+`. */
 const DETAILS = ["minutes", "tries", "marks"] as const;
 type Detail = (typeof DETAILS)[number];
 
-/** Names are cut to this before cells say less, and further only in the last resort. */
+/** Names are truncated to this width before cells lose detail, and further only as a last resort. */
 const NAME_COLUMNS_MIN = 14;
 const NAME_COLUMNS_LAST = 6;
 
 export function boardText(board: Board, width: number = columns()): string {
-  const frozen = board.frozen ? `\n${styled("cyan", "the board is frozen")}` : "";
+  const frozen = board.frozen ? `\n${styled("cyan", "the scoreboard is frozen")}` : "";
   return fittedTable(board, width) + frozen;
 }
 
@@ -23,9 +24,9 @@ function fittedTable(board: Board, width: number): string {
         return tableOf(board, detail, gap, namesMax);
     }
   }
-  // More problems than columns: the standings are the board's point, the rest is in the page and in --json.
+  // With more problems than columns, only the standings are shown. The page and --json have the rest.
   const hidden = { ...board, problems: [], rows: board.rows.map((row) => ({ ...row, cells: [] })) };
-  const rest = `${board.problems.length} problems do not fit: make the terminal wider`;
+  const rest = `${board.problems.length} problems do not fit; widen the terminal`;
   return `${tableOf(hidden, "marks", 1, Math.max(NAME_COLUMNS_LAST, width - 14))}\n${fitted(rest, width)}`;
 }
 
@@ -34,7 +35,7 @@ function widthOfOthers(board: Board, detail: Detail, gap: number): number {
   const rows = cellsOf(board, detail).map(([rank, _name, ...others]) => [rank ?? "", ...others]);
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => widthOf(row[column] ?? ""))));
   const ends = board.rules === "icpc" ? 3 : 2;
-  // The cells of problems stand closer together than the columns before them.
+  // Problem columns are closer together than the columns before them.
   return widths.reduce((sum, each) => sum + each, 0) + 2 * ends + gap * Math.max(0, widths.length - ends);
 }
 
@@ -62,7 +63,7 @@ function cellsOf(board: Board, detail: Detail): readonly (readonly string[])[] {
 }
 
 function totalsOf(row: BoardRow, rules: Board["rules"]): readonly string[] {
-  return rules === "icpc" ? [`${row.solved}`, `${row.penaltyMinutes}`] : [points(row.pointsMicros)];
+  return rules === "icpc" ? [`${row.solved}`, `${row.penaltyMinutes}`] : [formatPoints(row.pointsMicros)];
 }
 
 function cellText(cell: BoardCell, rules: Board["rules"], detail: Detail): string {
@@ -72,7 +73,9 @@ function cellText(cell: BoardCell, rules: Board["rules"], detail: Detail): strin
   if (detail === "marks" && pending !== "") return pending;
   if (rules === "ioi") {
     if (cell.attempts === 0) return pending || ".";
-    return (detail === "minutes" ? points(cell.pointsMicros) : `${Math.floor(cell.pointsMicros / 1e6)}`) + pending;
+    return (
+      (detail === "minutes" ? formatPoints(cell.pointsMicros) : `${Math.floor(cell.pointsMicros / 1e6)}`) + pending
+    );
   }
   if (cell.solved) {
     const minutes = detail === "minutes" ? ` ${cell.minutes ?? ""}` : "";
@@ -81,8 +84,4 @@ function cellText(cell: BoardCell, rules: Board["rules"], detail: Detail): strin
     );
   }
   return (cell.attempts > 0 ? styled("red", `-${many(cell.attempts)}`) : "") + pending || ".";
-}
-
-function points(micros: number): string {
-  return `${Math.round(micros / 10_000) / 100}`;
 }

@@ -1,9 +1,9 @@
-/** What a compiler said, as one line. */
+/** Summarizes a compiler log in one line. */
 
 const LINE_CHARACTERS_MAX = 300;
 /** `main.cpp:3:5: error: …`, `linker: error: …`, `main.ts: error (line 1): …` */
 const COMPILER_ERROR = /(?:^|[\s:])(?:fatal )?error(?:: | \()/;
-/** What a judge says before the log of a program of the package. */
+/** The judge's prefix to the log of a program from the package. */
 const JUDGE = /^judge error: (?:[^:\n]* does not compile: )?/;
 /** `  File "main.py", line 3`, or `    at main.js:1:71` */
 const PLACE = /^\s*(?:File "(?<python>[^"]+)", line (?<line>\d+)|at (?<script>\S+:\d+))/;
@@ -23,7 +23,7 @@ export function firstError(log: string): string {
   return text.length > LINE_CHARACTERS_MAX ? `${text.slice(0, LINE_CHARACTERS_MAX)}…` : text;
 }
 
-/** Its place stands in another line. */
+/** An exception's location is on a different line from its message. */
 function exceptionIn(lines: readonly string[]): string | undefined {
   const error = lines.find((line) => EXCEPTION.test(line));
   const place = lines.map((line) => PLACE.exec(line)?.groups).findLast((groups) => groups !== undefined);

@@ -1,6 +1,6 @@
 /**
- * A node in the foreground: takes the data directory's lock, starts the node and its API, runs until it is asked to stop,
- * and leaves everything in order, whichever way it ends.
+ * Runs a node in the foreground: locks the data directory, starts the node and its API, waits until it is stopped, and
+ * cleans up however it ends.
  */
 import path from "node:path";
 import process from "node:process";
@@ -22,7 +22,7 @@ import { type Follow, keepNotices } from "./follow.ts";
 import { reportError } from "./output.ts";
 import { startTelling } from "./nearby.ts";
 import type { ToolsOptions } from "./tools.ts";
-import { Traces } from "./traces.ts";
+import { StartupFiles } from "./startup-files.ts";
 import { version } from "./version.ts";
 
 export type { Membership };
@@ -34,7 +34,7 @@ export interface Prepared extends Membership {
 }
 
 export interface DaemonContext {
-  /** `dataDirectory`: the contest's own place. */
+  /** Its `dataDirectory` is the contest's own folder. */
   readonly settings: Settings;
   /** Holds the key, and a sage's card. */
   readonly root: string;
@@ -44,32 +44,32 @@ export interface DaemonContext {
   readonly sandbox: () => Promise<Sandbox>;
 }
 
-/** Addresses; null: not served. */
+/** The addresses that the node serves. Null if a server is off. */
 export interface Served {
-  /** With the token that lets a browser in. */
+  /** Includes the browser's access token. */
   readonly page: string | null;
-  /** For other tools. */
+  /** The HTTP API. */
   readonly api: string | null;
   /** For contestants without an installation, the best one first. */
   readonly guests: readonly string[];
 }
 
 export interface DaemonOptions {
-  /** `dataDirectory`: the contest's own place (`src/node/config/contests.ts`). */
+  /** Its `dataDirectory` is the contest's own folder (`src/node/config/contests.ts`). */
   readonly settings: Settings;
-  /** The data directory that people named, with the key; undefined: the same. */
+  /** The data directory that the user named, which holds the key. Defaults to the contest's folder. */
   readonly root?: string;
   /** Decides what to take part in; the data directory is locked and the key is there. */
   readonly prepare: (context: DaemonContext) => Promise<Prepared>;
   /** `end` stops the node: with an error it becomes the command's failure. */
   readonly onReady: (node: RunningNode, end: (reason: unknown) => void, served: Served, follow: Follow) => void;
-  /** Whether the page may be opened in the browser of a person who sits here. */
+  /** Whether to open the page in the user's browser. */
   readonly opensPage?: boolean;
   /** Ends when standard input does: the parent has died or wants it to stop. */
   readonly stopWithInput?: boolean;
 }
 
-/** A node that cannot end in order within this time is ended. */
+/** A node that cannot shut down cleanly within this time exits anyway. */
 const STOP_MS_MAX = 5_000;
 const EXIT_MS_MAX = 300;
 /** A sandbox that is still starting is not waited for longer: its processes end with this one. */
@@ -78,13 +78,14 @@ const SANDBOX_STOP_MS_MAX = 500;
 /** Runs until a signal, `dikast stop`, or a fatal error. @throws whatever kept the node from starting. */
 export async function runDaemon(options: DaemonOptions): Promise<void> {
   const { settings } = options;
-  const traces = await Traces.in(settings.dataDirectory);
+  const startupFiles = await StartupFiles.in(settings.dataDirectory);
   const ending = Promise.withResolvers<unknown>();
   listenForEnd(ending.resolve, options.stopWithInput === true);
-  const parts: Parts = { traces, isKept: membershipIn(settings.dataDirectory) !== undefined };
-  // A library's forgotten promise must not end a node in the middle of a contest; our own bugs are `InvariantError`s and do.
+  const parts: Parts = { startupFiles, isKept: membershipIn(settings.dataDirectory) !== undefined };
+  // An unhandled rejection in a library must not stop a node during a contest. Our own bugs are `InvariantError`s, and
+  // do.
   process.on("unhandledRejection", (error) => {
-    parts.log?.logger.error({ err: error }, "a failure that nothing waited for");
+    parts.log?.logger.error({ err: error }, "unhandled promise rejection");
     if (error instanceof InvariantError) ending.resolve(error);
   });
   let failure: unknown;
@@ -95,14 +96,14 @@ export async function runDaemon(options: DaemonOptions): Promise<void> {
       ending.promise,
     ]);
     if (reason instanceof Error) throw reason;
-    parts.log?.logger.info({ reason }, "the node ends");
+    parts.log?.logger.info({ reason }, "the node is stopping");
   } catch (error) {
-    parts.log?.logger.fatal({ err: error }, "the node ends");
+    parts.log?.logger.fatal({ err: error }, "the node is stopping");
     failure = error;
     throw error;
   } finally {
     const guard = setTimeout(() => {
-      // No later place can say it any more.
+      // This is the last chance to report the error.
       if (failure !== undefined) reportError(failure, false);
       parts.lock?.releaseSync();
       parts.log?.flush();
@@ -111,15 +112,15 @@ export async function runDaemon(options: DaemonOptions): Promise<void> {
     await stop(parts, failure);
     clearTimeout(guard);
     process.stdin.destroy();
-    // Whatever handle a library forgot must not keep the process.
+    // A handle that a library left open must not keep the process alive.
     setTimeout(() => process.exit(), EXIT_MS_MAX).unref();
   }
 }
 
 interface Parts {
-  /** Whether this contest is known to be one: else its place goes away with the node. */
+  /** True once the contest is known to exist. Otherwise its folder is removed when the node stops. */
   isKept: boolean;
-  readonly traces: Traces;
+  readonly startupFiles: StartupFiles;
   lock?: Lock;
   log?: Log;
   store?: Store;
@@ -141,10 +142,10 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
   const signer = fastSigner(secretKey);
   parts.log = openLog(settings.dataDirectory, settings.logLevel, { node: signer.id.slice(-6) });
   const { logger } = parts.log;
-  logger.info({ version: version(), runtime: process.version, id: signer.id, cpuMs: cpuMs() }, "the node starts");
+  logger.info({ version: version(), runtime: process.version, id: signer.id, cpuMs: cpuMs() }, "the node is starting");
   if (settings.web !== "off") await showStarting(parts, settings, options.opensPage === true);
   const sandbox = (): Promise<Sandbox> => (parts.sandbox ??= openSandbox(settings));
-  sandbox().catch(() => undefined); // Told to the first judging that needs it.
+  sandbox().catch(() => undefined); // The first evaluation that needs the sandbox reports the error.
   parts.store = await openStore(path.join(settings.dataDirectory, "store"));
   const prepared = await options.prepare({ settings, root, signer, secretKey, sandbox });
   parts.node = await startNode({
@@ -197,16 +198,16 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
   forget();
 }
 
-/** Loaded where somebody asks for it. */
+/** The HTTP API is loaded only if it is enabled. */
 async function openTools(options: ToolsOptions): Promise<ToolsServer> {
   const { startTools } = await import("./tools.ts");
   return await startTools(options);
 }
 
-/** Answers that a mistyped invite gets: what they leave would only be in the way. */
+/** Rejections that a mistyped invite causes. Its files would only get in the way of the next attempt. */
 const MISTYPED: ReadonlySet<string> = new Set(["wrong-token", "expired"]);
 
-/** Saved at once, so that a machine that loses power goes on; and again with the contest's name when a sage has told it. */
+/** Saves at once, so that the node can resume after a power cut, and again when the contest's name is known. */
 async function keepMembership(
   parts: Parts,
   node: RunningNode,
@@ -229,12 +230,12 @@ async function keepMembership(
   });
 }
 
-/** The page is there before the node is; a node without a page does not load it. */
+/** Serves the page while the node is still starting. A node without a page never loads this code. */
 async function showStarting(parts: Parts, { dataDirectory, web }: Settings, opens: boolean): Promise<void> {
   const { StartingBackend } = await import("../../src/servers/page/index.ts");
   const { showPage, startPage } = await import("./page.ts");
   const backend = new StartingBackend(version());
-  backend.tell({ text: "the node starts", done: 0, total: 1 });
+  backend.tell({ text: "starting the node", done: 0, total: 1 });
   parts.page = await startPage({ dataDirectory, port: web === "off" ? 0 : web, backend });
   if (opens) await showPage(parts.page, dataDirectory);
 }
@@ -248,7 +249,7 @@ function cpuMs(): number {
 async function stop(parts: Parts, failure: unknown): Promise<void> {
   const { logger } = parts.log ?? {};
   const attempt = async (what: string, work: Promise<void> | undefined): Promise<void> => {
-    await work?.catch((error: unknown) => logger?.error({ err: error }, `${what} did not end in order`));
+    await work?.catch((error: unknown) => logger?.error({ err: error }, `${what} did not shut down cleanly`));
   };
   parts.telling?.close();
   parts.stopTraces?.();
@@ -263,10 +264,10 @@ async function stop(parts: Parts, failure: unknown): Promise<void> {
   }
   await attempt("the store", parts.store?.close());
   const isGone = !parts.isKept && parts.lock !== undefined;
-  if (isGone) await attempt("its traces", parts.traces.remove());
+  if (isGone) await attempt("the cleanup", parts.startupFiles.remove());
   await attempt("the lock", parts.lock?.release());
-  if (isGone) await attempt("its folders", parts.traces.removeFolders());
-  logger?.info("the node has ended");
+  if (isGone) await attempt("its folders", parts.startupFiles.removeFolders());
+  logger?.info("the node has stopped");
   parts.log?.flush();
 }
 

@@ -1,17 +1,4 @@
-/** How figures and tables look on a terminal. */
-
-export function formatMs(ms: number): string {
-  if (ms < 10) return `${ms.toFixed(1)} ms`;
-  return ms < 10_000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`;
-}
-
-export function formatMemory(bytes: number): string {
-  return `${(bytes / 1024 / 1024).toFixed(1)} MiB`;
-}
-
-export function formatPoints(scoreMicros: number): string {
-  return String(Number((scoreMicros / 1_000_000).toFixed(3)));
-}
+/** Tables with fixed column widths, whose rows can be printed as they arrive. */
 
 export interface Column {
   readonly title: string;

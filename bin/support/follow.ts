@@ -1,10 +1,10 @@
-/** A sage may answer before the page and the API are up, and so before the command listens. */
+/** Buffers early notices, because a sage may answer before the page and API are up and the command has subscribed. */
 import type { NodeNotice, RunningNode } from "../../src/node/runtime/index.ts";
 
 /** Subscribes to a node's notices, beginning with those that came while it started. */
 export type Follow = (listener: (notice: NodeNotice) => void) => void;
 
-/** What concerns joining comes first; the rest of a long log that is fetched meanwhile need not be told. */
+/** Notices about joining come first. Those from catching up on a long log can be dropped. */
 const MISSED_MAX = 10_000;
 
 /** Keeps notices until `forget` is called. */

@@ -11,7 +11,7 @@ import { pageClient } from "./page.ts";
 
 export type { Guests };
 
-/** @throws CommandError when the node cannot serve guests where the command line says so */
+/** @throws CommandError if the node cannot listen on the requested address */
 export async function openGuests(
   options: ServiceOptions,
   node: PageBackend,
@@ -28,7 +28,10 @@ export async function openGuests(
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === "EADDRINUSE")
-      throw new CommandError("DIKAST_PORT_TAKEN", `${nameOf(place)} is taken; choose another place with --guests PORT`);
+      throw new CommandError(
+        "DIKAST_PORT_TAKEN",
+        `${nameOf(place)} is already in use; choose another port with --guests PORT`,
+      );
     if (code === "EADDRNOTAVAIL" || code === "EACCES")
       throw new CommandError(
         "DIKAST_LISTEN_FAILED",
@@ -42,14 +45,14 @@ function nameOf(place: GuestsPlace): string {
   return place.address === null ? `port ${place.port}` : `${place.address}:${place.port}`;
 }
 
-/** @throws CommandError where the files are no certificate with its key */
+/** @throws CommandError if the files are not a certificate and its key */
 async function tlsOf({
   tlsCert,
   tlsKey,
 }: Settings): Promise<{ readonly cert: string; readonly key: string } | undefined> {
   if (tlsCert === "") {
     if (tlsKey === "") return undefined;
-    throw new CommandError("DIKAST_TLS", "--tls-key is the key of a certificate: name that, too, with --tls-cert FILE");
+    throw new CommandError("DIKAST_TLS", "--tls-key needs a certificate; give it with --tls-cert FILE");
   }
   try {
     const cert = await readFile(tlsCert, "utf8");
@@ -58,7 +61,10 @@ async function tlsOf({
     return { cert, key };
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    const hint = tlsKey === "" ? "; a key in a file of its own is named with --tls-key FILE" : "";
-    throw new CommandError("DIKAST_TLS", `--tls-cert ${tlsCert} is no certificate with its key: ${reason}${hint}`);
+    const hint = tlsKey === "" ? "; if the key is in a separate file, give it with --tls-key FILE" : "";
+    throw new CommandError(
+      "DIKAST_TLS",
+      `--tls-cert ${tlsCert} is not a valid certificate with a matching key: ${reason}${hint}`,
+    );
   }
 }

@@ -1,10 +1,10 @@
-/** Invites as people hand them over. */
+/** Reads invites from the command line or a file. */
 import { readFile, stat } from "node:fs/promises";
 import { type Invite, parseInvite } from "../../src/node/config/index.ts";
 import { decodeText } from "../../src/model/text.ts";
 import { CommandError, EXIT_USAGE } from "./output.ts";
 
-/** Several times what an invite may have. */
+/** Several times the size of the largest invite. */
 const INVITE_FILE_BYTES_MAX = 16 * 1024;
 
 /** The invite itself, or the content of a file of that name. */
@@ -14,7 +14,7 @@ export async function inviteText(text: string | undefined): Promise<string | und
   if (found?.isFile() !== true)
     throw new CommandError(
       "DIKAST_BAD_INVITE",
-      `"${text.slice(0, 200)}" is neither an invite (dikast://…) nor a file; copy all of the invite`,
+      `"${text.slice(0, 200)}" is neither an invite (dikast://…) nor a file; copy the whole invite`,
       EXIT_USAGE,
     );
   if (found.size > INVITE_FILE_BYTES_MAX)
@@ -28,7 +28,7 @@ export async function inviteText(text: string | undefined): Promise<string | und
 export function openInvite(text: string): Invite {
   const invite = parseInvite(text);
   if (typeof invite !== "string") return invite;
-  // Whatever names its own way out needs no other one.
-  const wayOut = invite.includes(";") ? "" : "; copy all of it, or ask the organizer for it again";
-  throw new CommandError("DIKAST_BAD_INVITE", `this is no invite: ${invite}${wayOut}`, EXIT_USAGE);
+  // A message with a semicolon already contains its own advice.
+  const wayOut = invite.includes(";") ? "" : "; copy the whole invite, or ask the organizer to send it again";
+  throw new CommandError("DIKAST_BAD_INVITE", `invalid invite: ${invite}${wayOut}`, EXIT_USAGE);
 }

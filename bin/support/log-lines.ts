@@ -1,4 +1,4 @@
-/** Lines of a node's log, as a person reads them. */
+/** Formats lines of a node's log for people. */
 import { noticeLine, plainNames } from "./notices.ts";
 import { printable, styled } from "./output.ts";
 
@@ -8,7 +8,7 @@ export type LogLine = Readonly<Record<string, unknown>>;
 export type Level = keyof typeof LEVELS;
 export const LEVEL_NAMES = Object.keys(LEVELS) as Level[];
 
-/** Undefined: the line is none, or was cut when a disk was full. */
+/** Undefined if the line is not a log entry, or was truncated by a full disk. */
 export function readLogLine(text: string): LogLine | undefined {
   try {
     const line = JSON.parse(text) as unknown;
@@ -30,21 +30,21 @@ const STYLES = { trace: "dim", debug: "dim", info: null, warn: "yellow", error: 
 /** Said already, or the same in every line. */
 const COMMON: ReadonlySet<string> = new Set(["level", "time", "pid", "node", "msg", "type", "err"]);
 
-/** `10:04:31 warn  message rejected  from=… code=…`; what is known of the machines' notices is told in words. */
+/** `10:04:31 warn  message rejected  from=… code=…`. Known notices are printed as sentences. */
 export function logLineText(line: LogLine): string {
   const level = levelOf(line);
   const time = new Date(String(line["time"]));
   const at = Number.isNaN(time.getTime()) ? "--:--:--" : time.toLocaleTimeString("en-GB");
   const style = STYLES[level];
   const shown = level === "info" ? "" : `${level} `;
-  return `${styled("dim", at)} ${style === null ? shown : styled(style, shown)}${told(line)}`;
+  return `${styled("dim", at)} ${style === null ? shown : styled(style, shown)}${messageOf(line)}`;
 }
 
-function told(line: LogLine): string {
+function messageOf(line: LogLine): string {
   const { msg, type } = line;
   return (
     (type === msg ? inWords(line) : undefined) ??
-    `${printable(typeof msg === "string" ? msg : "")}${faultOf(line)}${restOf(line)}`
+    `${printable(typeof msg === "string" ? msg : "")}${errorOf(line)}${restOf(line)}`
   );
 }
 
@@ -57,7 +57,7 @@ function inWords(line: LogLine): string | undefined {
   }
 }
 
-function faultOf({ err }: LogLine): string {
+function errorOf({ err }: LogLine): string {
   if (typeof err !== "object" || err === null) return "";
   const { message, code } = err as { readonly message?: unknown; readonly code?: unknown };
   return `: ${printable(typeof message === "string" ? message : "")}${typeof code === "string" ? ` (${printable(code)})` : ""}`;

@@ -1,4 +1,4 @@
-/** Contests on the local network: a sage that a person starts tells its own, the first page finds them. */
+/** Contests on the local network: a sage advertises its contest, and the start page discovers it. */
 import process from "node:process";
 import { protocolOf } from "../../src/model/index.ts";
 import type { Settings } from "../../src/node/config/index.ts";
@@ -6,7 +6,10 @@ import type { Telling } from "../../src/node/nearby/index.ts";
 import type { Log, RunningNode } from "../../src/node/runtime/index.ts";
 import type { FirstPageOptions } from "../../src/servers/page/index.ts";
 
-/** Undefined: no sage, or it shall not. Services and scripts tell nothing by themselves: they often run where no contestant is. */
+/**
+ * Undefined if this is not a sage or advertising is off. By default, services and scripts do not advertise, because
+ * they often run where there are no contestants.
+ */
 export async function startTelling(
   node: RunningNode,
   { nearby }: Settings,
@@ -24,7 +27,7 @@ export async function startTelling(
       const isOpen = organized.token === null;
       return { contest: node.contest, name, sage: node.id, isOpen, protocol: protocolOf(organized.manifest) };
     },
-    onFault: (error) => logger.warn({ err: error }, "the contest is not told on a local network"),
+    onFault: (error) => logger.warn({ err: error }, "cannot advertise the contest on the local network"),
   });
 }
 

@@ -1,11 +1,11 @@
-/** Nodes as people name them. */
+/** Finds a node by what the user typed. */
 import type { RegistrationView } from "../../sage/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import { ask } from "./api.ts";
 import type { SharedOptions } from "./options.ts";
 import { CommandError } from "./output.ts";
 
-/** Shorter ends of ids would often name several. */
+/** A shorter suffix would often match several ids. */
 const SUFFIX_CHARACTERS_MIN = 4;
 
 export async function registrationsOf(options: SharedOptions): Promise<readonly RegistrationView[]> {
@@ -15,7 +15,7 @@ export async function registrationsOf(options: SharedOptions): Promise<readonly 
   return registrations;
 }
 
-/** By name (whatever its letter case), id, or the end of the id. @throws CommandError when it is none or several. */
+/** Matches the name in any case, the id, or the end of the id. @throws CommandError unless exactly one node matches. */
 export async function nodeNamed(options: SharedOptions, text: string): Promise<RegistrationView> {
   return named(await registrationsOf(options), text);
 }
@@ -44,9 +44,9 @@ function named<T extends NamedNode>(all: readonly T[], text: string): T {
   if (only === undefined)
     throw new CommandError(
       "DIKAST_UNKNOWN_NODE",
-      `no one is registered as "${text}"; \`dikast registration list\` shows who is`,
+      `no one is registered as "${text}"; \`dikast registration list\` shows the registrations`,
     );
   if (second !== undefined)
-    throw new CommandError("DIKAST_UNKNOWN_NODE", `"${text}" names ${found.length} nodes; give the whole id`);
+    throw new CommandError("DIKAST_UNKNOWN_NODE", `"${text}" matches ${found.length} nodes; give the full id`);
   return only;
 }

@@ -1,4 +1,4 @@
-/** The machines' notices as lines for people. */
+/** Turns the state machines' notices into lines of text. */
 import type { NodeId } from "../../src/model/index.ts";
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
@@ -7,43 +7,43 @@ import { counted, printable, shortId, styled, verdictText } from "./output.ts";
 export interface NoticeNames {
   /** What people call a node. */
   node(id: NodeId): string;
-  /** What the board calls a problem. */
+  /** A problem's label on the scoreboard. */
   problem(id: string): string;
 }
 
 export const plainNames: NoticeNames = { node: shortId, problem: (id) => id };
 
-/** News of the node itself. */
+/** A notice from the node itself. */
 interface DiskNotice {
   readonly type: "disk-changed";
   readonly level: "roomy" | "low" | "nearly-full";
   readonly text: string;
 }
 
-/** The line for a notice, or undefined for those that say nothing to a person. */
+/** The line for a notice, or undefined if it is of no interest to people. */
 export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: NoticeNames): string | undefined {
   const name = (id: NodeId): string => printable(names.node(id));
   const list = (ids: readonly NodeId[]): string => ids.map(name).join(", ");
   switch (notice.type) {
     case "admitted":
-      return `${printable(notice.displayName)} registered (${notice.registered} in all)`;
+      return `${printable(notice.displayName)} registered (${notice.registered} in total)`;
     case "registered":
       return `registered for ${printable(notice.name)}`;
     case "latecomer":
-      return `${printable(notice.displayName)} takes part from now on`;
+      return `${printable(notice.displayName)} joined late`;
     case "rejected":
       return styled("red", `${name(notice.node)} rejected: ${printable(notice.reason)}`);
     case "registration-rejected":
-      return styled("red", `the sage ${name(notice.by)} rejected the registration: ${printable(notice.reason)}`);
+      return styled("red", `the organizer's node rejected your registration: ${printable(notice.reason)}`);
     case "name-refused":
-      return styled("yellow", `you stay ${printable(notice.stays)}: ${printable(notice.reason)}`);
+      return styled("yellow", `your name remains ${printable(notice.stays)}: ${printable(notice.reason)}`);
     case "registration-closed":
       return `registration closed: ${counted(notice.registered, "node")}`;
     case "roster":
-      return `roster of ${counted(notice.members, "member")}, the contest starts ${new Date(notice.startsAt).toLocaleTimeString()}`;
+      return `roster of ${counted(notice.members, "member")}; the contest starts at ${new Date(notice.startsAt).toLocaleTimeString()}`;
     case "keys-released":
-      // At a sage its own machine says so too.
-      return "keys" in notice ? "keys released: problems open" : undefined;
+      // A sage's own machine reports this too.
+      return "keys" in notice ? "keys released; the problems are open" : undefined;
     case "session-started":
       return `session ${notice.session}: ${notice.clusters.map((members, index) => `cluster ${index} = ${list(members)}`).join(" · ")}`;
     case "vote-cast":
@@ -57,7 +57,7 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "submission-refused":
       return styled("red", `submission ${notice.submission.slice(0, 8)} refused: ${notice.code}`);
     case "submission-waits":
-      return styled("yellow", `submission ${notice.submission.slice(0, 8)} waits: ${notice.reason}`);
+      return styled("yellow", `submission ${notice.submission.slice(0, 8)} is waiting: ${notice.reason}`);
     case "assigned":
       return styled(
         "dim",
@@ -71,7 +71,7 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "escalated":
       return styled(
         "yellow",
-        `${notice.submission.slice(0, 8)}: results differ or are late, ${notice.asked} more asked`,
+        `${notice.submission.slice(0, 8)}: results differ or are late, asking ${notice.asked} more`,
       );
     case "verdict-settled":
       return `${verdictText(notice.verdict)} for ${name(notice.submitter)} on ${names.problem(notice.problem)} (${notice.submission.slice(0, 8)}): cluster ${notice.cluster}, signed by ${list(notice.voters)}, ${(notice.tookMs / 1000).toFixed(1)} s`;
@@ -79,28 +79,28 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
       return styled("magenta", `${notice.submission.slice(0, 8)} could not be judged (JE)`);
     case "suspected":
     case "died":
-      return styled("yellow", `${name(notice.peer)} ${notice.type === "died" ? "is gone" : "is silent"}`);
+      return styled("yellow", `${name(notice.peer)} ${notice.type === "died" ? "is offline" : "is not responding"}`);
     case "guest-removed":
       return styled("yellow", `the guest ${name(notice.guest)} was removed: ${printable(notice.reason)}`);
     case "excluded":
       return styled("red", `${name(notice.node)} is excluded for ${notice.offence}: the proof is in the log`);
     case "disputed":
-      return `the verdict of ${notice.submission.slice(0, 8)} is disputed by ${notice.by === null ? list(notice.dissenters) || "lot" : name(notice.by)}: heard in session ${notice.session}`;
+      return `the verdict of ${notice.submission.slice(0, 8)} is disputed by ${notice.by === null ? list(notice.dissenters) || "a random audit" : name(notice.by)}; it will be reviewed in session ${notice.session}`;
     case "jury-drawn":
-      return `${notice.members.length} jurors run ${notice.submission.slice(0, 8)} again, ${notice.quorum} equal results decide: ${list(notice.members)}`;
+      return `${notice.members.length} judges run ${notice.submission.slice(0, 8)} again, and ${notice.quorum} must agree: ${list(notice.members)}`;
     case "dispute-heard":
       return styled(
         notice.outcome === "overturned" ? "red" : "cyan",
         `the dispute about ${notice.submission.slice(0, 8)} is ${notice.outcome}: ${notice.before === notice.after ? verdictText(notice.after) : `${verdictText(notice.before)} → ${verdictText(notice.after)}`}`,
       );
     case "quarantined":
-      return styled("yellow", `${name(notice.node)} contradicted verdicts again and again: it judges on trial`);
+      return styled("yellow", `${name(notice.node)} repeatedly disagreed with verdicts and is on probation`);
     case "released":
-      return `${name(notice.node)} has judged right on trial: its results count again`;
+      return `${name(notice.node)} passed probation; its results count again`;
     case "recovery":
-      return styled("red", `most of the council is gone for good: the sages name ${list(notice.council)}`);
+      return styled("red", `most of the council is permanently offline; the sages appoint ${list(notice.council)}`);
     case "council-recovered":
-      return styled("cyan", `the log goes on with the council that the sages named: ${list(notice.council)}`);
+      return styled("cyan", `the log continues with the council that the sages appointed: ${list(notice.council)}`);
     case "returned":
       return `${name(notice.peer)} is back`;
     case "caught-up":
@@ -111,30 +111,30 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
       return styled(
         "cyan",
         notice.from === notice.to
-          ? `${name(notice.to)} speaks as a sage again`
-          : `${name(notice.to)} speaks as a sage now, in place of ${name(notice.from)}`,
+          ? `${name(notice.to)} is the organizer's node again`
+          : `${name(notice.to)} took over from ${name(notice.from)} as the organizer's node`,
       );
     case "roster-superseded":
       return styled(
         "red",
-        "the organizer opened the contest anew, without this node: join with the same invite and another --data-dir",
+        "the organizer restarted the contest without this node; join again with the same invite and a different --data-dir",
       );
     case "disk-changed":
       return styled(notice.level === "roomy" ? "cyan" : "red", printable(notice.text));
     case "notice-posted":
-      return styled("bold", `notice: ${printable(notice.text)}`);
+      return styled("bold", `announcement: ${printable(notice.text)}`);
     case "problem-replaced":
       return styled("bold", `new test data for ${names.problem(notice.problem)} (revision ${notice.revision})`);
     case "question-asked":
       return `${name(notice.asker)} asks${notice.problem === null ? "" : ` about ${names.problem(notice.problem)}`} (${notice.question.slice(0, 8)})`;
     case "question-answered":
-      return `question ${notice.question.slice(0, 8)} answered${notice.toAll ? " to all" : ""}`;
+      return `question ${notice.question.slice(0, 8)} answered${notice.toAll ? " publicly" : ""}`;
     case "contest-changed":
-      return styled("bold", `by order of ${name(notice.by)}: ${notice.change}`);
+      return styled("bold", `${name(notice.by)} changed the contest: ${notice.change}`);
     case "order-void":
-      return styled("yellow", `an order of ${name(notice.by)} is void: ${notice.action} (${notice.fault})`);
+      return styled("yellow", `a command from ${name(notice.by)} was rejected: ${notice.action} (${notice.fault})`);
     case "rejudged":
-      return `judged again: ${notice.submission.slice(0, 8)} ${verdictText(notice.before)} → ${verdictText(notice.after)}`;
+      return `rejudged ${notice.submission.slice(0, 8)} ${verdictText(notice.before)} → ${verdictText(notice.after)}`;
     case "removed":
       return `${name(notice.node)} removed: ${printable(notice.reason)}`;
     case "contest-known":

@@ -15,7 +15,7 @@ import { CommandError, EXIT_USAGE } from "./output.ts";
 
 export interface SharedOptions {
   readonly dataDir?: string;
-  /** One of the data directory's contests; undefined: the one that runs, else the last one. */
+  /** One of the data directory's contests. Defaults to the running one, or else the last one used. */
   readonly contest?: string;
   readonly json?: true;
 }
@@ -41,53 +41,53 @@ export interface DaemonOptions extends SharedOptions {
   readonly open?: boolean;
 }
 
-/** For commands that mean a data directory as a whole, or say themselves what `--contest` is. */
+/** For commands that apply to a whole data directory, or that define their own `--contest`. */
 export function withDirectoryOptions(command: Command): Command {
   return command
-    .option("--data-dir <directory>", "where the node keeps its key, contests and socket (default: ~/.dikast)")
+    .option("--data-dir <directory>", "the node's data directory (default: ~/.dikast)")
     .option("--json", "print JSON Lines");
 }
 
 export function withSharedOptions(command: Command): Command {
   return withDirectoryOptions(command).option(
     "--contest <name>",
-    "which contest of this data directory, by name or id (default: the one that runs, else the last)",
+    "which contest in the data directory, by name or id (default: the running one, or the last one used)",
   );
 }
 
 export function withDaemonOptions(command: Command): Command {
   return withDirectoryOptions(command)
-    .option("--name <name>", "the name on the board (default: node and the end of its id)")
-    .option("--listen <multiaddrs>", "where to listen, separated by commas, or none (default: /ip4/0.0.0.0/tcp/0)")
-    .option("--port <number>", "listen on this port of all addresses: the same as --listen /ip4/0.0.0.0/tcp/NUMBER")
-    .option("--announce <multiaddrs>", "what to tell others instead, behind a NAT with a forwarded port")
+    .option("--name <name>", "your name on the scoreboard (default: derived from the node id)")
+    .option("--listen <multiaddrs>", "comma-separated addresses to listen on, or none (default: /ip4/0.0.0.0/tcp/0)")
+    .option("--port <number>", "the port to listen on; short for --listen /ip4/0.0.0.0/tcp/NUMBER")
+    .option(
+      "--announce <multiaddrs>",
+      "public addresses to advertise, if this machine is behind a NAT with a forwarded port",
+    )
     .option(
       "--relay <when>",
-      "be reached through a sage's relay: auto (when others cannot dial this node), always or never",
+      "accept connections through the organizer's relay: auto (if this node is unreachable), always or never",
     )
-    .option("--region <hint>", "where this machine is, for clusters of near machines")
-    .option("--slots <n>", "evaluations at the same time; 0: do not evaluate (default: 1)")
-    .option("--evaluator <socket>", "use the evaluator that listens on this socket, shared by several nodes")
-    .option(
-      "--web <port>",
-      "the page's port on this machine; off: no page (default: any free one, then always the same)",
-    )
+    .option("--region <hint>", "this machine's region, used to group nearby machines")
+    .option("--slots <n>", "how many submissions to judge at a time; 0 turns judging off (default: 1)")
+    .option("--evaluator <socket>", "use a shared evaluator that listens on this socket")
+    .option("--web <port>", "the page's port on this machine, or off (default: a free port, reused on later starts)")
     .option(
       "--nearby <when>",
-      "a sage tells its contest to those who ask on the local network: auto (when started in a terminal), on or off",
+      "advertise a hosted contest on the local network: auto (if started in a terminal), on or off",
     )
     .option(
       "--api [address]",
-      "let other tools ask this node over HTTP: Contest API, REST, metrics (default: 127.0.0.1:9080; else a port, or ADDRESS:PORT)",
+      "serve the HTTP API (Contest API, REST, metrics) on PORT or ADDRESS:PORT (default: 127.0.0.1:9080)",
     )
     .option(
       "--guests [address]",
-      "let contestants take part here with a browser alone (default: port 8080 of all addresses; else a port, or ADDRESS:PORT)",
+      "host contestants who only have a browser, on PORT or ADDRESS:PORT (default: port 8080 on all addresses)",
     )
     .option("--tls-cert <file>", "serve guests over HTTPS with this certificate (PEM)")
-    .option("--tls-key <file>", "the certificate's key, where it stands in a file of its own")
+    .option("--tls-key <file>", "the certificate's private key, if it is in a separate file")
     .option("--no-open", "do not open the page in the browser")
-    .option("--sandbox <kind>", "wasm, docker for more languages, or fake for tests of the network only")
+    .option("--sandbox <kind>", "wasm (default), docker for more languages, or fake for network tests")
     .option("--log-level <level>", "trace, debug, info, warn, error or silent (default: info)");
 }
 
@@ -106,8 +106,8 @@ export async function settingsOf(options: DaemonOptions): Promise<Settings> {
 
 function listenOf({ port, listen }: DaemonOptions): string | undefined {
   if (port === undefined) return listen;
-  if (listen !== undefined) throw usage("--port and --listen both say where to listen; give one of them");
-  if (webPort(port) !== Number(port)) throw usage(`--port is "${port}"; expected is 0 to 65535`);
+  if (listen !== undefined) throw usage("--port and --listen cannot be used together");
+  if (webPort(port) !== Number(port)) throw usage(`--port must be a number from 0 to 65535, not "${port}"`);
   return port;
 }
 
@@ -115,14 +115,14 @@ function usage(message: string): CommandError {
   return new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
 }
 
-/** Where the chosen contest lies. @throws CommandError when there is no such contest. */
+/** The chosen contest's folder. @throws CommandError if there is no such contest. */
 export function dataDirectory(options: SharedOptions): string {
   const root = rootDirectory(options);
   if (options.contest !== undefined) return contestNamed(root, options.contest).directory;
   return contestsIn(root)[0]?.directory ?? root;
 }
 
-/** The data directory as people name it: with the key, and all contests. */
+/** The data directory that the user named, which holds the key and all contests. */
 export function rootDirectory(options: SharedOptions): string {
   return rootOf(
     dataDirectoryOf({

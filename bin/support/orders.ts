@@ -1,4 +1,4 @@
-/** Orders and questions on their way into the log, as commands see them. */
+/** Sends organizer commands, questions and disputes to the contest log. */
 import process from "node:process";
 import type { ApiClient, ApiCommand } from "../../src/api/client/index.ts";
 import type { Hash } from "../../src/model/index.ts";
@@ -7,18 +7,18 @@ import { checked, withApi } from "./api.ts";
 import type { SharedOptions } from "./options.ts";
 import { CommandError, EXIT_USAGE, print, printJson } from "./output.ts";
 
-/** With a leader it takes milliseconds; without one the node goes on delivering after the command has ended. */
-const PATIENCE_MS = 20_000;
+/** With a leader this takes milliseconds. Without one, the node keeps trying after the command has exited. */
+const DELIVERY_TIMEOUT_MS = 20_000;
 
 interface Delivered {
   readonly type: string;
   readonly id: Hash;
 }
 
-/** What is said when it took effect. */
+/** The message to print once it has taken effect. */
 type Done = string | (() => Promise<string>);
 
-/** Gives an order and says so. @throws CommandError when it would not hold, with the node's sentence. */
+/** Sends an organizer command and reports the result. @throws CommandError with the node's reason if it is invalid. */
 export async function giveOrder(options: SharedOptions, wish: AdminCommand, done: Done): Promise<Hash> {
   return await withApi(options, async (api) => await deliver(api, options, { type: "order", wish }, done));
 }
@@ -31,9 +31,9 @@ export async function deliver(
 ): Promise<Hash> {
   let last: Delivered | undefined;
   const timer = setTimeout(() => {
-    process.stderr.write("signed and stored; it takes effect as soon as a leader has logged it\n");
+    process.stderr.write("signed and queued; it takes effect as soon as the network has logged it\n");
     api.close();
-  }, PATIENCE_MS);
+  }, DELIVERY_TIMEOUT_MS);
   try {
     for await (const body of api.stream(command)) last = checked(body);
   } catch (error) {
@@ -54,7 +54,9 @@ export function byPrefix<T>(items: readonly T[], idOf: (item: T) => string, pref
   if (first !== undefined && found.length === 1) return first;
   throw new CommandError(
     found.length === 0 ? "DIKAST_NOT_FOUND" : "DIKAST_AMBIGUOUS",
-    found.length === 0 ? `there is no ${what} ${prefix}` : `${found.length} ids begin with ${prefix}; give more of it`,
+    found.length === 0
+      ? `there is no ${what} ${prefix}`
+      : `${found.length} ids start with ${prefix}; give more characters`,
     EXIT_USAGE,
   );
 }

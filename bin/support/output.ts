@@ -1,7 +1,8 @@
-/** What commands print: plain lines or JSON Lines, colours on a terminal only, errors as one sentence. */
+/** Output helpers: text or JSON Lines, colours on a terminal only, and errors as one sentence. */
 import process from "node:process";
 import { stripVTControlCharacters, styleText } from "node:util";
 import { eastAsianWidth } from "get-east-asian-width";
+import { jsonable } from "../../src/platform/index.ts";
 
 export const EXIT_FAILURE = 1;
 export const EXIT_USAGE = 2;
@@ -28,14 +29,14 @@ export function reportError(error: unknown, json: boolean): void {
   if (error instanceof CommandError) process.exitCode = error.exitCode;
   if (json) printJson({ type: "error", code, message });
   process.stderr.write(`dikast: ${message}\n`);
-  // A failure without a code is a bug of ours: say where.
+  // An error without a code is our own bug, so its stack trace is printed.
   if (code === "DIKAST_FAILURE" && error instanceof Error) process.stderr.write(`${error.stack ?? ""}\n`);
 }
 
 const DISK_FULL =
-  "the disk is full; make room, or choose another disk with --data-dir or --out, and start again: what was there before is kept";
+  "the disk is full; free some space, or choose another disk with --data-dir or --out, and try again. Existing data is intact";
 
-/** Also where a library wrapped it: LevelDB says it in words only. */
+/** Also checks wrapped errors. LevelDB reports a full disk only in its message. */
 function isDiskFull(error: unknown): boolean {
   for (let cause = error, depth = 0; cause instanceof Error && depth < 5; cause = cause.cause, depth += 1) {
     const { code } = cause as { readonly code?: unknown };
@@ -58,12 +59,7 @@ export function jsonText(value: unknown): string {
   return JSON.stringify(value, jsonable);
 }
 
-function jsonable(_key: string, value: unknown): unknown {
-  if (typeof value === "bigint") return value.toString();
-  return value instanceof Uint8Array ? Buffer.from(value).toString("base64") : value;
-}
-
-export { counted } from "../../src/model/index.ts";
+export { counted } from "../../src/model/words.ts";
 
 export function print(line = ""): void {
   process.stdout.write(`${line}\n`);
@@ -120,7 +116,7 @@ export function widthOf(text: string): number {
   return width;
 }
 
-/** At most so many columns, with an ellipsis where something was cut. */
+/** Truncates to the given width, with an ellipsis. */
 export function fitted(text: string, columns: number): string {
   if (widthOf(text) <= columns) return text;
   let kept = "";
@@ -131,7 +127,7 @@ export function fitted(text: string, columns: number): string {
   return `${kept}…`;
 }
 
-/** Width of the terminal; where there is none, what fits everywhere. */
+/** The terminal's width, or 80 if there is no terminal. */
 export function columns(): number {
   return process.stdout.columns ?? 80;
 }

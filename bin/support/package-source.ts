@@ -1,17 +1,17 @@
-/** What people name where a package or a contest is wanted: a folder, or a zip archive of one. */
+/** A package or contest on the command line can be a folder or a zip archive. */
 import { mkdtemp, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isZipFile, unpackPackageZip } from "../../src/packages/archive/index.ts";
 import { CommandError } from "./output.ts";
 
-/** `use` gets the folder; an archive is unpacked to one that goes away. @throws CommandError for files that are no archive. */
+/** Calls `use` with the folder, unpacking an archive to a temporary one. @throws CommandError for any other file. */
 export async function withPackageFolder<T>(path: string, use: (folder: string) => Promise<T>): Promise<T> {
   if ((await stat(path).catch(() => undefined))?.isFile() !== true) return await use(path);
   if (!(await isZipFile(path)))
     throw new CommandError(
       "DIKAST_NO_FOLDER",
-      `${path} is neither a folder nor a zip archive; if it was downloaded, get the file again`,
+      `${path} is neither a folder nor a zip archive; if you downloaded it, download it again`,
     );
   const temporary = await mkdtemp(join(tmpdir(), "dikast-package-"));
   try {

@@ -1,4 +1,4 @@
-/** The page of this machine's node: served from the moment a command starts, opened for a person who sits before the machine. */
+/** The node's page. It is served as soon as the command starts, and opened if a user is at the machine. */
 import { fileURLToPath } from "node:url";
 import { InvalidArgumentError } from "commander";
 import {
@@ -16,7 +16,7 @@ import { CommandError } from "./output.ts";
 
 export interface PageOptions {
   readonly dataDirectory: string;
-  /** 0: where it was last, or any free port. */
+  /** 0 reuses the last port, or picks a free one. */
   readonly port: number;
   readonly backend: PageBackend;
 }
@@ -26,7 +26,7 @@ export function pageClient(): Client {
   return new Client(fileURLToPath(new URL("../..", import.meta.url)));
 }
 
-/** A page that was open before its node: the node takes it over instead of starting another one. */
+/** A page that was opened before its node. The node takes it over instead of starting another one. */
 let waiting: PageServer | undefined;
 
 export function keepPage(server: PageServer): void {
@@ -49,21 +49,18 @@ export async function startPage({ dataDirectory, port, backend }: PageOptions): 
     return server;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
-    throw new CommandError(
-      "DIKAST_PORT_TAKEN",
-      `port ${port} of this machine is taken; choose another with --web PORT`,
-    );
+    throw new CommandError("DIKAST_PORT_TAKEN", `port ${port} is already in use; choose another with --web PORT`);
   }
 }
 
 /** `--web`: a port, or off. */
 export function readWebPort(text: string): number | "off" {
   const port = webPort(text);
-  if (port === undefined) throw new InvalidArgumentError("a port from 0 to 65535 or off is needed");
+  if (port === undefined) throw new InvalidArgumentError("Expected a port from 0 to 65535, or off.");
   return port;
 }
 
-/** Where somebody sits before it. */
+/** Opens the page if a user is at this machine. */
 export async function showPage(server: PageServer, dataDirectory: string): Promise<void> {
   if (!mayOpenBrowser()) return;
   void server.prepare();

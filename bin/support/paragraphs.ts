@@ -1,6 +1,6 @@
-/** Help texts in a terminal of any width: commander wraps its lists, and leaves what stands around them as it is. */
+/** Wraps help text to the terminal's width. Commander wraps its own lists, but not the text around them. */
 
-/** Paragraphs with a line that is too long are filled anew; lists, tables and commands stay as they are. */
+/** Rewraps paragraphs that have an overlong line. Lists, tables and commands are left unchanged. */
 export function fitParagraphs(text: string, width: number): string {
   return text.replaceAll(/(?:^\S.*(?:\n|$))+/gm, (paragraph) => {
     const lines = paragraph.trimEnd().split("\n");

@@ -1,4 +1,4 @@
-/** Files that people name on the command line: programs, inputs. */
+/** Reads the programs and input files named on the command line. */
 import { readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import { type GivenFile, type Language, readProgram } from "../../src/model/index.ts";
@@ -6,8 +6,9 @@ import { expandPatterns } from "../../src/platform/index.ts";
 import { CommandError } from "./output.ts";
 
 /**
- * The main file first. Texts in UTF-16 are converted, names made portable, the language told from `named`, the ending or the source.
- * @throws CommandError with one sentence if a file is missing, too large, empty or binary, or no language can be told.
+ * Reads a program, main file first. UTF-16 is converted and file names are made portable. The language comes from
+ * `named`, the file extension or the source.
+ * @throws CommandError if a file is missing, too large, empty or binary, or if the language is unknown.
  */
 export async function readProgramFiles(
   files: readonly string[],
@@ -24,11 +25,11 @@ export async function readProgramFiles(
     : new CommandError("DIKAST_BAD_SOURCE", read.reason);
 }
 
-/** @throws CommandError with one sentence if it is no file, too large, or may not be read. */
+/** @throws CommandError if the path is not a file, is too large, or is unreadable. */
 export async function readInput(file: string, bytesMax: number): Promise<Uint8Array> {
   const info = await stat(file).catch(() => undefined);
   if (info?.isDirectory() === true) throw new CommandError("DIKAST_NO_FILE", `"${file}" is a folder, not a file`);
-  if (info?.isFile() !== true) throw new CommandError("DIKAST_NO_FILE", `there is no file "${file}"`);
+  if (info?.isFile() !== true) throw new CommandError("DIKAST_NO_FILE", `the file "${file}" does not exist`);
   if (info.size > bytesMax) {
     const mib = bytesMax / 1024 / 1024;
     throw new CommandError("DIKAST_FILE_TOO_LARGE", `"${file}" is larger than ${mib} MiB`);

@@ -1,5 +1,5 @@
 /** QR codes (ISO/IEC 18004) on a terminal. */
-import { encode } from "uqr";
+import { encodeQR } from "qr";
 
 /** What the standard asks for; many readers need it. */
 const QUIET_ZONE = 4;
@@ -15,7 +15,8 @@ export interface TerminalCode {
 
 /** Two rows of modules to a line, as half blocks. Without `color` dark modules are drawn and the paper is the background. */
 export function qrCode(text: string, color: boolean): TerminalCode {
-  const { data, size } = encode(text, { ecc: "L", border: QUIET_ZONE });
+  const data = encodeQR(text, "raw", { ecc: "low", border: QUIET_ZONE });
+  const size = data.length;
   const lines: string[] = [];
   for (let row = 0; row < size; row += 2) {
     const characters = Array.from({ length: size }, (_, column) =>

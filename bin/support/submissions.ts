@@ -1,37 +1,37 @@
 /** A submission in words: where it is, and what came out. */
 import { setTimeout as delay } from "node:timers/promises";
+import { formatBytes, formatMs, formatPoints } from "../../src/model/format.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { checked } from "./api.ts";
-import { formatMemory, formatMs, formatPoints } from "./figures.ts";
 import { counted, printable, verdictText } from "./output.ts";
 
-/** Tests and compiler output come from an evaluator, a moment after the log has the verdict; it may have gone. */
-const DETAIL_PATIENCE_MS = 2_000;
-const DETAIL_AGAIN_MS = 50;
+/** Test results and compiler output arrive from an evaluator just after the verdict, unless it has gone offline. */
+const DETAIL_TIMEOUT_MS = 2_000;
+const DETAIL_POLL_MS = 50;
 
-/** The same submission with what an evaluator told its submitter, if that comes within two seconds. */
+/** Adds the evaluator's details to a submission, if they arrive within two seconds. */
 export async function withDetail(api: ApiClient, view: SubmissionView): Promise<SubmissionView> {
   let latest = view;
   if (view.phase !== "settled") return view;
-  const until = performance.now() + DETAIL_PATIENCE_MS;
+  const until = performance.now() + DETAIL_TIMEOUT_MS;
   while (latest.compileLog === null && performance.now() < until) {
-    await delay(DETAIL_AGAIN_MS);
+    await delay(DETAIL_POLL_MS);
     const request = { type: "submission", submission: view.submission } as const;
     latest = checked(await api.request(request)).submission;
   }
   return latest.compileLog === null ? view : latest;
 }
 
-/** The highest time of its tests, as words; nothing where nothing ran, or each judge measured another one. */
+/** The time of the slowest test. Empty if nothing ran, or if the judges measured different times. */
 export function timeText({ verdict, costMax }: SubmissionView, { judge }: NodeInfo): string {
   return verdict === null || verdict === "CE" || costMax === null || costMax === 0
     ? ""
     : formatMs(costMax / judge.costPerVirtualMs);
 }
 
-/** As the board counts it; nothing where the contest gives no points. */
+/** The points as the scoreboard counts them. Empty if the contest has no points. */
 export function pointsText({ problem, verdict, scoreMicros }: SubmissionView, { points }: NodeInfo): string {
   const worth = points?.find(({ id }) => id === problem);
   if (worth === undefined || verdict === null || verdict === "CE" || scoreMicros === null) return "";
@@ -41,36 +41,34 @@ export function pointsText({ problem, verdict, scoreMicros }: SubmissionView, { 
 }
 
 export function phaseText(view: SubmissionView): string {
-  if (view.waits !== undefined) return `waits: ${view.waits}`;
+  if (view.waits !== undefined) return `waiting: ${view.waits}`;
   switch (view.phase) {
     case "queued":
-      return view.refusal === null
-        ? "waits to be received"
-        : `waits to be received (refused: ${printable(view.refusal)})`;
+      return view.refusal === null ? "sending" : `sending (refused: ${printable(view.refusal)})`;
     case "accepted":
-      return view.practice ? "received as practice: the contest is over, it does not count" : "received";
+      return view.practice ? "in queue as practice; the contest is over, so it does not count" : "in queue";
     case "assigned":
-      return `given to cluster ${view.cluster ?? "?"}${view.attempt > 1 ? `, attempt ${view.attempt}` : ""}`;
+      return `judging${view.attempt > 1 ? `, attempt ${view.attempt}` : ""}`;
     case "settled":
-      return "settled";
+      return "judged";
     case "dead-letter":
-      return "could not be judged; the organizer is told";
+      return "could not be judged; the organizers have been notified";
   }
 }
 
-/** What came out: verdict and who signed it, the first test that failed, points, time and memory, the compiler's words. */
+/** The verdict and its signers, the first failed test, points, time, memory and compiler output. */
 export function verdictLines(view: SubmissionView, info: NodeInfo): readonly string[] {
   const signed =
     view.voters.length === 0
-      ? "no cluster could judge it: it does not count unless the organizer has it judged again"
-      : `signed by ${counted(view.voters.length, "evaluator")} of cluster ${view.cluster ?? "?"}`;
+      ? "it could not be judged, and does not count unless the organizers rejudge it"
+      : `signed by ${counted(view.voters.length, "judge")}`;
   const lines = [`${verdictText(view.verdict ?? "JE")}  ${signed}`];
   const failed = view.tests?.find(({ verdict }) => verdict !== "AC");
   if (failed !== undefined) lines.push(`first failed test: ${printable(failed.id)} (${failed.verdict})`);
   const points = pointsText(view, info);
   if (points !== "") lines.push(`points: ${points}`);
   const time = timeText(view, info);
-  if (time !== "") lines.push(`at most ${time}, ${formatMemory(view.memoryBytesMax ?? 0)} in a test`);
+  if (time !== "") lines.push(`time ${time}, memory ${formatBytes(view.memoryBytesMax ?? 0)}`);
   if (view.verdict === "CE" && view.compileLog !== null) lines.push("", printable(view.compileLog).trimEnd());
   return lines;
 }

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import type Docker from "dockerode";
+import { isAlive } from "../../src/platform/index.ts";
 import type { Language } from "../../src/model/language.ts";
 import { SandboxError } from "../sandbox.ts";
 import { isNativeLanguage } from "./languages.ts";
@@ -126,14 +127,4 @@ function machineName(): string {
 export function isOrphan(label: string): boolean {
   const pid = Number(label.split("/")[1]);
   return label === ownerLabel(pid) && !isAlive(pid);
-}
-
-function isAlive(pid: number): boolean {
-  if (!Number.isSafeInteger(pid) || pid <= 0) return false;
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "EPERM";
-  }
 }

@@ -294,6 +294,7 @@ export {
 export { type Instant, instant, later, utcText } from "./time.ts";
 export { type JudgeResult, SCORED_GROUPS_MAX, type TestResult, type Verdict, VERDICTS } from "./verdict.ts";
 export { bareWord, nearestOf } from "./nearest.ts";
+export { formatBytes, formatDuration, formatExactPoints, formatMs, formatPoints } from "./format.ts";
 export { counted } from "./words.ts";
 export {
   type BodyOf,

@@ -3,6 +3,8 @@
  * on the machine at hand.
  */
 export { commandLine, quoted } from "./command-line.ts";
+export { jsonable } from "./json.ts";
+export { isAlive } from "./processes.ts";
 export { expandHome, expandPatterns } from "./paths.ts";
 export { isPipe, pipeOf, socketIn, socketOf } from "./sockets.ts";
 export { lowerBackgroundPriority, threadStackMib } from "./threads.ts";

@@ -53,7 +53,7 @@ test("clarify: asked, listed, answered in private and to all; others see what th
   const wrong = await sage("clarify", "answer", "ffff", "Yes.", "--json");
   assert.deepEqual([wrong.exitCode, wrong.json[0]?.["code"]], [2, "DIKAST_NOT_FOUND"]);
   const answered = await sage("clarify", "answer", id, "Yes.", "--all");
-  assert.deepEqual([answered.exitCode, answered.stdout], [0, "answered to all\n"]);
+  assert.deepEqual([answered.exitCode, answered.stdout], [0, "answer sent to everyone\n"]);
   const seen = await bob("clarify", "list");
   assert.match(seen.stdout, /May n be 0\?/);
   assert.match(seen.stdout, /answer to all:\n {4}Yes\./);
@@ -76,7 +76,7 @@ test("contest orders: pause, resume, extend, freeze, finalize: done, or one sent
   assert.equal((network.administration().endsAt ?? 0) - (endsAt ?? 0), -90_000);
   const bad = await sage("contest", "extend", "5", "--json");
   assert.deepEqual([bad.exitCode, bad.json[0]?.["code"]], [2, "DIKAST_USAGE"]);
-  assert.equal((await sage("notice", "Lunch.")).stdout, "announced\n");
+  assert.equal((await sage("notice", "Lunch.")).stdout, "announcement posted\n");
   const early = await sage("contest", "finalize");
   assert.deepEqual([early.exitCode, early.stderr], [1, "dikast: the contest is still running\n"]);
   network.run(STARTS_AT + 1_200_000);
@@ -88,7 +88,7 @@ test("contest orders: pause, resume, extend, freeze, finalize: done, or one sent
   assert.notEqual(network.administration(2).finalized, null);
 });
 
-test("contest replace: packs the mended package for the sage and orders it; without a stated time limit it says so", async (t) => {
+test("contest replace: packs the fixed package for the sage and orders it; without a stated time limit it says so", async (t) => {
   const root = await temporaryDirectory(t);
   const network = new AdministeredContest(4);
   const sage = await at(t, root, network, network.sage);
@@ -118,7 +118,7 @@ test("rejudge: shows what would change, applies when asked; dead letters are lis
   network.wait(300_000);
   network.judge = () => "AC";
   const unknown = await sage("rejudge", "--problem", "Z");
-  assert.deepEqual([unknown.exitCode, unknown.stderr], [2, "dikast: there is no problem Z: A (hello)\n"]);
+  assert.deepEqual([unknown.exitCode, unknown.stderr], [2, "dikast: unknown problem Z; expected one of A (hello)\n"]);
   const nothing = await sage("rejudge", "--json");
   assert.deepEqual([nothing.exitCode, nothing.json[0]?.["code"]], [2, "DIKAST_USAGE"]);
   const preview = await sage("rejudge", "--problem", "A", "--reason", "test 3");

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { run } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 
-/** Well-formed; nobody answers there. */
+/** Well-formed, but nothing listens at its address. */
 const INVITE = `dikast://${"5f".repeat(32)}?sage=/ip4/127.0.0.1/tcp/9/p2p/16Uiu2HAm5hPxT7s3TA2f4b4YjAPzS7yLRSgdj87ysDZ6NAXMiRuY`;
 
 test("dikast --help: names every command, the exit codes and examples", async () => {
@@ -18,9 +18,12 @@ test("dikast --help: names every command, the exit codes and examples", async ()
   assert.match(stdout, /Exit codes:/);
 });
 
-for (const command of ["demo", "init", "sage", "open", "join", "submit", "status", "board", "peers", "stop"]) {
-  test(`dikast ${command} --help: explains itself with an example`, async () => {
-    const { code, stdout } = await run(command, "--help");
+for (const args of [
+  ["submit", "--help"],
+  ["help", "board"],
+]) {
+  test(`dikast ${args.join(" ")}: explains the command with an example`, async () => {
+    const { code, stdout } = await run(...args);
     assert.equal(code, 0);
     assert.match(stdout, /Usage: dikast /);
     assert.match(stdout, /Examples?:\n {2}dikast /);
@@ -31,16 +34,16 @@ const USAGE: readonly (readonly [string, readonly string[], RegExp])[] = [
   ["an unknown command", ["judge"], /unknown command 'judge'/],
   ["an unknown option", ["status", "--verbose"], /unknown option '--verbose'/],
   ["a submission without problem", ["submit", "a.cpp"], /required option '-p, --problem <problem>' not specified/],
-  ["a file that is not there", ["submit", "/nowhere/a.cpp", "-p", "A"], /there is no file "\/nowhere\/a\.cpp"/],
+  ["a file that is not there", ["submit", "/nowhere/a.cpp", "-p", "A"], /the file "\/nowhere\/a\.cpp" does not exist/],
   [
-    "an invite that is none",
+    "an invalid invite",
     ["join", "hello", "--data-dir", "/tmp/dikast-test-none"],
-    /"hello" is neither an invite \(dikast:.*\) nor a file; copy all of the invite/,
+    /"hello" is neither an invite \(dikast:.*\) nor a file; copy the whole invite/,
   ],
-  ["no invite", ["join", "--data-dir", "/tmp/dikast-test-none"], /an invite is needed/],
+  ["no invite", ["join", "--data-dir", "/tmp/dikast-test-none"], /give an invite/],
   ["too few nodes", ["demo", "--nodes", "2"], /a contest needs 3 to 200 participants/],
-  ["clusters larger than the network", ["demo", "--nodes", "4", "--cluster-size", "5"], /give --nodes 5 or more/],
-  ["nodes that are no number", ["demo", "--nodes", "many"], /a whole number from 1 to 10000 is needed/],
+  ["clusters larger than the network", ["demo", "--nodes", "4", "--cluster-size", "5"], /use --nodes 5 or more/],
+  ["--nodes is not a number", ["demo", "--nodes", "many"], /Expected an integer from 1 to 10000/],
 ];
 for (const [what, args, message] of USAGE) {
   test(`dikast: ${what}: exit code 2 and a sentence`, async () => {

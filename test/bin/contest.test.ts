@@ -73,7 +73,7 @@ test("contest: check: errors give exit code 1, each with its place; an archive i
   assert.deepEqual([evil.exitCode, evil.json[0]?.["code"]], [1, "DIKAST_ZIP_BAD_NAME"]);
 });
 
-test("contest: check, import, verify: what is no archive, or half of one: one sentence that names it and the way out", async (t) => {
+test("contest: check, import, verify: a file that is not an archive, or half of one: one sentence that names it and the way out", async (t) => {
   const directory = await temporaryDirectory(t);
   const at = { cwd: directory };
   const whole = zipOf([{ name: "a/problem.yaml", content: "name: A\n".repeat(500) }]);

@@ -71,7 +71,7 @@ test("habits: another name, the next contest in the same directories, a try in t
 
   const opened = await run("open", "--in", "1", "--data-dir", at("sage"), "--contest", "Spring");
   assert.equal(opened.code, 0, opened.stderr);
-  await eventually("her window says that it runs", () => /^Spring runs from now on/m.test(ada.stdout()), WAIT_MS);
+  await eventually("her window says that it runs", () => /^Spring has started/m.test(ada.stdout()), WAIT_MS);
   const spring = ["--data-dir", at("ada"), "--contest", "Spring"];
   const status = await run("status", ...spring);
   assert.match(status.stdout, /^registered +3: Bob, Cyd, you$/m);
@@ -116,6 +116,6 @@ test("habits: another name, the next contest in the same directories, a try in t
     ["duration"],
   );
   await stopped(again);
-  const anew = await lineOf(daemon(t, ...sageAgain, "--new"), "ready", WAIT_MS);
-  assert.notEqual(anew["invite"], invite);
+  const fresh = await lineOf(daemon(t, ...sageAgain, "--new"), "ready", WAIT_MS);
+  assert.notEqual(fresh["invite"], invite);
 });

@@ -149,7 +149,7 @@ test("run: output, verdict and exit codes", async () => {
   assert.match(trapped.stderr, /^RE \(unreachable\): /m);
   assert.equal(dikast(["run", file("trap.py"), "--json"]).lines[0]?.["trap"], "unreachable");
   const missing = dikast(["run", file("nothing.py")]);
-  assert.deepEqual([missing.code, missing.stderr.includes("there is no file")], [1, true]);
+  assert.deepEqual([missing.code, missing.stderr.includes("does not exist")], [1, true]);
   const unknown = dikast(["run", file("words.txt")]);
   assert.deepEqual([unknown.code, unknown.stderr.includes("which language is it?")], [1, true]);
 });
@@ -178,6 +178,6 @@ test("test: a wrong sample: its output beside the expected one, exit code 3", as
 test("test: by letter without a node, and without a problem: what is missing is said", () => {
   const file = join(import.meta.dirname, "judging.test.ts");
   const letter = dikast(["test", file, "--problem", "A", "--data-dir", "/tmp/dikast-test-none"]);
-  assert.deepEqual([letter.code, /can be tested while your node runs/.test(letter.stderr)], [1, true], letter.stderr);
+  assert.deepEqual([letter.code, /start your node first/.test(letter.stderr)], [1, true], letter.stderr);
   assert.equal(dikast(["test", file]).code, 2);
 });

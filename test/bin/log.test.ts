@@ -72,7 +72,7 @@ test("--port: a port of all addresses; a port in dikast.yaml too", async (t) => 
   const dataDir = await temporaryDirectory(t);
   assert.deepEqual((await settingsOf({ dataDir, port: "9000" })).listen, ["/ip4/0.0.0.0/tcp/9000"]);
   await assert.rejects(settingsOf({ dataDir, port: "9000", listen: "none" }), { exitCode: 2 });
-  await assert.rejects(settingsOf({ dataDir, port: "70000" }), /--port is "70000"/);
+  await assert.rejects(settingsOf({ dataDir, port: "70000" }), /--port must be .* not "70000"/);
   await writeFile(path.join(dataDir, "dikast.yaml"), "listen: 9001\n");
   const sources = { flags: { dataDirectory: dataDir }, environment: {}, workingDirectory: dataDir };
   assert.deepEqual((await loadSettings(sources)).listen, ["/ip4/0.0.0.0/tcp/9001"]);

@@ -222,8 +222,8 @@ test("board: --full while it is frozen, and the node may not look: refused in wo
   await nodeIn(t, directory, { ...BOARD, frozen: true });
   const outcome = await dikast(["board", "--full", "--data-dir", directory, "--json"]);
   assert.deepEqual([outcome.exitCode, outcome.json[0]?.["code"]], [1, "DIKAST_NOT_AN_ORGANIZER"]);
-  assert.match(outcome.stderr, /only the organizer and the sages may look behind the freeze/);
-  assert.match((await dikast(["board", "--data-dir", directory])).stdout, /the board is frozen/);
+  assert.match(outcome.stderr, /only organizers can see results hidden by the freeze/);
+  assert.match((await dikast(["board", "--data-dir", directory])).stdout, /the scoreboard is frozen/);
 });
 
 test("join: a sage that cannot be reached: said at once and after seconds, with what to do; nothing is left behind", async (t) => {
@@ -234,10 +234,14 @@ test("join: a sage that cannot be reached: said at once and after seconds, with 
   t.after(() => node.process.kill("SIGKILL"));
   await eventually(
     "what is tried",
-    () => /^asking the sage at \/ip4\/127\.0\.0\.1\/tcp\/9 …$/m.test(node.stdout()),
+    () => /^contacting the organizer at \/ip4\/127\.0\.0\.1\/tcp\/9 …$/m.test(node.stdout()),
     60_000,
   );
-  await eventually("what to do", () => /^no answer from .*Does the sage run\?/m.test(node.stdout()), 20_000);
+  await eventually(
+    "what to do",
+    () => /^no answer from .*Check that the organizer's node is running/m.test(node.stdout()),
+    20_000,
+  );
   node.process.stdin?.end();
   assert.equal((await node.ended).code, 0);
   assert.deepEqual(await readdir(directory), []);
@@ -251,11 +255,11 @@ test("join: a contest of before, without its invite: the log says why the node e
   const options = ["--sandbox", "fake", "--listen", "none", "--web", "off", "--stop-with-input"];
   const node = start(["join", ...options, "--data-dir", directory]);
   t.after(() => node.process.kill("SIGKILL"));
-  await eventually("it asks", () => /^asking the sage at/m.test(node.stdout()), 60_000);
+  await eventually("it asks", () => /^contacting the organizer at/m.test(node.stdout()), 60_000);
   node.process.stdin?.end();
   assert.equal((await node.ended).code, 0);
   const log = await readFile(path.join(directory, "log/dikast.log"), "utf8");
-  assert.match(log, /"reason":"input ended".*"the node ends"/);
+  assert.match(log, /"reason":"input ended".*"the node is stopping"/);
 });
 
 test("sage transfer: to another sage, by its id or the end of it", async (t) => {
@@ -278,7 +282,7 @@ test("open: with fewer than a verdict needs: says so, and what to do", async (t)
   await nodeIn(t, directory, BOARD);
   const outcome = await dikast(["open", "--data-dir", directory]);
   assert.equal(outcome.exitCode, 0, outcome.stderr);
-  assert.match(outcome.stdout, /^only 2 nodes take part: 3 are needed to judge, .*--role juror/m);
+  assert.match(outcome.stdout, /^only 2 nodes are registered, but judging needs 3, .*--role juror/m);
 });
 
 test("submit --watch: a submission that no cluster could judge: said in words, and not as signed by nobody", async (t) => {
@@ -288,7 +292,7 @@ test("submit --watch: a submission that no cluster could judge: said in words, a
   const args = ["submit", "sum.py", "--problem", "sum", "--watch", "--data-dir", directory];
   const outcome = await dikast(args, { cwd: directory });
   assert.equal(outcome.exitCode, 3, outcome.stderr);
-  assert.match(outcome.stdout, /^JE {2}no cluster could judge it: .*organizer/m);
+  assert.match(outcome.stdout, /^JE {2}it could not be judged, .*organizer/m);
 });
 
 test("submit --watch: the compiler refuses it: its words, which come after the verdict, are shown without what steers a terminal", async (t) => {
@@ -298,10 +302,7 @@ test("submit --watch: the compiler refuses it: its words, which come after the v
   const args = ["submit", "sum.cpp", "--problem", "sum", "--watch", "--data-dir", directory];
   const outcome = await dikast(args, { cwd: directory });
   assert.equal(outcome.exitCode, 3, outcome.stderr);
-  assert.match(
-    outcome.stdout,
-    /^CE {2}signed by 2 evaluators of cluster 2\n\nsum\.cpp:1:12: error: expected '\}'�\[2J$/m,
-  );
+  assert.match(outcome.stdout, /^CE {2}signed by 2 judges\n\nsum\.cpp:1:12: error: expected '\}'�\[2J$/m);
 });
 
 test("submissions: one each line, what waits says why; one by the beginning of its id: its tests", async (t) => {
@@ -310,12 +311,12 @@ test("submissions: one each line, what waits says why; one by the beginning of i
   const all = await dikast(["submissions", "--data-dir", directory]);
   assert.equal(all.exitCode, 0, all.stderr);
   const rows = all.stdout.trim().split("\n");
-  assert.match(rows[0] ?? "", /sum {2}c +waits to be received \(refused: too many at once\)$/);
+  assert.match(rows[0] ?? "", /sum {2}c +sending \(refused: too many at once\)$/);
   assert.match(rows[1] ?? "", /sum {2}cpp +CE$/);
   assert.match(rows[2] ?? "", /sum {2}cpp +TLE +30 +2\.5 ms$/);
   const one = await dikast(["submissions", SLOW.submission.slice(0, 6), "--data-dir", directory]);
-  assert.match(one.stdout, /^first failed test: secret\/02 \(TLE\)\npoints: 30\nat most 2\.5 ms, 3\.0 MiB in a test$/m);
-  assert.match(one.stdout, /^secret\/01 {2}AC +1\.0 ms$/m);
+  assert.match(one.stdout, /^first failed test: secret\/02 \(TLE\)\npoints: 30\ntime 2\.5 ms, memory 3 MiB$/m);
+  assert.match(one.stdout, /^secret\/01 {2}AC +1 ms$/m);
   const none = await dikast(["submissions", "zz", "--data-dir", directory]);
   assert.deepEqual([none.exitCode, none.stderr], [2, "dikast: there is no submission zz\n"]);
 });
@@ -342,16 +343,16 @@ test("invite: a node that is no sage: says whom to ask", async (t) => {
   assert.deepEqual([outcome.exitCode, outcome.json[0]?.["code"]], [1, "DIKAST_NO_SAGE"]);
 });
 
-test("join, doctor, sage: what is no invite: one sentence with the way out, and nothing is left behind", async (t) => {
+test("join, doctor, sage: an invalid invite: one sentence with the way out, and nothing is left behind", async (t) => {
   const directory = await temporaryDirectory(t);
   await writeTree(directory, { "bad.invite": "hello\n", "large.invite": "x".repeat(20_000) });
   const cases = [
-    ["nofile.invite", /"nofile\.invite" is neither an invite \(dikast:\/\/…\) nor a file; copy all of the invite/],
+    ["nofile.invite", /"nofile\.invite" is neither an invite \(dikast:\/\/…\) nor a file; copy the whole invite/],
     ["https://example.org", /is neither an invite .* nor a file/],
-    ["bad.invite", /it does not begin with dikast:.*; copy all of it, or ask the organizer/],
+    ["bad.invite", /it does not begin with dikast:.*; copy the whole invite, or ask the organizer/],
     ["large.invite", /too large for an invite/],
-    ["dikast://xyz", /; copy all of it, or ask/],
-    [`dikast://${CONTEST}?v=1`, /it names no sage; copy all of it/],
+    ["dikast://xyz", /; copy the whole invite, or ask/],
+    [`dikast://${CONTEST}?v=1`, /it names no sage; copy the whole invite/],
     [`dikast://${CONTEST}?v=7`, /of version 7 of the protocol, .*; install the version that the organizer uses$/],
   ] as const;
   for (const [index, [invite, says]] of cases.entries()) {

@@ -42,7 +42,7 @@ test("join: the sage answers before the page is up: the registration is told, a 
     await lineOf(ada, "registered", 40_000);
     assert.match(ada.stdout(), /^\{"type":"ready"/);
     const { code, stderr } = await bob.ended;
-    assert.match(stderr, /slowed.*the sage did not register this node/s);
+    assert.match(stderr, /slowed.*the organizer's node refused your registration/s);
     assert.equal(code, 1);
   } finally {
     for (const running of started) running.process.stdin?.end();

@@ -1,8 +1,8 @@
 /** What a contestant's window says: of the contest's clock, and of this contestant's own things. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ClockStatus, duration, milestones } from "../../bin/support/window/milestones.ts";
-import { NodeNames, type WindowNode } from "../../bin/support/window/names.ts";
+import { type ClockStatus, milestones } from "../../bin/support/window/milestones.ts";
+import { NodeNames, type ConsoleNode } from "../../bin/support/window/names.ts";
 import { personalLine } from "../../bin/support/window/people.ts";
 import type { Notice } from "../../sessions/index.ts";
 import { hashOf, type Instant, type NodeId } from "../../src/model/index.ts";
@@ -47,35 +47,30 @@ test("window: start, freeze, pause, time left and end are told, each once", () =
     [150, { ...RUNNING, phase: "ended", final: true }],
   );
   const expected = [
-    /^Spring begins at .*, in 1:30:00$/,
-    /^Spring runs from now on, until .* \(2:00:00 left\)$/,
+    /^Spring starts at .*, in 1 h 30 min$/,
+    /^Spring has started; it ends at .* \(2 h left\)$/,
     /^60 min left$/,
-    /^the board is frozen/,
+    /^the scoreboard is frozen/,
     /^the contest is paused/,
-    /^the contest goes on, until .* \(58 min left\)$/,
-    /^the end has moved, until .* \(1:09:00 left\)$/,
+    /^the contest has resumed; it ends at .* \(58 min left\)$/,
+    /^the schedule has changed; it ends at .* \(1 h 9 min left\)$/,
     /^10 min left$/,
     /^Spring is over; .* practice$/,
-    /^the board shows everything again$/,
+    /^the scoreboard is unfrozen$/,
     /^the results are final/,
   ];
   assert.equal(lines.length, expected.length, lines.join("\n"));
   for (const [index, pattern] of expected.entries()) assert.match(lines[index] ?? "", pattern);
 });
 
-test("window: durations", () => {
-  const texts = [5_000, 90_000, 60_000, 12 * MINUTE, 61 * MINUTE].map(duration);
-  assert.deepEqual(texts, ["5 s", "90 s", "1 min", "12 min", "1:01:00"]);
-});
-
 const [ME, BOB] = ["me", "bob"] as unknown as readonly [NodeId, NodeId];
 const SUBMISSION = hashOf(new Uint8Array());
 
 /** Answers as a contestant's machine does. */
-const node: WindowNode = {
+const node: ConsoleNode = {
   id: ME,
   status: () => assert.fail(),
-  problems: () => [{ id: "sum", label: "A", name: "Sum" }] as unknown as ReturnType<WindowNode["problems"]>,
+  problems: () => [{ id: "sum", label: "A", name: "Sum" }] as unknown as ReturnType<ConsoleNode["problems"]>,
   command: ({ type }, reply) => {
     if (type === "peers") reply({ type: "peers", peers: [{ peer: BOB, displayName: "Bob" }] }, true);
     if (type === "clarifications")

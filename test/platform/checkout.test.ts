@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { createProgram, loadCommands } from "../../bin/commands/index.ts";
+import { createProgram, loadAllCommands } from "../../bin/commands/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
@@ -31,7 +31,7 @@ test("checkout: a clone as Git for Windows makes it has the same judge profile",
   git(ROOT, "clone", "--quiet", "--no-local", "--depth=1", "--config", "core.autocrlf=true", `file://${ROOT}`, clone);
   symlinkSync(path.join(ROOT, "node_modules"), path.join(clone, "node_modules"));
   const cache = path.join(directory, "cache");
-  // Of the same commit: what is being worked on here is in no clone.
+  // Compare with a second clone, because uncommitted changes are in neither.
   const plain = path.join(directory, "plain");
   git(ROOT, "clone", "--quiet", "--no-local", "--depth=1", `file://${ROOT}`, plain);
   symlinkSync(path.join(ROOT, "node_modules"), path.join(plain, "node_modules"));
@@ -47,7 +47,7 @@ test("checkout: every text file has the line ends of Unix, in the repository and
 
 test("printed commands: no example has single quotes, which cmd.exe passes on", async () => {
   const program = createProgram();
-  await loadCommands(program, []);
+  await loadAllCommands(program);
   const texts: string[] = [];
   const collect = (command: typeof program): void => {
     command.configureOutput({ writeOut: (text) => void texts.push(text) }).outputHelp();

@@ -10,10 +10,12 @@ export { readInput } from "../../support/program-files.ts";
 export type SandboxKind = "wasm" | "docker" | "fake";
 
 export function sandboxOption(): Option {
-  return new Option("--sandbox <kind>", "where programs run").choices(["wasm", "docker", "fake"]).default("wasm");
+  return new Option("--sandbox <kind>", "the sandbox that runs the program")
+    .choices(["wasm", "docker", "fake"])
+    .default("wasm");
 }
 
-/** @throws CommandError where the build has no such sandbox. */
+/** @throws CommandError if the sandbox is not available. */
 export async function openSandbox(kind: SandboxKind): Promise<Sandbox> {
   switch (kind) {
     case "fake": {
@@ -91,23 +93,23 @@ function knownTo(sandbox: Sandbox, language: Language): Language {
   if (sandbox.profile.languages.includes(language)) return language;
   throw new CommandError(
     "DIKAST_NO_LANGUAGE",
-    `the ${sandbox.profile.sandbox} sandbox has no ${language} (it has ${sandbox.profile.languages.join(", ")})`,
+    `the ${sandbox.profile.sandbox} sandbox does not support ${language} (it supports ${sandbox.profile.languages.join(", ")})`,
   );
 }
 
 export function languageOption(): Option {
   return new Option(
     "-l, --language <id>",
-    `the language, where the ending does not tell: ${LANGUAGES.join(", ")}`,
+    `override the language given by the file extension: ${LANGUAGES.join(", ")}`,
   ).argParser((text: string): Language => {
     const language = languageNamed(text);
-    if (language === undefined) throw new InvalidArgumentError(`one of ${LANGUAGES.join(", ")} is needed`);
+    if (language === undefined) throw new InvalidArgumentError(`Expected one of ${LANGUAGES.join(", ")}.`);
     return language;
   });
 }
 
 export function positiveNumber(text: string): number {
   const value = Number(text);
-  if (!(value > 0 && value <= 1_000_000)) throw new InvalidArgumentError("a number greater than 0 is needed");
+  if (!(value > 0 && value <= 1_000_000)) throw new InvalidArgumentError("Expected a number greater than 0.");
   return value;
 }

@@ -1,47 +1,49 @@
-/** `dikast test --jury`: an interactive solution talks to the person who plays the jury. */
+/** `dikast test --jury`: the user plays the interactor of an interactive problem. */
 import process from "node:process";
 import { createInterface } from "node:readline";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import { EXIT_NOT_ACCEPTED, print, printable, verdictText } from "../../support/output.ts";
-import { Jury, type Talk } from "./jury.ts";
+import { ScriptedInteractor, type Interaction } from "./interactor.ts";
 import { readInput } from "./sandbox-choice.ts";
 import type { Program } from "./trial.ts";
-import { printTurns, TALK_MARKS } from "./tried.ts";
+import { printTurns, INTERACTION_LEGEND } from "./tried.ts";
 
 const TALK_BYTES_MAX = 1024 * 1024;
 
 /** @returns the exit code */
-export async function talkFromFile(
+export async function interactFromFile(
   sandbox: Sandbox,
   program: Program,
   file: string,
   signal: AbortSignal,
 ): Promise<number> {
   const said = new TextDecoder().decode(await readInput(file, TALK_BYTES_MAX)).replaceAll("\r\n", "\n");
-  await using jury = await Jury.of(sandbox, program);
+  await using jury = await ScriptedInteractor.of(sandbox, program);
   const talk = await jury.talk(said, signal);
   if (talk.verdict === "CE") return compileError(talk);
-  print(`${TALK_MARKS}:`);
+  print(`${INTERACTION_LEGEND}:`);
   printTurns(talk.turns);
-  return ending(talk);
+  return printOutcome(talk);
 }
 
-/** Each line that is typed makes the talk one longer; the program is run anew with all of them, and only what is new is shown. */
-export async function talkByHand(sandbox: Sandbox, program: Program, signal: AbortSignal): Promise<number> {
-  await using jury = await Jury.of(sandbox, program);
-  print("You are the jury: type what it says, a line at a time; Ctrl-D ends. Lines with > are your program's.");
+/** After each typed line the program runs again with all lines so far, and only its new output is shown. */
+export async function interactByHand(sandbox: Sandbox, program: Program, signal: AbortSignal): Promise<number> {
+  await using jury = await ScriptedInteractor.of(sandbox, program);
+  print(
+    "You are the interactor. Type one line at a time, and press Ctrl-D to finish. Your program's lines start with >.",
+  );
   let said = "";
   let shown = 0;
   let talk = await jury.talk(said, signal);
   if (talk.verdict === "CE") return compileError(talk);
-  const tellNew = (): void => {
+  const printNew = (): void => {
     const lines = talk.turns
       .filter(({ from }) => from === "submission")
       .flatMap(({ text }) => text.replace(/\n$/, "").split("\n"));
     for (const line of lines.slice(shown)) print(`> ${printable(line)}`);
     shown = lines.length;
   };
-  tellNew();
+  printNew();
   const lines = createInterface({ input: process.stdin, output: process.stdout, prompt: "< ", terminal: false });
   signal.addEventListener("abort", () => lines.close());
   if (talk.exitCode === null) {
@@ -50,26 +52,26 @@ export async function talkByHand(sandbox: Sandbox, program: Program, signal: Abo
       said += `${line}\n`;
       if (!process.stdin.isTTY) print(`< ${printable(line)}`);
       talk = await jury.talk(said, signal);
-      tellNew();
+      printNew();
       if (talk.exitCode !== null) break;
       if (process.stdin.isTTY) lines.prompt();
     }
   }
   lines.close();
-  return ending(talk);
+  return printOutcome(talk);
 }
 
-function compileError({ compileLog }: Talk): number {
+function compileError({ compileLog }: Interaction): number {
   process.stderr.write(`${printable(compileLog).trimEnd()}\n`);
   print(verdictText("CE"));
   return EXIT_NOT_ACCEPTED;
 }
 
-function ending({ exitCode, errors, verdict, remark }: Talk): number {
+function printOutcome({ exitCode, errors, verdict, remark }: Interaction): number {
   if (errors !== "") process.stderr.write(`${printable(errors).trimEnd()}\n`);
-  if (exitCode === 0) print("your program has ended");
-  else if (exitCode !== null) print(`your program has ended with exit code ${exitCode}`);
+  if (exitCode === 0) print("your program exited");
+  else if (exitCode !== null) print(`your program exited with code ${exitCode}`);
   else if (verdict === "TLE" || verdict === "MLE" || verdict === "OLE") print(`your program was stopped: ${verdict}`);
-  else print(`your program waits for more from the jury${remark === "" ? "" : ` (${printable(remark)})`}`);
+  else print(`your program is waiting for more input${remark === "" ? "" : ` (${printable(remark)})`}`);
   return exitCode === 0 ? 0 : EXIT_NOT_ACCEPTED;
 }

@@ -1,4 +1,4 @@
-/** Trying a program without submitting it: in the running node's warm sandbox, or in one of this command's own. */
+/** Test runs without submitting: in the running node's warm sandbox, or in the command's own. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { Sandbox, SourceFile, TestReport } from "../../../sandbox/index.ts";
@@ -25,7 +25,7 @@ export interface TrialHooks {
   readonly onProgress: (text: string) => void;
 }
 
-/** Undefined: none runs here. */
+/** Undefined if no node is running. */
 export async function runningNode(options: SharedOptions): Promise<ApiClient | undefined> {
   try {
     return await connectApi(dataDirectory(options));
@@ -35,7 +35,7 @@ export async function runningNode(options: SharedOptions): Promise<ApiClient | u
   }
 }
 
-/** `input` null: all samples of the problem. @throws ApiError with the node's own sentence */
+/** Runs all samples of the problem if `input` is null. @throws ApiError with the node's message */
 export async function tryInNode(
   api: ApiClient,
   { language, sources }: Program,

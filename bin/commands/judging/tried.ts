@@ -1,7 +1,8 @@
-/** What came of a trial, for people and as JSON Lines. */
+/** Prints the result of a test run, as text or as JSON Lines. */
 import process from "node:process";
+import { formatBytes, formatMs } from "../../../src/model/format.ts";
 import type { TriedRun } from "../../../src/api/operations/index.ts";
-import { type Column, formatHeader, formatMemory, formatMs, formatRow } from "../../support/figures.ts";
+import { type Column, formatHeader, formatRow } from "../../support/figures.ts";
 import { print, printable, printJson, styled } from "../../support/output.ts";
 import type { Tried } from "./trial.ts";
 
@@ -28,7 +29,7 @@ export function printTried({ verdict, compileLog, runs }: Tried): void {
   ];
   print(formatHeader(columns));
   for (const { sample, verdict: found, virtualMs, memoryBytes } of runs)
-    print(formatRow(columns, [idOf(sample), found, formatMs(virtualMs), formatMemory(memoryBytes)]));
+    print(formatRow(columns, [idOf(sample), found, formatMs(virtualMs), formatBytes(memoryBytes)]));
   const failed = runs.find((run) => run.verdict !== "AC");
   if (failed !== undefined) printFailed(failed);
 }
@@ -36,17 +37,17 @@ export function printTried({ verdict, compileLog, runs }: Tried): void {
 function printFailed({ sample, output, errors, expected, turns, remark }: TriedRun): void {
   const id = idOf(sample);
   if (turns !== null) {
-    print(`\n${id}: your program talks to the jury's: ${TALK_MARKS}`);
+    print(`\n${id}: interaction (${INTERACTION_LEGEND})`);
     printTurns(turns);
   } else if (expected !== null)
     print(`\n${id}: expected\n${beginning(expected)}\n${id}: got\n${beginning(output)}`.trimEnd());
   else if (output !== "") print(`\n${id}: got\n${beginning(output)}`.trimEnd());
   if (remark !== null) print(`\n${printable(remark)}`);
-  if (errors !== "") print(`\n${id}: on standard error\n${beginning(errors)}`.trimEnd());
-  if (turns !== null) print("\nTo try other answers, be the jury yourself: dikast test FILE --jury");
+  if (errors !== "") print(`\n${id}: standard error\n${beginning(errors)}`.trimEnd());
+  if (turns !== null) print("\nTo try other replies, play the interactor yourself: dikast test FILE --jury");
 }
 
-export const TALK_MARKS = "< the jury, > your program";
+export const INTERACTION_LEGEND = "< interactor, > your program";
 
 export function printTurns(turns: readonly { readonly from: "judge" | "submission"; readonly text: string }[]): void {
   const lines = turns.flatMap(({ from, text }) =>
@@ -56,13 +57,13 @@ export function printTurns(turns: readonly { readonly from: "judge" | "submissio
       .map((line) => (from === "judge" ? `< ${line}` : styled("bold", `> ${line}`))),
   );
   const skipped = lines.length - TURNS_SHOWN_MAX;
-  // The end tells most: there it went wrong.
-  if (skipped > 0) print(`  … ${skipped} lines before`);
+  // The last lines matter most, because that is where it went wrong.
+  if (skipped > 0) print(`  … ${skipped} earlier lines`);
   for (const line of lines.slice(-TURNS_SHOWN_MAX)) print(`  ${line}`);
 }
 
 function idOf(sample: string | null): string {
-  return sample === null ? "own input" : `sample/${sample}`;
+  return sample === null ? "custom input" : `sample/${sample}`;
 }
 
 function beginning(text: string): string {

@@ -1,4 +1,4 @@
-/** `dikast sage card`: what another organizer needs of this sage. */
+/** `dikast sage card`: prints what another organizer needs to list this sage. */
 import { mkdir } from "node:fs/promises";
 import type { Command } from "commander";
 import { fastSigner, loadKey, loadOrCreateKey } from "../../../src/node/identity/index.ts";
@@ -9,14 +9,20 @@ import { print, printJson } from "../../support/output.ts";
 
 export function registerCard(sage: Command): void {
   withDirectoryOptions(sage.command("card"))
-    .description("print the lines that name this machine as a further sage in somebody's contest.yaml")
-    .option("--listen <multiaddrs>", "where this sage will listen, separated by commas (default: /ip4/0.0.0.0/tcp/0)")
-    .option("--announce <multiaddrs>", "what to tell others instead, behind a NAT with a forwarded port")
+    .description("print the contest.yaml entry that lists this machine as an additional sage")
+    .option(
+      "--listen <multiaddrs>",
+      "comma-separated addresses that this sage will listen on (default: /ip4/0.0.0.0/tcp/0)",
+    )
+    .option(
+      "--announce <multiaddrs>",
+      "public addresses to advertise, if this machine is behind a NAT with a forwarded port",
+    )
     .addHelpText(
       "after",
       `
-The card holds the sage's id, its address, and its commitment for the draws. The contest's organizer puts it below
-"sages:" in contest.yaml. When the contest is served, this sage joins with the invite:
+The card contains the sage's id, its address, and its commitment for the random draws. The contest's organizer adds it
+under "sages:" in contest.yaml. Once the contest is being hosted, this sage joins with the invite:
 
   dikast sage card --data-dir sage2 --listen /ip4/0.0.0.0/tcp/9001
   dikast sage --join dikast://… --data-dir sage2

@@ -1,4 +1,4 @@
-/** Which contest of a data directory a sage serves, and where it lies. */
+/** Decides which contest in a data directory a sage serves, and in which folder. */
 import { stat } from "node:fs/promises";
 import path from "node:path";
 import { openManifest } from "../../../src/model/index.ts";
@@ -7,9 +7,9 @@ import { fastVerifier } from "../../../src/node/identity/index.ts";
 import { loadOrganized } from "../../../src/node/organizer/index.ts";
 import { readContest } from "../../../src/packages/index.ts";
 
-export interface SagePlace {
+export interface SageFolder {
   readonly directory: string;
-  /** What the contest is made from, absolute; null: nothing was named, or only one that this directory has. */
+  /** The absolute path of the contest's source. Null if none was given, or if the contest was chosen by name. */
   readonly source: string | null;
 }
 
@@ -17,11 +17,11 @@ export interface SageChoice {
   /** A folder or file; or a contest of this data directory, by name or id. */
   readonly contest: string | undefined;
   readonly joined: Invite | undefined;
-  /** Another contest from a folder that has one already. */
+  /** Create another contest from a folder that already has one. */
   readonly isNew: boolean;
 }
 
-export async function placeOfSage(root: string, { contest, joined, isNew }: SageChoice): Promise<SagePlace> {
+export async function sageFolder(root: string, { contest, joined, isNew }: SageChoice): Promise<SageFolder> {
   if (joined !== undefined) return { directory: placeOfContest(root, joined.contest), source: null };
   const served = contestsIn(root).filter(({ role }) => role === "sage");
   if (contest === undefined) return { directory: served[0]?.directory ?? root, source: null };
@@ -35,7 +35,7 @@ export async function placeOfSage(root: string, { contest, joined, isNew }: Sage
   if (isNew) return fresh;
   const same = served.find((each) => each.source === source);
   if (same !== undefined) return { directory: same.directory, source };
-  // A folder that was moved or copied, or a data directory of a version that did not note the folder.
+  // The folder may have been moved or copied, or an older version may not have recorded it.
   const name = found?.isDirectory() === true ? await nameIn(source) : undefined;
   for (const { directory, source: from } of served) {
     const isIt = name === undefined ? from === null : (await nameOf(directory)) === name;

@@ -1,4 +1,4 @@
-/** A sage that starts again: what has changed since its first start, on the command line and in the contest's folder. */
+/** Handles what has changed since a sage's first start, on the command line and in the contest's folder. */
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { openManifest } from "../../../src/model/index.ts";
@@ -16,18 +16,18 @@ import type { RunningNode } from "../../../src/node/runtime/index.ts";
 import { readContest } from "../../../src/packages/index.ts";
 import { printable, printJson, styled } from "../../support/output.ts";
 
-/** `--listen` and `--announce` are obeyed at every start. Port 0 stays the port that was found for it. */
-export async function movedAsAsked(
+/** Applies `--listen` and `--announce` on every start. Port 0 keeps the port that was picked the first time. */
+export async function withRequestedAddresses(
   { dataDirectory, listen, announce }: Settings,
   organized: OrganizedContest,
 ): Promise<OrganizedContest> {
   const wanted = listen === SETTINGS.listen.fallback || isAmong(listen, organized.listen) ? undefined : listen;
-  const told = organized.addresses ?? addressesIn(organized);
-  const announced = announce.length === 0 || isAmong(announce, told) ? undefined : announce;
+  const advertised = organized.addresses ?? addressesIn(organized);
+  const announced = announce.length === 0 || isAmong(announce, advertised) ? undefined : announce;
   if (wanted === undefined && announced === undefined) return organized;
   const moved = await moveSage(dataDirectory, organized, { listen: wanted, announce: announced });
   process.stderr.write(
-    `this sage is at ${(moved.addresses ?? []).join(", ")} from now on: give newcomers the new invite; registered nodes find it when it dials them\n`,
+    `this sage's address is now ${(moved.addresses ?? []).join(", ")}. Give new participants the new invite; registered nodes learn the address when the sage connects to them\n`,
   );
   return moved;
 }
@@ -50,8 +50,8 @@ export interface ComparedSource {
   readonly overrides: Parameters<typeof changesSince>[0]["overrides"];
 }
 
-/** Says what the folder says otherwise than the contest. A folder that cannot be read any more does no harm. */
-export async function tellChanges(
+/** Reports where the folder differs from the signed contest. An unreadable folder only causes a warning. */
+export async function reportChanges(
   node: RunningNode,
   { source, keys, organized, overrides }: ComparedSource,
   json: boolean,
@@ -81,8 +81,8 @@ function changesText(source: string, changes: readonly ContestChange[]): string 
     const how = remedy === null ? "" : styled("dim", `  (${remedy})`);
     return `  ${printable(setting)}: ${printable(before)} → ${printable(after)}${how}`;
   });
-  const head = `${source} has changed since this contest was made from it. The contest stays as it was made and signed:`;
+  const head = `${source} has changed since the contest was created. The contest is signed, so these changes do not apply:`;
   const tail =
-    "To hold it as the folder says now, start with --new: that makes another contest, which everybody joins with its new invite.";
+    "To use the folder as it is now, start with --new. That creates a new contest, which everyone must join with a new invite.";
   return `\n${styled("yellow", head)}\n${lines.join("\n")}\n${tail}\n\n`;
 }

@@ -10,25 +10,25 @@ interface TransferOptions extends SharedOptions {
   readonly reclaim?: true;
 }
 
-const FORCED = "; the node that had its authority did not answer, and has none of it any more";
+const FORCED = "; the previous holder did not answer, and its authority is revoked";
 
 export function registerTransfer(sage: Command): void {
   withSharedOptions(sage.command("transfer"))
-    .description("sign the authority of this sage over to a registered node or another sage, or take it back")
-    .argument("[node]", "its name on the board, its id, or the end of it; a sage's id, or the end of it")
-    .option("--back", "take the authority of this sage back from its present holder")
-    .option("--reclaim", "take it back even if its present holder is gone for good")
+    .description("transfer this sage's authority to another node, or take it back")
+    .argument("[node]", "a registered node or another sage: its name, its id, or the end of the id")
+    .option("--back", "take the authority back from its current holder")
+    .option("--reclaim", "take it back even if the current holder is unreachable")
     .addHelpText(
       "after",
       `
-The other node gets the contest's keys and answers registrations from then on; this sage may be stopped afterwards.
-Participants hear of it by themselves; \`dikast invite\` there prints invites that name the new place. Choose somebody
-whom you trust: anyone who has the keys can read the problems before the start.
+The other node receives the contest's keys and handles registrations from then on, so you can stop this sage.
+Participants learn of the change automatically, and \`dikast invite\` on the other node prints invites with its address.
+Choose someone you trust: anyone with the keys can read the problems before the start.
 
---reclaim asks the other node first, and takes the authority back after five seconds without an answer. From then on
-everybody obeys this sage, and the other node's orders count no more, wherever it turns up. Before the start make sure
-that it does not run any more: cut off with others it might open the contest for them alone. What only it knew, bans
-above all, must be said again; its registrations stay.
+--reclaim asks the other node first, and takes the authority back if there is no answer within five seconds. After that,
+all nodes ignore the other node's commands, even if it returns. Before the start, make sure that it is no longer running:
+if it is cut off together with some participants, it could start the contest for them alone. Its registrations are kept,
+but you must repeat anything that only it knew, especially bans.
 
 Examples:
   dikast sage transfer Ada
@@ -39,7 +39,7 @@ Examples:
     .action(async (name: string | undefined, options: TransferOptions) => {
       const takesBack = options.back === true || options.reclaim === true;
       if ((name === undefined) !== takesBack)
-        throw new CommandError("DIKAST_USAGE", "name the node that takes over, or say --back or --reclaim", EXIT_USAGE);
+        throw new CommandError("DIKAST_USAGE", "name the node that takes over, or use --back or --reclaim", EXIT_USAGE);
       const to = name === undefined ? null : await nodeOrSageNamed(options, name);
       const reply = await ask(options, {
         type: "transfer-authority",
@@ -49,6 +49,6 @@ Examples:
       if (options.json === true) printJson(reply);
       else if (to === null)
         print(`this node is a sage again${reply.type === "taken-back" && reply.forced ? FORCED : ""}`);
-      else print(`${printable(to.displayName)} (${to.node}) is the sage now; this one may be stopped`);
+      else print(`${printable(to.displayName)} (${to.node}) is now the sage; you can stop this one`);
     });
 }

@@ -1,9 +1,10 @@
-/** Worker processes that are given one task after another, and a line that tells how far they are. */
+/** A pool of worker processes, and a progress line. */
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import { formatDuration } from "../../../src/model/format.ts";
 
 export interface Work<Task, Answer> {
-  /** The worker's module beside this one, without ending. It sends "ready", then an answer for each task. */
+  /** The name of the worker's module in this folder. It sends "ready", then one answer per task. */
   readonly worker: string;
   readonly environment?: Readonly<Record<string, string>>;
   /** A worker that needs more memory dies; in megabytes. */
@@ -11,16 +12,16 @@ export interface Work<Task, Answer> {
   /** At most so many workers. */
   readonly jobs: number;
   /**
-   * A task that takes longer hangs, and its worker is ended. Counted in seconds in which this process ran too: a machine that
-   * stood still for minutes hangs no task.
+   * A task that takes longer counts as hung, and its worker is killed. Only seconds in which this process ran are
+   * counted, so suspending the machine fails no task.
    */
   readonly secondsMax: number;
   /** Undefined: there is nothing left to do. */
   readonly give: () => Task | undefined;
   readonly report: (answer: Answer) => void;
-  /** A task took its worker with it; the others go on. */
+  /** Called when a task kills its worker. The other workers continue. */
   readonly lost: (task: Task, how: string) => void;
-  /** Ends the workers at once; what they were doing is left. */
+  /** Kills the workers at once and abandons their tasks. */
   readonly stop?: AbortSignal;
 }
 
@@ -46,7 +47,7 @@ function workerFile(name: string): string {
   return fileURLToPath(new URL(`./${name}.${ending}`, import.meta.url));
 }
 
-/** Undefined when all is done; else the task that took a worker with it. */
+/** Returns undefined when all tasks are done, or else the task that killed the worker. */
 async function runUntilDone<Task extends object, Answer>({
   worker,
   environment,
@@ -96,7 +97,7 @@ async function runUntilDone<Task extends object, Answer>({
 
 const PLAIN_LINE_EVERY_MS = 10_000;
 
-/** One line that is written over on a terminal; elsewhere a line now and then. Nothing among JSON Lines. */
+/** A progress line: rewritten in place on a terminal, printed occasionally elsewhere, and omitted with JSON Lines. */
 export class CampaignProgress {
   readonly #total: number;
   readonly #isSilent: boolean;
@@ -112,7 +113,7 @@ export class CampaignProgress {
     if (this.#isSilent) return;
     const nowMs = performance.now();
     const leftMs = ((nowMs - this.#startedMs) / Math.max(1, done)) * (this.#total - done);
-    const text = `${done}/${this.#total} ${what}, ${spell(leftMs)} left`;
+    const text = `${done}/${this.#total} ${what}, ${formatDuration(leftMs)} left`;
     if (process.stderr.isTTY) process.stderr.write(`\r\u001B[K${text}`);
     else if (nowMs - this.#printedMs >= PLAIN_LINE_EVERY_MS) {
       this.#printedMs = nowMs;
@@ -123,11 +124,4 @@ export class CampaignProgress {
   clear(): void {
     if (!this.#isSilent && process.stderr.isTTY) process.stderr.write("\r\u001B[K");
   }
-}
-
-function spell(ms: number): string {
-  const seconds = Math.round(ms / 1000);
-  if (seconds < 60) return `${seconds} s`;
-  const minutes = Math.floor(seconds / 60);
-  return minutes < 60 ? `${minutes} min ${seconds % 60} s` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }

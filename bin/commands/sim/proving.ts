@@ -1,7 +1,6 @@
-/** `dikast sim test` and `dikast sim replay`: the proving ground. */
-import { execFileSync } from "node:child_process";
-import { fileURLToPath } from "node:url";
+/** `dikast sim test` and `dikast sim replay`: simulation testing of the protocol. */
 import { type Command, InvalidArgumentError } from "commander";
+import { buildCommit } from "../../support/version.ts";
 import type { RunResult } from "../../../sim/index.ts";
 import { counted, print } from "../../support/output.ts";
 import { CampaignProgress, INTERRUPTED_EXIT, workThrough } from "./pool.ts";
@@ -25,18 +24,18 @@ interface ReplayOptions {
   readonly mutant?: string;
 }
 
-export function registerProving(sim: Command): void {
+export function registerSimulationTests(sim: Command): void {
   sim
     .command("test")
-    .description("run simulated contests under faults, one for each seed, and check every invariant after every step")
+    .description("run one simulated contest per seed with injected faults, checking every invariant after every step")
     .requiredOption("--seeds <n>", "how many seeds to run", parseCount)
     .option("--from <seed>", "the first seed", parseSeed, 1)
     .option("--jobs <n>", "worker processes", parseCount, 1)
     .option("--twice", "run each seed twice and compare the trace hashes")
-    .option("--failures <n>", "stop after so many failures", parseCount, 10)
-    .option("--no-shrink", "do not look for the smallest scenario that fails in the same way")
-    .option("--mutant <name>", "break one line of the protocol first (only in a checkout)")
-    .option("--json", "JSON Lines; the last one is the summary")
+    .option("--failures <n>", "stop after this many failures", parseCount, 10)
+    .option("--no-shrink", "do not shrink a failing scenario")
+    .option("--mutant <name>", "inject a known bug into the protocol (only in a checkout)")
+    .option("--json", "print JSON Lines; the last line is the summary")
     .action(async (options: TestOptions) => {
       process.exitCode = await runTest(options);
     });
@@ -45,9 +44,9 @@ export function registerProving(sim: Command): void {
     .description("run one seed again")
     .argument("<seed>", "the seed that failed", parseSeed)
     .option("--shrink", "find a smaller scenario that fails in the same way")
-    .option("--transcript", "tell what every node did")
-    .option("--mutant <name>", "break one line of the protocol first (only in a checkout)")
-    .option("--json", "JSON Lines")
+    .option("--transcript", "print what every node did")
+    .option("--mutant <name>", "inject a known bug into the protocol (only in a checkout)")
+    .option("--json", "print JSON Lines")
     .action(async (seed: number, options: ReplayOptions) => {
       process.exitCode = (await replay(seed, options)) ? 0 : 1;
     });
@@ -55,29 +54,17 @@ export function registerProving(sim: Command): void {
 
 export function parseCount(text: string): number {
   const count = Number(text);
-  if (!Number.isSafeInteger(count) || count < 1) throw new InvalidArgumentError("a positive whole number is needed");
+  if (!Number.isSafeInteger(count) || count < 1) throw new InvalidArgumentError("Expected a positive integer.");
   return count;
 }
 
 function parseSeed(text: string): number {
   const seed = Number(text);
-  if (!Number.isSafeInteger(seed) || seed < 0) throw new InvalidArgumentError("a whole number ≥ 0 is needed");
+  if (!Number.isSafeInteger(seed) || seed < 0) throw new InvalidArgumentError("Expected a non-negative integer.");
   return seed;
 }
 
-/** What the failing code was: the commit of a checkout, else the package's version is enough. */
-function commitOf(): string {
-  try {
-    const cwd = fileURLToPath(new URL(".", import.meta.url));
-    return execFileSync("git", ["rev-parse", "--short", "HEAD"], { cwd, stdio: ["ignore", "pipe", "ignore"] })
-      .toString()
-      .trim();
-  } catch {
-    return "release";
-  }
-}
-
-/** A seed that takes longer hangs: it fails, and the campaign goes on with a new worker. */
+/** A seed that takes longer counts as hung. It fails, and the campaign continues with a new worker. */
 const SEED_SECONDS_MAX = 180;
 /** A seed that hangs on to memory is a bug; let it show. */
 const SEED_MEGABYTES_MAX = 2048;
@@ -85,7 +72,7 @@ const SEED_MEGABYTES_MAX = 2048;
 async function runTest(options: TestOptions): Promise<number> {
   const { addResult, newTally, summaryOf } = await import("../../../sim/index.ts");
   const tally = newTally();
-  const commit = commitOf();
+  const commit = buildCommit() ?? "unknown";
   const end = options.from + options.seeds;
   let next = options.from;
   let isInterrupted = false;
@@ -103,7 +90,7 @@ async function runTest(options: TestOptions): Promise<number> {
     next += 1;
     return { seed: next - 1, twice: options.twice === true, shrink: options.shrink };
   };
-  // The seeds at work are finished; asked twice, the process dies as usual.
+  // The first Ctrl-C lets the running seeds finish. The second one kills the process as usual.
   const onInterrupt = (): void => {
     isInterrupted = true;
   };
@@ -176,15 +163,15 @@ async function replay(seed: number, options: ReplayOptions): Promise<boolean> {
       print(`shrunk in ${counted(shrunk.runs, "run")} to ${counted(scenario.faults.length, "fault")}:`);
   }
   if (options.transcript === true) {
-    const tell = options.json === true ? (line: string) => print(JSON.stringify(transcriptLine(line))) : print;
-    result = runScenario(scenario, { narrator: narrate(tell) });
+    const emit = options.json === true ? (line: string) => print(JSON.stringify(transcriptLine(line))) : print;
+    result = runScenario(scenario, { narrator: narrate(emit) });
   }
   if (options.json === true) print(JSON.stringify({ type: "replay", ...result, scenario }));
   else {
     print(JSON.stringify(scenario));
     print(
       result.failure === undefined
-        ? `seed ${seed} holds (${result.traceHash})`
+        ? `seed ${seed} passes (${result.traceHash})`
         : `seed ${seed} fails after ${result.failure.atMs} virtual ms: ${result.failure.what}`,
     );
   }

@@ -1,4 +1,4 @@
-/** `dikast sim rerun`: one run of a study again, to compare it, to look at it, or to take it apart. */
+/** `dikast sim rerun`: repeats one run of a study, to verify or inspect it. */
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Command } from "commander";
@@ -17,16 +17,15 @@ interface Options {
 export function registerRerun(sim: Command): void {
   sim
     .command("rerun")
-    .summary("do one run of a study again; exit code 1 if it went otherwise")
+    .summary("repeat one run of a study and check that the result is the same")
     .description(
-      `Do one run of a study again, from the manifest beside its results. Exit code 1 if it went otherwise: the code, or a file \
-beside the scenario, has changed.`,
+      "Repeat one run of a study from the manifest in its results folder. The exit code is 1 if the run differs, which means that the code or an input file has changed.",
     )
     .argument("<manifest>", "manifest.json")
     .requiredOption("--run <n>", "the run's number in runs.csv", parseCount)
-    .option("--replay <file>", "write it as a page (.html) with a time slider and the transcript; up to 100 nodes")
-    .option("--traffic <file>", "write messages and bytes by node and kind (.csv)")
-    .option("--json", "JSON Lines")
+    .option("--replay <file>", "write an HTML replay with a time slider and the transcript (up to 100 nodes)")
+    .option("--traffic <file>", "write a CSV file of messages and bytes by node and message kind")
+    .option("--json", "print JSON Lines")
     .action(async (manifest: string, options: Options) => {
       process.exitCode = await rerun(manifest, options);
     });
@@ -37,10 +36,14 @@ async function rerun(file: string, options: Options): Promise<number> {
   const { run, json } = options;
   const manifest = readManifest(file);
   if (manifest === undefined)
-    throw new CommandError("DIKAST_MANIFEST", `${file} is no manifest of a study`, EXIT_USAGE);
+    throw new CommandError("DIKAST_MANIFEST", `${file} is not the manifest of a study`, EXIT_USAGE);
   const expected = manifest.traces[run - 1];
   if (expected === undefined || expected === null)
-    throw new CommandError("DIKAST_MANIFEST", `run ${run} has no result; there are ${manifest.runs}`, EXIT_USAGE);
+    throw new CommandError(
+      "DIKAST_MANIFEST",
+      `run ${run} has no result; the study has ${manifest.runs} runs`,
+      EXIT_USAGE,
+    );
   const inputs = await inputsIn(keptScenario(path.join(path.dirname(file), "inputs")), { ...(json && { json }) });
   if (inputs === undefined) return EXIT_USAGE;
   const record = await perform(inputs, options);
@@ -52,7 +55,7 @@ async function rerun(file: string, options: Options): Promise<number> {
       const value = record.values[name] ?? null;
       print(`${name}: ${value === null ? "nothing to measure" : amountText(rounded(value), unitOf(inputs, name))}`);
     }
-    print(isSame ? `the same trace (${record.trace})` : `another trace: ${record.trace}, not ${expected}`);
+    print(isSame ? `the trace matches (${record.trace})` : `the trace differs: ${record.trace} instead of ${expected}`);
     if (!isSame && isOtherCode) print(`the results were made by version ${manifest.version} (${manifest.code})`);
   }
   return isSame ? 0 : EXIT_FAILURE;

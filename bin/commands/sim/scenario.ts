@@ -12,26 +12,30 @@ interface Options {
 export function registerScenario(sim: Command): void {
   sim
     .command("new")
-    .description("write a scenario to start from: it runs in under a minute and explains every key")
+    .description("create a starter scenario that explains every key and runs in under a minute")
     .argument("<file>", "the file to write, such as study.yaml")
-    .option("--from <study>", "one of the studies that come with dikast, such as elections")
-    .option("--json", "JSON Lines")
+    .option("--from <study>", "copy a bundled study instead, such as elections")
+    .option("--json", "print JSON Lines")
     .action(async (file: string, options: Options & { readonly from?: string }) => {
-      if (existsSync(file)) throw new CommandError("DIKAST_EXISTS", `${file} is there already`);
+      if (existsSync(file)) throw new CommandError("DIKAST_EXISTS", `${file} already exists`);
       const { newScenario, studyNames, studyText } = await import("../../../sim/laboratory/index.ts");
       const { from } = options;
       if (from !== undefined && !studyNames().includes(from))
-        throw new CommandError("DIKAST_USAGE", `no study "${from}"; there are ${studyNames().join(", ")}`, EXIT_USAGE);
+        throw new CommandError(
+          "DIKAST_USAGE",
+          `unknown study "${from}"; expected one of ${studyNames().join(", ")}`,
+          EXIT_USAGE,
+        );
       mkdirSync(path.dirname(file), { recursive: true });
       writeFileSync(file, from === undefined ? newScenario() : studyText(from));
       if (options.json === true) printJson({ type: "scenario-created", file });
-      else print(`${file} is written. Next: edit it, then  dikast sim run ${file}`);
+      else print(`Created ${file}. Edit it, then run: dikast sim run ${file}`);
     });
   sim
     .command("check")
-    .description("say what is wrong with a scenario, and how many runs it asks for")
+    .description("validate a scenario and count its runs")
     .argument("<file>", "the scenario")
-    .option("--json", "JSON Lines")
+    .option("--json", "print JSON Lines")
     .action(async (file: string, options: Options) => {
       const { pointCount, runCount } = await import("../../../sim/laboratory/index.ts");
       const inputs = await inputsIn(file, options);
@@ -46,7 +50,7 @@ export function registerScenario(sim: Command): void {
     });
 }
 
-/** Reads a scenario and what it names; tells what is wrong with it, and sets the exit code. */
+/** Loads a scenario and the files it refers to. If it is invalid, prints the problems and sets the exit code. */
 export async function inputsIn(file: string, { json }: Options): Promise<Inputs | undefined> {
   const { InputError, loadInputs } = await import("../../../sim/laboratory/index.ts");
   try {

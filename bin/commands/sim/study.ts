@@ -12,14 +12,14 @@ import type { StudyAnswer, StudyTask } from "./study-worker.ts";
 
 interface RunOptions {
   readonly out?: string;
-  readonly jobs: number;
+  readonly jobs?: number;
   readonly fresh?: true;
   readonly json?: true;
 }
 
 /** A run may take hours. */
 const RUN_SECONDS_MAX = 7 * 24 * 3600;
-/** Of the machine's memory, for all workers together. */
+/** The share of the machine's memory that all workers together may use. */
 const MEMORY_SHARE = 0.8;
 
 export function registerStudy(sim: Command): void {
@@ -27,26 +27,23 @@ export function registerStudy(sim: Command): void {
     .command("run")
     .summary("run a study: every combination of its values with every seed")
     .description(
-      `Run a study: every combination of its values with every seed. Results lie in a folder beside the scenario. Runs that have \
-ended are kept: after Ctrl-C, or with more seeds, the same command does only what is missing.`,
+      "Run a study: every combination of its values with every seed. Results are stored in a folder next to the scenario. Finished runs are kept, so after Ctrl-C or with more seeds the same command runs only what is missing.",
     )
     .argument("<file>", "the scenario")
-    .option("--out <dir>", "the folder of the results (default: the scenario's name with -results)")
-    .option("--jobs <n>", "worker processes, one for each core", parseCount, availableParallelism())
-    .option("--fresh", "throw earlier results away")
-    .option("--json", "JSON Lines: one object a run, a summary last")
+    .option("--out <dir>", "the results folder (default: the scenario's name plus -results)")
+    .option("--jobs <n>", "worker processes (default: one per core)", parseCount)
+    .option("--fresh", "discard earlier results")
+    .option("--json", "print JSON Lines: one object per run, then a summary")
     .action(async (file: string, options: RunOptions) => {
       const inputs = await inputsIn(file, options);
       if (inputs !== undefined) process.exitCode = await runStudy(file, inputs, options);
     });
   sim
     .command("report")
-    .description(
-      "write tables, plots and the page anew from the runs that have ended, after a change of measures or plots",
-    )
+    .description("regenerate the tables, plots and report from finished runs")
     .argument("<file>", "the scenario")
-    .option("--out <dir>", "the folder of the results (default: the scenario's name with -results)")
-    .option("--json", "JSON Lines: one object for each point and measure, and for each comparison")
+    .option("--out <dir>", "the results folder (default: the scenario's name plus -results)")
+    .option("--json", "print JSON Lines: one object per point and measure, and one per comparison")
     .action(async (file: string, options: Omit<RunOptions, "jobs">) => {
       const inputs = await inputsIn(file, options);
       if (inputs !== undefined) await reportAgain(file, inputs, options);
@@ -69,7 +66,7 @@ async function resultsOf(
     results.open(mode);
   } catch (error) {
     if (!(error instanceof MixError)) throw error;
-    const hint = "name another folder with --out, or start anew with --fresh";
+    const hint = "choose another folder with --out, or start over with --fresh";
     throw new CommandError("DIKAST_MIXED", `${error.message}; ${hint}`);
   }
   return results;
@@ -110,7 +107,7 @@ async function runStudy(file: string, inputs: Inputs, options: RunOptions): Prom
   else {
     print(`${counted(done, "run")} in ${path.join(results.folder, "runs.csv")}`);
     if (written !== undefined) show(written, results.folder);
-    if (isInterrupted) print(`interrupted: ${counted(missing, "run")} missing; the same command goes on`);
+    if (isInterrupted) print(`interrupted: ${counted(missing, "run")} missing; run the same command to continue`);
     else if (failed > 0) print(`${counted(failed, "run")} failed`);
   }
   if (isInterrupted) return INTERRUPTED_EXIT;
@@ -132,7 +129,7 @@ async function report(inputs: Inputs, results: Results): Promise<Written> {
 async function runMissing(
   file: string,
   results: Results,
-  { jobs, json }: RunOptions,
+  { jobs = availableParallelism(), json }: RunOptions,
 ): Promise<{ readonly failed: number; readonly isInterrupted: boolean }> {
   const missing = results.missing();
   const progress = new CampaignProgress(missing.length, json === true);

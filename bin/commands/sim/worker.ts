@@ -33,7 +33,7 @@ export async function applyMutant(name: string): Promise<() => boolean> {
   const { applyEdit, MUTANTS } = await import("../../../sim/mutants/index.ts");
   const mutant = MUTANTS.find((each) => each.name === name);
   if (mutant === undefined)
-    throw new RangeError(`no mutant ${name}; there are ${MUTANTS.map((each) => each.name).join(", ")}`);
+    throw new RangeError(`unknown mutant ${name}; expected one of ${MUTANTS.map((each) => each.name).join(", ")}`);
   const edits = new Map(
     mutant.edits.map((edit) => [fileURLToPath(new URL(`../../../${edit.file}`, import.meta.url)), edit] as const),
   );

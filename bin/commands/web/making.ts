@@ -1,4 +1,4 @@
-/** Making a contest on the first page: what `src/contest-making` needs of this program. */
+/** Connects contest authoring on the start page to the CLI's sandbox, checks and rehearsal. */
 import path from "node:path";
 import { answerMaking, ContestMaker, isMakingOperation, type Registration } from "../../../src/contest-making/index.ts";
 import { contestsIn, type Settings } from "../../../src/node/config/index.ts";

@@ -6,13 +6,13 @@ import type { RehearsalHooks, RehearsalNews } from "../../../src/contest-making/
 import { entry } from "../../demo/child.ts";
 
 const COMPLAINT_CHARACTERS_MAX = 2_000;
-/** It ends its own network in this time. */
+/** Enough time for the demo to shut down its network. */
 const STOP_MS_MAX = 8_000;
 const CONCURRENCY = 2;
 
 type Line = Readonly<Record<string, unknown>>;
 
-/** True: every verdict as expected, and all boards equal. @throws why it could not be held, in one sentence */
+/** True if every verdict is as expected and all scoreboards match. @throws if the rehearsal cannot run */
 export async function rehearse(
   folder: string,
   sandbox: string,
@@ -66,13 +66,13 @@ function said(text: string): RehearsalNews {
 function newsOf(line: Line): RehearsalNews | undefined {
   switch (line["type"]) {
     case "contest":
-      return said("the participants' machines start");
+      return said("starting the participants' nodes");
     case "ready":
-      return said("everybody is registered, leaders are elected");
+      return said("all participants are registered, and leaders are elected");
     case "left-out":
-      return said(`${textOf(line, "submission")} was left out: ${textOf(line, "reason")}`);
+      return said(`${textOf(line, "submission")} was skipped: ${textOf(line, "reason")}`);
     case "boards":
-      return said(line["equal"] === true ? "all scoreboards are equal" : "the scoreboards differ");
+      return said(line["equal"] === true ? "all scoreboards match" : "the scoreboards differ");
     case "result": {
       const asExpected = line["asExpected"] === true;
       const what = `${textOf(line, "problem")}/${textOf(line, "submission")}: ${textOf(line, "verdict") || "no verdict"}`;
@@ -89,7 +89,7 @@ function textOf(line: Line, key: string): string {
   return typeof value === "string" ? value : "";
 }
 
-/** The sentence behind `dikast: `. */
+/** Extracts the error message that follows `dikast: `. */
 function reasonIn(complaint: string): string | undefined {
   const lines = complaint.trim().split("\n");
   const text = lines.find((line) => line.startsWith("dikast: ")) ?? lines.at(-1);

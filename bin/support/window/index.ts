@@ -1,39 +1,40 @@
-/** The window of a running node: lines for the person before it, and on a terminal the time left below them. */
+/** The console output of a running node: event lines and, on a terminal, the time left below them. */
+import { formatDuration } from "../../../src/model/format.ts";
 import type { NodeNotice } from "../../../src/node/runtime/index.ts";
 import { noticeLine } from "../notices.ts";
 import { print, Progress } from "../output.ts";
-import { duration, type Look, milestones } from "./milestones.ts";
-import { NodeNames, type WindowNode } from "./names.ts";
+import { type ClockReading, milestones } from "./milestones.ts";
+import { NodeNames, type ConsoleNode } from "./names.ts";
 import { personalLine } from "./people.ts";
 
-export type { WindowNode } from "./names.ts";
+export type { ConsoleNode } from "./names.ts";
 
-/** How often the clock is looked at. */
-const LOOK_MS = 1_000;
+/** How often the contest clock is checked. */
+const POLL_INTERVAL_MS = 1_000;
 
-export interface WindowOptions {
-  readonly node: WindowNode;
+export interface NodeConsoleOptions {
+  readonly node: ConsoleNode;
   /** Everything that happens in the contest. */
   readonly verbose: boolean;
-  /** Lines of the command itself; undefined: the window's own are used. */
+  /** Lets the command supply its own line for a notice. If it returns undefined, the default line is used. */
   readonly line?: (notice: NodeNotice) => string | undefined;
-  /** Never told. */
+  /** Notices that are never printed. */
   readonly isSilent?: (notice: NodeNotice) => boolean;
 }
 
-export class Window {
+export class NodeConsole {
   readonly progress = new Progress();
-  readonly #options: WindowOptions;
+  readonly #options: NodeConsoleOptions;
   readonly #names: NodeNames;
-  #last: Look | undefined;
-  /** Lines come in the order of their notices, though some have to be asked for. */
+  #last: ClockReading | undefined;
+  /** Keeps lines in the order of their notices, although some need a request to the node. */
   #queue: Promise<void> = Promise.resolve();
 
-  constructor(options: WindowOptions) {
+  constructor(options: NodeConsoleOptions) {
     this.#options = options;
     this.#names = new NodeNames(options.node);
-    this.#look();
-    setInterval(() => this.#look(), LOOK_MS).unref();
+    this.#checkClock();
+    setInterval(() => this.#checkClock(), POLL_INTERVAL_MS).unref();
   }
 
   say(text: string): void {
@@ -41,9 +42,9 @@ export class Window {
     print(text);
   }
 
-  hear(notice: NodeNotice): void {
+  onNotice(notice: NodeNotice): void {
     const { node, verbose, line, isSilent } = this.#options;
-    this.#names.hear(notice);
+    this.#names.onNotice(notice);
     if (isSilent?.(notice) === true) return;
     const own = line?.(notice);
     if (own !== undefined) return this.say(own);
@@ -55,15 +56,15 @@ export class Window {
     });
   }
 
-  #look(): void {
+  #checkClock(): void {
     const status = this.#options.node.status();
     const now = Date.now();
-    const look = { status, atMs: now };
-    for (const line of milestones(this.#last, look)) this.say(line);
-    this.#last = look;
+    const reading = { status, atMs: now };
+    for (const line of milestones(this.#last, reading)) this.say(line);
+    this.#last = reading;
     const { phase, endsAt, startsAt, paused } = status;
-    if (phase === "running" && endsAt !== null && !paused) this.progress.show(`${duration(endsAt - now)} left`);
+    if (phase === "running" && endsAt !== null && !paused) this.progress.show(`${formatDuration(endsAt - now)} left`);
     else if (phase === "waiting" && startsAt !== null && startsAt > now)
-      this.progress.show(`begins in ${duration(startsAt - now)}`);
+      this.progress.show(`starts in ${formatDuration(startsAt - now)}`);
   }
 }

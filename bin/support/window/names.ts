@@ -1,13 +1,13 @@
-/** What people at a node call others and the problems. */
+/** Display names of nodes and problems. */
 import type { PeerView } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../src/model/index.ts";
 import type { NodeNotice, RunningNode } from "../../../src/node/runtime/index.ts";
 import { type NoticeNames, plainNames } from "../notices.ts";
 
-export type WindowNode = Pick<RunningNode, "id" | "command" | "problems" | "status">;
+export type ConsoleNode = Pick<RunningNode, "id" | "command" | "problems" | "status">;
 
-/** One answer of the node's machine; undefined: it has too much to do. */
-export async function askNode<T>(node: WindowNode, body: { readonly type: string }): Promise<T | undefined> {
+/** Sends one request to the node's state machine. Undefined if the node is overloaded. */
+export async function askNode<T>(node: ConsoleNode, body: { readonly type: string }): Promise<T | undefined> {
   const { promise, resolve } = Promise.withResolvers<T | undefined>();
   const stop = node.command(body, (reply, final) => {
     if (final) resolve(reply as T);
@@ -16,20 +16,20 @@ export async function askNode<T>(node: WindowNode, body: { readonly type: string
   return await promise;
 }
 
-/** Others' names change seldom: they are read again when somebody comes. */
+/** Names rarely change, so they are reloaded only when someone joins. */
 const COMING: ReadonlySet<string> = new Set(["roster", "latecomer", "registered"]);
 
 export class NodeNames implements NoticeNames {
-  readonly #node: WindowNode;
+  readonly #node: ConsoleNode;
   readonly #names = new Map<NodeId, string>();
 
-  constructor(node: WindowNode) {
+  constructor(node: ConsoleNode) {
     this.#node = node;
     void this.#read();
   }
 
-  /** Before a line is made of the notice. */
-  hear(notice: NodeNotice): void {
+  /** Must be called before the notice is formatted. */
+  onNotice(notice: NodeNotice): void {
     const { type, node, displayName } = notice as Partial<Record<"node" | "displayName", string>> & NodeNotice;
     if (displayName !== undefined && node !== undefined) this.#names.set(node as NodeId, displayName);
     if (COMING.has(type)) void this.#read();

@@ -1,17 +1,17 @@
 /**
- * What the window of a contestant's node says: about people, and about this contestant's own things. Leaders, votes and others'
- * submissions are for `--verbose` and for the log.
+ * What a contestant's node prints: announcements and the contestant's own events. Leaders, votes and other people's
+ * submissions appear only with `--verbose` and in the log.
  */
 import type { AdministrationReply, Notice, QuestionView } from "../../../sessions/index.ts";
 import type { Hash } from "../../../src/model/index.ts";
 import type { NodeNotice } from "../../../src/node/runtime/index.ts";
 import { noticeLine } from "../notices.ts";
 import { printable, styled, verdictText } from "../output.ts";
-import { askNode, type NodeNames, type WindowNode } from "./names.ts";
+import { askNode, type NodeNames, type ConsoleNode } from "./names.ts";
 
 type Clarifications = Extract<AdministrationReply, { readonly type: "clarifications" }>;
 
-/** Said as they are, to everybody. */
+/** Notices that everyone sees unchanged. */
 const PLAIN: ReadonlySet<string> = new Set([
   "registration-rejected",
   "name-refused",
@@ -21,45 +21,42 @@ const PLAIN: ReadonlySet<string> = new Set([
   "authority-passed",
 ]);
 
-type Told<Type extends Notice["type"]> = Extract<Notice, { readonly type: Type }>;
+type NoticeOf<Type extends Notice["type"]> = Extract<Notice, { readonly type: Type }>;
 type Line = string | undefined | Promise<string | undefined>;
 type Lines = {
-  readonly [Type in Notice["type"]]?: (node: WindowNode, names: NodeNames, notice: Told<Type>) => Line;
+  readonly [Type in Notice["type"]]?: (node: ConsoleNode, names: NodeNames, notice: NoticeOf<Type>) => Line;
 };
 
 const LINES: Lines = {
   registered: (_node, _names, { name, registered }) =>
-    `registered for ${printable(name)}; ${registered} take part so far`,
+    `registered for ${printable(name)} (${registered} registered so far)`,
   "submission-accepted": (node, names, { submitter, problem }) =>
-    submitter === node.id ? `${names.problem(problem)}: received` : undefined,
+    submitter === node.id ? `${names.problem(problem)}: in queue` : undefined,
   "submission-waits": (_node, names, notice) => noticeLine(notice, names),
   "submission-refused": (_node, names, notice) => noticeLine(notice, names),
   "verdict-settled": (node, names, { submitter, problem, verdict, submission }) =>
     submitter === node.id ? `${names.problem(problem)}: ${verdictText(verdict)}${more(submission)}` : undefined,
   "dead-letter": (node, names, { submitter, problem }) =>
     submitter === node.id
-      ? styled("magenta", `${names.problem(problem)}: it could not be judged yet; the organizer is told`)
+      ? styled("magenta", `${names.problem(problem)}: could not be judged yet; the organizers have been notified`)
       : undefined,
   rejudged: async (node, names, notice) =>
     (await isOwn(node, notice.submission)) ? noticeLine(notice, names) : undefined,
   "notice-posted": (_node, names, { problem, text }) =>
-    styled(
-      "bold",
-      `the organizers say${problem === null ? "" : ` about ${names.problem(problem)}`}: ${printable(text)}`,
-    ),
+    styled("bold", `announcement${problem === null ? "" : ` about ${names.problem(problem)}`}: ${printable(text)}`),
   "question-asked": questionLines,
   "question-answered": questionLines,
 };
 
-/** The line for a notice; undefined: it is nothing for this person. */
+/** The line for a notice, or undefined if it does not concern this contestant. */
 export async function personalLine(
-  node: WindowNode,
+  node: ConsoleNode,
   names: NodeNames,
   notice: NodeNotice,
 ): Promise<string | undefined> {
   if (PLAIN.has(notice.type)) return noticeLine(notice as Parameters<typeof noticeLine>[0], names);
   const line = LINES[notice.type as Notice["type"]] as
-    | ((node: WindowNode, names: NodeNames, notice: NodeNotice) => Line)
+    | ((node: ConsoleNode, names: NodeNames, notice: NodeNotice) => Line)
     | undefined;
   return await line?.(node, names, notice);
 }
@@ -68,7 +65,7 @@ function more(submission: Hash): string {
   return styled("dim", `  (dikast submissions ${submission.slice(0, 8)})`);
 }
 
-async function isOwn(node: WindowNode, submission: Hash): Promise<boolean> {
+async function isOwn(node: ConsoleNode, submission: Hash): Promise<boolean> {
   const reply = await askNode<{ readonly submission?: { readonly submitter: string } }>(node, {
     type: "submission",
     submission,
@@ -76,9 +73,9 @@ async function isOwn(node: WindowNode, submission: Hash): Promise<boolean> {
   return reply?.submission?.submitter === node.id;
 }
 
-/** With their words, for those who may read them: who asked, everybody for an answer to all, organizers always. */
+/** Includes the text for those who may read it: the author, the organizers, and everyone for a public answer. */
 async function questionLines(
-  node: WindowNode,
+  node: ConsoleNode,
   names: NodeNames,
   notice: Extract<Notice, { readonly type: "question-asked" | "question-answered" }>,
 ): Promise<string | undefined> {
@@ -88,17 +85,17 @@ async function questionLines(
   const asked = questionText(question, names, node);
   if (notice.type === "question-asked")
     return question.asker === node.id
-      ? `${asked} – the organizers have it`
+      ? `${asked} (sent to the organizers)`
       : `${asked}\n  dikast clarify answer ${question.id.slice(0, 8)} "…"`;
   const answer = question.answers.at(-1);
   if (answer?.text == null) return undefined;
   return `${asked}\n  ${styled("bold", `answer${answer.toAll ? " to all" : ""}: ${printable(answer.text)}`)}`;
 }
 
-function questionText(question: QuestionView, names: NodeNames, node: WindowNode): string {
+function questionText(question: QuestionView, names: NodeNames, node: ConsoleNode): string {
   const text = question.text ?? question.answers.findLast(({ asked }) => asked !== null)?.asked ?? null;
   const about = question.problem === null ? "" : ` about ${names.problem(question.problem)}`;
   const who = question.asker === node.id ? "you asked" : `${printable(question.displayName)} asks`;
-  // An answer to all need not tell who asked what.
+  // A public answer need not reveal the question or its author.
   return text === null ? `a question${about}` : `${who}${about}: ${printable(text)}`;
 }

@@ -1,5 +1,6 @@
 /** CSV (RFC 4180) that spreadsheets open without running anything. */
-import { type ExportedStandings, formatPoints, lastScoreMinutes, oneLine, triesOf } from "./model.ts";
+import { formatExactPoints } from "../../model/format.ts";
+import { type ExportedStandings, lastScoreMinutes, oneLine, triesOf } from "./model.ts";
 
 /**
  * What spreadsheets take for a formula, also in the wide forms of East Asian keyboards and behind spaces (OWASP, "CSV Injection").
@@ -32,11 +33,11 @@ export function standingsCsv({ board }: ExportedStandings): string {
     row.rank,
     row.displayName,
     row.team,
-    ...(icpc ? [row.solved, row.penaltyMinutes] : [formatPoints(row.pointsMicros)]),
+    ...(icpc ? [row.solved, row.penaltyMinutes] : [formatExactPoints(row.pointsMicros)]),
     lastScoreMinutes(row) ?? "",
     ...row.cells.flatMap((cell) => [
       triesOf(cell),
-      icpc ? (cell.solved ? (cell.minutes ?? "") : "") : formatPoints(cell.pointsMicros),
+      icpc ? (cell.solved ? (cell.minutes ?? "") : "") : formatExactPoints(cell.pointsMicros),
     ]),
   ]);
   return csv([[...head, ...problems], ...rows]);

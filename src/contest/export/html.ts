@@ -1,7 +1,8 @@
 /** Standings as one HTML page without scripts, links or anything from elsewhere. */
+import { formatExactPoints } from "../../model/format.ts";
 import { counted } from "../../model/index.ts";
 import type { BoardCell } from "../board.ts";
-import { type ExportedStandings, formatPoints, oneLine, triesOf } from "./model.ts";
+import { type ExportedStandings, oneLine, triesOf } from "./model.ts";
 
 const ESCAPES: Readonly<Record<string, string>> = {
   "&": "&amp;",
@@ -39,7 +40,7 @@ export function standingsHtml({ contestName, board }: ExportedStandings): string
   const rows = board.rows.map((row) => {
     const figures = icpc
       ? `<td>${row.solved}</td><td>${row.penaltyMinutes}</td>`
-      : `<td>${formatPoints(row.pointsMicros)}</td>`;
+      : `<td>${formatExactPoints(row.pointsMicros)}</td>`;
     const cells = row.cells.map((cell) => cellHtml(cell, icpc));
     return `<tr><td>${row.rank}</td><th scope="row" title="${escapeHtml(row.team)}">${escapeHtml(row.displayName)}</th>${figures}${cells.join("")}</tr>`;
   });
@@ -76,7 +77,7 @@ function cellHtml(cell: BoardCell, icpc: boolean): string {
   if (tries === 0) return "<td></td>";
   if (!icpc) {
     const kind = cell.solved ? "solved" : cell.pending > 0 ? "pending" : "tried";
-    return `<td class="${kind}">${formatPoints(cell.pointsMicros)}${cell.pending > 0 ? " ?" : ""}</td>`;
+    return `<td class="${kind}">${formatExactPoints(cell.pointsMicros)}${cell.pending > 0 ? " ?" : ""}</td>`;
   }
   if (cell.solved) {
     const wrong = cell.attempts - 1;

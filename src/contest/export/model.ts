@@ -6,11 +6,6 @@ export interface ExportedStandings {
   readonly board: Board;
 }
 
-/** `120`, `99.5`; points are millionths. */
-export function formatPoints(micros: number): string {
-  return String(Number((micros / 1_000_000).toFixed(6)));
-}
-
 /** All submissions of a cell that were ever counted or wait. */
 export function triesOf(cell: BoardCell): number {
   return cell.attempts + cell.pending;

@@ -1,4 +1,5 @@
 /** The checks that need no sandbox; each is one line for people. */
+import { formatBytes } from "../../model/format.ts";
 import { counted } from "../../model/index.ts";
 import { mkdir, rm, statfs, writeFile } from "node:fs/promises";
 import { freemem, totalmem } from "node:os";
@@ -86,22 +87,18 @@ export async function diskCheck(directory: string, neededBytes: number): Promise
   }
   const { bavail, bsize } = await statfs(directory);
   const freeBytes = bavail * bsize;
-  const text = `${sizeText(freeBytes)} free in ${directory}`;
+  const text = `${formatBytes(freeBytes)} free in ${directory}`;
   const wanted = DISK_FREE_BYTES_MIN + 2 * neededBytes;
   if (freeBytes < wanted)
     return check(
       "disk",
       "fail",
-      `only ${text}, ${sizeText(wanted)} are needed`,
+      `only ${text}, ${formatBytes(wanted)} are needed`,
       "make room, or choose another disk with --data-dir",
     );
   if (freeBytes < DISK_WARN_BYTES + 2 * neededBytes)
     return check("disk", "warn", `only ${text}`, "make room before the contest");
   return check("disk", "ok", text);
-}
-
-export function sizeText(bytes: number): string {
-  return bytes < 2 ** 30 ? `${Math.round(bytes / 2 ** 20)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`;
 }
 
 const CLOCK_WARN_MS = 1_000;

@@ -1,6 +1,7 @@
 /** Looks at the disk from time to time while a node runs: its owner hears of it before it is full, not when the node stops for it. */
 import { statfs } from "node:fs/promises";
-import { DISK_FREE_BYTES_MIN, DISK_WARN_BYTES, sizeText } from "./checks.ts";
+import { formatBytes } from "../../model/format.ts";
+import { DISK_FREE_BYTES_MIN, DISK_WARN_BYTES } from "./checks.ts";
 
 export type DiskLevel = "roomy" | "low" | "nearly-full";
 
@@ -73,8 +74,8 @@ function textOf(level: DiskLevel, free: number, directory: string): string {
     case "roomy":
       return `there is room again on the disk of ${directory}`;
     case "low":
-      return `only ${sizeText(free)} are left on the disk of ${directory}: make room soon`;
+      return `only ${formatBytes(free)} are left on the disk of ${directory}: make room soon`;
     case "nearly-full":
-      return `the disk of ${directory} is nearly full (${sizeText(free)} left): make room now, or this node stops when nothing is left (it loses nothing by that)`;
+      return `the disk of ${directory} is nearly full (${formatBytes(free)} left): make room now, or this node stops when nothing is left (it loses nothing by that)`;
   }
 }

@@ -29,7 +29,7 @@ function start(file: string): string {
 }
 
 for (const killed of ["npm", "between"] as const) {
-  test(`ancestors: SIGKILL of ${killed}: the last process ends by itself`, {
+  test(`ancestors: SIGKILL of ${killed}: the last process ends on its own`, {
     skip: process.platform === "win32" && "kills by signal",
   }, async (t) => {
     const directory = await temporaryDirectory(t);

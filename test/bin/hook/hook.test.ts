@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { fc } from "../../support/properties.ts";
 import { GitRepository } from "../../../bin/hook/git.ts";
 import { solutionOf } from "../../../bin/hook/mapping.ts";
-import { handIn, type HookNode } from "../../../bin/hook/run.ts";
+import { submitCommit, type HookNode } from "../../../bin/hook/run.ts";
 import { dikast } from "../../support/dikast.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -104,57 +104,61 @@ class FakeNode implements HookNode {
   }
 }
 
-test("hook: commits: what they add or change is handed in once, as committed", async (t) => {
+test("hook: commits: what they add or change is submitted once, as committed", async (t) => {
   const repository = await newRepository(t);
   const node = new FakeNode();
   const git = await GitRepository.open(repository.directory);
   const first = await repository.commit({ "A/x.py": "one", "README.md": "x", "b.cpp": "two" });
   // Edited after the commit: the commit counts.
   await writeTree(repository.directory, { "A/x.py": "later" });
-  const report = await handIn(git, first, node);
+  const report = await submitCommit(git, first, node);
   assert.deepEqual(node.submitted, ["hello python3 x.py one", "lanterns cpp b.cpp two"]);
   assert.deepEqual(report.submitted[0], { path: "A/x.py", problem: "hello", submission: "submission 1" });
 
   // The same content under another name, then a removal, then a message that says no.
-  const moved = await handIn(git, await repository.commit({ "A/y.py": "two", "A/x.py": "one", "b.cpp": "two " }), node);
+  const moved = await submitCommit(
+    git,
+    await repository.commit({ "A/y.py": "two", "A/x.py": "one", "b.cpp": "two " }),
+    node,
+  );
   assert.deepEqual(node.submitted.slice(2), ["hello python3 y.py two", "lanterns cpp b.cpp two "]);
   assert.deepEqual(moved.skipped, []);
   await repository.git("rm", "-q", "b.cpp");
-  await handIn(git, await repository.commit({ "C/a.py": "three" }, "try [skip dikast]"), node);
-  await handIn(git, await repository.commit({ "A/z.py": "one" }), node);
+  await submitCommit(git, await repository.commit({ "C/a.py": "three" }, "try [skip dikast]"), node);
+  await submitCommit(git, await repository.commit({ "A/z.py": "one" }), node);
   assert.equal(node.submitted.length, 4);
 });
 
-test("hook: no node: commits wait and are handed in after the next one, once", async (t) => {
+test("hook: no node: commits wait and are submitted after the next one, once", async (t) => {
   const repository = await newRepository(t);
   const node = new FakeNode();
   const git = await GitRepository.open(repository.directory);
   node.running = false;
   for (const content of ["1", "2"])
-    await assert.rejects(handIn(git, await repository.commit({ "A/x.py": content }), node), /no node runs/);
+    await assert.rejects(submitCommit(git, await repository.commit({ "A/x.py": content }), node), /no node runs/);
   node.running = true;
-  await handIn(git, await repository.commit({ "A/x.py": "3" }), node);
+  await submitCommit(git, await repository.commit({ "A/x.py": "3" }), node);
   assert.deepEqual(node.submitted, ["hello python3 x.py 1", "hello python3 x.py 2", "hello python3 x.py 3"]);
-  await handIn(git, await repository.commit({ "README.md": "x" }), node);
+  await submitCommit(git, await repository.commit({ "README.md": "x" }), node);
   assert.equal(node.submitted.length, 3);
 });
 
-test("hook: several runs at once: each content is handed in once", async (t) => {
+test("hook: several runs at once: each content is submitted once", async (t) => {
   const repository = await newRepository(t);
   const node = new FakeNode();
   const git = await GitRepository.open(repository.directory);
   const commits = [await repository.commit({ "A/x.py": "1" }), await repository.commit({ "A/x.py": "2" })];
-  await Promise.all([...commits, ...commits, ...commits].map(async (commit) => await handIn(git, commit, node)));
+  await Promise.all([...commits, ...commits, ...commits].map(async (commit) => await submitCommit(git, commit, node)));
   assert.deepEqual(node.submitted.toSorted(), ["hello python3 x.py 1", "hello python3 x.py 2"]);
 });
 
-test("hook: a collection of many solutions, a source that is too large: not handed in, with the reason", async (t) => {
+test("hook: a collection of many solutions, a source that is too large: not submitted, with the reason", async (t) => {
   const repository = await newRepository(t);
   const node = new FakeNode();
   const git = await GitRepository.open(repository.directory);
   const many = Object.fromEntries(Array.from({ length: 9 }, (_, at) => [`A/${at}.py`, String(at)]));
-  assert.match((await handIn(git, await repository.commit(many), node)).skipped.join(), /9 solutions in one commit/);
-  const large = await handIn(git, await repository.commit({ "B/x.py": "#".repeat(1024 * 1024 + 1) }), node);
+  assert.match((await submitCommit(git, await repository.commit(many), node)).skipped.join(), /has 9 solutions/);
+  const large = await submitCommit(git, await repository.commit({ "B/x.py": "#".repeat(1024 * 1024 + 1) }), node);
   assert.match(large.skipped.join(), /larger than/);
   assert.deepEqual(node.submitted, []);
 });
@@ -167,7 +171,7 @@ test("hook: install, commit, uninstall: commits succeed at once whatever the hoo
   assert.equal(installed.exitCode, 0, installed.stderr);
   await repository.commit({ "A/x.py": "one" });
   const log = path.join(repository.directory, ".git/dikast-hook.log");
-  await eventually("the log", async () => / waits: /.test(await readFile(log, "utf8").catch(() => "")), 60_000);
+  await eventually("the log", async () => / postponed: /.test(await readFile(log, "utf8").catch(() => "")), 60_000);
   // Again is no harm.
   assert.equal((await dikast(["hook", "install"], at)).exitCode, 0);
   const removed = await dikast(["hook", "uninstall", "--json"], at);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { Traces } from "../../../bin/support/traces.ts";
+import { StartupFiles } from "../../../bin/support/startup-files.ts";
 import { type ContestId, hashOf } from "../../../src/model/index.ts";
 import {
   contestsIn,
@@ -87,7 +87,7 @@ test("contests: files that are damaged, or say what nobody means, are no contest
 test("traces: what a node made goes away again; what was there, or is its owner's, stays", async (t) => {
   const above = await temporaryDirectory(t);
   const fresh = path.join(above, "a", "b");
-  const traces = await Traces.in(fresh);
+  const traces = await StartupFiles.in(fresh);
   await mkdir(path.join(fresh, "store"));
   await writeFile(path.join(fresh, "key"), "");
   await traces.remove();
@@ -97,7 +97,7 @@ test("traces: what a node made goes away again; what was there, or is its owner'
   const used = path.join(above, "used");
   await mkdir(used);
   await writeFile(path.join(used, "key"), "from before");
-  const again = await Traces.in(used);
+  const again = await StartupFiles.in(used);
   for (const name of ["notes.txt", "membership.json"]) await writeFile(path.join(used, name), "");
   await again.remove();
   await again.removeFolders();

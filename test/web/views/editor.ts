@@ -130,5 +130,5 @@ test("page: editor: dropped files choose their language and are handed in togeth
 test("page: editor: what is no text or too large is refused by name", { skip: NO_BROWSER }, async () => {
   await drop({ "a.out": "\u007fELF\0\0", "long.cpp": "x".repeat(2000) });
   await page.getByText("a.out is not a text file.").first().waitFor();
-  await page.getByText("long.cpp is larger than 1 kB.").first().waitFor();
+  await page.getByText("long.cpp is larger than 1 KiB.").first().waitFor();
 });

@@ -1,6 +1,6 @@
 /**
- * Playing the jury of an interactive problem: a script talks to the program in the jury's place, so that it can be tried without the
- * problem's own interactor, and against answers that the samples do not have.
+ * A scripted interactor. It lets a contestant try an interactive solution without the problem's own interactor, and
+ * with replies that the samples do not cover.
  */
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -10,10 +10,10 @@ import { readPackage } from "../../../src/packages/index.ts";
 import type { Program } from "./trial.ts";
 
 /**
- * In a file with lines like those of an `.interaction` sample, `<` is said and `>` waits for a line of the program. Any other file is said
- * at once. Afterwards it listens for as long as the program speaks.
+ * In a file formatted like an `.interaction` sample, a `<` line is sent and a `>` line waits for a line from the
+ * program. Any other file is sent all at once. The script then reads until the program closes its output.
  */
-const JURY = `
+const INTERACTOR = `
 const fs = require("fs");
 const lines = fs.readFileSync(process.argv[2], "utf8").split("\\n");
 if (lines.at(-1) === "") lines.pop();
@@ -38,17 +38,17 @@ while (hear());
 process.exit(42);
 `;
 
-export interface Talk {
+export interface Interaction {
   readonly verdict: TestReport["verdict"] | "CE";
   readonly compileLog: string;
   readonly turns: readonly { readonly from: "judge" | "submission"; readonly text: string }[];
-  /** Null: it was stopped, mostly because it waits for more. */
+  /** Null if the program was stopped, usually because it was waiting for more input. */
   readonly exitCode: number | null;
   readonly errors: string;
   readonly remark: string;
 }
 
-export class Jury {
+export class ScriptedInteractor {
   readonly #directory: string;
   readonly #sandbox: Sandbox;
   readonly #program: Program;
@@ -59,11 +59,11 @@ export class Jury {
     this.#program = program;
   }
 
-  static async of(sandbox: Sandbox, program: Program): Promise<Jury> {
+  static async of(sandbox: Sandbox, program: Program): Promise<ScriptedInteractor> {
     const directory = await mkdtemp(path.join(tmpdir(), "dikast-jury-"));
     const files = {
       "problem.yaml": "name: jury\nvalidation: custom interactive\n",
-      "output_validators/jury/jury.js": JURY,
+      "output_validators/jury/jury.js": INTERACTOR,
       "data/sample/1.in": "",
       "data/sample/1.ans": "",
     };
@@ -72,11 +72,14 @@ export class Jury {
       await mkdir(path.dirname(file), { recursive: true });
       await writeFile(file, text);
     }
-    return new Jury(directory, sandbox, program);
+    return new ScriptedInteractor(directory, sandbox, program);
   }
 
-  /** Runs the program from its beginning. It hears the same and so says the same: that makes one long talk of many short ones. */
-  async talk(said: string, signal: AbortSignal): Promise<Talk> {
+  /**
+   * Runs the program from the start. It is deterministic, so repeated runs with growing input look like one
+   * conversation.
+   */
+  async talk(said: string, signal: AbortSignal): Promise<Interaction> {
     await writeFile(path.join(this.#directory, "data/sample/1.in"), said);
     const { problem, directory } = await readPackage(this.#directory);
     let report: TestReport | undefined;

@@ -1,12 +1,14 @@
-/** What a start makes in a data directory, so that one that comes to nothing (a mistyped invite) leaves nothing behind. */
+/**
+ * Tracks what a start creates in a data directory, so that a failed start (a mistyped invite) leaves nothing behind.
+ */
 import { mkdir, readdir, rm, rmdir } from "node:fs/promises";
 import path from "node:path";
 
-/** Files of a node; whatever else lies in a data directory is its owner's. */
+/** The node's files. Anything else in a data directory belongs to the user. */
 const OURS =
   /^(?:key|store|bundles|problems|log|contest-source|api\.sock|page\.json|dikast-page-.*\.html|(?:membership\.json|contest\.json)(?:\..*)?)$/;
 
-export class Traces {
+export class StartupFiles {
   readonly #directory: string;
   /** The first folder that was missing; undefined: all were there. */
   readonly #made: string | undefined;
@@ -19,12 +21,14 @@ export class Traces {
   }
 
   /** Makes the directory, and remembers what was there. */
-  static async in(directory: string): Promise<Traces> {
+  static async in(directory: string): Promise<StartupFiles> {
     const made = await mkdir(directory, { recursive: true, mode: 0o700 });
-    return new Traces(directory, made, await readdir(directory));
+    return new StartupFiles(directory, made, await readdir(directory));
   }
 
-  /** Removes what a node has made since. Call it only with the directory's lock: another one may have begun there. */
+  /**
+   * Removes what the node has created since. The caller must hold the lock, because another node may have started here.
+   */
   async remove(): Promise<void> {
     const now = await readdir(this.#directory).catch((): string[] => []);
     // Other contests of this directory have the same key.
@@ -35,7 +39,7 @@ export class Traces {
     }
   }
 
-  /** Removes the folders that were made for it, once the lock is gone; those that hold something by now stay. */
+  /** Removes the folders created for the node, after the lock is released. Folders that are not empty are kept. */
   async removeFolders(): Promise<void> {
     if (this.#made === undefined) return;
     for (let folder = this.#directory; folder.startsWith(this.#made); folder = path.dirname(folder)) {

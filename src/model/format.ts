@@ -1,0 +1,42 @@
+/** Points, sizes and durations as people read them. The CLI, the exports and the page all use these. */
+
+const KIB = 1024;
+const MICROS = 1_000_000;
+
+/** Without a locale the result has a decimal point and no digit grouping, so that scripts can parse it. */
+function formatNumber(value: number, decimalsMax: number, locale: string | undefined): string {
+  if (locale === undefined) return String(Number(value.toFixed(decimalsMax)));
+  return new Intl.NumberFormat(locale, { maximumFractionDigits: decimalsMax }).format(value);
+}
+
+/** `120`, `33.33`: for screens. */
+export function formatPoints(micros: number, locale?: string): string {
+  return formatNumber(micros / MICROS, 2, locale);
+}
+
+/** `120`, `33.333333`: for exported results, where rounding could make different scores look tied. */
+export function formatExactPoints(micros: number): string {
+  return formatNumber(micros / MICROS, 6, undefined);
+}
+
+/** `512 B`, `340 KiB`, `3.4 MiB`, `256 MiB`, `1.5 GiB` */
+export function formatBytes(bytes: number, locale?: string): string {
+  if (bytes < KIB) return `${bytes} B`;
+  const unit = bytes < KIB ** 2 ? 1 : bytes < KIB ** 3 ? 2 : 3;
+  const value = bytes / KIB ** unit;
+  return `${formatNumber(value, value < 100 ? 1 : 0, locale)} ${["B", "KiB", "MiB", "GiB"][unit]}`;
+}
+
+/** `0.4 ms`, `15 ms`, `1.25 s`: a measured time or a time limit. */
+export function formatMs(ms: number, locale?: string): string {
+  return ms < 1000 ? `${formatNumber(ms, ms < 10 ? 1 : 0, locale)} ms` : `${formatNumber(ms / 1000, 2, locale)} s`;
+}
+
+/** `90 s`, `12 min`, `1 h 5 min`: a rough span, such as the time left. */
+export function formatDuration(ms: number): string {
+  const seconds = Math.max(0, Math.round(ms / 1000));
+  if (seconds < 120 && seconds !== 60) return `${seconds} s`;
+  const minutes = Math.round(seconds / 60);
+  if (minutes <= 60) return `${minutes} min`;
+  return `${Math.floor(minutes / 60)} h${minutes % 60 === 0 ? "" : ` ${minutes % 60} min`}`;
+}

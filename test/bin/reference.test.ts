@@ -1,0 +1,24 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { cliReference, REFERENCE_FILE } from "../../scripts/cli-reference.ts";
+
+const reference = await cliReference();
+
+function sectionOf(name: string): string {
+  return reference.split(/^## /m).find((each) => each.startsWith(`dikast ${name}\n`)) ?? assert.fail(name);
+}
+
+test("command reference: docs/cli.md matches the commands", () => {
+  assert.ok(readFileSync(REFERENCE_FILE, "utf8") === reference, "out of date: run `node scripts/cli-reference.ts`");
+});
+
+test("command reference: contestants' commands avoid the protocol's terms", () => {
+  for (const name of ["join", "web", "problems", "statement", "run", "test", "submit", "board", "clarify", "dispute"])
+    assert.doesNotMatch(sectionOf(name), /\b(sage|cluster|council)s?\b/i, name);
+});
+
+test("command reference: the main commands have examples", () => {
+  for (const name of ["demo", "init", "sage", "open", "join", "submit", "status", "board", "peers", "stop"])
+    assert.match(sectionOf(name), /Examples?:\n\n```\ndikast /, name);
+});
