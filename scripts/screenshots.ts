@@ -1,8 +1,7 @@
 /**
- * `node scripts/screenshots.ts [--docs] [--page=ADDRESS] [VIEW …]`: pictures of every view of the page, wide and narrow, light and dark, in
- * `results/screenshots/`. A demo contest runs for them; its participants hand in the examples' solutions first. Organizers' views are of
- * made-up contests. With `--docs` those that stand in the README and the docs are made anew, too; with `--page=ADDRESS` a contest that
- * runs already is shown.
+ * `node scripts/screenshots.ts [--docs] [--page=ADDRESS] [VIEW …]` takes screenshots of the page, wide and narrow,
+ * light and dark, into `results/screenshots/`. Contestants' views show a real demo contest; organizers' views show fake
+ * data. `--docs` also updates the pictures of the README and the docs. `--page` uses a contest that is already running.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -19,14 +18,14 @@ import { openDashboard } from "./screenshots/dashboard.ts";
 
 const OUTPUT = path.join(ROOT, "results", "screenshots");
 const DOCS = path.join(ROOT, "docs", "images");
-/** A run on a machine that does other things, too. */
+/** Long enough for a loaded machine. */
 const SLOW_MS = 400_000;
 const SIZES = [
   { width: 1280, height: 800 },
   { width: 390, height: 844 },
 ] as const;
 
-/** Some rows in, with cells that are still to be revealed. */
+/** Far enough to show both revealed and hidden cells. */
 const CEREMONY_STEPS = 12;
 
 type Shot = readonly [name: string, address: string, prepare?: (page: Page) => Promise<void>];
@@ -45,7 +44,7 @@ const SHOTS: readonly Shot[] = [
   ["settings", "/problems", async (page) => await page.locator(".bar > button").click()],
 ];
 
-/** Of who runs a contest. */
+/** The organizer's views. */
 const DASHBOARD_SHOTS: readonly Shot[] = [
   ["dashboard", "/dashboard", waitFor(".dashboard-facts")],
   ["dashboard-teams", "/dashboard/teams", waitFor(".dashboard-teams tbody tr")],
@@ -62,7 +61,7 @@ const END_SHOTS: readonly Shot[] = [
   ["thanks", "/thanks", waitFor(".thanks-numbers")],
 ];
 
-/** By the pictures' names here. */
+/** Maps a screenshot to its name in the docs. */
 const IN_DOCS: Readonly<Record<string, string>> = {
   "problem-1280-light": "problem",
   "board-1280-light": "board",
@@ -88,7 +87,7 @@ async function runExamples(page: Page): Promise<void> {
   await page.locator(".results-head .spinner").waitFor({ state: "detached" });
 }
 
-/** One that says the most: not accepted, with its tests. */
+/** Opens a rejected submission, which shows the most detail. */
 async function openSubmission(page: Page): Promise<void> {
   await page.locator("tr", { hasNotText: "Accepted" }).locator(".row-link").first().click();
   await page.locator(".source .cm-line").first().waitFor();
@@ -100,14 +99,13 @@ async function openProof(page: Page): Promise<void> {
   await page.locator(".picture svg").waitFor();
 }
 
-/** Until a team is honoured. */
 async function holdCeremony(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Start" }).click();
   await page.locator(".ceremony-place").first().waitFor();
   for (let step = 0; step < CEREMONY_STEPS; step += 1) await page.keyboard.press("Space");
 }
 
-/** Makes a contest of the demo's packages; for the second picture it is there already. */
+/** Creates a contest from the demo's packages, unless an earlier screenshot already did. */
 async function makeContest(page: Page): Promise<void> {
   const name = page.getByLabel("Contest name");
   await name.or(page.locator(".setup-drop")).first().waitFor();
@@ -130,7 +128,7 @@ async function shoot(browser: Browser, address: string, shots: readonly Shot[]):
         await page.goto(new URL(place, address).href);
         await page.locator("h1").first().waitFor();
         await prepare?.(page);
-        // Fonts, pictures and lazy parts.
+        // Waits for fonts, images and lazily loaded parts.
         await page.waitForTimeout(400);
         const file = `${name}-${viewport.width}-${colorScheme}`;
         await page.screenshot({ path: path.join(OUTPUT, `${file}.png`), caret: "initial" });
@@ -140,7 +138,7 @@ async function shoot(browser: Browser, address: string, shots: readonly Shot[]):
   }
 }
 
-/** Starts the page of a machine that takes part in nothing. */
+/** Starts the page of a machine that has not joined a contest. */
 async function startFirstPage(directory: string): Promise<{ readonly process: ChildProcess; readonly page: string }> {
   const args = ["bin/main.ts", "web", "--json", "--no-open", "--data-dir", directory];
   const child = spawn(process.execPath, args, { cwd: ROOT, stdio: ["ignore", "pipe", "inherit"] });
@@ -161,7 +159,7 @@ async function shootContest(browser: Browser, shots: readonly Shot[]): Promise<v
   }
 }
 
-/** A third of the size, for a repository that keeps every version of it. */
+/** WebP is a third of the size, which matters because the repository keeps every version. */
 async function webpOf(browser: Browser, file: string): Promise<Buffer> {
   const page = await browser.newPage();
   const image = `data:image/png;base64,${readFileSync(file).toString("base64")}`;

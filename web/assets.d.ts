@@ -1,4 +1,4 @@
-/** What esbuild makes of files that are no scripts. */
+/** Types for the assets that esbuild imports. */
 declare module "*.css";
 /** The file's text. */
 declare module "*.txt" {
@@ -6,7 +6,7 @@ declare module "*.txt" {
   // eslint-disable-next-line import/no-default-export -- esbuild's way
   export default text;
 }
-/** The file's address. */
+/** The file's URL. */
 declare module "*.svg" {
   const address: string;
   // eslint-disable-next-line import/no-default-export -- esbuild's way

@@ -1,13 +1,13 @@
 /**
- * The node's events, by one connection for all tabs: browsers allow six to a server, and the seventh tab would not load. One tab listens
- * and tells the others; when it closes or crashes, the next one takes over.
+ * All tabs share one event stream, because browsers allow only six connections per server. One tab listens and
+ * broadcasts to the others, and another tab takes over when it closes or stops running.
  */
 import { signal } from "@preact/signals";
 import type { PageEvent } from "../src/api/operations/index.ts";
 import { listenOnce } from "./node.ts";
 import { leadTabs } from "./tabs.ts";
 
-/** connecting: not known yet · open · lost: the node does not answer; it is tried again for ever. */
+/** While the connection is lost, the page keeps reconnecting. */
 export const connection = signal<"connecting" | "open" | "lost">("connecting");
 
 type Listener = (event: PageEvent) => void;
@@ -16,12 +16,12 @@ type Hello = Extract<PageEvent, { readonly type: "hello" }>;
 type Message =
   | { readonly type: "event"; readonly event: PageEvent }
   | { readonly type: "lost" }
-  /** A new tab asks who listens. */
+  /** A new tab asks the listening tab for the current state. */
   | { readonly type: "who" };
 
 const RETRY_FIRST_MS = 250;
 const RETRY_MAX_MS = 2000;
-/** A listening tab that does not answer for so long is busy: the new one reads by itself. */
+/** If the listening tab does not answer in this time, the new tab reads the state itself. */
 const ANSWER_MS = 400;
 
 const listeners = new Set<Listener>();
@@ -29,18 +29,18 @@ let channel: BroadcastChannel | undefined;
 let lastHello: Hello | undefined;
 let isListening = false;
 
-/** Whether this tab holds the connection; what one tab does for all is its work. */
+/** True if this tab holds the connection. It also does the work that only one tab should do. */
 export function isListeningTab(): boolean {
   return isListening;
 }
 
-/** @returns what ends it */
+/** Returns a function that unsubscribes. */
 export function onEvent(listener: Listener): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);
 }
 
-/** Once, from the entry. */
+/** Call once at startup. */
 export function startEvents(): void {
   channel = new BroadcastChannel("dikast-events");
   channel.addEventListener("message", ({ data }: MessageEvent<Message>) => {
@@ -76,11 +76,11 @@ function receive(event: PageEvent): void {
   for (const listener of listeners) listener(event);
 }
 
-/** Only to learn what there is; the other tab's events come when it finds the time. */
+/** Reads only the first event. Later ones come from the listening tab. */
 function readOnce(): void {
   const unsubscribe = listenOnce(
     (event) => {
-      // The first one may come before there is anything to leave.
+      // The first event can arrive before `unsubscribe` is assigned.
       queueMicrotask(() => unsubscribe());
       receive(event);
     },
@@ -88,7 +88,7 @@ function readOnce(): void {
   );
 }
 
-/** Until it is ended. */
+/** Keeps reconnecting until the returned function is called. */
 function listen(broadcast: (message: Message) => void): () => void {
   let retryMs = RETRY_FIRST_MS;
   let timer: ReturnType<typeof setTimeout> | undefined;

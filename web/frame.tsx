@@ -1,4 +1,4 @@
-/** What stands around every view: contest, navigation, clock, settings, and whether the node is there. */
+/** The layout around every view: navigation, clock, settings and connection banners. */
 import { computed } from "@preact/signals";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { connection } from "./events.ts";
@@ -24,7 +24,7 @@ const HandedOver = lazy(async () => (await import("./organizer/handed-over.tsx")
 
 const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] as const satisfies readonly IconName[];
 
-/** A sage hands in nothing; a contestant who was given the authority has both. */
+/** A sage does not submit. A contestant who took over the contest gets both sets of links. */
 const navigation = computed(() => {
   if (hello.value?.organizes !== true) return NAVIGATION;
   return status.value?.role === "sage" ? ORGANIZER_NAVIGATION : [...new Set([...ORGANIZER_NAVIGATION, ...NAVIGATION])];
@@ -86,7 +86,7 @@ export function Frame() {
   );
 }
 
-/** Until when notices and answers were looked at. */
+/** The time of the latest announcement or answer that the user has seen. */
 const seenUntil = stored("questions-seen", 0, (value) => typeof value === "number");
 
 const postedAt = computed<readonly number[]>(() => {

@@ -1,14 +1,14 @@
 /**
- * What lets this page ask its node. It comes once behind the `#` of the address, where no server sees it, and stays with this origin: the
- * cookie alone would do for any program that this browser ever visits on another port of this machine.
+ * The key that authorizes this page's requests. It arrives once in the URL fragment and is stored per origin. The
+ * cookie alone is not enough, because browsers send it to every port of this machine.
  */
 const NAME = "dikast-key";
 
 let known = fromAddress() ?? fromStorage();
 
-/** Empty: the node refuses, and says how to be let in. */
+/** Returns an empty string without a key. The node's refusal then explains how to sign in. */
 export function pageKey(): string {
-  // Another tab may have been let in anew.
+  // Another tab may have received a new key.
   known = fromStorage() ?? known;
   return known ?? "";
 }
@@ -20,7 +20,7 @@ function fromAddress(): string | undefined {
   try {
     localStorage.setItem(NAME, key);
   } catch {
-    // For as long as this tab lives.
+    // Without storage, the key lasts as long as this tab.
   }
   return key;
 }

@@ -16,12 +16,12 @@ document.head.append(Object.assign(document.createElement("link"), { rel: "icon"
 followTheme();
 startRouter();
 prepareView();
-// A host serves this page to somebody without an installation, or a node to its own people.
+// The same page is served to guests and to a node's own user.
 const isGuests = document.documentElement.dataset["guest"] !== undefined;
 const entered = isGuests ? import("./views/guest.tsx").then(async (entry) => await entry.becomeGuest()) : startEvents();
 startClock();
 startAlerts();
-// A file that misses the editor must not take the page's place.
+// A file that is dropped outside the editor must not replace the page.
 for (const type of ["dragover", "drop"] as const) addEventListener(type, (event) => event.preventDefault());
 await loadTexts();
 await entered;

@@ -1,6 +1,5 @@
 /**
- * Calls to the node that serves this page: each operation with its own types. A guest's page asks its host instead (`web/guest-client/`): another
- * {@link Transport} below the same calls.
+ * Typed calls to the node that serves this page. A guest's page uses another {@link Transport} (`web/guest-client/`).
  */
 import type { PageEvent } from "../src/api/operations/index.ts";
 import { pageKey } from "./key.ts";
@@ -29,7 +28,7 @@ export {
 const ownNode: Transport = { ask: askNode, listen: listenToNode };
 let transport = ownNode;
 
-/** Before the first question, from the entry. */
+/** Call this before the first request. */
 export function useTransport(other: Transport): void {
   transport = other;
 }
@@ -38,12 +37,12 @@ export function listenOnce(onEvent: (event: PageEvent) => void, onLost: () => vo
   return transport.listen(onEvent, onLost);
 }
 
-/** One question, one answer. @throws NodeError; `AbortError` after `signal` */
+/** @throws NodeError, or `AbortError` after `signal` */
 export async function call<N extends Name>(name: N, request: RequestOf<N>, signal?: AbortSignal): Promise<ReplyOf<N>> {
   return await stream(name, request, () => {}, signal);
 }
 
-/** The same for operations that tell news before their last answer. Leaving (`signal`) stops what the node does. */
+/** Calls an operation that reports progress. Aborting `signal` cancels the work on the node. */
 export async function stream<N extends Name>(
   name: N,
   request: RequestOf<N>,
@@ -75,7 +74,7 @@ async function post(name: Name, request: object, signal: AbortSignal | undefined
 function listenToNode(onEvent: (event: PageEvent) => void, onLost: () => void): () => void {
   const source = new EventSource("/node/events");
   source.addEventListener("message", ({ data }: MessageEvent<string>) => onEvent(JSON.parse(data) as PageEvent));
-  // The browser's own way to try again gives up after an answer that is no stream.
+  // EventSource stops retrying after an HTTP error, so the caller reconnects instead.
   source.addEventListener("error", () => {
     source.close();
     onLost();

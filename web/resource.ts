@@ -1,22 +1,22 @@
-/** An operation's latest answer as a signal: read when a view first needs it, and again whenever the node says that it changed. */
+/** An operation's latest reply as a signal. It is loaded on first use, and again when the node reports a change. */
 import { signal } from "@preact/signals";
 import { onEvent } from "./events.ts";
 import { call, isUnreachable, type Name, type ReplyOf, type RequestOf } from "./node.ts";
 
 export interface Resource<T> {
-  /** The answer; null until there is one. Reading it in a component subscribes the component, and the first reading asks the node. */
+  /** Null until loaded. Reading it subscribes the component and triggers the first request. */
   readonly value: T | null;
-  /** Why there is none, in the node's words; null: none is known, or the node is away. */
+  /** The node's error message. Null if there is none or the node is unreachable. */
   readonly fault: string | null;
-  /** Asks again; what changes in between is asked for once more. */
+  /** Requests it again. A call during a request queues one more. */
   reload(): Promise<void>;
-  /** Asks before the node has said hello, which then asks again only where nothing came. */
+  /** Requests it before the node's hello. The hello then repeats the request only if it failed. */
   readEarly(): void;
-  /** Whether there is an answer; asks nothing. */
+  /** True if it is loaded. This triggers no request. */
   readonly isKnown: boolean;
-  /** Changes the answer, or the one on its way, by what an event says. */
+  /** Applies an event to the current reply and to one in flight. */
   update(change: (value: T) => T): void;
-  /** Changes only an answer on its way, which may be older than the event; false: there is none. */
+  /** Applies an event only to a reply in flight, which may predate it. Returns false if there is none. */
   amend(change: (value: T) => T): boolean;
 }
 
@@ -24,7 +24,7 @@ export interface Resource<T> {
 export function resource<N extends Name>(name: N, request: RequestOf<N> | (() => RequestOf<N>)): Resource<ReplyOf<N>> {
   const answer = signal<ReplyOf<N> | null>(null);
   const fault = signal<string | null>(null);
-  /** Events that came while an answer was on its way: it may be older than they are. */
+  /** Events that arrived while a reply was in flight. */
   let missed: ((value: ReplyOf<N>) => ReplyOf<N>)[] = [];
   let reading: Promise<void> | undefined;
   let isNeeded = false;

@@ -1,4 +1,4 @@
-/** Addresses of the page: `/problems/A`, `/submissions`, `/board`, … Plain links work; a click on one only changes the view. */
+/** Client-side routing. A click on an ordinary link switches the view without loading a page. */
 import { computed, signal } from "@preact/signals";
 
 const location_ = signal(pathOf(location.href));
@@ -23,7 +23,7 @@ export function go(path: string, how: "push" | "replace" = "push"): void {
   if (how === "push") scrollTo(0, 0);
 }
 
-/** Once, from the entry. */
+/** Call once at startup. */
 export function startRouter(): void {
   addEventListener("popstate", () => (location_.value = pathOf(location.href)));
   document.addEventListener("click", (event) => {

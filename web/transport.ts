@@ -1,4 +1,4 @@
-/** What carries a page's questions and events, and how answers over HTTP are read: by a node's own page and by guests. */
+/** The interface for requests and events, and the parsing of HTTP replies. Nodes' pages and guests share both. */
 import type { GuestServingOperations } from "../src/api/operations/guests.ts";
 import type {
   FirstPageOperations,
@@ -20,7 +20,7 @@ export type ProgressOf<N extends Name> = AllOperations[N] extends { readonly new
 
 type AnyProgress = { [N in Name]: ProgressOf<N> }[Name];
 
-/** The node refused (`code` is its own), or is not there (`away`). */
+/** A refusal with the node's error code, or {@link UNREACHABLE}. */
 export class NodeError extends Error {
   readonly code: string;
 
@@ -32,12 +32,11 @@ export class NodeError extends Error {
 
 export const UNREACHABLE = "away";
 
-/** Not there, or not there yet: what was asked can be asked again later. */
+/** True if the node is unreachable or still starting, so that the request can be retried. */
 export function isUnreachable(fault: unknown): boolean {
   return fault instanceof NodeError && (fault.code === UNREACHABLE || fault.code === "DIKAST_STARTING");
 }
 
-/** What carries questions and events. */
 export interface Transport {
   /** @throws NodeError; `AbortError` after `signal` */
   ask<N extends Name>(
@@ -46,11 +45,11 @@ export interface Transport {
     onProgress: (progress: ProgressOf<N>) => void,
     signal?: AbortSignal,
   ): Promise<ReplyOf<N>>;
-  /** One connection: `hello` first, then everything else; after `onLost` nothing more comes. @returns what ends it */
+  /** Opens one connection, which starts with `hello` and ends with `onLost`. Returns a function that closes it. */
   listen(onEvent: (event: PageEvent) => void, onLost: () => void): () => void;
 }
 
-/** What a node answers over HTTP. @throws NodeError; `AbortError` after `signal` */
+/** Parses a JSON or NDJSON reply. @throws NodeError, or `AbortError` after `signal` */
 export async function answerIn<Reply>(
   response: Response,
   onProgress: (progress: unknown) => void,
@@ -65,7 +64,7 @@ export async function answerIn<Reply>(
     if (!isProgress(body)) return body as Reply;
     onProgress(body);
   }
-  throw new NodeError(UNREACHABLE, "the node ended in the middle of its answer");
+  throw new NodeError(UNREACHABLE, "the reply was cut off");
 }
 
 const PROGRESS_TYPES: ReadonlySet<string> = new Set<AnyProgress["type"]>(["try-progress", "try-run", "sent"]);
@@ -75,7 +74,7 @@ function isProgress(body: unknown): boolean {
   return typeof type === "string" && PROGRESS_TYPES.has(type);
 }
 
-/** A connection that breaks is the node's absence; one that we left is not. */
+/** Reports a broken connection as an unreachable node, unless the caller aborted it. */
 export async function reading<T>(promise: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   try {
     return await promise;

@@ -1,4 +1,4 @@
-/** Which view stands at an address. Their scripts are loaded when they are first shown. */
+/** Maps paths to views. Each view's script is loaded on first use. */
 import type { ComponentType } from "preact";
 import { ORGANIZER_VIEWS } from "./organizer/index.tsx";
 import { lazy } from "./parts/lazy.tsx";
@@ -12,7 +12,7 @@ const SCRIPTS: Readonly<Record<string, () => Promise<ComponentType>>> = {
   submissions: async () => (await import("./views/submissions.tsx")).SubmissionsView,
   board: async () => (await import("./views/board.tsx")).BoardView,
   questions: async () => (await import("./views/questions.tsx")).QuestionsView,
-  /** `/network/SUBMISSION`: its proof. */
+  /** `/network/SUBMISSION` shows a verdict's proof. */
   network: async () => (await import("./views/network.tsx")).NetworkView,
   thanks: async () => (await import("./organizer/end/thanks.tsx")).ThanksView,
 };
@@ -24,7 +24,7 @@ const FirstPage = lazy(async () => (await import("./views/first-page.tsx")).Firs
 function Starting() {
   const steps = starting.value;
   const last = steps.at(-1);
-  // The frame says why.
+  // The frame shows the reason.
   if (ended.value !== null) return <div class="empty" />;
   return (
     <div class="sheet starting">
@@ -39,12 +39,12 @@ function Starting() {
   );
 }
 
-/** Loads the view at the address while the node is still asked what there is. Who sees another one tries that again. */
+/** Preloads the current view while the page connects. A failure is retried when the view renders. */
 export function prepareView(): void {
   SCRIPTS[route.peek()[0] ?? "problems"]?.().catch(() => undefined);
 }
 
-/** Views read `route` for what follows their name. */
+/** Views read the rest of their path from `route`. */
 export function Views() {
   if (guest.value !== null && guest.value.name.value === null) return <SignIn guest={guest.value} />;
   if (hello.value === null) return <div class="empty" aria-busy="true" />;

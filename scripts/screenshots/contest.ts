@@ -1,4 +1,4 @@
-/** A real contest for the pictures: the demo's network, whose participants hand in the examples' own solutions. */
+/** Runs the demo contest for the screenshots. Its participants submit the reference solutions. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
@@ -13,7 +13,8 @@ const EXAMPLES = path.join(ROOT, "examples", "demo");
 const PROBLEMS = ["majority", "lanterns", "tides", "rope", "notes"];
 
 /**
- * What each participant hands in to A, B, …: `+` a right solution, `-` a wrong one, in this order. The first one is who looks at the page.
+ * Each participant's attempts at A, B, …: `+` is a correct solution and `-` a wrong one. The screenshots show the first
+ * participant's page.
  */
 const ATTEMPTS: readonly (readonly string[])[] = [
   ["+", "-+", "+", "", "--"],
@@ -29,14 +30,14 @@ const ATTEMPTS: readonly (readonly string[])[] = [
 
 export interface Demo {
   readonly process: ChildProcess;
-  /** With the token. */
+  /** Includes the access token. */
   readonly page: string;
   readonly sage: string;
   /** Directories of the participants; the first one's page is photographed. */
   readonly directories: readonly string[];
 }
 
-/** Runs until `process` is told to end. */
+/** The demo runs until its process receives a signal. */
 export async function startDemo(): Promise<Demo> {
   const flags = ["--json", "--no-open", "--nodes", String(ATTEMPTS.length), "--session-length", "600"];
   const child = spawn(process.execPath, ["bin/main.ts", "demo", ...flags], {
@@ -49,7 +50,7 @@ export async function startDemo(): Promise<Demo> {
     if (event.type === "page") page = event.address ?? "";
     const [, first] = /--data-dir '?([^' ]+)/.exec(event.command ?? "") ?? [];
     if (first === undefined) continue;
-    // The demo writes on.
+    // Drains the demo's further output.
     child.stdout.resume();
     const parent = path.dirname(first);
     const others = readdirSync(parent, { withFileTypes: true })
@@ -60,7 +61,7 @@ export async function startDemo(): Promise<Demo> {
   throw new Error("the demo ended before its contest began");
 }
 
-/** One solution after the other: a busy machine judges no better than a busy contest. */
+/** Submits one solution at a time, so that a loaded machine keeps up. */
 export async function fillContest({ directories, sage }: Demo): Promise<void> {
   const nodes = await Promise.all(directories.map(async (directory) => await connectApi(directory)));
   const organizer = await connectApi(sage);
@@ -82,7 +83,7 @@ async function submit(api: ApiClient, problem: string, isRight: boolean, count: 
   await api.request({ type: "watch", submission });
 }
 
-/** Interpreted ones: they are judged at once. */
+/** Uses Python solutions, because they need no compilation. */
 export function solutionOf(problem: string, isRight: boolean, count = 0): string {
   const folder = path.join(EXAMPLES, problem, "submissions");
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" })

@@ -1,4 +1,4 @@
-/** An organizer's evening for the pictures, made up: what waits, and what is odd, is there at once. */
+/** Fake dashboard data for the screenshots, with pending requests and warnings. */
 import { balloonsOf } from "../../src/contest/index.ts";
 import type { MachineView } from "../../src/api/operations/index.ts";
 import type { Instant } from "../../src/model/index.ts";
@@ -8,7 +8,7 @@ import { answer, openStage, type Stage } from "../../test/web/stage.ts";
 const MINUTE_MS = 60_000;
 const TEAMS = 40;
 const GROUPS = 8;
-/** The last ones wait. */
+/** The remaining balloons are still to be delivered. */
 const BROUGHT_PART = 0.96;
 const NOTHING = { isRunning: true, unjudged: 2, deadLetters: 0, unanswered: 2, rejudgings: 0, disputes: 0 };
 

@@ -1,4 +1,4 @@
-/** What axe finds in a page that keeps somebody from using it. */
+/** Finds serious and critical accessibility violations with axe. */
 import axe from "axe-core";
 import type { Page } from "playwright-core";
 
@@ -8,7 +8,7 @@ interface Finding {
   readonly where: string;
 }
 
-/** What is right need not be told: saying where it stands takes most of the time. */
+/** Reporting passed checks and selectors would take most of the time. */
 const OPTIONS = JSON.stringify({ resultTypes: ["violations"], selectors: false, iframes: false });
 
 export async function seriousViolations(page: Page): Promise<readonly Finding[]> {

@@ -1,4 +1,4 @@
-/** Debian's Chromium, driven by playwright-core: with a profile of its own, and nothing that asks the network by itself. */
+/** Starts Debian's Chromium through playwright-core, with a fresh profile and no background network traffic. */
 import { existsSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
 

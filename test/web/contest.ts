@@ -1,4 +1,4 @@
-/** A contest as its node tells it to the page: made up from a seed, with any number of teams. */
+/** Generates a node's replies for a fake contest of any size from a seed. */
 import {
   boardOf,
   type JudgedSubmission,
@@ -27,7 +27,7 @@ export interface FakeContest {
   readonly rules: ScoringRules;
   readonly teams: readonly Team[];
   readonly submissions: readonly JudgedSubmission[];
-  /** The next one that is judged, as events tell it. */
+  /** Generates the next judged submission. */
   readonly another: () => JudgedSubmission;
 }
 
@@ -36,7 +36,7 @@ interface ContestOptions {
   readonly teams: number;
   readonly problems: number;
   readonly type?: "icpc" | "ioi";
-  /** Of five hours. */
+  /** The contest lasts five hours. */
   readonly minutesOver?: number;
   readonly isFrozen?: boolean;
 }

@@ -1,4 +1,4 @@
-/** What the organizer's page calls odd, and the pictures of problems over time. */
+/** The dashboard's warnings, statistics, balloons and print requests. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { balloonsOf, decodePrintRequest, PRINTED_CHARACTERS_MAX, encodePrintRequest } from "../../src/contest/index.ts";
@@ -35,13 +35,13 @@ function machine(index: number, given: Partial<MachineView> = {}): MachineView {
 const RUNNING = { phase: "running", central: { leader: nodeOf(0), term: 1 } } as const;
 const CALM = { diskWarning: null, status: RUNNING, waitingSince: null, now: 1_000_000 };
 
-test("odd: nothing while everybody is there, and guests with their browsers", () => {
+test("warnings: nothing while everybody is there, and guests with their browsers", () => {
   const guest = { role: "guest", connected: false, judges: false, cluster: null, problems: null } as const;
   assert.deepEqual(warningsOf({ ...CALM, machines: [machine(0), machine(1), machine(2, guest)] }), []);
   assert.deepEqual(warningsOf({ ...CALM, machines: [0, 1, 2, 3, 4, 5].map((index) => machine(index)) }), []);
 });
 
-test("odd: a group without a majority, its silent leader, a wrong clock, a long wait; worst first", () => {
+test("warnings: a group without a majority, its silent leader, a wrong clock, a long wait; worst first", () => {
   const machines = [
     machine(0, { clockOffMs: -5_000 }),
     machine(1, { connected: false, isClusterLeader: true }),
@@ -49,7 +49,7 @@ test("odd: a group without a majority, its silent leader, a wrong clock, a long 
     machine(3, { connected: false }),
     machine(4, { reach: "none" }),
     machine(5, { disk: "nearly-full" }),
-    // Banned before the start: of no interest.
+    // A banned machine causes no warning.
     machine(6, { connected: false, removed: "not of our school" }),
   ];
   assert.deepEqual(warningsOf({ ...CALM, machines, waitingSince: 700_000 }), [
@@ -63,7 +63,7 @@ test("odd: a group without a majority, its silent leader, a wrong clock, a long 
   ]);
 });
 
-test("odd: no leader while it runs; before the start that is as it should be", () => {
+test("warnings: no leader while it runs; before the start that is as it should be", () => {
   const machines = [machine(0)];
   assert.deepEqual(warningsOf({ ...CALM, machines, status: { phase: "running", central: null } }), [
     { type: "leaderless" },
@@ -114,7 +114,7 @@ test("balloons: one for each team and problem, in the order of receipts, for ran
   );
 });
 
-test("printing: a wish reads as words, comes back as it was, and fits into a letter", () => {
+test("printing: a request is readable, survives encoding and fits into a question", () => {
   const text = "x".repeat(PRINTED_CHARACTERS_MAX);
   const letter = encodePrintRequest({ title: "notes\n[print] y".repeat(20), text });
   assert.ok(letter.length <= LETTER_CHARACTERS_MAX);

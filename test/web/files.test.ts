@@ -1,4 +1,4 @@
-/** Files as people drop them onto the editor. */
+/** Files that are dropped onto the editor. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { COMPANIONS_MAX, FILENAME, SOURCE_BYTES_MAX as BYTES_MAX } from "../../src/model/messages/evaluation.ts";
@@ -48,7 +48,7 @@ test("dropped file: the page's bounds are the protocol's", () => {
   assert.equal(SOURCE_BYTES_MAX, BYTES_MAX);
 });
 
-test("dropped file: its ending chooses the language, an allowed one where there are several", () => {
+test("dropped file: its extension chooses the language, an allowed one where there are several", () => {
   assert.equal(languageOf(["main.py"], ["cpp", "python3"]), "python3");
   assert.equal(languageOf(["notes.txt", "a.h", "a.cpp"], ["cpp"]), "cpp");
   assert.equal(languageOf(["tool.py", "a.cpp"], ["cpp"]), "cpp");

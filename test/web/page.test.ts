@@ -18,7 +18,7 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
   const page = await context.newPage();
   await page.goto(await contest.page());
 
-  await t.test("is open while the contest begins: the problems appear by themselves", async () => {
+  await t.test("is open while the contest begins: the problems appear automatically", async () => {
     await page.getByRole("heading", { name: "Page Cup" }).waitFor();
     assert.equal(await page.getByRole("link", { name: "Double" }).count(), 0);
     await contest.begin();
@@ -39,7 +39,7 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
     assert.equal(await file.text(), "2n\n");
   });
 
-  await t.test("run: each example with the difference to the expected output", async () => {
+  await t.test("run: each sample with the difference to the expected output", async () => {
     await page.getByLabel("Language", { exact: true }).selectOption("javascript");
     await write(page, WRONG);
     await page.keyboard.press("Control+Enter");
@@ -73,7 +73,7 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
     await page.locator(".cm-deletedChunk, .cm-changedLine").first().waitFor();
   });
 
-  await t.test("two tabs: one connection, the same news and the same draft", async () => {
+  await t.test("two tabs: one connection, the same events and the same draft", async () => {
     const other = await context.newPage();
     await other.goto(new URL("/problems/A", page.url()).href);
     await page.getByRole("heading", { name: "A. Double" }).getByRole("link").click();
@@ -89,7 +89,7 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
   });
 
   await t.test(
-    "the node is killed: the page says so, keeps what is handed in, and goes on when it is back",
+    "the node is killed: the page says so, queues a submission, and delivers it when it is back",
     async () => {
       await contest.kill(READER);
       await page.locator(".banner").waitFor();
@@ -120,7 +120,7 @@ async function write(page: Page, text: string): Promise<void> {
   const editor = page.locator(".editor-pane .cm-content");
   await editor.click();
   await page.keyboard.press("Control+a");
-  // Chromium itself adds styles where text takes the place of coloured text.
+  // Chromium adds inline styles if typed text replaces highlighted text, which the security policy reports.
   await page.keyboard.press("Delete");
   await page.keyboard.insertText(text);
 }
@@ -137,7 +137,7 @@ interface Watch {
   readonly elsewhere: string[];
 }
 
-/** Errors in the console, broken rules of the security policy, requests to other places. */
+/** Records console errors, security policy violations and requests to other hosts. */
 function watched(context: BrowserContext): Watch {
   const watch: Watch = { open: new Set(), faults: [], elsewhere: [] };
   context.on("request", (request) => {
@@ -145,12 +145,12 @@ function watched(context: BrowserContext): Watch {
     if (url.pathname === "/node/events") watch.open.add(request);
     if (url.hostname !== "127.0.0.1") watch.elsewhere.push(request.url());
   });
-  // A page connects anew where its node was too busy to give a sign of life.
+  // A page reconnects if a loaded node misses a keepalive.
   for (const end of ["requestfinished", "requestfailed"] as const)
     context.on(end as "requestfinished", (request) => void watch.open.delete(request));
   context.on("weberror", (error) => watch.faults.push(String(error.error())));
   context.on("console", (message) => {
-    // A node that is away, or that refuses: the page tells its reader.
+    // The page reports failed requests itself.
     if (message.type() === "error" && !message.text().startsWith("Failed to load resource:")) {
       watch.faults.push(`${message.text()} ${message.location().url}`);
     }
@@ -158,7 +158,7 @@ function watched(context: BrowserContext): Watch {
   return watch;
 }
 
-/** Those that the made-up contests of `views/accessible.ts` do not show. */
+/** The views that `views/accessible.ts` does not cover. */
 const VIEWS = ["problems", "problems/A", "submissions"];
 
 async function accessible(page: Page): Promise<void> {

@@ -1,4 +1,4 @@
-/** What a browser loads before it shows something: the built client, packed as servers do. */
+/** Limits the gzipped size of what a browser loads before the first paint. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -11,7 +11,7 @@ import { temporaryDirectory } from "../support/directories.ts";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const KB = 1000;
 
-/** `file` and all that it imports at once. */
+/** Returns `file` and its static imports. */
 function loaded(directory: string, file: string, known = new Set<string>()): ReadonlySet<string> {
   if (known.has(file)) return known;
   known.add(file);
@@ -42,7 +42,7 @@ test("page: script of the first view below 60 kB, with the editor below 250 kB",
   const first = new Set([...loaded(directory, script), ...loaded(directory, piece("problem"))]);
   const grammars = files.filter((file) => file.startsWith("dist-"));
   assert.ok(grammars.length >= 6, "each language's grammar is a piece of its own");
-  // Whatever the language is.
+  // The limit applies to every language.
   const larger = grammars.map((grammar) =>
     kilobytes(directory, new Set([...first, ...loaded(directory, editor), ...loaded(directory, grammar)])),
   );

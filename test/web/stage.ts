@@ -1,22 +1,19 @@
-/**
- * The real page and its real server on made-up answers of a node: for looking at views, and for measuring them. What the node does is
- * tested where it stands.
- */
+/** Serves the real page with canned replies instead of a node, for testing and measuring views. */
 import path from "node:path";
 import type { Operations, PageEvent } from "../../src/api/operations/index.ts";
 import { Client, newAccess, type PageServer, servePage } from "../../src/servers/page/index.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
 
-/** By operation: the reply, or what makes it. */
+/** Maps an operation to its reply, or to a function that returns it. */
 export type Answers = Readonly<Record<string, unknown>>;
 
 export interface Stage {
-  /** Opens the page in a browser that has not been here. */
+  /** Includes the access token. */
   readonly address: string;
   readonly server: PageServer;
   readonly tell: (event: PageEvent) => void;
-  /** What the page asked, in its order. */
+  /** The page's requests, in order. */
   readonly asked: { readonly operation: string; readonly request: unknown }[];
   readonly close: () => Promise<void>;
 }
@@ -64,7 +61,7 @@ export async function openStage(
   };
 }
 
-/** Types an answer where it is written. */
+/** Type-checks a canned reply. */
 export function answer<Name extends keyof Operations>(_: Name, reply: Operations[Name]["reply"]): unknown {
   return reply;
 }

@@ -1,4 +1,4 @@
-/** That results are hidden; organizers may look behind it, and the hall never does. */
+/** The freeze banner. Organizers can view the unfrozen scoreboard, except in projector mode. */
 import { useEffect } from "preact/hooks";
 import { hello } from "../state/contest.ts";
 import { standings } from "../state/standings.ts";

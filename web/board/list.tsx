@@ -1,13 +1,13 @@
 /**
- * The rows, of which only those on the screen exist: two thousand teams cost what thirty do. Rows stand at their places by `transform`;
- * one that moved starts where it stood and glides.
+ * A virtual list: only visible rows are rendered, so 2,000 teams cost as much as 30. Rows are positioned with
+ * `transform` and animate when their rank changes.
  */
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Board, BoardRow } from "../../src/contest/index.ts";
 import { favourites, ownTeam } from "./state.ts";
 import { Row } from "./row.tsx";
 
-/** Rows above and below the screen, so that scrolling shows none late. */
+/** Extra rows above and below the viewport, so that scrolling shows no gaps. */
 const SPARE = 6;
 const GLIDE_MS = 700;
 
@@ -23,7 +23,7 @@ export function List({ board, rows, rowHeight, onOpen }: ListProps) {
   const [first, last] = useWindow(element, rowHeight, rows.length);
   const places = useRef<ReadonlyMap<string, number>>(new Map());
   const shownRows = useRef(rows);
-  // Where rows stood in the list before this one; empty while only the window moves.
+  // The rows' previous positions. Empty if only the scroll position changed.
   const before = shownRows.current === rows ? NOWHERE : places.current;
   useLayoutEffect(() => {
     if (shownRows.current === rows && places.current.size > 0) return;
@@ -80,7 +80,7 @@ function Placed({ place, before, window: [first, last], rowHeight, isOwn, childr
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (before === undefined || before === place || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
-    // From far away it comes in at the screen's edge.
+    // A row from far away enters at the edge of the viewport.
     const from = Math.min(last + 1, Math.max(first - 1, before));
     element.current?.animate(
       [{ transform: `translateY(${from * rowHeight}px)` }, { transform: `translateY(${place * rowHeight}px)` }],
@@ -101,7 +101,7 @@ function Placed({ place, before, window: [first, last], rowHeight, isOwn, childr
   );
 }
 
-/** Which rows are on the screen, whatever scrolls. */
+/** Returns the range of visible rows. */
 function useWindow(element: { readonly current: HTMLElement | null }, rowHeight: number, count: number) {
   const [range, setRange] = useState<readonly [number, number]>(() => [0, Math.ceil(innerHeight / rowHeight)]);
   useEffect(() => {
@@ -112,7 +112,7 @@ function useWindow(element: { readonly current: HTMLElement | null }, rowHeight:
       setRange((known) => (known[0] === first && known[1] === last ? known : [first, last]));
     };
     update();
-    // Captured: in full screen the board scrolls, not the document.
+    // Uses capture, because in full screen the scoreboard scrolls instead of the document.
     document.addEventListener("scroll", update, { capture: true, passive: true });
     addEventListener("resize", update);
     return () => {

@@ -56,7 +56,7 @@ interface CellProps {
   readonly label: string;
 }
 
-/** Says the same in words, signs and colours: `+1` solved after one wrong try, `−2` two wrong ones, `?` judges are at it. */
+/** Colour is never the only signal: `+1` is solved after one rejection, `−2` is two rejections, and `?` is pending. */
 function Cell({ cell, type, label }: CellProps) {
   const fate = resultOf(cell);
   if (fate === "none") return <span role="cell" class="cell none" data-label={label} />;

@@ -1,4 +1,4 @@
-/** What the board shows: which moment, which teams, and where they stood before. */
+/** The scoreboard's state: the time shown and the filters. */
 import { computed, signal } from "@preact/signals";
 import {
   type Board,
@@ -17,7 +17,7 @@ import { now } from "../state/time.ts";
 
 const FAVOURITES_MAX = 1_000;
 
-/** Teams by their ids. */
+/** Team ids. */
 export const favourites = stored<readonly string[]>(
   "favourites",
   [],
@@ -25,7 +25,7 @@ export const favourites = stored<readonly string[]>(
 );
 export const search = signal("");
 export const isOnlyFavourites = signal(false);
-/** Contest time in ms; null: now. */
+/** The contest time shown, in ms. Null for the live scoreboard. */
 export const moment = signal<number | null>(null);
 
 export function toggleFavourite(team: string): void {
@@ -33,27 +33,27 @@ export function toggleFavourite(team: string): void {
   favourites.value = others.length < favourites.value.length ? others : [...others, team].slice(-FAVOURITES_MAX);
 }
 
-/** Organizers may look behind the freeze; here alone, and until the page is closed. */
+/** Whether an organizer views the unfrozen results. It applies to this tab only and is not stored. */
 export const showsUnfrozen = signal(false);
 
-/** Whether rows have been painted: reading all of the standings, megabytes with two thousand teams, would hold the first ones up. */
+/** The full standings can be megabytes, so they are loaded only after the first rows were painted. */
 export const hasPainted = signal(false);
 
 const whole = computed(() => (isStandingsKnown() || hasPainted.value || top.fault !== null ? standings.value : null));
 
-/** How much of the contest can be looked at, in ms. */
+/** The elapsed contest time, in ms. */
 export const span = computed(() => {
   const rules = whole.value?.fold.rules;
   return rules === undefined ? 0 : Math.max(0, Math.min(rules.durationMs, elapsedMs(rules, now.value)));
 });
 
-/** Two thousand teams' standings take a moment; these rows are there at once. */
+/** The top rows are loaded separately, because they arrive much sooner than the full standings. */
 const TOP = 60;
 const top = resource("board", { top: TOP });
-// Opened by its address, the board does not wait for the node's hello.
+// Starts loading before the node's hello if the scoreboard was opened directly.
 if (hello.peek() === null) top.readEarly();
 
-/** False: only the first rows are there. */
+/** False while only the top rows are loaded. */
 export const isWhole = computed(() => board.value !== null && whole.value !== null);
 
 /** Null until the first rows are known. */
@@ -67,7 +67,7 @@ export const board = computed<Board | null>(() => {
   return pastBoard(fold, moment.value, hiddenFrom);
 });
 
-/** What was submitted later is not there yet: hidden first, and then not even counted as pending. */
+/** Hides later submissions, and does not count them as pending either. */
 function pastBoard(fold: Standings, elapsed: number, hiddenFrom: number | null): Board {
   const until = Math.min(
     instantOf(fold.rules, elapsed) ?? Number.MAX_SAFE_INTEGER,
@@ -80,7 +80,7 @@ function pastBoard(fold: Standings, elapsed: number, hiddenFrom: number | null):
 
 export const ownTeam = computed(() => hello.value?.node ?? null);
 
-/** The rows that are wanted, in the board's order. */
+/** The rows that match the filters. */
 export const rows = computed<readonly BoardRow[]>(() => {
   const all = board.value?.rows ?? [];
   const wanted = search.value.trim().toLocaleLowerCase();

@@ -1,4 +1,4 @@
-/** Any past moment of the contest by a slider; or the whole of it, played in half a minute. */
+/** A slider that shows the scoreboard at any past time, or replays the contest in 30 seconds. */
 import { useEffect, useState } from "preact/hooks";
 import { Icon } from "../parts/icon.tsx";
 import { duration } from "../parts/time.tsx";

@@ -1,4 +1,4 @@
-/** CodeMirror, put together as contestants need it. Loaded when an editor opens. */
+/** The CodeMirror editor. This module is loaded on demand. */
 import {
   autocompletion,
   closeBrackets,
@@ -41,7 +41,7 @@ export interface EditorOptions {
 }
 
 export interface OpenDocument {
-  /** Each has its own history and cursor. */
+  /** Each document has its own undo history and cursor. */
   readonly id: string;
   readonly text: string;
   readonly language: Language;
@@ -49,7 +49,7 @@ export interface OpenDocument {
   readonly label: string;
 }
 
-/** The server allows style sheets with this answer's nonce only. */
+/** The security policy allows only style sheets that carry this response's nonce. */
 const nonce = document.querySelector<HTMLElement>("script[nonce]")?.nonce ?? "";
 
 const colours = HighlightStyle.define([
@@ -93,7 +93,7 @@ const look = EditorView.theme({
   ".cm-foldPlaceholder": { backgroundColor: "var(--inset)", borderColor: "var(--line)", color: "var(--ink-soft)" },
 });
 
-/** What editors and the views of finished code share. */
+/** Extensions shared by the editor and the read-only viewers. */
 export const codeLook: Extension = [
   nonce === "" ? [] : EditorView.cspNonce.of(nonce),
   look,
@@ -122,12 +122,12 @@ export class CodeEditor {
 
   constructor(options: EditorOptions) {
     this.#options = options;
-    // Already the first state adds a style sheet.
+    // The first state already adds a style sheet, so it needs the nonce.
     const label = EditorView.contentAttributes.of({ "aria-label": options.label });
     this.#view = new EditorView({ parent: options.parent, extensions: [codeLook, label] });
   }
 
-  /** Opens a document, or takes over a text that has changed elsewhere. */
+  /** Opens a document, or applies a change that was made outside the editor. */
   show(document: OpenDocument): void {
     const before = this.#open;
     if (before !== undefined && before.id !== document.id) this.#states.set(before.id, this.#view.state);
@@ -147,7 +147,7 @@ export class CodeEditor {
     this.#view.destroy();
   }
 
-  /** Only what differs is replaced, so that the cursor stays and one step of undoing brings it back. */
+  /** Replaces only the changed range, so that the cursor stays and one undo reverts it. */
   #take(text: string): void {
     const old = this.#view.state.doc.toString();
     if (old === text) return;
@@ -184,7 +184,7 @@ export class CodeEditor {
         history(),
         indentOnInput(),
         closeBrackets(),
-        // Enter is a new line until a word is chosen with the arrow keys.
+        // Enter inserts a new line unless a completion was selected with the arrow keys.
         autocompletion({ activateOnTypingDelay: 150, selectOnOpen: false }),
         EditorState.languageData.of(() => [{ autocomplete: completeAnyWord }]),
         rectangularSelection(),

@@ -1,4 +1,4 @@
-/** Finished code, highlighted; with `old` the differences to it. */
+/** A read-only source viewer. With `old`, it shows a diff. */
 import { unifiedMergeView } from "@codemirror/merge";
 import { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
@@ -13,7 +13,7 @@ interface Shown {
   readonly label: string;
 }
 
-/** @returns what ends it */
+/** Returns a function that destroys the viewer. */
 export function showCode(parent: HTMLElement, { text, old, language, label }: Shown): () => void {
   const view = new EditorView({ parent, extensions: codeLook });
   const show = (grammar: Awaited<ReturnType<typeof grammarOf>>): void =>

@@ -1,6 +1,6 @@
 /**
- * Drafts stay in this browser, for each contest, problem and language: after a reload, a crash, and in a second tab. When the room is used
- * up, those of other contests go first, the oldest at the beginning.
+ * Drafts are stored in the browser per contest, problem and language. If the storage is full, drafts of other contests
+ * are deleted, oldest first.
  */
 import type { Language } from "../../src/model/language.ts";
 import { read, write } from "../state/settings.ts";
@@ -28,12 +28,12 @@ export function templateOf(language: Language): readonly SourceFile[] {
   return [TEMPLATES[language]];
 }
 
-/** The draft, else the template. */
+/** Returns the template if there is no draft. */
 export function draftOf(id: DraftId): readonly SourceFile[] {
   return parse(read(keyOf(id)))?.files ?? templateOf(id.language);
 }
 
-/** False: there is no room, even without the drafts of other contests. */
+/** Returns false if the storage is full even without the drafts of other contests. */
 export function saveDraft(id: DraftId, files: readonly SourceFile[]): boolean {
   const key = keyOf(id);
   const text = JSON.stringify({ at: Date.now(), files } satisfies StoredDraft);
@@ -67,7 +67,7 @@ function isFile(file: unknown): file is SourceFile {
   return typeof (file as SourceFile | null)?.name === "string" && typeof (file as SourceFile).text === "string";
 }
 
-/** Undefined for what is none: an older version's, or somebody's hand in the storage. */
+/** Returns undefined for invalid data. */
 function parse(text: string | null): StoredDraft | undefined {
   if (text === null) return undefined;
   try {

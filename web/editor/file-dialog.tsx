@@ -7,7 +7,7 @@ import type { Workbench } from "./workbench.ts";
 
 interface FileDialogProps {
   readonly bench: Workbench;
-  /** Null: a new one. */
+  /** Null for a new file. */
   readonly name: string | null;
   readonly onFiles: (files: FileList) => Promise<void>;
   readonly onClose: () => void;

@@ -1,4 +1,4 @@
-/** Source files as they come from disks and clipboards. */
+/** Reads source files that are dropped or pasted. */
 import { isLanguage, type Language, languageOfFile } from "../../src/model/language.ts";
 
 export interface SourceFile {
@@ -6,13 +6,13 @@ export interface SourceFile {
   readonly text: string;
 }
 
-/** As the protocol has it (`src/model/messages/evaluation.ts`). */
+/** The protocol's rule for file names (`src/model/messages/evaluation.ts`). */
 export const FILE_NAME = /^[A-Za-z0-9_][A-Za-z0-9._+-]{0,99}$/;
-/** With the main file. */
+/** Includes the main file. */
 export const FILES_MAX = 32;
 export const SOURCE_BYTES_MAX = 1024 * 1024;
 
-/** What the protocol takes of a name from any system. */
+/** Converts any file name into one that the protocol accepts. */
 export function plainName(name: string): string {
   const plain = name
     .normalize("NFKD")
@@ -22,7 +22,7 @@ export function plainName(name: string): string {
   return (plain === "" ? "file" : plain).slice(-100);
 }
 
-/** As editors save text: UTF-8 and UTF-16 with or without a mark, else Windows-1252. Null: no text. */
+/** Decodes UTF-8, UTF-16 with a BOM, or else Windows-1252. Returns null for binary data. */
 export function textOf(bytes: Uint8Array): string | null {
   const text = decoded(bytes);
   return text === null || text.includes("\0") ? null : text.replace(/\r\n?/g, "\n");
@@ -38,20 +38,20 @@ function decoded(bytes: Uint8Array): string | null {
   }
 }
 
-/** What the files are written in, where one of their names tells. */
+/** Detects the language from the file extensions, preferring an allowed one. */
 export function languageOf(names: readonly string[], allowed: readonly Language[]): Language | undefined {
   const named = names.map((name) => languageOfFile(name)).filter((each) => each !== undefined);
   const found = named.find((each) => allowed.includes(each)) ?? named[0];
-  // A header belongs to either of them.
+  // A header alone is treated as C++.
   if (found === undefined && names.some((name) => /\.(h|hpp|hh)$/i.test(name))) return "cpp";
   return found !== undefined && isLanguage(found) ? found : undefined;
 }
 
-/** For JSON: base64 of the text's UTF-8. */
+/** Encodes the text's UTF-8 bytes as base64. */
 export function base64Of(text: string): string {
   const bytes = new TextEncoder().encode(text);
   let binary = "";
-  // `apply` has an end of arguments.
+  // The number of arguments in a call is limited.
   for (let at = 0; at < bytes.length; at += 32_768) {
     binary += String.fromCharCode(...bytes.subarray(at, at + 32_768));
   }

@@ -1,4 +1,4 @@
-/** Highlighting of Kotlin: words, numbers, strings and comments; the editor has no grammar of it. */
+/** A simple highlighter for Kotlin, for which CodeMirror has no grammar. */
 import { StreamLanguage } from "@codemirror/language";
 
 const KEYWORDS = new Set(
@@ -10,7 +10,7 @@ const KEYWORDS = new Set(
 );
 
 interface State {
-  /** How many comments are open: they nest. */
+  /** Kotlin's comments nest. */
   comments: number;
   isRawString: boolean;
 }

@@ -1,4 +1,4 @@
-/** Grammars of the editor: each is loaded when its language is chosen. */
+/** Each grammar is loaded when its language is chosen. */
 import { type LanguageSupport, indentUnit } from "@codemirror/language";
 import type { Extension } from "@codemirror/state";
 import type { Language } from "../../src/model/language.ts";
@@ -19,7 +19,7 @@ export async function grammarOf(language: Language): Promise<Extension> {
   return await GRAMMARS[language]();
 }
 
-/** As the text has it: a tab, or the fewest spaces that a line begins with. */
+/** Detects the indentation from the first indented line. */
 export function indentationOf(text: string): Extension {
   const first = /^(\t| {2,8})(?=\S)/m.exec(text)?.[1];
   return indentUnit.of(first ?? "    ");

@@ -1,4 +1,4 @@
-/** Brings a submission's files back into the editor of its problem, where undoing brings the draft back. */
+/** Loads a submission's files into the editor. Undo restores the previous draft. */
 import type { SubmissionView } from "../../sessions/index.ts";
 import { call, NodeError } from "../node.ts";
 import type { SourceFile } from "./files.ts";
@@ -6,15 +6,15 @@ import type { Workbench } from "./workbench.ts";
 
 let next: { readonly submission: SubmissionView; readonly files: readonly SourceFile[] } | undefined;
 
-/** Before the problem's address is opened. @throws NodeError */
+/** Call this before navigating to the problem. @throws NodeError */
 export async function openSourceNext(submission: SubmissionView): Promise<void> {
   const { files } = await call("source", { submission: submission.submission });
   const texts = files.flatMap(({ filename, text }) => (text === null ? [] : [{ name: filename, text }]));
-  if (texts.length === 0) throw new NodeError("no-source", "the source is no text");
+  if (texts.length === 0) throw new NodeError("no-source", "the source is a binary file");
   next = { submission, files: texts };
 }
 
-/** When the problem's editor shows the draft. */
+/** Call this once the editor shows the draft. */
 export function takeSource(bench: Workbench): void {
   if (next === undefined || next.submission.problem !== bench.problem) return;
   const { submission, files } = next;

@@ -1,4 +1,4 @@
-/** The editor with its files, its language, and what is done with them. */
+/** The editor with its toolbar and file tabs. */
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Language } from "../../src/model/language.ts";
 import { Icon } from "../parts/icon.tsx";
@@ -161,7 +161,7 @@ function Toolbar({
 function Code({ bench, onRun, onSubmit }: PaneProps) {
   const parent = useRef<HTMLDivElement>(null);
   const [editor, setEditor] = useState<CodeEditor | null>(null);
-  // The editor is made once: it calls what is newest.
+  // The editor is created once, so it reaches the latest handlers through a ref.
   const actions = useRef({ onRun, onSubmit });
   actions.current = { onRun, onSubmit };
   useEffect(() => {

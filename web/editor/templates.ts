@@ -1,4 +1,4 @@
-/** What an empty draft begins with: reads quickly, compiles as it is. */
+/** The built-in templates. Each one has fast input and compiles unchanged. */
 import type { Language } from "../../src/model/language.ts";
 import c from "./templates/main.c.txt";
 import cpp from "./templates/main.cpp.txt";

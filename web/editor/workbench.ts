@@ -1,4 +1,4 @@
-/** What is being written for one problem: its language, its files, and which of them is open. */
+/** The draft for one problem: its language, its files and the open file. */
 import { computed, type Signal, signal } from "@preact/signals";
 import { LANGUAGES, type Language } from "../../src/model/language.ts";
 import { read, write } from "../state/settings.ts";
@@ -6,7 +6,7 @@ import { type DraftId, draftOf, saveDraft, onDraftOfOtherTab, templateOf } from 
 import { isSame, languageOf, type SourceFile } from "./files.ts";
 import { TEMPLATES } from "./templates.ts";
 
-/** Nothing more than this is lost when the browser crashes. */
+/** A browser crash loses at most this much typing. */
 const SAVE_DELAY_MS = 250;
 const LAST_LANGUAGE = "dikast/last-language";
 
@@ -17,12 +17,12 @@ export class Workbench {
   readonly language: Signal<Language>;
   readonly files: Signal<readonly SourceFile[]>;
   readonly current = signal(0);
-  /** Goes up when texts changed other than by typing: the editor takes them over. */
+  /** Incremented when the text changes other than by typing, so that the editor reloads it. */
   readonly revision = signal(0);
   readonly isSaved = signal(true);
-  /** The editor remembers what was undone by a file's place: this goes up when places change. */
+  /** Undo histories are keyed by file index. This is incremented when the indexes change. */
   generation = 0;
-  /** Names only: they change rarely. */
+  /** Views subscribe to this instead of `files`, which changes with every keystroke. */
   readonly names = computed(() => this.files.value.map(({ name }) => name).join("/"));
   readonly #unsubscribe: () => void;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -47,7 +47,7 @@ export class Workbench {
     };
   }
 
-  /** Keeps what was typed last; the workbench is not used afterwards. */
+  /** Saves the draft. The workbench must not be used afterwards. */
   close(): void {
     this.save();
     this.#unsubscribe();
@@ -68,7 +68,7 @@ export class Workbench {
     this.#replace(draftOf(this.#draftId()));
   }
 
-  /** What was typed into the open file. */
+  /** Updates the text of the open file. */
   type(text: string): void {
     const { name } = this.open;
     this.files.value = this.files.peek().map((file) => (file.name === name ? { name, text } : file));
@@ -76,8 +76,8 @@ export class Workbench {
   }
 
   /**
-   * Files from a disk. What has the name of one takes its place; a single program takes the place of a single program, whatever their
-   * names. Returns the name of a file that was replaced so.
+   * Adds files from disk. A file replaces the one with the same name, and a single file replaces a single-file draft.
+   * Returns the name of a draft that was replaced that way.
    */
   take(taken: readonly SourceFile[]): string | null {
     const names = taken.map(({ name }) => name);
@@ -127,7 +127,7 @@ export class Workbench {
     this.replace(templateOf(this.language.peek()));
   }
 
-  /** The whole draft. */
+  /** Replaces the whole draft. */
   replace(files: readonly SourceFile[]): void {
     this.current.value = 0;
     this.#change(files);
@@ -163,7 +163,7 @@ export class Workbench {
     return `dikast/language/${this.contest}/${this.problem}`;
   }
 
-  /** This problem's last one, else the last one of all, else the first that most people write. */
+  /** Prefers the language last used for this problem, then the one last used anywhere, then C++. */
   #firstLanguage(): Language {
     const wanted = [read(this.#languageKey()), read(LAST_LANGUAGE), "cpp", "python3", ...LANGUAGES];
     const found = wanted.find((each) => this.allowed.includes(each as Language));

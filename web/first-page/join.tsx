@@ -6,7 +6,7 @@ import { Icon } from "../parts/icon.tsx";
 import { stored } from "../state/settings.ts";
 import { t } from "../texts/index.ts";
 
-/** Invites are a few hundred characters; a file with one may have a letter around it. */
+/** An invite has a few hundred characters, but the file may be a whole email. */
 const FILE_BYTES_MAX = 64 * 1024;
 const PICTURE_BYTES_MAX = 30 * 1024 * 1024;
 const INVITE = /dikast:\/\/[^\s"'<>]+/;
@@ -15,7 +15,7 @@ const NAME_CHARACTERS_MAX = 64;
 
 const name = stored("name", "", (value) => typeof value === "string");
 
-/** What stands in the field; contests of this network may put their own invite there. */
+/** The content of the invite field. The lists of contests can fill it in. */
 export const text = signal("");
 
 export function Join() {
@@ -60,7 +60,7 @@ export function Join() {
     fault.value = "";
     try {
       await call("join", { text: text.value.trim(), name: name.value.trim() });
-      // The node greets the page as soon as it takes part: the frame goes on from there.
+      // The node sends a new hello once it has joined, which switches the view.
     } catch (error) {
       isBusy.value = false;
       fault.value = messageOf(error);

@@ -1,10 +1,10 @@
-/** The invite in a picture of its QR code: a screenshot, a photo. Decoded here, in the browser. */
+/** Decodes an invite from a screenshot or a photo of its QR code. */
 import { decodeQR } from "qr/decode.js";
 
-/** A phone's photo has twelve million points; the code is read as well in fewer. */
+/** Large photos are scaled down, which is faster and decodes just as well. */
 const SIDE_MAX = 1_600;
 
-/** Null: there is no code to be read. */
+/** Returns null if no code was found. */
 export async function textInPicture(file: Blob): Promise<string | null> {
   try {
     const bitmap = await createImageBitmap(file);
@@ -13,7 +13,7 @@ export async function textInPicture(file: Blob): Promise<string | null> {
     const canvas = new OffscreenCanvas(width, height);
     const context = canvas.getContext("2d", { willReadFrequently: true });
     if (context === null) return null;
-    // Codes with transparent ground stand on white.
+    // A transparent background must count as white.
     context.fillStyle = "white";
     context.fillRect(0, 0, width, height);
     context.drawImage(bitmap, 0, 0, width, height);

@@ -1,7 +1,7 @@
-/** A key that came with the page's address (`Guest.addressAt`): it goes from there at once. */
+/** Reads a key from the URL fragment (`Guest.addressAt`) and removes it from the address bar. */
 const KEY = /[#&]guest=([0-9a-f]{64})/;
 
-/** Where there is no page, there is none. */
+/** These are absent outside a browser. */
 interface PageGlobals {
   readonly location?: { readonly hash: string; readonly pathname: string };
   readonly history?: { replaceState(data: unknown, unused: string, url: string): void };

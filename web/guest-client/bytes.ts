@@ -1,10 +1,10 @@
-/** Base64 in browsers of any age. */
+/** Base64 without `Uint8Array.fromBase64`, which older browsers lack. */
 
 const AT_ONCE = 32_768;
 
 export function toBase64(bytes: Uint8Array): string {
   let binary = "";
-  // `apply` has an end of arguments.
+  // The number of arguments in a call is limited.
   for (let at = 0; at < bytes.length; at += AT_ONCE) binary += String.fromCharCode(...bytes.subarray(at, at + AT_ONCE));
   return btoa(binary);
 }

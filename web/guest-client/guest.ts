@@ -1,4 +1,4 @@
-/** One guest in one browser: it goes on at another host when its own has gone, and loses nothing of what it said. */
+/** A guest's client. It fails over to another host without losing anything that the guest signed. */
 import { type ReadonlySignal, signal } from "@preact/signals-core";
 import type { GuestHost } from "../../src/api/operations/guests.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
@@ -32,45 +32,45 @@ export type { Checked } from "./log-checker.ts";
 export type { HostStatus } from "./hosts.ts";
 
 export interface GuestOptions {
-  /** The host that served this page: `location.origin`. */
+  /** The base URL of the host that served this page. */
   readonly address: string;
-  /** Keeps the key, the contest, and what is in no log yet; `localStorage`. */
+  /** Stores the key, the contest id and unlogged messages. In a browser this is `localStorage`. */
   readonly storage: GuestStorage;
-  /** False: verdicts are not checked by themselves. */
+  /** Set to false to skip verifying verdicts. */
   readonly checks?: boolean;
 }
 
-/** Asks and listens as a node's own page does; `submit`, `ask` and `dispute` are signed here. */
+/** The same interface as a node's own page uses. `submit`, `ask` and `dispute` are signed in the browser. */
 export interface Guest extends Transport {
   readonly id: NodeId;
-  /** The contest's name; null: no host has answered yet. */
+  /** The contest's name. Null until a host has answered. */
   readonly contest: ReadonlySignal<string | null>;
-  /** As a sage admitted it; null: {@link register} first. */
+  /** The registered name. Null until {@link register} succeeds. */
   readonly name: ReadonlySignal<string | null>;
   readonly needsToken: ReadonlySignal<boolean>;
-  /** Why nobody can come in now; null: come in. */
+  /** The reason why registration is closed, or null if it is open. */
   readonly closed: ReadonlySignal<string | null>;
   readonly status: ReadonlySignal<HostStatus>;
-  /** By submission, of own ones with a verdict. */
+  /** The verification result of each of the guest's verdicts, by submission id. */
   readonly checked: ReadonlySignal<ReadonlyMap<string, Checked>>;
   /** @throws NodeError with the sage's reason (`DIKAST_REJECTED_NAME_TAKEN`, …) */
   register(name: string, token: string | null): Promise<void>;
-  /** The key as text, for a file or a QR code: who has it is this guest. */
+  /** Returns the secret key as text, for a file or a QR code. */
   exportKey(): string;
-  /** Another device's key takes the place of this one; read everything anew afterwards. @throws NodeError when it is no key */
+  /** Replaces the key. Reload all data afterwards. @throws NodeError if the text contains no key */
   importKey(text: string): Promise<void>;
-  /** An address that opens the page at that host as this guest; the key stands behind the `#`, where no server sees it. */
+  /** Returns a URL that signs in at that host. The key is in the fragment, which browsers do not send. */
   addressAt(host: GuestHost): string;
 }
 
-/** Before a text that only this browser can open, in hex (`sessions/guests/view.ts`). */
+/** The prefix of a text that is encrypted for this guest, in hex (`sessions/guests/view.ts`). */
 const SEALED = /^sealed:((?:[0-9a-f]{2})*)$/;
 
-/** A whole class comes in at the same moment: a host that is too busy for one of them is asked again, ever less often. */
+/** A whole class registers at once, so a busy host is retried with backoff. */
 const REGISTER_MS_MAX = 60_000;
 const RETRY_FIRST_MS = 500;
 
-/** Does not wait for the host: the signals tell when it has answered. */
+/** Returns without waiting for the host. The signals change when it answers. */
 export async function openGuest(options: GuestOptions): Promise<Guest> {
   const guest = new BrowserGuest(options);
   guest.connect();
@@ -90,7 +90,7 @@ class BrowserGuest implements Guest {
   readonly #hosts: Hosts;
   readonly #outbox: GuestOutbox;
   readonly #verdicts: CheckedVerdicts;
-  /** What does not go to the host as it is asked. */
+  /** The operations that are not simply forwarded to the host. */
   readonly #answers: { readonly [N in Name]?: Answer<N> };
 
   constructor({ address, storage, checks = true }: GuestOptions) {
@@ -118,7 +118,7 @@ class BrowserGuest implements Guest {
       },
       clarifications: async (request, _onNews, stop) =>
         this.#opened((await this.#read("clarifications", request, stop)) as GuestClarifications),
-      // On paper it comes to the organizers as a question.
+      // A print request reaches the organizers as a question.
       print: async (request) => {
         const asked = await this.#outbox.ask({ problem: null, text: encodePrintRequest(request) }, () => {});
         return { type: "printing", id: (asked as ReplyOf<"ask">).id };
@@ -138,7 +138,7 @@ class BrowserGuest implements Guest {
     return this.#verdicts.checked;
   }
 
-  /** Every question tries again by itself. */
+  /** A failure is ignored, because every request connects again. */
   connect(): void {
     this.#hosts.connect().catch(() => undefined);
   }
@@ -195,11 +195,11 @@ class BrowserGuest implements Guest {
   async #source(submission: RequestOf<"source">["submission"]): Promise<unknown> {
     const { sealed } = await this.#hosts.ask(async (host) => await host.ask("sealed-source", { submission }));
     const plain = openPayload(this.#store.key().box, fromBase64(sealed));
-    if (plain === undefined) throw new NodeError("DIKAST_NO_SOURCE", "the host sent something else");
+    if (plain === undefined) throw new NodeError("DIKAST_NO_SOURCE", "the source from the host could not be decrypted");
     return JSON.parse(new TextDecoder().decode(plain)) as unknown;
   }
 
-  /** What no host has told yet comes from this browser. */
+  /** Adds the submissions that only this browser knows. */
   #withUnsent(known: readonly SubmissionView[]): readonly SubmissionView[] {
     for (const each of known) this.#onSubmission(each);
     const knownIds = new Set(known.map(({ submission }) => submission));
@@ -253,7 +253,7 @@ class BrowserGuest implements Guest {
     return event.type === "status" ? { type: "status", status: this.#status(event.status, host) } : event;
   }
 
-  /** A receipt ends what this browser keeps; a verdict is checked. */
+  /** A submission with a receipt need not be stored any longer, and a verdict is verified. */
   #onSubmission(view: SubmissionView): void {
     if (view.receivedAt !== null) this.#store.logged(view.submission);
     if (this.#checks) this.#verdicts.handle(view);
@@ -265,7 +265,7 @@ class BrowserGuest implements Guest {
 
   async importKey(text: string): Promise<void> {
     const key = knownKey(text);
-    // What the other key signed is presented by its own browser.
+    // Messages signed with the old key cannot be sent in the new key's session.
     for (const { id } of this.#store.unlogged()) this.#store.logged(id);
     this.#store.saveKey(key);
     this.#verdicts.forget();

@@ -1,4 +1,4 @@
-/** One connection of a guest to one host: what it invites to, the session, questions and events. */
+/** A guest's session with one host. */
 import type { GuestOperations, GuestReplyOf, GuestRequestOf } from "../../src/api/operations/guests.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import { type ContestId, type NodeId, parseHash } from "../../src/model/ids.ts";
@@ -12,9 +12,9 @@ import { fromBase64, toBase64 } from "./bytes.ts";
 import { type GuestKey, secretBytes } from "./key.ts";
 import { entryTo } from "./messages.ts";
 
-/** A machine that was switched off answers nothing. One that a whole class enters at the same moment takes its time. */
+/** A host that is switched off never answers, but one that a whole class enters at once is slow. */
 export const ENTER_MS_MAX = 20_000;
-/** The host gives a sign of life every few seconds. */
+/** The host sends a keepalive every few seconds. */
 const SILENCE_MS_MAX = 20_000;
 
 type Invitation = GuestReplyOf<"invitation">;
@@ -30,7 +30,7 @@ export class HostConnection {
   readonly address: string;
   readonly invitation: Invitation;
   readonly contest: Contest;
-  /** The contest's time, less this machine's. */
+  /** The contest clock minus the local clock. */
   readonly offsetMs: number;
   readonly name: string | null;
   readonly #session: string;
@@ -50,7 +50,7 @@ export class HostConnection {
     this.#session = entered.session;
   }
 
-  /** `wanted`: the contest that this guest is in; null: any. @throws NodeError */
+  /** `wanted` is the expected contest id, or null for any. @throws NodeError */
   static async enter(address: string, key: GuestKey, wanted: string | null): Promise<HostConnection> {
     const timeout = AbortSignal.timeout(ENTER_MS_MAX);
     try {
@@ -74,7 +74,7 @@ export class HostConnection {
     return this.invitation.host.node;
   }
 
-  /** Who reads questions: the sages, and the organizer where it is none of them. */
+  /** The nodes that may read questions: the sages and the organizer. */
   readers(): readonly NodeId[] {
     const { manifest, authorities, id } = this.contest;
     const seats = seatsOf(manifest, authorities, id);
@@ -95,7 +95,7 @@ export class HostConnection {
     return await post(this.address, this.#session, name, request, onProgress, signal);
   }
 
-  /** The node's own operations, as this guest sees them. */
+  /** Calls one of the node's read operations as this guest. */
   async read(name: string, request: object, signal?: AbortSignal): Promise<unknown> {
     return await post(
       this.address,
@@ -107,9 +107,9 @@ export class HostConnection {
     );
   }
 
-  /** Until the host has gone, or `signal`. */
+  /** Resolves when the stream ends or `signal` aborts. */
   async listen(onEvent: (event: PageEvent) => void, signal: AbortSignal): Promise<void> {
-    // `AbortSignal.any` is younger than many a school's tablets.
+    // Older browsers lack `AbortSignal.any`.
     const stop = new AbortController();
     const unsubscribe = (): void => stop.abort();
     signal.addEventListener("abort", unsubscribe, { once: true });
@@ -149,23 +149,23 @@ async function post<N extends keyof GuestOperations>(
   return await answerIn(await reading(fetch(`${address}/guest/${name}`, options), signal), onProgress, signal);
 }
 
-/** Every host tells the same manifest: its signature is checked once. */
+/** All hosts send the same manifest, so its signature is verified once. */
 let checked: { readonly signed: string; readonly manifest: Manifest } | undefined;
 
-/** Only what its organizer signed is the contest. @throws NodeError */
+/** Verifies the organizer's signature on the manifest. @throws NodeError */
 function contestOf({ contest, manifest: signed, authorities }: Invitation): Contest {
   const id = parseHash(contest) as ContestId | undefined;
   const message = decodeMessage(fromBase64(signed));
   const known = checked?.signed === `${contest}/${signed}` ? checked.manifest : undefined;
   const manifest = known ?? (id && message && openManifest(nobleVerifier, id, message));
   if (id === undefined || message === undefined || manifest === undefined)
-    throw new NodeError("DIKAST_GUEST_CONTEST", "the host tells of a contest that nobody signed");
+    throw new NodeError("DIKAST_GUEST_CONTEST", "the host sent a contest without a valid signature");
   checked = { signed: `${contest}/${signed}`, manifest };
   const transfers = authorities.flatMap((each) => decodeMessage(fromBase64(each)) ?? []);
   return { id, manifest, manifestMessage: message, authorities: transfers };
 }
 
-/** Who speaks as a sage, after the transfers that hold. */
+/** Returns the current sages, after applying the valid transfers. */
 export function seatsOf(manifest: Manifest, transfers: readonly SignedMessage[], contest: ContestId): Seats {
   const seats = new Seats(manifest);
   for (const message of transfers) {

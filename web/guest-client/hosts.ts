@@ -1,28 +1,28 @@
-/** The hosts of a guest: one at a time, and the next one when it has gone. */
+/** Chooses a guest's host and fails over to the next one. */
 import { signal } from "@preact/signals-core";
 import type { GuestHost } from "../../src/api/operations/guests.ts";
 import { UNREACHABLE, isUnreachable, NodeError } from "../transport.ts";
 import { ENTER_MS_MAX, HostConnection } from "./host.ts";
 import type { GuestStore } from "./store.ts";
 
-/** Where a guest is, and where it can go on. */
+/** The current host and the alternatives. */
 export interface HostStatus {
-  /** Null: none answers; all are tried again and again. */
+  /** Null while no host answers. */
   readonly host: GuestHost | null;
   readonly others: readonly GuestHost[];
-  /** This page came from another host, which is away: a reload would find nothing. Open `Guest.addressAt` there. */
+  /** True if the host that served this page is gone, so that a reload would fail. */
   readonly hasSwitchedHost: boolean;
 }
 
 const NEXT_MS = 3_000;
 const FIRST_WATCH_MS = 2_000;
 const WATCH_MS = 30_000;
-/** While it knows of no other one: hosts that have just started find each other. */
+/** Polls faster while no other host is known, because new hosts may still be discovering each other. */
 const ALONE_WATCH_MS = 4_000;
 
 export class Hosts {
   readonly status = signal<HostStatus>({ host: null, others: [], hasSwitchedHost: false });
-  /** That served the page. */
+  /** The host that served the page. */
   readonly #home: string;
   readonly #store: GuestStore;
   readonly #onEntered: (connection: HostConnection) => void;
@@ -46,23 +46,23 @@ export class Hosts {
     return await this.#connecting;
   }
 
-  /** What the last host told of the contest holds, also while none answers. @throws NodeError when none ever has */
+  /** Returns the last connection even if it is lost, because its contest data stays valid. @throws NodeError */
   async known(): Promise<HostConnection> {
     return this.#known ?? (await this.connect());
   }
 
-  /** The next question enters anew. */
+  /** The next request opens a new session. */
   disconnect(): void {
     this.#connecting = undefined;
   }
 
-  /** It has gone; meanwhile there may be another one. */
+  /** Drops this connection, unless it was already replaced. */
   async lost(connection: HostConnection): Promise<void> {
     const current = await this.#connecting?.catch(() => undefined);
     if (current === connection) this.disconnect();
   }
 
-  /** Once more at a host that lost the session, or at another one. @throws NodeError; the signal's reason */
+  /** Retries once if the session or the host was lost. @throws NodeError, or the signal's reason */
   async ask<T>(work: (connection: HostConnection) => Promise<T>, stop?: AbortSignal): Promise<T> {
     const connection = await this.connect();
     try {
@@ -75,7 +75,7 @@ export class Hosts {
     }
   }
 
-  /** Hosts come and go while a page is open. @returns what ends it */
+  /** Polls the list of hosts. Returns a function that stops polling. */
   watch(connection: HostConnection, onClosed: (closed: string | null) => void): () => void {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isLeft = false;
@@ -87,7 +87,7 @@ export class Hosts {
     };
     const again = (inMs: number): void => {
       if (isLeft) return;
-      // Not a whole classroom at the same moment.
+      // The jitter keeps a class from polling all at once.
       timer = setTimeout(() => void poll().then(next, next), inMs * (0.5 + Math.random()));
     };
     const next = (): void => again(this.status.peek().others.length === 0 ? ALONE_WATCH_MS : WATCH_MS);
@@ -98,7 +98,7 @@ export class Hosts {
     };
   }
 
-  /** Beside the one in use; undefined: none is known. @throws NodeError when it does not answer */
+  /** Connects to a second host. Returns undefined if none is known. @throws NodeError */
   async another(): Promise<HostConnection | undefined> {
     const known = this.#store.hosts.flatMap(({ addresses }) => addresses.slice(0, 1));
     const others = known.filter((address) => address !== this.#last);
@@ -108,16 +108,16 @@ export class Hosts {
       : await HostConnection.enter(address, this.#store.key(), this.#store.contest);
   }
 
-  /** The last one, the page's own, then the others in any order, so that a classroom spreads. */
+  /** Tries the last host, the page's own, and then the others in random order to spread the load. */
   async #enterAny(): Promise<HostConnection> {
-    // A machine with two networks has an address in each: first the best one of every host, then the next ones.
+    // A host can have several addresses. Each host's best address is tried before any second one.
     const others = this.#store.hosts.flatMap(({ addresses }) =>
       addresses.map((address, index) => ({ address, at: index + Math.random() })),
     );
     const shuffled = others.sort((a, b) => a.at - b.at);
     const attempts: Promise<HostConnection>[] = [];
     for (const address of new Set([this.#last, this.#home, ...shuffled.map((each) => each.address)])) {
-      // The page is its host's: the contest that it serves is the one.
+      // The host that served the page decides which contest this is.
       const wanted = address === this.#home ? null : this.#store.contest;
       const attempt = HostConnection.enter(address, this.#store.key(), wanted);
       attempts.push(attempt);
@@ -133,7 +133,10 @@ export class Hosts {
     }
   }
 
-  /** A machine that was switched off refuses nothing: the next one is asked soon. At first the page's own host may take its time. */
+  /**
+   * A host that is switched off does not refuse connections, so the next one is tried after a short wait. The first
+   * connection gets more time.
+   */
   async #within(attempt: Promise<HostConnection>): Promise<HostConnection | undefined> {
     const timeoutMs = this.#known === undefined ? ENTER_MS_MAX : NEXT_MS;
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -157,13 +160,13 @@ export class Hosts {
     return connection;
   }
 
-  /** Links to it begin with the address that works here. */
+  /** Puts the address that works from this browser first. */
   #reached(host: GuestHost): GuestHost {
     return { ...host, addresses: [...new Set([this.#last, ...host.addresses])] };
   }
 }
 
-/** The host has restarted, or forgotten the browser. */
+/** True if the host has restarted or dropped the session. */
 export function isUnknown(error: unknown): boolean {
   return error instanceof NodeError && error.code === "DIKAST_GUEST_UNKNOWN";
 }

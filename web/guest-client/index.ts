@@ -1,9 +1,9 @@
 /**
- * A guest's side: the key lives in this browser, which signs what the guest says and checks what the host tells.
+ * The guests' client library. It holds the key, signs the guest's messages and verifies what the host reports.
  *
  * ```ts
  * const guest = await openGuest({ address: location.origin, storage: localStorage });
- * useTransport(guest);               // the views ask and listen as on a node's own page
+ * useTransport(guest);               // the views now work as on a node's own page
  * if (guest.name.value === null) await guest.register("Ada", token);
  * ```
  */

@@ -1,10 +1,10 @@
-/** A guest's key: made in this browser, kept in it, carried to another device as text. Who has it is this guest. */
+/** A guest's key is generated and stored in the browser. Anyone who has it can act as that guest. */
 import { sealedBox, type SealingBox } from "../../src/model/sealed-box.ts";
 import { nobleSigner, type Signer } from "../../src/model/signing.ts";
 import { NodeError } from "../transport.ts";
 
 export interface GuestKey {
-  /** Hex. */
+  /** The secret key in hex. */
   readonly text: string;
   readonly signer: Signer;
   readonly box: SealingBox;
@@ -17,12 +17,12 @@ export const secretBytes = (length: number): Uint8Array => crypto.getRandomValue
 export function newKey(): GuestKey {
   for (;;) {
     const key = keyFrom(secretBytes(KEY_BYTES).reduce((text, byte) => text + byte.toString(16).padStart(2, "0"), ""));
-    // Hardly any 32 bytes are no key.
+    // A few 32-byte values are not valid keys.
     if (key !== undefined) return key;
   }
 }
 
-/** From a file, a QR code or an address: what stands around it does not matter. */
+/** Finds a key in a file, a QR code or a URL, ignoring the surrounding text. */
 export function keyIn(text: string): GuestKey | undefined {
   const hex = /(?:^|[^0-9a-f])([0-9a-f]{64})(?:[^0-9a-f]|$)/.exec(text.toLowerCase())?.[1];
   return hex === undefined ? undefined : keyFrom(hex);
@@ -31,7 +31,7 @@ export function keyIn(text: string): GuestKey | undefined {
 /** @throws NodeError */
 export function knownKey(text: string): GuestKey {
   const key = keyIn(text);
-  if (key === undefined) throw new NodeError("DIKAST_GUEST_KEY", "this holds no guest's key");
+  if (key === undefined) throw new NodeError("DIKAST_GUEST_KEY", "this file does not contain a guest key");
   return key;
 }
 

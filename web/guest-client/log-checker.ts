@@ -1,7 +1,7 @@
 /**
- * The contest's log, read by a browser that trusts no node: the same functions as an auditor's (`src/ledger/audit.ts`). What a council has
- * acknowledged holds everything below it by its hashes, so that most signatures of others need no second look: a phone checks those that make
- * councils, and those of its own verdicts.
+ * Verifies the contest log in the browser with the auditor's functions (`src/ledger/audit.ts`). An acknowledged block
+ * commits to all earlier ones by hash, so it is enough to verify the signatures that define councils and those on the
+ * guest's own verdicts.
  */
 import type { GuestReplyOf } from "../../src/api/operations/guests.ts";
 import { auditCommitted, beginLogAudit, type LogAudit } from "../../src/ledger/audit.ts";
@@ -16,17 +16,17 @@ import { fromBase64 } from "./bytes.ts";
 import { type Contest, seatsOf } from "./host.ts";
 
 export interface Checked {
-  /** So many members of the cluster signed the same result, … */
+  /** The number of cluster members that signed the result. */
   readonly signed: number;
-  /** … of so many. */
+  /** The size of the cluster. */
   readonly of: number;
-  /** What does not hold, in a sentence; null: everything does. */
+  /** Why verification failed, or null if it succeeded. */
   readonly fault: string | null;
 }
 
 export type ReadLog = (from: number) => Promise<GuestReplyOf<"log">>;
 
-/** Entries whose signatures make councils, clusters and seats. */
+/** The entries that define councils, clusters and sages. */
 const STRUCTURAL: ReadonlySet<string> = new Set([
   "term",
   "council",
@@ -36,20 +36,20 @@ const STRUCTURAL: ReadonlySet<string> = new Set([
   "admission",
   "evidence",
 ]);
-/** The page stays quick: so much at a time. */
+/** Yields to the event loop after this time, so that the page stays responsive. */
 const AT_ONCE_MS = 12;
 
 export class LogChecker {
   readonly #contest: Contest;
   readonly #guest: NodeId;
   readonly #read: ReadLog;
-  /** The guest's own submissions, as the log has them. */
+  /** The ids of the guest's submissions in the log. */
   readonly #own = new Set<Hash>();
   #audit: LogAudit | undefined;
   #isStrict = true;
   #isThrifty = true;
   #fault: string | null = null;
-  /** One reading after the other. */
+  /** Serializes reads of the log. */
   #reading: Promise<void> = Promise.resolve();
 
   constructor(contest: Contest, guest: NodeId, read: ReadLog) {
@@ -58,7 +58,7 @@ export class LogChecker {
     this.#read = read;
   }
 
-  /** Reads the log as far as it goes and says what it makes of an own submission's verdict; undefined: the log has none yet. @throws NodeError */
+  /** Reads the log to its end and verifies a verdict. Returns undefined if there is none yet. @throws NodeError */
   async check(submission: Hash): Promise<Checked | undefined> {
     const found = this.#checked(submission);
     if (found !== undefined) return found;
@@ -86,7 +86,7 @@ export class LogChecker {
       const { roster, groups, isCut } = await this.#read(next);
       if (this.#audit === undefined && !this.#begin(roster)) return;
       await this.#fold(groups);
-      // Something does not fit: once more from the beginning, with every signature, before anybody is blamed.
+      // After a failure, starts over and verifies every signature before reporting it.
       if (this.#audit === undefined) continue;
       if (!isCut || groups.length === 0 || this.#fault !== null) return;
     }
@@ -101,7 +101,7 @@ export class LogChecker {
       verify: (digest, signature, signer) => !this.#isStrict || nobleVerifier.verify(digest, signature, signer),
     };
     this.#audit = beginLogAudit(verifier, id, manifest, seatsOf(manifest, authorities, id), certificate);
-    if (this.#audit === undefined) this.#fault = "the sages did not sign this list of participants";
+    if (this.#audit === undefined) this.#fault = "the organizers did not sign the list of participants";
     return this.#audit !== undefined;
   }
 
@@ -110,10 +110,10 @@ export class LogChecker {
     let since = performance.now();
     for (const [index, group] of groups.entries()) {
       const body = decode(committed, fromBase64(group), LOG_RANGE_BYTES_MAX);
-      // The last one's acknowledgements hold for all before it.
+      // The acknowledgements of the last group cover all earlier ones.
       const isConcerned = body !== undefined && this.#concerns(body);
       this.#isStrict = isConcerned || index === groups.length - 1 || !this.#isThrifty;
-      const fault = body === undefined ? { reason: "it is no part of a log" } : auditCommitted(audit, body);
+      const fault = body === undefined ? { reason: "a block cannot be decoded" } : auditCommitted(audit, body);
       this.#isStrict = true;
       if (fault !== undefined && this.#isThrifty) {
         this.#isThrifty = false;
@@ -121,7 +121,7 @@ export class LogChecker {
         return;
       }
       if (fault !== undefined) {
-        this.#fault = `the log does not hold: ${fault.reason}`;
+        this.#fault = `the log is invalid: ${fault.reason}`;
         return;
       }
       if (performance.now() - since < AT_ONCE_MS) continue;
@@ -130,7 +130,7 @@ export class LogChecker {
     }
   }
 
-  /** Whether its signatures matter to this guest. */
+  /** True if the group's signatures affect this guest. */
   #concerns({ blocks }: Committed): boolean {
     const entries = (parseBlocks(blocks) ?? []).flatMap(({ block }) => block.entries);
     for (const entry of entries)

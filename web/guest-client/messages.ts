@@ -1,4 +1,4 @@
-/** What a guest says, in the shapes that nodes sign (`src/model/messages`). */
+/** Builds and signs a guest's messages (`src/model/messages`). */
 import { encode } from "../../src/model/codec.ts";
 import type { ContestId, Hash, NodeId } from "../../src/model/ids.ts";
 import { parseHash } from "../../src/model/ids.ts";
@@ -16,14 +16,14 @@ import { fromBase64 } from "./bytes.ts";
 import { type GuestKey, secretBytes } from "./key.ts";
 
 const NONCE_BYTES = 16;
-/** Guests judge nothing: there is no profile of theirs. */
+/** Guests do not judge, so they have no judge profile. */
 const NO_PROFILE = parseHash("0".repeat(64)) as Hash;
 
 export interface SigningContext {
   readonly key: GuestKey;
   readonly contest: ContestId;
   readonly manifest: Manifest;
-  /** The contest's time. */
+  /** The time on the contest clock. */
   readonly at: number;
 }
 
@@ -61,7 +61,7 @@ export function submissionOf(
   const { key, contest, at, manifest } = context;
   const { language, filename, companions = [] } = program;
   const bad = [program, ...companions].find((file) => !FILENAME.test(file.filename));
-  if (bad !== undefined) throw new NodeError("DIKAST_BAD_FILENAME", `${bad.filename} is no plain name of a file`);
+  if (bad !== undefined) throw new NodeError("DIKAST_BAD_FILENAME", `${bad.filename} is not a valid file name`);
   const body: Submission = {
     problem:
       manifest.problems.find(({ id, label }) => id === program.problem || label === program.problem)?.id ??
@@ -84,7 +84,7 @@ export function submissionOf(
   };
 }
 
-/** Sealed for the guest itself and for those who answer. */
+/** The question is encrypted for the organizers and the guest. */
 export function questionOf(
   { key, contest, at }: SigningContext,
   readers: readonly NodeId[],
@@ -114,7 +114,7 @@ export function disputeOf({ key, contest, at }: SigningContext, view: Submission
   );
 }
 
-/** What a person wrote may be too long for its shape. */
+/** Encoding fails if the user's text is too long. */
 function encoded(encoding: () => Uint8Array): Uint8Array {
   try {
     return encoding();
@@ -123,7 +123,7 @@ function encoded(encoding: () => Uint8Array): Uint8Array {
   }
 }
 
-/** As a node shows what it has not delivered yet. */
+/** The view of an undelivered submission, as a node would report it. */
 export function queuedView(id: Hash, submitter: NodeId, { problem, language, at }: Submission): SubmissionView {
   const nothing = {
     cluster: null,

@@ -1,4 +1,4 @@
-/** What a guest signed: kept in the browser until a log has it, and presented at every host that it enters. */
+/** Stores a guest's signed messages until the log has them, and sends them to every host that the guest enters. */
 import type { QuestionView } from "../../sessions/index.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import type { NodeId } from "../../src/model/ids.ts";
@@ -14,7 +14,7 @@ import type { GuestStore } from "./store.ts";
 
 type OnProgress = (progress: unknown) => void;
 
-/** The contest says so, not the host's present state: no other one will take it either. */
+/** Refusals that every host would repeat. */
 const FINAL: ReadonlySet<string> = new Set([
   "DIKAST_DISQUALIFIED",
   "DIKAST_UNKNOWN_PROBLEM",
@@ -30,7 +30,7 @@ const FINAL: ReadonlySet<string> = new Set([
   "DIKAST_NOT_DETERMINISTIC",
   "DIKAST_OTHER_ATTEMPT",
 ]);
-/** A host that has kept something for so long without a receipt may withhold it: another one hears of it, too. */
+/** If there is no receipt after this time, the host may be withholding the message, so it also goes to another host. */
 const RESEND_MS = 15_000;
 const RESEND_MS_MAX = 240_000;
 
@@ -46,7 +46,7 @@ export class GuestOutbox {
     this.#store = store;
   }
 
-  /** From here on it is handed in, whatever becomes of the host. @throws NodeError when the contest does not take it */
+  /** The submission is stored first, so it survives a host failure. @throws NodeError if the contest refuses it */
   async submit(program: Program): Promise<ReplyOf<"submit">> {
     const context = this.contextAt(await this.#hosts.known());
     const { message, body } = submissionOf(context, program);
@@ -70,7 +70,7 @@ export class GuestOutbox {
     return await this.#send(questionOf(this.contextAt(host), host.readers(), question), onProgress, stop);
   }
 
-  /** A seat has a new holder, who cannot read what was sealed before. */
+  /** Encrypts a question again after a sage was replaced, because the new sage cannot read the old message. */
   async sealAgain(
     { id, problem, text }: Pick<QuestionView, "id" | "problem" | "text">,
     readers: readonly NodeId[],
@@ -79,7 +79,7 @@ export class GuestOutbox {
     if (text === null || this.#sealedAgain.has(name)) return;
     this.#sealedAgain.add(name);
     const context = this.contextAt(await this.#hosts.connect());
-    // Another tab may have been quicker.
+    // Another tab may have sent it already.
     await this.#send(questionOf(context, readers, { problem, text, again: id }), () => {}).catch(() => undefined);
   }
 
@@ -98,7 +98,7 @@ export class GuestOutbox {
     return { key: this.#store.key(), contest: contest.id, manifest: contest.manifest, at };
   }
 
-  /** Until it is logged, or refused. */
+  /** Resolves when the message is logged. */
   async #send(message: SignedMessage, onProgress: OnProgress, stop?: AbortSignal): Promise<unknown> {
     const id = requestIdOf(message);
     this.#store.keep({ id, message: toBase64(encodeMessage(message)), view: null });
@@ -107,13 +107,13 @@ export class GuestOutbox {
       this.#store.logged(id);
       return reply;
     } catch (error) {
-      // Who left, or lost every host, presents it again at the next one.
+      // After an abort or a lost connection, the message stays stored for the next host.
       if (stop?.aborted !== true && !isUnreachable(error)) this.#store.logged(id);
       throw error;
     }
   }
 
-  /** At every host that is entered: it may be the first that hears of it. */
+  /** Sends all unlogged messages to this host. */
   async presentAgain(host: HostConnection): Promise<void> {
     for (const { id, message } of this.#store.unlogged()) {
       await host.ask("present", { sealed: host.sealed(fromBase64(message)) }).catch((error: unknown) => {
@@ -130,11 +130,11 @@ export class GuestOutbox {
       this.#isWatching = false;
       const left = this.#store.unlogged();
       if (left.some(({ id }) => before.has(id))) void this.#presentElsewhere();
-      // A contest that is busy, or has no leader, is not asked ever more.
+      // Backs off, so that a busy or leaderless contest does not get more load.
       this.#resendMs = left.length > 0 ? Math.min(2 * this.#resendMs, RESEND_MS_MAX) : RESEND_MS;
       if (left.length > 0) this.#watch();
     }, this.#resendMs);
-    // Where there is no page, nothing waits for it.
+    // Outside a browser, this timer must not keep the process alive.
     if (typeof timer !== "number") timer.unref?.();
   }
 
@@ -143,11 +143,11 @@ export class GuestOutbox {
       const other = await this.#hosts.another();
       if (other !== undefined) await this.presentAgain(other);
     } catch {
-      // It has gone, too: the next time asks another one.
+      // That host is gone too. The next attempt picks another one.
     }
   }
 
-  /** A pause is over, or the contest has begun: what was too early is taken now. */
+  /** Resends when the contest starts or resumes, because refused messages may be accepted now. */
   handle(event: PageEvent, host: HostConnection): void {
     const isAgain = event.type === "changed" && event.what.includes("life");
     if (isAgain && this.#store.unlogged().length > 0) void this.presentAgain(host);

@@ -1,4 +1,4 @@
-/** What a guest's browser remembers: its key, the contest, its hosts, and what it said that no log has yet. */
+/** A guest's browser storage: the key, the contest id, the hosts and the unlogged messages. */
 import type { Hash } from "../../src/model/ids.ts";
 import type { GuestHost } from "../../src/api/operations/guests.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
@@ -11,7 +11,7 @@ export interface Unlogged {
   readonly id: Hash;
   /** The signed message, in base64. */
   readonly message: string;
-  /** Of submissions: what the page shows until a host tells it. */
+  /** For a submission, the view to show until a host reports it. */
   readonly view: SubmissionView | null;
 }
 
@@ -21,7 +21,7 @@ const HOSTS = "dikast/guest-hosts";
 const UNLOGGED = "dikast/guest-unlogged/";
 const UNLOGGED_LIST = "dikast/guest-unlogged";
 
-/** Storage may be full or forbidden: then it lasts as long as the page. */
+/** Falls back to memory if the storage is full or blocked. */
 export class GuestStore {
   readonly #storage: GuestStorage;
   readonly #memory = new Map<string, string>();
@@ -31,7 +31,7 @@ export class GuestStore {
     this.#storage = storage;
   }
 
-  /** Made at the first visit. */
+  /** Generates the key on the first visit. */
   key(): GuestKey {
     const text = this.#read(KEY) ?? "";
     if (this.#key?.text === text) return this.#key;
@@ -49,7 +49,7 @@ export class GuestStore {
     return this.#read(CONTEST);
   }
 
-  /** Another contest at the same address: what was said in the last one is of no use. */
+  /** If the address now serves another contest, the old contest's messages are dropped. */
   saveContest(contest: string): void {
     const known = this.contest;
     if (known === contest) return;
@@ -82,7 +82,7 @@ export class GuestStore {
     this.#storage.removeItem(UNLOGGED + id);
   }
 
-  /** Read anew each time: other tabs of this browser write, too. */
+  /** Not cached, because other tabs write too. */
   #ids(): readonly string[] {
     return (this.#read(UNLOGGED_LIST) ?? "").split(" ").filter((id) => id !== "");
   }

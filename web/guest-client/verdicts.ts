@@ -1,11 +1,11 @@
-/** Own verdicts, each checked once in the contest's log. */
+/** Verifies each of the guest's verdicts once against the log. */
 import { signal } from "@preact/signals-core";
 import type { SubmissionView } from "../../sessions/index.ts";
 import type { Hash, NodeId } from "../../src/model/ids.ts";
 import type { Checked, LogChecker } from "./log-checker.ts";
 import type { Hosts } from "./hosts.ts";
 
-/** Verdicts of many guests come at the same moment: their pages look at the log one after the other. */
+/** Many guests get verdicts at once, so each waits a random time before reading the log. */
 const WITHIN_MS = 3_000;
 
 export class CheckedVerdicts {
@@ -27,7 +27,7 @@ export class CheckedVerdicts {
     setTimeout(() => void this.#check(submission), Math.random() * WITHIN_MS);
   }
 
-  /** Another key, or another contest. */
+  /** Call this when the key or the contest changes. */
   forget(): void {
     this.#checker = undefined;
     this.checked.value = new Map();
@@ -38,7 +38,7 @@ export class CheckedVerdicts {
       const found = await (await this.#log()).check(submission);
       if (found !== undefined) this.checked.value = new Map([...this.checked.peek(), [submission, found]]);
     } catch {
-      // The host has gone: the next one tells the verdict again.
+      // The host is gone. The next one reports the verdict again.
     } finally {
       this.#checking.delete(submission);
     }
@@ -47,7 +47,7 @@ export class CheckedVerdicts {
   async #log(): Promise<LogChecker> {
     const { contest } = await this.#hosts.connect();
     if (this.#checker?.contest === contest.id) return this.#checker.log;
-    // The ledger is a good part of the script: for those who have a verdict.
+    // The ledger code is large, so it is loaded on demand.
     const { LogChecker: Checker } = await import("./log-checker.ts");
     const read = async (from: number) => await this.#hosts.ask(async (host) => await host.ask("log", { from }));
     if (this.#checker?.contest !== contest.id)

@@ -1,4 +1,4 @@
-/** Above every view of a guest: whether a host answers, and which one. */
+/** The banner that tells a guest about a lost or changed host. */
 import type { Guest } from "../guest-client/index.ts";
 import { connection } from "../events.ts";
 import { ended } from "../state/contest.ts";

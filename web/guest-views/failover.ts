@@ -1,19 +1,18 @@
 /**
- * A guest whose host has died goes on at another one at once, in the same page. But that page came from the dead host: a reload, a picture or
- * a view that was never shown would find nothing. So the page itself moves, too, as soon as its reader pauses, with everything that this
- * browser keeps for it.
+ * After a fail-over, the page still belongs to the dead host's origin, so reloading it or loading an image would fail.
+ * As soon as the user is idle, the page navigates to the new host and takes its storage along in the URL fragment.
  */
 import { effect, signal } from "@preact/signals";
 import { guest } from "../state/guest.ts";
 import { loadTexts } from "../texts/index.ts";
 
-/** Nothing typed, touched or clicked for so long. */
+/** The user counts as idle after this time without input. */
 const PAUSE_MS = 3_000;
-/** What browsers take as an address; Firefox has the lowest bound. */
+/** Stays below Firefox's URL limit, which is the lowest. */
 const URL_CHARACTERS_MAX = 900_000;
 const MIGRATED = /[#&]carried=([\w-]+)$/;
 const PREFIX = "dikast";
-/** Each page's own. */
+/** Tab leases are not migrated. */
 const TAB_LOCAL = /\/tab$/;
 
 interface Migrated {
@@ -21,31 +20,31 @@ interface Migrated {
   readonly storage: Readonly<Record<string, string>>;
 }
 
-/** The host that this page came from before it moved here; null: it did not. */
+/** The previous host, if this page was opened by a fail-over. */
 export const movedFrom = signal<string | null>(null);
 
-/** Before anything reads the storage. */
+/** Call this before anything reads the storage. */
 export async function importMigratedStorage(): Promise<void> {
   const packed = MIGRATED.exec(location.hash)?.[1];
   if (packed === undefined) return;
   history.replaceState(null, "", location.pathname + location.hash.replace(MIGRATED, ""));
   try {
-    // Whoever made the address may have put anything there.
+    // The URL is untrusted input.
     const { from, storage } = JSON.parse(await unpacked(packed)) as Readonly<Record<keyof Migrated, unknown>>;
     for (const [name, text] of Object.entries(storage ?? {})) {
       if (!name.startsWith(PREFIX) || typeof text !== "string") continue;
       localStorage.setItem(name, text);
-      // What has read its setting already hears of it as of another tab's.
+      // Updates the settings that were already read, as if another tab had changed them.
       dispatchEvent(new StorageEvent("storage", { key: name, newValue: text }));
     }
     await loadTexts();
     if (typeof from === "string") movedFrom.value = from;
   } catch {
-    // A damaged address: the key stands before it, and the submissions are at the host.
+    // A damaged fragment loses only drafts and settings. The key precedes it in the URL.
   }
 }
 
-/** Once, from the guests' entry. */
+/** Call once at startup. */
 export function followHost(): void {
   let touchedMs = 0;
   for (const type of ["keydown", "pointerdown", "input", "scroll"])
@@ -61,7 +60,7 @@ export function followHost(): void {
 
 let isMoving = false;
 
-/** To the host that answers. */
+/** Navigates to the current host. */
 export async function move(): Promise<void> {
   const { host } = guest.peek()?.status.peek() ?? {};
   if (host == null || isMoving) return;
@@ -71,7 +70,7 @@ export async function move(): Promise<void> {
     address.pathname = location.pathname;
     const hash = address.hash === "" ? "#" : `${address.hash}&`;
     address.hash = `${hash}carried=${await packedStorage()}`;
-    // Nobody wants to go back to a page that does not answer.
+    // Replaces the history entry, because the old page no longer loads.
     location.replace(address);
   } finally {
     setTimeout(() => (isMoving = false), PAUSE_MS);

@@ -1,4 +1,4 @@
-/** A guest's key: it is the guest. It stays in this browser until somebody carries it to another device. */
+/** Saves, loads and transfers a guest's key. */
 import { useRef, useState } from "preact/hooks";
 import type { Guest } from "../guest-client/index.ts";
 import { toast } from "../parts/announce.tsx";
@@ -10,19 +10,21 @@ import { loadTexts, t } from "../texts/index.ts";
 
 const FILE_BYTES_MAX = 16 * 1024;
 
-/** Who was registered for which contest here. Before the start another host does not know it: a sage says it once more. */
+/**
+ * The key and contest last registered here. Before the start other hosts do not know the guest, so it registers again.
+ */
 export const registered = stored<string>("guest-registered", "", (value) => typeof value === "string");
 
-/** @throws NodeError when it holds no key */
+/** @throws NodeError if the file contains no key */
 export async function takeKeyFile(of: Guest, file: File): Promise<void> {
   await of.importKey((await file.slice(0, FILE_BYTES_MAX).text()).trim());
-  // Everything that was read belongs to the other one.
+  // All loaded data belongs to the previous key.
   location.reload();
 }
 
 const KEY_IN_URL = /[#&]guest=([0-9a-f]{64})/;
 
-/** A link with somebody else's key would end who this browser is: it is asked for. Before anything else reads the address. */
+/** Asks before a link replaces this browser's key. Call this before anything else reads the URL. */
 export async function askForKey(): Promise<void> {
   const linkKey = KEY_IN_URL.exec(location.hash)?.[1];
   if (linkKey === undefined || linkKey === read("dikast/guest-key") || registered.peek() === "") return;
@@ -30,7 +32,7 @@ export async function askForKey(): Promise<void> {
   if (!confirm(t().guest.otherKey)) history.replaceState(null, "", location.pathname);
 }
 
-/** In the settings. */
+/** A section of the settings dialog. */
 export function GuestKey() {
   const words = t().guest;
   const [isShown, setShown] = useState(false);

@@ -1,4 +1,4 @@
-/** What a guest sees first: a name, and in. */
+/** The form in which a guest enters a name. */
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import type { Guest } from "../guest-client/index.ts";
@@ -10,11 +10,11 @@ import { registered, takeKeyFile } from "./key.tsx";
 
 const NAME_CHARACTERS_MAX = 60;
 const name = stored("name", "", (value) => typeof value === "string");
-/** What the code on the wall says behind its address. */
+/** The entry code in the fragment of the guests' URL. */
 const TOKEN = /[#&]token=([^&]+)/;
 const shown = stored<string>("guest-token", "", (value) => typeof value === "string");
 
-/** Before anything else reads the address. */
+/** Moves the entry code from the URL to the storage. */
 export function takeToken(): void {
   const token = TOKEN.exec(location.hash)?.[1];
   if (token === undefined) return;

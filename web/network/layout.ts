@@ -1,4 +1,7 @@
-/** Where things stand in the picture: the leader above, groups below it in rows. Sizes are pixels, so that names stay readable. */
+/**
+ * Lays out the network diagram: the leader on top and the clusters in rows. Sizes are in pixels, so names stay
+ * readable.
+ */
 
 export interface Point {
   readonly x: number;
@@ -12,7 +15,7 @@ export interface PositionedGroup extends Group, Point {
   readonly width: number;
   readonly height: number;
   readonly cellWidth: number;
-  /** In the order of `members`, inside the picture. */
+  /** The position of each member in the diagram. */
   readonly places: readonly Point[];
 }
 export interface Layout {
@@ -28,7 +31,7 @@ const HEAD = 30;
 const GAP = 16;
 const LEADER_Y = 44;
 const FIRST_ROW_Y = 138;
-/** Beyond this the picture is no help any more. */
+/** A larger diagram would be unreadable. */
 export const GROUPS_MAX = 12;
 export const MEMBERS_MAX = 12;
 

@@ -1,4 +1,4 @@
-/** The contest's machines as a picture: the leader above, the groups below, and what goes from one to the other. */
+/** The network diagram, with animations of submissions and verdicts. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ComponentChildren } from "preact";
 import { t } from "../texts/index.ts";
@@ -10,7 +10,7 @@ interface PictureProps {
   readonly leader: string | null;
   readonly groups: readonly Group[];
   readonly moves?: readonly Move[];
-  /** Who signed a proof. */
+  /** The nodes that signed a verdict. */
   readonly signers?: ReadonlySet<string>;
 }
 
@@ -60,7 +60,7 @@ function top(group: PositionedGroup): Point {
   return { x: group.x + group.width / 2, y: group.y };
 }
 
-/** Below the leader's name, along the gaps between the groups: never through one. */
+/** Routes the line through the gaps between the clusters. */
 function wayTo(leader: Point, group: PositionedGroup, isFirstRow: boolean): string {
   const start = { x: leader.x, y: leader.y + LABELS_HEIGHT };
   const turnY = start.y + 12;
@@ -118,7 +118,7 @@ interface MachineProps {
   readonly node: string | null;
   readonly kind: string;
   readonly radius: number;
-  /** For its name, in pixels. */
+  /** The width available for the name, in pixels. */
   readonly room: number;
   readonly children?: ComponentChildren;
 }
@@ -154,7 +154,7 @@ interface ParcelProps {
   readonly groups: readonly PositionedGroup[];
 }
 
-/** A solution or a verdict, on its way once. */
+/** Animates a submission or a verdict once. */
 function Parcel({ move, leader, groups }: ParcelProps) {
   const element = useRef<SVGCircleElement>(null);
   const group = groups.find(({ index }) => index === move.group);

@@ -1,4 +1,4 @@
-/** How one verdict came about, step by step: who handed in, who gave it to whom, who judged it, who signed. */
+/** Shows how a verdict was reached: received, assigned, judged and verified. */
 import type { ComponentChildren } from "preact";
 import type { Proof } from "../../src/api/operations/index.ts";
 import { Icon } from "../parts/icon.tsx";

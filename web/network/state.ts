@@ -1,4 +1,4 @@
-/** Who is in which group of this session, who leads, and what goes from one to the other at the moment. */
+/** The current clusters, their leaders and the recent activity. */
 import { computed, signal } from "@preact/signals";
 import type { PeerView } from "../../sessions/index.ts";
 import { onEvent } from "../events.ts";
@@ -24,7 +24,7 @@ export function nameOf(node: string): string {
   return name === "" ? `…${node.slice(-5)}` : name;
 }
 
-/** The own one first; `hidden`: how many more there are. */
+/** The clusters to draw, always including this node's, and the number of omitted ones. */
 export const groups = computed<{ readonly shown: readonly Group[]; readonly hidden: number }>(() => {
   const members = new Map<number, string[]>();
   const own = status.value?.cluster ?? null;
@@ -47,14 +47,14 @@ export function isGroupLeader(node: string): boolean {
   return status.value?.cluster?.leader === node || peers.value.get(node)?.isClusterLeader === true;
 }
 
-/** Something on its way; `group: null`: between a submitter and the leader. */
+/** One event of the live activity. `group` is null for a submission on its way to the leader. */
 export interface Move {
   readonly id: number;
   readonly type: "submitted" | "assigned" | "judged";
   readonly group: number | null;
   readonly submitter: string | null;
   readonly tone: Tone;
-  /** Names may become known later than the move. */
+  /** A function, because names can arrive after the event. */
   readonly text: () => string;
   readonly submission: string;
 }
@@ -72,7 +72,7 @@ function add(move: Omit<Move, "id">): void {
 const SOON_MS = 1_000;
 let isReading = false;
 
-/** Sessions change, leaders fall: read again, once for many of them. */
+/** Reloads the peers once for a burst of changes. */
 function readSoon(): void {
   if (isReading) return;
   isReading = true;
@@ -82,7 +82,7 @@ function readSoon(): void {
   }, SOON_MS);
 }
 
-/** While the view is shown. */
+/** Records activity until the returned function is called. */
 export function watch(): () => void {
   return onEvent((event) => {
     if (event.type !== "notice") return;

@@ -1,4 +1,4 @@
-/** A button that does something to the contest: says that it is under way, and why it could not be done. */
+/** A button for an organizer's action. It shows a busy state and reports errors. */
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { toast } from "../parts/announce.tsx";
@@ -7,12 +7,12 @@ import { t } from "../texts/index.ts";
 
 interface ActionButtonProps {
   readonly children: ComponentChildren;
-  /** Beside `button`: `primary`, `compact`, `plain`. */
+  /** Extra classes: `primary`, `compact` or `plain`. */
   readonly class?: string;
   readonly disabled?: boolean;
-  /** What cannot be taken back asks once: what it does, in whole sentences. `yes` is the verb on the second button. */
+  /** A confirmation dialog for an irreversible action. `yes` is the label of its button. */
   readonly confirm?: { readonly title: string; readonly text: ComponentChildren; readonly yes: string };
-  /** What it throws is told. `kept` of `order()`: told, too. */
+  /** Errors, and the result `kept` of `order()`, are shown as toasts. */
   readonly onAction: () => Promise<unknown>;
 }
 
@@ -37,7 +37,7 @@ export function ActionButton({ children, class: kind = "", disabled = false, con
         type="button"
         class={`button ${kind}`}
         disabled={disabled}
-        // Not `disabled`: the keyboard would lose its place.
+        // A `disabled` button would lose the keyboard focus.
         aria-disabled={isBusy}
         aria-busy={isBusy}
         onClick={() => (confirm === undefined ? void give() : setOpen(true))}

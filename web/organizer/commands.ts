@@ -1,12 +1,14 @@
-/** Orders to the contest: signed by this node, in force when the log has them. */
+/** Sends admin commands. The node signs them, and they take effect when they are logged. */
 import type { AdminCommand } from "../../sessions/index.ts";
 import type { Hash } from "../../src/model/index.ts";
 import { stream } from "../node.ts";
 
-/** A network without a leader logs nothing; the node keeps the order and gives it as soon as there is one. */
+/** Without a leader nothing is logged. The node then queues the command until one is elected. */
 const LOGGED_MS = 4_000;
 
-/** `onSent`: signed, with the order's id. `kept`: signed and stored, in force when there is a leader. @throws NodeError when it would not hold, in the node's words */
+/**
+ * `onSent` receives the id of the signed command. Returns `kept` if it is still queued. @throws NodeError if invalid
+ */
 export async function order(wish: AdminCommand, onSent?: (id: Hash) => void): Promise<"done" | "kept"> {
   const { promise, resolve, reject } = Promise.withResolvers<"done" | "kept">();
   let timer: ReturnType<typeof setTimeout> | undefined;

@@ -1,4 +1,4 @@
-/** On a sage's machine that has given the contest to another one: says so, and takes it back. */
+/** The banner on a sage that has handed the contest over, with a button to take control back. */
 import { useState } from "preact/hooks";
 import { call, NodeError } from "../node.ts";
 import { t } from "../texts/index.ts";

@@ -1,12 +1,9 @@
 /**
- * The organizer's page: shown where `hello` says `organizes`, on the parts, the style and the state that the contestants' page has.
+ * The organizer's views, which are available when `hello` says `organizes`.
  *
- * An area has a folder here, a section of its own name in `web/texts/en.ts` and `es.ts`, and a style sheet that `web/style.css` imports.
- * To add a view: export it from the folder's file, give it an address below, and, where the navigation shall lead to it, an icon
- * (`web/parts/icon.tsx`), a name in `t().frame` and a line in `places.ts`. A view reads `route` for what follows its address.
- *
- * What a node does for it is an operation (`src/api/operations`). `order(wish)` (`orders.ts`) gives any order of the commands; with
- * `<OrderButton>` (`order-button.tsx`) those that cannot be taken back ask once.
+ * To add a view, give it a path below. To list it in the navigation, add an icon (`web/parts/icon.tsx`), a name in
+ * `t().frame` and a line in `navigation.ts`. Its texts go into `web/texts/`, and `web/style.css` imports its style
+ * sheet. `order()` (`commands.ts`) sends an admin command, and `<ActionButton>` asks for confirmation.
  */
 import { lazy } from "../parts/lazy.tsx";
 

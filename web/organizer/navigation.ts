@@ -1,6 +1,6 @@
 import type { IconName } from "../parts/icon.tsx";
 
-/** The navigation of who runs the contest, in its order; `t().frame` has their names. */
+/** The organizer's navigation, in order. The labels are in `t().frame`. */
 export const ORGANIZER_NAVIGATION = [
   "dashboard",
   "problems",

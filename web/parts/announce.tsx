@@ -1,4 +1,4 @@
-/** What changes without the reader's doing: a toast for the eyes, a live region for screen readers. */
+/** Toasts, and a live region that announces them to screen readers. */
 import { signal } from "@preact/signals";
 import { t } from "../texts/index.ts";
 import { Icon } from "./icon.tsx";
@@ -8,7 +8,7 @@ interface Toast {
   readonly id: number;
   readonly text: string;
   readonly tone: Tone;
-  /** An address of the page with more about it. */
+  /** A link to the details. */
   readonly href: string | undefined;
 }
 
@@ -21,7 +21,7 @@ let count = 0;
 
 /** For screen readers only. */
 export function announce(text: string): void {
-  // The same words again are only read when the region has changed in between.
+  // Screen readers repeat the same text only if the region changed in between.
   spoken.value = "";
   setTimeout(() => (spoken.value = text), 50);
 }
@@ -37,7 +37,7 @@ function dismiss(id: number): void {
   toasts.value = toasts.value.filter((each) => each.id !== id);
 }
 
-/** Once, in the frame. */
+/** Render this once. */
 export function Announcements() {
   return (
     <>

@@ -5,12 +5,12 @@ import { Icon } from "./icon.tsx";
 
 const DONE_MS = 1500;
 
-/** Browsers give the clipboard to secure pages only; the older way works in a room's plain HTTP, too. @throws where neither does */
+/** The Clipboard API needs a secure context, so plain HTTP falls back to `execCommand`. @throws if both fail */
 async function copied(text: string): Promise<void> {
   if (navigator.clipboard !== undefined) return await navigator.clipboard.writeText(text);
   const field = Object.assign(document.createElement("textarea"), { value: text, readOnly: true });
   field.className = "visually-hidden";
-  // Beside the focus: an open dialog keeps it inside.
+  // The field goes next to the focused element, because a modal dialog traps the focus.
   const before = document.activeElement;
   (before?.parentElement ?? document.body).append(field);
   field.select();
@@ -20,7 +20,7 @@ async function copied(text: string): Promise<void> {
   if (!isCopied) throw new Error("the browser did not copy");
 }
 
-/** Copies `text`; `label` says what it is, for those who do not see where the button stands. */
+/** `label` describes the text for screen readers. */
 export function CopyButton({ text, label }: { readonly text: string; readonly label: string }) {
   const [isDone, setDone] = useState(false);
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Small pictures beside words; screen readers pass over them. */
+/** Decorative icons, hidden from screen readers. */
 const SHAPES = {
   problems: "M5 4h10l4 4v12H5zM9 12h6M9 16h6M14 4v5h5",
   submissions: "M4 12l16-8-5 16-4-6zM11 14l9-10",
@@ -48,7 +48,7 @@ export function Icon({ name }: { readonly name: IconName }) {
   );
 }
 
-/** The urn that the verdicts of the jurors fell into. */
+/** The dikast logo. */
 export function Mark() {
   return (
     <svg viewBox="0 0 24 24" aria-hidden="true">

@@ -1,4 +1,4 @@
-/** A component that is drawn again only when one of its values is another one. */
+/** Renders a component again only if one of its props changed. */
 import { Component, type ComponentChildren, createElement, type FunctionComponent } from "preact";
 
 export function memo<Props extends object>(render: (props: Props) => ComponentChildren): FunctionComponent<Props> {

@@ -1,8 +1,8 @@
-/** A QR code as a picture that printers and dark pages keep readable. */
+/** A QR code that stays black on white in print and in the dark theme. */
 import { encodeQR } from "qr";
 import { useMemo } from "preact/hooks";
 
-/** Light squares around it, as scanners want them. */
+/** The quiet zone that scanners need. */
 const MARGIN = 3;
 
 export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {

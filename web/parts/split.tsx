@@ -1,10 +1,10 @@
-/** Two panes with a bar between them that is dragged, or moved by the arrow keys; a double click puts it back. */
+/** Two resizable panes. The divider moves by dragging or with the arrow keys, and a double click resets it. */
 import type { ComponentChildren } from "preact";
 import { useMemo, useRef } from "preact/hooks";
 import { stored } from "../state/settings.ts";
 
 interface SplitProps {
-  /** Under this name the browser remembers the place. */
+  /** The storage key for the divider's position. */
   readonly id: string;
   readonly direction: "row" | "column";
   /** Width of the first pane, in percent. */

@@ -1,11 +1,11 @@
-/** A plain table that scrolls sideways by itself where it is wider than the screen. */
+/** A table that scrolls horizontally if it is wider than the screen. */
 import type { ComponentChildren } from "preact";
 
 interface TableProps {
-  /** For screen readers: what the rows are. */
+  /** Describes the table for screen readers. */
   readonly caption: string;
   readonly columns: readonly { readonly label: ComponentChildren; readonly isNumber?: boolean }[];
-  /** `<tr>`s, their cells in the order of the columns; numbers with the class `number`. */
+  /** The rows. Numeric cells need the class `number`. */
   readonly children: ComponentChildren;
 }
 

@@ -1,4 +1,4 @@
-/** Tabs as ARIA describes them: arrow keys move, one of them is in the order of Tab. */
+/** ARIA tabs: the arrow keys switch tabs, and only the current one is a tab stop. */
 import type { ComponentChildren } from "preact";
 
 interface TabsProps<Id extends string> {
@@ -8,7 +8,7 @@ interface TabsProps<Id extends string> {
   readonly onChoose: (id: Id) => void;
 }
 
-/** Goes above an element with `role="tabpanel"` and the id `panelOf(label)`. */
+/** Place this above an element with `role="tabpanel"`. */
 export function Tabs<Id extends string>({ label, tabs, current, onChoose }: TabsProps<Id>) {
   const onKeyDown = (event: KeyboardEvent): void => {
     const at = tabs.findIndex(({ id }) => id === current);

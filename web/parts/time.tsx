@@ -1,4 +1,4 @@
-/** Times as people read them, by the contest's clock. */
+/** Formats times and durations. */
 import { contestTimeOf, now } from "../state/time.ts";
 import { humanLanguage } from "../texts/index.ts";
 
@@ -7,7 +7,7 @@ const MINUTE_MS = 60 * SECOND_MS;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
-/** `1:04:09`, `4:09`, `2 d 01:00:00`; parts of seconds do not count. `isFull`: `0:04:09`, for columns. */
+/** Formats `1:04:09`, `4:09` or `2 d 01:00:00`, rounded down. `isFull` always includes the hours. */
 export function duration(ms: number, isFull = false): string {
   const whole = Math.floor(Math.abs(ms) / SECOND_MS) * SECOND_MS;
   const days = Math.floor(whole / DAY_MS);
@@ -26,7 +26,7 @@ function digits(value: number): string {
   return String(Math.floor(value)).padStart(2, "0");
 }
 
-/** The wall clock's time in the reader's language. */
+/** Formats the time of day in the user's language. */
 export function wallTime(at: number): string {
   const isToday = new Date(at).toDateString() === new Date().toDateString();
   return new Intl.DateTimeFormat(humanLanguage.value, {
@@ -35,7 +35,7 @@ export function wallTime(at: number): string {
   }).format(at);
 }
 
-/** When in the contest something happened, `0:42:10`; the wall clock's time while there is no start. */
+/** Shows contest time such as `0:42:10`, or the time of day while the start is unknown. */
 export function ContestTime({ at }: { readonly at: number }) {
   const elapsed = contestTimeOf(at);
   return (
@@ -45,7 +45,7 @@ export function ContestTime({ at }: { readonly at: number }) {
   );
 }
 
-/** `3 minutes ago`, growing older by itself. */
+/** Shows a relative time such as `3 minutes ago`, and keeps it current. */
 export function Ago({ at }: { readonly at: number }) {
   const passedMs = Math.max(0, now.value - at);
   const [value, unit] =

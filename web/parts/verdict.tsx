@@ -1,4 +1,4 @@
-/** A verdict: its words, and a colour beside them. */
+/** The coloured badge of a verdict. */
 import type { Verdict } from "../../src/model/index.ts";
 import { t } from "../texts/index.ts";
 
@@ -19,7 +19,7 @@ export function toneOf(verdict: Verdict | null): Tone {
   return verdict === null ? "pending" : TONES[verdict];
 }
 
-/** `verdict: null`: not judged yet; `more`: `45/100`, `60 points`. */
+/** `verdict` is null while judging. `more` is appended, for example a score. */
 export function VerdictBadge({
   verdict,
   more,

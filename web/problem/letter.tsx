@@ -1,4 +1,4 @@
-/** A problem's letter; its colour and mark say what became of it. */
+/** A problem's letter, with a colour and a mark for the user's result. */
 import type { ProblemResult } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
 

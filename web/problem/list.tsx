@@ -1,4 +1,4 @@
-/** All problems with what became of them; before the start the countdown, and how much of them is here already. */
+/** The problem list. Before the start it shows the countdown and the download progress. */
 import { boardOf } from "../../src/contest/index.ts";
 import type { ProblemView } from "../../src/api/operations/index.ts";
 import { computed } from "@preact/signals";
@@ -17,7 +17,7 @@ const board = computed(() => {
   return known === null ? null : boardOf(known.fold, known.hiddenFrom);
 });
 
-/** By problem: how many teams have solved it, and this node's cell. */
+/** For each problem, the number of teams that solved it and the user's own cell. */
 const results = computed(() => {
   const own = hello.value?.node;
   const rows = board.value?.rows ?? [];

@@ -1,4 +1,6 @@
-/** A statement's text. The one place where HTML is taken as it is: the node's own converter made it, of text. */
+/**
+ * Renders a statement. This is the only place that inserts raw HTML, which comes from the node's sanitizing converter.
+ */
 import { render } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
@@ -10,7 +12,7 @@ interface ProseProps {
   readonly html: string;
 }
 
-/** The samples that have a place inside `html`; the others follow it. */
+/** The samples that `html` embeds. The others are shown after it. */
 export function placedSamples(html: string): ReadonlySet<number> {
   return new Set(Array.from(html.matchAll(/<div data-sample="(\d+)">/g), ([, index]) => Number(index)));
 }
@@ -21,7 +23,7 @@ export function Prose({ page, html }: ProseProps) {
     const root = element.current;
     if (root === null) return;
     root.innerHTML = html;
-    // The page's security policy forbids `style="…"` in HTML, not this.
+    // The security policy blocks `style` attributes in HTML, but allows setting them from a script.
     for (const each of root.querySelectorAll<HTMLElement>("[data-style]"))
       each.style.cssText = each.dataset["style"] ?? "";
     const places = [...root.querySelectorAll<HTMLElement>("[data-sample]")];
@@ -32,7 +34,7 @@ export function Prose({ page, html }: ProseProps) {
       if (sample !== undefined) render(<SampleView sample={sample} number={index + 1} />, place);
     }
     const drawings = [...root.querySelectorAll<HTMLElement>("[data-pdf]")];
-    // Until it is drawn, and where it cannot be, the link inside leads to it.
+    // The link inside stays until the figure is drawn, or if drawing fails.
     if (drawings.length > 0) void import("./pdf.ts").then(({ drawPdf }) => Promise.all(drawings.map(drawPdf)));
     return () => {
       for (const place of places) render(null, place);

@@ -1,9 +1,9 @@
-/** Examples: input beside output, each with a button that copies it; interactions as a conversation. */
+/** Shows samples as input and output, and interactive samples as a dialogue. */
 import type { ProblemPage, Sample } from "../../src/api/operations/index.ts";
 import { CopyButton } from "../parts/copy-button.tsx";
 import { humanLanguage, t } from "../texts/index.ts";
 
-/** `placed`: those that stand in the statement's text already. */
+/** `placed` holds the samples that the statement already embeds. */
 export function Samples({ page, placed }: { readonly page: ProblemPage; readonly placed: ReadonlySet<number> }) {
   const words = t().problems;
   if (placed.size >= page.samples.length) return null;
@@ -62,7 +62,7 @@ function Interaction({ sample }: { readonly sample: Extract<Sample, { type: "int
 interface Turn {
   readonly from: "judge" | "submission";
   readonly text: string;
-  /** From 1, in multi-pass problems. */
+  /** The pass of a multi-pass problem, counted from 1. */
   readonly pass?: number;
 }
 

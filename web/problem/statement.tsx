@@ -8,7 +8,7 @@ import { humanLanguage, t } from "../texts/index.ts";
 import { placedSamples, Prose } from "./prose.tsx";
 import { Samples } from "./samples.tsx";
 
-/** In which language statements were read last; the reader's own until one is chosen. */
+/** The statement language that the user chose last. Null means the page's language. */
 const chosen = stored<string | null>(
   "statement-language",
   null,
@@ -102,7 +102,7 @@ function Warnings({ warnings }: { readonly warnings: readonly string[] }) {
   );
 }
 
-/** Drawn in the page; the link is for printing, and for what cannot be drawn. */
+/** Draws the PDF in the page. The link is for printing, and a fallback. */
 function Pdf({ address }: { readonly address: string }) {
   const words = t().problems;
   const pages = useRef<HTMLDivElement>(null);

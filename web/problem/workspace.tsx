@@ -1,4 +1,4 @@
-/** One problem: statement and examples beside the editor, results below it. On phones they stand one above the other. */
+/** The problem view: statement, editor and results. On a phone they are stacked. */
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ProblemPage, ProblemView } from "../../src/api/operations/index.ts";
 import { EditorPane } from "../editor/pane.tsx";
@@ -104,7 +104,7 @@ function Solver({ page, contest }: { readonly page: ProblemPage; readonly contes
       isSubmitting.current = false;
     }
   };
-  // Also where the editor has no focus.
+  // The shortcuts also work outside the editor.
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== "Enter" || event.defaultPrevented || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
@@ -134,7 +134,7 @@ function Solver({ page, contest }: { readonly page: ProblemPage; readonly contes
   );
 }
 
-/** On phones, where the editor stands below the statement. */
+/** Scrolls between the statement and the editor on a phone. */
 function Jump({ isReady }: { readonly isReady: boolean }) {
   const words = t().problems;
   const [isAtEditor, setAtEditor] = useState(false);
@@ -161,7 +161,7 @@ function Jump({ isReady }: { readonly isReady: boolean }) {
   );
 }
 
-/** `[` and `]` go to the problem before and after, where nothing is being written. */
+/** `[` and `]` go to the previous and next problem, except in text fields. */
 function moveByKeys(current: string): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {
     const by = { "[": -1, "]": 1 }[event.key];

@@ -1,4 +1,4 @@
-/** The program's output beside the expected one, line by line; what differs is marked. */
+/** Shows the program's output next to the expected output and marks the differences. */
 import { t } from "../texts/index.ts";
 import { rowsOf } from "./rows.ts";
 

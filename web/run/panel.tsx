@@ -1,4 +1,4 @@
-/** Below the editor: examples, an input of one's own, and this problem's submissions. */
+/** The panel below the editor: samples, custom input and this problem's submissions. */
 import type { Signal } from "@preact/signals";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
 import { Tabs } from "../parts/tabs.tsx";

@@ -1,4 +1,4 @@
-/** What the runs of a draft came to. */
+/** The results of running a draft. */
 import { CopyButton } from "../parts/copy-button.tsx";
 import { bytes, milliseconds } from "../parts/quantity.ts";
 import { VerdictBadge } from "../parts/verdict.tsx";
@@ -48,7 +48,7 @@ function Run({ run }: { readonly run: TestRun }) {
   const words = t().run;
   const isOwn = run.sample === null;
   const isWrong = run.expected !== null && run.verdict !== "AC";
-  // The summary has it already.
+  // The summary already shows the exit code.
   const isPlain = run.remark === null || run.remark === "" || run.remark === `exit code ${run.exitCode}`;
   const errors = run.errors !== "" && <Output title={words.errors} text={run.errors} />;
   return (
@@ -66,7 +66,7 @@ function Run({ run }: { readonly run: TestRun }) {
         </span>
       </summary>
       {!isPlain && <p class="remark">{run.remark}</p>}
-      {/* What a program that broke down says of it comes first. */}
+      {/* After a crash, standard error matters more than the output. */}
       {run.verdict === "RE" && errors}
       {run.turns !== null ? (
         <Turns turns={run.turns} />

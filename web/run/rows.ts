@@ -1,7 +1,7 @@
-/** Two outputs as rows of a table: which lines belong together, and which differ as a judge sees it. */
+/** Aligns two outputs line by line and marks those that differ. */
 import { diffArrays } from "diff";
 
-/** Beyond it lines stand beside each other as they come: looking for the shortest difference takes its square. */
+/** Beyond this many edits lines are paired by position, because the diff takes quadratic time. */
 const EDITS_MAX = 400;
 const LINES_MAX = 500;
 
@@ -11,7 +11,7 @@ export interface Row {
   readonly isSame: boolean;
 }
 
-/** Judges compare words: space between them does not count. */
+/** Whitespace between tokens is ignored, as in the default checker. */
 function wordsOf(line: string): string {
   return line.trim().replace(/\s+/g, " ");
 }
@@ -46,7 +46,7 @@ export function rowsOf(mine: string, expected: string): readonly Row[] {
       [at, to] = [at + length, to + length];
       continue;
     }
-    // A line that was replaced is one line on both sides.
+    // A replaced line is shown as one row.
     const next = parts[index + 1];
     const isReplaced = next !== undefined && (next.added || next.removed) && next.added !== part.added;
     if (isReplaced) index += 1;

@@ -1,4 +1,4 @@
-/** Runs the draft in the node's sandbox before anything is handed in. */
+/** Runs a draft in the node's sandbox without submitting it. */
 import { signal } from "@preact/signals";
 import type { Language, Verdict } from "../../src/model/index.ts";
 import type { ProgressOf, ReplyOf } from "../node.ts";
@@ -25,7 +25,7 @@ export class Runner {
   readonly state = signal<RunState>({ type: "idle" });
   #running: AbortController | undefined;
 
-  /** `input: null`: on all examples. What ran before is stopped. */
+  /** Runs on all samples if `input` is null. A previous run is stopped. */
   async run(problem: string, language: Language, files: readonly SourceFile[], input: string | null): Promise<void> {
     this.stop();
     const running = new AbortController();
@@ -47,7 +47,7 @@ export class Runner {
     }
   }
 
-  /** Leaving the stream ends the program in the sandbox. */
+  /** Aborting the request stops the program. */
   stop(): void {
     this.#running?.abort();
     this.#running = undefined;

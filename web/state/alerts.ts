@@ -1,6 +1,6 @@
 /**
- * What the reader is told without asking: verdicts, answers, notices, exchanged tests, the begin and the end. In the page as a toast; on the
- * desktop only after the reader has turned that on, and by one tab.
+ * Notifies the user of verdicts, answers, announcements, updated tests, and the start and end. Every tab shows a toast.
+ * If the user turned on desktop notifications, one tab shows them.
  */
 import { effect, signal } from "@preact/signals";
 import type { Notice, SubmissionView } from "../../sessions/index.ts";
@@ -17,16 +17,16 @@ export type Permission = NotificationPermission;
 
 export const permission = signal<Permission>("Notification" in globalThis ? Notification.permission : "denied");
 
-/** From a click only. */
+/** Browsers require a user gesture for this. */
 export async function turnOn(): Promise<void> {
   permission.value = await Notification.requestPermission();
 }
 
-/** Told while the page was not seen: its title says so where the browser allows no notifications, as over plain HTTP. */
+/** The number of alerts while the tab was hidden. The title shows it, because plain HTTP allows no notifications. */
 export const unseen = signal(0);
 
 interface Alert {
-  /** The same thing is told once, also after a restart of node or page. */
+  /** Each id is announced once, even after a restart of the node or the page. */
   readonly id: string;
   readonly title: string;
   readonly text: string;
@@ -54,14 +54,14 @@ function notify({ id, title, text, href, tone }: Alert): void {
       });
     }
   }
-  // Other tabs hear the same event: they have to find it untold.
+  // Delayed, so that other tabs that receive the same event also show it.
   setTimeout(() => {
     const notified = (read(NOTIFIED_KEY) ?? "").split("\n").filter((each) => each !== id);
     write(NOTIFIED_KEY, [...notified, id].slice(-NOTIFIED_MAX).join("\n"));
   }, 1000);
 }
 
-/** Verdicts that are known when the page opens are no news. */
+/** Verdicts that were known when the page opened are not announced. */
 const judged = new Map<string, string | null>();
 
 function onSubmission(view: SubmissionView): void {
@@ -83,11 +83,11 @@ function onSubmission(view: SubmissionView): void {
 function onNotice(notice: Notice): void {
   const words = t().alerts;
   if (hello.peek()?.organizes === true) {
-    // The evening's page shows the question itself.
+    // The dashboard already shows the question.
     const isSeen = (route.peek()[0] ?? home.peek()) === "dashboard" && document.hasFocus();
     if (notice.type === "question-asked" && !isSeen)
       notify({ id: notice.question, title: words.asked, text: "", href: "/dashboard", tone: "pending" });
-    // What a sage says itself is no news there.
+    // Organizers are not notified of their own announcements.
     if (status.peek()?.role === "sage") return;
   }
   const about = { text: "", href: "/questions", tone: "pending" } as const;
@@ -105,7 +105,7 @@ function onNotice(notice: Notice): void {
   }
 }
 
-/** Once, from the entry. */
+/** Call once at startup. */
 export function startAlerts(): void {
   document.addEventListener("visibilitychange", () => (unseen.value = document.hidden ? unseen.peek() : 0));
   onEvent((event) => {
@@ -119,7 +119,7 @@ export function startAlerts(): void {
       const id = `${hello.peek()?.node}/started`;
       notify({ id, title: t().alerts.started, text: "", href: "/problems", tone: "good" });
     }
-    // An organizer can extend a contest that is over: each end is told.
+    // A contest can be extended after its end, so the id includes the end time.
     if (phase === "running" && now === "ended") {
       const id = `${hello.peek()?.node}/over/${status.peek()?.endsAt}`;
       notify({ id, title: t().alerts.over, text: t().alerts.overMore, href: "/board", tone: "pending" });

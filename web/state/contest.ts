@@ -1,4 +1,4 @@
-/** What all views know of the contest: who we are, its state, its time, its problems and our submissions. */
+/** State that all views share: the user, the contest's status, its problems and the user's submissions. */
 import { computed, signal } from "@preact/signals";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
@@ -9,35 +9,35 @@ type Hello = Extract<PageEvent, { readonly type: "hello" }>;
 
 type Step = Extract<PageEvent, { readonly type: "starting" }>;
 
-/** The node's greeting: whether it takes part in a contest. Null until it has answered once. */
+/** The node's hello, which says whether it is in a contest. Null until the first connection. */
 export const hello = signal<Hello | null>(null);
 
-/** What `/` shows. */
+/** The view that `/` shows. */
 export const home = computed(() => (hello.value?.organizes === true ? "dashboard" : "problems"));
 
-/** A node that was here before is on its way back: what the page knows stays. */
+/** True while a known node restarts. The page keeps its state meanwhile. */
 export const isRestarting = signal(false);
 
-/** Why the node ended for good, in its own words; null: it runs, or is only away. */
+/** Why the node stopped. Null if it is running or merely unreachable. */
 export const ended = signal<string | null>(null);
 
-/** What has happened while the node starts. */
+/** The progress of the node's startup. */
 export const starting = signal<readonly Step[]>([]);
 
 const statusReply = resource("status", {});
 const problemsReply = resource("problems", {});
 const lifeReply = resource("life", {});
 const clarificationsReply = resource("clarifications", {});
-/** Points of the problems, the judge's prices, this node's name. */
+/** The node's identity, the problems' points and the judge's cost per millisecond. */
 export const nodeInfo = resource("node", {});
 
 export const status = computed<Status | null>(() =>
   hello.value?.state !== "contest" ? null : (statusReply.value?.status ?? null),
 );
-/** Why the node tells nothing, in its own words: it does not know this browser. */
+/** The error if the node does not accept this browser. */
 export const refusal = computed(() => (status.value === null ? statusReply.fault : null));
 export const problems = computed(() => problemsReply.value?.problems ?? null);
-/** Unknown until there is a log. */
+/** The data below exists only once there is a log. */
 const hasBegun = computed(() => status.value?.phase === "running" || status.value?.phase === "ended");
 export const life = computed(() => (hasBegun.value ? (lifeReply.value?.life ?? null) : null));
 export const clarifications = computed(() => (hasBegun.value ? clarificationsReply.value : null));
@@ -55,20 +55,20 @@ onEvent((event) => {
   if (event.type === "status") statusReply.update((reply) => ({ ...reply, status: event.status }));
 });
 
-/** The contest's time: this machine's clock, corrected as the node corrects its own. */
+/** The current time, corrected by the node's clock offset. */
 export function contestNow(): number {
   return Date.now() + (status.peek()?.clock.offsetMs ?? 0);
 }
 
-// ---- Own submissions
+// The user's submissions
 
-/** More than anybody hands in; the newest ones. */
+/** Far more than a contestant submits. The newest ones are loaded. */
 const SUBMISSIONS_MAX = 1000;
 
 const own = computed(() => (hello.value?.state === "contest" ? hello.value.node : null));
 const submissionsReply = resource("submissions", () => ({ of: own.peek(), countMax: SUBMISSIONS_MAX }));
 
-/** Own submissions, newest first. Null until they are known. */
+/** The user's submissions, newest first. Null until loaded. */
 export const submissions = computed<readonly SubmissionView[] | null>(() => {
   if (own.value === null) return null;
   const views = submissionsReply.value?.submissions;
@@ -94,19 +94,19 @@ function withView(views: readonly SubmissionView[], view: SubmissionView): reado
   return at < 0 ? [...views, view] : views.with(at, view);
 }
 
-/** What a problem's own submissions have come to, for lists and tabs. */
+/** The user's overall result on a problem. */
 export type ProblemResult = "solved" | "partial" | "tried" | "pending" | "none";
 
 export function resultOf(problem: string): ProblemResult {
   const views = submissions.value?.filter((each) => each.problem === problem && !each.practice) ?? [];
   if (views.some(({ verdict }) => verdict === "AC")) return "solved";
-  // A judge's error is no try: it is judged again, or the organizers decide.
+  // A judging error does not count as an attempt.
   if (views.some(({ verdict }) => verdict === null || verdict === "JE")) return "pending";
   if (views.some(({ scoreMicros }) => (scoreMicros ?? 0) > 0)) return "partial";
   return views.length > 0 ? "tried" : "none";
 }
 
-/** `A` for a problem's id; the id itself while the problems are not known. */
+/** Returns a problem's label, or its id until the problems are loaded. */
 export function labelOf(problem: string): string {
   return problems.value?.find(({ id }) => id === problem)?.label ?? problem;
 }
@@ -115,7 +115,7 @@ export function isOwn(submission: SubmissionView): boolean {
   return submission.submitter === own.value;
 }
 
-/** A judge's cost in the time that contestants know. */
+/** Converts the judge's cost to milliseconds. */
 export function virtualMs(cost: number): number {
   return cost / (nodeInfo.value?.judge.costPerVirtualMs ?? Number.POSITIVE_INFINITY);
 }

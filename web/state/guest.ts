@@ -1,11 +1,11 @@
-/** Who has opened a host's page without an installation; null on a node's own page. Its library is loaded by the guests' entry only. */
+/** The guest client, or null on a node's own page. Only guests load its code. */
 import { signal } from "@preact/signals";
 import type { GuestHost } from "../../src/api/operations/guests.ts";
 import type { Guest } from "../guest-client/index.ts";
 
 export const guest = signal<Guest | null>(null);
 
-/** A sage has no name on the board: its address then. */
+/** A sage has no display name, so its address is used. */
 export function nameOfHost({ name, addresses: [address = ""] }: Pick<GuestHost, "name" | "addresses">): string {
   return name === "" ? address.replace(/^https?:\/\//, "") : name;
 }

@@ -1,6 +1,6 @@
 /**
- * Handing in. When the node does not answer, the solution waits in this browser and is handed in as soon as the node is back; from there on
- * the node itself keeps it until a leader has it.
+ * Submits solutions. While the node is unreachable, they are queued in the browser. Once the node has one, the node
+ * queues it until a leader accepts it.
  */
 import { signal } from "@preact/signals";
 import type { Hash, Language } from "../../src/model/index.ts";
@@ -16,15 +16,15 @@ interface Waiting {
   readonly problem: string;
   readonly language: Language;
   readonly files: readonly SourceFile[];
-  /** Contest time of the click. */
+  /** When the user pressed Submit. */
   readonly at: number;
 }
 
 export const waiting = stored<readonly Waiting[]>("outbox", [], Array.isArray);
-/** Told to the reader once each. */
+/** Queued solutions that were delivered. Each is announced once. */
 export const delivered = signal<readonly { readonly problem: string; readonly submission: Hash }[]>([]);
 
-/** Null: the node is away, and the solution waits here. @throws NodeError when the node refuses. */
+/** Returns null if the node is unreachable and the solution was queued. @throws NodeError if the node refuses it */
 export async function submit(problem: string, language: Language, files: readonly SourceFile[]): Promise<Hash | null> {
   const at = contestNow();
   try {
@@ -43,7 +43,7 @@ async function send(problem: string, language: Language, files: readonly SourceF
   return (await call("submit", { problem, language, ...main, companions })).submission;
 }
 
-/** The click may have reached the node though its answer did not reach us. */
+/** The request may have reached the node even though its reply was lost. */
 const CLOCKS_DIFFER_MS = 2000;
 
 async function isThere({ problem, files, at }: Waiting, node: Parameters<typeof ownOf>[0]): Promise<boolean> {
@@ -62,7 +62,7 @@ async function ownOf(node: NonNullable<ReturnType<typeof status.peek>>["node"], 
 }
 
 async function deliver(node: Parameters<typeof ownOf>[0]): Promise<void> {
-  // One tab at a time; another one finds nothing left.
+  // Only one tab delivers at a time, so nothing is sent twice.
   await oneTabAtATime("dikast-outbox", async () => {
     const contest = (await call("status", {})).status.contest;
     for (const each of waiting.peek()) {
@@ -80,7 +80,9 @@ const RETRY_FIRST_MS = 1_000;
 const RETRY_MAX_MS = 30_000;
 let retry: ReturnType<typeof setTimeout> | undefined;
 
-/** A node that has just come back may refuse what it takes a moment later: this goes on until nothing waits, or the node is away again. */
+/**
+ * A node that just restarted may refuse at first. Retries until the queue is empty or the node is unreachable again.
+ */
 function deliverAll(node: Parameters<typeof ownOf>[0], pauseMs: number): void {
   clearTimeout(retry);
   deliver(node).catch((error: unknown) => {
@@ -90,6 +92,6 @@ function deliverAll(node: Parameters<typeof ownOf>[0], pauseMs: number): void {
 
 onEvent((event) => {
   if (event.type !== "hello" || event.state !== "contest" || event.node === null || waiting.peek().length === 0) return;
-  // Away again: the next greeting tries anew.
+  // If the node is lost again, the next hello retries.
   deliverAll(event.node, RETRY_FIRST_MS);
 });

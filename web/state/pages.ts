@@ -1,4 +1,4 @@
-/** Statements that were read, by problem. */
+/** Caches statements by problem. */
 import { resource, type Resource } from "../resource.ts";
 import type { ReplyOf } from "../node.ts";
 import { onEvent } from "../events.ts";
@@ -11,7 +11,7 @@ export function pageOf(problem: string): Resource<ReplyOf<"problem-page">> {
   return page;
 }
 
-// A problem that was opened or exchanged has another page.
+// A statement changes when its problem is unlocked or replaced.
 onEvent((event) => {
   if (event.type !== "changed" || !event.what.includes("problems")) return;
   for (const page of pages.values()) if (page.isKnown || page.fault !== null) void page.reload();

@@ -1,12 +1,12 @@
-/** Choices that stay in this browser. */
+/** Settings that are stored in the browser. */
 import { effect, signal, type Signal } from "@preact/signals";
 
 export type Theme = "system" | "light" | "dark";
 
-/** By key: views that are shown again find their own. */
+/** Ensures one signal per key. */
 const settings = new Map<string, Signal<unknown>>();
 
-/** A signal whose value survives the page; other tabs follow. What is stored and no longer allowed counts for nothing. */
+/** A signal that is persisted and shared between tabs. An invalid stored value is ignored. */
 export function stored<T>(key: string, initial: T, isAllowed: (value: unknown) => boolean): Signal<T> {
   const known = settings.get(key);
   if (known !== undefined) return known as Signal<T>;
@@ -30,7 +30,7 @@ export function stored<T>(key: string, initial: T, isAllowed: (value: unknown) =
   return setting;
 }
 
-/** Browsers may forbid or fill their storage: the page works on without. */
+/** The page keeps working if the storage is blocked or full. */
 export function read(name: string): string | null {
   try {
     return localStorage.getItem(name);
@@ -51,7 +51,7 @@ export function write(name: string, text: string | null): boolean {
 
 export const theme = stored<Theme>("theme", "system", (value) => ["system", "light", "dark"].includes(value as Theme));
 
-/** Once, from the entry. */
+/** Call once at startup. */
 export function followTheme(): void {
   effect(() => {
     document.documentElement.dataset["theme"] = theme.value;

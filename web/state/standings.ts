@@ -1,15 +1,15 @@
-/** What the board is folded from: every submission that the log tells, kept up to date by events. */
+/** The data behind the scoreboard: all logged submissions, updated by events. */
 import { computed, effect, signal } from "@preact/signals";
 import { boardOf, newStandings, packedOne, record, type Standings, unpacked } from "../../src/contest/index.ts";
 import { onEvent } from "../events.ts";
 import { resource } from "../resource.ts";
 
 export interface KnownStandings {
-  /** Changed in place by `record`; a new {@link KnownStandings} each time tells the views. */
+  /** `record` mutates this. A new {@link KnownStandings} object notifies the views. */
   readonly fold: Standings;
-  /** Submissions from here on are hidden; null: none. */
+  /** Results from this instant on are hidden. Null if there is no freeze. */
   readonly hiddenFrom: number | null;
-  /** Committed blocks that these standings know. */
+  /** The number of committed blocks that these standings include. */
   readonly blocks: number;
 }
 
@@ -24,7 +24,7 @@ const folded = computed(() => {
   return { fold, hiddenFrom: standings.hiddenFrom, blocks: standings.blocks };
 });
 
-/** Null until they are known; the first reading asks the node. `boardOf(standings.value.fold, hiddenFrom)` gives the board. */
+/** Null until loaded. The first read triggers the request. */
 export const standings = computed<KnownStandings | null>(() => {
   void revision.value;
   return folded.value === null ? null : { ...folded.value };
@@ -35,7 +35,7 @@ export function isStandingsKnown(): boolean {
   return reply.isKnown;
 }
 
-/** Two thousand teams are megabytes: read while nothing else happens, so that the board is there when somebody opens it. */
+/** The standings can be megabytes, so they are prefetched while the page is idle. */
 const QUIET_MS = 1_500;
 
 let isPrepared = false;

@@ -1,4 +1,4 @@
-/** The contest's clock: what is over, what is left, and when something happened. */
+/** The contest clock. */
 import { computed, effect, signal } from "@preact/signals";
 import { elapsedMs, type Timeline } from "../../src/contest/index.ts";
 import { contestNow, life, status } from "./contest.ts";
@@ -7,7 +7,7 @@ import { standings } from "./standings.ts";
 /** Contest time as an instant; changes every second. */
 export const now = signal(Date.now());
 
-/** Once, from the entry. */
+/** Call once at startup. */
 export function startClock(): void {
   const tick = (): void => {
     now.value = contestNow();
@@ -25,7 +25,7 @@ export const timeline = computed<Timeline | null>(() => {
   if (planned === null) return null;
   const { startsAt, endsAt, durationMs } = planned;
   const hasPauses = endsAt === null || endsAt - startsAt !== durationMs;
-  // Only the standings tell when the pauses were.
+  // Only the standings contain the times of the pauses.
   return (hasPauses ? standings.value?.fold.rules : undefined) ?? { startsAt, durationMs };
 });
 
@@ -48,7 +48,7 @@ export const clock = computed<ClockState>(() => {
   return { type: paused === true ? "paused" : "running", leftMs, durationMs: planned.durationMs };
 });
 
-/** Contest time of an instant in ms, without the pauses; null while no start is known. */
+/** Converts an instant to contest time in ms, excluding pauses. Null while the start is unknown. */
 export function contestTimeOf(at: number): number | null {
   return timeline.value === null ? null : elapsedMs(timeline.value, at);
 }

@@ -1,4 +1,4 @@
-/** Where a submission is on its way to a verdict. */
+/** The badge that shows a submission's state or verdict. */
 import type { SubmissionView } from "../../sessions/index.ts";
 import { VerdictBadge } from "../parts/verdict.tsx";
 import { points } from "../parts/quantity.ts";
@@ -6,7 +6,7 @@ import { nodeInfo } from "../state/contest.ts";
 import { now } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 
-/** What takes longer is not on its way, but waits for a leader. */
+/** A submission that is undelivered for longer than this is waiting for a leader. */
 const DELIVERY_MS = 3000;
 
 export function SubmissionBadge({ submission }: { readonly submission: SubmissionView }) {

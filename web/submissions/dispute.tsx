@@ -1,4 +1,4 @@
-/** Calls a jury of other machines to judge a submission again. */
+/** Disputes a verdict, so that a panel of other machines judges the submission again. */
 import { useState } from "preact/hooks";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { call } from "../node.ts";

@@ -1,4 +1,4 @@
-/** What was handed in, and how it differs from another submission. */
+/** A submission's source code, optionally as a diff against another submission. */
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { SubmissionView } from "../../sessions/index.ts";
 import type { ReplyOf } from "../node.ts";

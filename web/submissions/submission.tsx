@@ -1,4 +1,4 @@
-/** One own submission: progress, verdict, tests, compiler output, source, and a dispute. */
+/** The details of one of the user's submissions. */
 import { useState } from "preact/hooks";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { openSourceNext } from "../editor/open-source.ts";
@@ -109,12 +109,12 @@ function groupOf(test: string): string {
   return test.split("/").at(-2) ?? "";
 }
 
-/** A square for each; the chosen one's time and memory below. The first that failed is chosen. */
+/** Shows a square per test and the details of the selected one, initially the first failure. */
 function Tests({ submission: { tests, verdict, compileLog } }: { readonly submission: SubmissionView }) {
   const words = t().submissions;
   const [chosen, setChosen] = useState<number | null>(null);
   if (verdict === "CE") return null;
-  // Both come from an evaluator, a moment after the verdict.
+  // The tests and the compiler output arrive shortly after the verdict.
   if (tests === null) return compileLog === null ? null : <p class="muted">{words.testsHidden}</p>;
   const failed = tests.findIndex((test) => test.verdict !== "AC");
   const shown = chosen ?? (failed < 0 ? tests.length - 1 : failed);

@@ -1,4 +1,4 @@
-/** What a guest's browser found when it checked a verdict itself: the host's word is not taken for it. */
+/** The result of verifying a verdict in a guest's browser, which does not trust the host. */
 import { Icon } from "../parts/icon.tsx";
 import { guest } from "../state/guest.ts";
 import { t } from "../texts/index.ts";

@@ -1,4 +1,4 @@
-/** All texts of the page in English, by view. Other languages have the same keys (`Texts`). */
+/** The page's English texts, by view. Other languages have the same keys (`Texts`). */
 export const en = {
   frame: {
     navigation: "Contest",

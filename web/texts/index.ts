@@ -1,4 +1,4 @@
-/** Texts of the page: one file a language, `en.ts` says what there is. `t().board.title` in a component follows the choice. */
+/** The page's texts, with one file per language. A component that calls `t()` updates when the language changes. */
 import { signal } from "@preact/signals";
 import { stored } from "../state/settings.ts";
 import { en } from "./en.ts";
@@ -6,7 +6,7 @@ import type { Texts } from "./shape.ts";
 
 export type { Texts } from "./shape.ts";
 
-/** Each in its own words; a language is a file and a line here. */
+/** To add a language, add its file, its native name here and its loader below. */
 export const LANGUAGES = { en: "English", es: "Español" } as const;
 export type HumanLanguage = keyof typeof LANGUAGES;
 
@@ -18,7 +18,7 @@ const loaders: Record<HumanLanguage, () => Promise<Texts>> = {
 const isKnown = (value: unknown): value is HumanLanguage =>
   typeof value === "string" && Object.hasOwn(LANGUAGES, value);
 
-/** The reader's choice; at first the browser's. */
+/** The user's choice, which defaults to the browser's language. */
 export const humanLanguage = stored<HumanLanguage>(
   "language",
   navigator.languages.map((each) => each.slice(0, 2)).find(isKnown) ?? "en",
@@ -31,7 +31,7 @@ export function t(): Texts {
   return texts.value;
 }
 
-/** Once, from the entry, and with each choice: the page shows nothing before its texts are there. */
+/** Call this at startup and whenever the language changes. */
 export async function loadTexts(): Promise<void> {
   const language = humanLanguage.peek();
   const loaded = await loaders[language]();

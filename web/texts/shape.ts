@@ -1,4 +1,4 @@
-/** What every language must say: the keys of `en.ts`, with other words. */
+/** The type of a translation: the keys of `en.ts` with any strings. */
 import type { en } from "./en.ts";
 
 type Widened<T> = T extends string

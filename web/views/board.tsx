@@ -1,4 +1,4 @@
-/** `/board`: the scoreboard, live; any past moment; on a phone, and on a hall's wall. */
+/** `/board`: the scoreboard, live or at a past time, with layouts for phones and projectors. */
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Board, BoardRow } from "../../src/contest/index.ts";
 import { Freeze } from "../board/freeze.tsx";
@@ -12,13 +12,13 @@ import { status } from "../state/contest.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 
-/** In em: what a row needs beside its cells, a cell that shows its time, and a row's height. */
+/** Sizes in em: the columns before the cells, a cell that includes its time, and a row's height. */
 const HEAD_EM = 21;
 const CELL_EM = 3.2;
 const ROW_EM = { wide: 3, narrow: 4.25 };
-/** On phones, so many cells have room for more than their letter. */
+/** On a phone, up to this many cells have room for a result next to the letter. */
 const FEW = 7;
-/** Part of the wall's height: the head stays, and a row is seen twice. */
+/** Each page scrolls by this fraction of the height, so that consecutive pages overlap. */
 const PAGE_PART = 0.8;
 
 export function BoardView() {
@@ -30,7 +30,7 @@ export function BoardView() {
   useEffect(() => () => (moment.value = null), []);
   const isShown = shown !== null;
   useEffect(() => {
-    // A task after the frame.
+    // Runs after the frame was painted.
     if (isShown) requestAnimationFrame(() => setTimeout(() => (hasPainted.value = true), 0));
   }, [isShown]);
   usePaging(hall, isOnWall);
@@ -165,7 +165,7 @@ function Legend({ board: { rules } }: { readonly board: Board }) {
   );
 }
 
-/** Whether the cells have room for their times, and how long an em is. */
+/** Measures whether the wide layout fits, and the size of an em. */
 function useRoom(element: { readonly current: HTMLElement | null }, problems: number, isOnWall: boolean) {
   const [room, setRoom] = useState({ isNarrow: innerWidth < 700, em: 15 });
   useLayoutEffect(() => {
@@ -186,7 +186,7 @@ function useRoom(element: { readonly current: HTMLElement | null }, problems: nu
 
 const PAGE_MS = 12_000;
 
-/** A board in a hall is not scrolled: the board turns its pages by itself, and begins again after the last. */
+/** In projector mode, the scoreboard pages automatically and then starts over. */
 function usePaging(element: { readonly current: HTMLElement | null }, isOnWall: boolean): void {
   useEffect(() => {
     if (!isOnWall) return;

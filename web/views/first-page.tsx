@@ -1,4 +1,4 @@
-/** The page of a node that takes part in no contest yet: join one, or go on with an earlier one. */
+/** The first page of a node that is in no contest: join, continue or create one. */
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { Join, messageOf, text } from "../first-page/join.tsx";
@@ -23,7 +23,7 @@ export function FirstPageView() {
     }
   };
   useEffect(() => void ask(false), []);
-  // Others on the network see the question: it is asked only when somebody wants to know.
+  // A search is visible to others on the network, so it runs only on request.
   const look = async (): Promise<void> => {
     fault.value = "";
     isLooking.value = true;

@@ -1,4 +1,4 @@
-/** The entry of a page that a host serves: before the frame is shown, this browser becomes a guest. */
+/** The entry point for guests. It runs before the first render. */
 import { effect } from "@preact/signals";
 import { takeToken } from "../guest-views/sign-in.tsx";
 import { askForKey } from "../guest-views/key.tsx";
@@ -22,7 +22,7 @@ export async function becomeGuest(): Promise<void> {
   useTransport(self);
   guest.value = self;
   followHost();
-  // A host tells what happens to those who are registered.
+  // A host sends events only to registered guests.
   let isListening = false;
   effect(() => {
     if (self.name.value === null || isListening) return;

@@ -1,4 +1,4 @@
-/** `/network`: who judges whom at this moment · `/network/SUBMISSION`: the proof of a verdict. */
+/** `/network` shows the current clusters, and `/network/SUBMISSION` the proof of a verdict. */
 import { useEffect, useMemo } from "preact/hooks";
 import type { Hash } from "../../src/model/index.ts";
 import { Picture } from "../network/picture.tsx";

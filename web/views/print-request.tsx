@@ -1,4 +1,4 @@
-/** What a contestant wants on paper: an own submission, or a text; and how far earlier wishes are. */
+/** A contestant's form for printing a submission or a text, and the state of earlier requests. */
 import { computed } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { decodePrintRequest, PRINTED_CHARACTERS_MAX } from "../../src/contest/index.ts";

@@ -1,4 +1,4 @@
-/** `/problems`: all of them · `/problems/A`: one, beside an editor. */
+/** `/problems` lists the problems, and `/problems/A` shows one next to the editor. */
 import { ProblemList } from "../problem/list.tsx";
 import { Workspace } from "../problem/workspace.tsx";
 import { pageOf } from "../state/pages.ts";
@@ -13,7 +13,7 @@ export function ProblemView() {
   if (wanted === undefined) return <ProblemList />;
   if (all === null) return <div class="empty" aria-busy="true" />;
   const problem = all.find(({ id, label }) => id === wanted || label.toLowerCase() === wanted.toLowerCase());
-  // A node that has just come back opens its problems anew: what is being read stays.
+  // A restarted node unlocks its problems again. A loaded statement stays visible meanwhile.
   if (problem !== undefined && (problem.state === "open" || pageOf(problem.id).isKnown))
     return <Workspace key={problem.id} problem={problem} />;
   // Before the start the list shows the countdown, and the problem as soon as it is open.

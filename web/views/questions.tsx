@@ -1,4 +1,4 @@
-/** `/questions`: what the organizers say, what was asked, and asking. */
+/** `/questions`: clarifications, announcements and the form for asking. */
 import { computed, useSignal } from "@preact/signals";
 import type { NoticeView, QuestionView } from "../../sessions/index.ts";
 import { useMemo } from "preact/hooks";
@@ -13,7 +13,7 @@ import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import { PrintRequest } from "./print-request.tsx";
 
-/** As much as a node takes. */
+/** The node's limit for a question. */
 const CHARACTERS_MAX = 4_000;
 
 const draft = stored("question", "", (value) => typeof value === "string");
@@ -22,7 +22,7 @@ type Entry =
   | { readonly type: "notice"; readonly at: number; readonly notice: NoticeView }
   | { readonly type: "question"; readonly at: number; readonly question: QuestionView };
 
-/** Newest first; a question stands where its last answer came. */
+/** Newest first. A question is sorted by its latest answer. */
 const entries = computed<readonly Entry[]>(() => {
   const { notices = [], questions = [] } = clarifications.value ?? {};
   const shown = questions.filter(
@@ -120,7 +120,7 @@ function Ask() {
   const problem = useSignal("");
   const state = useSignal<"ready" | "sending" | "sent">("ready");
   const fault = useSignal("");
-  // On a phone, what was said comes first.
+  // On a phone the form starts collapsed, so that the answers come first.
   const hasRoom = useMemo(() => matchMedia("(min-width: 56rem)").matches, []);
   const isClosed = clock.value.type === "over";
   const send = async (): Promise<void> => {

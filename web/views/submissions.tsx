@@ -1,4 +1,4 @@
-/** `/submissions`: all own ones · `/submissions/ID`: one, with its tests, source and what can be done about it. */
+/** `/submissions` lists the user's submissions, and `/submissions/ID` shows one. */
 import type { SubmissionView } from "../../sessions/index.ts";
 import { bytes, milliseconds } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
@@ -95,7 +95,7 @@ function Row({ submission }: { readonly submission: SubmissionView }) {
   );
 }
 
-/** What the node has not taken yet. */
+/** The solutions that are still queued in the browser. */
 function Undelivered() {
   const words = t().submissions;
   return (

@@ -1,4 +1,4 @@
-/** Guests of a real network over HTTP, with the library that their browsers run. */
+/** Runs the guests' client library against a real network over HTTP. */
 import assert from "node:assert/strict";
 import { createReadStream } from "node:fs";
 import path from "node:path";
@@ -48,7 +48,7 @@ async function ask<N extends Name>(guest: Guest, name: N, request: RequestOf<N>)
   return await guest.ask(name, request, () => {});
 }
 
-/** As the page does: it listens again whenever its host has gone. */
+/** Reconnects after every disconnection, as the page does. */
 function follow(guest: Guest): { readonly events: PageEvent[]; readonly leave: () => void } {
   const events: PageEvent[] = [];
   let isLeft = false;

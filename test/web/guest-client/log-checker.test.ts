@@ -1,4 +1,4 @@
-/** A browser that reads the log itself: what holds, what a lying host cannot make hold. */
+/** The browser verifies the log itself, so a lying host cannot forge a verdict. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
@@ -37,7 +37,7 @@ const told = {
   authorities: [],
 };
 
-/** As a host tells it, in two parts. */
+/** Serves the log in two parts, as a host might. */
 function reader(log: readonly Uint8Array[]): ReadLog {
   return async (from) => {
     const half = Math.ceil(log.length / 2);
@@ -56,7 +56,7 @@ test("an honest log: three of five signed", async () => {
   assert.deepEqual(found, { signed: voters, of: 5, fault: null });
 });
 
-test("a log in which a vote was changed, or a block left out, does not hold", async () => {
+test("a log in which a vote was changed, or a block left out, is invalid", async () => {
   const changed = groups.map((group) => {
     const body = codec.decode(committed, group, 4_000_000) ?? assert.fail();
     const blocks = body.blocks.map((message) => {
@@ -69,6 +69,6 @@ test("a log in which a vote was changed, or a block left out, does not hold", as
   });
   for (const log of [changed, groups.toSpliced(3, 1)]) {
     const found = await new LogChecker(told, state.self, reader(log)).check(submission);
-    assert.match(found?.fault ?? "it holds", /does not hold/);
+    assert.match(found?.fault ?? "valid", /the log is invalid/);
   }
 });

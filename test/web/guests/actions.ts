@@ -1,8 +1,7 @@
-/** What a guest does on the page, as a person does it. */
+/** A guest's actions on the page. */
 import type { Page } from "playwright-core";
 import { decodeQR } from "qr/decode.js";
 
-/** As the phone of a pupil. */
 export const PHONE = { viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true, deviceScaleFactor: 1 };
 
 export async function enter(page: Page, name: string): Promise<void> {
@@ -10,7 +9,7 @@ export async function enter(page: Page, name: string): Promise<void> {
   await page.getByRole("button", { name: "Join" }).click();
 }
 
-/** Into the editor, in the place of everything there. */
+/** Replaces the editor's content. */
 export async function write(page: Page, text: string): Promise<void> {
   await page.locator(".editor-pane .cm-content").click();
   await page.keyboard.press("Control+a");
@@ -20,7 +19,7 @@ export async function write(page: Page, text: string): Promise<void> {
 
 const SCALE = 4;
 
-/** What a camera would read: the squares of the picture's path. */
+/** Decodes a QR code from its SVG path. */
 export function codeIn(path: string | null): string {
   const dark = new Set(path?.match(/M\d+ \d+/g));
   const size = 1 + Math.max(...Array.from(dark, (each) => Math.max(...each.slice(1).split(" ").map(Number)))) + 3;

@@ -1,4 +1,4 @@
-/** docs/classroom.md step by step, with the commands that it names: real processes, the real sandbox, a browser, and a host that is killed. */
+/** Follows docs/classroom.md with real processes, the real sandbox and a browser, and kills a host on the way. */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -11,7 +11,7 @@ import { codeIn, enter, PHONE, write } from "./actions.ts";
 
 const LONG_MS = 120_000;
 
-/** Of a command that is ready: what its guests open. */
+/** The guests' address in a command's `ready` line. */
 function guestsOf(ready: Readonly<Record<string, unknown>>): string {
   return String((ready["guests"] as string[])[0]);
 }
@@ -25,7 +25,7 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
     await Promise.all([...running.values()].map(async ({ ended }) => await ended));
   });
   const started = async (name: string, ...args: readonly string[]): Promise<Readonly<Record<string, unknown>>> => {
-    // Loopback stands for the room's network.
+    // Loopback stands in for the classroom network.
     const local = ["--json", "--listen", "/ip4/127.0.0.1/tcp/0", "--guests", "127.0.0.1:0", "--data-dir", at(name)];
     running.set(name, start([...args, ...local], {}, 900_000));
     return await lineOf(running.get(name) as Running, "ready", LONG_MS);
@@ -59,7 +59,7 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
   await ada.locator(".mine").getByText("Accepted").click();
   await ada.getByText(/Signed by [23] of 3 judging machines and verified/).waitFor();
 
-  // A question, and the board.
+  // Asks a question and opens the scoreboard.
   await ada.getByRole("link", { name: "Clarifications" }).click();
   await ada.getByText("Ask the organizers").click();
   await ada.getByLabel("Question", { exact: true }).fill("May n be 0?");
@@ -73,7 +73,7 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
   await ada.getByRole("link", { name: "Submissions" }).click();
   await ada.locator(".row-link").first().click();
 
-  // The key by its code, for a device that is beside this one.
+  // Moves the key to another device by QR code.
   await ada.getByRole("button", { name: "Settings" }).click();
   await ada.getByRole("heading", { name: "Signed in as Ada" }).waitFor();
   await ada.getByRole("button", { name: "Use another device" }).click();
@@ -84,14 +84,14 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
   assert.doesNotMatch(tablet.url(), /#/, "the key does not stay in the address");
   await tablet.context().close();
 
-  // And as a file, for one that was never here.
+  // Saves the key as a file for another device.
   const saving = ada.waitForEvent("download");
   await ada.getByRole("link", { name: "Save key" }).click();
   const key = at("ada.key");
   await (await saving).saveAs(key);
   await ada.getByRole("button", { name: "Close" }).click();
 
-  // The machine that serves her dies: two of three judge on.
+  // Her host dies. Two of the three machines can still judge.
   running.get("lab 1")?.process.kill("SIGKILL");
   await ada.waitForURL((url) => url.origin !== new URL(home).origin);
   await ada.getByText(/Signed by [23] of 3 judging machines and verified/).waitFor();
@@ -100,7 +100,7 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
   await ada.getByRole("tab", { name: "Submissions (2)" }).click();
   await ada.locator(".mine").getByText("Accepted").nth(1).waitFor();
 
-  // Somebody else's key does not take the place of hers unless she wants it.
+  // A link with another key does not replace hers without confirmation.
   const asked = ada.waitForEvent("dialog");
   const visiting = ada.goto(new URL(`/#guest=${"1".repeat(64)}`, ada.url()).href);
   await (await asked).dismiss();

@@ -1,4 +1,4 @@
-/** A class takes part with browsers alone, in Chromium, on a real network: what pupils do, on phones, while a host dies. */
+/** Guests compete from phones (Chromium) on a real network, and their host dies during the contest. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BrowserContext } from "playwright-core";
@@ -28,7 +28,7 @@ test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, asy
   const grace = await (await newContext(PHONE)).newPage();
 
   let hasFailed = false;
-  /** Each begins where the one before ended. */
+  /** Each step depends on the previous one. */
   const step = async (name: string, work: () => Promise<void>): Promise<void> => {
     await t.test(name, { skip: hasFailed }, async () => {
       hasFailed = true;
@@ -43,7 +43,7 @@ test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, asy
     });
   };
 
-  await step("the organizer lets guests in by a switch, and shows the way in to the room", async () => {
+  await step("the organizer turns on guest access and shows its address", async () => {
     const { page } = laura;
     await page.goto(await room.organizersPage());
     await laura.click(page.getByRole("link", { name: "Invite" }));
@@ -56,7 +56,7 @@ test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, asy
     await laura.press("Close", wall);
   });
 
-  await step("a name, and in: nothing else is asked; a name that is taken is told", async () => {
+  await step("signing in needs only a name, and a taken name is refused", async () => {
     await ada.goto(home);
     await enter(ada, "Ada");
     await ada.getByText("The problems will appear here when the contest starts.").waitFor();
@@ -69,7 +69,7 @@ test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, asy
   });
 
   await step(
-    "the start: the problem is there by itself; samples run at the host; a verdict is checked here",
+    "the problem appears at the start, samples run on the host, and the browser verifies the verdict",
     async () => {
       await laura.click(laura.page.getByRole("link", { name: "Dashboard" }));
       await openContest(laura);
@@ -97,13 +97,13 @@ test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, asy
     await tab.close();
   });
 
-  await step("the host is killed: the page goes on at another one, says so, and nothing is lost", async () => {
+  await step("the host is killed: the page fails over, says so, and nothing is lost", async () => {
     await write(grace, RIGHT);
     await ada.evaluate("localStorage.setItem('dikast/theme', '\"dark\"')");
     await room.kill("p1");
     await grace.getByRole("button", { name: "Submit", exact: true }).click();
     await grace.getByText("stopped responding", { exact: false }).first().waitFor();
-    // As soon as she pauses, the page itself comes from the other host: a reload finds it.
+    // Once the user is idle, the page reloads from the other host.
     for (const page of [ada, grace]) {
       await page.waitForURL((url) => !url.href.startsWith(home));
       await page.locator(".cm-content").waitFor();
@@ -123,7 +123,7 @@ function watch(context: BrowserContext, faults: string[]): void {
   context.setDefaultTimeout(LONG_MS);
   context.on("weberror", (error) => faults.push(String(error.error())));
   context.on("console", (message) => {
-    // A host that is away: the page tells its reader.
+    // The page reports an unreachable host itself.
     if (message.type() === "error" && !/^Failed to load resource:|net::ERR_|blocked by CORS/.test(message.text()))
       faults.push(message.text());
   });

@@ -1,6 +1,6 @@
 /**
- * A classroom in one process: an organizer's machine and three that judge, one of which serves guests from the start. Nodes, network, log and
- * pages are the real ones; only the sandbox is the fake one, whose programs are comments.
+ * A classroom in one process: an organizer's machine and three judging machines. The nodes, network and pages are real;
+ * only the sandbox is fake.
  */
 import { hostname } from "node:os";
 import path from "node:path";
@@ -16,7 +16,10 @@ import { LiveNetwork } from "../../support/live-network.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../../..");
 
-/** Browsers hold 127.0.0.1 for secure, and the address of a room's machine not. Its name stands for that; the browser is told where it is. */
+/**
+ * Browsers treat 127.0.0.1 as a secure context, unlike a LAN address. The host name is mapped to loopback to imitate
+ * one.
+ */
 const NAME = hostname().toLowerCase();
 export const NAME_IS_HERE = `--host-resolver-rules=MAP ${NAME} 127.0.0.1`;
 
@@ -71,7 +74,7 @@ export class Room {
     return new NodeService(this.#options(name));
   }
 
-  /** As `dikast join … --guests` does. @returns what guests open */
+  /** Serves guests as `dikast join … --guests` does, and returns their address. */
   async serveGuests(name: string): Promise<string> {
     const desk = new GuestDesk(this.#options(name));
     const server = await serveGuests({ address: "127.0.0.1", port: 0, client: this.#client, desk });
@@ -81,7 +84,7 @@ export class Room {
     return address;
   }
 
-  /** The organizer's page, with its switch. */
+  /** Serves the organizer's page, including the switch for guest access. */
   async organizersPage(): Promise<string> {
     const guests = await Guests.open({
       node: this.service("sage"),
@@ -97,7 +100,7 @@ export class Room {
     return page.addressWithToken;
   }
 
-  /** Says goodbye to nobody. */
+  /** Stops a node without notifying its peers. */
   async kill(name: string): Promise<void> {
     const close = this.#closing.get(name);
     this.#closing.delete(name);

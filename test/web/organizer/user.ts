@@ -1,7 +1,4 @@
-/**
- * A hand on the mouse that counts: how many clicks an organizer needs. A field costs one before somebody types, a list two (it opens, an
- * entry is taken).
- */
+/** A user who counts mouse clicks. Typing into a field costs one click, and choosing from a list costs two. */
 import type { Locator, Page } from "playwright-core";
 
 export class User {
@@ -21,7 +18,7 @@ export class User {
     await what.click();
   }
 
-  /** By its name, wherever it is shown; `within` where there are several. */
+  /** Clicks a button by name. `within` narrows the search. */
   async press(name: string | RegExp, within: Page | Locator = this.page): Promise<void> {
     await this.click(within.getByRole("button", { name, exact: true }));
   }
@@ -36,7 +33,7 @@ export class User {
     await list.selectOption({ label });
   }
 
-  /** The system's own list opens: the files are marked, then opened. `files`: paths. */
+  /** Chooses files in the system's dialog, which costs two more clicks. */
   async pick(button: Locator, files: string | readonly string[]): Promise<void> {
     const opened = this.page.waitForEvent("filechooser");
     await this.click(button);

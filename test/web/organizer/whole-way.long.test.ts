@@ -1,4 +1,4 @@
-/** From an empty folder and three packages to the archive that everybody can check: an organizer's whole way in the browser, in clicks. */
+/** Counts an organizer's clicks from three packages to the audited archive. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -21,7 +21,7 @@ const LONG_MS = 120_000;
 const TEAMS = ["Ada", "Grace", "Edsger"];
 const RIGHT = Buffer.from("# @FAKE@ print 1\n").toString("base64");
 
-test("the whole way of an organizer", { skip: NO_BROWSER }, async (t) => {
+test("an organizer runs a whole contest", { skip: NO_BROWSER }, async (t) => {
   const directory = await temporaryDirectory(t);
   const at = (name: string): string => path.join(directory, name);
   const running: Running[] = [];
@@ -72,9 +72,9 @@ test("the whole way of an organizer", { skip: NO_BROWSER }, async (t) => {
   await dashboard.bringBalloon(user, "Ada", "A");
   await dashboard.freeze(user);
   await solve(ada, "lamps");
-  told("the evening");
+  told("the contest");
 
-  // Five hours are long: what is left of them is cut away.
+  // Shortens the contest so that it ends now.
   const { life } = await organizer.call("life", {});
   const byMs = Date.now() + 5_000 - (life.endsAt ?? 0);
   await organizer.call("order", { wish: { type: "extend", byMs } });

@@ -1,4 +1,4 @@
-/** What axe finds in the views, wide and narrow, light and dark: nothing serious. */
+/** No view has serious accessibility violations, wide or narrow, light or dark. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { NO_BROWSER } from "../browser.ts";
@@ -49,7 +49,7 @@ const question = {
   answers: [],
 };
 
-/** A view, and what is there once it is drawn. */
+/** A path, and a selector that matches once the view has rendered. */
 const VIEWS: readonly (readonly [place: string, drawn: string])[] = [
   ["board", ".board-rows .board-row"],
   ["network", ".picture svg"],

@@ -1,4 +1,4 @@
-/** The scoreboard in a real browser, on a made-up contest. */
+/** The scoreboard in a real browser, on a fake contest. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";

@@ -1,4 +1,4 @@
-/** One browser for all tests of views: starting it costs more than most of them. */
+/** The view tests share one browser, because starting it takes longer than most of them. */
 import { after } from "node:test";
 import type { Browser, BrowserContext, BrowserContextOptions } from "playwright-core";
 import { startBrowser } from "../browser.ts";
@@ -8,17 +8,17 @@ let started: Promise<Browser> | undefined;
 
 after(async () => await (await started)?.close());
 
-/** Machines that run other tests, too. */
+/** Long enough for a loaded machine. */
 const SLOW_MS = 90_000;
 
-/** Own cookies and drafts. */
+/** Each context has its own cookies and storage. */
 export async function newContext(options: BrowserContextOptions = {}): Promise<BrowserContext> {
   const context = await (await (started ??= startBrowser())).newContext(options);
   context.setDefaultTimeout(SLOW_MS);
   return context;
 }
 
-/** Ends a stage, and the pages that look at it: they would ask for it for ever. */
+/** Closes a stage and its pages, which would otherwise keep reconnecting. */
 export async function leave(stage: Stage): Promise<void> {
   const isThere = (address: string): boolean => address.startsWith(stage.server.address);
   for (const context of (await started)?.contexts() ?? [])

@@ -1,4 +1,4 @@
-/** Drafts and files in the editor, in a real browser, on a made-up contest. */
+/** Drafts and files in the editor, in a real browser, on a fake contest. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { BrowserContext, Page } from "playwright-core";
@@ -73,7 +73,7 @@ async function append(to: Page, line: string): Promise<void> {
   await to.keyboard.insertText(line);
 }
 
-/** As a file manager does it. */
+/** Drops files onto the editor. */
 async function drop(files: Readonly<Record<string, string>>): Promise<void> {
   const transfer = await page.evaluateHandle(`(() => {
     const data = new DataTransfer();
@@ -102,7 +102,7 @@ test("page: editor: another tab shows the same draft", { skip: NO_BROWSER }, asy
   await other.close();
 });
 
-test("page: editor: a dropped program takes the draft's place, and undoing brings it back", {
+test("page: editor: a dropped program replaces the draft, and undoing brings it back", {
   skip: NO_BROWSER,
 }, async () => {
   await drop({ "my solution.cpp": "int main() {}\r\n" });
@@ -113,7 +113,7 @@ test("page: editor: a dropped program takes the draft's place, and undoing bring
   await page.locator(".cm-content").getByText("// first").waitFor();
 });
 
-test("page: editor: dropped files choose their language and are handed in together", { skip: NO_BROWSER }, async () => {
+test("page: editor: dropped files choose their language and are submitted together", { skip: NO_BROWSER }, async () => {
   await drop({ "solve.py": "import graph\n", "graph.py": "x = 1\n" });
   await page.getByRole("button", { name: "graph.py" }).waitFor();
   assert.equal(await page.getByLabel("Language", { exact: true }).inputValue(), "python3");
@@ -127,7 +127,7 @@ test("page: editor: dropped files choose their language and are handed in togeth
   assert.deepEqual(names.toSorted(), ["graph.py", "main.py", "solve.py"]);
 });
 
-test("page: editor: what is no text or too large is refused by name", { skip: NO_BROWSER }, async () => {
+test("page: editor: binary and oversized files are refused by name", { skip: NO_BROWSER }, async () => {
   await drop({ "a.out": "\u007fELF\0\0", "long.cpp": "x".repeat(2000) });
   await page.getByText("a.out is not a text file.").first().waitFor();
   await page.getByText("long.cpp is larger than 1 KiB.").first().waitFor();

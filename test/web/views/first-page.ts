@@ -1,4 +1,4 @@
-/** The page of a node without a contest, and asking the organizers, in a real browser. */
+/** The first page and the clarifications view, in a real browser. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
@@ -23,7 +23,7 @@ test("page: first page: an invite as text, in a file, as a picture of its code",
     {
       contests: { type: "contests", looks: true, earlier: [], nearby: [] },
       invite: ({ text }: { text: string }) => {
-        if (text !== INVITE) throw Object.assign(new Error("this is no invite"), { code: "DIKAST_INVITE" });
+        if (text !== INVITE) throw Object.assign(new Error("this is not an invite"), { code: "DIKAST_INVITE" });
         return { type: "invite", contest: hashOf(9), sages: ["one"], needsName: true };
       },
       join: { type: "joined" },
@@ -34,7 +34,7 @@ test("page: first page: an invite as text, in a file, as a picture of its code",
     const page = await opened(stage);
     const field = page.getByLabel("Invite", { exact: true });
     await field.fill("hello");
-    await page.getByText("this is no invite").waitFor();
+    await page.getByText("this is not an invite").waitFor();
     assert.equal(await page.getByRole("button", { name: "Join" }).isDisabled(), true);
 
     const file = page.locator("input[type=file]");
@@ -60,7 +60,7 @@ test("page: first page: an invite as text, in a file, as a picture of its code",
   }
 });
 
-test("page: first page: earlier contests go on, names are text", { skip: NO_BROWSER }, async () => {
+test("page: first page: recent contests can be continued, names are text", { skip: NO_BROWSER }, async () => {
   const name = '<img src=x onerror="document.title=1">';
   const earlier = [{ contest: hashOf(3), name, displayName: "Ada", lastUsedAt: Date.now() - 90_000 }];
   const nearby = [{ contest: hashOf(4), name: "Near <b>", invite: null }];
@@ -79,7 +79,7 @@ test("page: first page: earlier contests go on, names are text", { skip: NO_BROW
   try {
     const page = await opened(stage);
     await page.getByText(name).waitFor();
-    // The network is asked only when somebody wants it.
+    // The local network is searched only on request.
     assert.deepEqual(stage.asked, [{ operation: "contests", request: { look: false } }]);
     await page.getByRole("button", { name: "Search for contests" }).click();
     await page.getByText("Near <b>", { exact: true }).waitFor();
@@ -91,7 +91,7 @@ test("page: first page: earlier contests go on, names are text", { skip: NO_BROW
   }
 });
 
-test("page: questions: notices and answers are text, an own question is sent once", { skip: NO_BROWSER }, async () => {
+test("page: questions: notices and answers are text, a question is sent once", { skip: NO_BROWSER }, async () => {
   const made = fakeContest({ teams: 6, problems: 3 });
   const at = made.rules.startsAt + 60_000;
   const script = "<script>document.title = 1</script>";

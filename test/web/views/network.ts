@@ -1,4 +1,4 @@
-/** The picture of who judges, and the proof of a verdict, in a real browser. */
+/** The network diagram and the proof of a verdict, in a real browser. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { layoutOf } from "../../../web/network/layout.ts";
@@ -35,7 +35,7 @@ test("page: network: any groups at any width: nothing overlaps, nothing leaves t
     }
 });
 
-test("page: network: what happens is told in words; a proof names who signed, and says when it does not hold", {
+test("page: network: activity is listed; a proof names the signers and reports a failed verification", {
   skip: NO_BROWSER,
 }, async () => {
   const made = fakeContest({ teams: 11, problems: 3 });

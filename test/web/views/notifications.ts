@@ -1,4 +1,4 @@
-/** What the page tells by itself, and statements that are a PDF. */
+/** Notifications and PDF statements. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PageEvent, ProblemPage } from "../../../src/api/operations/index.ts";
@@ -8,7 +8,7 @@ import { fakeContest, nodeOf } from "../contest.ts";
 import { openStage } from "../stage.ts";
 import { leave, newContext } from "./browser.ts";
 
-/** Stands in for the desktop: remembers what it was shown. */
+/** Records desktop notifications instead of showing them. */
 const DESKTOP = `
   globalThis.shown = [];
   globalThis.Notification = class extends EventTarget {
@@ -19,7 +19,7 @@ const DESKTOP = `
   document.hasFocus = () => false;
 `;
 
-test("page: exchanged tests, a notice, the end, a node that stops: told here and on the desktop", {
+test("page: updated tests, the end and a stopped node are announced in the page and on the desktop", {
   skip: NO_BROWSER,
 }, async () => {
   const made = fakeContest({ teams: 3, problems: 2 });
@@ -76,7 +76,7 @@ test("page: a PDF statement: every page is drawn, with its words", { skip: NO_BR
     await page.goto(`${stage.server.address}problems/A`);
     await page.locator(".pdf-text").nth(1).getByText("Print their number").waitFor();
     assert.match((await page.locator(".pdf-text").first().textContent()) ?? "", /Given n ferries/);
-    // White, but for the words.
+    // Each page must have some dark pixels.
     const dark = `[...document.querySelectorAll(".pdf-page canvas")].map((canvas) =>
       canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height).data.some((value, at) => at % 4 === 0 && value < 99))`;
     assert.deepEqual(await page.evaluate(dark), [true, true]);

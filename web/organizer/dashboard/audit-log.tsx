@@ -1,4 +1,4 @@
-/** Every order that is in force, with who gave it. */
+/** The audit log: every admin command and its author. */
 import type { OrderView } from "../../../sessions/index.ts";
 import { Table } from "../../parts/table.tsx";
 import { ContestTime } from "../../parts/time.tsx";

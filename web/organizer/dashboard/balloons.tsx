@@ -1,4 +1,4 @@
-/** Who solved what, in order: brought ones are ticked off, here and on every organizer's machine. Helpers see the same. */
+/** The balloon queue, shared by all organizers and helpers. */
 import { useState } from "preact/hooks";
 import type { BalloonView } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
@@ -10,7 +10,7 @@ import { colourOf } from "./colours.ts";
 import { useListFocus } from "./list-focus.ts";
 import { balloonsReply } from "./state.ts";
 
-/** Helpers take the first ones. */
+/** Helpers work from the top of the list. */
 const SHOWN_MAX = 200;
 
 export function BalloonsTab() {
@@ -22,7 +22,7 @@ export function BalloonsTab() {
   );
 }
 
-/** Needs nothing but its own operations: a helper's link has no others. */
+/** Uses only the operations that a helper link allows. */
 export function Balloons() {
   const words = t().dashboard.balloons;
   const [showsBrought, setShowsBrought] = useState(false);
@@ -57,7 +57,7 @@ export function Balloons() {
   );
 }
 
-/** `carried`: what any team has already. */
+/** `carried` lists the delivered balloons of all teams. */
 function Row({ balloon, carried }: { readonly balloon: BalloonView; readonly carried: readonly BalloonView[] }) {
   const words = t().dashboard.balloons;
   const { team, displayName, place, problem, label, at, isFirst, isHidden, brought } = balloon;
@@ -136,7 +136,7 @@ function Colours() {
   );
 }
 
-/** The browser's colour field takes nothing else. */
+/** A colour input accepts only hex values. */
 function hexOf(colour: string): string {
   if (colour.startsWith("#")) return colour;
   const context = document.createElement("canvas").getContext("2d");

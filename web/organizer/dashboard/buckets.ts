@@ -1,4 +1,4 @@
-/** Submissions of a problem over the contest's time, for a picture. */
+/** Counts a problem's submissions per time interval, for a chart. */
 import type { JudgedSubmission } from "../../../src/contest/index.ts";
 
 export interface Bucket {
@@ -7,7 +7,7 @@ export interface Bucket {
   pending: number;
 }
 
-/** `elapsed`: when in the contest something happened, in ms. */
+/** `elapsed` converts an instant to contest time in ms. */
 export function bucketsOf(
   submissions: readonly Pick<JudgedSubmission, "at" | "verdict">[],
   elapsed: (at: number) => number,

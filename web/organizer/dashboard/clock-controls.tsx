@@ -1,4 +1,4 @@
-/** Orders about the contest's time: opening it, pause and extension, the freeze. */
+/** Controls for the contest clock: start, pause, end time and freeze. */
 import { useState } from "preact/hooks";
 import { Dialog } from "../../parts/dialog.tsx";
 import { life, status } from "../../state/contest.ts";
@@ -119,11 +119,11 @@ function Freeze() {
   const state = life.value;
   if (state === null) return null;
   if (state.frozenFrom === null) {
-    // Lifted for good after the end: a freeze then would hide what everybody has seen.
+    // After the end, a new freeze would hide results that are already public.
     if (state.over) return null;
     return <ActionButton onAction={async () => await order({ type: "freeze" })}>{words.freeze}</ActionButton>;
   }
-  // One that the plan began ends after the contest.
+  // A scheduled freeze can be lifted only after the contest.
   if (state.freeze === "auto" && !state.over) return null;
   return (
     <ActionButton

@@ -1,4 +1,4 @@
-/** Balloons' colours: as the organizers chose them, else far apart from each other, in the order of the problems. */
+/** Balloon colours. Problems without a chosen colour get well-separated defaults. */
 import type { BalloonView } from "../../../src/api/operations/index.ts";
 
 const DEFAULTS = [

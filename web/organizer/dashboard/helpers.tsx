@@ -1,4 +1,4 @@
-/** Links for those who carry balloons or paper: each can do that, and nothing else. */
+/** Creates and revokes links that give helpers access to balloons or printing. */
 import { useState } from "preact/hooks";
 import type { HelperScope } from "../../../src/api/operations/index.ts";
 import { call, type ReplyOf } from "../../node.ts";

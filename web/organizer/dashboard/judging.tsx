@@ -1,4 +1,4 @@
-/** Submissions that could not be judged, with the reasons; and other tests for a problem. */
+/** Lists judging errors, and replaces a problem's tests. */
 import { useEffect, useState } from "preact/hooks";
 import type { AdministrationView } from "../../../sessions/index.ts";
 import { call } from "../../node.ts";

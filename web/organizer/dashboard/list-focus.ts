@@ -1,4 +1,4 @@
-/** A row that is done leaves its list: the keyboard goes on with the one that takes its place. */
+/** When the focused row leaves a list, moves the focus to the row that replaces it. */
 import type { RefObject } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 

@@ -1,4 +1,4 @@
-/** Who runs the contest, under which name; and handing it over to another machine. */
+/** Lists the organizers, and hands the contest over to another machine. */
 import { useState } from "preact/hooks";
 import type { NodeId } from "../../../src/model/index.ts";
 import { call } from "../../node.ts";
@@ -49,7 +49,7 @@ export function Organizers() {
   );
 }
 
-/** Back again at `web/organizer/handed-over.tsx`. */
+/** `web/organizer/handed-over.tsx` takes control back. */
 function HandOver() {
   const words = t().dashboard.organizers;
   const [to, setTo] = useState("");

@@ -1,4 +1,4 @@
-/** The evening's first screen: what needs the organizers, the questions that wait, and what is slow or odd. */
+/** The dashboard's first tab: pending requests, warnings and the state of the contest. */
 import type { ComponentChildren } from "preact";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { Icon } from "../../parts/icon.tsx";
@@ -47,7 +47,7 @@ export function OverviewTab() {
   );
 }
 
-/** Each with the way to it; nothing waits: one line says so. */
+/** Links to each kind of pending request. */
 function Waiting() {
   const words = t().dashboard.now;
   const isWrong = warnings.value.some((each) => toneOf(each) === "bad");
@@ -82,7 +82,7 @@ function Waiting() {
   );
 }
 
-/** Before the start: who is there, and how others come. */
+/** Before the start, shows the registrations and the invite. */
 function Registered() {
   const words = t().dashboard.opening;
   const present = machines.value?.filter(({ removed }) => removed === null) ?? [];

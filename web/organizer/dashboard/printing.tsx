@@ -1,4 +1,4 @@
-/** What contestants want on paper: printed by this browser, then told to them. Helpers see the same. */
+/** The print queue, shared by all organizers and helpers. */
 import { useEffect, useState } from "preact/hooks";
 import type { PrintView } from "../../../src/api/operations/index.ts";
 import { call, type ReplyOf } from "../../node.ts";
@@ -15,7 +15,7 @@ export function PrintingTab() {
 
 type Files = ReplyOf<"print-pages">["files"];
 
-/** Needs nothing but its own operations: a helper's link has no others. */
+/** Uses only the operations that a helper link allows. */
 export function Prints() {
   const words = t().dashboard.printing;
   const [paper, setPaper] = useState<{ readonly request: PrintView; readonly files: Files } | null>(null);
@@ -94,7 +94,7 @@ function Requests({
   );
 }
 
-/** Seen by the printer only. */
+/** Visible only in print. */
 function Paper({ request, files }: { readonly request: PrintView; readonly files: Files }) {
   return (
     <div class="paper">

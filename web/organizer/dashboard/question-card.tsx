@@ -1,4 +1,4 @@
-/** One question with its quick answers: a click answers it. */
+/** A question with one-click answers and a text field. */
 import type { TargetedKeyboardEvent } from "preact";
 import { useState } from "preact/hooks";
 import type { QuestionView } from "../../../sessions/index.ts";
@@ -108,7 +108,7 @@ function Answering({ id, onDone }: { readonly id: QuestionView["id"]; readonly o
   );
 }
 
-/** Control and Enter press the button beside what is written. */
+/** Ctrl+Enter presses the Send button. */
 function sendsWithEnter(event: TargetedKeyboardEvent<HTMLTextAreaElement>): void {
   if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
   event.currentTarget.parentElement?.querySelector("button")?.click();

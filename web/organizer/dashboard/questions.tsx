@@ -1,4 +1,4 @@
-/** Questions with their answers, and notices to everybody. */
+/** The organizers' view of clarifications and announcements. */
 import { useState } from "preact/hooks";
 import { Icon } from "../../parts/icon.tsx";
 import { Ago } from "../../parts/time.tsx";

@@ -1,4 +1,4 @@
-/** Opens the contest: at once, or so that everybody has time to sit down. */
+/** Starts the contest, now or after a delay. */
 import { useState } from "preact/hooks";
 import { call } from "../../node.ts";
 import { life, status } from "../../state/contest.ts";
@@ -8,14 +8,14 @@ import { nodes } from "./state.ts";
 
 const MINUTE_MS = 60_000;
 const MINUTES = [1, 5, 10, 15, 30];
-/** A majority of a group without the submitter, whose own word does not count. */
+/** A verdict needs a majority of a cluster, and the submitter's own vote does not count. */
 const MACHINES_MIN = 3;
 
 export function StartContest() {
   const words = t().dashboard.opening;
   const [minutes, setMinutes] = useState(0);
   const there = nodes.value?.filter(({ removed, connected }) => removed === null && connected).length ?? 0;
-  // The roster is signed: it begins by itself.
+  // The roster is signed, so the contest will start automatically.
   if (life.value !== null || status.value?.startsAt != null) return null;
   const text = (
     <div class="dashboard-form">

@@ -1,4 +1,4 @@
-/** What the evening's views share: who is there, what waits for the organizers, who they are. */
+/** State that the dashboard's tabs share. */
 import { computed, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { type JudgedSubmission, decodePrintRequest } from "../../../src/contest/index.ts";
@@ -17,11 +17,11 @@ export const ordersReply = resource("orders", {});
 
 /** Clocks, problems and connections change without an event. */
 const POLL_INTERVAL_MS = 3_000;
-/** A machine that has just come has answered by then; one that never does is not asked for like this for ever. */
+/** A newly connected machine is polled faster, a limited number of times, until it has reported. */
 const FAST_POLL_MS = 400;
 const FAST_POLLS_MAX = 20;
 
-/** For as long as the component is shown, and the page seen. */
+/** Polls while the component is mounted and the tab is visible. */
 export function useMachines(): void {
   useEffect(() => {
     let timer = 0;
@@ -40,9 +40,9 @@ export function useMachines(): void {
   }, []);
 }
 
-/** Who takes part, with a machine or as a guest. */
+/** All participants, including guests. */
 export const machines = computed(() => machinesReply.value?.machines ?? null);
-/** Those that judge, vote and lead: guests have none. */
+/** The participants that run a node. */
 export const nodes = computed(() => machines.value?.filter(({ role }) => role !== "guest") ?? null);
 
 /** `Laura`, or the end of the id of a machine without a name. */
@@ -51,12 +51,12 @@ export function organizerName(node: NodeId): string {
   return name === "" ? node.slice(-6) : name;
 }
 
-/** What is to be printed comes as a question, too, and has its own place. */
+/** Print requests arrive as questions too, but have their own tab. */
 export const questions = computed<readonly QuestionView[]>(() =>
   (clarifications.value?.questions ?? []).filter(({ text }) => text === null || decodePrintRequest(text) === undefined),
 );
 
-/** Half-written answers by question: they outlive a look at another place, and another organizer who is faster. */
+/** Draft answers by question. They survive switching tabs, and another organizer answering first. */
 const drafts = signal<ReadonlyMap<Hash, string>>(new Map());
 
 export function draftOf(question: Hash): string {
@@ -72,7 +72,7 @@ export function saveDraft(question: Hash, text: string): void {
 
 export const unanswered = computed(() => questions.value.filter(({ answers }) => answers.length === 0));
 
-/** What waits, and what somebody here writes an answer to. The one that has waited longest comes first. */
+/** The questions that are unanswered or have a draft, oldest first. */
 export const openQuestions = computed(() =>
   questions.value
     .filter(({ id, answers }) => answers.length === 0 || draftOf(id) !== "")
@@ -85,12 +85,12 @@ export const waitingBalloons = computed(() =>
 export const waitingPrints = computed(() => (printsReply.value?.prints ?? []).filter(({ isPrinted }) => !isPrinted));
 export const deadLetters = computed(() => life.value?.deadLetters.filter(({ practice }) => !practice) ?? []);
 
-/** Every one that counts. */
+/** All submissions that count for the scoreboard. */
 export const submissions = computed<readonly JudgedSubmission[]>(() =>
   [...(standings.value?.fold.submissions.values() ?? [])].flat(),
 );
 
-/** When the submission that has waited longest was received; null: none waits. */
+/** The receipt time of the oldest unjudged submission, or null if there is none. */
 const waitingSince = computed(() => {
   let since: number | null = null;
   const given = new Set(deadLetters.value.map(({ submission }) => submission));

@@ -1,4 +1,4 @@
-/** Each problem over time: what came in, what was right, who was first. */
+/** A chart of each problem's submissions over time. */
 import type { JudgedSubmission } from "../../../src/contest/index.ts";
 import { duration } from "../../parts/time.tsx";
 import { problems } from "../../state/contest.ts";

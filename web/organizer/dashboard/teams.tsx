@@ -1,4 +1,4 @@
-/** Who is registered and ready, machine by machine; and who may not take part. */
+/** The registered teams, the state of their machines, and bans. */
 import { useState } from "preact/hooks";
 import type { MachineView } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
@@ -14,10 +14,10 @@ import { order } from "../commands.ts";
 import { Organizers } from "./organizers.tsx";
 import { machines, machinesReply } from "./state.ts";
 
-/** As `dikast doctor` has it. */
+/** The same threshold as in `dikast doctor`. */
 const CLOCK_OFF_MS = 1_000;
 
-/** Those that need a look come first; the search finds the others. */
+/** Teams with problems come first, and the search finds the rest. */
 const SHOWN_MAX = 200;
 
 export function TeamsTab() {
@@ -66,7 +66,7 @@ export function TeamsTab() {
   );
 }
 
-/** Those that need a look come first. */
+/** Sorts machines with problems first. */
 function rankOf(machine: MachineView): number {
   const { removed, connected, problems, judges, clockOffMs, disk, isShortOfMemory, reach } = machine;
   if (removed !== null) return 4;
@@ -133,7 +133,7 @@ function Row({ machine }: { readonly machine: MachineView }) {
   );
 }
 
-/** Where the team sits: those who carry balloons and paper read it. */
+/** The team's seat, which is shown on balloons and printouts. */
 function Seat({ machine: { node, displayName, place } }: { readonly machine: MachineView }) {
   const words = t().dashboard.teams;
   const keep = async (text: string): Promise<void> => {
@@ -149,14 +149,14 @@ function Seat({ machine: { node, displayName, place } }: { readonly machine: Mac
       maxLength={60}
       placeholder={words.place}
       aria-label={words.placeOf(displayName)}
-      // Not `value`: the row is drawn again and again, and what is being typed stays.
+      // With `value`, each poll would overwrite what is being typed.
       defaultValue={place}
       onChange={(event) => void keep(event.currentTarget.value)}
     />
   );
 }
 
-/** A ban before the start is for good; a disqualification can be taken back. */
+/** A ban before the start is permanent. A disqualification can be reverted. */
 function Removal({ machine }: { readonly machine: MachineView }) {
   const words = t().dashboard.teams;
   const [isOpen, setOpen] = useState(false);

@@ -1,4 +1,4 @@
-/** `/dashboard`: one page while the contest runs. Its first screen says what needs the organizers now. */
+/** `/dashboard`: the organizer's main view. */
 import type { ComponentType } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { lazy } from "../../parts/lazy.tsx";
@@ -37,7 +37,7 @@ export function DashboardView() {
   const View = TABS[tab];
   const tabs = useRef<HTMLElement>(null);
   const waiting = (Object.keys(TABS) as Tab[]).reduce((sum, each) => sum + countOf(each), 0);
-  // On a phone the places are wider than the screen, and counts move them.
+  // On a phone the tabs scroll, and their counters shift them.
   useEffect(() => {
     const here = tabs.current?.querySelector<HTMLElement>("[aria-current]");
     if (here != null) here.parentElement?.scrollTo({ left: here.offsetLeft - here.offsetWidth });

@@ -1,4 +1,4 @@
-/** Beside the evening's name in the navigation: how much waits for an answer, for paper, for a decision. Balloons can wait. */
+/** The number of pending requests in the navigation. Balloons are not urgent, so they are not counted. */
 import { t } from "../../texts/index.ts";
 import { deadLetters, unanswered, waitingPrints } from "./state.ts";
 

@@ -1,4 +1,4 @@
-/** What is slow or odd now, worst first. Pure: what the machines tell goes in, what an organizer should know comes out. */
+/** Derives the dashboard's warnings from the machines' reports, most severe first. */
 import type { MachineView } from "../../../src/api/operations/index.ts";
 import type { Status } from "../../../sessions/index.ts";
 
@@ -6,15 +6,15 @@ export type Warning =
   /** There is no central leader: nothing is received or judged. */
   | { readonly type: "leaderless" }
   | { readonly type: "disk"; readonly text: string }
-  /** Less than a majority of a group is there: it judges nothing. */
+  /** A cluster lacks a connected majority, so it cannot judge. */
   | { readonly type: "minority"; readonly cluster: number; readonly there: number; readonly members: number }
-  /** Elected, and not connected. */
+  /** An elected leader is not connected. */
   | { readonly type: "silent-leader"; readonly name: string; readonly cluster: number | null }
   | { readonly type: "slow"; readonly waitsMs: number }
   | { readonly type: "clock"; readonly name: string; readonly offMs: number }
   | { readonly type: "full-disks"; readonly names: readonly string[] }
   | { readonly type: "other-judge"; readonly names: readonly string[] }
-  /** Others cannot dial them, and no relay helps. */
+  /** These machines are reachable neither directly nor through a relay. */
   | { readonly type: "unreached"; readonly names: readonly string[] }
   | { readonly type: "liar"; readonly name: string; readonly isExcluded: boolean }
   | { readonly type: "away"; readonly names: readonly string[] };
@@ -28,9 +28,9 @@ interface Seen {
   readonly now: number;
 }
 
-/** As `dikast doctor` has it. */
+/** The same threshold as in `dikast doctor`. */
 const CLOCK_OFF_MS = 1_000;
-/** Longer than an ordinary verdict takes, even on a busy evening. */
+/** Longer than a verdict takes even under load. */
 const SLOW_MS = 120_000;
 
 export function warningsOf({ machines, diskWarning, status, waitingSince, now }: Seen): readonly Warning[] {
@@ -40,7 +40,7 @@ export function warningsOf({ machines, diskWarning, status, waitingSince, now }:
   if (isRunning && status.central === null) found.push({ type: "leaderless" });
   if (diskWarning !== null) found.push({ type: "disk", text: diskWarning });
   if (isRunning) found.push(...minorities(present));
-  // A machine whose disk is full stops; one that has little room can wait until somebody passes by.
+  // Only a nearly full disk is urgent. Low space is shown on the Teams tab.
   const full = present.filter(({ disk }) => disk === "nearly-full").map(({ displayName }) => displayName);
   if (full.length > 0) found.push({ type: "full-disks", names: full });
   for (const { displayName: name, connected, isCentralLeader, isClusterLeader, cluster } of present)

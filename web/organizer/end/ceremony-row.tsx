@@ -1,4 +1,4 @@
-/** One team on the hall's wall. Drawn again only when something of it changes. */
+/** One team's row in the ceremony. */
 import type { Board, BoardCell, BoardRow } from "../../../src/contest/index.ts";
 import { clockOf } from "../../board/row.tsx";
 import { memo } from "../../parts/memo.ts";
@@ -11,7 +11,7 @@ interface RowProps {
   readonly rank: number;
   /** The problem whose result comes next. */
   readonly next: number | null;
-  /** The one that has just come. */
+  /** The problem that was just revealed. */
   readonly revealed: number | null;
 }
 
@@ -27,7 +27,7 @@ export const CeremonyRow = memo(({ row, type, problems, rank, next, revealed }: 
 
 type CellsProps = Pick<RowProps, "type" | "problems" | "next" | "revealed"> & Pick<BoardRow, "cells">;
 
-/** A team that rises gives everybody below it another rank, and nothing else. */
+/** Memoized separately, because a rising team changes only the ranks of the rows below it. */
 const Cells = memo(({ cells, type, problems, next, revealed }: CellsProps) => (
   <span class="cells">
     {cells.map((cell, index) => (

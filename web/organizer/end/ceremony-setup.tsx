@@ -1,4 +1,4 @@
-/** Before the ceremony: medals, photos, and which keys lead through it. */
+/** The ceremony's setup: medals, photos and keyboard help. */
 import { useEffect, useState } from "preact/hooks";
 import type { Medals } from "../../../src/contest/index.ts";
 import { call } from "../../node.ts";
@@ -11,7 +11,7 @@ import { begin, hasFreeze, progress, Stages } from "./ceremony-state.ts";
 import { savePhotos, knownPhotos } from "./photos.ts";
 
 const MEDALS = ["gold", "silver", "bronze"] as const;
-/** A contest that says nothing of medals has one of each. */
+/** The default if the contest configures no medals. */
 const USUAL: Medals = { gold: 1, silver: 1, bronze: 1 };
 
 export function CeremonySetup() {

@@ -1,7 +1,4 @@
-/**
- * The ceremony for the whole hall. Rows stand at their places by `transform`, and only those near the screen exist: a step costs the same
- * with ten teams and with a thousand.
- */
+/** The ceremony. Only rows near the viewport are rendered, so a step takes the same time for any number of teams. */
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { Stage } from "../../../src/contest/index.ts";
 import { announce } from "../../parts/announce.tsx";
@@ -15,11 +12,11 @@ import { changeProgress, progress, Stages } from "./ceremony-state.ts";
 import { Honours } from "./honours.tsx";
 import { Unfreeze } from "./results.tsx";
 
-/** Rows on the screen; the stylesheet has the same number. */
+/** The number of visible rows. It must match the style sheet. */
 const SEEN = 12;
-/** The row in turn stands this far above the lower edge: what is final is seen below it. */
+/** The current row stays this many rows above the bottom, so that final ranks are visible below it. */
 const BELOW = 4;
-/** Rows that wait above and below the screen. */
+/** Extra rows above and below the viewport. */
 const SPARE = 3;
 
 const NEXT: ReadonlySet<string> = new Set([" ", "Enter", "ArrowRight", "ArrowDown", "PageDown"]);
@@ -27,7 +24,7 @@ const BACK: ReadonlySet<string> = new Set(["ArrowLeft", "ArrowUp", "PageUp", "Ba
 
 export function CeremonyStage() {
   const chosen = progress.value;
-  // What still comes in would move the places under the audience's eyes.
+  // Uses a snapshot, because late results would move rows during the ceremony.
   const known = useRef(standings.peek() as KnownStandings);
   const stages = useMemo(
     () => new Stages(known.current, chosen ?? { medals: { gold: 0, silver: 0, bronze: 0 }, withFirst: false }),
@@ -40,7 +37,7 @@ export function CeremonyStage() {
   useEffect(() => {
     const press = (event: KeyboardEvent): void => {
       if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
-      // A question about an order has the keys for itself.
+      // An open dialog handles the keys itself.
       if (document.querySelector("dialog[open]") !== null) return;
       if (NEXT.has(event.key)) move(1, steps);
       else if (BACK.has(event.key)) move(-1, steps);
@@ -81,7 +78,7 @@ function leave(): void {
 }
 
 async function fill(element: HTMLElement | null): Promise<void> {
-  // Browsers may refuse; the ceremony fills the window then.
+  // If the browser refuses, the ceremony still fills the window.
   if (document.fullscreenElement === null) await element?.requestFullscreen().catch(() => undefined);
   else await document.exitFullscreen();
 }
@@ -110,7 +107,7 @@ function Rows({ stage, stages: { ceremony } }: StageProps) {
   const moved = happened.type === "revealed" ? happened.place : -1;
   const shown = rows.slice(first, last).map((row, index) => ({ row, at: first + index }));
   const risen = rows[moved];
-  // It leaves the screen by its upper edge, however far it goes.
+  // A rising row exits through the top edge, however far it moves.
   if (risen !== undefined && moved < first) shown.unshift({ row: risen, at: first - 1 });
   return (
     <div class="ceremony-window">
@@ -147,7 +144,7 @@ interface ControlsProps {
   readonly element: { readonly current: HTMLElement | null };
 }
 
-/** For the mouse; they never take the focus, so that the space bar stays what it is. */
+/** These buttons never take the focus, so the space bar always advances. */
 function Controls({ step, steps, isOver, element }: ControlsProps) {
   const words = t().end.ceremony;
   return (

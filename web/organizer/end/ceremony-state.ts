@@ -1,6 +1,6 @@
 /**
- * The ceremony's place is kept in the browser: it goes on after a reload, and a second window on the projector shows the same step.
- * Its stages follow from the standings and the medals alone, so that a number says where it is.
+ * The ceremony's progress is stored in the browser, so it survives a reload and a second window shows the same step.
+ * The stages depend only on the standings and the medals, so a step number is enough.
  */
 import { computed } from "@preact/signals";
 import {
@@ -21,7 +21,7 @@ import { stored } from "../../state/settings.ts";
 import { type KnownStandings, standings } from "../../state/standings.ts";
 
 export interface Progress {
-  /** Its id: another contest begins anew. */
+  /** The contest id. Progress from another contest is ignored. */
   readonly contest: string;
   readonly isShown: boolean;
   readonly step: number;
@@ -38,7 +38,7 @@ function isProgress(value: unknown): value is Progress | null {
   return typeof contest === "string" && counts.every((each) => Number.isSafeInteger(each) && (each ?? -1) >= 0);
 }
 
-/** State of this contest's ceremony; null: it was never begun here. */
+/** Null if this contest's ceremony was never started in this browser. */
 export const progress = computed(() => (saved.value?.contest === status.value?.contest ? saved.value : null));
 
 export function begin(chosen: Pick<Progress, "medals" | "withFirst" | "step">): void {
@@ -50,14 +50,14 @@ export function changeProgress(change: Partial<Pick<Progress, "step" | "isShown"
   if (saved.value !== null) saved.value = { ...saved.value, ...change };
 }
 
-/** The ceremony of a contest that still runs, for a rehearsal: the last part of what has been is hidden. */
+/** A rehearsal before the freeze hides everything after this fraction of the elapsed time. */
 const REHEARSED = 0.8;
 
 function hiddenFrom({ fold: { rules }, hiddenFrom: from }: KnownStandings): number | null {
   return from ?? (rules.freezeMs === null ? null : plannedFreeze(rules, rules.freezeMs));
 }
 
-/** Where the freeze was lifted, the ceremony can be held all the same. */
+/** Lets the ceremony run even after the scoreboard was unfrozen. */
 function plannedFreeze(rules: ScoringRules, freezeMs: number): number | null {
   const elapsed = Math.min(elapsedMs(rules, contestNow()), rules.durationMs);
   const frozenAt = Math.max(0, rules.durationMs - freezeMs);
@@ -66,20 +66,20 @@ function plannedFreeze(rules: ScoringRules, freezeMs: number): number | null {
 
 export const hasFreeze = computed(() => standings.value === null || hiddenFrom(standings.value) !== null);
 
-/** Every stage so far is remembered: the way back costs nothing. */
+/** Caches the stages, so that stepping back is instant. */
 export class Stages {
   readonly ceremony: Ceremony;
   readonly #known: Stage[];
 
   constructor(known: KnownStandings, { medals, withFirst }: Pick<Progress, "medals" | "withFirst">) {
-    // Boards of their own: the page's other views keep theirs.
+    // Bypasses the cached scoreboard that other views use.
     const board = (from: number | null) => boardOf({ ...known.fold, shown: undefined }, from);
     const whole = board(null);
     this.ceremony = ceremonyOf(board(hiddenFrom(known)), whole, awardsOf(whole, medals, withFirst));
     this.#known = [firstStage(this.ceremony)];
   }
 
-  /** The last one where there are not so many. */
+  /** Returns the last stage if `step` is beyond it. */
   at(step: number): Stage {
     for (;;) {
       const last = this.#known.at(-1) as Stage;

@@ -1,4 +1,4 @@
-/** `/ceremony`: what the freeze has hidden, row by row. First the medals and photos are chosen. */
+/** `/ceremony`: reveals the frozen results row by row. */
 import { lazy } from "../../parts/lazy.tsx";
 import { standings } from "../../state/standings.ts";
 import { progress } from "./ceremony-state.ts";

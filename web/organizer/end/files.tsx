@@ -1,4 +1,4 @@
-/** What is left of a contest, to be saved: each file is written by the node when it is asked for. */
+/** The exports. The node writes each file on request. */
 import { useState } from "preact/hooks";
 import type { DownloadKind } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";

@@ -1,4 +1,4 @@
-/** A team that is honoured: its name over the board, with medal, first solutions and photo. */
+/** The award screen: a team's name, medal, first solutions and photo. */
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Award, Stage } from "../../../src/contest/index.ts";
 import { t } from "../../texts/index.ts";
@@ -39,7 +39,7 @@ function isWinner({ type }: Award): boolean {
   return type === "winner";
 }
 
-/** Drawn on a canvas: the page's rules allow no pictures but the node's own. */
+/** Uses a canvas, because the security policy blocks `blob:` images. */
 function Photo({ team }: { readonly team: string }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const [hasPhoto, setPhoto] = useState(false);
@@ -65,5 +65,5 @@ function Photo({ team }: { readonly team: string }) {
   return <canvas ref={canvas} class="honours-photo" hidden={!hasPhoto} aria-hidden="true" />;
 }
 
-/** A projector shows no more of them. */
+/** Enough for a projector. */
 const PIXELS_MAX = 1600;

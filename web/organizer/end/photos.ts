@@ -1,10 +1,10 @@
-/** Photos of the teams, kept in this browser: they leave it for nowhere, and are there again after a reload. */
+/** Stores team photos in IndexedDB. They never leave the browser. */
 const DATABASE = "dikast-photos";
 const STORE = "photos";
-/** Larger than any hall's wall needs. */
+/** Larger than any projector needs. */
 const BYTES_MAX = 30 * 1024 * 1024;
 
-/** `Team Rocket.jpg` and `team_rocket.png` are of `Team Rocket`: not every system can write every name. */
+/** Normalizes names, so that `Team Rocket.jpg` and `team_rocket.png` both match `Team Rocket`. */
 function keyOf(name: string): string {
   return name
     .normalize("NFKC")
@@ -12,7 +12,7 @@ function keyOf(name: string): string {
     .replaceAll(/[^\p{L}\p{N}]+/gu, "");
 }
 
-/** @returns names of files that fit no team, or are no pictures */
+/** Returns the names of files that match no team or are not images. */
 export async function savePhotos(files: readonly File[], teams: readonly string[]): Promise<readonly string[]> {
   const wanted = new Set(teams.map(keyOf));
   const unknown: string[] = [];
@@ -34,7 +34,7 @@ async function canBeDrawn(file: Blob): Promise<boolean> {
   }
 }
 
-/** How many of these teams have one. */
+/** Counts the teams that have a photo. */
 export async function knownPhotos(teams: readonly string[]): Promise<number> {
   const keys = new Set(await inStore("readonly", (store) => store.getAllKeys()));
   return teams.filter((team) => keys.has(keyOf(team))).length;
@@ -45,7 +45,7 @@ export async function photoOf(team: string): Promise<Blob | undefined> {
   return found instanceof Blob ? found : undefined;
 }
 
-/** A browser without a store has no photos; the ceremony goes on without them. */
+/** Returns undefined if IndexedDB is unavailable. The ceremony then runs without photos. */
 async function inStore<T>(
   mode: IDBTransactionMode,
   act: (store: IDBObjectStore) => IDBRequest<T>,

@@ -1,4 +1,4 @@
-/** `/results`: from the last verdict to the thanks, step by step. */
+/** `/results`: the steps after the contest, from finalizing to the closing page. */
 import type { ComponentChildren } from "preact";
 import { Icon } from "../../parts/icon.tsx";
 import { life, status } from "../../state/contest.ts";
@@ -53,7 +53,7 @@ function Step({ title, isDone = false, children }: StepProps) {
   );
 }
 
-/** What is open, each with the way to it. */
+/** Lists what blocks finalizing, with links. */
 function Finalize() {
   const words = t().end.finalize;
   if (status.value?.final === true) return <p>{words.done}</p>;

@@ -1,4 +1,4 @@
-/** `/thanks`, for everybody: the last page of an evening: its numbers, who won, and how everybody can check that it was judged honestly. */
+/** `/thanks`: the public closing page with statistics, the winner and the audit command. */
 import { boardOf } from "../../../src/contest/index.ts";
 import { archiveNameOf } from "../../../src/contest/export/index.ts";
 import { CopyButton } from "../../parts/copy-button.tsx";
@@ -14,7 +14,7 @@ export function ThanksView() {
   const known = standings.value;
   const contest = status.value;
   if (known === null || contest === null) return <div class="empty" aria-busy="true" />;
-  // What the freeze hides stays a secret on a projector.
+  // This page is public, so it respects the freeze.
   const { rows } = boardOf(known.fold, known.hiddenFrom);
   const judges = peers.value?.peers.filter(({ cluster }) => cluster !== null).length ?? 0;
   const numbers = [

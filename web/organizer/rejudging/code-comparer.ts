@@ -1,4 +1,4 @@
-/** Two texts side by side, what differs in them marked. */
+/** A side-by-side diff of two sources. */
 import { MergeView } from "@codemirror/merge";
 import { EditorState, type Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
@@ -12,7 +12,7 @@ interface Compared {
   readonly language: Language | undefined;
 }
 
-/** @returns what ends it */
+/** Returns a function that destroys the view. */
 export function compareCode(parent: HTMLElement, { left, right, language }: Compared): () => void {
   let view: MergeView | undefined;
   let isGone = false;

@@ -1,4 +1,4 @@
-/** What a rejudging would change: who gains, who loses, which verdicts become which. */
+/** Previews the effect of a rejudging on verdicts and ranks. */
 import { useMemo, useState } from "preact/hooks";
 import type { RejudgingPreview } from "../../../sessions/index.ts";
 import type { Hash, Verdict } from "../../../src/model/index.ts";
@@ -17,7 +17,7 @@ import { Matrix, type Way } from "./matrix.tsx";
 import { RejudgingState, selectionWords } from "./overview.tsx";
 
 const Sources = lazy(async () => (await import("./sources.tsx")).Sources);
-/** A page of rows; more are a click away. */
+/** The number of rows before "Show all". */
 const SHOWN = 100;
 
 export function Difference({ id }: { readonly id: Hash }) {
@@ -92,7 +92,7 @@ function Preview({ preview }: { readonly preview: RejudgingPreview }) {
   );
 }
 
-/** What changes nothing needs no question. */
+/** A rejudging that changes nothing needs no confirmation. */
 function Decision({ preview: { id, status, changed } }: { readonly preview: RejudgingPreview }) {
   const words = t().rejudging;
   const apply = async (): Promise<unknown> => await order({ type: "rejudge-apply", rejudging: id });
@@ -126,7 +126,7 @@ function Decision({ preview: { id, status, changed } }: { readonly preview: Reju
 
 type Row = RejudgingPreview["rows"][number];
 
-/** Who is pushed by others loses a place, too. */
+/** A team that is overtaken also counts as falling. */
 function directionOf({ before, after }: Row): "rises" | "falls" | "stays" {
   const one = before?.rank ?? Number.POSITIVE_INFINITY;
   const two = after?.rank ?? Number.POSITIVE_INFINITY;
@@ -175,7 +175,7 @@ function Rows({ rows }: { readonly rows: readonly Row[] }) {
   );
 }
 
-/** Only where points count. */
+/** Returns undefined unless the contest is scored by points. */
 function scoreWords(verdict: Verdict, micros: number): string | undefined {
   return standings.value?.fold.rules.type === "ioi" && verdict !== "CE" ? `· ${points(micros)}` : undefined;
 }

@@ -1,4 +1,4 @@
-/** Verdicts before by verdicts after; what does not change lies on the diagonal. A click shows the submissions of a field. */
+/** A matrix of old against new verdicts. Clicking a cell filters the list of submissions. */
 import type { RejudgingPreview } from "../../../sessions/index.ts";
 import { VERDICTS, type Verdict } from "../../../src/model/verdict.ts";
 import { toneOf } from "../../parts/verdict.tsx";

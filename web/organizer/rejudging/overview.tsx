@@ -1,4 +1,4 @@
-/** A new rejudging, and those that were. */
+/** The form for a new rejudging, and the list of earlier ones. */
 import { useState } from "preact/hooks";
 import type { RejudgingView as Rejudging } from "../../../sessions/index.ts";
 import type { Selection } from "../../../src/model/index.ts";

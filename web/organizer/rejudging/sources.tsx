@@ -1,4 +1,4 @@
-/** Two submissions to one problem side by side: the same team's before it, or another team's. */
+/** Compares two submissions to the same problem. */
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { JudgedSubmission } from "../../../src/contest/index.ts";
 import type { Hash } from "../../../src/model/index.ts";

@@ -1,4 +1,4 @@
-/** `/rejudging`: which submissions to judge again, and what came of it; `/rejudging/ID`: one of them as a difference, before it counts. */
+/** `/rejudging` lists the rejudgings, and `/rejudging/ID` previews one. */
 import type { Hash } from "../../../src/model/index.ts";
 import { route } from "../../router.ts";
 import { Difference } from "./difference.tsx";

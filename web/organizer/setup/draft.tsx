@@ -1,4 +1,4 @@
-/** The contest as it is now, from its problems to the registration. */
+/** The draft contest: problems, settings, rehearsal and registration. */
 import { useEffect } from "preact/hooks";
 import type { Making } from "../../../src/api/operations/index.ts";
 import { Findings } from "./findings.tsx";
@@ -6,7 +6,7 @@ import { Registration } from "./registration.tsx";
 import { Problems } from "./problems.tsx";
 import { Rehearsal } from "./rehearsal.tsx";
 import { Settings } from "./settings.tsx";
-import { countFixable, isChoosing, mend, reloadFromDisk } from "./state.ts";
+import { countFixable, isChoosing, applyFix, reloadFromDisk } from "./state.ts";
 import { words } from "./texts/index.ts";
 
 export function Draft({ making }: { readonly making: Making }) {
@@ -35,7 +35,7 @@ export function Draft({ making }: { readonly making: Making }) {
       )}
       {fixable > 0 && (
         <p class="message tone-slow">
-          <button type="button" class="button" onClick={() => void mend({ problem: null, rule: null })}>
+          <button type="button" class="button" onClick={() => void applyFix({ problem: null, rule: null })}>
             {text.findings.fixAll(fixable)}
           </button>
           <span>{text.findings.fixAllMore}</span>

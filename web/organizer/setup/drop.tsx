@@ -1,4 +1,4 @@
-/** Where packages are dropped, or chosen; says what came of them. */
+/** The drop zone for problem packages. */
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { Taken } from "../../../src/api/operations/index.ts";
@@ -16,7 +16,7 @@ interface Present {
 export function Drop() {
   const text = words().problems;
   const isOver = useSignal(false);
-  /** From 0 to 1; null: nothing is on its way. */
+  /** Upload progress from 0 to 1, or null when idle. */
   const sent = useSignal<number | null>(null);
   const result = useSignal<Pick<Taken, "added" | "remarks"> | null>(null);
   const present = useSignal<Present | null>(null);
@@ -31,7 +31,7 @@ export function Drop() {
     if (reply.present.length > 0) present.value = { upload: id, names: reply.present };
     else result.value = reply;
   };
-  /** What is dropped meanwhile waits for its turn. */
+  /** Uploads run one at a time. */
   const take = (work: () => Promise<void>): void => {
     last.current = last.current.then(async () => {
       [sent.value, fault.value, result.value] = [0, "", null];
@@ -86,7 +86,7 @@ export function Drop() {
         <input
           ref={(element) => {
             folder.current = element;
-            // No attribute of the standard.
+            // This attribute is not in the JSX types.
             element?.setAttribute("webkitdirectory", "");
           }}
           type="file"

@@ -1,7 +1,7 @@
-/** What the check says, in its own sentences, each with what mends it. */
+/** The findings of the package check, each with its fix. */
 import { useState } from "preact/hooks";
 import type { MakingFinding } from "../../../src/api/operations/index.ts";
-import { mend } from "./state.ts";
+import { applyFix } from "./state.ts";
 import { words } from "./texts/index.ts";
 import { base64Of } from "./upload.ts";
 
@@ -10,7 +10,7 @@ interface Group {
   readonly more: number;
 }
 
-/** Forty files with the same fault are one line: one click mends them all. */
+/** Groups findings of the same rule, because one click fixes them all. */
 function grouped(findings: readonly MakingFinding[]): readonly Group[] {
   const groups = Map.groupBy(findings, ({ rule, severity, mend: fix, message }) =>
     fix === null ? `${severity} ${rule} ${message}` : `${severity} ${rule}`,
@@ -41,7 +41,7 @@ export function Findings({
   );
 }
 
-/** Many messages say something about their file, which stands before them on a terminal. */
+/** Many messages are predicates whose subject is the file name. */
 const PREDICATE =
   /^(?:is|are|was|were|has|have|had|holds?|must|needs?|got|ends?|cannot|can|would|does|do|names?|says?|lacks?|takes?) /;
 
@@ -64,7 +64,7 @@ function FixInput({ problem, finding }: { readonly problem: string | null; reado
       return null;
     case "button":
       return (
-        <button type="button" class="button compact" onClick={() => void mend({ problem, rule })}>
+        <button type="button" class="button compact" onClick={() => void applyFix({ problem, rule })}>
           {text.fix}
         </button>
       );
@@ -74,7 +74,7 @@ function FixInput({ problem, finding }: { readonly problem: string | null; reado
           class="input compact"
           aria-label={finding.message}
           value=""
-          onChange={(event) => void mend({ problem, rule, value: event.currentTarget.value })}
+          onChange={(event) => void applyFix({ problem, rule, value: event.currentTarget.value })}
         >
           <option value="">{text.choose}</option>
           {fix.from.map((each) => (
@@ -88,7 +88,7 @@ function FixInput({ problem, finding }: { readonly problem: string | null; reado
           class="setup-remedy"
           onSubmit={(event) => {
             event.preventDefault();
-            void mend({ problem, rule, value });
+            void applyFix({ problem, rule, value });
           }}
         >
           <input
@@ -115,7 +115,7 @@ function FixInput({ problem, finding }: { readonly problem: string | null; reado
               if (file === undefined) return;
               void file.arrayBuffer().then(async (bytes) => {
                 const source = base64Of(new Uint8Array(bytes));
-                await mend({ problem, rule, file: { name: file.name, source } });
+                await applyFix({ problem, rule, file: { name: file.name, source } });
               });
             }}
           />

@@ -1,4 +1,4 @@
-/** The switch that lets contestants take part with a browser alone, and what leads them here: shown large in the room, or printed. */
+/** The switch for guest access, with the guests' address for a projector or a poster. */
 import { signal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { call } from "../../node.ts";
@@ -13,7 +13,7 @@ import { ActionButton } from "../action-button.tsx";
 import { words } from "./texts/index.ts";
 
 const guests = resource("guests", {});
-/** Who is here changes without an event. */
+/** The number of guests changes without an event. */
 const POLL_INTERVAL_MS = 5_000;
 
 export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: string) => void }) {
@@ -80,12 +80,12 @@ export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: stri
 
 const isLarge = signal(false);
 
-/** For the projector: nothing but the way in. */
+/** Shows the address and QR code full screen. */
 function Wall({ address }: { readonly address: string }) {
   const element = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     element.current?.showModal();
-    // A browser may not allow it: the dialog covers the page all the same.
+    // If the browser refuses, the dialog still covers the page.
     void element.current?.requestFullscreen?.().catch(() => undefined);
   }, []);
   return (
@@ -98,7 +98,7 @@ function Wall({ address }: { readonly address: string }) {
   );
 }
 
-/** What can be typed; the code in the picture and the copied address hold both. */
+/** Shows the address and the entry code separately, for typing. */
 function WayIn({ address }: { readonly address: string }) {
   const [typed, token] = address.split("/#token=");
   return (

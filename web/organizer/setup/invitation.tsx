@@ -1,4 +1,4 @@
-/** How others come to the contest: the invite as text, as a file, and as a poster to print. */
+/** Shares the invite as text, as a file or as a poster. */
 import { signal } from "@preact/signals";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { Icon } from "../../parts/icon.tsx";
@@ -17,11 +17,11 @@ const HOURS = [2, 24, 72];
 const NEEDED = 3;
 const LINE_CHARACTERS_MAX = 200;
 
-/** The room, or where dikast is to be had. */
+/** An extra line on the poster, such as the room. */
 const line = stored("poster-line", "", (value) => typeof value === "string");
-/** Null: for as long as people may register. */
+/** Null if the invite is valid until registration closes. */
 const validMs = signal<number | null>(null);
-/** What the printer gets: where guests come in; null: the invite. */
+/** The guests' address if their poster is to be printed, or null for the invite's poster. */
 const guestsPoster = signal<string | null>(null);
 const invitation = resource("invitation", () => ({ validMs: validMs.peek() }));
 
@@ -122,11 +122,11 @@ export function Invitation() {
 
 function printPoster(address: string | null): void {
   guestsPoster.value = address;
-  // As soon as it is there.
+  // Waits until the poster has rendered.
   setTimeout(() => print());
 }
 
-/** Only printers show it. */
+/** Visible only in print. */
 function Poster({ name, invite }: { readonly name: string; readonly invite: string }) {
   const text = words().invite;
   const startsAt = status.value?.startsAt ?? null;

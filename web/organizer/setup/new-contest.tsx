@@ -1,4 +1,4 @@
-/** A name for a new contest, or one that was begun before. */
+/** Creates a contest, or opens an earlier draft. */
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { call, type ReplyOf, type RequestOf } from "../../node.ts";

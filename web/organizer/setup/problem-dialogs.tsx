@@ -1,4 +1,4 @@
-/** One problem: as contestants will read it, and what the contest says differently from its package. */
+/** Dialogs that preview a problem and edit its overrides. */
 import { useEffect, useState } from "preact/hooks";
 import type { MakingProblem, ProblemPage } from "../../../src/api/operations/index.ts";
 import { call, type RequestOf } from "../../node.ts";
@@ -33,7 +33,7 @@ export function Preview({ problem, onClose }: { readonly problem: string; readon
 const WHOLE = /^\d{1,7}$/;
 const SECONDS = /^\d{1,3}(?:[.,]\d{1,3})?$/;
 
-/** Empty: nothing is said. */
+/** Returns null for an empty field. */
 function numberIn(text: string): number | null {
   return text.trim() === "" ? null : Number(text.replace(",", "."));
 }

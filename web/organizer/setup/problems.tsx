@@ -1,4 +1,4 @@
-/** The contest's problems in their order: what was found in each package, and what to do about it. */
+/** The draft's problems, with the findings for each package. */
 import { useState } from "preact/hooks";
 import type { Making, MakingProblem } from "../../../src/api/operations/index.ts";
 import { Icon } from "../../parts/icon.tsx";
@@ -6,7 +6,7 @@ import { bytes, milliseconds } from "../../parts/quantity.ts";
 import { Drop } from "./drop.tsx";
 import { Findings } from "./findings.tsx";
 import { ChangeProblem, Preview } from "./problem-dialogs.tsx";
-import { change, mend } from "./state.ts";
+import { change, applyFix } from "./state.ts";
 import { words } from "./texts/index.ts";
 
 const MIB = 1024 * 1024;
@@ -30,7 +30,7 @@ export function Problems({ making: { problems, beside } }: { readonly making: Ma
           <button
             type="button"
             class="button compact"
-            onClick={() => void mend({ problem: null, rule: "package-unused" })}
+            onClick={() => void applyFix({ problem: null, rule: "package-unused" })}
           >
             {text.takeIn}
           </button>
@@ -123,7 +123,7 @@ function Problem({
   );
 }
 
-/** What the package holds, in words. */
+/** Summarizes a package. */
 function Found({ problem }: { readonly problem: MakingProblem }) {
   const text = words().problems;
   const { package: found, judging, findings } = problem;

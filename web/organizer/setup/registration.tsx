@@ -1,4 +1,4 @@
-/** The last step: this node becomes the contest's sage. */
+/** Opens registration, which makes this node the contest's sage. */
 import { useState } from "preact/hooks";
 import type { Making } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
@@ -49,7 +49,7 @@ function Where({ served, onClose }: { readonly served: string | null; readonly o
       const place = isFar ? { port: Number(port), announce: host } : { port: 0, announce: "" };
       await call("open-registration", { ...place, isNew });
     });
-    // Else the node greets the page as the contest's.
+    // On success, the node's new hello switches the view.
     if (refused !== null) setBusy(false);
     setError(refused ?? "");
   };

@@ -1,4 +1,4 @@
-/** A rehearsal: how it is begun, what happens in it, what came of it. */
+/** Starts a rehearsal and shows its progress. */
 import { useState } from "preact/hooks";
 import type { Making } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";

@@ -1,4 +1,4 @@
-/** The contest that is being made, as the node has it; every order is answered when the folder was read anew. */
+/** The draft contest. The node reloads its folder before it answers a change. */
 import { computed, signal } from "@preact/signals";
 import type { Making } from "../../../src/api/operations/index.ts";
 import { call, type RequestOf } from "../../node.ts";
@@ -7,27 +7,27 @@ import { resource } from "../../resource.ts";
 
 const reply = resource("making", {});
 
-/** Another contest is to be chosen, though one is open. */
+/** True while the user chooses another contest. */
 export const isChoosing = signal(false);
 
-/** Undefined: not known yet; null: none is open. */
+/** Undefined while loading, and null if no draft is open. */
 export const making = computed<Making | null | undefined>(() => reply.value?.making);
 
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Other hands may have changed the folder meanwhile. */
+/** Picks up changes that other programs made to the folder. */
 export async function reloadFromDisk(): Promise<void> {
   try {
     const fresh = await call("making", { fresh: true });
     reply.update(() => fresh);
   } catch {
-    // Said by whatever is asked next.
+    // The next request reports the error.
   }
 }
 
-/** @returns why it was refused; null: done */
+/** Returns the error message, or null on success. */
 export async function attempt(work: () => Promise<unknown>): Promise<string | null> {
   try {
     await work();
@@ -38,14 +38,14 @@ export async function attempt(work: () => Promise<unknown>): Promise<string | nu
   }
 }
 
-/** The same, told in a corner of the page. */
+/** Like `attempt`, but shows the error as a toast. */
 export async function withToast(work: () => Promise<unknown>): Promise<boolean> {
   const fault = await attempt(work);
   if (fault !== null) toast(fault, { tone: "bad" });
   return fault === null;
 }
 
-export async function mend(request: RequestOf<"mend">): Promise<void> {
+export async function applyFix(request: RequestOf<"mend">): Promise<void> {
   await withToast(async () => await call("mend", request));
 }
 
@@ -53,7 +53,7 @@ export async function change(problem: string, change: RequestOf<"change-problem"
   return await withToast(async () => await call("change-problem", { problem, change }));
 }
 
-/** Rules that the node mends without an answer, each once a problem. */
+/** Counts the automatic fixes, once per rule and problem. */
 export function countFixable({ problems, findings }: Making): number {
   return problems.reduce((sum, problem) => sum + rulesOf(problem.findings), rulesOf(findings));
 }

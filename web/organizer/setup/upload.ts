@@ -1,20 +1,20 @@
-/** What was dropped or chosen, handed over to the node in pieces: packages may be larger than one request. */
+/** Uploads files in pieces, because a package can exceed the size limit of a request. */
 import type { UploadPiece } from "../../../src/api/operations/index.ts";
 import { call, type ReplyOf } from "../../node.ts";
 
 export interface Dropped {
-  /** Relative, with `/`. */
+  /** A relative path with `/` as separator. */
   readonly path: string;
   readonly file: File;
 }
 
-/** In base64 a third more; the node takes 2 MiB at once. */
+/** Base64 adds a third, and a request may have 2 MiB. */
 const PIECE_BYTES = 1024 * 1024;
 const PIECES_MAX = 1_000;
-/** What systems leave beside people's files. */
+/** Metadata files that operating systems create. */
 const LEFT_BY_SYSTEMS = /(?:^|\/)(?:\.[^/]*|__MACOSX|Thumbs\.db|desktop\.ini)(?:\/|$)/i;
 
-/** Folders with all that is in them. Has to be called while the event is handled. */
+/** Expands folders recursively. It must be called synchronously from the drop event. */
 export async function filesDropped({ items, files }: DataTransfer): Promise<readonly Dropped[]> {
   const entries = Array.from(items, (item) => item.webkitGetAsEntry()).filter((entry) => entry !== null);
   if (entries.length === 0) return Array.from(files, (file) => ({ path: file.name, file }));
@@ -38,7 +38,7 @@ async function filesBelow(entry: FileSystemEntry, parent: string): Promise<reado
   }
   const reader = (entry as FileSystemDirectoryEntry).createReader();
   const all: FileSystemEntry[] = [];
-  // Browsers give a hundred at a time, and none when there are no more.
+  // Browsers return 100 entries at a time, and an empty list at the end.
   const next = (): void =>
     reader.readEntries((entries) => {
       all.push(...entries);
@@ -50,7 +50,7 @@ async function filesBelow(entry: FileSystemEntry, parent: string): Promise<reado
   return await promise;
 }
 
-/** @throws NodeError; `onSent` hears the part that is there, from 0 to 1 */
+/** `onSent` receives the progress from 0 to 1. @throws NodeError */
 export async function upload(files: readonly Dropped[], onSent: (part: number) => void): Promise<string> {
   const bytes = files.reduce((sum, { file }) => sum + file.size, 0);
   const { upload: id } = await call("upload-begin", { files: files.length, bytes });
@@ -82,7 +82,7 @@ export async function taken(id: string, replaces: boolean): Promise<ReplyOf<"upl
   return await call("upload-end", { upload: id, replace: replaces });
 }
 
-/** Arguments of one call are bounded. */
+/** The number of arguments in a call is limited. */
 const CHARACTERS_AT_ONCE = 8192;
 
 export function base64Of(bytes: Uint8Array): string {

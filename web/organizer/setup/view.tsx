@@ -1,4 +1,4 @@
-/** `/make`: at a machine without a contest a new one is made; where one runs, people are invited to it. */
+/** `/make`: creates a contest, or shows its invite once registration is open. */
 import { hello } from "../../state/contest.ts";
 import { NewContest } from "./new-contest.tsx";
 import { Invitation } from "./invitation.tsx";

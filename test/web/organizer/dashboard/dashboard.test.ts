@@ -1,4 +1,4 @@
-/** An organizer's evening in Chromium, on a real network: every step by its clicks, with a second organizer and a helper beside it. */
+/** Clicks through the dashboard in Chromium on a real network, with a second organizer and a helper. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -11,12 +11,12 @@ import { Hall, problemFiles, RIGHT } from "./hall.ts";
 import * as steps from "./steps.ts";
 
 const LONG_MS = 30_000;
-/** What one organizer does the others see. */
+/** How soon other organizers must see an action. */
 const SEEN_MS = 1_000;
-/** Of the 40 that the whole way from the packages to the archive may take. */
+/** Part of the budget of 40 clicks for a whole contest. */
 const NEEDED_CLICKS_MAX = 8;
 
-test("the organizer's evening: every step by its clicks", { skip: NO_BROWSER }, async (t) => {
+test("dashboard: every action, with its clicks counted", { skip: NO_BROWSER }, async (t) => {
   const hall = await Hall.open();
   t.after(async () => await hall.close());
   const browser = await startBrowser();
@@ -35,7 +35,7 @@ test("the organizer's evening: every step by its clicks", { skip: NO_BROWSER }, 
   const submit = async (name: string, problem: string, source: string): Promise<string | null> =>
     (await hall.network.verdict(name, await hall.network.submit(name, problem, "python3", source))).verdict;
 
-  await t.test("what every evening needs: opening, an answer, a balloon", async () => {
+  await t.test("the basics: the start, an answer, a balloon", async () => {
     await page.getByText("4 of 4 machines are connected and have all problems.").waitFor();
     assert.equal(await laura.during(async () => await steps.openContest(laura)), 2);
     await hall.network.elected();
@@ -53,7 +53,7 @@ test("the organizer's evening: every step by its clicks", { skip: NO_BROWSER }, 
     await ivo.page.getByRole("link", { name: "Audit log" }).click();
     await ivo.page.getByRole("cell", { name: "Answer" }).waitFor();
     const tookMs: number[] = [];
-    // A busy machine may be late, but not every time.
+    // Retries, because a loaded machine is sometimes late.
     for (const text of ["Lunch is ready.", "There is soup, too.", "And cake."]) {
       await steps.postNotice(laura, text);
       const saidMs = performance.now();
@@ -65,7 +65,7 @@ test("the organizer's evening: every step by its clicks", { skip: NO_BROWSER }, 
     t.diagnostic(`the other organizer sees a notice after ${Math.round(Math.min(...tookMs))} ms`);
     assert.ok(Math.min(...tookMs) < SEEN_MS, `${tookMs.join(", ")} ms`);
 
-    // Laura is faster: what Ivo writes stays.
+    // Laura answers first, and Ivo's draft must survive.
     await contestant("p3").ask("ask", { problem: null, text: "When is lunch?" });
     await ivo.page.getByRole("link", { name: "Overview" }).click();
     const card = ivo.page.getByRole("listitem").filter({ hasText: "When is lunch?" });
@@ -91,7 +91,7 @@ test("the organizer's evening: every step by its clicks", { skip: NO_BROWSER }, 
     await mia.page.context().close();
   });
 
-  await t.test("paper: what a contestant sent comes out of the printer", async () => {
+  await t.test("a contestant's print request is printed", async () => {
     await contestant("p3").ask("print", { title: "notes.txt", text: "two\nlines\n" });
     assert.match(await steps.printFor(laura, "p3"), /p3\s+notes\.txt.*two.*lines/);
   });
@@ -112,7 +112,7 @@ test("the organizer's evening: every step by its clicks", { skip: NO_BROWSER }, 
     await eventually("everybody knows", () => hall.network.node("p4").status().endsAt !== null);
   });
 
-  await t.test("the freeze: organizers look behind it", async () => {
+  await t.test("the freeze: organizers see the unfrozen results", async () => {
     await steps.freeze(laura);
     assert.equal(await submit("p3", "sum", RIGHT), "AC");
     await laura.click(page.getByRole("link", { name: "Scoreboard" }));
@@ -120,17 +120,17 @@ test("the organizer's evening: every step by its clicks", { skip: NO_BROWSER }, 
     await page.getByRole("row").filter({ hasText: "p3" }).getByText("?").waitFor();
     await laura.press("Show unfrozen results");
     await cell.waitFor();
-    // A question finds the organizer wherever they are.
+    // A new question is announced in every view.
     await contestant("p1").ask("ask", { problem: null, text: "Where is the exit?" });
     await page.getByRole("link", { name: "New clarification request" }).waitFor();
     await laura.click(page.getByRole("link", { name: /Dashboard.*1 pending/ }));
     await steps.answerQuickly(laura, "Where is the exit?", "No comment.");
   });
 
-  await t.test("a team is disqualified, and taken back", async () => {
+  await t.test("a team is disqualified and reinstated", async () => {
     await steps.disqualify(laura, "p4", "phone under the table");
     await steps.takeBack(laura, "p4");
-    // As its `dikast doctor` has it.
+    // The same reachability as in `dikast doctor`.
     const row = page.getByRole("row").filter({ hasText: "p4" });
     await row.getByRole("cell", { name: "yes", exact: true }).waitFor();
   });

@@ -1,6 +1,6 @@
 /**
- * A contest hall in one process: two organizers' machines with their pages, and teams. Nodes, network and pages are the real ones; only
- * the sandbox is the fake one, whose programs are comments.
+ * A contest in one process with two organizers' machines and several teams. The nodes, network and pages are real; only
+ * the sandbox is fake.
  */
 import path from "node:path";
 import { FakeSandbox } from "../../../../sandbox/index.ts";
@@ -26,7 +26,7 @@ problems: [sum, chairs, lamps]
 languages: [python3]
 `;
 
-/** `answer`: of the only secret test. */
+/** `answer` is the expected output of the only secret test. */
 export function problemFiles(id: string, name: string, answer = "42"): Record<string, string> {
   return {
     [`contest/${id}/problem.yaml`]: `name: ${name}\nlimits:\n  time_limit: 1\n`,
@@ -46,7 +46,7 @@ export class Hall {
     this.network = network;
   }
 
-  /** Everybody is registered; an organizer opens the contest. */
+  /** Resolves when all teams are registered. The contest is not started. */
   static async open(participants = 4): Promise<Hall> {
     const folder = await writeFolder({
       "contest/contest.yaml": YAML,
@@ -79,7 +79,7 @@ export class Hall {
     return path.join(this.#folder.directory, name);
   }
 
-  /** What a node does for its page. */
+  /** The service behind a node's page. */
   service(name: string): NodeService {
     return new NodeService({ node: this.network.node(name), dataDirectory: this.at(name), version: "1" });
   }

@@ -1,4 +1,4 @@
-/** What no machine could judge, at the organizer's page. Long: a submission is given up after every group has tried it for a while. */
+/** Judging errors on the dashboard. This test is long because every cluster must time out first. */
 import { test } from "node:test";
 import { NO_BROWSER, startBrowser } from "../../browser.ts";
 import { User } from "../user.ts";

@@ -1,8 +1,8 @@
-/** What an organizer does on the evening, each as a person does it: from wherever they are, with the mouse. */
+/** An organizer's actions on the dashboard. Each one navigates there with the mouse first. */
 import type { Locator, Page } from "playwright-core";
 import type { User } from "../user.ts";
 
-/** The button that asks, then the one that does it. */
+/** Clicks a button and confirms its dialog. */
 async function confirmed(user: User, name: string): Promise<void> {
   await user.press(name);
   await user.press(name, user.page.getByRole("dialog"));
@@ -31,7 +31,7 @@ export async function openContest(user: User): Promise<void> {
   await user.page.getByRole("button", { name: "Pause" }).waitFor();
 }
 
-/** It leaves what waits; among all questions it stays, with its answer. */
+/** Waits until the answer form has disappeared. */
 async function isAnswered(card: Locator): Promise<void> {
   await card.getByLabel("Write an answer").waitFor({ state: "detached" });
 }
@@ -64,7 +64,7 @@ export async function bringBalloon(user: User, team: string, problem: string): P
   await user.click(user.page.getByLabel(`${team}: balloon ${problem} delivered`));
 }
 
-/** @returns what came out of the printer */
+/** Returns the printed text. */
 export async function printFor(user: User, team: string): Promise<string> {
   await go(user, "Printing");
   const row = entry(user.page, team);
@@ -78,7 +78,7 @@ export async function printFor(user: User, team: string): Promise<string> {
   return text;
 }
 
-/** What nobody could judge, by its reason. */
+/** Retries the judging error that has this reason. */
 export async function judgeAgain(user: User, reason: string): Promise<void> {
   await go(user, "Judging");
   await user.press("Retry", entry(user.page, reason));
@@ -140,7 +140,7 @@ export async function takeBack(user: User, team: string): Promise<void> {
   await row.getByText("Ready").waitFor();
 }
 
-/** For another browser of this machine. @returns the link */
+/** Creates a helper link for this machine and returns it. */
 export async function inviteHelper(user: User, name: string): Promise<string> {
   await go(user, "Helpers");
   await user.choose(user.page.getByLabel("Link works"), "on this machine only");

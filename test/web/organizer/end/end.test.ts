@@ -1,4 +1,4 @@
-/** The end of a contest in Chromium, on a real network: from a doubt about a test to the archive that everybody can check. */
+/** The end of a contest in Chromium on a real network, from a rejudging to the audited archive. */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -12,9 +12,9 @@ import { User } from "../user.ts";
 import * as steps from "./steps.ts";
 
 const LONG_MS = 30_000;
-/** From the last verdict to the archive and the thanks; of the 40 that the whole way may take. */
+/** From the last verdict to the closing page. Part of the budget of 40 clicks for a whole contest. */
 const CLICKS_MAX = 10;
-/** One red point. */
+/** One red pixel. */
 const PHOTO = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8DwHwAFBQIAX8jx0gAAAABJRU5ErkJggg==";
 
 test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, async (t) => {
@@ -64,7 +64,7 @@ test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, asy
   await t.test("what is open keeps the results from being final, and leads to where it is closed", async () => {
     await hall.service("p2").ask("ask", { problem: null, text: "Is there cake?" });
     const { life } = await sage.ask("life", {});
-    // A moment from now: what is over cannot be cut away.
+    // The end cannot be moved into the past.
     const byMs = Date.now() + 2_000 - (life.endsAt ?? 0);
     await sage.ask("order", { wish: { type: "extend", byMs } });
     await page.getByRole("link", { name: "Results" }).click();

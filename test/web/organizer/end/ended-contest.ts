@@ -1,4 +1,4 @@
-/** A contest after its end, as the organizer's node tells it: frozen, final, made up with any number of teams. */
+/** A fake contest that is over, frozen and final, as the organizer's node reports it. */
 import { packed } from "../../../../src/contest/index.ts";
 import type { Instant } from "../../../../src/model/index.ts";
 import { fakeContest } from "../../contest.ts";

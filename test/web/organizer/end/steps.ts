@@ -1,4 +1,4 @@
-/** The end of a contest, each step as a person does it: from wherever they are, with the mouse; the ceremony with the space bar. */
+/** An organizer's actions at the end of a contest. */
 import type { Download } from "playwright-core";
 import type { User } from "../user.ts";
 
@@ -13,7 +13,7 @@ async function confirmed(user: User, name: string): Promise<void> {
   await user.page.getByRole("dialog").waitFor({ state: "detached" });
 }
 
-/** `problem` as the list has it: `B. Chairs (2)`. Shows the difference when everything is judged. */
+/** `problem` is an option's label, such as `B. Chairs (2)`. Resolves when the rejudging is ready for review. */
 export async function rejudge(user: User, problem: string): Promise<void> {
   await go(user, "Rejudging");
   await user.choose(user.page.getByLabel("Problem"), problem);
@@ -39,10 +39,10 @@ export async function beginCeremony(user: User): Promise<void> {
   await user.page.locator(".ceremony").waitFor();
 }
 
-/** To its last step. @returns whom it honoured, as it said it */
+/** Steps to the end and returns the text of each award. */
 export async function finishCeremony({ page }: User): Promise<readonly string[]> {
   const honoured: string[] = [];
-  // The same words are said to screen readers.
+  // The live region repeats this text, so the locator is restricted to the header.
   const over = page.locator(".ceremony-head").getByText("Final standings");
   const honours = page.locator(".honours");
   while (!(await over.isVisible())) {
@@ -52,13 +52,13 @@ export async function finishCeremony({ page }: User): Promise<readonly string[]>
   return honoured;
 }
 
-/** Everybody sees the results now. */
+/** Unfreezes the scoreboard and exits. */
 export async function endCeremony(user: User): Promise<void> {
   await confirmed(user, "Unfreeze scoreboard");
   await user.press("Exit");
 }
 
-/** `name` as the page has it: `Archive`. */
+/** `name` is the button's label, such as `Archive`. */
 export async function save(user: User, name: string): Promise<Download> {
   await go(user, "Results");
   const [download] = await Promise.all([user.page.waitForEvent("download"), user.press(`Download: ${name}`)]);

@@ -1,6 +1,6 @@
 /**
- * The demo's packages dropped on the page as a file manager drops them, and judged by the real sandbox: findings, the preview, a rehearsal,
- * the poster whose QR code holds the invite.
+ * Drops the demo's packages on the page and judges them in the real sandbox. Covers the preview, a rehearsal and the
+ * poster.
  */
 import assert from "node:assert/strict";
 import path from "node:path";
@@ -19,7 +19,7 @@ const LONG_MS = 600_000;
 const ANSWER_MS = 60_000;
 /** A4 at 96 dots an inch. */
 const SHEET = { width: 794, height: 1123 };
-/** Looked at by people: `PICTURES=DIR`. */
+/** Set `PICTURES=DIR` to keep screenshots. */
 const PICTURES = process.env["PICTURES"];
 
 test("making a contest of real packages, with the real sandbox", { skip: NO_BROWSER }, async (t) => {
@@ -72,7 +72,7 @@ test("making a contest of real packages, with the real sandbox", { skip: NO_BROW
   const poster = path.join(PICTURES ?? directory, "making-6-poster.png");
   await page.screenshot({ path: poster });
 
-  // As a participant does it: a picture of the poster, or the file.
+  // A participant opens a photo of the poster, or the saved file.
   const visitor = await browser.newPage();
   await visitor.goto(await firstPage("visitor"));
   for (const file of [poster, path.join(directory, "saved.invite")]) {
@@ -83,7 +83,7 @@ test("making a contest of real packages, with the real sandbox", { skip: NO_BROW
   }
 });
 
-/** What a file manager does: the browser gets the folders' paths, and reads them itself. */
+/** Drops folders as a file manager does: the browser receives paths and reads the files itself. */
 async function drop(page: Page, files: readonly string[]): Promise<void> {
   const client = await page.context().newCDPSession(page);
   const box = await page.locator(".setup-drop").boundingBox();

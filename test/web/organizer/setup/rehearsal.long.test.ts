@@ -1,4 +1,4 @@
-/** A whole network in processes of its own, as the page's rehearsal starts it. */
+/** A rehearsal runs a whole network in separate processes. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rehearse } from "../../../../bin/commands/web/rehearsal.ts";

@@ -1,4 +1,4 @@
-/** From the first page of a machine that has nothing to a running contest, in Chromium, with the real command. */
+/** Goes from the first page to a running contest in Chromium, with the real command. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { writeFile } from "node:fs/promises";
@@ -16,11 +16,11 @@ import { User } from "../user.ts";
 import * as steps from "./steps.ts";
 
 const MAIN = path.resolve(import.meta.dirname, "../../../../bin/main.ts");
-/** Of 15; one more begins the rehearsal, which takes too long here (`rehearsal.long.test.ts`). */
+/** The budget is 15, including one click for the rehearsal (`rehearsal.long.test.ts`). */
 const CLICKS_MAX = 14;
 const LONG_MS = 60_000;
 
-/** A `dikast` that runs until the test is over. @returns its first JSON line of this type */
+/** Runs `dikast` until the test ends, and returns its first JSON line of this type. */
 async function started(t: TestContext, args: readonly string[], type: string): Promise<Record<string, unknown>> {
   const flags = ["--json", "--no-open", "--sandbox", "fake", "--listen", "/ip4/127.0.0.1/tcp/0"];
   const child = spawn(process.execPath, [MAIN, ...args, ...flags], {

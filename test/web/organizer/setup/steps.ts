@@ -1,4 +1,4 @@
-/** How an organizer makes a contest, from the first page to its start, each as a person does it with the mouse. */
+/** An organizer's actions from the first page to the start of the contest. */
 import type { Page } from "playwright-core";
 import type { User } from "../user.ts";
 
@@ -6,20 +6,20 @@ const JUDGED_MS = 300_000;
 
 export async function beginContest(user: User, name: string): Promise<void> {
   await user.click(user.page.getByRole("link", { name: "Create a contest" }));
-  // The field waits for the keyboard already.
+  // The field must already have the focus.
   await user.page.getByLabel("Contest name").and(user.page.locator(":focus")).waitFor();
   await user.page.keyboard.type(name);
   await user.page.keyboard.press("Enter");
   await user.page.getByRole("heading", { name, level: 1 }).waitFor();
 }
 
-/** `zips`: paths of packages. Returns when the authors' solutions of all are judged. */
+/** `zips` are paths of packages. */
 export async function addPackages(user: User, zips: readonly string[]): Promise<void> {
   await user.pick(user.page.getByRole("button", { name: "Choose ZIP files" }), zips);
   await user.page.getByText(/^Added: /).waitFor();
 }
 
-/** The first problem as contestants read it; what has no room on the page does not count as seen. */
+/** Opens the first problem's preview and waits until its samples are visible. */
 export async function previewExamples(page: Page): Promise<void> {
   await page.getByRole("button", { name: /^Preview: A\./ }).click();
   await page.getByRole("dialog").getByRole("heading", { name: "Samples" }).waitFor();
@@ -30,7 +30,7 @@ export async function allJudged(user: User, problems: number): Promise<void> {
   await good.nth(problems - 1).waitFor({ timeout: JUDGED_MS });
 }
 
-/** What the page offers to do by itself. */
+/** Applies all automatic fixes. */
 export async function fixAll(user: User): Promise<void> {
   const button = user.page.getByRole("button", { name: /^Fix automatically/ });
   await user.click(button);
@@ -42,7 +42,7 @@ export async function setDuration(user: User, hours: number): Promise<void> {
   await user.page.keyboard.press("Tab");
 }
 
-/** @returns whether every verdict was as it should be */
+/** Returns true if every verdict was as expected. */
 export async function rehearse(user: User): Promise<boolean> {
   await user.press("Rehearse");
   const end = user.page.getByText(/^\s*Rehearsal (passed|failed)\.$/);
@@ -50,7 +50,7 @@ export async function rehearse(user: User): Promise<boolean> {
   return (await end.innerText()).trim().includes("passed");
 }
 
-/** Participants are in the same network. @returns the invite */
+/** Opens registration for the local network and returns the invite. */
 export async function openRegistration(user: User): Promise<string> {
   await user.press("Open registration");
   await user.press("Open registration", user.page.getByRole("dialog"));

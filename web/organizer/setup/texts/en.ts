@@ -1,7 +1,7 @@
 type Text = string;
 type Counted = (count: number) => string;
 
-/** A setting's name, and its meaning beside it. */
+/** A setting's label and help text. */
 export interface Explained {
   readonly name: Text;
   readonly more: Text;

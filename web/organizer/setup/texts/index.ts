@@ -1,4 +1,4 @@
-/** Texts of making a contest: only its own view loads them. */
+/** The texts of the setup view, which are loaded only with it. */
 import { humanLanguage } from "../../../texts/index.ts";
 import { en, type SetupTexts } from "./en.ts";
 import { es } from "./es.ts";
