@@ -5,7 +5,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { Command } from "commander";
-import { createProgram, loadCommands } from "../../bin/commands/index.ts";
+import { createProgram, loadAllCommands } from "../../bin/commands/index.ts";
 import { RELEASES } from "../support/released.ts";
 
 interface Surface {
@@ -25,7 +25,7 @@ function optionsOf(command: Command): readonly string[] {
 
 test("released: every command and option is still offered", async () => {
   const program = createProgram();
-  await loadCommands(program, []);
+  await loadAllCommands(program);
   const missing = surfaces
     .flatMap(({ commands }) => Object.entries(commands))
     .flatMap(([name, options]) => {
