@@ -52,5 +52,7 @@ test("tidy: aliases: importing one is reported, but not the same name from anoth
     ["bin/b.ts", `import { writeWhole } from "../src/other/index.ts";`],
     ["test/released/a.test.ts", `import { writeWhole } from "../../src/files/index.ts";`],
   ]);
-  assert.deepEqual(aliasProblems(texts), ["bin/a.ts: writeWhole is an alias for released programs; use the current name"]);
+  assert.deepEqual(aliasProblems(texts), [
+    "bin/a.ts: writeWhole is an alias for released programs; use the current name",
+  ]);
 });

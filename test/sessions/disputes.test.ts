@@ -4,13 +4,7 @@ import { test } from "node:test";
 import { mapOf } from "../../src/ledger/clusters/history.ts";
 import { validateChallenge, type SignedChallenge } from "../../src/ledger/disputes/fold.ts";
 import { drawJury, juryQuorum } from "../../src/ledger/disputes/jury.ts";
-import {
-  addFault,
-  suspendVotes,
-  clearFault,
-  electorate,
-  isQuarantined,
-} from "../../src/ledger/disputes/quarantine.ts";
+import { addFault, suspendVotes, clearFault, electorate, isQuarantined } from "../../src/ledger/disputes/quarantine.ts";
 import { type Ledger, type LedgerSubmission, newLedger } from "../../src/ledger/state.ts";
 import { type Hash, hashOf, type Instant, type NodeId, type Statement } from "../../src/model/index.ts";
 import { contestOf, STARTS_AT } from "./support/contest.ts";
