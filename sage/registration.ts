@@ -39,6 +39,7 @@ import {
   signed,
   store,
 } from "./state.ts";
+import { statementKeyOf } from "../src/model/secrecy.ts";
 
 export const ADMISSION_KEY_PREFIX = STORED.sageAdmission;
 export const REMOVAL_KEY_PREFIX = STORED.sageRemoval;
@@ -210,7 +211,12 @@ export function sendAuthorities(s: Sage, node: NodeId): void {
 }
 
 export function keysMessage(s: Sage): SignedMessage {
-  return signed(s, "problem-keys", { keys: s.config.problemKeys });
+  // The root key of a problem with secrets never leaves the sages.
+  const keys = s.config.problemKeys.map(({ problem, key }) => {
+    const entry = s.manifest.problems.find(({ id }) => id === problem);
+    return { problem, key: statementKeyOf(key, entry ?? {}) };
+  });
+  return signed(s, "problem-keys", { keys });
 }
 
 /** Puts a signed admission or removal into the set; the order in which they come does not matter. */

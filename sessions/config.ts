@@ -10,6 +10,7 @@ import type {
 } from "../src/model/index.ts";
 import type { Folding } from "./log/folding.ts";
 import type { Timing } from "./timing.ts";
+import type { KeyAgreement } from "../src/model/secrecy.ts";
 
 /**
  * - participant: registers, submits and, if the manifest says so, evaluates.
@@ -60,6 +61,8 @@ export interface ParticipantConfig {
   readonly isUnattended?: boolean;
   /** Seals questions and private answers for their readers; without it they are open in the log. */
   readonly letterBox?: LetterBox;
+  /** Needed in contests with `evaluators: organizers` or `solvers`. */
+  readonly keyAgreement?: KeyAgreement;
 }
 
 export interface LetterBox {

@@ -82,3 +82,5 @@ export {
 } from "./view.ts";
 export type { PeerView, Phase, Status, SubmissionPhase, SubmissionView } from "./views.ts";
 export * from "../src/compat/sessions.ts";
+export { holdRootKeys, lockedBundlesOf, type LockedBundleView } from "./secrecy/keyring.ts";
+export { programOf } from "./secrecy/judging.ts";

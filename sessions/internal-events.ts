@@ -42,6 +42,7 @@ import { onGuestLogged } from "./guests/registering.ts";
 import { deliver, deliverAtOnce } from "./submissions/outbox.ts";
 import { beginDetail, settleDetail } from "./submissions/details.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
+import { readableVerdict } from "./secrecy/readable.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
@@ -271,7 +272,9 @@ function onSettled(m: Machine, live: Live, change: ChangeOf<"settled">, index: n
 /** The old verdict is in force until the rejudging is applied. */
 function onRejudged(m: Machine, live: Live, change: Extract<LedgerChange, { readonly type: "rejudged" }>): void {
   const { submission } = change;
-  const [before, after] = [nameOf(change.before), nameOf(change.verdict)];
+  const [before, after] = [change.before, change.verdict].map((verdict) =>
+    nameOf(verdict && readableVerdict(m, submission, verdict)),
+  ) as [Verdict, Verdict];
   notify(m, { type: "rejudged", submission: submission.id, before, after });
   forget(m, live, submission);
   onSettledAtEvaluator(m, live, submission, null);

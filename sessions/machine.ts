@@ -30,6 +30,8 @@ import { ROUTES } from "./routes.ts";
 import { ignore, reject, type Validity } from "./routing.ts";
 import { onTimer } from "./timer.ts";
 import { timingWith } from "./timing.ts";
+import { onSecrecyEvent, onSecrecyTimer } from "./secrecy/duties.ts";
+import { newSecrets } from "./secrecy/state.ts";
 
 export type { ParticipantEffect, ParticipantEvent } from "./state.ts";
 /** Opaque to drivers: read it through the views. */
@@ -72,6 +74,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     details: new Map(),
     castVote: null,
     guests: newGuests(),
+    secrets: newSecrets(),
     live: null,
   };
   yield* restoring(m);
@@ -151,6 +154,7 @@ function onStarted(m: Machine): void {
   else if (m.live !== null) m.pending.push({ type: "roster-known" });
   announceKeys(m);
   continueJoining(m);
+  if (m.live === null) onSecrecyTimer(m);
 }
 
 function onMessageReceived(
@@ -175,6 +179,7 @@ function drainInternalQueue(m: Machine): void {
     const event = m.pending.length === 0 ? undefined : m.pending.shift();
     if (event !== undefined) {
       onInternalEvent(m, event);
+      onSecrecyEvent(m, event);
       continue;
     }
     if (m.local.length === 0) flushAssignments(m);

@@ -126,6 +126,8 @@ export type Notice =
   | { readonly type: "recovery"; readonly attempt: number; readonly council: readonly NodeId[] }
   | { readonly type: "council-recovered"; readonly council: readonly NodeId[] }
   | { readonly type: "contest-ended" }
+  /** This node has been sent keys of secret tests. The driver reads them with `lockedBundlesOf`. */
+  | { readonly type: "keys-received" }
   | { readonly type: "notice-posted"; readonly id: Hash; readonly problem: string | null; readonly text: string }
   | {
       readonly type: "question-asked";

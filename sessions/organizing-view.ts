@@ -39,6 +39,7 @@ const ORDERS_SHOWN_MAX = 500;
 export function ordersOf({ live }: Machine): readonly OrderView[] {
   if (live === null) return [];
   return live.ledger.administration.orders
+    .filter(({ action }) => action.type !== "open-verdicts")
     .slice(-ORDERS_SHOWN_MAX)
     .toReversed()
     .map((order) => orderView(live.ledger, order));
@@ -54,11 +55,15 @@ function orderView(ledger: Ledger, { id, by, at, action }: LoggedOrder): OrderVi
     problem: "problem" in action ? action.problem : action.type === "rejudge" ? action.selection.problem : null,
     text: "reason" in action ? action.reason : "text" in action ? action.text : "",
     byMs: action.type === "extend" ? action.byMs : null,
-    flag: (action.type === "disqualify" && action.out) || (action.type === "answer" && action.toAll),
+    flag:
+      (action.type === "disqualify" && action.out) ||
+      (action.type === "answer" && action.toAll) ||
+      (action.type === "judge" && action.trusted),
   };
 }
 
 function teamOf(ledger: Ledger, action: Action): string | null {
+  if (action.type === "judge") return action.name;
   const node =
     action.type === "disqualify"
       ? action.node

@@ -7,9 +7,20 @@ import { majorityOf } from "../src/ledger/certificates/quorum.ts";
 import { mapOf } from "../src/ledger/clusters/history.ts";
 import { juryQuorum } from "../src/ledger/disputes/jury.ts";
 import { electorate } from "../src/ledger/disputes/quarantine.ts";
-import type { Hash, Instant, NodeId, VerdictCertificate, Verifier } from "../src/model/index.ts";
+import {
+  type Hash,
+  type Instant,
+  JURY,
+  type NodeId,
+  TRUSTED,
+  type VerdictCertificate,
+  type Verifier,
+} from "../src/model/index.ts";
 import type { Live, Machine } from "./state.ts";
 import { isHidden } from "./submissions/view.ts";
+import { isDecidedAlone } from "../src/ledger/secrecy/route.ts";
+import { wasTrustedJudge } from "../src/ledger/secrecy/judges.ts";
+import { isSecretLevel } from "../src/model/secrecy.ts";
 
 export interface ProofView {
   readonly receipt: { readonly block: number; readonly at: Instant };
@@ -43,13 +54,20 @@ export function proofView(m: Machine, id: Hash): ProofView | undefined {
       attempt: position + 1,
       session,
       cluster,
-      isJury: jury !== null,
+      isJury: cluster === JURY,
       at,
       block: index,
-      members: jury ?? clusterOf(live, session, cluster),
+      members: jury ?? (cluster === TRUSTED ? everTrusted(live) : clusterOf(live, session, cluster)),
     })),
     verdictBlock: isHidden(m, logged) ? null : (logged.verdict?.block ?? null),
   };
+}
+
+/** The fold checked that the signer was a trusted judge at the time. It may have been removed since. */
+function everTrusted({ ledger }: Live): readonly NodeId[] {
+  const { seats } = ledger.administration;
+  const known = [...seats.seats, ...seats.chain.map(({ signer }) => signer), ...seats.holders()];
+  return [...new Set([...known, ...ledger.secrecy.judges.keys()])].filter((node) => wasTrustedJudge(ledger, node));
 }
 
 function clusterOf({ ledger }: Live, session: number, cluster: number): readonly NodeId[] {
@@ -81,12 +99,16 @@ export function checkVerdict(m: Machine, certificate: VerdictCertificate, verifi
   if (live === null || logged === undefined || assigned === undefined)
     return { quorum: 0, members: 0, fault: "not-assigned" };
   const { session, cluster, jury, index } = assigned;
-  const members = jury ?? clusterOf(live, session, cluster);
+  const members = jury ?? (cluster === TRUSTED ? everTrusted(live) : clusterOf(live, session, cluster));
   if (members.length === 0) return { quorum: 0, members: 0, fault: "unknown-cluster" };
   const { submitter } = logged;
-  const quorum =
-    jury === null ? majorityOf(members.length) : juryQuorum(members.length, suspectedVoters(live, submission, attempt));
-  const electors = jury === null ? electorate(live.ledger, members, submitter, index) : members;
+  const isAlone = isDecidedAlone(live.ledger, cluster) || (cluster === JURY && isSecretLevel(live.basis.manifest));
+  const usual =
+    cluster === JURY
+      ? juryQuorum(members.length, suspectedVoters(live, submission, attempt))
+      : majorityOf(members.length);
+  const quorum = isAlone ? 1 : usual;
+  const electors = cluster === JURY || isAlone ? members : electorate(live.ledger, members, submitter, index);
   const check = { verifier, contest: m.contest };
   return {
     quorum,

@@ -19,6 +19,7 @@ import { REQUEST_KEY_PREFIX, restoreRequest } from "./administration/requests.ts
 import type { Live, Machine } from "./state.ts";
 import { restoreRecovery } from "./recovery/councils.ts";
 import { OUTBOX_KEY_PREFIX, restoreOutboxItem } from "./submissions/outbox.ts";
+import { restoreKey } from "./secrecy/key-exchange.ts";
 
 const PREFIX = "session/";
 /** The records that grow with the contest, in key order. They are read in pieces. */
@@ -30,6 +31,7 @@ export function* restoring(m: Machine): Restoring<void> {
   for (const { key, value } of few) restoreJoining(m, key, value);
   for (const { key, value } of few) {
     restoreClusterVote(m, key, value);
+    restoreKey(m, key, value);
     if (key.startsWith(OUTBOX_KEY_PREFIX)) restoreOutboxItem(m, value);
     if (key.startsWith(REQUEST_KEY_PREFIX)) restoreRequest(m, value);
   }

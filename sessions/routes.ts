@@ -55,6 +55,11 @@ import { heardDetail } from "./submissions/details.ts";
 import { onSubmission } from "./submissions/intake.ts";
 import { onRefusal } from "./submissions/outbox.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
+import { isTrustedJudge } from "../src/ledger/secrecy/judges.ts";
+import { onJudgeRequest } from "./secrecy/approval.ts";
+import { reportStatus } from "./secrecy/duties.ts";
+import { onJudgeAbstained, onJudgeStatus } from "./secrecy/judge-queue.ts";
+import { onKeyRequest, onKeys } from "./secrecy/key-exchange.ts";
 
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
@@ -117,6 +122,15 @@ function members<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<Bod
     ...definition,
     screen: (m, live, body, signer, from) =>
       isMember(live, signer) ? screen?.(m, live, body, signer, from) : reject("not-in-roster"),
+  });
+}
+
+/** Trusted judges need not be members of the roster. A former one may not know of its removal yet. */
+function evaluators<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<BodyOf<Kind>>): Route {
+  return during(kind, {
+    ...definition,
+    screen: (_m, live, _body, signer) =>
+      isMember(live, signer) || isTrustedJudge(live.ledger, signer) ? undefined : ignore("not-a-judge"),
   });
 }
 
@@ -257,31 +271,42 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     handle: (m, live, body, signer, _from, message) => onCommitment(m, live, body, signer, message.signature),
   }),
   "commitment-set": members("commitment-set", { handle: onCommitmentSet }),
-  abstention: members("abstention", {
+  abstention: evaluators("abstention", {
     handle(m, live, body, signer, _from, message) {
+      if (onJudgeAbstained(m, live, body, signer)) return ACCEPT;
       const validity = onAbstention(m, live, body, signer, message);
       return countAbstention(m, live, body, signer) ? ACCEPT : validity;
     },
   }),
   hindrance: members("hindrance", { handle: (m, live, body, signer) => onNoVerdictReason(m, live, body, signer) }),
-  progress: members("progress", {
+  progress: evaluators("progress", {
     handle(m, live, body, signer) {
       onTaskProgress(m, live, body, signer);
       const detailOf = m.details.get(body.submission);
-      if (detailOf === undefined || body.done <= (detailOf.progress?.done ?? -1)) return ACCEPT;
+      if (detailOf === undefined || body.total === 0 || body.done <= (detailOf.progress?.done ?? -1)) return ACCEPT;
       detailOf.progress = { done: body.done, total: body.total };
       notify(m, { type: "progress", submission: body.submission, done: body.done, total: body.total });
       notifyWatchers(m, body.submission);
       return ACCEPT;
     },
   }),
-  detail: members("detail", {
+  detail: evaluators("detail", {
     handle(m, live, body, signer) {
       const verdict = live.ledger.submissions.get(body.submission)?.verdict ?? null;
       return heardDetail(m, body.submission, verdict, signer, body) ? ACCEPT : ignore("not-mine");
     },
   }),
-  verdict: members("verdict", { selfCertifying: true, handle: onVerdict }),
+  verdict: evaluators("verdict", { selfCertifying: true, handle: onVerdict }),
+  "judge-status": evaluators("judge-status", { handle: onJudgeStatus }),
+  "judge-request": route("judge-request", { handle: onJudgeRequest }),
+  "key-request": evaluators("key-request", { handle: onKeyRequest }),
+  keys: evaluators("keys", {
+    handle(m, live, body, signer) {
+      const validity = onKeys(m, live, body, signer);
+      if (validity === ACCEPT) reportStatus(m, live);
+      return validity;
+    },
+  }),
   heartbeat: members("heartbeat", { handle: onHeartbeat }),
   echo: members("echo", { handle: onEcho }),
   "time-request": during("time-request", { handle: onTimeRequest }),

@@ -8,6 +8,7 @@ import { judged, type LedgerSubmission } from "../src/ledger/submission.ts";
 import type { Hash, Instant } from "../src/model/index.ts";
 import type { Machine } from "./state.ts";
 import { isHidden } from "./submissions/view.ts";
+import { readableSubmission } from "./secrecy/readable.ts";
 
 export interface StandingsView {
   readonly rules: ScoringRules;
@@ -54,5 +55,5 @@ function isCounted({ practice, dismissed }: LedgerSubmission): boolean {
 }
 
 function shown(m: Machine, submission: LedgerSubmission): JudgedSubmission {
-  return judged(isHidden(m, submission) ? { ...submission, verdict: null } : submission);
+  return judged(isHidden(m, submission) ? { ...submission, verdict: null } : readableSubmission(m, submission));
 }

@@ -35,6 +35,7 @@ import type { Ledger, LedgerBasis, LedgerChange } from "../src/ledger/state.ts";
 import type { Guests } from "./guests/state.ts";
 import type { ElectionScope, Notice } from "./notices.ts";
 import type { Timing } from "./timing.ts";
+import type { Secrets } from "./secrecy/state.ts";
 
 export type { InFlight, Leading, Proposal } from "./council/state.ts";
 export type { CastVote, Election, ElectionRole } from "./election/state.ts";
@@ -86,6 +87,8 @@ export interface Machine {
   castVote: Vote | null;
   /** guests/ */
   readonly guests: Guests;
+  /** secrecy/ */
+  readonly secrets: Secrets;
   /** From the roster on. */
   live: Live | null;
 }
@@ -152,6 +155,8 @@ export interface WaitingRequest {
 export interface Shortage {
   readonly there: number;
   readonly needed: number;
+  /** The missing machine is a trusted judge. */
+  readonly trusted?: true;
 }
 
 export interface SubmissionDetail {
@@ -162,6 +167,8 @@ export interface SubmissionDetail {
   progress: { readonly done: number; readonly total: number } | null;
   tests: readonly TestResult[] | null;
   compileLog: string | null;
+  /** For a guest at a secret level: the test results and compiler output, which only its browser can decrypt. */
+  sealed?: Uint8Array | undefined;
   /** Reports from evaluators that knew the verdict before this node did. details.ts bounds them. */
   early: ReadonlyMap<NodeId, EvaluatorReport>;
 }
@@ -170,6 +177,7 @@ export interface SubmissionDetail {
 export interface EvaluatorReport {
   readonly tests: readonly TestResult[] | null;
   readonly compileLog: string | null;
+  readonly sealed?: Uint8Array;
 }
 
 /** The contest under way. */

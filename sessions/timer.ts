@@ -23,6 +23,7 @@ import type { Live, Machine } from "./state.ts";
 import { onRecoveryTimer, RECOVERY_TIMER } from "./recovery/recovery.ts";
 import { END_TIMER, followClock, MAP_TIMER, onMapTimer, SESSION_TIMER } from "./session.ts";
 import { deliver, OUTBOX_TIMER } from "./submissions/outbox.ts";
+import { onSecrecyTimer, SECRECY_TIMER } from "./secrecy/duties.ts";
 
 type TimerHandler = (m: Machine, live: Live) => void;
 
@@ -62,6 +63,10 @@ export function onTimer(m: Machine, timer: string): void {
   }
   if (timer === HOSTING_TIMER) {
     onHostingTimer(m);
+    return;
+  }
+  if (timer === SECRECY_TIMER) {
+    onSecrecyTimer(m);
     return;
   }
   const { live } = m;

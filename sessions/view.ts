@@ -22,6 +22,7 @@ import type { Live, Machine } from "./state.ts";
 import { ownOutbox } from "./submissions/outbox.ts";
 import { submissionView, waitingReason } from "./submissions/view.ts";
 import type { PeerView, Phase, Status, SubmissionView } from "./views.ts";
+import { readableLedger } from "./secrecy/readable.ts";
 
 const SUBMISSIONS_SHOWN_MAX = 10_000;
 
@@ -101,7 +102,8 @@ export function boardOf(m: Machine, full = false): Board | null {
   const { live } = m;
   if (live === null) return null;
   const isHidden = !full || !mayOrder(live.ledger, m.self);
-  return boardOfStandings(live.ledger.standings, isHidden ? hiddenFrom(live.ledger, m.now) : null);
+  const { standings } = isHidden ? live.ledger : readableLedger(m, live);
+  return boardOfStandings(standings, isHidden ? hiddenFrom(live.ledger, m.now) : null);
 }
 
 export function peersOf(m: Machine): readonly PeerView[] {
@@ -171,6 +173,7 @@ export function isCollected({ live }: Machine, submission: Hash): boolean {
 }
 
 /** The committed log, for readers that change nothing. Null before the roster is known. */
-export function logOf({ live }: Machine): { readonly ledger: Ledger; readonly head: LogHead } | null {
-  return live === null ? null : { ledger: live.ledger, head: live.chain.committed.head };
+export function logOf(m: Machine): { readonly ledger: Ledger; readonly head: LogHead } | null {
+  const { live } = m;
+  return live === null ? null : { ledger: readableLedger(m, live), head: live.chain.committed.head };
 }

@@ -102,6 +102,9 @@ export interface SubmissionView {
   readonly compileLog: string | null;
   /** Why the last delivery was refused, while undelivered. */
   readonly refusal: string | null;
+  /** For a guest at a secret level, in hex: its frozen verdict and its test details. The browser decrypts them. */
+  readonly sealedVerdict?: string;
+  readonly sealedDetail?: string;
   /**
    * For this node's submissions, while too few machines are available to receive or judge it: a sentence that says so.
    */

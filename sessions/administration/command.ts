@@ -12,6 +12,9 @@ import { validateQuestion } from "../../src/ledger/administration/questions.ts";
 import { notBegun } from "../submissions/outbox.ts";
 import { mayOrderSoon } from "./transfers.ts";
 import { administrationView, noticesOf, previewOf, questionsOf, rejudgingView } from "./view.ts";
+import { planJudge } from "../secrecy/approval.ts";
+import { publication } from "../secrecy/automatic-orders.ts";
+import { readableLedger } from "../secrecy/readable.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
 
@@ -23,6 +26,9 @@ export function onAdministrationCommand(
 ): void {
   const { live } = m;
   if (live === null) {
+    const isJudge = command.type === "order" && command.wish.type === "judge";
+    const planned = isJudge ? planJudge(m, command.wish) : undefined;
+    if (planned !== undefined) return reply({ type: "ordered", id: planned, at: m.now, action: "judge" }, true);
     reply(failed("not-joined", notBegun(m)), true);
     return;
   }
@@ -117,7 +123,11 @@ function nameOf(m: Machine, node: NodeId): string {
 }
 
 function actionOf(m: Machine, live: Live, wish: AdminCommand): Action | undefined {
-  if (wish.type === "finalize") return { type: "finalize", board: boardHashOf(signedBoardOf(live.ledger.standings)) };
+  if (wish.type === "finalize") {
+    const board = boardHashOf(signedBoardOf(readableLedger(m, live).standings));
+    return { type: "finalize", board, ...(wish.withholdKeys === true ? { withholdKeys: true } : {}) };
+  }
+  if (wish.type === "publish-keys") return publication(m, live);
   if (wish.type === "replace") return { ...wish, key: fromHex(wish.key) };
   if (wish.type !== "answer") return wish;
   const question = live.ledger.administration.questions.get(wish.question);

@@ -7,7 +7,10 @@ import type { QuestionError } from "../../src/ledger/administration/questions.ts
 
 /** An action in plain words: the node seals answers and computes the hash of the board. */
 export type AdminCommand =
-  | Exclude<Action, { readonly type: "answer" | "finalize" | "replace" }>
+  | Exclude<
+      Action,
+      { readonly type: "answer" | "finalize" | "replace" | "open-verdicts" | "final-tests" | "publish-keys" }
+    >
   | (Omit<Extract<Action, { readonly type: "replace" }>, "key"> & {
       /** Hex. */
       readonly key: string;
@@ -20,7 +23,9 @@ export type AdminCommand =
       readonly quote: boolean;
       readonly text: string;
     }
-  | { readonly type: "finalize" };
+  /** `withholdKeys`: tests and sources stay secret until `publish-keys`. */
+  | { readonly type: "finalize"; readonly withholdKeys?: boolean }
+  | { readonly type: "publish-keys" };
 
 export type AdministrationCommand =
   /** Replies `sent` at once and `asked` when it is logged, or `failed`. */

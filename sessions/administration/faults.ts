@@ -40,6 +40,16 @@ const SENTENCES: Readonly<Record<Exclude<AdministrationFailure, "unjudged" | "un
   "no-dead-letter": "there is no such dead letter; see `dikast dead-letters list`",
   "unknown-node": "there is no such participant, or nothing to change; see `dikast peers`",
   "other-board": "the scoreboard has changed; review it and finalize again",
+  "no-secrets": "this contest keeps no secrets; that needs `evaluators: organizers` or `solvers` in contest.yaml",
+  "wrong-key": "this node does not have the right keys",
+  contestant: "a contestant cannot be a trusted judge, because it would see all tests and sources",
+  "unknown-judge": "there is nothing to change; see `dikast judges list`",
+  "still-frozen": "the keys would reveal frozen verdicts; unfreeze the scoreboard first",
+  "not-final": "the keys can be published only after the contest is finalized",
+  published: "the keys are already published",
+  "open-tests": "these tests are not encrypted for trusted judges, and this contest keeps its tests secret",
+  "final-tests-begun": "the final tests have begun, so the contest cannot be extended",
+  "final-tests-due": "the final tests have not finished; they start automatically a minute after the end",
   "too-many": "too many requests are waiting; try again later",
 };
 

@@ -38,6 +38,7 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
   const applied =
     action.type === "rejudge-apply" ? live.ledger.administration.rejudgings.get(action.rejudging) : undefined;
   for (const submission of applied?.submissions ?? []) notifyWatchers(m, submission.id);
+  if (action.type === "open-verdicts") for (const { submission } of action.keys) notifyWatchers(m, submission);
 }
 
 /** Announces the replaced test data of one problem, or of all problems after a restart. */
@@ -45,6 +46,7 @@ export function announceRevisions(m: Machine, live: Live, only?: string): void {
   for (const [problem, revisions] of live.ledger.administration.revisions) {
     if (only !== undefined && only !== problem) continue;
     for (const [index, { sealedBundle, package: content, key }] of revisions.entries()) {
+      if (sealedBundle === null || key === null) continue;
       const revision = index + 1;
       notify(m, { type: "problem-replaced", problem, revision, sealedBundle, package: content, key: toHex(key) });
     }

@@ -19,6 +19,7 @@ import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { hiddenFrom, teamsOf, unfinished } from "../../src/ledger/administration/orders.ts";
 import { changedBy } from "../../src/ledger/administration/rejudging.ts";
 import type { LoggedQuestion, Rejudging } from "../../src/ledger/administration/state.ts";
+import { readableLedger, readableRejudging } from "../secrecy/readable.ts";
 
 export function administrationView(m: Machine, live: Live): AdministrationView {
   const { ledger } = live;
@@ -92,13 +93,16 @@ function questionView(m: Machine, { ledger }: Live, question: LoggedQuestion): Q
 
 export function rejudgingView(m: Machine, rejudging: Rejudging): RejudgingView {
   const { id, at, by, selection, reason, status, submissions, results } = rejudging;
-  const changed = changedBy(rejudging).filter(({ submission }) => !isHidden(m, submission)).length;
+  const changed = changedBy(readableRejudging(m, rejudging)).filter(
+    ({ submission }) => !isHidden(m, submission),
+  ).length;
   return { id, at, by, selection, reason, status, submissions: submissions.length, judged: results.size, changed };
 }
 
 /** Viewers affected by the freeze see neither the verdicts nor the rows that it hides. */
-export function previewOf(m: Machine, live: Live, rejudging: Rejudging): RejudgingPreview {
-  const { ledger } = live;
+export function previewOf(m: Machine, live: Live, logged: Rejudging): RejudgingPreview {
+  const ledger = readableLedger(m, live);
+  const rejudging = readableRejudging(m, logged);
   const from = mayOrder(ledger, m.self) ? null : hiddenFrom(ledger, m.now);
   const seen = changedBy(rejudging).filter(({ submission }) => !isHidden(m, submission));
   const changes = seen.map(({ submission, before, after }) => ({

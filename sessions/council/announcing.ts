@@ -3,10 +3,11 @@
  * every node must check and forward each message and one proof covers a whole batch. A node that waits for a block gets
  * it at once.
  */
-import type { Committed, LogEntry, NodeId, SignedMessage } from "../../src/model/index.ts";
+import { type Committed, type LogEntry, type NodeId, type SignedMessage, TRUSTED } from "../../src/model/index.ts";
 import type { LinkedBlock } from "../../src/ledger/linked-block.ts";
 import { clearTimer, forward, publish, setTimer, signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
+import { signersOf } from "../../src/ledger/secrecy/route.ts";
 
 export const ANNOUNCE_TIMER = "leading/announce";
 /** As many as are worth a message of their own; a council member keeps 64 that it has not heard to be committed. */
@@ -68,6 +69,10 @@ function announceAhead(m: Machine, live: Live, committed: readonly LinkedBlock[]
  */
 function whoWaits({ ledger, sessions }: Live, entry: LogEntry): readonly NodeId[] {
   if (entry.type === "receipt") return [entry.submitter];
+  if (entry.type === "assignment" && entry.cluster === TRUSTED) {
+    const assigned = ledger.submissions.get(entry.submission)?.assignments[entry.attempt - 1];
+    return assigned === undefined ? [] : signersOf(ledger, assigned);
+  }
   if (entry.type === "assignment")
     return sessions.find(({ session }) => session === entry.session)?.drawn.map.clusters[entry.cluster] ?? [];
   if (entry.type !== "verdict") return [];

@@ -19,6 +19,7 @@ import { isOver } from "../../src/contest/index.ts";
 import { costOf } from "../../src/ledger/state.ts";
 import type { Leading, Live, Proposal } from "../state.ts";
 import { countReceipt, limitFault } from "../../src/ledger/scheduling/limits.ts";
+import { reservedClusterFor } from "../../src/ledger/secrecy/route.ts";
 
 /** Bodies that travel with one block. */
 const BODIES_BYTES_MAX = 1024 * 1024;
@@ -130,7 +131,7 @@ function addAssignment(live: Live, cut: Cut, id: Hash): void {
 
 function assign(live: Live, cut: Cut, id: Hash, problem: string, language: Language, tried: readonly number[]): void {
   const { scheduler, pending } = live.ledger;
-  const cluster = chooseCluster(scheduler, id, language, tried);
+  const cluster = reservedClusterFor(live.ledger) ?? chooseCluster(scheduler, id, language, tried);
   if (cluster === undefined) return;
   const before = scheduler.assigned.get(id);
   recordAssigned(scheduler, id, cluster, costOf(live.ledger, { problem, language }));

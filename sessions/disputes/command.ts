@@ -17,6 +17,7 @@ import { signDispute } from "./challenge.ts";
 import { type DisputeFailed, disputeFailed } from "./faults.ts";
 import { validateChallenge, openChallenge } from "../../src/ledger/disputes/fold.ts";
 import { DISPUTES_LOST_MAX, type Heard, type Hearing } from "../../src/ledger/disputes/state.ts";
+import { readableVerdict } from "../secrecy/readable.ts";
 
 type Reply = (body: DisputeReply | AdministrationReply | DisputeFailed, final: boolean) => void;
 
@@ -79,7 +80,7 @@ function viewOf(m: Machine, live: Live, hearing: Hearing): DisputeView {
     jury: jury?.members ?? [],
     quorum: jury?.quorum ?? 0,
     endedAt: null,
-    before: isHidden(m, submission) ? null : before.statement.verdict,
+    before: isHidden(m, submission) ? null : readableVerdict(m, submission, before).statement.verdict,
     after: null,
     liars: [],
   };
@@ -89,6 +90,8 @@ function viewOfHeard(m: Machine, live: Live, heard: Heard): DisputeView {
   const { by, reason, dissenters, openedAt, at, outcome, before, after, liars } = heard;
   const submission = live.ledger.submissions.get(heard.submission);
   const hidden = submission !== undefined && isHidden(m, submission);
+  const read = (verdict: Heard["before"]) =>
+    (submission === undefined ? verdict : readableVerdict(m, submission, verdict)).statement.verdict;
   return {
     ...about(live.ledger, heard.submission, by),
     reason,
@@ -98,8 +101,8 @@ function viewOfHeard(m: Machine, live: Live, heard: Heard): DisputeView {
     jury: submission?.assignments[(after?.statement.attempt ?? 0) - 1]?.jury ?? [],
     quorum: 0,
     endedAt: at,
-    before: hidden ? null : before.statement.verdict,
-    after: hidden ? null : (after ?? before).statement.verdict,
+    before: hidden ? null : read(before),
+    after: hidden ? null : read(after ?? before),
     liars,
   };
 }

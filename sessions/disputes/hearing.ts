@@ -9,6 +9,7 @@ import { taskId } from "../evaluation/task.ts";
 import { fetchBody } from "../administration/sources.ts";
 import type { Live, Machine } from "../state.ts";
 import type { Hearing } from "../../src/ledger/disputes/state.ts";
+import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 
 /** Called when a term opened, a jury was drawn, a source came. */
 export function pumpHearings(m: Machine, live: Live): void {
@@ -23,5 +24,6 @@ export function hearNow(m: Machine, live: Live, { submission, jury }: Hearing): 
   const message = live.bodies.get(of);
   const revision = submission.assignments[jury.attempt - 1]?.revision ?? 0;
   if (message === undefined) fetchBody(m, live, submission);
-  else coordinateJury(m, live, { ...task, revision, message }, jury);
+  // Trusted judges get the task from their queue (sessions/secrecy).
+  else if (!keepsSecrets(live.ledger)) coordinateJury(m, live, { ...task, revision, message }, jury);
 }

@@ -7,6 +7,7 @@ import { dropRequest } from "../administration/requests.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import type { Heard, Hearing, Jury } from "../../src/ledger/disputes/state.ts";
+import { readableVerdict } from "../secrecy/readable.ts";
 
 export function onDisputed(m: Machine, hearing: Hearing, doubt: Hash | null): void {
   const { submission, before, by, dissents, from, at } = hearing;
@@ -44,8 +45,8 @@ export function onHeard(m: Machine, live: Live, submission: LedgerSubmission, he
     submission: submission.id,
     outcome,
     by,
-    before: before.statement.verdict,
-    after: (isOverturned ? after : before)?.statement.verdict ?? before.statement.verdict,
+    before: readableVerdict(m, submission, before).statement.verdict,
+    after: readableVerdict(m, submission, (isOverturned ? after : null) ?? before).statement.verdict,
     liars,
   });
   if (isOverturned) notify(m, { type: "board-changed", index: live.chain.committed.head.index });

@@ -7,18 +7,19 @@ import {
   type Assignment,
   type assignments,
   codec,
-  COMMITMENT_SET_KIND,
   type commitment,
+  COMMITMENT_SET_KIND,
   commitmentOf,
   type CommitmentSet,
   equalBytes,
   JURY,
   type NodeId,
+  PANEL,
   RESULT_KIND,
+  type SignedMessage,
   type Statement,
   statement,
   type Submission,
-  type SignedMessage,
   type Task,
   type VerdictCertificate,
 } from "../../src/model/index.ts";
@@ -126,7 +127,13 @@ function emptyProgress(): Pick<
 }
 
 /** At the central leader: every juror is asked at once (§7). */
-export function coordinateJury(m: Machine, live: Live, body: Assignment, jury: Jury): void {
+export function coordinateJury(
+  m: Machine,
+  live: Live,
+  body: Assignment,
+  jury: Pick<Jury, "members" | "quorum">,
+  asked = jury.members.length,
+): void {
   const { submission: of, attempt, session, cluster, revision, message } = body;
   const task = { submission: of, attempt, session, cluster };
   const submission = openAssignment(m, body);
@@ -134,7 +141,7 @@ export function coordinateJury(m: Machine, live: Live, body: Assignment, jury: J
   const { members, quorum } = jury;
   const held = { task, revision, message, submission, members, quorum, order: members, ...emptyProgress() };
   live.tasks.set(taskId(task), held);
-  askMore(m, live, held, members.length, false);
+  askMore(m, live, held, asked, false);
   setTimer(m, TASK_TIMER_PREFIX + taskId(task), m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }
 
@@ -340,7 +347,7 @@ export function onTaskTimer(m: Machine, live: Live, id: string): void {
     setTimer(m, TASK_TIMER_PREFIX + id, wait);
     return;
   }
-  if (held.task.cluster === JURY && live.leader?.leader !== m.self) {
+  if ((held.task.cluster === JURY || held.task.cluster === PANEL) && live.leader?.leader !== m.self) {
     // Jurors answer only the central leader, and the next leader asks them again.
     live.tasks.delete(id);
     return;

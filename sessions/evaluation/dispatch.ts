@@ -23,6 +23,8 @@ import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { lookAgainMs, waitsForMachines, watchMachines } from "./shortage.ts";
 import { validateVerdict } from "../../src/ledger/certificates/verdict.ts";
+import { isSealedAsRequired } from "../../src/ledger/secrecy/freeze.ts";
+import { isReservedCluster, validateReservedVerdict } from "../../src/ledger/secrecy/route.ts";
 
 export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
 /** The most bytes that an assignment adds to its submission. */
@@ -86,7 +88,8 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
 
 export function sendAssignment(m: Machine, live: Live, submission: LedgerSubmission): void {
   const last = submission.assignments.at(-1);
-  if (last === undefined) return;
+  // sessions/secrecy hands out the tasks of trusted judges and panels.
+  if (last === undefined || isReservedCluster(last.cluster)) return;
   const { session, cluster, revision } = last;
   setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, timeLeft(m, live, last));
   watchMachines(m, live);
@@ -170,6 +173,7 @@ const OLD_SESSION_TIMEOUT_FACTOR = 4;
 export function onAssignmentTimer(m: Machine, live: Live, id: Hash): void {
   const submission = live.ledger.pending.get(id);
   if (live.leading === null || submission === undefined) return;
+  if (submission.phase === "assigned" && isReservedCluster(submission.assignments.at(-1)?.cluster)) return;
   const { waited } = live.leading;
   if (waitsForMachines(m, live, submission)) {
     waited.add(id);
@@ -197,6 +201,14 @@ export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Val
   const assigned = submission.assignments[attempt - 1];
   if (assigned?.session !== session || assigned.cluster !== cluster) return ignore("not-assigned");
   if (attempt <= submission.validFrom) return ignore("judged-before");
+  if (!isSealedAsRequired(submission, body.statement)) return reject("wrongly-sealed");
+  if (isReservedCluster(cluster)) {
+    const error = validateReservedVerdict(live.ledger, live.rules, body, submission, assigned);
+    if (error !== undefined) return ignore(error);
+    leading.settling.add(id);
+    enqueue(m, live, { type: "verdict", certificate: body });
+    return ACCEPT;
+  }
   const members = mapOf(live.ledger.maps, session)?.map.clusters[cluster];
   if (members === undefined) return ignore("unknown-cluster");
   const electors = electorate(live.ledger, members, submission.submitter, assigned.index);

@@ -16,13 +16,12 @@ import {
   type JudgeResult,
   JURY,
   type NodeId,
+  PANEL,
   parseHash,
   rememberOwn,
   RESULT_KIND,
   SCORE_MICROS_MAX,
   SCORED_GROUPS_MAX,
-  type SignedMessage,
-  sourceFilesOf,
   type Statement,
   type Submission,
   submission as submissionShape,
@@ -41,6 +40,18 @@ import { taskId } from "./task.ts";
 import { clearTimer, forward, notify, send, sendAll, setTimer, signed } from "../effects.ts";
 import type { EvaluationDone, EvaluationJob, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, rememberingOf, type Validity } from "../routing.ts";
+import { isSecretLevel } from "../../src/model/secrecy.ts";
+import type { MeterLimits } from "../../src/model/sealed-verdict.ts";
+import { isDecidedAlone, isReservedCluster } from "../../src/ledger/secrecy/route.ts";
+import {
+  evaluationOf,
+  mayAskDirectly,
+  mayReportProgress,
+  protectDetail,
+  protectStatement,
+  publicReason,
+} from "../secrecy/judging.ts";
+import type { UnsignedResult } from "./state.ts";
 
 export const EVALUATION_TIMER_PREFIX = "evaluation/";
 /** Tasks waiting at one evaluator; beyond them it abstains, and the leader asks others. */
@@ -63,7 +74,7 @@ export function openAssignment(m: Machine, body: Assignment): Submission | strin
 export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId): Validity {
   const { submission, attempt, session, cluster } = body;
   const task = { submission, attempt, session, cluster };
-  const right = cluster === JURY ? mayAskJuror(m, live, task, signer) : mayAskMember(live, task, signer);
+  const right = mayAsk(m, live, task, signer);
   if (right !== undefined) {
     if (right.code === "no-jury-yet") keepSummons(live, task, body, signer);
     return right;
@@ -71,7 +82,7 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
   const id = taskId(task);
   const done = live.evaluator.done.get(id);
   if (done !== undefined) {
-    sendCommitment(m, task, done.message, signer);
+    sendResult(m, live, done, signer);
     return ACCEPT;
   }
   const known = live.evaluator.running.get(id) ?? live.evaluator.queue.get(id);
@@ -100,6 +111,11 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
   live.evaluator.queue.set(id, job);
   startNext(m, live);
   return ACCEPT;
+}
+
+function mayAsk(m: Machine, live: Live, task: Task, signer: NodeId): Validity | undefined {
+  if (isReservedCluster(task.cluster)) return mayAskDirectly(m, live, task, signer);
+  return task.cluster === JURY ? mayAskJuror(m, live, task, signer) : mayAskMember(live, task, signer);
 }
 
 function mayAskMember(live: Live, { session, cluster }: Task, signer: NodeId): Validity | undefined {
@@ -174,11 +190,13 @@ function startNext(m: Machine, live: Live): void {
     served.delete(job.submitter);
     served.add(job.submitter);
     queue.delete(id);
+    const request = evaluationOf(m, live, id, job);
+    if ("type" in request) {
+      finish(m, live, id, job, request);
+      continue;
+    }
     running.set(id, job);
-    const { problem, language } = job.submission;
-    const { revision } = job;
-    const files = sourceFilesOf(job.submission);
-    m.effects.push({ type: "evaluate", request: { task: id, problem, revision, language, files } });
+    m.effects.push({ type: "evaluate", request });
     setTimer(m, EVALUATION_TIMER_PREFIX + id, m.timing.evaluationMaxMs);
     notify(m, { type: "evaluation-started", submission: job.task.submission, attempt: job.task.attempt });
   }
@@ -193,7 +211,12 @@ export function onEvaluationProgressed(
   if (job === undefined || m.now - job.progressAt < m.timing.progressMs) return;
   job.progressAt = m.now;
   const told = { ...job.task, done: event.done, total: event.total };
-  sendAll(m, new Set([job.leader, job.submitter]), "progress", told);
+  if (!isSecretLevel(live.basis.manifest)) {
+    sendAll(m, new Set([job.leader, job.submitter]), "progress", told);
+    return;
+  }
+  if (job.task.cluster === PANEL) send(m, job.leader, "progress", { ...job.task, done: 0, total: 0 });
+  if (mayReportProgress(live, job)) send(m, job.submitter, "progress", told);
 }
 
 export function onEvaluationFinished(m: Machine, live: Live, id: string, outcome: EvaluationOutcome): void {
@@ -201,9 +224,13 @@ export function onEvaluationFinished(m: Machine, live: Live, id: string, outcome
   if (job === undefined) return;
   live.evaluator.running.delete(id);
   clearTimer(m, EVALUATION_TIMER_PREFIX + id);
-  if (outcome.type === "judged") conclude(m, live, id, job, outcome.result);
-  else abstain(m, job, outcome.reason);
+  finish(m, live, id, job, outcome);
   startNext(m, live);
+}
+
+function finish(m: Machine, live: Live, id: string, job: EvaluationJob, outcome: EvaluationOutcome): void {
+  if (outcome.type === "judged") conclude(m, live, id, job, outcome.result, outcome.limits);
+  else abstain(m, job, outcome.reason);
 }
 
 export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
@@ -212,7 +239,14 @@ export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
   onEvaluationFinished(m, live, id, { type: "abstained", reason: "it took far too long" });
 }
 
-function conclude(m: Machine, live: Live, id: string, job: EvaluationJob, result: JudgeResult): void {
+function conclude(
+  m: Machine,
+  live: Live,
+  id: string,
+  job: EvaluationJob,
+  result: JudgeResult,
+  limits: MeterLimits | undefined,
+): void {
   const digest = parseHash(result.digest);
   // A judge error is this machine's, not the contestant's: it does not vote.
   if (result.verdict === "JE" || digest === undefined) {
@@ -221,7 +255,7 @@ function conclude(m: Machine, live: Live, id: string, job: EvaluationJob, result
   }
   const assigned = live.ledger.submissions.get(job.task.submission)?.assignments[job.task.attempt - 1];
   if (assigned === undefined) {
-    postpone(live, id, job, result);
+    postpone(live, id, { job, result, limits });
     return;
   }
   // A leader that names other test data or another task than the log could make an honest evaluator sign a wrong
@@ -230,12 +264,13 @@ function conclude(m: Machine, live: Live, id: string, job: EvaluationJob, result
     abstain(m, job, "the log assigns another task");
     return;
   }
-  const said = statementOf(job.task, result, digest, live.basis.manifest.deterministic);
+  const found = statementOf(job.task, result, digest, live.basis.manifest.deterministic);
+  const said = protectStatement(m, live, found, limits);
   const message = signed(m, RESULT_KIND, said);
   rememberOwn(live.rules.verifier, m.contest, message);
   rememberDone(live, id, { message, statement: said }, job, result);
   notifyFinished(m, job.task, result.verdict, null);
-  sendCommitment(m, job.task, message, job.leader);
+  sendResult(m, live, { message, statement: said }, job.leader);
 }
 
 /** The statement that an evaluator signs. Measured time and memory differ between machines, so they are left out. */
@@ -278,11 +313,11 @@ function isAssigned({ task, revision }: EvaluationJob, assigned: LoggedAssignmen
 }
 
 /** The block with the assignment is still on its way. */
-function postpone(live: Live, id: string, job: EvaluationJob, result: JudgeResult): void {
+function postpone(live: Live, id: string, waiting: UnsignedResult): void {
   const { unsigned } = live.evaluator;
   const [oldest] = unsigned.keys();
   if (unsigned.size >= DONE_MAX && oldest !== undefined) unsigned.delete(oldest);
-  unsigned.set(id, { job, result });
+  unsigned.set(id, waiting);
 }
 
 /** The log now confirms the assignment, so results that waited for it are signed. */
@@ -292,12 +327,17 @@ export function onAssignmentLogged(m: Machine, live: Live, submission: Hash, att
   const waiting = live.evaluator.unsigned.get(id);
   if (waiting === undefined) return;
   live.evaluator.unsigned.delete(id);
-  conclude(m, live, id, waiting.job, waiting.result);
+  conclude(m, live, id, waiting.job, waiting.result, waiting.limits);
 }
 
-/** First only that there is a result (protocol.md §6.5). */
-function sendCommitment(m: Machine, task: Task, result: SignedMessage, leader: NodeId): void {
-  send(m, leader, COMMITMENT_KIND, { ...task, commitment: commitmentOf(result) });
+/** An evaluator first sends only a commitment (protocol.md §6.5). A trusted judge's signature is the certificate. */
+function sendResult(m: Machine, live: Live, done: Pick<EvaluationDone, "message" | "statement">, leader: NodeId): void {
+  const { message, statement } = done;
+  const { submission, attempt, session, cluster } = statement;
+  if (isDecidedAlone(live.ledger, cluster)) {
+    const votes = [{ evaluator: m.self, signature: message.signature }];
+    send(m, live.leader?.leader ?? leader, "verdict", { statement, votes });
+  } else send(m, leader, COMMITMENT_KIND, { submission, attempt, session, cluster, commitment: commitmentOf(message) });
 }
 
 /**
@@ -308,6 +348,12 @@ export function onCommitmentSet(m: Machine, live: Live, body: CommitmentSet, sig
   const { submission, attempt, session, cluster } = body;
   const task = { submission, attempt, session, cluster };
   if (cluster === JURY) return onJuryCommitments(m, live, task, body, signer);
+  if (cluster === PANEL) {
+    const panel = live.ledger.submissions.get(submission)?.assignments[attempt - 1]?.jury;
+    if (!panel || live.leader?.leader !== signer) return ignore("not-the-leader");
+    reveal(m, live, body, majorityOf(panel.length), [signer]);
+    return ACCEPT;
+  }
   const view = live.sessions.find((each) => each.session === body.session);
   if (view === undefined || view.cluster !== body.cluster) return ignore("other-cluster");
   if (view.leaders.get(body.cluster)?.leader !== signer) return ignore("not-the-leader");
@@ -349,7 +395,7 @@ function rememberDone(
 
 function abstain(m: Machine, job: EvaluationJob, reason: string): void {
   notifyFinished(m, job.task, "abstained", reason);
-  send(m, job.leader, "abstention", { ...job.task, reason: reason.slice(0, 300) });
+  send(m, job.leader, "abstention", { ...job.task, reason: publicReason(m, reason).slice(0, 300) });
 }
 
 function notifyFinished(
@@ -389,14 +435,15 @@ export function onSettledAtEvaluator(
     // Outvoted: a jury is to run it again (§7).
     if (own !== undefined && own.statement.cluster !== JURY) challengeVerdict(m, live, logged, own);
     if (own !== undefined && attempt === verdict?.statement.attempt && verdict.voters[0] === m.self) {
-      send(m, own.submitter, "detail", {
+      const detail = {
         submission,
         attempt,
         tests: own.tests
           .slice(0, TESTS_REPORTED_MAX)
           .map(({ id: test, verdict, cost, memoryBytes }) => ({ id: test, verdict, cost, memoryBytes })),
         compileLog: own.compileLog.toWellFormed().slice(0, 16_384),
-      });
+      };
+      send(m, own.submitter, "detail", protectDetail(m, live, logged, detail));
     }
   }
   startNext(m, live);

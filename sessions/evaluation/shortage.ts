@@ -81,16 +81,17 @@ export function waitsForMachines(m: Machine, live: Live, submission: LedgerSubmi
 export function onShortage(
   m: Machine,
   live: Live,
-  { submission, there, needed }: codec.ShapeOf<typeof shortage>,
+  { submission, ...lack }: codec.ShapeOf<typeof shortage>,
   signer: NodeId,
 ): Validity {
   const detail = m.details.get(submission);
   if (signer !== live.leader?.leader) return ignore("not-leading");
   if (detail === undefined || !m.outbox.has(submission)) return ignore("not-mine");
   const before = shortageMessage(m, detail.shortage);
-  detail.shortage = { there, needed, until: m.now + SERVES * lookAgainMs(m) };
+  const { there, needed } = lack;
+  detail.shortage = { ...lack, until: m.now + SERVES * lookAgainMs(m) };
   if (before?.there !== there || before.needed !== needed) {
-    notify(m, { type: "submission-waits", submission, reason: shortageText({ there, needed }) });
+    notify(m, { type: "submission-waits", submission, reason: shortageText(lack) });
   }
   return ACCEPT;
 }
@@ -103,7 +104,9 @@ export function shortageMessage(
   return told === null || told === undefined || m.now >= told.until ? null : told;
 }
 
-export function shortageText({ there, needed }: Shortage): string {
+export function shortageText({ there, needed, trusted }: Shortage): string {
+  if (trusted === true)
+    return "no trusted judge is online; the submission keeps its time and is judged when one is back";
   const here = there === 0 ? "none is there" : there === 1 ? "1 is there" : `${there} are there`;
   return `too few machines: it takes ${needed} others to judge it, and ${here}; it is judged as soon as there are enough`;
 }

@@ -13,6 +13,7 @@ import type {
   TestResult,
   VerdictCertificate,
 } from "../../src/model/index.ts";
+import type { MeterLimits } from "../../src/model/sealed-verdict.ts";
 
 /** At the leader of the cluster that a task was assigned to. */
 export interface CoordinatedTask {
@@ -64,7 +65,13 @@ export interface Evaluator {
   /** Questions to this node as a juror, ahead of the block that names the jury; bounded, oldest dropped. */
   readonly summons: Map<string, { readonly signer: NodeId; readonly body: codec.ShapeOf<typeof assignment> }>;
   /** Results that wait for the log to say what was to be judged; bounded, oldest dropped. */
-  readonly unsigned: Map<string, { readonly job: EvaluationJob; readonly result: JudgeResult }>;
+  readonly unsigned: Map<string, UnsignedResult>;
+}
+
+export interface UnsignedResult {
+  readonly job: EvaluationJob;
+  readonly result: JudgeResult;
+  readonly limits: MeterLimits | undefined;
 }
 
 export interface EvaluationJob {

@@ -8,6 +8,7 @@ import { collects } from "../administration/collecting.ts";
 import { submissionIn } from "../evaluation/task.ts";
 import type { Notice } from "../notices.ts";
 import type { Live, Machine, ParticipantEffect } from "../state.ts";
+import { readableVerdict } from "../secrecy/readable.ts";
 
 export type ChangeOf<Type extends LedgerChange["type"]> = Extract<LedgerChange, { readonly type: Type }>;
 /** The ordinary changes in a submission's life. */
@@ -17,7 +18,10 @@ const effects = memo<Told, readonly ParticipantEffect[]>();
 
 export function tell(m: Machine, change: Told, index: number): void {
   if (m.config.isUnattended === true && change.submission.submitter !== m.self) return;
-  for (const effect of effectsOf(change, index)) m.effects.push(effect);
+  const verdict = change.type === "settled" ? readableVerdict(m, change.submission, change.verdict) : undefined;
+  const read =
+    change.type === "settled" && verdict !== undefined && verdict !== change.verdict ? { ...change, verdict } : change;
+  for (const effect of effectsOf(read, index)) m.effects.push(effect);
 }
 
 function effectsOf(change: Told, index: number): readonly ParticipantEffect[] {

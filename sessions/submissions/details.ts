@@ -78,6 +78,7 @@ export function settleDetail(m: Machine, id: Hash, voters: readonly NodeId[]): v
 function noteDetail(m: Machine, own: SubmissionDetail, told: EvaluatorReport): void {
   own.tests = told.tests;
   own.compileLog = told.compileLog;
+  own.sealed = told.sealed;
   let bytes = 0;
   for (const each of m.details.values()) if (each.isGuests === own.isGuests) bytes += bytesOf(each);
   for (const [id, each] of m.details) {
@@ -88,8 +89,8 @@ function noteDetail(m: Machine, own: SubmissionDetail, told: EvaluatorReport): v
   }
 }
 
-function bytesOf({ tests, compileLog }: SubmissionDetail): number {
-  let bytes = (tests?.length ?? 0) * TEST_BYTES + (compileLog?.length ?? 0);
+function bytesOf({ tests, compileLog, sealed }: SubmissionDetail): number {
+  let bytes = (tests?.length ?? 0) * TEST_BYTES + (compileLog?.length ?? 0) + (sealed?.length ?? 0);
   for (const test of tests ?? []) bytes += test.id.length;
   return bytes;
 }

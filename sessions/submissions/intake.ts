@@ -18,6 +18,7 @@ import type { Live, Machine } from "../state.ts";
 import { ACCEPT, type Validity } from "../routing.ts";
 import { limitFault } from "../../src/ledger/scheduling/limits.ts";
 import { hasRoomOverall, takeToken } from "./rate.ts";
+import { SEALED_FILENAME, sentBytesMax } from "../../src/model/secrecy.ts";
 
 /** Receipts without a verdict, and submissions waiting for one. Beyond it the answer is to come back later. */
 export const PENDING_MAX = 20_000;
@@ -109,7 +110,8 @@ function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId): Re
   const problem = manifest.problems.find((each) => each.id === body.problem);
   if (problem === undefined) return "unknown-problem";
   if (!(problem.languages ?? manifest.languages).includes(body.language)) return "language-not-allowed";
-  if (sourceBytesOf(body) > problem.sourceBytesMax) return "source-too-large";
+  if (sourceBytesOf(body) > sentBytesMax(problem)) return "source-too-large";
+  if (problem.sourceKey !== undefined && body.filename !== SEALED_FILENAME) return "malformed";
   if (!hasDistinctNames(body)) return "malformed";
   if (live.ledger.pending.size + (live.leading?.queue.length ?? 0) >= PENDING_MAX) return "overloaded";
   return undefined;

@@ -34,6 +34,8 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { beginDetail } from "./details.ts";
 import { takesPart } from "../../src/ledger/clusters/history.ts";
 import { countOf } from "../../src/ledger/scheduling/limits.ts";
+import { sentBytesMax } from "../../src/model/secrecy.ts";
+import { sealOwnSubmission } from "../secrecy/judging.ts";
 
 export const OUTBOX_TIMER = "outbox";
 export const OUTBOX_KEY_PREFIX = STORED.outbox;
@@ -50,7 +52,16 @@ export function submit(m: Machine, command: SubmitCommand): Hash | Failure {
   const failure = failureOf(m, m.live, command, m.self);
   if (failure !== undefined) return failure;
   const { problem, language, filename, source, companions = [] } = command;
-  const body = { problem, language, filename, source, companions, nonce: m.config.secretBytes(NONCE_BYTES), at: m.now };
+  const plain = {
+    problem,
+    language,
+    filename,
+    source,
+    companions,
+    nonce: m.config.secretBytes(NONCE_BYTES),
+    at: m.now,
+  };
+  const body = sealOwnSubmission(m, plain);
   const message = signed(m, SUBMISSION_KIND, body);
   const id = submissionIdOf(message);
   keepSubmission(m, id, message, body);
@@ -104,7 +115,8 @@ export function failureOf(m: Machine, live: Live, command: Program, submitter: N
     const who = problem.languages === undefined ? "the contest" : `problem ${problem.label}`;
     return fail("language-not-allowed", `${who} allows ${languages.join(", ")}`);
   }
-  if (sourceBytesOf(files) > problem.sourceBytesMax) {
+  // A guest's source is encrypted already.
+  if (sourceBytesOf(files) > (submitter === m.self ? problem.sourceBytesMax : sentBytesMax(problem))) {
     return fail("source-too-large", `at most ${problem.sourceBytesMax} bytes are allowed`);
   }
   if (sourceFilesOf(files).some(({ filename }) => !FILENAME.test(filename) || filename.length > 100)) {

@@ -1,5 +1,5 @@
 /** One submission as its own node sees it: the log, the outbox and the evaluators' reports. */
-import type { Hash, Instant } from "../../src/model/index.ts";
+import { type Hash, type Instant, JURY, toHex } from "../../src/model/index.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
@@ -9,6 +9,8 @@ import type { Machine, OutboxItem, SubmissionDetail } from "../state.ts";
 import { LEADERLESS, shortageText, shortageMessage } from "../evaluation/shortage.ts";
 import type { SubmissionView } from "../views.ts";
 import { ownOutbox } from "./outbox.ts";
+import { isSealed } from "../../src/ledger/submission.ts";
+import { readableSubmission } from "../secrecy/readable.ts";
 
 export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
@@ -18,8 +20,8 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
     const told =
       logged.verdict === null && logged.phase !== "dead-letter" ? shortageMessage(m, detail?.shortage) : null;
     const waits = told === null ? {} : { waits: shortageText(told) };
-    const view = { ...viewOfLogged(logged, item, detail), ...waits };
-    return isHidden(m, logged) ? { ...view, ...HIDDEN } : view;
+    const view = { ...viewOfLogged(readableSubmission(m, logged), item, detail), ...waits };
+    return isHidden(m, logged) ? { ...view, ...HIDDEN } : { ...view, ...sealedParts(m, logged, detail) };
   }
   return item === undefined ? undefined : viewOfQueued(m, id, item);
 }
@@ -50,8 +52,23 @@ export function waitingReason(m: Machine): string | undefined {
 /** The freeze hides others' verdicts, but from the organizers. */
 export function isHidden(m: Machine, logged: LedgerSubmission): boolean {
   if (m.live === null || logged.submitter === m.self || mayOrder(m.live.ledger, m.self)) return false;
+  if (isSealed(logged)) return true;
   const from = hiddenFrom(m.live.ledger, m.now);
   return from !== null && logged.at >= from;
+}
+
+/** What a guest's host cannot read, and passes on to the guest's browser. */
+function sealedParts(
+  m: Machine,
+  logged: LedgerSubmission,
+  detail: SubmissionDetail | undefined,
+): Pick<SubmissionView, "sealedVerdict" | "sealedDetail"> {
+  const verdict = isSealed(readableSubmission(m, logged)) ? logged.verdict?.statement.sealed : undefined;
+  const sealed = logged.submitter === m.self ? detail?.sealed : undefined;
+  return {
+    ...(verdict === undefined ? {} : { sealedVerdict: toHex(verdict) }),
+    ...(sealed === undefined ? {} : { sealedDetail: toHex(sealed) }),
+  };
 }
 
 const HIDDEN = {
@@ -85,7 +102,7 @@ function viewOfLogged(
     settledAt: verdict?.at ?? null,
     practice: logged.practice,
     rejudging: logged.rejudging !== null,
-    cluster: logged.assignments.findLast(({ jury }) => jury === null)?.cluster ?? null,
+    cluster: logged.assignments.findLast(({ cluster }) => cluster < JURY)?.cluster ?? null,
     attempt: logged.assignments.length,
     progress: verdict === null ? (detail?.progress ?? null) : null,
     verdict: statement?.verdict ?? (logged.phase === "dead-letter" ? "JE" : null),

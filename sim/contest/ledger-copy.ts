@@ -6,6 +6,7 @@ import type { Heard } from "../../src/ledger/disputes/state.ts";
 import type { Ledger, LedgerChange } from "../../src/ledger/state.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submission.ts";
 import { Seats } from "../../src/model/index.ts";
+import { copyOfSecrecyBook } from "../../src/ledger/secrecy/state.ts";
 
 /** Gives the same copy of the same object each time. */
 function copying<T extends object>(copy: (original: T) => T): (original: T) => T {
@@ -83,6 +84,7 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
       unchecked: new Set([...disputes.unchecked].map(submissionOf)),
       lost: new Map(disputes.lost),
     },
+    secrecy: copyOfSecrecyBook(ledger.secrecy),
     quarantine: {
       faults: mapped(quarantine.faults, (faults) => new Set(faults)),
       suspended: new Map(quarantine.suspended),

@@ -81,7 +81,7 @@ export class BundleAudit {
   async #open({ problem, revision, file }: OpenBundle): Promise<void> {
     const replaced = this.#options.contents.revisions.get(problem)?.[revision - 1];
     const key = replaced === undefined ? this.#options.keys.get(problem) : replaced.key;
-    if (key === undefined) {
+    if (key === undefined || key === null) {
       this.#options.remark(`the key of ${problem} was not released: its bundle stays closed`);
       return;
     }

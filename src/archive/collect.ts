@@ -213,12 +213,9 @@ export function bundlesIn(
     ...(sealedBundle === null ? [] : [{ problem: id, revision: 0, bundle: sealedBundle, sealed: true }]),
   ]);
   const later = problems.flatMap(({ id }) =>
-    (revisions.get(id) ?? []).map(({ sealedBundle }, index) => ({
-      problem: id,
-      revision: index + 1,
-      bundle: sealedBundle,
-      sealed: true,
-    })),
+    (revisions.get(id) ?? []).flatMap(({ sealedBundle }, index) =>
+      sealedBundle === null ? [] : [{ problem: id, revision: index + 1, bundle: sealedBundle, sealed: true }],
+    ),
   );
   return [...first, ...later];
 }

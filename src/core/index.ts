@@ -5,17 +5,18 @@
  */
 import {
   checkInvariants,
+  handleEvent,
+  holdRootKeys,
+  isRegistered,
+  mayRead,
+  type Notice,
   type ParticipantCommand,
   type ParticipantConfig,
   type ParticipantEvent,
-  isRegistered,
   participantRestoring,
-  mayRead,
-  type Notice,
   type ParticipantState,
-  statusOf,
   type Status,
-  handleEvent,
+  statusOf,
 } from "../../sessions/index.ts";
 import {
   restoreSage,
@@ -107,6 +108,7 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
   const participant = yield* participantRestoring(config);
   let sage: SageState | null = null;
   const attachSage = (given: SageConfig, kept: readonly StoredRecord[]): void => {
+    holdRootKeys(participant, given.problemKeys);
     sage = restoreSage(given, [...inherited(participant, kept), ...kept.filter(isSages)]);
   };
   if (sageConfig !== null) attachSage(sageConfig, yield SAGE_RANGE);

@@ -13,6 +13,7 @@ import {
   type LogEntry,
   memo,
   sessionOfTerm,
+  TRUSTED,
   type Verifier,
 } from "../model/index.ts";
 import { applyDispute, applyJuryVerdict, drawJuries } from "./disputes/fold.ts";
@@ -34,7 +35,7 @@ import { majorityOf } from "./certificates/quorum.ts";
 import { sessionStart } from "./clusters/session-clock.ts";
 import { applyAdmission } from "./administration/late-admission.ts";
 import { applyAuthority } from "./administration/authority.ts";
-import { applyOrder } from "./administration/orders.ts";
+import { applyOrder, hiddenFrom } from "./administration/orders.ts";
 import { applyQuestion } from "./administration/questions.ts";
 import { recordRejudged } from "./administration/rejudging.ts";
 import { countReceipt, limitFault } from "./scheduling/limits.ts";
@@ -42,6 +43,9 @@ import { type LedgerSubmission, rescore, verdictOf } from "./submission.ts";
 
 import { biasedAssignments } from "./scheduling/biased-assignments.ts";
 import { costOf, firstGuess, type Ledger, type LedgerChange } from "./state.ts";
+import { isSealedAsRequired, sealIfFrozen } from "./secrecy/freeze.ts";
+import { delegationOf, isReservedCluster, signersOf, validateReservedVerdict } from "./secrecy/route.ts";
+import { recordSolves } from "./secrecy/solvers.ts";
 
 /**
  * Folds one committed block. `verifier`: how signatures in it are checked; those of the own store were checked before.
@@ -63,6 +67,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   }
   if (favours.length > 0) changes.push(...excludeLeader(ledger, block));
   if (changes.some(({ type }) => type === "excluded" || type === "quarantined" || type === "released")) refit(ledger);
+  recordSolves(ledger, changes, block);
   ledger.blockAt = block.at;
   return changes;
 }
@@ -228,6 +233,7 @@ function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: Block): 
     dismissed: false,
     noVerdictReason: "",
   };
+  sealIfFrozen(ledger, submission, hiddenFrom(ledger, block.at));
   ledger.lastReceipts.set(submission.submitter, ledger.receipts);
   ledger.receipts += 1;
   ledger.submissions.set(submission.id, submission);
@@ -242,9 +248,14 @@ function applyAssignment(ledger: Ledger, entry: EntryOf<"assignment">, block: Bl
   if (submission === undefined) return voided("assignment", "not-pending");
   if (entry.attempt !== submission.assignments.length + 1) return voided("assignment", "wrong-attempt");
   if (entry.session !== sessionOfTerm(block.term)) return voided("assignment", "wrong-session");
-  if (ledger.scheduler.clusters[entry.cluster] === undefined) return voided("assignment", "unknown-cluster");
+  const isKnown = entry.cluster === TRUSTED || ledger.scheduler.clusters[entry.cluster] !== undefined;
+  if (!isKnown) return voided("assignment", "unknown-cluster");
   const revision = ledger.administration.revisions.get(submission.problem)?.length ?? 0;
-  submission.assignments = withAssignment(submission.assignments, entry, revision, block);
+  if (entry.cluster === TRUSTED) {
+    const { session } = entry;
+    const assigned = { session, at: block.at as Instant, revision, index: block.index };
+    submission.assignments = [...submission.assignments, { ...assigned, ...delegationOf(ledger, submission, session) }];
+  } else submission.assignments = withAssignment(submission.assignments, entry, revision, block);
   submission.phase = "assigned";
   if (ledger.administration.waiting.delete(submission.id)) ledger.administration.inWork.add(submission.id);
   recordAssigned(ledger.scheduler, submission.id, entry.cluster, costOf(ledger, submission));
@@ -281,11 +292,17 @@ function applyVerdict(ledger: Ledger, entry: EntryOf<"verdict">, block: Block, v
     return voided("verdict", "not-assigned");
   }
   if (statement.attempt <= submission.validFrom) return voided("verdict", "judged-before");
-  const cluster = mapOf(ledger.maps, statement.session)?.map.clusters[statement.cluster];
+  if (!isSealedAsRequired(submission, statement)) return voided("verdict", "wrongly-sealed");
+  const isReserved = isReservedCluster(statement.cluster);
+  const cluster = isReserved
+    ? signersOf(ledger, assignment)
+    : mapOf(ledger.maps, statement.session)?.map.clusters[statement.cluster];
   if (cluster === undefined) return voided("verdict", "unknown-cluster");
   const check = { verifier, contest: ledger.basis.contest };
   const electors = electorate(ledger, cluster, submission.submitter, assignment.index);
-  const fault = validateVerdict(check, entry.certificate, cluster, submission.submitter, { electors });
+  const fault = isReserved
+    ? validateReservedVerdict(ledger, check, entry.certificate, submission, assignment)
+    : validateVerdict(check, entry.certificate, cluster, submission.submitter, { electors });
   if (fault !== undefined) return voided("verdict", fault);
   const alone = ledger.scheduler.clusters[statement.cluster]?.tasks === 1;
   if (alone && statement.session === ledger.scheduler.session) {

@@ -34,6 +34,7 @@ import {
 } from "./administration/state.ts";
 import { type Limits, newLimits } from "./scheduling/limits.ts";
 import { type LedgerSubmission, type LedgerVerdict } from "./submission.ts";
+import { newSecrecyBook, type SecrecyBook } from "./secrecy/state.ts";
 
 export type { LedgerSubmission, LedgerVerdict } from "./submission.ts";
 
@@ -73,6 +74,8 @@ export interface Ledger {
   /** disputes/ */
   readonly disputes: DisputeBook;
   readonly quarantine: QuarantineBook;
+  /** secrecy/ */
+  readonly secrecy: SecrecyBook;
 }
 
 /**
@@ -147,6 +150,7 @@ export function newLedger(basis: LedgerBasis): Ledger {
     ),
     disputes: newDisputeBook(),
     quarantine: newQuarantineBook(),
+    secrecy: newSecrecyBook(),
   };
 }
 

@@ -11,6 +11,7 @@ import {
   VERDICTS,
   type VerdictCertificate,
 } from "../model/index.ts";
+import { isConcealed, openFinding } from "../model/sealed-verdict.ts";
 
 export interface LedgerSubmission {
   readonly id: Hash;
@@ -52,6 +53,22 @@ export interface LedgerSubmission {
   dismissed: boolean;
   /** Why a dead letter has no verdict, as far as the leader knew. Empty if it did not know. */
   noVerdictReason: string;
+  /** It was received during a freeze at a secret level, so evaluators encrypt its results. */
+  sealed?: boolean;
+  /** Opens those results. It is logged when the freeze ends. */
+  resultKey?: Uint8Array;
+}
+
+/** Whether the submission's verdict, if it has one, cannot be read from the log yet. */
+export function isSealed({ sealed, resultKey }: LedgerSubmission): boolean {
+  return sealed === true && resultKey === undefined;
+}
+
+/** The verdict with its encrypted fields filled in. If they do not decrypt, it remains a judge error. */
+export function openedVerdict(verdict: LedgerVerdict, resultKey: Uint8Array): LedgerVerdict {
+  const { statement } = verdict;
+  if (statement.sealed === undefined || !isConcealed(statement)) return verdict;
+  return { ...verdict, statement: { ...statement, ...openFinding(statement.sealed, resultKey) } };
 }
 
 export interface LedgerVerdict {
@@ -68,10 +85,12 @@ export interface LedgerVerdict {
  */
 export function verdictOf(
   certificate: VerdictCertificate,
-  submission: Pick<LedgerSubmission, "id">,
+  submission: Pick<LedgerSubmission, "id" | "resultKey">,
   judges: readonly NodeId[],
   block: Pick<Block, "at" | "index">,
 ): LedgerVerdict {
+  const { resultKey, id } = submission;
+  if (resultKey !== undefined) return openedVerdict(verdictOf(certificate, { id }, judges, block), resultKey);
   const known = verdicts.get(certificate);
   if (known?.at === block.at && known.block === block.index) return known;
   const verdict = said(certificate, submission, judges, block);
@@ -103,6 +122,7 @@ function said(
       testsDone: statement.testsDone,
       digest: statement.digest,
       witness: statement.witness,
+      ...(statement.sealed === undefined ? {} : { sealed: statement.sealed.slice() }),
     },
     voters: votes.map(({ evaluator }) => judges.find((judge) => judge === evaluator) ?? evaluator),
     at: block.at as Instant,
@@ -114,7 +134,7 @@ const NO_GROUPS: readonly number[] = [];
 
 export function judged(submission: LedgerSubmission): JudgedSubmission {
   const { id, submitter, problem, at, index, verdict } = submission;
-  if (verdict === null) return { id, submitter, problem, at, index };
+  if (verdict === null || isSealed(submission)) return { id, submitter, problem, at, index };
   const known = boardEntries.get(verdict);
   if (known?.id === id && known.at === at && known.index === index) return known;
   const { verdict: outcome, scoreMicros, groupScoresMicros } = verdict.statement;

@@ -104,6 +104,8 @@ export {
   FILENAME,
   hasDistinctNames,
   JURY,
+  PANEL,
+  TRUSTED,
   progress,
   type Refusal,
   refusal,

@@ -2,10 +2,11 @@
  * What the two worlds (the node and the simulator) and the machines of `sessions/` and `sage/` say to each other.
  * Machines are sans-IO: `step(event) → { effects, validity }`. The driver carries effects out in order.
  */
-import type { NodeId } from "./ids.ts";
+import type { Hash, NodeId } from "./ids.ts";
 import type { SignedMessage } from "./signing.ts";
 import type { Instant } from "./time.ts";
 import type { JudgeResult } from "./verdict.ts";
+import type { MeterLimits } from "./sealed-verdict.ts";
 
 /** Names a timer of one machine: setting it again moves it. `election/cluster/3`, `heartbeat`. At most 100 characters. */
 export type TimerKey = string;
@@ -14,7 +15,8 @@ export type TimerKey = string;
 export type TaskId = string;
 
 export type EvaluationOutcome =
-  | { readonly type: "judged"; readonly result: JudgeResult }
+  /** `limits` are the problem's, in the units of the result. At a secret level, figures are rounded to tenths of them. */
+  | { readonly type: "judged"; readonly result: JudgeResult; readonly limits?: MeterLimits }
   /** This machine could not decide; it is not the contestant's verdict. */
   | { readonly type: "abstained"; readonly reason: string };
 
@@ -83,6 +85,8 @@ export interface EvaluationRequest {
   readonly problem: string;
   /** Revision of the problem's test data; 0: the manifest's. */
   readonly revision: number;
+  /** The locked bundle that holds the tests of this revision, if they are secret. */
+  readonly bundle?: Hash;
   readonly language: string;
   /** The main one first; names are distinct. */
   readonly files: readonly { readonly filename: string; readonly source: Uint8Array }[];

@@ -12,6 +12,8 @@ export const STORED = {
   seats: "session/seats",
   /** The message that opens the problems. */
   problemKeys: "session/problem-keys",
+  /** Keys that this node was sent as a trusted judge or a solver, by their hash. */
+  judgeKey: "session/judge-key/",
   /** This node's admission, and a late joiner's signed one. */
   admission: "session/admission",
   signedAdmission: "session/signed-admission",

@@ -641,6 +641,7 @@ export const en = {
       by: "Organizer",
       order: "Action",
       about: "Details",
+      judgeRemoved: "Trusted judge removed",
       disqualifyBack: "Reinstated",
       orders: {
         notice: "Announcement",
@@ -656,6 +657,10 @@ export const en = {
         replay: "Judging retried",
         dismiss: "Submission dismissed",
         replace: "Tests replaced",
+        judge: "Trusted judge added",
+        "open-verdicts": "Frozen verdicts decrypted",
+        "final-tests": "Final tests started",
+        "publish-keys": "Keys published",
         disqualify: "Disqualified",
         finalize: "Finalized",
       },

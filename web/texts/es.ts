@@ -641,6 +641,7 @@ export const es: Texts = {
       by: "Organizador",
       order: "Acción",
       about: "Detalles",
+      judgeRemoved: "Juez de confianza retirado",
       disqualifyBack: "Readmitido",
       orders: {
         notice: "Anuncio",
@@ -656,6 +657,10 @@ export const es: Texts = {
         replay: "Evaluación reintentada",
         dismiss: "Envío descartado",
         replace: "Casos reemplazados",
+        judge: "Juez de confianza añadido",
+        "open-verdicts": "Veredictos congelados descifrados",
+        "final-tests": "Pruebas finales iniciadas",
+        "publish-keys": "Claves publicadas",
         disqualify: "Descalificado",
         finalize: "Resultado definitivo",
       },

@@ -37,6 +37,7 @@ import { rankedOf, takesPart } from "../clusters/history.ts";
 import { mayOrder } from "./authority.ts";
 import { applyRejudging, cancelRejudging, replayable, requeue, startRejudging } from "./rejudging.ts";
 import { type LoggedOrder, type OrderError, REQUESTS_MAX, unansweredOf } from "./state.ts";
+import { carryOutSecrecyOrder, validateAgainstSecrecy, validateSecrecyOrder } from "../secrecy/orders.ts";
 
 /** The order in a message of the right kind; neither its signature nor its signer's right is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -66,15 +67,20 @@ export function applyOrder(ledger: Ledger, entry: EntryOf<"order">, block: Block
 export function validateOrder(ledger: Ledger, action: Action, at: number): OrderError | undefined {
   const { administration } = ledger;
   if (administration.requests.size >= REQUESTS_MAX) return "too-many";
-  if (
-    administration.finalized !== null &&
-    action.type !== "notice" &&
-    action.type !== "freeze" &&
-    action.type !== "unfreeze"
-  ) {
-    return "finalized";
-  }
+  if (administration.finalized !== null && !AFTER_FINALIZING.has(action.type)) return "finalized";
+  return validateAction(ledger, action, at) ?? validateAgainstSecrecy(ledger, action);
+}
+
+const AFTER_FINALIZING = new Set<Action["type"]>(["notice", "freeze", "unfreeze", "open-verdicts", "publish-keys"]);
+
+function validateAction(ledger: Ledger, action: Action, at: number): OrderError | undefined {
+  const { administration } = ledger;
   switch (action.type) {
+    case "judge":
+    case "open-verdicts":
+    case "final-tests":
+    case "publish-keys":
+      return validateSecrecyOrder(ledger, action, at, hiddenFrom(ledger, at));
     case "notice":
       return action.problem !== null && !isProblem(ledger, action.problem) ? "unknown-problem" : undefined;
     case "answer":
@@ -169,6 +175,8 @@ function validateFinalize(ledger: Ledger, board: Hash, at: number): OrderError |
   if (open.isRunning) return "not-over";
   if (open.unjudged + open.deadLetters + open.rejudgings + open.disputes > 0) return "unjudged";
   if (open.unanswered > 0) return "unanswered";
+  // Only sages can compute a scoreboard with encrypted verdicts. The audit compares the hash once they are open.
+  if ([...ledger.secrecy.sealed].some((id) => ledger.submissions.get(id)?.practice === false)) return undefined;
   return boardHashOf(signedBoardOf(ledger.standings)) === board ? undefined : "other-board";
 }
 
@@ -197,9 +205,16 @@ export function hiddenFrom(ledger: Ledger, at: number): Instant | null {
   }
 }
 
-function carryOut(ledger: Ledger, { id, by, at, action }: LoggedOrder): void {
+function carryOut(ledger: Ledger, order: LoggedOrder): void {
+  const { id, by, at, action } = order;
   const { administration } = ledger;
   switch (action.type) {
+    case "judge":
+    case "open-verdicts":
+    case "final-tests":
+    case "publish-keys":
+      carryOutSecrecyOrder(ledger, order, action);
+      return;
     case "notice":
       administration.notices.push({ id, by, at, problem: action.problem, text: action.text });
       return;
@@ -256,8 +271,8 @@ function carryOut(ledger: Ledger, { id, by, at, action }: LoggedOrder): void {
       return;
     }
     case "replace": {
-      const { problem, sealedBundle, package: content, key } = action;
-      const revision = { sealedBundle, package: content, key, at };
+      const { type: _type, reason: _reason, problem, ...bundles } = action;
+      const revision = { ...bundles, at };
       administration.revisions.set(problem, [...(administration.revisions.get(problem) ?? []), revision]);
       return;
     }
@@ -266,9 +281,11 @@ function carryOut(ledger: Ledger, { id, by, at, action }: LoggedOrder): void {
       else administration.disqualified.delete(action.node);
       setTeams(ledger.standings, teamsOf(ledger));
       return;
-    case "finalize":
-      administration.finalized = { by, at, board: action.board };
+    case "finalize": {
+      const { type: _type, ...signed } = action;
+      administration.finalized = { by, at, ...signed };
       return;
+    }
     default:
       unreachable(action);
   }

@@ -5,7 +5,7 @@
 import type { Hash, Instant, NodeId, Selection, Verdict } from "../../model/index.ts";
 import { recordDone } from "../scheduling/scheduler.ts";
 import type { Ledger } from "../state.ts";
-import { type LedgerSubmission, type LedgerVerdict, rescore } from "../submission.ts";
+import { isSealed, type LedgerSubmission, type LedgerVerdict, rescore } from "../submission.ts";
 import type { Rejudging } from "./state.ts";
 
 /** Submissions of one rejudging, so that the queue of the live contest keeps its room. */
@@ -48,7 +48,8 @@ function isSelected(selection: Selection, submission: LedgerSubmission): boolean
   return (
     (selection.problem === null || selection.problem === submission.problem) &&
     (selection.language === null || selection.language === submission.language) &&
-    (selection.verdict === null || selection.verdict === verdict.statement.verdict)
+    // An encrypted verdict may be the selected one.
+    (selection.verdict === null || isSealed(submission) || selection.verdict === verdict.statement.verdict)
   );
 }
 
@@ -61,8 +62,8 @@ export function requeue(
     readonly selection: Selection;
     readonly reason: string;
   },
+  submissions = startRejudging(ledger, order.selection),
 ): void {
-  const submissions = startRejudging(ledger, order.selection);
   const before = new Map<Hash, LedgerVerdict>();
   for (const submission of submissions) {
     if (submission.verdict !== null) before.set(submission.id, submission.verdict);

@@ -11,6 +11,8 @@ import {
   type Selection,
 } from "../../model/index.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
+import type { SecrecyOrderError } from "../secrecy/state.ts";
+import type { LockedBundle } from "../../model/messages/manifest.ts";
 
 /** Orders and questions of a contest; later ones are void. */
 export const REQUESTS_MAX = 100_000;
@@ -62,16 +64,21 @@ export interface Rejudging {
 
 /** Test data that took the place of the manifest's, or of an earlier one. */
 export interface Revision {
-  readonly sealedBundle: Hash;
+  /** The bundle that everyone can open, and its key. Both are null in the revision that starts the final tests. */
+  readonly sealedBundle: Hash | null;
   readonly package: Hash | null;
-  readonly key: Uint8Array;
+  readonly key: Uint8Array | null;
   readonly at: Instant;
+  readonly secretTests?: LockedBundle;
+  readonly finalTests?: LockedBundle;
 }
 
 export interface Finalized {
   readonly by: NodeId;
   readonly at: Instant;
   readonly board: Hash;
+  /** The organizer keeps the tests and sources secret after the contest. */
+  readonly withholdKeys?: true;
 }
 
 /**
@@ -136,6 +143,7 @@ export function unansweredOf(administration: ContestAdministration): readonly Lo
 }
 
 export type OrderError =
+  | SecrecyOrderError
   | "finalized"
   | "not-started"
   | "over"

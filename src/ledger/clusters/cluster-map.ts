@@ -82,6 +82,9 @@ export function evaluatorsOf(inputs: Omit<ClusterMapInputs, "beacon">): readonly
   );
   const jurors = able.filter((member) => member.role === "juror");
   switch (inputs.evaluators) {
+    // At the secret levels the clusters elect the leaders, and judge only once the keys are public.
+    case "organizers":
+    case "solvers":
     case "all":
       return able;
     case "jurors":

@@ -1,8 +1,11 @@
 /** An evaluator's result, without the task that it belongs to. */
-import type { Statement } from "../../model/index.ts";
+import { equalBytes, type Statement } from "../../model/index.ts";
 
 /** Whether two evaluators found the same. */
 export function sameFinding(one: Statement, two: Statement): boolean {
+  // One of two encrypted statements may have been opened already. Their ciphertexts tell.
+  if (one.sealed !== undefined && two.sealed !== undefined)
+    return one.digest === two.digest && equalBytes(one.sealed, two.sealed);
   return (
     one.verdict === two.verdict &&
     one.digest === two.digest &&

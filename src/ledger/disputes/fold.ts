@@ -32,6 +32,9 @@ import { sameFinding } from "./finding.ts";
 import { addFault, suspendVotes, clearFault } from "./quarantine.ts";
 import { drawJury, mayHaveJury } from "./jury.ts";
 import { CHECKS_MAX, DISPUTES_LOST_MAX, type Heard, type Hearing, HEARINGS_MAX, HEARINGS_OPEN_MAX } from "./state.ts";
+import { isSealedAsRequired } from "../secrecy/freeze.ts";
+import { isTrustedJudge, keepsSecrets, wasTrustedJudge } from "../secrecy/judges.ts";
+import { isSignedByTrustedJudge, needsConfirmation } from "../secrecy/solvers.ts";
 
 export type DisputeError =
   | "not-in-roster"
@@ -205,6 +208,7 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
   const { deterministic, checksPercent } = basis.manifest;
   const leadMs = Math.min(UNKNOWN_LEAD_MS, basis.manifest.sessionMs / 2);
   const changes: LedgerChange[] = [];
+  let confirmations = 0;
   for (const submission of disputes.unchecked) {
     const { verdict, id } = submission;
     // The beacon may have been known when it was signed: the next lot decides.
@@ -213,7 +217,15 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
     const isOpen =
       disputes.open.has(id) || submission.rejudging !== null || decisionOn(ledger, submission) !== undefined;
     if (!deterministic || administration.finalized !== null || verdict === null || isOpen) continue;
-    if (checksPercent === 0 || changes.length >= CHECKS_MAX || disputes.open.size >= HEARINGS_OPEN_MAX) continue;
+    if (disputes.open.size >= HEARINGS_OPEN_MAX || (keepsSecrets(ledger) && isSignedByTrustedJudge(verdict))) continue;
+    if (confirmations < CHECKS_MAX && needsConfirmation(ledger, submission)) {
+      const hearing = newHearing(submission, verdict, at, session);
+      disputes.open.set(id, hearing);
+      changes.push({ type: "disputed", hearing, doubt: null });
+      confirmations += 1;
+      continue;
+    }
+    if (checksPercent === 0 || changes.length - confirmations >= CHECKS_MAX) continue;
     const lot = hashOfText(`${beacon}/check/${id}`);
     if (Number.parseInt(lot.slice(0, 8), 16) % 100 >= checksPercent) continue;
     const hearing = newHearing(submission, verdict, at, session);
@@ -285,6 +297,10 @@ export function validateJuryVerdict(
   if (hearing === undefined || jury === undefined || jury === null) return "no-hearing";
   if (jury.session !== statement.session || jury.attempt !== statement.attempt) return "other-hearing";
   if (statement.witness === null) return "no-witness";
+  if (!isSealedAsRequired(hearing.submission, statement)) return "wrongly-sealed";
+  const isRemoved =
+    keepsSecrets(ledger) && certificate.votes.some(({ evaluator }) => !isTrustedJudge(ledger, evaluator));
+  if (isRemoved) return "foreign-evaluator";
   const check = { verifier, contest: ledger.basis.contest };
   const { members, quorum } = jury;
   return validateVerdict(check, certificate, members, hearing.submission.submitter, { quorum });
@@ -340,11 +356,15 @@ function close(
  * Both certificates, or the result and the certificate, are in the log: the proof that anyone can check and run again.
  */
 function exclude(ledger: Ledger, nodes: readonly NodeId[], index: number): readonly LedgerChange[] {
-  return nodes
-    .filter((node) => !ledger.excluded.has(node))
-    .map((node) => {
-      ledger.excluded.add(node);
-      suspendVotes(ledger, node, index);
-      return { type: "excluded", node, offence: "wrong-result" } as const;
-    });
+  return (
+    nodes
+      .filter((node) => !ledger.excluded.has(node))
+      // Two trusted judges that disagree are for the organizer to sort out.
+      .filter((node) => !(keepsSecrets(ledger) && wasTrustedJudge(ledger, node)))
+      .map((node) => {
+        ledger.excluded.add(node);
+        suspendVotes(ledger, node, index);
+        return { type: "excluded", node, offence: "wrong-result" } as const;
+      })
+  );
 }

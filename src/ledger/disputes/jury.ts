@@ -7,6 +7,7 @@ import { mapOf } from "../clusters/history.ts";
 import { compareText } from "../clusters/cluster-map.ts";
 import type { Ledger } from "../state.ts";
 import type { Hearing } from "./state.ts";
+import { keepsSecrets, trustedJudges } from "../secrecy/judges.ts";
 
 /** Fewer would be one evaluator's word against another's. */
 const JURY_MIN = 3;
@@ -20,6 +21,7 @@ export function juryQuorum(size: number, votes: number): number {
 
 /** Whether a future session could have enough jurors. Absent nodes may come back. */
 export function mayHaveJury(ledger: Ledger, doubt: Challenge): boolean {
+  if (keepsSecrets(ledger)) return true;
   const { evaluators, judgeProfile } = ledger.basis.manifest;
   const able = ledger.basis.roster.members.filter(
     ({ role, capabilities }) =>
@@ -62,6 +64,8 @@ export function drawJury(
   beacon: Hash,
   doubt: Challenge,
 ): { readonly members: readonly NodeId[]; readonly quorum: number } | undefined {
+  // Only trusted judges are sure to have the keys.
+  if (keepsSecrets(ledger)) return { members: trustedJudges(ledger), quorum: 1 };
   const { submission, before } = doubt;
   const { statement, voters } = before;
   const cluster = mapOf(ledger.maps, statement.session)?.map.clusters[statement.cluster]?.length ?? voters.length;

@@ -5,6 +5,7 @@
 import type { Block, EntryOf } from "../../model/index.ts";
 import { chooseCluster, recordAssigned, recordDone } from "./scheduler.ts";
 import { costOf, type Ledger } from "../state.ts";
+import { reservedClusterFor } from "../secrecy/route.ts";
 
 type Assignment = EntryOf<"assignment">;
 
@@ -30,7 +31,7 @@ export function biasedAssignments(ledger: Ledger, block: Block): readonly Favour
     const tried = (pending?.assignments ?? [])
       .filter((assignment) => assignment.session === scheduler.session)
       .map((assignment) => assignment.cluster);
-    const wanted = chooseCluster(scheduler, entry.submission, known.language, tried);
+    const wanted = reservedClusterFor(ledger) ?? chooseCluster(scheduler, entry.submission, known.language, tried);
     if (wanted !== entry.cluster) {
       favours.push({ entry, wanted });
       continue;

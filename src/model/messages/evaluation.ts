@@ -1,5 +1,18 @@
 /** From submission to verdict (protocol.md §6). */
-import { bytes, hash, integer, list, nodeId, nullable, oneOf, type ShapeOf, struct, text } from "../codec.ts";
+import {
+  bytes,
+  hash,
+  integer,
+  list,
+  literal,
+  nodeId,
+  nullable,
+  oneOf,
+  optional,
+  type ShapeOf,
+  struct,
+  text,
+} from "../codec.ts";
 import { concat } from "../bytes.ts";
 import { hashOf } from "../hashing.ts";
 import type { Hash } from "../ids.ts";
@@ -21,6 +34,10 @@ export const REVISIONS_MAX = 100;
 export const EVALUATORS_MAX = 255;
 /** In the place of a cluster's index: the jury of a dispute (§9). No cluster has so high a number. */
 export const JURY = CLUSTERS_MAX;
+/** In place of a cluster's index: any one trusted judge (docs/secrecy.md). */
+export const TRUSTED = CLUSTERS_MAX + 1;
+/** In place of a cluster's index: a panel of members that have solved the problem. */
+export const PANEL = CLUSTERS_MAX + 2;
 
 /** Files beside the main one. */
 export const COMPANIONS_MAX = 31;
@@ -82,7 +99,7 @@ const task = {
   submission: hash,
   attempt: integer(1, ATTEMPTS_MAX),
   session: integer(0, SESSIONS_MAX),
-  cluster: integer(0, CLUSTERS_MAX),
+  cluster: integer(0, PANEL),
 };
 export const taskName = struct(task);
 /** One evaluation of a submission by one cluster. */
@@ -107,6 +124,8 @@ export const statement = struct({
    * everybody; this cannot be made of it.
    */
   witness: nullable(hash),
+  /** During a freeze at a secret level: the encrypted result. The fields above are then constants. */
+  sealed: optional(bytes(600)),
 });
 export type Statement = ShapeOf<typeof statement>;
 
@@ -195,7 +214,13 @@ export const refusal = struct({ submission: hash, code: oneOf(REFUSALS), retryMs
  * central leader → submitter: how many evaluators the best-staffed cluster has for the submission, and how many it
  * needs.
  */
-export const shortage = struct({ submission: hash, there: integer(0, 1000), needed: integer(1, 1000) });
+export const shortage = struct({
+  submission: hash,
+  there: integer(0, 1000),
+  needed: integer(1, 1000),
+  /** The missing machine is a trusted judge. */
+  trusted: optional(literal(true)),
+});
 
 export const DETAIL_BYTES_MAX = 512 * 1024;
 /** evaluator → submitter, after the verdict is committed: what the certificate only summarizes. */
@@ -212,6 +237,8 @@ export const detail = struct({
     2000,
   ),
   compileLog: text(16_384),
+  /** For a guest at a secret level: the fields above, encrypted. */
+  sealed: optional(bytes(DETAIL_BYTES_MAX / 2)),
 });
 
 /** Council members and leaders hand each other the bodies behind receipts. */

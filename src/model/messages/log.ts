@@ -16,11 +16,11 @@ import {
 import { LANGUAGES } from "../language.ts";
 import { SIGNATURE_BYTES, signedMessage } from "../signing.ts";
 import { BLOCKS_MAX, leaderCertificate, logHead, TERM_MAX } from "./election.ts";
-import { ATTEMPTS_MAX, SOURCE_BYTES_MAX, verdictCertificate } from "./evaluation.ts";
+import { ATTEMPTS_MAX, SOURCE_BYTES_MAX, TRUSTED, verdictCertificate } from "./evaluation.ts";
 import { OFFENCES } from "./evidence.ts";
 import { INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
 import { recovery } from "./recovery.ts";
-import { CLUSTERS_MAX, DEAD_MAX, EPOCHS_MAX, reveal, SESSIONS_MAX } from "./roster.ts";
+import { DEAD_MAX, EPOCHS_MAX, reveal, SESSIONS_MAX } from "./roster.ts";
 
 export const BLOCK_KIND = "block";
 export const ACK_KIND = "ack";
@@ -69,7 +69,7 @@ const assignmentEntry = struct({
   submission: hash,
   attempt: integer(1, ATTEMPTS_MAX),
   session: integer(0, SESSIONS_MAX),
-  cluster: integer(0, CLUSTERS_MAX),
+  cluster: integer(0, TRUSTED),
 });
 const verdictEntry = struct({ type: literal("verdict"), certificate: verdictCertificate });
 /** All attempts failed (§6.8). `reason`: what the leader heard of it last, for people; empty: nothing. */

@@ -34,6 +34,10 @@ export const MULTIADDR_CHARACTERS_MAX = 256;
 /** Submissions of one participant to one problem. */
 export const SUBMISSIONS_MAX = 10_000;
 
+/** An encrypted bundle that the statement key does not open, with the hashes of its content and of its key. */
+export const lockedBundle = struct({ bundle: hash, content: hash, keyHash: hash });
+export type LockedBundle = ShapeOf<typeof lockedBundle>;
+
 export const problemEntry = struct({
   /** The package's short name. */
   id: text(60, SHORT_NAME),
@@ -64,6 +68,14 @@ export const problemEntry = struct({
   sourceBytesMax: integer(1, 1024 * 1024),
   /** Expected cost of judging one submission, the scheduler's first guess. */
   expectedCostMs: integer(1, 3_600_000),
+  /** Present if the problem has secrets (docs/secrecy.md). All its keys derive from the key with this hash. */
+  rootKeyHash: optional(hash),
+  /** At a secret level: the public half of the key for which sources are encrypted, and the hash of its secret half. */
+  sourceKey: optional(struct({ id: nodeId, hash })),
+  /** At a secret level: the tests that judges use. `sealedBundle` then holds only the statement and the samples. */
+  secretTests: optional(lockedBundle),
+  /** All tests, including those that run only after the end. */
+  finalTests: optional(lockedBundle),
 });
 
 export const contestRules = struct({
@@ -113,7 +125,7 @@ export const manifest = struct({
   councilSize: integer(1, 15),
   /** Clusters are drawn inside regions where possible (§3). */
   keepRegions: boolean,
-  evaluators: oneOf(["all", "jurors", "jurors-first"]),
+  evaluators: oneOf(["all", "jurors", "jurors-first", "organizers", "solvers"]),
   attemptsMax: integer(1, 16),
   /** False: the organizer's machines neither order nor judge when too few peers are left. Absent: they do. */
   fallback: optional(boolean),
@@ -180,5 +192,17 @@ export function validateManifest(value: Manifest): string | undefined {
   if (value.beacon.some((entry) => !sages.has(entry.sage))) return "a beacon commitment names no sage";
   if (new Set(value.beacon.map((entry) => entry.sage)).size !== value.beacon.length) return "a sage has two beacons";
   if (value.registration.policy === "token" && value.registration.tokenHash === null) return "the token is missing";
+  return validateSecrets(value);
+}
+
+function validateSecrets(value: Manifest): string | undefined {
+  const isSecret = value.evaluators === "organizers" || value.evaluators === "solvers";
+  for (const { label, rootKeyHash, sourceKey, secretTests, finalTests } of value.problems) {
+    const hasSecrets = isSecret || finalTests !== undefined;
+    if (hasSecrets && versionOf(value) < 3) return "secret tests need version 3 of the protocol";
+    const fits = (rootKeyHash !== undefined) === hasSecrets && (sourceKey !== undefined) === isSecret;
+    if (!fits || (secretTests !== undefined) !== isSecret)
+      return `problem ${label} was not packed for "evaluators: ${value.evaluators}"`;
+  }
   return undefined;
 }

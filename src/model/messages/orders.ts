@@ -11,6 +11,7 @@ import {
   nodeId,
   nullable,
   oneOf,
+  optional,
   type ShapeOf,
   struct,
   text,
@@ -22,7 +23,8 @@ import type { Hash } from "../ids.ts";
 import { LANGUAGES } from "../language.ts";
 import type { SignedMessage } from "../signing.ts";
 import { VERDICTS } from "../verdict.ts";
-import { DURATION_MS_MAX, INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
+import { DURATION_MS_MAX, INSTANT_MAX, lockedBundle, SHORT_NAME } from "./manifest.ts";
+import { secrecyActions } from "./secrecy.ts";
 
 export const ORDER_KIND = "order";
 export const QUESTION_KIND = "question";
@@ -86,12 +88,16 @@ export const action = union(
     sealedBundle: hash,
     package: nullable(hash),
     key: bytes(32, 32),
+    /** As in the manifest. `key` does not open these. */
+    secretTests: optional(lockedBundle),
+    finalTests: optional(lockedBundle),
     reason,
   }),
   /** Off the board and out of the queue; `out` false takes it back. */
   struct({ type: literal("disqualify"), node: nodeId, out: boolean, reason }),
   /** Nothing counted changes any more; `board` is the hash of the full board. */
-  struct({ type: literal("finalize"), board: hash }),
+  struct({ type: literal("finalize"), board: hash, withholdKeys: optional(literal(true)) }),
+  ...secrecyActions,
 );
 export type Action = ShapeOf<typeof action>;
 

@@ -78,6 +78,7 @@ import {
   rosterVote,
 } from "./roster.ts";
 import { MESSAGE_BYTES_MAX } from "../signing.ts";
+import { judgeRequest, judgeStatus, keyDelivery, keyRequest } from "./secrecy.ts";
 
 /** Urgent messages keep leaders in office. Bulk messages carry data that a node catches up with. */
 export type Priority = "urgent" | "normal" | "bulk";
@@ -345,6 +346,24 @@ export const MESSAGES = {
     "submitter",
     "results of single tests, and the compiler's output",
   ),
+  "judge-status": row(
+    judgeStatus,
+    32 * 1024,
+    "normal",
+    "trusted judge",
+    "central leader, sage",
+    "it is online, and holds these tasks",
+  ),
+  "judge-request": row(
+    judgeRequest,
+    512,
+    "normal",
+    "holder of the judges' invite",
+    "sage",
+    "asks to be a trusted judge",
+  ),
+  "key-request": row(keyRequest, 8 * 1024, "normal", "trusted judge, solver", "holder of the keys", "asks for keys"),
+  keys: row(keyDelivery, 17 * 1024, "normal", "holder of the keys", "trusted judge, solver", "the keys, encrypted"),
   evidence: row(evidence, EVIDENCE_BYTES_MAX, "normal", "any member", "any node", "two signatures that prove a lie"),
   dispute: row(dispute, DISPUTE_BYTES_MAX, "normal", "member", "central leader", "asks for a jury"),
   trial: row(

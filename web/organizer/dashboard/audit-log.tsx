@@ -36,6 +36,7 @@ export function AuditLogTab() {
 function wordsOf({ order, flag, byMs }: OrderView): string {
   const words = t().dashboard.auditLog;
   if (order === "disqualify" && !flag) return words.disqualifyBack;
+  if (order === "judge" && !flag) return words.judgeRemoved;
   if (order === "extend") return t().dashboard.clock.minutes(Math.round((byMs ?? 0) / MINUTE_MS));
   return words.orders[order];
 }

@@ -1,0 +1,59 @@
+/** A machine that joined with the judges' invite asks the sages to trust it, and a sage logs the order for it. */
+import type { Action, BodyOf, Hash, NodeId } from "../../src/model/index.ts";
+import { isJudgeToken, judgeProofOf, judgeTokenOf } from "../../src/model/secrecy.ts";
+import { openOrder } from "../../src/ledger/administration/orders.ts";
+import { dropRequest, REQUESTS_WAITING_MAX, signOrder, submitRequest } from "../administration/requests.ts";
+import { send } from "../effects.ts";
+import { sagesOf } from "../joining/joining.ts";
+import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
+import type { Machine } from "../state.ts";
+
+export type JudgeAction = Extract<Action, { readonly type: "judge" }>;
+
+/** Undefined unless this node is a sage. */
+export function judgeTokenFor(m: Machine): string | undefined {
+  const root = m.secrets.rootKeys.get(m.manifest?.problems[0]?.id ?? "");
+  const isLocked = m.manifest?.problems[0]?.rootKeyHash !== undefined;
+  return root === undefined || !isLocked ? undefined : judgeTokenOf(root);
+}
+
+/** Returns whether this node is still waiting for the order. */
+export function requestApproval(m: Machine): boolean {
+  const { token, displayName } = m.config;
+  if (!isJudgeToken(token) || m.live?.ledger.secrecy.judges.has(m.self) === true) return false;
+  if ((m.live?.ledger.administration.finalized ?? null) !== null) return false;
+  const request = { name: displayName, proof: judgeProofOf(token, m.self) };
+  for (const sage of sagesOf(m)) if (sage !== m.self) send(m, sage, "judge-request", request);
+  return true;
+}
+
+export function onJudgeRequest(m: Machine, { name, proof }: BodyOf<"judge-request">, signer: NodeId): Validity {
+  const token = judgeTokenFor(m);
+  if (token === undefined || m.joining.seats?.isHolder(m.self) !== true) return ignore("not-a-sage");
+  if (proof !== judgeProofOf(token, signer)) return reject("wrong-token");
+  const ledger = m.live?.ledger;
+  if (ledger?.secrecy.judges.has(signer) === true || plannedJudges(m).has(signer)) return ignore("known");
+  if (ledger?.maps.members.get(signer)?.role === "participant") return ignore("contestant");
+  // Half of the room is left for the organizer's own orders.
+  if (m.requests.size >= REQUESTS_WAITING_MAX / 2) return ignore("too-many");
+  submitRequest(m, signOrder(m, { type: "judge", node: signer, trusted: true, name }));
+  return ACCEPT;
+}
+
+/** This node's orders about judges that are not logged yet, with their request ids. Before the start there is no log. */
+export function plannedJudges(m: Machine) {
+  return new Map(
+    [...m.requests].flatMap(([id, { message }]) => {
+      const action = openOrder(message)?.action;
+      return action?.type === "judge" ? [[action.node, { id, action }] as const] : [];
+    }),
+  );
+}
+
+/** Before the start: stores the order until there is a log. Undefined if this node may not give it. */
+export function planJudge(m: Machine, action: JudgeAction): Hash | undefined {
+  if (m.joining.seats?.isHolder(m.self) !== true || m.requests.size >= REQUESTS_WAITING_MAX) return undefined;
+  const planned = plannedJudges(m).get(action.node);
+  if (planned !== undefined) dropRequest(m, planned.id);
+  return submitRequest(m, signOrder(m, action));
+}

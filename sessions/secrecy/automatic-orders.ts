@@ -1,0 +1,76 @@
+/** Orders that a sage gives without being asked: final tests after the end, and keys when they are no longer secret. */
+import { endOf } from "../../src/contest/index.ts";
+import { type Action, ORDER_KIND } from "../../src/model/index.ts";
+import { OPENED_VERDICTS_MAX } from "../../src/model/messages/secrecy.ts";
+import { resultKeyOf } from "../../src/model/sealed-verdict.ts";
+import { isSecretLevel } from "../../src/model/secrecy.ts";
+import { hiddenFrom, validateOrder } from "../../src/ledger/administration/orders.ts";
+import { problemsWithPretests } from "../../src/ledger/secrecy/final-tests.ts";
+import { testsAt } from "../../src/ledger/secrecy/tests.ts";
+import { signOrder, submitRequest } from "../administration/requests.ts";
+import type { Live, Machine } from "../state.ts";
+import { channelFor, testsKeyFor } from "./keyring.ts";
+
+/** Final tests rule out an extension, so the organizer gets this long after the end to order one. */
+const FINAL_TESTS_DELAY_MS = 60_000;
+/** Each sage waits this many `deadMs` longer than the one before it, so that they do not all give the same order. */
+const STAGGER = 2;
+
+export function giveAutomaticOrder(m: Machine, live: Live): void {
+  const rank = live.ledger.administration.seats.holders().indexOf(m.self);
+  if (rank < 0 || m.secrets.rootKeys.size === 0) return;
+  if ([...m.requests.values()].some(({ message }) => message.kind === ORDER_KIND)) return;
+  const action = dueActions(m, live).find((each) => validateOrder(live.ledger, each, m.now) === undefined);
+  m.secrets.orderDueSince = action === undefined ? null : (m.secrets.orderDueSince ?? m.now);
+  if (action === undefined || m.now - (m.secrets.orderDueSince ?? m.now) < rank * STAGGER * m.timing.deadMs) return;
+  if (action.type === "final-tests") m.secrets.finalTestsOrderedAt.set(action.problem, m.now);
+  submitRequest(m, signOrder(m, action));
+}
+
+function dueActions(m: Machine, live: Live): readonly Action[] {
+  const { administration, secrecy } = live.ledger;
+  const judged = [...secrecy.finalRuns].filter((id) => administration.rejudgings.get(id)?.status === "judged");
+  const { finalized } = administration;
+  return [
+    ...opening(m, live),
+    ...judged.map((rejudging) => ({ type: "rejudge-apply", rejudging }) as const),
+    ...finalTests(m, live),
+    ...(finalized === null || finalized.withholdKeys === true ? [] : [publication(m, live)]),
+  ];
+}
+
+function opening(m: Machine, { ledger }: Live): readonly Action[] {
+  const from = hiddenFrom(ledger, m.now) ?? Number.POSITIVE_INFINITY;
+  const keys = [];
+  for (const id of ledger.secrecy.sealed) {
+    const submission = ledger.submissions.get(id);
+    // They are in the order of their receipts, so the rest are frozen too.
+    if (submission === undefined || submission.at >= from || keys.length >= OPENED_VERDICTS_MAX) break;
+    const channel = channelFor(m, submission.problem, submission.submitter);
+    if (channel !== undefined) keys.push({ submission: id, key: resultKeyOf(channel, id) });
+  }
+  return keys.length === 0 ? [] : [{ type: "open-verdicts", keys }];
+}
+
+function finalTests(m: Machine, { ledger, basis }: Live): readonly Action[] {
+  const end = endOf(ledger.administration.timeline);
+  const delayMs = Math.min(FINAL_TESTS_DELAY_MS, basis.manifest.sessionMs / 4);
+  if (end === null || m.now < end + delayMs || ledger.administration.finalized !== null) return [];
+  // Submissions that no machine could rejudge are tried again, but not in a tight loop.
+  const isRecent = (problem: string): boolean =>
+    m.now - (m.secrets.finalTestsOrderedAt.get(problem) ?? Number.NEGATIVE_INFINITY) < FINAL_TESTS_DELAY_MS;
+  return problemsWithPretests(ledger)
+    .filter((problem) => !isRecent(problem))
+    .map((problem) => {
+      const locked = isSecretLevel(basis.manifest) ? undefined : testsAt(ledger, problem).finalTests;
+      return { type: "final-tests", problem, key: (locked && testsKeyFor(m, problem, locked)) ?? null };
+    });
+}
+
+export function publication(m: Machine, { basis }: Live): Action {
+  const keys = basis.manifest.problems.flatMap(({ id }) => {
+    const key = m.secrets.rootKeys.get(id);
+    return key === undefined ? [] : [{ problem: id, key }];
+  });
+  return { type: "publish-keys", keys };
+}

@@ -1,0 +1,73 @@
+/** One timer drives all that secrecy asks of a node. It runs only at nodes that have something to do. */
+import { type Hash, versionOf } from "../../src/model/index.ts";
+import { JUDGE_TASKS_MAX } from "../../src/model/messages/secrecy.ts";
+import { isTrustedJudge, keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
+import { isReservedCluster } from "../../src/ledger/secrecy/route.ts";
+import type { LedgerChange } from "../../src/ledger/state.ts";
+import { sendAll, setTimer } from "../effects.ts";
+import type { InternalEvent, Live, Machine } from "../state.ts";
+import { requestApproval } from "./approval.ts";
+import { giveAutomaticOrder } from "./automatic-orders.ts";
+import { feedJudges, watchJudges } from "./judge-queue.ts";
+import { lockedProblems, requestKeys } from "./key-exchange.ts";
+import { coordinatePanel, watchPanels } from "./panels.ts";
+
+export const SECRECY_TIMER = "secrecy";
+
+export function onSecrecyTimer(m: Machine): void {
+  const { live } = m;
+  const isBusy = [requestApproval(m), ...(live === null ? [] : duties(m, live))].includes(true);
+  m.secrets.isTicking = isBusy;
+  if (isBusy) setTimer(m, SECRECY_TIMER, m.timing.deadMs / 2);
+}
+
+/** Carries them out. Each element says whether that duty continues. */
+function duties(m: Machine, live: Live): readonly boolean[] {
+  const { ledger, basis } = live;
+  if (versionOf(basis.manifest) < 3) return [];
+  const hasLocks = basis.manifest.problems.some(({ rootKeyHash }) => rootKeyHash !== undefined);
+  const isSage = hasLocks && ledger.administration.seats.isHolder(m.self);
+  if (isSage) giveAutomaticOrder(m, live);
+  const isLeading = live.leading !== null && keepsSecrets(ledger);
+  return [isSage, isLeading, requestKeys(m, live), reportStatus(m, live), watchJudges(m, live), watchPanels(m, live)];
+}
+
+/** The leader needs the report to hand out tasks, and the sages show it to the organizer. */
+export function reportStatus(m: Machine, live: Live): boolean {
+  const { ledger, basis, evaluator, leader } = live;
+  const { slots, languages, judgeProfile } = m.config.capabilities;
+  if (!isTrustedJudge(ledger, m.self) || slots === 0 || judgeProfile !== basis.manifest.judgeProfile) return false;
+  if (!keepsSecrets(ledger) && basis.manifest.fallback === false) return false;
+  const tasks = [...evaluator.running.keys(), ...evaluator.queue.keys(), ...evaluator.unsigned.keys()]
+    .slice(0, JUDGE_TASKS_MAX)
+    .map((id) => id.split("/"))
+    .map(([submission, attempt]) => ({ submission: submission as Hash, attempt: Number(attempt) }));
+  const receivers = new Set([...(leader === null ? [] : [leader.leader]), ...ledger.administration.seats.holders()]);
+  sendAll(m, receivers, "judge-status", { slots, languages, locked: lockedProblems(m, live), tasks });
+  return true;
+}
+
+/** Called after the other submodules have handled the event. */
+export function onSecrecyEvent(m: Machine, event: InternalEvent): void {
+  const { live } = m;
+  if (live === null) return;
+  if (event.type === "block-committed") onBlock(m, live, event.changes);
+  else if (event.type === "body-kept") feedJudges(m, live);
+  else if (event.type === "roster-known" || event.type === "central-led" || event.type === "term-opened")
+    onSecrecyTimer(m);
+}
+
+function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void {
+  const isInvolved = live.leading !== null || isTrustedJudge(live.ledger, m.self);
+  if (!isInvolved && !keepsSecrets(live.ledger)) return;
+  let isDue = false;
+  for (const change of changes) {
+    if (change.type === "ordered" || change.type === "authority") isDue = true;
+    if (change.type === "settled" || change.type === "heard") isDue ||= change.submission.submitter === m.self;
+    if (change.type !== "assigned" || !isReservedCluster(change.submission.assignments.at(-1)?.cluster)) continue;
+    if (live.leading !== null) coordinatePanel(m, live, change.submission);
+    isDue ||= isInvolved && !m.secrets.isTicking;
+  }
+  if (isDue) onSecrecyTimer(m);
+  else if (m.secrets.isTicking) feedJudges(m, live);
+}

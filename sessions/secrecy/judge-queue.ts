@@ -1,0 +1,211 @@
+/**
+ * The central leader's queue for trusted judges. Judges report what they hold, and the leader gives each as many tasks
+ * as it can run, plus one. A task for which no judge is online waits without using up an attempt.
+ */
+import { type BodyOf, type Instant, JURY, type NodeId, type Task, TRUSTED } from "../../src/model/index.ts";
+import { JUDGE_TASKS_MAX } from "../../src/model/messages/secrecy.ts";
+import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
+import { isDecidedAlone, reservedClusterFor } from "../../src/ledger/secrecy/route.ts";
+import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import { enqueue } from "../council/leading.ts";
+import { send } from "../effects.ts";
+import { lookAgainMs } from "../evaluation/shortage.ts";
+import { taskId } from "../evaluation/task.ts";
+import { ACCEPT, ignore, type Validity } from "../routing.ts";
+import type { Live, Machine } from "../state.ts";
+import type { JudgeQueue, JudgeReport, QueuedTask } from "./state.ts";
+
+/** A judge is offline after this many `deadMs` without a report. Its machine is busy, so it gets more time. */
+const OFFLINE_AFTER = 2;
+/** The most submitters that are told at a time why they wait. */
+const WARNED_MAX = 256;
+
+interface Awaited {
+  readonly id: string;
+  readonly task: Task;
+  readonly submission: LedgerSubmission;
+}
+
+type Judge = readonly [id: NodeId, report: JudgeReport];
+
+function queueOf(m: Machine, { leading }: Live): JudgeQueue | null {
+  if (leading?.status !== "active") m.secrets.queue = null;
+  else if (m.secrets.queue?.term !== leading.term)
+    m.secrets.queue = { term: leading.term, tasks: new Map(), served: new Map(), turn: 0, warnedAt: m.now };
+  return m.secrets.queue;
+}
+
+/** The submission's current task, if a trusted judge must decide it and no verdict is on its way into the log. */
+function awaitedOf({ ledger, leading }: Live, submission: LedgerSubmission): Awaited | undefined {
+  const { id, assignments, phase } = submission;
+  const last = assignments.at(-1);
+  if (last === undefined || !isDecidedAlone(ledger, last.cluster) || leading?.settling.has(id) === true)
+    return undefined;
+  const attempt = assignments.length;
+  const isOpen = last.cluster === JURY ? ledger.disputes.open.get(id)?.jury?.attempt === attempt : phase === "assigned";
+  const task = { submission: id, attempt, session: last.session, cluster: last.cluster };
+  return isOpen ? { id: taskId(task), task, submission } : undefined;
+}
+
+function awaitedTasks(live: Live): readonly Awaited[] {
+  const { pending, disputes } = live.ledger;
+  const disputed = [...disputes.open.values()].map(({ submission }) => submission);
+  return [...new Set([...pending.values(), ...disputed])].flatMap((submission) => awaitedOf(live, submission) ?? []);
+}
+
+export function onlineJudges(m: Machine, { ledger }: Live): readonly Judge[] {
+  return [...m.secrets.judges].filter(
+    ([node, { at }]) => m.now - at <= OFFLINE_AFTER * m.timing.deadMs && isTrustedJudge(ledger, node),
+  );
+}
+
+type Judged = Pick<LedgerSubmission, "submitter" | "language" | "problem">;
+
+function canJudge([node, { languages, locked }]: Judge, { submitter, language, problem }: Judged): boolean {
+  return node !== submitter && languages.includes(language) && !locked.includes(problem);
+}
+
+function canTake(judge: Judge, { submission, task }: Awaited): boolean {
+  const isSeated = submission.assignments[task.attempt - 1]?.jury?.includes(judge[0]) ?? true;
+  return isSeated && canJudge(judge, submission);
+}
+
+/** At the leader: whether a trusted judge that could take this submission is online. */
+export function hasJudgeFor(m: Machine, live: Live, submission: Judged): boolean {
+  return onlineJudges(m, live).some((judge) => canJudge(judge, submission));
+}
+
+/** Forgets finished tasks, takes tasks away from offline judges, and counts what each judge holds. */
+function loadsOf(live: Live, queue: JudgeQueue, judges: readonly Judge[]): Map<NodeId, number> {
+  const loads = new Map(judges.map(([node]) => [node, 0]));
+  for (const [id, held] of queue.tasks) {
+    const submission = live.ledger.submissions.get(id.slice(0, id.indexOf("/")) as LedgerSubmission["id"]);
+    const load = held.judge === null ? undefined : loads.get(held.judge);
+    if (submission === undefined || awaitedOf(live, submission)?.id !== id) queue.tasks.delete(id);
+    else if (held.judge === null || load === undefined) held.judge = null;
+    else loads.set(held.judge, load + 1);
+  }
+  return loads;
+}
+
+/** Gives waiting tasks to judges that have room. */
+export function feedJudges(m: Machine, live: Live): void {
+  const queue = queueOf(m, live);
+  const judges = queue === null ? [] : onlineJudges(m, live);
+  if (queue === null || judges.length === 0) return;
+  const loads = loadsOf(live, queue, judges);
+  const loadOf = ([node]: Judge): number => loads.get(node) ?? 0;
+  const withRoom = (): Judge[] =>
+    judges
+      .filter((judge) => loadOf(judge) < Math.min(JUDGE_TASKS_MAX, judge[1].slots + 1))
+      .sort((a, b) => loadOf(a) / a[1].slots - loadOf(b) / b[1].slots);
+  if (withRoom().length === 0) return;
+  const waiting = awaitedTasks(live).filter(({ id }) => (queue.tasks.get(id)?.judge ?? null) === null);
+  for (const awaited of inTurn(live, queue, waiting)) {
+    const free = withRoom();
+    if (free.length === 0) return;
+    const { id, task, submission } = awaited;
+    const message = live.bodies.get(submission.id);
+    const able = free.filter((judge) => canTake(judge, awaited) && !queue.tasks.get(id)?.declined.has(judge[0]));
+    // A dispute goes to another machine than the one that judged, if there is one.
+    const judge = able.find(([node]) => submission.verdict?.voters.includes(node) !== true) ?? able[0];
+    if (message === undefined || judge === undefined) continue;
+    hold(queue, id, judge[0], m.now);
+    loads.set(judge[0], loadOf(judge) + 1);
+    queue.served.set(submission.submitter, (queue.turn += 1));
+    const revision = submission.assignments[task.attempt - 1]?.revision ?? 0;
+    send(m, judge[0], "ask", { ...task, revision, message });
+  }
+}
+
+/**
+ * Live submissions come before rejudgings, practice and disputes. Submitters take turns, starting with the one that
+ * was served longest ago, so that a flood from one contestant delays no other.
+ */
+function inTurn({ ledger }: Live, { served }: JudgeQueue, waiting: readonly Awaited[]): readonly Awaited[] {
+  const counts = new Map<NodeId, number>();
+  return waiting
+    .map((awaited) => {
+      const { submitter, id } = awaited.submission;
+      const round = counts.get(submitter) ?? 0;
+      const lane = awaited.task.cluster === JURY || ledger.administration.inWork.has(id) ? 1 : 0;
+      if (lane === 0) counts.set(submitter, round + 1);
+      return { awaited, lane, round, last: served.get(submitter) ?? 0 };
+    })
+    .sort((a, b) => a.lane - b.lane || a.round - b.round || a.last - b.last)
+    .map(({ awaited }) => awaited);
+}
+
+function hold({ tasks }: JudgeQueue, id: string, judge: NodeId | null, askedAt: Instant): QueuedTask {
+  const held = { declined: new Set<NodeId>(), isGivenUp: false, ...tasks.get(id), judge, askedAt };
+  tasks.set(id, held);
+  return held;
+}
+
+export function onJudgeStatus(
+  m: Machine,
+  live: Live,
+  { tasks, ...report }: BodyOf<"judge-status">,
+  signer: NodeId,
+): Validity {
+  if (!isTrustedJudge(live.ledger, signer)) return ignore("not-a-judge");
+  m.secrets.judges.set(signer, { ...report, at: m.now });
+  const queue = queueOf(m, live);
+  if (queue === null) return ACCEPT;
+  const inHand = new Set(tasks.map(({ submission, attempt }) => `${submission}/${attempt}`));
+  // The request or the verdict was lost, or the judge has restarted.
+  for (const [id, held] of queue.tasks)
+    if (held.judge === signer && !inHand.has(id) && m.now - held.askedAt > m.timing.deadMs) held.judge = null;
+  // An earlier leader handed these out.
+  for (const id of inHand) if (!queue.tasks.has(id)) hold(queue, id, signer, m.now);
+  feedJudges(m, live);
+  return ACCEPT;
+}
+
+/** Returns whether the abstention was about a task of this queue. */
+export function onJudgeAbstained(m: Machine, live: Live, body: BodyOf<"abstention">, signer: NodeId): boolean {
+  const held = queueOf(m, live)?.tasks.get(taskId(body));
+  if (held?.judge !== signer) return false;
+  held.judge = null;
+  held.declined.add(signer);
+  live.leading?.noVerdictReasons.set(body.submission, body.reason);
+  feedJudges(m, live);
+  return true;
+}
+
+/** Runs every second or so. Returns whether any task is left. */
+export function watchJudges(m: Machine, live: Live): boolean {
+  const queue = queueOf(m, live);
+  if (queue === null) return false;
+  feedJudges(m, live);
+  const judges = onlineJudges(m, live);
+  const awaited = awaitedTasks(live).filter(({ task }) => task.cluster === TRUSTED);
+  const unserved: Awaited[] = [];
+  for (const each of awaited) {
+    const able = judges.filter((judge) => canTake(judge, each));
+    const declined = queue.tasks.get(each.id)?.declined;
+    const assignedAt = each.submission.assignments.at(-1)?.at ?? m.now;
+    if (able.length === 0) unserved.push(each);
+    if (m.now - assignedAt < m.timing.evaluationSilentMs) continue;
+    // Without an able judge a task waits, unless the clusters may take it.
+    const isHopeless =
+      able.length === 0
+        ? reservedClusterFor(live.ledger) === undefined
+        : able.every(([node]) => declined?.has(node) === true);
+    if (isHopeless) giveUp(m, live, queue, each);
+  }
+  if (m.now - queue.warnedAt >= lookAgainMs(m)) {
+    queue.warnedAt = m.now;
+    for (const { submission } of unserved.slice(0, WARNED_MAX))
+      send(m, submission.submitter, "shortage", { submission: submission.id, there: 0, needed: 1, trusted: true });
+  }
+  return awaited.length > 0;
+}
+
+function giveUp(m: Machine, live: Live, queue: JudgeQueue, { id, submission }: Awaited): void {
+  const held = queue.tasks.get(id) ?? hold(queue, id, null, m.now);
+  if (held.isGivenUp && m.now - held.askedAt < m.timing.evaluationSilentMs) return;
+  held.isGivenUp = true;
+  held.askedAt = m.now;
+  enqueue(m, live, { type: "assign", id: submission.id });
+}

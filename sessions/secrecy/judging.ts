@@ -1,0 +1,122 @@
+/** An evaluator's side of secrecy: it decrypts the source, and limits what its results and reports reveal. */
+import {
+  type EvaluationOutcome,
+  type EvaluationRequest,
+  hashOfText,
+  type NodeId,
+  sourceFilesOf,
+  type Statement,
+  type Submission,
+  type Task,
+} from "../../src/model/index.ts";
+import { blurStatement, type MeterLimits, resultKeyOf, sealStatement } from "../../src/model/sealed-verdict.ts";
+import {
+  type Detail,
+  isSecretLevel,
+  openProgram,
+  type Program,
+  sealDetail,
+  sealProgram,
+} from "../../src/model/secrecy.ts";
+import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
+import { isSolver } from "../../src/ledger/secrecy/solvers.ts";
+import { testsAt } from "../../src/ledger/secrecy/tests.ts";
+import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import { ignore, type Validity } from "../routing.ts";
+import type { EvaluationJob, Live, Machine } from "../state.ts";
+import { channelFor, entryOf, sourceKeyFor, testsKeyFor } from "./keyring.ts";
+
+/** This node's own submission as it travels: encrypted for the problem's judges, if it has any. */
+export function sealOwnSubmission(m: Machine, plain: Submission): Submission {
+  const channel = channelFor(m, plain.problem, m.self);
+  return channel === undefined ? plain : { ...plain, ...sealProgram(channel, plain.nonce, plain) };
+}
+
+/** The files of a submission. Undefined if this node has no key for it, or it does not decrypt. */
+export function programOf(m: Machine, submitter: NodeId, body: Submission): Program | undefined {
+  const entry = entryOf(m, body.problem);
+  if (entry?.sourceKey === undefined) return body;
+  const channel = channelFor(m, body.problem, submitter);
+  return channel && openProgram(channel, body, entry.sourceBytesMax);
+}
+
+/** Trusted judges and panels are asked by the central leader. They sign nothing until the log confirms the task. */
+export function mayAskDirectly(m: Machine, live: Live, task: Task, signer: NodeId): Validity | undefined {
+  if (live.leader?.leader !== signer) return ignore("not-the-leader");
+  const { ledger, basis } = live;
+  const problem = ledger.submissions.get(task.submission)?.problem;
+  const problems = problem === undefined ? basis.manifest.problems.map(({ id }) => id) : [problem];
+  const isJudge = isTrustedJudge(ledger, m.self) || problems.some((id) => isSolver(ledger, m.self, id));
+  return isJudge ? undefined : ignore("not-a-judge");
+}
+
+/** Every judge reaches this result for a source that does not decrypt. */
+export const UNREADABLE_SOURCE = {
+  verdict: "CE",
+  scoreMicros: 0,
+  tests: [],
+  compileLog: "The submission could not be decrypted, or it exceeds the size limit.",
+  digest: hashOfText("dikast/3/unreadable-source"),
+} as const;
+
+/** What the sandbox must run for a job, or the outcome if there is nothing to run. */
+export function evaluationOf(
+  m: Machine,
+  { ledger, basis }: Live,
+  task: string,
+  { submission, submitter, revision }: EvaluationJob,
+): EvaluationRequest | EvaluationOutcome {
+  const { problem, language } = submission;
+  const { secretTests } = testsAt(ledger, problem, revision);
+  if (isSecretLevel(basis.manifest)) {
+    const hasTests = secretTests !== undefined && testsKeyFor(m, problem, secretTests) !== undefined;
+    if (!hasTests || sourceKeyFor(m, problem) === undefined) return { type: "abstained", reason: NO_KEY };
+  }
+  const program = programOf(m, submitter, submission);
+  if (program === undefined) return { type: "judged", result: UNREADABLE_SOURCE };
+  const bundle = secretTests === undefined ? {} : { bundle: secretTests.bundle };
+  return { task, problem, revision, language, files: sourceFilesOf(program), ...bundle };
+}
+
+const NO_KEY = "this machine does not have the problem's keys yet";
+
+/** The statement as it may be signed and logged. */
+export function protectStatement(
+  m: Machine,
+  { ledger, basis }: Live,
+  statement: Statement,
+  limits: MeterLimits | undefined,
+): Statement {
+  const logged = ledger.submissions.get(statement.submission);
+  const sourceKey = logged && sourceKeyFor(m, logged.problem);
+  if (logged === undefined || sourceKey === undefined) return statement;
+  const blurred = blurStatement(statement, sourceKey, limits);
+  const channel = logged.sealed === true ? channelFor(m, logged.problem, logged.submitter) : undefined;
+  if (channel === undefined) return blurred;
+  return sealStatement(blurred, resultKeyOf(channel, logged.id), basis.manifest.rules.type);
+}
+
+/**
+ * Whether the submitter may learn how many tests are done. Without a receipt that would be a free attempt, and a
+ * guest's reports pass through other contestants' nodes. The leader only ever learns that the evaluator is alive.
+ */
+export function mayReportProgress({ ledger }: Live, { task, submitter }: EvaluationJob): boolean {
+  const logged = ledger.submissions.get(task.submission);
+  return logged !== undefined && !(logged.sealed === true && ledger.maps.guests.has(submitter));
+}
+
+/** At a secret level the submitter gets the results of the samples only. */
+export function protectDetail(m: Machine, { ledger }: Live, logged: LedgerSubmission, detail: Detail): Detail {
+  const channel = channelFor(m, logged.problem, logged.submitter);
+  if (channel === undefined) return detail;
+  const samples = { ...detail, tests: detail.tests.filter(({ id }) => id.startsWith("sample/")).slice(0, SAMPLES_MAX) };
+  return ledger.maps.guests.has(logged.submitter) ? sealDetail(channel, samples) : samples;
+}
+
+const SAMPLES_MAX = 100;
+
+/** A failing validator may quote a test or a source, and the reason of an abstention can end up in the log. */
+export function publicReason(m: Machine, reason: string): string {
+  const mayQuote = m.manifest !== null && isSecretLevel(m.manifest) && reason !== NO_KEY;
+  return mayQuote ? "the judge failed; its own log has the details" : reason;
+}

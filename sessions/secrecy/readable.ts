@@ -1,0 +1,74 @@
+/**
+ * The ledger is the same on every node, so frozen verdicts stay encrypted in it. A submitter decrypts its own for its
+ * user here, and a sage decrypts all of them. Nothing in this file may feed back into the fold.
+ */
+import { newStandings } from "../../src/contest/index.ts";
+import { isConcealed, resultKeyOf } from "../../src/model/sealed-verdict.ts";
+import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import type { Ledger } from "../../src/ledger/state.ts";
+import {
+  isSealed,
+  type LedgerSubmission,
+  type LedgerVerdict,
+  openedVerdict,
+  rescore,
+} from "../../src/ledger/submission.ts";
+import type { Live, Machine } from "../state.ts";
+import { channelFor } from "./keyring.ts";
+import type { Rejudging } from "../../src/ledger/administration/state.ts";
+
+/** The verdict as this node can read it. It is returned unchanged if the key is not here. */
+export function readableVerdict(m: Machine, submission: LedgerSubmission, verdict: LedgerVerdict): LedgerVerdict {
+  if (!isConcealed(verdict.statement)) return verdict;
+  const known = m.secrets.opened.get(verdict);
+  if (known !== undefined) return known;
+  const key = resultKeyFor(m, submission);
+  if (key === undefined) return verdict;
+  const opened = openedVerdict(verdict, key);
+  m.secrets.opened.set(verdict, opened);
+  return opened;
+}
+
+function resultKeyFor(m: Machine, { id, problem, submitter, resultKey }: LedgerSubmission): Uint8Array | undefined {
+  if (resultKey !== undefined) return resultKey;
+  const channel = channelFor(m, problem, submitter);
+  return channel && resultKeyOf(channel, id);
+}
+
+/** `isSealed` is false for the result if this node could decrypt the verdict. */
+export function readableSubmission(m: Machine, submission: LedgerSubmission): LedgerSubmission {
+  if (!isSealed(submission) || submission.verdict === null) return submission;
+  const verdict = readableVerdict(m, submission, submission.verdict);
+  return verdict === submission.verdict ? submission : { ...submission, verdict, sealed: false };
+}
+
+/** For readers of the whole contest. Sages see the frozen verdicts; for other nodes those are still pending. */
+export function readableLedger(m: Machine, { ledger, chain }: Live): Ledger {
+  if (ledger.secrecy.sealed.size === 0) return ledger;
+  const isSage = mayOrder(ledger, m.config.signer.id);
+  const head = chain.committed.head.hash;
+  if (m.secrets.readable?.head === head) return m.secrets.readable.ledger;
+  const submissions = new Map(ledger.submissions);
+  const standings = { ...newStandings(ledger.standings.rules, []), teams: ledger.standings.teams };
+  for (const logged of ledger.submissions.values()) {
+    const read = isSage ? readableSubmission(m, logged) : logged;
+    const shown: LedgerSubmission =
+      isSealed(read) && read.verdict !== null ? { ...read, verdict: null, phase: "assigned" } : read;
+    submissions.set(logged.id, shown);
+    rescore(standings, shown);
+  }
+  m.secrets.readable = { head, ledger: { ...ledger, submissions, standings } };
+  return m.secrets.readable.ledger;
+}
+
+export function readableRejudging(m: Machine, rejudging: Rejudging): Rejudging {
+  const sealed = rejudging.submissions.filter((submission) => submission.sealed === true);
+  if (sealed.length === 0) return rejudging;
+  const [before, results] = [new Map(rejudging.before), new Map(rejudging.results)];
+  for (const submission of sealed) {
+    const [old, result] = [before.get(submission.id), results.get(submission.id)];
+    if (old !== undefined) before.set(submission.id, readableVerdict(m, submission, old));
+    if (result !== undefined && result !== null) results.set(submission.id, readableVerdict(m, submission, result));
+  }
+  return { ...rejudging, before, results };
+}

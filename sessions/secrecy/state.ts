@@ -1,0 +1,67 @@
+/** The keys that a node holds, and the central leader's view of the trusted judges (docs/secrecy.md). */
+import type { BodyOf, Hash, Instant, NodeId } from "../../src/model/index.ts";
+import type { Ledger } from "../../src/ledger/state.ts";
+import type { LedgerVerdict } from "../../src/ledger/submission.ts";
+
+export interface Secrets {
+  /** By problem. Only sages have them, from their configuration. */
+  readonly rootKeys: Map<string, Uint8Array>;
+  /** Keys that this node was sent as a trusted judge or a solver, by their hash. Bounded by what the log names. */
+  readonly keys: Map<Hash, Uint8Array>;
+  /** Whether the timer of `duties.ts` is running. */
+  isTicking: boolean;
+  /** Counts requests for keys, so that each goes to another holder. */
+  keyRequests: number;
+  /** When an automatic order first became due, or null if none is. */
+  orderDueSince: Instant | null;
+  /** When the final tests of each problem were last ordered. */
+  readonly finalTestsOrderedAt: Map<string, Instant>;
+  /** The last report of each trusted judge. */
+  readonly judges: Map<NodeId, JudgeReport>;
+  /** Exists while this node leads. */
+  queue: JudgeQueue | null;
+  /** Frozen verdicts that this node has decrypted for its own user. */
+  readonly opened: WeakMap<LedgerVerdict, LedgerVerdict>;
+  /** The last result of `readableLedger`, and the head of the log at that time. */
+  readable: { readonly head: Hash; readonly ledger: Ledger } | null;
+}
+
+export interface JudgeReport extends Omit<BodyOf<"judge-status">, "tasks"> {
+  readonly at: Instant;
+}
+
+export interface JudgeQueue {
+  readonly term: number;
+  /** By task id. Tasks that no judge has been asked for yet have no entry. */
+  readonly tasks: Map<string, QueuedTask>;
+  /** The turn in which each submitter was last served. */
+  readonly served: Map<NodeId, number>;
+  turn: number;
+  /** When submitters were last told that no judge is online. */
+  warnedAt: Instant;
+}
+
+export interface QueuedTask {
+  /** The judge that holds it, or null if it waits. */
+  judge: NodeId | null;
+  askedAt: Instant;
+  /** Judges that could not decide it. */
+  readonly declined: Set<NodeId>;
+  /** Whether its next attempt has been proposed. */
+  isGivenUp: boolean;
+}
+
+export function newSecrets(): Secrets {
+  return {
+    rootKeys: new Map(),
+    keys: new Map(),
+    isTicking: false,
+    keyRequests: 0,
+    orderDueSince: null,
+    finalTestsOrderedAt: new Map(),
+    judges: new Map(),
+    queue: null,
+    opened: new WeakMap(),
+    readable: null,
+  };
+}

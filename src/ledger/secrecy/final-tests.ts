@@ -1,0 +1,66 @@
+/** Final tests stay encrypted until the end. Then an order makes them the problem's tests and rejudges with them. */
+import { isOver } from "../../contest/index.ts";
+import { type Action, hashOf } from "../../model/index.ts";
+import { isSecretLevel } from "../../model/secrecy.ts";
+import { requeue } from "../administration/rejudging.ts";
+import type { LoggedOrder, OrderError } from "../administration/state.ts";
+import type { Ledger } from "../state.ts";
+import { isSealed, type LedgerSubmission } from "../submission.ts";
+import { isPretested, problemOf, testRevisions, testsAt } from "./tests.ts";
+
+type FinalTests = Extract<Action, { readonly type: "final-tests" }>;
+
+/** Submissions that have a verdict from pretests only, and could still score. */
+function pretested(ledger: Ledger, problem: string): readonly LedgerSubmission[] {
+  const mayScore = (submission: LedgerSubmission): boolean => {
+    const verdict = submission.verdict?.statement.verdict;
+    if (isSealed(submission)) return true;
+    return ledger.basis.manifest.rules.type === "icpc" ? verdict === "AC" : verdict !== "CE";
+  };
+  return [...ledger.submissions.values()].filter(
+    (each) => each.problem === problem && !each.practice && isPretested(ledger, each) && mayScore(each),
+  );
+}
+
+/** Problems whose results are not final until their final tests have run. */
+export function problemsWithPretests(ledger: Ledger): readonly string[] {
+  return ledger.basis.manifest.problems
+    .map(({ id }) => id)
+    .filter((id) => testRevisions(ledger, id).some(({ finalTests }) => finalTests !== undefined))
+    .filter((id) => testsAt(ledger, id).finalTests !== undefined || pretested(ledger, id).length > 0);
+}
+
+export function validateFinalTests(ledger: Ledger, { problem, key }: FinalTests, at: number): OrderError | undefined {
+  if (problemOf(ledger, problem) === undefined) return "unknown-problem";
+  if (!isOver(ledger.administration.timeline, at)) return "not-over";
+  if (!problemsWithPretests(ledger).includes(problem)) return "nothing-selected";
+  if (hasOpenWork(ledger, problem)) return "unjudged";
+  const { finalTests } = testsAt(ledger, problem);
+  const wanted = finalTests === undefined || isSecretLevel(ledger.basis.manifest) ? null : finalTests.keyHash;
+  return (key && hashOf(key)) === wanted ? undefined : "wrong-key";
+}
+
+/** A verdict from the pretests that arrived later would replace the final one. */
+function hasOpenWork({ pending, disputes, administration }: Ledger, problem: string): boolean {
+  const rejudged = [...administration.rejudgings.values()].flatMap(({ status, submissions }) =>
+    status === "judging" || status === "judged" ? submissions : [],
+  );
+  const disputed = [...disputes.open.values()].map(({ submission }) => submission);
+  return [...pending.values(), ...disputed, ...rejudged].some((each) => each.problem === problem && !each.practice);
+}
+
+/** The order may be repeated, for instance when a dispute has turned a rejection into a pretest pass. */
+export function startFinalTests(ledger: Ledger, { id, by, at }: LoggedOrder, { problem, key }: FinalTests): void {
+  const { administration, secrecy } = ledger;
+  const { finalTests } = testsAt(ledger, problem);
+  if (finalTests !== undefined) {
+    const revision = { sealedBundle: null, package: null, key: null, at, secretTests: finalTests };
+    administration.revisions.set(problem, [...(administration.revisions.get(problem) ?? []), revision]);
+    if (key !== null) secrecy.publicKeys.set(finalTests.keyHash, key);
+  }
+  secrecy.finalRuns.add(id);
+  const submissions = pretested(ledger, problem);
+  if (submissions.length === 0) return;
+  const selection = { submission: null, problem, language: null, verdict: null };
+  requeue(ledger, { id, by, at, selection, reason: "final tests" }, submissions);
+}

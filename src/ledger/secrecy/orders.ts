@@ -1,0 +1,103 @@
+/** Orders about trusted judges and keys, and what secrecy demands of the other orders. */
+import { type Action, hashOf, unreachable, versionOf } from "../../model/index.ts";
+import { isSecretLevel } from "../../model/secrecy.ts";
+import type { LoggedOrder, OrderError } from "../administration/state.ts";
+import type { Ledger } from "../state.ts";
+import { problemsWithPretests, startFinalTests, validateFinalTests } from "./final-tests.ts";
+import { openVerdicts } from "./freeze.ts";
+import { problemOf } from "./tests.ts";
+
+export type SecrecyAction = Extract<
+  Action,
+  { readonly type: "judge" | "open-verdicts" | "final-tests" | "publish-keys" }
+>;
+
+/** Named judges, removed ones included. */
+const JUDGES_MAX = 1000;
+
+/** `hiddenFrom` is the start of the freeze, or null if there is none now. */
+export function validateSecrecyOrder(
+  ledger: Ledger,
+  action: SecrecyAction,
+  at: number,
+  hiddenFrom: number | null,
+): OrderError | undefined {
+  switch (action.type) {
+    case "judge":
+      return validateJudge(ledger, action);
+    case "open-verdicts": {
+      const sealed = action.keys.filter(({ submission }) => ledger.secrecy.sealed.has(submission));
+      if (sealed.length === 0) return "nothing-selected";
+      const isHidden = sealed.some(
+        ({ submission }) => hiddenFrom !== null && (ledger.submissions.get(submission)?.at ?? 0) >= hiddenFrom,
+      );
+      return isHidden ? "still-frozen" : undefined;
+    }
+    case "final-tests":
+      return validateFinalTests(ledger, action, at);
+    case "publish-keys":
+      return validatePublication(ledger, action.keys, hiddenFrom);
+    default:
+      return unreachable(action);
+  }
+}
+
+function validateJudge(
+  { basis, maps, secrecy }: Ledger,
+  { node, trusted }: Extract<SecrecyAction, { readonly type: "judge" }>,
+): OrderError | undefined {
+  if (versionOf(basis.manifest) < 3) return "no-secrets";
+  // Removing a machine that was never added bars it from using the judges' invite.
+  if (secrecy.judges.get(node)?.trusted === trusted) return "unknown-judge";
+  if (trusted && (maps.guests.has(node) || maps.members.get(node)?.role === "participant")) return "contestant";
+  return secrecy.judges.size >= JUDGES_MAX && !secrecy.judges.has(node) ? "too-many" : undefined;
+}
+
+function validatePublication(
+  ledger: Ledger,
+  keys: Extract<SecrecyAction, { readonly type: "publish-keys" }>["keys"],
+  hiddenFrom: number | null,
+): OrderError | undefined {
+  const { basis, administration, secrecy } = ledger;
+  if (!isSecretLevel(basis.manifest)) return "no-secrets";
+  if (secrecy.rootKeys.size > 0) return "published";
+  if (administration.finalized === null) return "not-final";
+  // The root keys open the frozen verdicts too.
+  if (hiddenFrom !== null || secrecy.sealed.size > 0) return "still-frozen";
+  const given = new Map(keys.map(({ problem, key }) => [problem, hashOf(key)]));
+  const fits = basis.manifest.problems.every(({ id, rootKeyHash }) => given.get(id) === rootKeyHash);
+  return fits && keys.length === basis.manifest.problems.length ? undefined : "wrong-key";
+}
+
+/** Why secrecy forbids one of the ordinary orders. */
+export function validateAgainstSecrecy(ledger: Ledger, action: Action): OrderError | undefined {
+  const isSecret = isSecretLevel(ledger.basis.manifest);
+  if (action.type === "extend") return ledger.secrecy.finalRuns.size > 0 ? "final-tests-begun" : undefined;
+  if (action.type === "finalize") {
+    if (action.withholdKeys !== undefined && !isSecret) return "no-secrets";
+    return problemsWithPretests(ledger).length > 0 ? "final-tests-due" : undefined;
+  }
+  if (action.type !== "replace") return undefined;
+  if ((action.secretTests !== undefined) !== isSecret) return isSecret ? "open-tests" : "no-secrets";
+  const hasRootKey = problemOf(ledger, action.problem)?.rootKeyHash !== undefined;
+  return action.finalTests === undefined || hasRootKey ? undefined : "no-secrets";
+}
+
+export function carryOutSecrecyOrder(ledger: Ledger, order: LoggedOrder, action: SecrecyAction): void {
+  switch (action.type) {
+    case "judge":
+      ledger.secrecy.judges.set(action.node, { name: action.name, trusted: action.trusted });
+      return;
+    case "open-verdicts":
+      openVerdicts(ledger, action.keys);
+      return;
+    case "final-tests":
+      startFinalTests(ledger, order, action);
+      return;
+    case "publish-keys":
+      for (const { problem, key } of action.keys) ledger.secrecy.rootKeys.set(problem, key);
+      return;
+    default:
+      unreachable(action);
+  }
+}

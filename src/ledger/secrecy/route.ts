@@ -1,0 +1,56 @@
+/**
+ * Tasks that no cluster judges. The leader logs them for the reserved cluster `TRUSTED`. At `evaluators: solvers` the
+ * fold passes such an assignment on to a panel if there is one, so the leader has no say in who judges.
+ */
+import { JURY, type NodeId, PANEL, TRUSTED, type VerdictCertificate } from "../../model/index.ts";
+import type { CertificateCheck } from "../certificates/leader.ts";
+import { validateVerdict } from "../certificates/verdict.ts";
+import { electorate } from "../disputes/quarantine.ts";
+import type { Ledger } from "../state.ts";
+import type { LedgerSubmission } from "../submission.ts";
+import { keepsSecrets, trustedJudges } from "./judges.ts";
+import { drawPanel } from "./solvers.ts";
+
+type Assigned = LedgerSubmission["assignments"][number];
+
+/** The cluster that every new assignment must name, or undefined if the scheduler chooses. */
+export function reservedClusterFor(ledger: Ledger): typeof TRUSTED | undefined {
+  return keepsSecrets(ledger) ? TRUSTED : undefined;
+}
+
+export function isReservedCluster(cluster: number | undefined): boolean {
+  return cluster === TRUSTED || cluster === PANEL;
+}
+
+/** Who judges an assignment that the leader logged for `TRUSTED`. */
+export function delegationOf(
+  ledger: Ledger,
+  submission: LedgerSubmission,
+  session: number,
+): Pick<Assigned, "cluster" | "jury"> {
+  const panel = drawPanel(ledger, submission, session);
+  return panel === undefined ? { cluster: TRUSTED, jury: null } : { cluster: PANEL, jury: panel };
+}
+
+/** Whether one trusted judge decides this task alone. At a secret level they also hear the disputes. */
+export function isDecidedAlone(ledger: Ledger, cluster: number): boolean {
+  return cluster === TRUSTED || (cluster === JURY && keepsSecrets(ledger));
+}
+
+/** The nodes that may sign the verdict. For trusted judges that is decided when the verdict is logged. */
+export function signersOf(ledger: Ledger, assigned: Assigned): readonly NodeId[] {
+  return assigned.jury ?? trustedJudges(ledger);
+}
+
+export function validateReservedVerdict(
+  ledger: Ledger,
+  check: CertificateCheck,
+  certificate: VerdictCertificate,
+  { submitter }: LedgerSubmission,
+  assigned: Assigned,
+): string | undefined {
+  const signers = signersOf(ledger, assigned);
+  const rule =
+    assigned.cluster === TRUSTED ? { quorum: 1 } : { electors: electorate(ledger, signers, submitter, assigned.index) };
+  return validateVerdict(check, certificate, signers, submitter, rule);
+}

@@ -1,0 +1,124 @@
+/**
+ * `evaluators: solvers`. A member becomes a solver of a problem when a trusted judge has signed its full score. Only
+ * then does it get the problem's keys, because a key cannot be taken back. Panels are drawn from the solvers.
+ */
+import { type Block, hashOfText, type Instant, JURY, type NodeId, TRUSTED } from "../../model/index.ts";
+import { CLUSTER_SIZE_MIN } from "../clusters/cluster-map.ts";
+import { absentIn, beaconOf } from "../clusters/history.ts";
+import { sessionStart } from "../clusters/session-clock.ts";
+import type { Ledger, LedgerChange } from "../state.ts";
+import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
+import { currentRevision, judgedRevision, problemOf, testsAt } from "./tests.ts";
+
+/** Three friends who solve first hold the majority of 2 % of the panels of five from a pool of 15. */
+const POOL_PER_SEAT = 3;
+/** Beyond a tenth of the members, or this many, more solvers are not worth a trusted judge's second run. */
+const POOL_WANTED_MAX = 1000;
+/** Sages reveal the next beacon a few seconds early. Solves logged later than this wait for another session. */
+const BEACON_LEAD_MS = 30_000;
+
+function poolMin({ basis }: Ledger): number {
+  return POOL_PER_SEAT * basis.manifest.clusterSize;
+}
+
+/**
+ * Whether a full score on this problem is the end of a contestant's interest in it. It is not if final tests are
+ * still to come, or if the problem has no fixed maximum.
+ */
+function hasPanels(ledger: Ledger, id: string): boolean {
+  const problem = problemOf(ledger, id);
+  if (ledger.basis.manifest.evaluators !== "solvers" || problem === undefined) return false;
+  const hasMaximum = problem.fullScoreMicros !== null && problem.worstScoreMicros === undefined;
+  return hasMaximum && testsAt(ledger, id, 0).finalTests === undefined && testsAt(ledger, id).finalTests === undefined;
+}
+
+function isFullScore(ledger: Ledger, { problem }: LedgerSubmission, verdict: LedgerVerdict | null): boolean {
+  const full = problemOf(ledger, problem)?.fullScoreMicros ?? Number.POSITIVE_INFINITY;
+  return verdict?.statement.verdict === "AC" && verdict.statement.scoreMicros >= full;
+}
+
+/** Frozen submissions are left out: a new solver would reveal a solve that the scoreboard hides. */
+function mayMakeSolver(ledger: Ledger, submission: LedgerSubmission): boolean {
+  const { practice, sealed, submitter, problem } = submission;
+  return !practice && sealed !== true && ledger.maps.members.has(submitter) && hasPanels(ledger, problem);
+}
+
+/** At a secret level every jury consists of trusted judges. */
+export function isSignedByTrustedJudge({ statement }: LedgerVerdict): boolean {
+  return statement.cluster === TRUSTED || statement.cluster === JURY;
+}
+
+/** Called after the entries of each block. */
+export function recordSolves(ledger: Ledger, changes: readonly LedgerChange[], block: Block): void {
+  if (ledger.basis.manifest.evaluators !== "solvers") return;
+  for (const change of changes) {
+    if (change.type !== "settled" && change.type !== "rejudged" && change.type !== "heard") continue;
+    const { submission } = change;
+    const verdict = change.type === "heard" ? change.heard.after : change.verdict;
+    if (verdict === null || !isSignedByTrustedJudge(verdict) || !isFullScore(ledger, submission, verdict)) continue;
+    if (!mayMakeSolver(ledger, submission) || isSolver(ledger, submission.submitter, submission.problem)) continue;
+    const solves = ledger.secrecy.solves.get(submission.problem) ?? new Map();
+    solves.set(submission.submitter, { submission: submission.id, at: block.at as Instant });
+    ledger.secrecy.solves.set(submission.problem, solves);
+  }
+}
+
+/** A solve counts while its verdict is in force and its tests are the current ones. */
+export function isSolver(ledger: Ledger, node: NodeId, problem: string): boolean {
+  const solve = ledger.secrecy.solves.get(problem)?.get(node);
+  const submission = solve && ledger.submissions.get(solve.submission);
+  if (submission === undefined || !hasPanels(ledger, problem)) return false;
+  if (ledger.excluded.has(node) || ledger.administration.disqualified.has(node)) return false;
+  return (
+    isFullScore(ledger, submission, submission.verdict) &&
+    judgedRevision(submission) === currentRevision(ledger, problem)
+  );
+}
+
+export function solversOf(ledger: Ledger, problem: string): readonly NodeId[] {
+  return [...(ledger.secrecy.solves.get(problem)?.keys() ?? [])].filter((node) => isSolver(ledger, node, problem));
+}
+
+/** Whether a trusted judge should run this panel's verdict again, so that its submitter can join the pool. */
+export function needsConfirmation(ledger: Ledger, submission: LedgerSubmission): boolean {
+  const { problem, submitter, verdict } = submission;
+  if (!isFullScore(ledger, submission, verdict) || !mayMakeSolver(ledger, submission)) return false;
+  if (isSolver(ledger, submitter, problem) || !canJudge(ledger, submitter, submission)) return false;
+  const wanted = Math.max(2 * poolMin(ledger), Math.min(POOL_WANTED_MAX, ledger.maps.members.size / 10));
+  return solversOf(ledger, problem).length < wanted;
+}
+
+function canJudge({ maps, basis }: Ledger, node: NodeId, { language }: LedgerSubmission): boolean {
+  const capabilities = maps.members.get(node)?.capabilities;
+  return capabilities?.judgeProfile === basis.manifest.judgeProfile && capabilities.languages.includes(language);
+}
+
+/**
+ * The panel for a submission's first attempt, or undefined if trusted judges must take it. The lot depends on the
+ * session's beacon, the problem and the submitter, so resubmitting or waiting within a session does not change it.
+ */
+export function drawPanel(
+  ledger: Ledger,
+  submission: LedgerSubmission,
+  session: number,
+): readonly NodeId[] | undefined {
+  const { problem, submitter } = submission;
+  const solves = ledger.secrecy.solves.get(problem);
+  const beacon = beaconOf(ledger.maps, session);
+  if (solves === undefined || beacon === undefined || submission.assignments.length > 0) return undefined;
+  const { manifest } = ledger.basis;
+  const until = sessionStart(ledger.basis, session) - Math.min(BEACON_LEAD_MS, manifest.sessionMs / 2);
+  const absent = absentIn(ledger.maps, session);
+  const pool: NodeId[] = [];
+  for (const [node, { at }] of solves) {
+    if (at > until || node === submitter || absent.has(node) || ledger.quarantine.suspended.has(node)) continue;
+    if (canJudge(ledger, node, submission) && isSolver(ledger, node, problem)) pool.push(node);
+  }
+  if (pool.length < poolMin(ledger)) return undefined;
+  const panel: NodeId[] = [];
+  while (panel.length < Math.max(CLUSTER_SIZE_MIN, manifest.clusterSize)) {
+    const lot = hashOfText(`${beacon}/panel/${problem}/${submitter}/${panel.length}`);
+    panel.push(...pool.splice(Number.parseInt(lot.slice(0, 12), 16) % pool.length, 1));
+  }
+  return panel;
+}

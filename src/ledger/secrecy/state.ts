@@ -1,0 +1,63 @@
+/** What the log says about trusted judges, solvers and published keys (docs/secrecy.md). */
+import type { Hash, Instant, NodeId } from "../../model/index.ts";
+
+export interface NamedJudge {
+  readonly name: string;
+  /** False once the organizer has removed it. The judges' invite does not bring it back. */
+  readonly trusted: boolean;
+}
+
+/** A trusted judge signed a full score for this submission. */
+export interface Solve {
+  readonly submission: Hash;
+  readonly at: Instant;
+}
+
+export interface SecrecyBook {
+  /** Machines that orders have named. Sages are trusted judges without an order. */
+  readonly judges: Map<NodeId, NamedJudge>;
+  /** By problem and member, in the order of the log. */
+  readonly solves: Map<string, Map<NodeId, Solve>>;
+  /** Submissions of the freeze whose result key is not in the log yet. */
+  readonly sealed: Set<Hash>;
+  /** Rejudgings that run final tests. */
+  readonly finalRuns: Set<Hash>;
+  /** Keys of final tests that everyone runs, by their hash. */
+  readonly publicKeys: Map<Hash, Uint8Array>;
+  /** By problem. Empty until the keys are published after `finalize`. */
+  readonly rootKeys: Map<string, Uint8Array>;
+}
+
+export function newSecrecyBook(): SecrecyBook {
+  return {
+    judges: new Map(),
+    solves: new Map(),
+    sealed: new Set(),
+    finalRuns: new Set(),
+    publicKeys: new Map(),
+    rootKeys: new Map(),
+  };
+}
+
+export function copyOfSecrecyBook(book: SecrecyBook): SecrecyBook {
+  return {
+    judges: new Map(book.judges),
+    solves: new Map([...book.solves].map(([problem, solves]) => [problem, new Map(solves)])),
+    sealed: new Set(book.sealed),
+    finalRuns: new Set(book.finalRuns),
+    publicKeys: new Map(book.publicKeys),
+    rootKeys: new Map(book.rootKeys),
+  };
+}
+
+export type SecrecyOrderError =
+  | "no-secrets"
+  | "wrong-key"
+  | "contestant"
+  | "unknown-judge"
+  | "still-frozen"
+  | "not-final"
+  | "published"
+  | "open-tests"
+  | "final-tests-begun"
+  | "final-tests-due";

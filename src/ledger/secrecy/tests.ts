@@ -1,0 +1,41 @@
+/** Which locked bundles hold a problem's tests, in each revision. Starting the final tests is a revision too. */
+import type { ProblemEntry } from "../../model/index.ts";
+import type { LockedBundle } from "../../model/messages/manifest.ts";
+import type { Ledger } from "../state.ts";
+import type { LedgerSubmission } from "../submission.ts";
+
+export interface LockedTests {
+  /** The bundle that judges use. If it is absent, they use the one that everyone can open. */
+  readonly secretTests?: LockedBundle;
+  /** The bundle that replaces it after the end: the same tests and the final ones. */
+  readonly finalTests?: LockedBundle;
+}
+
+export function problemOf({ basis }: Ledger, id: string): ProblemEntry | undefined {
+  return basis.manifest.problems.find((problem) => problem.id === id);
+}
+
+export function currentRevision({ administration }: Ledger, problem: string): number {
+  return administration.revisions.get(problem)?.length ?? 0;
+}
+
+export function testsAt(ledger: Ledger, problem: string, revision = currentRevision(ledger, problem)): LockedTests {
+  if (revision === 0) return problemOf(ledger, problem) ?? {};
+  return ledger.administration.revisions.get(problem)?.[revision - 1] ?? {};
+}
+
+/** Revision 0 first. */
+export function testRevisions(ledger: Ledger, problem: string): readonly LockedTests[] {
+  return [problemOf(ledger, problem) ?? {}, ...(ledger.administration.revisions.get(problem) ?? [])];
+}
+
+/** The revision behind the verdict in force, or undefined if there is no verdict. */
+export function judgedRevision({ assignments, verdict }: LedgerSubmission): number | undefined {
+  return verdict === null ? undefined : assignments[verdict.statement.attempt - 1]?.revision;
+}
+
+/** Whether the verdict in force is based on pretests only. */
+export function isPretested(ledger: Ledger, submission: LedgerSubmission): boolean {
+  const revision = judgedRevision(submission);
+  return revision !== undefined && testsAt(ledger, submission.problem, revision).finalTests !== undefined;
+}

@@ -1,0 +1,45 @@
+/** Messages and orders that keep tests, sources and frozen verdicts secret (docs/secrecy.md). */
+import { boolean, bytes, hash, integer, list, literal, nodeId, nullable, oneOf, struct, text } from "../codec.ts";
+import { LANGUAGES } from "../language.ts";
+import { ATTEMPTS_MAX } from "./evaluation.ts";
+import { PROBLEMS_MAX, SHORT_NAME } from "./manifest.ts";
+import { DISPLAY_NAME, DISPLAY_NAME_CHARACTERS_MAX, SLOTS_MAX } from "./registration.ts";
+
+const key = bytes(32, 32);
+const problem = text(60, SHORT_NAME);
+const judgeName = text(DISPLAY_NAME_CHARACTERS_MAX, DISPLAY_NAME);
+
+/** As many result keys as fit into one order. */
+export const OPENED_VERDICTS_MAX = 250;
+
+export const secrecyActions = [
+  /** Adds or removes a trusted judge. */
+  struct({ type: literal("judge"), node: nodeId, trusted: boolean, name: judgeName }),
+  /** Publishes the keys of verdicts that were encrypted during the freeze. */
+  struct({ type: literal("open-verdicts"), keys: list(struct({ submission: hash, key }), OPENED_VERDICTS_MAX, 1) }),
+  /** Rejudges a problem with its final tests. The key is null if only trusted judges run them. */
+  struct({ type: literal("final-tests"), problem, key: nullable(key) }),
+  /** Publishes the root key of every problem, so that anyone can audit and upsolve. */
+  struct({ type: literal("publish-keys"), keys: list(struct({ problem, key }), PROBLEMS_MAX, 1) }),
+] as const;
+
+/** The most tasks that one trusted judge holds at a time. */
+export const JUDGE_TASKS_MAX = 256;
+
+/** A trusted judge tells the central leader that it is online, what it can judge, and which tasks it holds. */
+export const judgeStatus = struct({
+  slots: integer(1, SLOTS_MAX),
+  languages: list(oneOf(LANGUAGES), LANGUAGES.length),
+  /** Problems for which the judge still lacks a key. */
+  locked: list(problem, PROBLEMS_MAX),
+  tasks: list(struct({ submission: hash, attempt: integer(1, ATTEMPTS_MAX) }), JUDGE_TASKS_MAX),
+});
+
+/** A machine that holds the judges' invite asks a sage to trust it. The proof is bound to the sender's id. */
+export const judgeRequest = struct({ name: judgeName, proof: hash });
+
+export const keyRequest = struct({ problems: list(problem, PROBLEMS_MAX, 1) });
+
+export const KEYS_SENT_MAX = 512;
+/** Concatenated keys, encrypted for the receiver, which recognizes each by the hash that the log names. */
+export const keyDelivery = struct({ nonce: bytes(16, 16), box: bytes(KEYS_SENT_MAX * 32 + 16) });

@@ -1,0 +1,199 @@
+/**
+ * The keys and ciphers that keep tests, sources and frozen verdicts secret (docs/secrecy.md).
+ *
+ * Each problem has one random root key, which only sages hold. Its statement key, the keys of its locked bundles and
+ * its source key are hashes of the root key. A submitter and the holders of the source key share a *channel key*, by
+ * Diffie-Hellman between the submitter's identity and the source key. It encrypts the source, the test details and the
+ * frozen verdict. Because it depends on the submitter's identity, a copy of a rival's ciphertext does not decrypt.
+ */
+import { xchacha20, xchacha20poly1305 } from "@noble/ciphers/chacha.js";
+import * as secp from "@noble/secp256k1";
+import { concat, equalBytes, fromHex, toHex } from "./bytes.ts";
+import { bytes, decode, encode, list, type ShapeOf, struct, text } from "./codec.ts";
+import { hashBytesOf, hashOf } from "./hashing.ts";
+import { type ContestId, type Hash, type NodeId, nodeIdOfPublicKey, publicKeyOf } from "./ids.ts";
+import {
+  COMPANIONS_MAX,
+  detail,
+  DETAIL_BYTES_MAX,
+  FILENAME,
+  hasDistinctNames,
+  SOURCE_BYTES_MAX,
+  sourceBytesOf,
+  type Submission,
+} from "./messages/evaluation.ts";
+import type { Manifest, ProblemEntry } from "./messages/manifest.ts";
+import type { SharedPoint } from "./sealed-box.ts";
+
+const encoder = new TextEncoder();
+
+/** Whether only trusted judges and solvers evaluate, so that tests, sources and frozen verdicts are encrypted. */
+export function isSecretLevel({ evaluators }: { readonly evaluators?: Manifest["evaluators"] | undefined }): boolean {
+  return evaluators === "organizers" || evaluators === "solvers";
+}
+
+/** The key has a fixed length and the purpose ends at a NUL, so different arguments never hash the same bytes. */
+export function deriveKey(key: Uint8Array, purpose: string, context = ""): Uint8Array {
+  return hashBytesOf(concat(encoder.encode(`dikast/3/${purpose}\0`), key, encoder.encode(context)));
+}
+
+/** Opens the bundle that everyone reads from the start. A problem without secrets has a single key. */
+export function statementKeyOf(root: Uint8Array, problem: Pick<ProblemEntry, "rootKeyHash">): Uint8Array {
+  return problem.rootKeyHash === undefined ? root : deriveKey(root, "statement");
+}
+
+/** Opens a locked bundle. Each content has its own key, so replaced tests get a new one. */
+export function testsKeyOf(root: Uint8Array, content: Hash): Uint8Array {
+  return deriveKey(root, "tests", content);
+}
+
+/** The secp256k1 secret key for which a problem's sources are encrypted. */
+export function sourceKeyOf(root: Uint8Array): Uint8Array {
+  return deriveKey(root, "source");
+}
+
+export function publicIdOf(secretKey: Uint8Array): NodeId {
+  return nodeIdOfPublicKey(secp.getPublicKey(secretKey, true));
+}
+
+const JUDGE_TOKEN_PREFIX = "judge-";
+
+/** The token of the judges' invite. Every sage can compute it from the root key of the first problem. */
+export function judgeTokenOf(root: Uint8Array): string {
+  return JUDGE_TOKEN_PREFIX + toHex(deriveKey(root, "judge-invite").subarray(0, 16));
+}
+
+export function isJudgeToken(token: string | null): token is string {
+  return token?.startsWith(JUDGE_TOKEN_PREFIX) === true;
+}
+
+export function judgeProofOf(token: string, node: NodeId): Hash {
+  return hashOf(encoder.encode(`dikast/3/judge-proof\0${token}/${node}`));
+}
+
+/** Diffie-Hellman. It is passed to the machines, as signatures are, so that the simulator can replace it. */
+export interface KeyAgreement {
+  /** The 32-byte secret that this node's identity shares with a peer. */
+  readonly own: (peer: NodeId) => Uint8Array;
+  /** The same for another secret key that this node holds. */
+  readonly of: (secretKey: Uint8Array, peer: NodeId) => Uint8Array;
+}
+
+const nobleSharedPoint: SharedPoint = (secretKey, publicKey) => secp.getSharedSecret(secretKey, publicKey, true);
+
+/** The secret that two keys share. @throws if the peer's id is not a point of the curve. */
+export function sharedSecret(secretKey: Uint8Array, peer: NodeId, sharedPoint = nobleSharedPoint): Uint8Array {
+  return hashBytesOf(sharedPoint(secretKey, publicKeyOf(peer)));
+}
+
+export function keyAgreement(secretKey: Uint8Array, sharedPoint = nobleSharedPoint): KeyAgreement {
+  const of = (key: Uint8Array, peer: NodeId): Uint8Array => sharedSecret(key, peer, sharedPoint);
+  return { own: (peer) => of(secretKey, peer), of };
+}
+
+export function channelKeyOf(shared: Uint8Array, contest: ContestId, problem: string, submitter: NodeId): Uint8Array {
+  return deriveKey(shared, "channel", `${contest}/${problem}/${submitter}`);
+}
+
+/** Callers derive a new key for each plaintext, so the nonce can be constant. */
+const NONCE = new Uint8Array(24);
+
+export function encryptOnce(key: Uint8Array, plain: Uint8Array): Uint8Array {
+  return xchacha20poly1305(key, NONCE).encrypt(plain);
+}
+
+/** Undefined if the key is wrong or the bytes were changed. */
+export function decryptOnce(key: Uint8Array, box: Uint8Array): Uint8Array | undefined {
+  try {
+    return xchacha20poly1305(key, NONCE).decrypt(box);
+  } catch {
+    return undefined;
+  }
+}
+
+const TAG_BYTES = 16;
+
+/**
+ * Deterministic encryption: evaluators with equal results produce equal bytes. The tag is a keyed hash of the
+ * plaintext and serves as the nonce, so a ciphertext opens under one key only.
+ */
+export function encryptDeterministic(key: Uint8Array, plain: Uint8Array): Uint8Array {
+  const tag = tagOf(key, plain);
+  return concat(tag, streamed(key, tag, plain));
+}
+
+export function decryptDeterministic(key: Uint8Array, box: Uint8Array): Uint8Array | undefined {
+  if (box.length < TAG_BYTES) return undefined;
+  const tag = box.subarray(0, TAG_BYTES);
+  const plain = streamed(key, tag, box.subarray(TAG_BYTES));
+  return equalBytes(tag, tagOf(key, plain)) ? plain : undefined;
+}
+
+function tagOf(key: Uint8Array, plain: Uint8Array): Uint8Array {
+  return deriveKey(key, "tag", hashOf(plain)).subarray(0, TAG_BYTES);
+}
+
+function streamed(key: Uint8Array, tag: Uint8Array, input: Uint8Array): Uint8Array {
+  return xchacha20(deriveKey(key, "stream", toHex(tag)), NONCE, input);
+}
+
+export type Program = Pick<Submission, "filename" | "source" | "companions">;
+
+const sourceFile = { filename: text(100, FILENAME), source: bytes(SOURCE_BYTES_MAX) };
+const program = struct({ ...sourceFile, companions: list(struct(sourceFile), COMPANIONS_MAX) });
+
+/** The file name of every encrypted submission. The real names are inside the ciphertext. */
+export const SEALED_FILENAME = "sealed";
+/** Room for 32 file names, their encoding and the cipher's tag. */
+export const SEALING_OVERHEAD_BYTES = 5 * 1024;
+
+/** The largest `source` of a submission as it travels. */
+export function sentBytesMax(problem: Pick<ProblemEntry, "sourceBytesMax" | "sourceKey">): number {
+  return problem.sourceBytesMax + (problem.sourceKey === undefined ? 0 : SEALING_OVERHEAD_BYTES);
+}
+
+/** `nonce` is the submission's own. */
+export function sealProgram(
+  channel: Uint8Array,
+  nonce: Uint8Array,
+  { filename, source, companions }: Program,
+): Program {
+  const plain = encode(program, { filename, source, companions });
+  return { filename: SEALED_FILENAME, source: encryptOnce(programKeyOf(channel, nonce), plain), companions: [] };
+}
+
+/** Undefined if it does not decrypt, or breaks a limit that the leader could not check. */
+export function openProgram(
+  channel: Uint8Array,
+  sealed: Pick<Submission, "source" | "nonce">,
+  bytesMax: number,
+): Program | undefined {
+  const plain = decryptOnce(programKeyOf(channel, sealed.nonce), sealed.source);
+  const opened = plain && decode(program, plain, SOURCE_BYTES_MAX);
+  return opened !== undefined && sourceBytesOf(opened) <= bytesMax && hasDistinctNames(opened) ? opened : undefined;
+}
+
+function programKeyOf(channel: Uint8Array, nonce: Uint8Array): Uint8Array {
+  return deriveKey(channel, "program", toHex(nonce));
+}
+
+export type Detail = ShapeOf<typeof detail>;
+
+/** A guest's test results and compiler output pass through other contestants' nodes, which must not read them. */
+export function sealDetail(channel: Uint8Array, plain: Detail): Detail {
+  const { submission, attempt } = plain;
+  const encoded = encode(detail, plain);
+  // The length would reveal whether the program compiled, and on which sample it failed.
+  const length = Math.ceil((encoded.length + 1) / DETAIL_BLOCK_BYTES) * DETAIL_BLOCK_BYTES;
+  const padded = new Uint8Array(length);
+  padded.set(concat(encoded, fromHex("80")));
+  const sealed = encryptDeterministic(deriveKey(channel, "detail", submission), padded);
+  return { submission, attempt, tests: [], compileLog: "", sealed };
+}
+
+const DETAIL_BLOCK_BYTES = 20 * 1024;
+
+export function openDetail(channel: Uint8Array, submission: Hash, sealed: Uint8Array): Detail | undefined {
+  const padded = decryptDeterministic(deriveKey(channel, "detail", submission), sealed);
+  return padded && decode(detail, padded.subarray(0, padded.lastIndexOf(0x80)), DETAIL_BYTES_MAX);
+}
