@@ -25,6 +25,7 @@ import {
   verifyMessage,
   utcText,
 } from "../src/model/index.ts";
+import { upgradedFrom } from "../src/model/judge-profile.ts";
 import { expiryOf } from "./expiring-token.ts";
 import {
   type Admitted,
@@ -46,7 +47,20 @@ export const REMOVAL_KEY_PREFIX = STORED.sageRemoval;
 /** A clock further off would make receipts and sessions meaningless. */
 const CLOCK_SKEW_MS_MAX = 60_000;
 
-export function onRegister(s: Sage, request: Register, node: NodeId): void {
+/**
+ * The log draws only nodes that were admitted with the manifest's profile. In a contest that an earlier release started,
+ * a node that runs the same version as this sage is therefore admitted with that profile.
+ */
+function withContestProfile(s: Sage, request: Register): Register {
+  const { judge } = s.config;
+  const { judgeProfile } = s.manifest;
+  if (judge?.hash !== request.capabilities.judgeProfile || upgradedFrom(judgeProfile, judge) === undefined)
+    return request;
+  return { ...request, capabilities: { ...request.capabilities, judgeProfile } };
+}
+
+export function onRegister(s: Sage, sent: Register, node: NodeId): void {
+  const request = withContestProfile(s, sent);
   const known = s.admitted.get(node);
   s.heardAt.set(node, s.now);
   if (!isSage(s)) {

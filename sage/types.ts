@@ -34,6 +34,8 @@ export interface SageConfig {
   readonly leadMs: number;
   /** Keys of the sealed bundles, released at the start. */
   readonly problemKeys: readonly { readonly problem: string; readonly key: Uint8Array }[];
+  /** This machine's own judge profile. After an upgrade, nodes with this profile are admitted as judges. */
+  readonly judge?: { readonly sandbox: string; readonly hash: string };
   readonly timing?: Partial<SageTiming>;
 }
 

@@ -3,21 +3,24 @@ import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import process from "node:process";
 import { type Command, InvalidArgumentError } from "commander";
-import type { Sandbox } from "../../sandbox/index.ts";
+import type { JudgeProfile, Sandbox } from "../../sandbox/index.ts";
 import {
   type AuditedArchive,
   auditArchive,
   auditDirectory,
   type AuditFault,
+  type Comparison,
   reexecute,
   type Reexecuted,
 } from "../../src/archive/index.ts";
 import { type Hash, parseHash } from "../../src/model/index.ts";
+import { profileOfRecord, releaseOfProfile } from "../../src/model/judge-profile.ts";
 import { fastVerifier } from "../../src/node/identity/index.ts";
 import { boardText } from "../support/board.ts";
 import {
   CommandError,
   counted,
+  EXIT_FAILURE,
   EXIT_NOT_ACCEPTED,
   EXIT_USAGE,
   print,
@@ -41,19 +44,22 @@ export function registerAudit(program: Command): void {
     .command("audit")
     .description("verify the archive of a contest offline, trusting no node")
     .argument("<archive>", "a file that `dikast export --archive` wrote")
-    .option("--contest <id>", "the id that the contest must have, as in its invite", contestId)
-    .option("--reexecute <n>", "execute so many verdicts again, chosen at random; `all` for every one", count)
+    .option("--contest <id>", "the expected contest id, from the invite", contestId)
+    .option("--reexecute <n>", "judge this many randomly chosen submissions again, or `all`", count)
     .addOption(sandboxOption())
     .option("--json", "print JSON Lines")
     .addHelpText(
       "after",
       `
-It checks the manifest and the roster, every block's signature, hash and acknowledgements, every leader's votes, that
-each task went where the loads say, every verdict's signatures (more than half of the assigned cluster, not the
-submitter), the receipts' times, every source's signature, the bundles and their keys; then it folds the board. The
-first thing that does not hold is told with its place, and the exit code is 3.
+The audit checks the manifest, the roster, every block, every leader's votes, the assignment of every task, the
+signatures on every verdict and source, the receipts' times, and the bundles with their keys. Then it recomputes the
+scoreboard. The first failed check is reported with its position, and the exit code is 3.
 
-Without --contest it takes whichever contest the archive says it is: compare the id with the one of the invite.
+--reexecute compares results bit for bit if this dikast has the contest's judge profile. Otherwise it compares verdicts
+and scores, and names the version that compares bit for bit. A difference near a time or memory limit does not fail
+the audit.
+
+Without --contest, compare the printed contest id with the one in the invite.
 
 Examples:
   dikast audit spring.dikast-archive
@@ -67,7 +73,8 @@ Examples:
 
 async function audit(file: string, options: AuditCommandOptions): Promise<void> {
   const found = await stat(file).catch(() => undefined);
-  if (found?.isFile() !== true) throw new CommandError("DIKAST_NO_FILE", `there is no file ${file}`, EXIT_USAGE);
+  if (found?.isFile() !== true)
+    throw new CommandError("DIKAST_NO_FILE", `${file} does not exist or is not a file`, EXIT_USAGE);
   const { directory, cleanUp } = await auditDirectory();
   const progress = new Progress();
   const startedMs = performance.now();
@@ -85,7 +92,7 @@ async function audit(file: string, options: AuditCommandOptions): Promise<void> 
       fail(result.fault, result.blocks, options);
       return;
     }
-    tell(result.audited, tookMs, options);
+    report(result.audited, tookMs, options);
     if (options.reexecute !== undefined) await executeAgain(result.audited, options);
   } finally {
     progress.clear();
@@ -97,16 +104,17 @@ function fail(fault: AuditFault, blocks: number, { json }: AuditCommandOptions):
   process.exitCode = EXIT_NOT_ACCEPTED;
   if (json === true) printJson({ type: "audit", ok: false, fault, blocks });
   else {
-    print(`${styled(["red", "bold"], "does not hold")}: ${printable(fault.reason)}`);
+    print(`${styled(["red", "bold"], "invalid archive")}: ${printable(fault.reason)}`);
     print(
-      `  ${fault.part}${fault.offset < 0 ? "" : ` record at byte ${fault.offset}`} (${fault.code}); ${counted(blocks, "block before it holds", "blocks before it hold")}`,
+      `  ${fault.part}${fault.offset < 0 ? "" : ` record at byte ${fault.offset}`} (${fault.code}); ${counted(blocks, "valid block", "valid blocks")} before it`,
     );
   }
 }
 
-function tell(audited: AuditedArchive, tookMs: number, { json }: AuditCommandOptions): void {
+function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandOptions): void {
   const { contest, manifest, log, blocks, terms, entries, voids, signatures, sources, opened, bundles, remarks } =
     audited;
+  const { judge } = audited;
   const final = log.finalized !== null;
   if (json === true) {
     printJson({
@@ -136,6 +144,7 @@ function tell(audited: AuditedArchive, tookMs: number, { json }: AuditCommandOpt
       })),
       excluded: log.excluded,
       remarks,
+      judge: { ...(judge && profileOfRecord(judge)), profile: manifest.judgeProfile, build: buildOf(audited) },
       tookMs,
       board: log.board,
     });
@@ -143,10 +152,12 @@ function tell(audited: AuditedArchive, tookMs: number, { json }: AuditCommandOpt
   }
   print(styled("bold", printable(manifest.name)));
   print(`contest ${contest}`);
+  const build = buildOf(audited);
+  print(`judge profile ${manifest.judgeProfile.slice(0, 8)}${build === null ? "" : `, dikast ${build}`}`);
   print(
     `${counted(blocks, "block")} of ${counted(terms, "term")}, ${counted(signatures, "signature")}, ${counted(log.submissions.length, "submission")}, ${counted(sources, "source")}, ${counted(bundles, "bundle")}, ${opened} opened`,
   );
-  for (const [what, times] of Object.entries(voids)) print(`  counts for nothing: ${what} (${times})`);
+  for (const [what, times] of Object.entries(voids)) print(`  void: ${what} (${times})`);
   for (const remark of remarks) print(`  ${styled("yellow", remark)}`);
   for (const { submission, outcome, before, after } of log.disputes) {
     const verdicts = [before, outcome === "overturned" ? after : null].flatMap((each) => each?.statement.verdict ?? []);
@@ -158,74 +169,95 @@ function tell(audited: AuditedArchive, tookMs: number, { json }: AuditCommandOpt
   print(
     final
       ? `final: signed by ${shortId(log.finalized?.by ?? "")}, board ${log.boardHash}`
-      : styled("yellow", "not finalized: these are the standings at the log's end"),
+      : styled("yellow", "not finalized: these are the standings at the end of the log"),
   );
-  print(`${styled(["green", "bold"], "everything holds")} (${(tookMs / 1000).toFixed(1)} s)`);
+  print(`${styled(["green", "bold"], "the archive is valid")} (${(tookMs / 1000).toFixed(1)} s)`);
 }
 
 async function executeAgain(audited: AuditedArchive, options: AuditCommandOptions): Promise<void> {
-  const runnable = audited.kept.length;
-  if (runnable === 0 || audited.opened === 0) {
+  if (audited.kept.length === 0 || audited.opened === 0) {
     throw new CommandError(
       "DIKAST_ARCHIVE_INCOMPLETE",
-      "the archive has no sources or no bundles: nothing can be executed again",
+      "nothing can be re-executed: the archive has no sources or no bundles",
     );
   }
   const sandbox = await openSandbox(options.sandbox);
   try {
-    if (sandbox.profile.hash !== audited.manifest.judgeProfile) {
-      throw new CommandError(
-        "DIKAST_OTHER_PROFILE",
-        "the contest was judged by another profile (compilers, runtimes, limits) than this dikast has: use the version it was held with",
-      );
-    }
     await compare(sandbox, audited, options);
   } finally {
     await sandbox.close();
   }
 }
 
+/** The build that has the contest's judge profile; null if the archive does not say. */
+function buildOf({ judge, manifest }: AuditedArchive): string | null {
+  return releaseOfProfile(manifest.judgeProfile) ?? judge?.build ?? null;
+}
+
+function printOtherProfile(own: JudgeProfile, audited: AuditedArchive): void {
+  const { judge, manifest } = audited;
+  const build = buildOf(audited) ?? "in the version that the organizer used";
+  print("The contest used another judge profile, so verdicts and scores are compared instead of bits.");
+  const sandbox = manifest.deterministic ? "" : ", --sandbox docker and the contest's image";
+  print(`For a bit-for-bit comparison, run this audit with dikast ${build}${sandbox}.`);
+  if (judge?.sandbox !== own.sandbox) return;
+  const changed = judge.parts.filter(({ name, value }) => own.parts[name] !== value).map(({ name }) => name);
+  if (changed.length > 0) print(`  changed since then: ${printable(changed.join(", "))}`);
+}
+
 async function compare(sandbox: Sandbox, audited: AuditedArchive, { json }: AuditCommandOptions): Promise<void> {
+  const comparison = sandbox.profile.hash === audited.manifest.judgeProfile ? "bits" : "verdicts";
+  if (comparison === "verdicts" && json !== true) printOtherProfile(sandbox.profile, audited);
   const progress = new Progress();
-  let done = 0;
-  const wrong: Reexecuted[] = [];
-  for await (const each of reexecute(sandbox, audited.kept)) {
-    done += 1;
-    progress.show(`${done} of ${audited.kept.length} executed again`);
-    const { submission } = each.kept;
-    if (json === true) {
-      const { certified, found, holds } = each;
-      printJson({ type: "reexecuted", submission: submission.id, certified, found, holds });
-    }
-    if (!each.holds) wrong.push(each);
+  const counts = { equal: 0, "near-limit": 0, different: 0, "not-judged": 0 };
+  let executed = 0;
+  for await (const each of reexecute(sandbox, audited.kept, undefined, comparison)) {
+    const { kept, certified, found, holds, outcome } = each;
+    executed += 1;
+    counts[outcome] += 1;
+    progress.clear();
+    if (json === true)
+      printJson({ type: "reexecuted", submission: kept.submission.id, certified, found, holds, outcome });
+    else if (!holds) print(describeDifference(each, comparison));
+    progress.show(`${executed} of ${audited.kept.length} re-executed`);
   }
   progress.clear();
-  if (wrong.length > 0) process.exitCode = EXIT_NOT_ACCEPTED;
+  const { equal, different: differing, "near-limit": nearLimit, "not-judged": notJudged } = counts;
+  if (differing > 0) process.exitCode = EXIT_NOT_ACCEPTED;
+  else if (notJudged > 0) process.exitCode = EXIT_FAILURE;
   if (json === true) {
-    printJson({ type: "reexecution", executed: done, differing: wrong.length });
+    printJson({ type: "reexecution", executed, differing, nearLimit, notJudged, comparison, build: buildOf(audited) });
     return;
   }
-  for (const { kept, certified, found } of wrong) {
-    print(
-      `${styled("red", "differs")}: ${kept.submission.id} certified as ${certified}, now ${found}; signed by ${kept.submission.voters.map(shortId).join(", ")}`,
-    );
-  }
-  print(
-    wrong.length === 0
-      ? `${done} verdicts executed again: all the same, bit for bit`
-      : `${wrong.length} of ${done} verdicts differ`,
-  );
+  const tally = Object.entries({ equal, "near a limit": nearLimit, different: differing, "not judged": notJudged })
+    .filter(([, times]) => times > 0)
+    .map(([what, times]) => `${times} ${what}`);
+  const all = comparison === "bits" ? "all equal, bit for bit" : "all equal";
+  print(`${counted(executed, "verdict")} re-executed: ${equal === executed ? all : tally.join(", ")}`);
+}
+
+function describeDifference({ kept, certified, found, outcome }: Reexecuted, comparison: Comparison): string {
+  const { id, language, voters } = kept.submission;
+  if (outcome === "not-judged")
+    return `${styled("yellow", "not judged")}: this sandbox could not judge ${id} (${language})`;
+  const change = `${id} was certified as ${certified} and is now ${found}`;
+  if (outcome === "near-limit")
+    return `${styled("yellow", "near a limit")}: ${change}; a slightly different time or memory limit explains this`;
+  const cause =
+    comparison === "bits"
+      ? `signed by ${voters.map(shortId).join(", ")}`
+      : "the change of sandbox may be the cause, so check it with the contest's own version";
+  return `${styled("red", "differs")}: ${change}; ${cause}`;
 }
 
 function contestId(text: string): Hash {
   const id = parseHash(text);
-  if (id === undefined) throw new InvalidArgumentError("64 hex digits are needed");
+  if (id === undefined) throw new InvalidArgumentError("expected 64 hex digits");
   return id;
 }
 
 function count(text: string): number | "all" {
   if (text === "all") return "all";
-  if (!/^\d{1,7}$/.test(text) || Number(text) === 0)
-    throw new InvalidArgumentError("a whole number, or `all`, is needed");
+  if (!/^\d{1,7}$/.test(text) || Number(text) === 0) throw new InvalidArgumentError("expected a whole number or `all`");
   return Number(text);
 }

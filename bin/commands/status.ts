@@ -4,6 +4,7 @@ import { formatDuration } from "../../src/model/format.ts";
 import type { Status } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
+import { upgradedFrom } from "../../src/model/judge-profile.ts";
 import { withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printable, printJson, shortId, styled, table, widthOf } from "../support/output.ts";
@@ -124,7 +125,11 @@ function statusText(info: NodeInfo, status: Status, people: People): string {
 function profileText({ judge }: NodeInfo): string {
   const { sandbox, profile, contestProfile } = judge;
   if (contestProfile === null || contestProfile === profile) return `${sandbox} ${profile}`;
-  const other = `not the contest's (${contestProfile}): this node evaluates nothing; install the version the organizer uses`;
+  const release = upgradedFrom(contestProfile, { sandbox, hash: profile });
+  const other =
+    release === undefined
+      ? `not the contest's (${contestProfile}): this node evaluates nothing; install the version the organizer uses`
+      : `newer than the contest's (release ${release}): every node must be upgraded to this version`;
   return `${sandbox} ${profile}, ${styled("yellow", other)}`;
 }
 

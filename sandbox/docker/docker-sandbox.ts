@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
+import { profileHash } from "../../src/model/judge-profile.ts";
 import type { Language } from "../../src/model/language.ts";
 import type { JudgeResult } from "../../src/model/verdict.ts";
 import type { CompileLimits, CompileOutcome } from "../engine.ts";
@@ -54,8 +55,9 @@ function profileOf(image: Image): JudgeProfile {
     "docker.runner": createHash("sha256").update(runner).digest("hex"),
     "docker.commands": createHash("sha256").update(commandsOf(image.languages)).digest("hex"),
   };
-  const hash = createHash("sha256").update(JSON.stringify(parts)).digest("hex");
-  return { sandbox: "docker", hash, languages: image.languages, costPerVirtualMs: COST_PER_VIRTUAL_MS, parts };
+  const { languages } = image;
+  const contents = { sandbox: "docker", languages, costPerVirtualMs: COST_PER_VIRTUAL_MS, parts } as const;
+  return { ...contents, hash: profileHash(contents) };
 }
 
 function commandsOf(languages: readonly Language[]): string {

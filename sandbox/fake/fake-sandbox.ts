@@ -1,5 +1,5 @@
 /** The fake sandbox: the real judge on scripted programs. */
-import { createHash } from "node:crypto";
+import { profileHash } from "../../src/model/judge-profile.ts";
 import { LANGUAGES, type Language } from "../../src/model/language.ts";
 import type { JudgeResult } from "../../src/model/verdict.ts";
 import type { CompileOutcome } from "../engine.ts";
@@ -26,13 +26,8 @@ export class FakeSandbox implements Sandbox {
   constructor(options: FakeSandboxOptions = {}) {
     const languages = options.languages ?? LANGUAGES;
     const parts = { fake: options.version ?? "1" };
-    this.profile = {
-      sandbox: "fake",
-      hash: createHash("sha256").update(JSON.stringify({ languages, parts })).digest("hex"),
-      languages,
-      costPerVirtualMs: FAKE_COST_PER_MS,
-      parts,
-    };
+    const contents = { sandbox: "fake", languages, costPerVirtualMs: FAKE_COST_PER_MS, parts } as const;
+    this.profile = { ...contents, hash: profileHash(contents) };
     this.#engine = {
       runner: new FakeRunner(),
       digestFields: "exact",

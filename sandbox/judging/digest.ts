@@ -6,7 +6,7 @@ import type { JudgeResult } from "../../src/model/verdict.ts";
  * Part of judge profiles: raised whenever the same package and submission may get another result, so that nodes that would disagree do not
  * judge together.
  */
-export const JUDGING_VERSION = 3;
+export const JUDGING_VERSION = 4;
 
 /** `exact`: everything, in a deterministic sandbox; `verdicts`: verdicts and points only, where time and memory are measured. */
 export type DigestFields = "exact" | "verdicts";

@@ -32,6 +32,7 @@ import {
   verifyMessage,
 } from "../../src/model/index.ts";
 import { challengeVerdict } from "../disputes/challenge.ts";
+import { sameFinding } from "../../src/ledger/disputes/finding.ts";
 import type { Jury } from "../../src/ledger/disputes/state.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submission.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
@@ -266,11 +267,25 @@ function conclude(
   }
   const found = statementOf(job.task, result, digest, live.basis.manifest.deterministic);
   const said = protectStatement(m, live, found, limits);
+  if (wouldConvictUnfairly(m, live, said)) {
+    abstain(m, job, "the verdict may come from the contest's earlier judge profile");
+    return;
+  }
   const message = signed(m, RESULT_KIND, said);
   rememberOwn(live.rules.verifier, m.contest, message);
   rememberDone(live, id, { message, statement: said }, job, result);
   notifyFinished(m, job.task, result.verdict, null);
   sendResult(m, live, { message, statement: said }, job.leader);
+}
+
+/**
+ * A jury gets every evaluator excluded that signed another result. After an upgrade the difference may come from the
+ * sandbox, so an upgraded juror only confirms verdicts that no evaluator contradicts.
+ */
+function wouldConvictUnfairly(m: Machine, live: Live, found: Statement): boolean {
+  if (found.cluster !== JURY || m.config.capabilities.judgeProfile === live.basis.manifest.judgeProfile) return false;
+  const hearing = live.ledger.disputes.open.get(found.submission);
+  return hearing === undefined || hearing.dissents.size > 0 || !sameFinding(hearing.before.statement, found);
 }
 
 /** The statement that an evaluator signs. Measured time and memory differ between machines, so they are left out. */

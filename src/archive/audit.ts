@@ -1,6 +1,6 @@
 /**
- * Auditing an archive offline (protocol.md §10): trusts nothing but the id of the contest, checks everything in the order of
- * the file, and stops at the first thing that does not hold.
+ * Audits an archive offline (protocol.md §10). It trusts only the contest's id, checks the records in file order, and
+ * stops at the first failed check.
  */
 import { randomInt } from "node:crypto";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -42,6 +42,13 @@ import {
   sourceFilesOf,
   toHex,
 } from "../model/index.ts";
+import {
+  JUDGE_RECORD_BYTES_MAX,
+  type JudgeRecord,
+  judgeRecord,
+  profileHash,
+  profileOfRecord,
+} from "../model/judge-profile.ts";
 import { BundleAudit, problemDirectory } from "./bundle-audit.ts";
 import { bundlesIn } from "./collect.ts";
 import { type AuditFault, Fault } from "./fault.ts";
@@ -50,26 +57,28 @@ import { ArchiveError, type ArchiveRecord, readArchive, RECORD, type RecordName 
 export interface AuditedArchive {
   readonly contest: Hash;
   readonly manifest: Manifest;
+  /** The parts of the manifest's judge profile; null in archives of version 1. */
+  readonly judge: JudgeRecord | null;
   readonly log: AuditedContest;
   readonly blocks: number;
   readonly terms: number;
   readonly entries: Readonly<Record<string, number>>;
-  /** Entries that count for nothing, by kind and fault. */
+  /** Void entries, counted by kind and reason. */
   readonly voids: Readonly<Record<string, number>>;
   readonly signatures: number;
   readonly sources: number;
   /** Bundles whose content was opened with its key. */
   readonly opened: number;
   readonly bundles: number;
-  /** What a reader should know though it is no fault. */
+  /** Observations that do not make the archive invalid. */
   readonly remarks: readonly string[];
-  /** What was kept to execute again. */
+  /** The submissions chosen for re-execution. */
   readonly kept: readonly KeptSubmission[];
 }
 
 export interface KeptSubmission {
   readonly submission: AuditedSubmission;
-  /** By the submitter's names, the main one first, and where they were kept. */
+  /** The submitted names and the paths on disk, the main file first. */
   readonly files: readonly { readonly name: string; readonly file: string }[];
   /** Folder of the problem's opened package. */
   readonly directory: string;
@@ -81,9 +90,9 @@ export type AuditResult =
 
 export interface AuditOptions {
   readonly verifier: Verifier;
-  /** The contest that it should be; undefined: whichever it is. */
+  /** The expected contest. If absent, any contest is accepted. */
   readonly contest?: Hash | undefined;
-  /** So many verdicts, chosen at random, are kept to be executed again; their sources and problems lie in `directory`. */
+  /** How many verdicts to choose at random for re-execution. Their sources and problems go into `directory`. */
   readonly reexecute?: number | "all" | undefined;
   /** Where bundles are opened; emptied by `cleanUp`. */
   readonly directory: string;
@@ -92,13 +101,13 @@ export interface AuditOptions {
   readonly random?: (below: number) => number;
 }
 
-/** A directory of one's own for {@link AuditOptions.directory}, and how to remove it. */
+/** A temporary directory for {@link AuditOptions.directory}, and how to remove it. */
 export async function auditDirectory(): Promise<{ readonly directory: string; readonly cleanUp: () => Promise<void> }> {
   const directory = await mkdtemp(path.join(tmpdir(), "dikast-audit-"));
   return { directory, cleanUp: async () => await rm(directory, { recursive: true, force: true }) };
 }
 
-/** Never throws for what is wrong with the archive. @throws errors of the disk. */
+/** An invalid archive is a result, not an exception. @throws errors of the disk. */
 export async function auditArchive(source: AsyncIterable<Uint8Array>, options: AuditOptions): Promise<AuditResult> {
   const audit = new ArchiveAudit(options);
   let at: Pick<ArchiveRecord, "offset" | "name"> | undefined;
@@ -133,6 +142,7 @@ class ArchiveAudit {
   #part = 0;
   #manifestBytes = new Uint8Array();
   #manifest: Manifest | undefined;
+  #judge: JudgeRecord | undefined;
   #contest: ContestId | undefined;
   #seats: Seats | undefined;
   #log: LogAudit | undefined;
@@ -140,7 +150,7 @@ class ArchiveAudit {
   #contents: AuditedContest | undefined;
   #wanted: readonly AuditedSubmission[] = [];
   #chosen = new Map<Hash, AuditedSubmission>();
-  /** Those that are missing included. */
+  /** Includes missing sources. */
   #sources = 0;
   #present = 0;
   #bundles: BundleAudit | undefined;
@@ -162,6 +172,8 @@ class ArchiveAudit {
   }
 
   async onRecord(record: ArchiveRecord): Promise<void> {
+    // The reader allows this record only in the first position.
+    if (record.name === "judge") return this.#onJudge(record.payload);
     await this.onPart(record.name);
     switch (record.name) {
       case "manifest":
@@ -184,7 +196,7 @@ class ArchiveAudit {
     }
   }
 
-  /** Parts come in their order, single ones once; `undefined`: the end. */
+  /** Checks the order of the parts. `undefined` stands for the end of the archive. */
   async onPart(name: RecordName | undefined): Promise<void> {
     const part = name === undefined ? RECORD.end : RECORD[name];
     const isSame = part === this.#part;
@@ -192,10 +204,10 @@ class ArchiveAudit {
     const unfinished = this.#bundles?.unfinished;
     if (name === "chunk" && unfinished === undefined) throw new Fault("order", "a chunk without its bundle");
     if (name !== "chunk" && unfinished !== undefined) {
-      throw new Fault("bundle-cut", `the bundle of ${unfinished} is cut off`);
+      throw new Fault("bundle-cut", `the bundle of ${unfinished} is truncated`);
     }
     const isBack = part < this.#part && !(name === "bundle" && this.#part === RECORD.chunk);
-    if (isBack) throw new Fault("order", `a ${name} record where none belongs`);
+    if (isBack) throw new Fault("order", `a ${name} record is out of order`);
     if (this.#part < RECORD.manifest && part > RECORD.manifest) throw new Fault("order", "there is no manifest");
     if (this.#part < RECORD.roster && part > RECORD.roster) throw new Fault("order", "there is no roster");
     if (part > RECORD.log && this.#contents === undefined) this.#onLogEnd();
@@ -204,16 +216,22 @@ class ArchiveAudit {
     this.#part = part;
   }
 
+  #onJudge(payload: Uint8Array): void {
+    this.#judge = codec.decode(judgeRecord, payload, JUDGE_RECORD_BYTES_MAX);
+    if (this.#judge === undefined) throw new Fault("judge", "the judge profile is malformed");
+  }
+
   #onManifest(payload: Uint8Array): void {
     const message = decodeMessage(payload, MESSAGE_BYTES_MAX);
     if (message === undefined) throw new Fault("manifest", "the manifest is malformed");
     const contest = contestIdOf(message);
     if (this.#options.contest !== undefined && contest !== this.#options.contest) {
-      throw new Fault("other-contest", `the archive is of contest ${contest}`);
+      throw new Fault("other-contest", `the archive belongs to contest ${contest}`);
     }
     const manifest = openManifest(this.#verifier, contest, message);
-    if (manifest === undefined)
-      throw new Fault("manifest", "the organizer's signature under the manifest does not hold");
+    if (manifest === undefined) throw new Fault("manifest", "the organizer's signature on the manifest is invalid");
+    if (this.#judge !== undefined && profileHash(profileOfRecord(this.#judge)) !== manifest.judgeProfile)
+      throw new Fault("judge", "the recorded judge profile is not the one that the manifest names");
     this.#contest = contest;
     this.#manifest = manifest;
     this.#manifestBytes = new Uint8Array(payload);
@@ -231,7 +249,7 @@ class ArchiveAudit {
     if (value === undefined) throw new Fault("seats", "the transfers of authority are malformed");
     for (const message of value.messages) {
       if (this.#seats?.apply(message, this.#verifier, this.#contestId()) !== true) {
-        throw new Fault("seats", `a transfer of authority by ${message.signer} does not hold`);
+        throw new Fault("seats", `a transfer of authority by ${message.signer} is invalid`);
       }
     }
   }
@@ -250,7 +268,7 @@ class ArchiveAudit {
     const value = message && codec.decode(problemKeys, message.body, 64 * 1024);
     if (message?.kind !== "problem-keys" || value === undefined) throw new Fault("keys", "the keys are malformed");
     if (!verifyMessage(this.#verifier, this.#contestId(), message)) {
-      throw new Fault("keys", "the signature under the keys does not hold");
+      throw new Fault("keys", "the signature on the keys is invalid");
     }
     if (this.#seats?.wasSage(message.signer) !== true) throw new Fault("keys", "no sage signed the keys");
     for (const { problem, key } of value.keys) this.#keys.set(problem, key);
@@ -298,15 +316,15 @@ class ArchiveAudit {
     this.#sources += 1;
     this.#present += 1;
     if (!verifyMessage(this.#verifier, this.#contestId(), message)) {
-      throw new Fault("source", `the submitter's signature under submission ${id} does not hold`);
+      throw new Fault("source", `the submitter's signature on submission ${id} is invalid`);
     }
     const isSame =
       wanted.submitter === message.signer && wanted.problem === body.problem && wanted.language === body.language;
-    if (!isSame) throw new Fault("source", `submission ${id} is another one than its receipt says`);
+    if (!isSame) throw new Fault("source", `submission ${id} does not match its receipt`);
     if (this.#chosen.has(id)) await this.#keep(wanted, body, message);
   }
 
-  /** Named by who made the archive; one that is left out in silence is found all the same. */
+  /** A source that the exporter declared missing. One that is silently left out fails the audit. */
   #onMissing(id: Hash): void {
     const wanted = this.#wanted[this.#sources];
     if (wanted?.id !== id)
@@ -314,7 +332,7 @@ class ArchiveAudit {
     this.#sources += 1;
     const name = this.#contents?.names.get(wanted.submitter) ?? wanted.submitter;
     this.#remarks.push(
-      `the source of submission ${id} (${name}, ${wanted.problem}) is missing: it cannot be executed again`,
+      `the source of submission ${id} (${name}, ${wanted.problem}) is missing: it cannot be re-executed`,
     );
   }
 
@@ -337,7 +355,7 @@ class ArchiveAudit {
   #onSourcesEnd(): void {
     const all = this.#wanted.length;
     if (this.#sources === 0 && all > 0)
-      this.#remarks.push("the archive holds no sources: no verdict can be executed again");
+      this.#remarks.push("the archive holds no sources: no verdict can be re-executed");
     else if (this.#sources < all) {
       throw new Fault("source", `the source of submission ${this.#wanted[this.#sources]?.id ?? ""} is missing`);
     }
@@ -350,6 +368,7 @@ class ArchiveAudit {
     return {
       contest,
       manifest,
+      judge: this.#judge ?? null,
       log,
       blocks: this.blocks(),
       terms: audit.terms,
@@ -365,7 +384,7 @@ class ArchiveAudit {
   }
 }
 
-/** Each as likely; by Floyd's method. */
+/** A uniform sample, by Floyd's algorithm. */
 function chosenOf<T>(from: readonly T[], count: number | "all", random: (below: number) => number): readonly T[] {
   if (count === "all" || count >= from.length) return from;
   const chosen = new Set<number>();

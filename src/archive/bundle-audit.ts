@@ -50,10 +50,7 @@ export class BundleAudit {
     const wanted = this.#options.wanted[this.seen];
     const index = wanted === undefined ? undefined : openIndex(wanted.bundle, payload);
     if (wanted === undefined || index === undefined) {
-      throw new Fault(
-        "bundle",
-        `the bundle of ${wanted?.problem ?? "no problem"} is another one than the manifest names`,
-      );
+      throw new Fault("bundle", `the bundle of ${wanted?.problem ?? "no problem"} does not match the manifest`);
     }
     this.seen += 1;
     const file = path.join(this.#options.directory, "bundle");
@@ -100,7 +97,7 @@ export class BundleAudit {
 
   onEnd(): void {
     if (this.seen === 0 && this.#options.wanted.length > 0)
-      this.#options.remark("the archive holds no bundles: no verdict can be executed again");
+      this.#options.remark("the archive holds no bundles: no verdict can be re-executed");
     else if (this.seen < this.#options.wanted.length) {
       throw new Fault("bundle", `the bundle of ${this.#options.wanted[this.seen]?.problem ?? ""} is missing`);
     }

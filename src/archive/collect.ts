@@ -40,7 +40,7 @@ import { KEY_END, type Store } from "../node/store/index.ts";
 import { ArchiveError, type ArchiveRecord } from "./format.ts";
 
 export interface ArchiveParts {
-  /** Without: nothing can be executed again. */
+  /** Without the sources, nothing can be re-executed. */
   readonly sources: boolean;
   readonly bundles: boolean;
 }
@@ -49,44 +49,46 @@ export interface ArchiveSource {
   /** What the session machine stored: keys `session/…`. */
   readonly store: Store;
   readonly files: BundleFiles;
-  /** Whose store it is: while the contest runs only organizers' nodes hand on sources. Undefined: not asked, as for an auditor's copy. */
+  /** The store's owner. Only organizers' nodes export sources during the contest. If absent, nothing is withheld. */
   readonly reader?: NodeId;
-  /** When; undefined: now. */
+  /** The time of the export. The default is now. */
   readonly at?: number;
-  /** A submission whose source is not here: it is listed as missing, and keeps nothing else back. */
+  /** Called for each source that this node lacks. The archive lists it as missing. */
   readonly onMissing?: (submission: Hash) => void;
-  /** What contest.yaml says of colours, medals and where teams come from; absent: nothing. */
+  /** Colours, medals and team affiliations from contest.yaml. */
   readonly appearance?: () => Promise<Appearance | null>;
 }
 
-type Made = Pick<ArchiveRecord, "name" | "payload">;
+type NewRecord = Pick<ArchiveRecord, "name" | "payload">;
 
 const LOG_PREFIX = STORED.log;
 const BODY_PREFIX = STORED.body;
 const READ_BYTES = 4 * 1024 * 1024;
 
 /** @throws ArchiveError when the node lacks something that belongs in it. */
-export async function* recordsOf(source: ArchiveSource, parts: ArchiveParts): AsyncGenerator<Made> {
+export async function* recordsOf(source: ArchiveSource, parts: ArchiveParts): AsyncGenerator<NewRecord> {
   const { store, files } = source;
   const manifest = await valueOf(store, STORED.manifest);
   const roster = await valueOf(store, STORED.roster);
-  if (manifest === undefined || roster === undefined) throw lacks("the contest's roster is not known here yet");
-  yield { name: "manifest", payload: manifest };
+  if (manifest === undefined || roster === undefined) throw lacks("this node does not have the contest's roster yet");
   const seats = await valueOf(store, STORED.seats);
+  const audit = auditOf(manifest, seats, roster);
+  const judge = await valueOf(store, STORED.judge + audit.ledger.basis.manifest.judgeProfile);
+  if (judge !== undefined) yield { name: "judge", payload: judge };
+  yield { name: "manifest", payload: manifest };
   if (seats !== undefined && (codec.decode(authorities, seats, AUTHORITIES_BYTES_MAX)?.messages.length ?? 0) > 0) {
     yield { name: "seats", payload: seats };
   }
   yield { name: "roster", payload: roster };
-  const audit = auditOf(manifest, seats, roster);
   const keys = await valueOf(store, STORED.problemKeys);
   if (keys !== undefined) yield { name: "keys", payload: keys };
   for await (const group of logOf(store, audit)) yield { name: "log", payload: group };
-  mayHandOn(audit, source, parts.sources);
+  assertMayExport(audit, source, parts.sources);
   if (parts.sources) yield* sourcesOf(source, auditedContest(audit).submissions);
   if (parts.bundles) yield* bundlesOf(files, bundlesIn(manifest, auditedContest(audit)));
 }
 
-/** What is handed on is checked first: an archive that does not hold proves nothing. */
+/** Everything is checked before it is exported, because an invalid archive proves nothing. */
 function auditOf(manifestBytes: Uint8Array, seatsBytes: Uint8Array | undefined, rosterBytes: Uint8Array): LogAudit {
   const message = decodeMessage(manifestBytes);
   const manifest = message && codec.decode(manifestShape, message.body, MANIFEST_BYTES_MAX);
@@ -98,19 +100,19 @@ function auditOf(manifestBytes: Uint8Array, seatsBytes: Uint8Array | undefined, 
   const transfers = seatsBytes && codec.decode(authorities, seatsBytes, AUTHORITIES_BYTES_MAX);
   for (const each of transfers?.messages ?? []) seats.apply(each, fastVerifier, contest);
   const audit = beginLogAudit(fastVerifier, contest, manifest, seats, certificate);
-  if (audit === undefined) throw lacks("the stored roster does not hold");
+  if (audit === undefined) throw lacks("the stored roster is invalid");
   return audit;
 }
 
-/** @throws ArchiveError when the contest's state keeps this from the people at a participant's node. */
-function mayHandOn(audit: LogAudit, { reader, at = Date.now() }: ArchiveSource, sources: boolean): void {
+/** @throws ArchiveError if a participant's node must not export this yet. */
+function assertMayExport(audit: LogAudit, { reader, at = Date.now() }: ArchiveSource, sources: boolean): void {
   const fault = reader === undefined ? undefined : validateReadAccess(audit, reader, at);
-  const where = "the organizer's and the sages' nodes can (--data-dir)";
+  const where = "export from the organizer's node or a sage's (--data-dir)";
   if (fault === "frozen")
-    throw refused(`the board is frozen, and this would tell the verdicts that it hides: ${where}`);
+    throw refused(`the scoreboard is frozen, and this export would reveal hidden verdicts; ${where}`);
   if (fault === "running" && sources)
     throw refused(
-      `the contest runs: others' submissions leave a participant's node only when it is over; ${where}, and an archive without them is possible (--no-sources)`,
+      `the contest runs, and a participant's node exports other people's submissions only after it; ${where}, or leave them out (--no-sources)`,
     );
 }
 
@@ -119,7 +121,7 @@ export async function contestIn(
   source: ArchiveSource,
 ): Promise<{ readonly manifest: Manifest; readonly contents: AuditedContest }> {
   const audit = await logIn(source.store);
-  mayHandOn(audit, source, true);
+  assertMayExport(audit, source, true);
   return { manifest: audit.ledger.basis.manifest, contents: auditedContest(audit) };
 }
 
@@ -128,7 +130,7 @@ export async function beginningIn(store: Store): Promise<LogAudit> {
   const [manifest, seats, roster] = await Promise.all(
     [STORED.manifest, STORED.seats, STORED.roster].map((key) => valueOf(store, key)),
   );
-  if (manifest === undefined || roster === undefined) throw lacks("the contest's roster is not known here yet");
+  if (manifest === undefined || roster === undefined) throw lacks("this node does not have the contest's roster yet");
   return auditOf(manifest, seats, roster);
 }
 
@@ -139,7 +141,7 @@ export async function logIn(store: Store): Promise<LogAudit> {
   return audit;
 }
 
-/** Undefined when it is not here. */
+/** Undefined if this node does not have it. */
 export async function sourceOf(store: Store, id: Hash): Promise<readonly SourceFile[] | undefined> {
   const encoded = await valueOf(store, BODY_PREFIX + id);
   const message = encoded && decodeMessage(encoded, SUBMISSION_BYTES_MAX + 1024);
@@ -164,16 +166,16 @@ async function* logOf(store: Store, audit: LogAudit): AsyncGenerator<Uint8Array>
     if (fresh.length === 0) continue;
     const kept = { blocks: fresh, acks: group.acks };
     const fault = auditCommitted(audit, kept);
-    if (fault !== undefined) throw lacks(`the stored log does not hold at block ${fault.block}: ${fault.reason}`);
+    if (fault !== undefined) throw lacks(`the stored log is invalid at block ${fault.block}: ${fault.reason}`);
     yield codec.encode(committed, kept);
   }
 }
 
-/** In the place of a source that is missing stands the submission's id: an archive says itself what it lacks. */
+/** A missing source is replaced by the submission's id, so the archive itself says what it lacks. */
 async function* sourcesOf(
   { store, onMissing }: ArchiveSource,
   received: readonly { readonly id: Hash }[],
-): AsyncGenerator<Made> {
+): AsyncGenerator<NewRecord> {
   for (const { id } of received) {
     const payload = await valueOf(store, BODY_PREFIX + id);
     if (payload === undefined) onMissing?.(id);
@@ -181,7 +183,7 @@ async function* sourcesOf(
   }
 }
 
-async function* bundlesOf(files: BundleFiles, wanted: readonly WantedBundle[]): AsyncGenerator<Made> {
+async function* bundlesOf(files: BundleFiles, wanted: readonly WantedBundle[]): AsyncGenerator<NewRecord> {
   for (const { problem, bundle } of wanted) {
     const known = await files.index(bundle);
     if (known === undefined || !(await files.isComplete(bundle))) {

@@ -1,10 +1,10 @@
 import type { RecordName } from "./format.ts";
 
-/** Where the archive does not hold. */
+/** Where and why an archive is invalid. */
 export interface AuditFault {
   readonly code: string;
   readonly reason: string;
-  /** Place of the record in the file. */
+  /** Position of the record in the file. */
   readonly offset: number;
   readonly part: RecordName | "file";
 }

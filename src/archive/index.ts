@@ -24,4 +24,4 @@ export { type ExportedFeed, exportFeed } from "./feed.ts";
 export { exportArchive, exportSubmissions } from "./files.ts";
 export { ARCHIVE_LINE, ArchiveError, type ArchiveRecord, readArchive, RECORD, writeArchive } from "./format.ts";
 export { pastIn, type PastContest } from "./past.ts";
-export { reexecute, type Reexecuted } from "./reexecution.ts";
+export { type Comparison, reexecute, type Reexecuted, type ReexecutionOutcome } from "./reexecution.ts";

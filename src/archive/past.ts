@@ -16,7 +16,7 @@ export interface PastContest {
 /** Signatures were checked before the blocks were stored. */
 const TRUSTING: Verifier = { verify: () => true };
 
-/** After so many blocks; undefined: the store has fewer. @throws ArchiveError when the log is damaged. */
+/** The state after `blocks` blocks; undefined if there are fewer. @throws ArchiveError if the log is damaged. */
 export async function pastIn(store: Store, blocks: number): Promise<PastContest | undefined> {
   const { ledger, chain } = await beginningIn(store);
   let head = chain.committed.head.hash;
@@ -26,7 +26,7 @@ export async function pastIn(store: Store, blocks: number): Promise<PastContest 
   let next = 0;
   for await (const value of valuesFrom(store, STORED.log)) {
     const group = parseBlocks(codec.decode(committed, value, LOG_RANGE_BYTES_MAX)?.blocks ?? []) ?? [];
-    // What did not hold then must not hold now; and evidence may be that a signature does not.
+    // An entry that was void must stay void, and evidence may rest on an invalid signature.
     const isDoubtful =
       voids.has(String(group.at(-1)?.block.index)) ||
       group.some(({ block }) => block.entries.some(({ type }) => type === "evidence"));

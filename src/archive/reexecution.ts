@@ -1,44 +1,88 @@
-/** Executing verdicts again (protocol.md §10): the same sandbox profile gives the same digest, or somebody lied. */
+/**
+ * Runs an archive's submissions again (protocol.md §10). With the contest's own judge profile the results must be equal
+ * bit for bit. With another profile only verdicts and scores can be compared.
+ */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import type { Sandbox } from "../../sandbox/index.ts";
-import type { Problem } from "../model/index.ts";
+import type { JudgeTask, Sandbox } from "../../sandbox/index.ts";
+import type { JudgeResult, Problem, Statement } from "../model/index.ts";
 import { PROBLEM_FILE } from "../node/packing/index.ts";
 import type { KeptSubmission } from "./audit.ts";
 
+export type Comparison = "bits" | "verdicts";
+
+/**
+ * - `near-limit`: the result differs, but slightly different limits give the certified one.
+ * - `not-judged`: this sandbox could not judge the submission, for example because it lacks the language.
+ */
+export type ReexecutionOutcome = "equal" | "near-limit" | "different" | "not-judged";
+
 export interface Reexecuted {
   readonly kept: KeptSubmission;
-  /** What the certificate says, and what came out; equal when the verdict holds. */
+  /** `verdict score digest` as certified and as found now, without the digest if verdicts are compared. */
   readonly certified: string;
   readonly found: string;
+  /** True if `outcome` is `equal`. */
   readonly holds: boolean;
+  readonly outcome: ReexecutionOutcome;
 }
 
-/** `verdict digest`, and the figures that the digest stands for. @throws SandboxError, or the signal's reason. */
+/** Profiles aim to stay within a factor of two of native time, and their memory use differs much less. */
+const NEAR = { time: 2, memory: 1.25 };
+
+/** @throws SandboxError, or the signal's reason. */
 export async function* reexecute(
   sandbox: Sandbox,
   kept: readonly KeptSubmission[],
   signal?: AbortSignal,
+  comparison: Comparison = "bits",
 ): AsyncGenerator<Reexecuted> {
+  const judge = async (task: JudgeTask): Promise<JudgeResult> =>
+    await sandbox.judge(task, signal === undefined ? {} : { signal });
+  const describe = ({ verdict, scoreMicros, digest }: Statement | JudgeResult): string =>
+    `${verdict} ${scoreMicros}${comparison === "bits" ? ` ${digest}` : ""}`;
   for (const each of kept) {
-    const { statement, language } = each.submission;
+    const { statement } = each.submission;
     if (statement === null) continue;
-    const text = await readFile(path.join(each.directory, ...PROBLEM_FILE.split("/")), "utf8");
-    const sources = await Promise.all(
-      each.files.map(async ({ name, file }) => ({ name, bytes: new Uint8Array(await readFile(file)) })),
-    );
-    const result = await sandbox.judge(
-      {
-        language,
-        sources,
-        problem: JSON.parse(text) as Problem,
-        packageDirectory: each.directory,
-        tests: "all",
-      },
-      signal === undefined ? {} : { signal },
-    );
-    const certified = `${statement.verdict} ${statement.scoreMicros} ${statement.digest}`;
-    const found = `${result.verdict} ${result.scoreMicros} ${result.digest}`;
-    yield { kept: each, certified, found, holds: certified === found };
+    const task = await taskOf(each);
+    const result = await judge(task);
+    const [certified, found] = [describe(statement), describe(result)];
+    let outcome: ReexecutionOutcome = "different";
+    if (certified === found) outcome = "equal";
+    else if (result.verdict === "JE") outcome = "not-judged";
+    else if (comparison === "verdicts" && (await isNearLimit(statement, result, task, judge))) outcome = "near-limit";
+    yield { kept: each, certified, found, holds: outcome === "equal", outcome };
   }
+}
+
+async function taskOf({ submission, files, directory }: KeptSubmission): Promise<JudgeTask> {
+  const text = await readFile(path.join(directory, ...PROBLEM_FILE.split("/")), "utf8");
+  const sources = await Promise.all(
+    files.map(async ({ name, file }) => ({ name, bytes: new Uint8Array(await readFile(file)) })),
+  );
+  const problem = JSON.parse(text) as Problem;
+  return { language: submission.language, sources, problem, packageDirectory: directory, tests: "all" };
+}
+
+/** Judges with looser and with stricter limits. The costs in the certificate are not used: they might be forged too. */
+async function isNearLimit(
+  certified: Statement,
+  found: JudgeResult,
+  task: JudgeTask,
+  judge: (task: JudgeTask) => Promise<JudgeResult>,
+): Promise<boolean> {
+  const { timeMs, memoryMiB } = task.problem.limits;
+  for (const power of [1, -1]) {
+    const limits = {
+      ...task.problem.limits,
+      timeMs: Math.ceil(timeMs * NEAR.time ** power),
+      memoryMiB: Math.ceil(memoryMiB * NEAR.memory ** power),
+    };
+    const other = await judge({ ...task, problem: { ...task.problem, limits } });
+    if (other.verdict === certified.verdict && other.scoreMicros === certified.scoreMicros) return true;
+    // In a scoring problem, only some of the tests near the limit may have passed.
+    const isBetween = (certified.scoreMicros - found.scoreMicros) * (other.scoreMicros - certified.scoreMicros) > 0;
+    if (other.verdict !== "JE" && isBetween) return true;
+  }
+  return false;
 }

@@ -35,6 +35,8 @@ export const STORED = {
   clusterVote: "session/vote/cluster",
   recovery: "session/recovery",
   recoveryVote: "session/recovery-vote",
+  /** The parts of each judge profile that this node has run with, by the profile's hash. */
+  judge: "judge/",
   /** The sage's. */
   sageAdmission: "sage/admission/",
   sageRemoval: "sage/removal/",

@@ -6,6 +6,7 @@ import path from "node:path";
 import { after, before, test } from "node:test";
 import { fc } from "../support/properties.ts";
 import {
+  type ArchiveRecord,
   auditArchive,
   type AuditOptions,
   type AuditResult,
@@ -14,7 +15,9 @@ import {
   recordsOf,
   writeArchive,
 } from "../../src/archive/index.ts";
-import { hashOf, sha256 } from "../../src/model/index.ts";
+import { FakeSandbox } from "../../sandbox/fake/index.ts";
+import { storeJudgeRecord } from "../../src/node/runtime/judge-record.ts";
+import { type Hash, hashOf, sha256 } from "../../src/model/index.ts";
 import { BundleFiles } from "../../src/node/bundles/index.ts";
 import { fastVerifier } from "../../src/node/identity/index.ts";
 import { packContestProblem } from "../../src/node/packing/index.ts";
@@ -101,6 +104,31 @@ test("archive: one contest, twice: the same bytes; everything in it holds", asyn
   assert.equal(log.board.rows.filter(({ solved }) => solved === 1).length, 8);
 });
 
+test("archive: the node ran with the contest's judge profile: its parts are recorded and checked", async () => {
+  const { profile } = new FakeSandbox();
+  const made = new ContestMaker({
+    participants: 11,
+    submissions: 0,
+    perBlock: 3,
+    manifest: { judgeProfile: profile.hash as Hash },
+  });
+  const own = new MemoryStore();
+  await own.write(made.writes);
+  await storeJudgeRecord(own, new FakeSandbox({ version: "upgraded" }).profile);
+  await storeJudgeRecord(own, profile);
+  const bytes = await bytesOf(writeArchive(recordsOf({ store: own, files }, { sources: true, bundles: false })));
+  const result = await audit(bytes);
+  assert.ok(result.ok, JSON.stringify(result));
+  assert.deepEqual(result.audited.judge?.parts, [{ name: "fake", value: "1" }]);
+  assert.match(result.audited.judge.build, /^\d+\.\d+\.\d+/);
+  const part = Buffer.from(bytes).indexOf("fake");
+  const other = Buffer.from(bytes).indexOf("fake", part + 1);
+  for (const at of [part, other]) {
+    const changed = await audit(resealed(bytes.with(at, "m".charCodeAt(0))));
+    assert.equal(changed.ok ? "valid" : changed.fault.code, "judge");
+  }
+});
+
 test("archive: without sources and bundles: the log still holds, and the reader is told", async () => {
   const bytes = await bytesOf(writeArchive(recordsOf({ store, files }, { sources: false, bundles: false })));
   const result = await audit(bytes);
@@ -156,10 +184,7 @@ test("archive: cut off anywhere, or with something behind its end: found", async
   assert.equal((await audit(new Uint8Array([...archive, 0]))).ok, false);
 });
 
-type Made = {
-  readonly name: "manifest" | "seats" | "roster" | "keys" | "log" | "source" | "bundle" | "chunk" | "end";
-  readonly payload: Uint8Array;
-};
+type Made = Pick<ArchiveRecord, "name" | "payload">;
 
 const forgeries: readonly (readonly [string, (records: readonly Made[]) => readonly Made[], RegExp])[] = [
   ["a block left out", (records) => without(records, "log", 3), /^(gap|wrong-previous)$/],
@@ -234,12 +259,12 @@ test("archive: a participant's node hands on no sources while the contest runs, 
     await bytesOf(writeArchive(recordsOf(source, { sources, bundles: false })));
   };
   const end = durationMs / 60_000;
-  await assert.rejects(exported(made, 10, participant, true), /the contest runs: .*--no-sources/);
+  await assert.rejects(exported(made, 10, participant, true), /the contest runs, .*--no-sources/);
   await exported(made, 10, participant, false);
   await exported(made, 10, organizer, true);
   await exported(made, end, participant, true);
   for (const minute of [end - 10, end + 10])
-    await assert.rejects(exported(frozen, minute, participant, false), /the board is frozen/);
+    await assert.rejects(exported(frozen, minute, participant, false), /the scoreboard is frozen/);
   await exported(frozen, end - 10, organizer, true);
 });
 

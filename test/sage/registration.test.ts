@@ -14,6 +14,7 @@ import {
   codec,
   type ContestId,
   contestIdOf,
+  type Hash,
   hashOf,
   type Instant,
   type Manifest,
@@ -46,10 +47,10 @@ class OneSage {
   readonly contest: ContestId;
   #now = OPENS_AT;
 
-  constructor(registration: Partial<Registration> = {}) {
+  constructor(registration: Partial<Registration> = {}, judgeProfile = PROFILE) {
     const manifest = signManifest(
       SAGE,
-      manifestOf({ startsAt: STARTS_AT, registration: { ...OPEN, ...registration } }),
+      manifestOf({ startsAt: STARTS_AT, judgeProfile, registration: { ...OPEN, ...registration } }),
     );
     this.contest = contestIdOf(manifest);
     this.state = createSage({
@@ -63,6 +64,7 @@ class OneSage {
       openAtRegistered: null,
       leadMs: 5000,
       problemKeys: [],
+      judge: { sandbox: "wasm", hash: PROFILE },
     });
     stepSage(this.state, { type: "started", at: this.#now as Instant });
   }
@@ -356,4 +358,14 @@ test("a guest's registration: answered to the node that presented it; it neither
   assert.deepEqual(sent, [[host.id, "welcome"]]);
   assert.equal(viewOfSage(sage.state).registered, 1, "one node");
   assert.match(sage.refused(cyd, { displayName: "phone" }), /^name-taken/);
+});
+
+test("registration: a release started the contest: nodes of the upgraded sage's version are admitted as judges", () => {
+  const released = "b9a9d64639c92a60e9fefb708a28341ee4026a53c94eef895f8cfdf3dd361bef" as Hash;
+  const other = hashOf(new Uint8Array([1]));
+  const sage = new OneSage({}, released);
+  assert.equal(sage.admitted(ada).capabilities.judgeProfile, released);
+  const capabilities = { languages: [], judgeProfile: other, slots: 1 };
+  assert.equal(sage.admitted(bea, { capabilities }).capabilities.judgeProfile, other);
+  assert.equal(new OneSage({}, other).admitted(ada).capabilities.judgeProfile, PROFILE);
 });

@@ -1,5 +1,6 @@
 /** Everything that decides a run of the embedded sandbox, and its hash (protocol.md §7). */
 import { createHash } from "node:crypto";
+import { profileHash } from "../../../src/model/judge-profile.ts";
 import type { Language } from "../../../src/model/language.ts";
 import type { JudgeProfile } from "../../sandbox.ts";
 import {
@@ -26,13 +27,13 @@ export function judgeProfile(toolchainParts: Readonly<Record<string, string>>): 
     "wasi.version": String(WASI_VERSION),
   };
   const sorted = Object.entries(parts).sort(([a], [b]) => (a < b ? -1 : 1));
-  return {
+  const contents = {
     sandbox: "wasm",
-    hash: sha256(JSON.stringify(["dikast/profile/1", SANDBOX_LANGUAGES, COST_PER_VIRTUAL_MS, sorted])),
     languages: SANDBOX_LANGUAGES,
     costPerVirtualMs: COST_PER_VIRTUAL_MS,
     parts: Object.fromEntries(sorted),
-  };
+  } as const;
+  return { ...contents, hash: profileHash(contents) };
 }
 
 function sha256(text: string): string {

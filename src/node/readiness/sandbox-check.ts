@@ -1,5 +1,6 @@
 /** The sandbox's self-test: whether it is the contest's judge, and whether it judges. */
 import { LANGUAGES, type Language } from "../../model/index.ts";
+import { upgradedFrom } from "../../model/judge-profile.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { Check } from "./checks.ts";
 
@@ -32,6 +33,14 @@ export async function sandboxCheck(
   try {
     const sandbox = await open();
     const name = `${sandbox.profile.sandbox} ${sandbox.profile.hash.slice(0, 8)}`;
+    const release = profile === null ? undefined : upgradedFrom(profile, sandbox.profile);
+    if (release !== undefined) {
+      return result(
+        "warn",
+        `release ${release} started this contest, and this node judges with a newer sandbox (${name})`,
+        "upgrade every node to this version, because judges of different versions disagree",
+      );
+    }
     if (profile !== null && sandbox.profile.hash !== profile) {
       return result(
         "warn",

@@ -11,6 +11,7 @@ import { createLibp2pNetwork } from "../network/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import { serveSages } from "../sages/index.ts";
 import { KEY_END, section, type Store } from "../store/index.ts";
+import { storeJudgeRecord } from "./judge-record.ts";
 import { laneOf } from "./message-priority.ts";
 import { nodeRestoring } from "../../core/index.ts";
 import { type NodeOptions, RunningNode } from "./node.ts";
@@ -21,6 +22,7 @@ import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const { settings, secretKey, store, organized } = options;
   const [sandbox, remembered] = await Promise.all([options.sandbox(), rememberedPeers(store)]);
+  await storeJudgeRecord(section(store, "machine/"), sandbox.profile);
   const peersKept = section(store, "peers/");
   const network = await createLibp2pNetwork({
     secretKey,
@@ -75,6 +77,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     openAtRegistered: options.openAtRegistered ?? null,
     leadMs: options.leadMs ?? 3_000,
     problemKeys: held.problemKeys,
+    judge: { sandbox: sandbox.profile.sandbox, hash: sandbox.profile.hash },
   });
   const machine = await restored(
     nodeRestoring(config, organized === undefined ? null : sageConfig(organized)),

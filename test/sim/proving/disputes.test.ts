@@ -107,6 +107,22 @@ describe("disputes", () => {
     );
   });
 
+  it("upgraded jurors find another result than the earlier sandbox did: they abstain, and no node is excluded", () => {
+    // The colluding majority stands for honest evaluators whose sandbox gave other results.
+    const scenario = contestOf(rolesOf(clusterMates(2), "colluding"), "wronged");
+    const contest = new ContestWorld(scenario, idealKeys(scenario.seed));
+    contest.begin();
+    contest.world.runUntil(12_000_000);
+    const states = contest.world.hosts.flatMap((host) => contest.stateOf(host) ?? []);
+    for (const { config } of states)
+      Object.assign(config, { capabilities: { ...config.capabilities, judgeProfile: "0".repeat(64) } });
+    contest.world.runUntil(120_000_000);
+    const ledger = states.at(-1)?.live?.ledger;
+    const outcomes = new Set(ledger?.disputes.heard.map(({ outcome }) => outcome));
+    assert.deepEqual([outcomes.has("undecided"), outcomes.has("overturned")], [true, false]);
+    assert.equal(ledger?.excluded.size, 0);
+  });
+
   it("one evaluator lies and is outvoted: its own signature excludes it, though nobody else complains", () => {
     const [liar] = clusterMates(1);
     assert.ok(liar !== undefined);

@@ -1,0 +1,46 @@
+/** Remembers the parts of this node's judge profile, so that an archive can name them even after an upgrade. */
+import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import { promisify } from "node:util";
+import type { JudgeProfile } from "../../../sandbox/index.ts";
+import { codec, STORED } from "../../model/index.ts";
+import { judgeRecord, profileHash } from "../../model/judge-profile.ts";
+import type { Store } from "../store/index.ts";
+
+const ROOT = path.resolve(import.meta.dirname, "..", "..", "..");
+const GIT_TIMEOUT_MS = 5_000;
+
+/** The first build that ran with a profile stays on record. */
+export async function storeJudgeRecord(store: Store, profile: JudgeProfile): Promise<void> {
+  const key = STORED.judge + profile.hash;
+  const known = await store.read({ from: key, to: `${key}\u0000`, countMax: 1 });
+  // An audit would reject parts that do not add up to the hash. A caller's own sandbox may hash differently.
+  if (known.length > 0 || profileHash(profile) !== profile.hash) return;
+  const { sandbox, languages, costPerVirtualMs } = profile;
+  const parts = Object.entries(profile.parts).map(([name, value]) => ({ name, value }));
+  const record = { build: await (build ??= readBuild()), sandbox, languages, costPerVirtualMs, parts };
+  await store.write([{ key, value: codec.encode(judgeRecord, record) }]);
+}
+
+let build: Promise<string> | undefined;
+
+/** `0.1.0 (f2bfc31)`. A built package has its commit in package.json, and a checkout asks git. */
+async function readBuild(): Promise<string> {
+  const text = await readFile(path.join(ROOT, "package.json"), "utf8").catch(() => "{}");
+  const { version = "unknown", gitHead } = JSON.parse(text) as { version?: string; gitHead?: string };
+  const commit = gitHead ?? (await checkedOutCommit());
+  return commit === undefined ? version : `${version} (${commit.slice(0, 7)})`;
+}
+
+async function checkedOutCommit(): Promise<string | undefined> {
+  if (!existsSync(path.join(ROOT, ".git"))) return undefined;
+  try {
+    const options = { cwd: ROOT, timeout: GIT_TIMEOUT_MS, windowsHide: true };
+    return (await promisify(execFile)("git", ["rev-parse", "HEAD"], options)).stdout.trim();
+  } catch {
+    // Without git the version alone names the build.
+    return undefined;
+  }
+}

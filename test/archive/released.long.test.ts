@@ -1,0 +1,52 @@
+/** Archives and data directories of released versions, with today's real sandbox. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import path from "node:path";
+import { test } from "node:test";
+import { lineOf, run, start } from "../support/command.ts";
+import { eventually } from "../support/eventually.ts";
+import { releasedSample } from "../support/released.ts";
+
+for (const release of ["85cd43f", "f2bfc31"]) {
+  test(`audit: an archive of ${release}: verdicts are compared, the release is named, and the exit code is 0`, async () => {
+    using sample = releasedSample(release);
+    const ran = await run("audit", path.join(sample.directory, "contest.dikast-archive"), "--reexecute", "all");
+    assert.equal(ran.code, 0, ran.stdout + ran.stderr);
+    assert.match(ran.stdout, /verdicts and scores are compared instead of bits/);
+    assert.match(ran.stdout, new RegExp(`bit-for-bit comparison, run this audit with dikast ${release}`));
+    assert.match(ran.stdout, /4 verdicts re-executed: all equal\n/);
+  });
+
+  test(`upgrade: a contest that ${release} started: its upgraded nodes judge a new submission`, async () => {
+    using sample = releasedSample(release);
+    const at = (name: string) => ["--data-dir", path.join(sample.directory, name), "--json"];
+    const nodes = [
+      start(["sage", ...at("sage"), "--web", "off"], {}, 240_000),
+      ...["ada", "bob", "cleo"].map((name) =>
+        start(["join", ...at(name), "--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0"], {}, 240_000),
+      ),
+    ];
+    try {
+      for (const node of nodes) await lineOf(node, "ready");
+      const source = path.join(sample.directory, "wrong.py");
+      await writeFile(source, "print(-1)\n");
+      const submitted = await run("submit", source, "--problem", "sum", "--watch", ...at("ada"));
+      assert.match(submitted.stdout, /"verdict":"WA"/, submitted.stderr);
+      const status = await run("status", "--data-dir", path.join(sample.directory, "bob"));
+      assert.match(status.stdout, new RegExp(`newer than the contest's \\(release ${release}\\)`));
+      const archive = path.join(sample.directory, "continued.dikast-archive");
+      await eventually(
+        "the sage's archive has all five sources",
+        async () => {
+          await run("export", "--archive", archive, ...at("sage"));
+          const audited = await run("audit", archive, "--json");
+          return audited.code === 0 && audited.lines.at(-1)?.["sources"] === 5;
+        },
+        120_000,
+      );
+    } finally {
+      for (const node of nodes) node.process.kill();
+      await Promise.all(nodes.map(({ ended }) => ended));
+    }
+  });
+}
