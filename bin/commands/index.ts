@@ -34,6 +34,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     verify: ["judge the jury solutions of problem packages", async () => (await import("./verify.ts")).registerVerify],
     sage: ["host a contest as its organizer", async () => (await import("./sage.ts")).registerSage],
     invite: ["print an invite", async () => (await import("./invite.ts")).registerInvite],
+    directory: ["publish contests in a directory, or list one", async () => (await import("./directory.ts")).registerDirectory],
     registration: ["list, ban or withdraw registrations", async () => (await import("./registration.ts")).registerRegistration],
     open: ["start the contest", async () => (await import("./open.ts")).registerOpen],
     notice: ["post an announcement", async () => (await import("./notice.ts")).registerNotice],

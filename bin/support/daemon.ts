@@ -19,6 +19,7 @@ import type { Guests } from "../../src/servers/guests/index.ts";
 import type { Helpers } from "../../src/servers/helpers/index.ts";
 import type { PageServer } from "../../src/servers/page/index.ts";
 import { type Follow, keepNotices } from "./follow.ts";
+import { keepAwake } from "./keep-awake.ts";
 import { reportError } from "./output.ts";
 import { startTelling } from "./nearby.ts";
 import type { ToolsOptions } from "./tools.ts";
@@ -128,6 +129,7 @@ interface Parts {
   node?: RunningNode;
   api?: ApiServer;
   telling?: Telling | undefined;
+  allowSleep?: () => void;
   page?: PageServer;
   tools?: ToolsServer;
   stopTraces?: () => void;
@@ -188,6 +190,7 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
     parts.stopTraces = startTraces(parts.node, parts.api.service, logger);
   }
   parts.telling = await startTelling(parts.node, settings, logger);
+  if (settings.keepAwake === "on") parts.allowSleep = keepAwake(parts.node, logger);
   logger.info({ cpuMs: cpuMs() }, "the node is up");
   const served = {
     page: parts.page?.addressWithToken ?? null,
@@ -251,6 +254,7 @@ async function stop(parts: Parts, failure: unknown): Promise<void> {
   const attempt = async (what: string, work: Promise<void> | undefined): Promise<void> => {
     await work?.catch((error: unknown) => logger?.error({ err: error }, `${what} did not shut down cleanly`));
   };
+  parts.allowSleep?.();
   parts.telling?.close();
   parts.stopTraces?.();
   await attempt("the page", parts.page?.close(failure));

@@ -37,6 +37,8 @@ export interface DaemonOptions extends SharedOptions {
   readonly guests?: string | true;
   readonly tlsCert?: string;
   readonly tlsKey?: string;
+  readonly keepAwake?: string;
+  readonly directoryUrl?: string;
   /** False with `--no-open`. */
   readonly open?: boolean;
 }
@@ -86,6 +88,7 @@ export function withDaemonOptions(command: Command): Command {
     )
     .option("--tls-cert <file>", "serve guests over HTTPS with this certificate (PEM)")
     .option("--tls-key <file>", "the certificate's private key, if it is in a separate file")
+    .option("--keep-awake <on|off>", "prevent this machine from sleeping until the contest is over (default: on)")
     .option("--no-open", "do not open the page in the browser")
     .option("--sandbox <kind>", "wasm (default), docker for more languages, or fake for network tests")
     .option("--log-level <level>", "trace, debug, info, warn, error or silent (default: info)");
@@ -94,10 +97,10 @@ export function withDaemonOptions(command: Command): Command {
 /** @throws SettingsError */
 export async function settingsOf(options: DaemonOptions): Promise<Settings> {
   const { dataDir, announce, name, relay, region, logLevel, slots, sandbox, evaluator, web, nearby } = options;
-  const { tlsCert, tlsKey } = options;
+  const { tlsCert, tlsKey, keepAwake, directoryUrl } = options;
   const api = options.api === true ? "on" : options.api;
   const guests = options.guests === true ? "on" : options.guests;
-  const places = { web, nearby, api, guests, tlsCert, tlsKey };
+  const places = { web, nearby, api, guests, tlsCert, tlsKey, keepAwake, directoryUrl };
   const rest = { announce, name, relay, region, logLevel, slots, sandbox, evaluator, ...places };
   const given = Object.entries({ ...rest, dataDirectory: dataDir, listen: listenOf(options) });
   const flags = Object.fromEntries(given.filter(([, value]) => value !== undefined)) as SettingsSources["flags"];

@@ -33,6 +33,10 @@ export interface Settings {
   /** PEM files for the guests' server; the key may stand in the certificate's file. Empty: plain HTTP. */
   readonly tlsCert: string;
   readonly tlsKey: string;
+  /** Whether to prevent the machine from sleeping until the contest is over. */
+  readonly keepAwake: "on" | "off";
+  /** The URL of a contest directory for the first page. Empty if there is none. */
+  readonly directoryUrl: string;
   /** Whether a sage tells its contest to those who ask on the local network; `auto`: when a person has started it in a terminal. */
   readonly nearby: "auto" | "on" | "off";
   /** Socket of an evaluator that several nodes of one machine share; empty: an own one. */
@@ -224,6 +228,20 @@ export const SETTINGS: Table = {
     help: "key of that certificate, where it stands in a file of its own",
     read: (text) => expandHome(text),
     expected: "a path",
+    fallback: "",
+  },
+  keepAwake: {
+    variable: "DIKAST_KEEP_AWAKE",
+    help: "whether to prevent this machine from sleeping until the contest is over: on or off",
+    read: oneOf(["on", "off"]),
+    expected: "on or off",
+    fallback: "on",
+  },
+  directoryUrl: {
+    variable: "DIKAST_DIRECTORY_URL",
+    help: "the URL of a contest directory that the first page lists",
+    read: (text) => (text === "" || /^https?:$/.test(URL.parse(text)?.protocol ?? "") ? text : undefined),
+    expected: "a URL such as https://example.org/contests.json",
     fallback: "",
   },
   nearby: {
