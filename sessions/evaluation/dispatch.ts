@@ -75,6 +75,10 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
     case "authority":
       leading.queued.delete(requestIdOf(change.message));
       return;
+    case "void":
+      // Its signer was removed as a trusted judge while the verdict waited. Another judge must be able to settle it.
+      if (change.entry === "verdict" && change.fault === "foreign-evaluator") leading.settling.clear();
+      return;
     case "admitted":
     case "term":
     case "map":
@@ -82,7 +86,6 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
     case "quarantined":
     case "released":
     case "recovered":
-    case "void":
   }
 }
 

@@ -9,6 +9,7 @@ import { submissionIn } from "../evaluation/task.ts";
 import type { Notice } from "../notices.ts";
 import type { Live, Machine, ParticipantEffect } from "../state.ts";
 import { readableVerdict } from "../secrecy/readable.ts";
+import { openedVerdict } from "../../src/ledger/submission.ts";
 
 export type ChangeOf<Type extends LedgerChange["type"]> = Extract<LedgerChange, { readonly type: Type }>;
 /** The ordinary changes in a submission's life. */
@@ -44,7 +45,13 @@ function noticesOf(change: Told, index: number): readonly Notice[] {
       return assigned === undefined ? [] : [{ type: "assigned", submission: id, attempt, cluster: assigned.cluster }];
     }
     case "settled": {
-      const { voters, statement, at: settledAt } = change.verdict;
+      // A later block of the same group may have published the key.
+      const { resultKey } = submission;
+      const {
+        voters,
+        statement,
+        at: settledAt,
+      } = resultKey ? openedVerdict(change.verdict, resultKey) : change.verdict;
       const { attempt, cluster, scoreMicros, verdict } = statement;
       const tookMs = settledAt - at;
       const about = { submission: id, submitter, problem, attempt, cluster, verdict, scoreMicros, voters, tookMs };

@@ -3,7 +3,7 @@
  * "favouring a cluster"). That is less than the loads say, and needs no costs: whichever way they are counted, no work
  * is the least.
  */
-import type { Block, EntryOf, Hash, NodeId } from "../../src/model/index.ts";
+import { type Block, type EntryOf, type Hash, type NodeId, TRUSTED } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "10-assignments";
@@ -39,6 +39,11 @@ export const assignments: CheckerMaker = ({ contest, isHonest, maps, model }) =>
     const { submission, cluster, attempt } = entry;
     // Void: a leader that fell behind gives the same attempt twice.
     if (attempt <= (attempts.get(submission) ?? 0)) return;
+    if (cluster === TRUSTED) {
+      attempts.set(submission, attempt);
+      tasks.delete(submission);
+      return;
+    }
     const place = `${submission}/${attempt}/${entry.session}/${cluster}`;
     // An honest leader may come to the same choice later, and rightly.
     wrong.delete(place);

@@ -5,17 +5,20 @@
 import {
   codec,
   type EntryOf,
-  type NodeId,
   JURY,
+  type NodeId,
+  PANEL,
   RESULT_KIND,
   signingDigest,
-  type Statement,
   statement,
+  type Statement,
+  TRUSTED,
 } from "../../src/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import type { ModelSubmission } from "./log-model.ts";
 import type { SeenMaps } from "./seen-maps.ts";
+import { isSecretLevel } from "../../src/model/secrecy.ts";
 
 const NAME = "4-certified-verdict";
 
@@ -30,10 +33,13 @@ export function validateCertificate(
   const said = certificate.statement;
   const signers = new Set(certificate.votes.map((vote) => vote.evaluator));
   signers.delete(submitter);
+  const isReserved = said.cluster === TRUSTED || said.cluster === PANEL;
   const isMajority =
-    said.cluster === JURY
-      ? isJuryVerdict(maps.juryOf(said.submission, said.attempt) ?? [], signers, before.length)
-      : isClusterVerdict(contest, maps, said, signers, wasRefilled);
+    isReserved || (said.cluster === JURY && isSecretLevel(contest.scenario))
+      ? isReservedVerdict(contest, said, signers, wasRefilled)
+      : said.cluster === JURY
+        ? isJuryVerdict(maps.juryOf(said.submission, said.attempt) ?? [], signers, before.length)
+        : isClusterVerdict(contest, maps, said, signers, wasRefilled);
   if (!isMajority)
     return `${signers.size} signers are no majority of cluster ${said.cluster} in session ${said.session}`;
   const digest = signingDigest(RESULT_KIND, contest.contest, codec.encode(statement, said));
@@ -41,6 +47,39 @@ export function validateCertificate(
     contest.keys.verifier.verify(digest, vote.signature, vote.evaluator),
   );
   return isGenuine ? undefined : "a signature is forged";
+}
+
+/**
+ * One trusted judge, or the majority of a panel. Whether a judge is still trusted depends on the order of the log, so
+ * with `mustBeLogged` a node's ledger is asked too; the secrecy checker verifies that order.
+ */
+function isReservedVerdict(
+  contest: ContestWorld,
+  { submission, attempt, cluster }: Statement,
+  signers: ReadonlySet<NodeId>,
+  mustBeLogged: boolean,
+): boolean {
+  const { scenario, world, nodeOf } = contest;
+  const ledgers = world.hosts.flatMap((host) => contest.stateOf(host)?.live?.ledger ?? []);
+  if (cluster === PANEL) {
+    const panels = ledgers.flatMap(({ submissions }) => [
+      submissions.get(submission)?.assignments[attempt - 1]?.jury ?? [],
+    ]);
+    return panels.some((panel) => panel.filter((node) => signers.has(node)).length * 2 > Math.max(2, panel.length));
+  }
+  const named = (scenario.orders ?? []).flatMap(({ order }) => (order.type === "judge" ? [order.node] : []));
+  const isTrusted = (node: NodeId): boolean =>
+    named.includes(nodeOf.get(node) ?? -1) || ledgers.some(({ administration }) => administration.seats.wasSage(node));
+  if (![...signers].some(isTrusted)) return false;
+  if (!mustBeLogged || named.length === 0) return true;
+  return ledgers.some(({ submissions, disputes }) =>
+    [submissions.get(submission)?.verdict, ...disputes.heard.flatMap(({ before, after }) => [before, after])].some(
+      (verdict) =>
+        verdict?.statement.submission === submission &&
+        verdict.statement.attempt === attempt &&
+        verdict.voters.every((voter) => signers.has(voter)),
+    ),
+  );
 }
 
 function isClusterVerdict(

@@ -7,6 +7,8 @@ import { peersOf, statusOf, submissionOf } from "../../sessions/index.ts";
 import type { Hash, NodeId } from "../../src/model/index.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
+import { isSecretLevel } from "../../src/model/secrecy.ts";
+import { openedStatement } from "../contest/secrets.ts";
 
 const NAME = "8-disputes";
 
@@ -57,7 +59,7 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
         const place = `${host.index}/${host.incarnation}/${notice.submission}/${notice.attempt}`;
         const own = found.get(place);
         const isOwn = notice.submitter === host.id;
-        const isOutvoted = own !== undefined && own !== notice.verdict && !isOwn;
+        const isOutvoted = own !== undefined && own !== notice.verdict && notice.verdict !== "JE" && !isOwn;
         if (isOutvoted && !excluded.has(host.id) && couldBeHeard(host, notice.submission)) {
           contradicted.set(notice.submission, { node: host.index, atMicros: contest.world.now });
         }
@@ -75,6 +77,8 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
         throw new Violation(NAME, `node ${host.index} draws another jury than an earlier node`);
       }
       maps.seeJury(notice.submission, notice.attempt, notice.members);
+      // At a secret level the trusted judges hear every dispute.
+      if (isSecretLevel(contest.scenario)) return;
       const involved = [...known.signers, known.submitter, ...known.contradicting];
       if (notice.members.some((member) => involved.includes(member))) {
         throw new Violation(NAME, "somebody sits in the jury of its own case");
@@ -86,7 +90,9 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
         const state = contest.stateOf(host);
         if (state === undefined || host.status !== "up" || !isHonest(host.index)) continue;
         const unheard = idsOf(host);
-        for (const { id, verdict, perjurers } of model.submissions.values()) {
+        for (const known of model.submissions.values()) {
+          const { id, perjurers } = known;
+          const verdict = known.verdict && openedStatement(contest, known, known.verdict);
           const view = submissionOf(state, id);
           if (verdict !== undefined && view !== undefined && view.verdict !== verdict.verdict) {
             throw new Violation(NAME, `node ${host.index} shows ${view.verdict}, the log says ${verdict.verdict}`);

@@ -20,6 +20,7 @@ import { rightVerdict } from "./right-verdict.ts";
 import { settledOnce } from "./settled-once.ts";
 import { sourcesHeld } from "./sources-held.ts";
 import { steadyLeader } from "./steady-leader.ts";
+import { secrecy } from "./secrecy.ts";
 
 export const CHECKERS: readonly CheckerMaker[] = [
   oneLeader,
@@ -41,5 +42,6 @@ export const CHECKERS: readonly CheckerMaker[] = [
   clustersLed,
   steadyLeader,
   guestsApart,
+  secrecy,
   liveness,
 ];

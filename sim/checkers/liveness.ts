@@ -27,6 +27,7 @@ export const liveness: CheckerMaker = (context) => ({
 export function unsettled({ contest, isHonest }: CheckerContext, isTimeUp = false): string | undefined {
   const ofGuests = contest.guests.unsettled();
   if (ofGuests !== undefined) return ofGuests;
+  if (!contest.secrets.isDone) return "an order of the organizer is not logged";
   const watched = contest.world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
   for (const host of watched) {
     const missing = unsettledAt(host, contest, isTimeUp);
@@ -68,6 +69,7 @@ function unsettledAt(host: Host, contest: CheckerContext["contest"], isTimeUp: b
   // Juries are drawn when a later session begins.
   const { sessionMs, livenessMs } = contest.scenario;
   const { ledger } = state.live ?? {};
+  if (!status.frozen && (ledger?.secrecy.sealed.size ?? 0) > 0) return "frozen verdicts are still encrypted";
   // If nearly every node was involved, none is left to hear it.
   const heard = [...(ledger?.disputes.open.values() ?? [])].filter((each) => ledger && mayHaveJury(ledger, each));
   const due = heard.filter(({ at }) => !isTimeUp || state.now - at > DISPUTE_SESSIONS * sessionMs);

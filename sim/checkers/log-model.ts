@@ -10,15 +10,18 @@ import {
   type Hash,
   JURY,
   type NodeId,
+  PANEL,
   RESULT_KIND,
   sessionOfTerm,
   type SignedMessage,
   statement as statementShape,
+  TRUSTED,
 } from "../../src/model/index.ts";
 
 export interface ModelSubmission {
   readonly id: Hash;
   readonly submitter: NodeId;
+  readonly problem: string;
   readonly at: number;
   /**
    * The assignments of each attempt that may hold: first one of a leader that favours a cluster, then one of an honest
@@ -30,6 +33,8 @@ export interface ModelSubmission {
   verdict: Said | undefined;
   /** The cluster's, whatever a jury said later. */
   first: Said | undefined;
+  /** What a dispute panel found. */
+  heard?: EntryOf<"verdict">["certificate"]["statement"];
   /** Whose signatures are on the first verdict. */
   signers: readonly NodeId[];
   /** Evaluators whose logged results say something else. */
@@ -86,6 +91,7 @@ export class LogModel {
     const submission: ModelSubmission = {
       id: entry.submission,
       submitter: entry.submitter,
+      problem: entry.problem,
       at: entry.at,
       attempts: [],
       settled: "no",
@@ -113,13 +119,15 @@ export class LogModel {
     const { statement } = entry.certificate;
     const submission = this.submissions.get(statement.submission);
     if (statement.cluster === JURY) return this.#hear(entry, submission);
-    const { session, cluster } = statement;
+    const { session } = statement;
+    // The fold passes some assignments for trusted judges on to panels.
+    const cluster = statement.cluster === PANEL ? TRUSTED : statement.cluster;
     const attempt = submission?.attempts[statement.attempt - 1] ?? [];
     const counts =
       submission !== undefined &&
       submission.settled === "no" &&
       attempt.some((each) => each.session === session && each.cluster === cluster) &&
-      this.#proves(entry, submission, this.#refilled.has(session));
+      this.#proves(entry, submission, cluster === TRUSTED || this.#refilled.has(session));
     if (!counts) return { type: "void", entry: "verdict" };
     submission.settled = "verdict";
     submission.verdict = statement;
@@ -135,13 +143,14 @@ export class LogModel {
       submission === undefined ||
       first === undefined ||
       this.#heard.has(submission) ||
-      !this.#proves(entry, submission, false)
+      !this.#proves(entry, submission, true)
     ) {
       this.#void.add(entry);
       return { type: "void", entry: "verdict" };
     }
     this.#heard.add(submission);
     const { statement } = entry.certificate;
+    submission.heard = statement;
     const overturned = statement.digest !== first.digest || statement.verdict !== first.verdict;
     if (overturned) {
       submission.verdict = statement;

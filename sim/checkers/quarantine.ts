@@ -36,7 +36,7 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
   const look = (index: number, block: Block): void => {
     for (const entry of block.entries) {
       if (entry.type === "assignment") assignedAt.set(`${entry.submission}/${entry.attempt}`, index);
-      if (entry.type !== "verdict" || entry.certificate.statement.cluster === JURY) continue;
+      if (entry.type !== "verdict" || entry.certificate.statement.cluster >= JURY) continue;
       const { statement, votes } = entry.certificate;
       const known = model.submissions.get(statement.submission);
       const assigned = assignedAt.get(`${statement.submission}/${statement.attempt}`);

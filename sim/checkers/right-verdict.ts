@@ -1,10 +1,11 @@
 /** What certificates are for: where liars are no majority of a cluster, the verdict is the true one. */
 import type { NodeId } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
+import { openedStatement } from "../contest/secrets.ts";
 
 const NAME = "4-right-verdict";
 
-export const rightVerdict: CheckerMaker = ({ contest }) => {
+export const rightVerdict: CheckerMaker = ({ contest, model }) => {
   const honest = (id: NodeId): boolean => {
     const role = contest.scenario.evaluatorRoles[contest.nodeOf.get(id) as number];
     return role === undefined || role === "honest" || role === "silent" || role === "abstaining";
@@ -14,7 +15,9 @@ export const rightVerdict: CheckerMaker = ({ contest }) => {
     committed({ block }) {
       for (const entry of block.entries) {
         if (entry.type !== "verdict") continue;
-        const { statement, votes } = entry.certificate;
+        const { votes, statement: signed } = entry.certificate;
+        const known = model.submissions.get(signed.submission);
+        const statement = known === undefined ? signed : openedStatement(contest, known, signed);
         const planned = contest.plannedOf.get(statement.submission);
         if (planned === undefined || !votes.some((vote) => honest(vote.evaluator))) continue;
         if (statement.verdict !== planned.verdict) {

@@ -5,6 +5,7 @@
  */
 import type { Hash } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
+import { openedStatement } from "../contest/secrets.ts";
 
 const NAME = "3-settled-once";
 
@@ -36,7 +37,8 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
           throw new Violation(NAME, "two receipt times of one submission");
         receipts.set(notice.submission, notice.at);
       } else if (notice.type === "verdict-settled") {
-        tell(life, notice.submission, `${notice.verdict} of attempt ${notice.attempt}`);
+        // A verdict that this node cannot decrypt yet looks like a judge error, which no evaluator signs.
+        if (notice.verdict !== "JE") tell(life, notice.submission, `${notice.verdict} of attempt ${notice.attempt}`);
       } else if (notice.type === "dead-letter") tell(life, notice.submission, "a dead letter");
     },
     settled() {
@@ -45,7 +47,7 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
           throw new Violation(NAME, "a receipt was told that is not in the log");
       }
       for (const submission of model.submissions.values()) {
-        const verdict = submission.first;
+        const verdict = submission.first && openedStatement(contest, submission, submission.first);
         if (submission.settled === "no") throw new Violation(NAME, "a submission with a receipt was never settled");
         const logged = verdict === undefined ? "a dead letter" : `${verdict.verdict} of attempt ${verdict.attempt}`;
         const told = outcomes.get(submission.id);

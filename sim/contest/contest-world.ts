@@ -13,6 +13,7 @@ import { drawManifest, givenRoster, problemId } from "./manifest.ts";
 import { SharedLedgers } from "./shared-ledgers.ts";
 import { type ContestMachine, contestBlueprint, sageNodes } from "./nodes.ts";
 import { nodeCount, nodesFrom, type PlannedSubmission, type Scenario } from "./scenario.ts";
+import { SecretsScript } from "./secrets.ts";
 
 /** A submission that its own node has taken on: from here on it must not be lost. */
 export interface TakenSubmission {
@@ -42,6 +43,7 @@ export class ContestWorld {
   readonly plannedOf = new Map<Hash, PlannedSubmission>();
   readonly nodeOf = new Map<NodeId, number>();
   readonly guests: GuestCrowd;
+  readonly secrets: SecretsScript;
   /** Refusals by one's own node, by code. */
   readonly failed = new Map<string, number>();
   #planned = 0;
@@ -111,6 +113,7 @@ export class ContestWorld {
       },
     );
     this.guests = new GuestCrowd(this);
+    this.secrets = new SecretsScript(this);
     if (scenario.disputers !== "none")
       this.world.observers.push({ noticed: (host, notice) => this.#read(host, notice) });
     for (const node of nodes) this.nodeOf.set(keys.signer(node).id, node);
@@ -141,6 +144,7 @@ export class ContestWorld {
       this.world.at(random.integer(START_SPREAD_MICROS), () => this.world.start(host.index));
     }
     this.guests.begin();
+    this.secrets.begin();
     for (const planned of this.scenario.workload) {
       const serial = this.#planned;
       this.#planned += 1;

@@ -29,6 +29,8 @@ import {
   type PlannedSubmission,
   type Scenario,
 } from "./scenario.ts";
+import { sealProgram } from "../../src/model/secrecy.ts";
+import { channelIn } from "./secrets.ts";
 
 /** What guests need of a contest. */
 interface GuestLocation {
@@ -168,12 +170,12 @@ class Browser {
     const serial = GUEST_KEYS_FROM + this.#guest * 1000 + index;
     const nonce = new Uint8Array(16);
     new DataView(nonce.buffer).setUint32(0, serial);
+    const program = { filename: "main.cpp", source: sourceOf(planned.verdict, planned.costMs, serial), companions: [] };
+    const channel = channelIn(scenario, contest, problemId(0), this.#signer.id);
     const body = encodeBody("submission", {
       problem: problemId(0),
       language: "cpp",
-      filename: "main.cpp",
-      source: sourceOf(planned.verdict, planned.costMs, serial),
-      companions: [],
+      ...(channel === undefined ? program : sealProgram(channel, nonce, program)),
       nonce,
       at: state.now,
     });

@@ -20,6 +20,9 @@ const ERRORS_FIRST = 8;
 /** A virtual day. */
 const COST_MS_MAX = 86_400_000;
 
+/** Ten virtual seconds and 256 MiB. */
+export const METER_LIMITS = { cost: 10_000_000, memoryBytes: 1 << 28 } as const;
+
 interface Plan {
   readonly verdict: Verdict;
   readonly costMs: number;
@@ -96,7 +99,10 @@ export function evaluatorOf(role: EvaluatorRole, node: number, speed: number): E
       if (role === "lazy") return 1000;
       return ((planOf(sourceIn(request)).costMs * 1000) / speed) * (0.8 + 0.4 * random.fraction());
     },
-    outcome,
+    outcome(request) {
+      const found = outcome(request);
+      return found.type === "judged" ? { ...found, limits: METER_LIMITS } : found;
+    },
     concurrency: 1,
     progressSteps: 2,
   };

@@ -16,6 +16,7 @@ import { Randomness } from "../engine/random.ts";
 import { EPOCH_MS } from "../world/clock.ts";
 import { plainManifest, plainProblem } from "./plain-manifest.ts";
 import { GUEST_KEYS_FROM, nodeCount, nodesFrom, regionOf, type Scenario } from "./scenario.ts";
+import { problemId, secretsOfProblem } from "./secrets.ts";
 
 export const JUDGE_PROFILE = hashOf(new TextEncoder().encode("simulated judge"));
 export const CAPABILITIES: Capabilities = { languages: ["cpp"], judgeProfile: JUDGE_PROFILE, slots: 1 };
@@ -29,9 +30,7 @@ export function beaconSecret(scenario: Scenario, sage: number): Uint8Array {
   return new Randomness(scenario.seed).stream(sage, "beacon-secret").bytes(32);
 }
 
-export function problemId(index: number): string {
-  return `p${index}`;
-}
+export { problemId };
 
 export function drawManifest(scenario: Scenario, signerOf: (node: number) => Signer): SignedMessage {
   const sages = nodesFrom(0, scenario.sages);
@@ -44,6 +43,7 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
     sessionMs: scenario.sessionMs,
     problems: nodesFrom(0, scenario.problems).map((index) =>
       plainProblem(problemId(index), {
+        ...secretsOfProblem(scenario, index),
         label: String.fromCharCode(65 + (index % 26)) + (index < 26 ? "" : `${Math.floor(index / 26)}`),
       }),
     ),

@@ -2,7 +2,13 @@
  * The production machines as nodes of the world: a participant or juror, or a sage with its session machine beside it.
  */
 import { beaconChain, type SageConfig } from "../../sage/index.ts";
-import { checkInvariants, type NodeRole, type ParticipantConfig, type ParticipantState } from "../../sessions/index.ts";
+import {
+  checkInvariants,
+  holdRootKeys,
+  type NodeRole,
+  type ParticipantConfig,
+  type ParticipantState,
+} from "../../sessions/index.ts";
 import { type NodeMachine, nodeMachine, SAGE_STARTED } from "../../src/core/index.ts";
 import {
   contestIdOf,
@@ -21,6 +27,7 @@ import type { Blueprint, Boot, Machine } from "../world/machine.ts";
 import { beaconLinks, beaconSecret, CAPABILITIES } from "./manifest.ts";
 import type { SharedLedgers } from "./shared-ledgers.ts";
 import { isSage, nodesFrom, regionOf, type Scenario } from "./scenario.ts";
+import { idealAgreement, rootKeysOf } from "./secrets.ts";
 
 export interface NodeParts {
   readonly scenario: Scenario;
@@ -71,6 +78,7 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
     contest: contestIdOf(parts.manifest),
     signer: parts.signer,
     verifier: parts.verifier,
+    keyAgreement: idealAgreement(parts.signer.id),
     seed: boot.seed,
     secretBytes: (length) => secrets.bytes(length),
     role,
@@ -98,6 +106,7 @@ function bootParticipant(parts: NodeParts, boot: Boot, role: NodeRole = roleOf(p
   const asSage = sageConfig(parts, boot, []);
   const wasSage = records.some(({ key }) => key.startsWith("sage/"));
   const machine = nodeMachine(configOf(parts, boot, role), wasSage ? asSage : null, records);
+  if (isSage(parts.scenario, parts.node)) holdRootKeys(machine.participant, asSage.problemKeys);
   return new SimulatedNode(parts, machine, wasSage ? null : asSage);
 }
 
@@ -163,7 +172,7 @@ function sageConfig(parts: NodeParts, boot: Boot, chain: readonly Hash[]): SageC
     chain,
     openAtRegistered: parts.openAtRegistered,
     leadMs: LEAD_MS,
-    problemKeys: [],
+    problemKeys: rootKeysOf(parts.scenario),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Everything that decides one run, as plain data: printed, stored, shrunk and replayed. */
 import type { Timing } from "../../sessions/index.ts";
-import type { Verdict } from "../../src/model/index.ts";
+import type { Manifest, Verdict } from "../../src/model/index.ts";
 import type { LiarRole } from "../byzantine/liar.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { LatencyModel } from "../world/latency.ts";
@@ -40,6 +40,14 @@ export interface PlannedGuest {
   readonly submissions: readonly { readonly atMs: number; readonly verdict: Verdict; readonly costMs: number }[];
 }
 
+export interface PlannedOrder {
+  readonly atMs: number;
+  readonly order:
+    | { readonly type: "freeze" }
+    | { readonly type: "unfreeze" }
+    | { readonly type: "judge"; readonly node: number; readonly trusted: boolean };
+}
+
 export interface Scenario {
   readonly seed: number;
   /** The protocol version of the contest; absent: the newest. */
@@ -60,7 +68,13 @@ export interface Scenario {
   readonly redundancy: number | null;
   readonly checksPercent: number;
   readonly attemptsMax: number;
-  readonly evaluators: "all" | "jurors" | "jurors-first";
+  readonly evaluators: Manifest["evaluators"];
+  /** Whether every problem has final tests. */
+  readonly finalTests?: boolean;
+  /** Given by the first sage, in this order. */
+  readonly orders?: readonly PlannedOrder[];
+  /** Whether contestants keep asking for keys that they are not entitled to. */
+  readonly prying?: boolean;
   /**
    * Whether others may join the only cluster of a session when it lacks members; contests of earlier versions do
    * without.

@@ -4,6 +4,8 @@
  * code has no hooks for it. A mutant that no longer fits its file is an error.
  */
 
+import { SECRECY_MUTANTS } from "./secrecy.ts";
+
 export interface Edit {
   /** Relative to the repository. */
   readonly file: string;
@@ -28,6 +30,7 @@ const CENTRAL_ELECTION = "sessions/election/central-election.ts";
 const CENTRAL_SCOPE = "sessions/election/central-scope.ts";
 
 export const MUTANTS: readonly Mutant[] = [
+  ...SECRECY_MUTANTS.map((mutant) => one(...mutant)),
   one(
     "reserve-never-stands",
     "where none of the clusters that stand first has a leader, nobody stands",
@@ -272,8 +275,8 @@ export const MUTANTS: readonly Mutant[] = [
     "leader-favours",
     "a leader gives tasks to the first cluster that could do them, whatever it has to do already",
     "sessions/council/cut.ts",
-    "const cluster = chooseCluster(scheduler, id, language, tried);",
-    "const led = scheduler.clusters.findIndex((each) => each.led && each.languages.has(language));\n  const cluster = led < 0 ? undefined : led;",
+    "const cluster = reservedClusterFor(live.ledger) ?? chooseCluster(scheduler, id, language, tried);",
+    "const led = scheduler.clusters.findIndex((each) => each.led && each.languages.has(language));\n  const cluster = reservedClusterFor(live.ledger) ?? (led < 0 ? undefined : led);",
   ),
   one(
     "jury-of-its-own-case",

@@ -11,6 +11,7 @@ import {
 import { Randomness, type RandomStream } from "../engine/random.ts";
 import { FAULT_TYPES, type Fault, type FaultType, WORDS } from "../faults/fault.ts";
 import type { LatencyModel } from "../world/latency.ts";
+import { withDrawnSecrets } from "./draw-secrets.ts";
 
 /** Registration and the first elections are over by then, usually; some faults come earlier on purpose. */
 const WARM_UP_MS = 4000;
@@ -22,6 +23,11 @@ const CLUSTER_MAJORITY_MIN = 2;
 const PLOT_PARTICIPANTS_MIN = 9;
 
 export function drawScenario(seed: number): Scenario {
+  return withDrawnSecrets(drawOpenScenario(seed));
+}
+
+/** A contest in which everyone judges. */
+export function drawOpenScenario(seed: number): Scenario {
   const randomness = new Randomness(seed);
   const size = randomness.stream(-1, "draw/size");
   const sages = size.pick([1, 1, 2, 3]);

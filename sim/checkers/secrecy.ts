@@ -1,0 +1,154 @@
+/**
+ * Invariant 11: no node receives anything while it can still improve its own result (docs/secrecy.md). Who is entitled
+ * follows from the committed blocks alone, not from the production fold.
+ */
+import {
+  decodeBody,
+  type EntryOf,
+  type Hash,
+  hashOf,
+  JURY,
+  type NodeId,
+  ORDER_KIND,
+  PANEL,
+  type SignedMessage,
+  toHex,
+  TRUSTED,
+} from "../../src/model/index.ts";
+import { decryptOnce, deriveKey, isSecretLevel, sourceKeyOf } from "../../src/model/secrecy.ts";
+import { claimOf, METER_LIMITS } from "../contest/judge.ts";
+import { nodesFrom } from "../contest/scenario.ts";
+import { idealAgreement, openedStatement, rootKeysOf, secretsOfProblem } from "../contest/secrets.ts";
+import type { Host } from "../world/host.ts";
+import { type Checker, type CheckerMaker, Violation } from "./checker.ts";
+
+const NAME = "11-secrecy";
+/** The text of a simulated source. */
+const SOURCE = /\/\/ (?:AC|WA|TLE|MLE|OLE|RE|CE) [\d.]+ \d+/;
+const CARRIERS = ["submission", "submissions", "append", "assign", "ask"];
+
+/** A node got a problem's key, or ran its tests, when the log had this many blocks. */
+interface Access {
+  readonly node: NodeId;
+  readonly problem: string;
+  readonly blocks: number;
+  readonly what: string;
+}
+
+export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => {
+  const { scenario } = contest;
+  if (!isSecretLevel(scenario)) return { name: NAME };
+  const roots = rootKeysOf(scenario);
+  const problemOfKey = new Map<Hash | undefined, string>(
+    roots.flatMap(({ problem, key }, index) => [
+      [hashOf(sourceKeyOf(key)), problem],
+      [secretsOfProblem(scenario, index).secretTests?.keyHash, problem],
+    ]),
+  );
+  /** The block from which a node is entitled, by `node/problem`; `node/*` for trusted judges. */
+  const entitled = new Map(nodesFrom(0, scenario.sages).map((sage) => [`${contest.keys.signer(sage).id}/*`, -1]));
+  const removed = new Map<NodeId, number>();
+  const frozen = new Set<Hash>();
+  const unkeyedDigests = new Set<string>();
+  let freezeFrom: number | null = null;
+  let blocks = 0;
+  let accesses: Access[] = [];
+  const blocksAt = (host: Host): number => (contest.stateOf(host)?.live?.chain.committed.head.index ?? -1) + 1;
+  const fail = (what: string): never => {
+    throw new Violation(NAME, what);
+  };
+
+  const onOrder = ({ message }: EntryOf<"order">, index: number, at: number): void => {
+    const action = decodeBody(ORDER_KIND, message.body)?.action;
+    if (action?.type === "freeze") freezeFrom ??= at;
+    if (action?.type === "unfreeze") freezeFrom = null;
+    if (action?.type !== "judge") return;
+    if (!action.trusted) removed.set(action.node, removed.get(action.node) ?? index);
+    else if (!entitled.has(`${action.node}/*`)) entitled.set(`${action.node}/*`, index);
+  };
+
+  const onVerdict = ({ certificate: { statement, votes } }: EntryOf<"verdict">, index: number): void => {
+    const known = model.submissions.get(statement.submission);
+    const signers = votes.map(({ evaluator }) => evaluator);
+    const isCounted = known?.first === statement || known?.heard === statement;
+    if (known === undefined || !isCounted) return;
+    if (frozen.has(known.id) && (statement.sealed === undefined || statement.verdict !== "JE" || statement.costMax > 0))
+      fail(`block ${index} shows a frozen verdict`);
+    const { verdict, costMax, digest } = openedStatement(contest, known, statement);
+    if (costMax % (METER_LIMITS.cost / 10) !== 0 || unkeyedDigests.has(digest))
+      fail(`block ${index} reveals the exact cost of a submission`);
+    if (statement.cluster === PANEL) {
+      const stranger = signers.find((node) => !((entitled.get(`${node}/${known.problem}`) ?? index) < index));
+      if (stranger !== undefined) fail(`node ${contest.nodeOf.get(stranger)} sat on a panel without a solve`);
+      return;
+    }
+    if (statement.cluster !== TRUSTED && statement.cluster !== JURY) fail(`a cluster judged in block ${index}`);
+    if (signers.some((node) => (removed.get(node) ?? index) < index)) fail(`a removed judge signed in block ${index}`);
+    const solver = `${known.submitter}/${known.problem}`;
+    const isSolve = scenario.evaluators === "solvers" && verdict === "AC" && !frozen.has(known.id);
+    if (isSolve && !entitled.has(solver)) entitled.set(solver, index);
+  };
+
+  const onKeys = (host: Host, to: NodeId, message: SignedMessage): void => {
+    const body = decodeBody("keys", message.body);
+    if (body === undefined) return;
+    const key = deriveKey(idealAgreement(host.id).own(to), "keys", `${contest.contest}/${toHex(body.nonce)}`);
+    const plain = decryptOnce(key, body.box) ?? new Uint8Array();
+    for (let from = 0; from < plain.length; from += 32) {
+      const problem = problemOfKey.get(hashOf(plain.subarray(from, from + 32))) ?? fail("an unknown key was sent");
+      accesses.push({ node: to, problem, blocks: blocksAt(host), what: "was sent a key" });
+    }
+  };
+
+  const onSend = (host: Host, to: NodeId, message: SignedMessage): void => {
+    if (message.kind === "keys") onKeys(host, to, message);
+    const progress = message.kind === "progress" ? decodeBody("progress", message.body) : undefined;
+    const submitter = progress && model.submissions.get(progress.submission)?.submitter;
+    const isGuests = submitter !== undefined && contest.guests.ids.has(submitter);
+    if (progress !== undefined && progress.total > 0 && submitter !== undefined && submitter !== to)
+      if (!isGuests || frozen.has(progress.submission)) fail(`node ${host.index} tells a rival how many tests passed`);
+    const detail = message.kind === "detail" ? decodeBody("detail", message.body) : undefined;
+    if (detail?.tests.some(({ id }) => id.startsWith("secret/")) === true)
+      fail(`node ${host.index} reports the figures of a hidden test`);
+  };
+
+  const checkAccesses = (): void => {
+    for (const { node, problem, blocks: then, what } of accesses.filter((each) => each.blocks <= blocks)) {
+      const since = Math.min(entitled.get(`${node}/*`) ?? then, entitled.get(`${node}/${problem}`) ?? then);
+      if (since >= then) fail(`node ${contest.nodeOf.get(node)} ${what} of ${problem} without being entitled`);
+    }
+    accesses = accesses.filter((each) => each.blocks > blocks);
+  };
+
+  return {
+    name: NAME,
+    kinds: [...CARRIERS, "keys", "problem-keys", "progress", "detail"],
+    stepped(host, _event, effects) {
+      if (!isHonest(host.index)) return;
+      for (const effect of effects) {
+        if (effect.type === "send") onSend(host, effect.to, effect.message);
+        if (effect.type !== "evaluate") continue;
+        const { request } = effect;
+        for (const verdict of ["AC", "WA", "TLE", "RE"] as const)
+          unkeyedDigests.add(claimOf(request, verdict, "").digest);
+        accesses.push({ node: host.id, problem: request.problem, blocks: blocksAt(host), what: "ran the tests" });
+      }
+    },
+    sent(host, { kind, body }) {
+      if (!isHonest(host.index)) return;
+      if (CARRIERS.includes(kind) && SOURCE.test(Buffer.from(body).toString("latin1")))
+        fail(`node ${host.index} sent a source in plain text`);
+      if (kind === "problem-keys" && roots.some(({ key }) => Buffer.from(body).includes(Buffer.from(key))))
+        fail(`node ${host.index} published a root key`);
+    },
+    committed({ index, block }) {
+      for (const entry of block.entries) {
+        if (entry.type === "order") onOrder(entry, index, block.at);
+        if (entry.type === "receipt" && freezeFrom !== null && entry.at >= freezeFrom) frozen.add(entry.submission);
+        if (entry.type === "verdict") onVerdict(entry, index);
+      }
+      blocks = index + 1;
+    },
+    checkpoint: checkAccesses,
+  };
+};

@@ -1,0 +1,47 @@
+/** Some seeds become contests at a secret level, with the same faults and liars as any other. */
+import { nodesFrom, type PlannedOrder, type PlannedSubmission, type Scenario } from "../contest/scenario.ts";
+import { Randomness } from "../engine/random.ts";
+
+const SECRET_SHARE = 0.2;
+
+export function withDrawnSecrets(scenario: Scenario): Scenario {
+  const isSecret = new Randomness(scenario.seed).stream(-1, "draw/secret").chance(SECRET_SHARE);
+  return isSecret ? withSecrets(scenario) : scenario;
+}
+
+export function withSecrets(scenario: Scenario): Scenario {
+  const random = new Randomness(scenario.seed).stream(-1, "draw/secrets");
+  const { sages, participants, jurors, safetyMs, evaluatorRoles } = scenario;
+  const orders: PlannedOrder[] = [];
+  const [from = 0, until = 0] = [random.integer(safetyMs), random.integer(safetyMs)].sort((a, b) => a - b);
+  if (random.chance(0.6))
+    orders.push({ atMs: from, order: { type: "freeze" } }, { atMs: until, order: { type: "unfreeze" } });
+  // The organizer trusts only honest machines.
+  const judge = nodesFrom(sages + participants, jurors).find((node) => evaluatorRoles[node] === undefined);
+  if (judge !== undefined) {
+    const added = random.integer(safetyMs / 2);
+    orders.push({ atMs: added, order: { type: "judge", node: judge, trusted: true } });
+    const removed = added + random.integer(safetyMs / 2);
+    if (random.chance(0.7)) orders.push({ atMs: removed, order: { type: "judge", node: judge, trusted: false } });
+  }
+  const secret = { ...scenario, prying: true, orders: orders.sort((a, b) => a.atMs - b.atMs) };
+  if (random.chance(0.35)) return { ...secret, evaluators: "organizers" };
+  // Panels need early solvers, a small pool, and a later session with work in it.
+  const sessionMs = Math.min(scenario.sessionMs, 8000);
+  const nodes = random.shuffle(nodesFrom(sages, participants));
+  const early = nodes.slice(0, Math.max(3, participants >> 1)).map((node) => solve(node, 1500));
+  const late = nodes.flatMap((node) => [
+    { ...solve(node, safetyMs - random.integer(safetyMs / 3)), verdict: random.pick(["AC", "WA", "TLE"] as const) },
+  ]);
+  return {
+    ...secret,
+    evaluators: "solvers",
+    clusterSize: 1,
+    sessionMs,
+    workload: [...scenario.workload, ...early, ...late],
+  };
+}
+
+function solve(node: number, atMs: number): PlannedSubmission {
+  return { atMs, node, problem: 0, verdict: "AC", costMs: 20 };
+}
