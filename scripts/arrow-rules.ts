@@ -124,7 +124,17 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   // Runs in browsers: types of the API, and the pure folds.
   web: {
     folders: ["src/model", "src/contest", "src/ledger", "src/api/operations", "src/api", "sessions"],
-    packages: ["@noble/*", "preact*", "@preact/*", "@codemirror/*", "@lezer/*", "diff", "qr", "pdfjs-dist"],
+    packages: [
+      "@noble/*",
+      "preact*",
+      "@preact/*",
+      "@codemirror/*",
+      "@replit/codemirror-vim",
+      "@lezer/*",
+      "diff",
+      "qr",
+      "pdfjs-dist",
+    ],
     pure: false,
   },
   sim: {

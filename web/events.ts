@@ -4,6 +4,7 @@
  */
 import { signal } from "@preact/signals";
 import type { PageEvent } from "../src/api/operations/index.ts";
+import { scoped } from "./base.ts";
 import { listenOnce } from "./node.ts";
 import { leadTabs } from "./tabs.ts";
 
@@ -42,14 +43,14 @@ export function onEvent(listener: Listener): () => void {
 
 /** Call once at startup. */
 export function startEvents(): void {
-  channel = new BroadcastChannel("dikast-events");
+  channel = new BroadcastChannel(scoped("dikast-events"));
   channel.addEventListener("message", ({ data }: MessageEvent<Message>) => {
     if (data.type === "event") receive(data.event);
     else if (data.type === "lost") connection.value = "lost";
     else if (isListening) channel?.postMessage(state());
   });
   channel.postMessage({ type: "who" } satisfies Message);
-  leadTabs("dikast-events", () => {
+  leadTabs(scoped("dikast-events"), () => {
     isListening = true;
     const end = listen((message) => channel?.postMessage(message));
     return () => {
@@ -73,7 +74,14 @@ function receive(event: PageEvent): void {
     lastHello = event;
     connection.value = "open";
   }
-  for (const listener of listeners) listener(event);
+  for (const listener of listeners) {
+    try {
+      listener(event);
+    } catch (error) {
+      // A failing listener must neither end the stream nor keep the event from the others.
+      reportError(error);
+    }
+  }
 }
 
 /** Reads only the first event. Later ones come from the listening tab. */

@@ -12,7 +12,8 @@ import { loadTexts } from "./texts/index.ts";
 import { prepareView } from "./views.tsx";
 
 const root = document.getElementById("page");
-document.head.append(Object.assign(document.createElement("link"), { rel: "icon", type: "image/svg+xml", href: icon }));
+const href = new URL(icon, import.meta.url).href;
+document.head.append(Object.assign(document.createElement("link"), { rel: "icon", type: "image/svg+xml", href }));
 followTheme();
 startRouter();
 prepareView();

@@ -1,9 +1,12 @@
 /** Client-side routing. A click on an ordinary link switches the view without loading a page. */
 import { computed, signal } from "@preact/signals";
+import { options } from "preact";
+import { BASE, withBase, withoutBase } from "./base.ts";
 
 const location_ = signal(pathOf(location.href));
 
 /** Paths of earlier releases, which bookmarks still use. */
+// tidy-allow
 const RENAMED = /^\/evening(?=\/|$)/;
 
 /** `["problems", "A"]` for `/problems/A`. */
@@ -17,28 +20,41 @@ export const route = computed<readonly string[]>(() =>
 
 export function go(path: string, how: "push" | "replace" = "push"): void {
   if (path === location_.value) return;
-  if (how === "push") history.pushState(null, "", path);
-  else history.replaceState(null, "", path);
+  if (how === "push") history.pushState(null, "", withBase(path));
+  else history.replaceState(null, "", withBase(path));
   location_.value = pathOf(location.href);
   if (how === "push") scrollTo(0, 0);
 }
 
 /** Call once at startup. */
 export function startRouter(): void {
+  if (BASE !== "") prefixLinks();
   addEventListener("popstate", () => (location_.value = pathOf(location.href)));
   document.addEventListener("click", (event) => {
     if (event.defaultPrevented || event.button !== 0 || event.metaKey || event.ctrlKey || event.shiftKey) return;
     const link = event.target instanceof Element ? event.target.closest("a") : null;
     if (link === null || link.target !== "" || link.hasAttribute("download")) return;
-    if (link.origin !== location.origin || /^\/(files|node|assets)\//.test(link.pathname)) return;
+    const path = withoutBase(link.pathname);
+    if (link.origin !== location.origin || /^\/(files|node|assets)\//.test(path)) return;
     if (link.hash !== "" && link.pathname === location.pathname) return;
     event.preventDefault();
-    go(link.pathname);
+    go(path);
   });
 }
 
+/** Adds the sub-path to every link as it is created, so that no view has to know about it. */
+function prefixLinks(): void {
+  const previous = options.vnode?.bind(options);
+  options.vnode = (vnode) => {
+    const props = vnode.props as { href?: unknown };
+    // Preact calls this hook only for new nodes, not for its internal copies, so a link is prefixed once.
+    if (vnode.type === "a" && typeof props.href === "string") props.href = withBase(props.href);
+    previous?.(vnode);
+  };
+}
+
 function pathOf(address: string): string {
-  return new URL(address).pathname;
+  return withoutBase(new URL(address).pathname);
 }
 
 function decoded(part: string): string {

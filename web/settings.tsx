@@ -1,13 +1,12 @@
-/** Appearance, language and notifications. */
+/** Appearance, language, editor and notifications. */
 import type { ComponentChildren } from "preact";
+import { EditorSettings } from "./editor/settings.tsx";
+import { Choices } from "./parts/choices.tsx";
 import { Dialog } from "./parts/dialog.tsx";
-import { lazy } from "./parts/lazy.tsx";
 import { permission, type Permission, turnOn } from "./state/alerts.ts";
-import { guest } from "./state/guest.ts";
+import { status } from "./state/contest.ts";
 import { type Theme, theme } from "./state/settings.ts";
 import { humanLanguage, LANGUAGES, loadTexts, t } from "./texts/index.ts";
-
-const GuestKey = lazy(async () => (await import("./views/guest.tsx")).GuestKey);
 
 const KEYS = [
   ["run", "Ctrl", "Enter"],
@@ -36,7 +35,7 @@ export function Settings({ onClose }: { readonly onClose: () => void }) {
           void loadTexts();
         }}
       />
-      {guest.value !== null && <GuestKey />}
+      {status.value?.role !== "sage" && <EditorSettings />}
       <div class="setting">
         <h3>{words.notifications}</h3>
         <p class="muted small">{words.notificationsAbout}</p>
@@ -64,35 +63,14 @@ export function Settings({ onClose }: { readonly onClose: () => void }) {
 function NotificationChoice({ permission }: { readonly permission: Permission }): ComponentChildren {
   const words = t().frame;
   if (permission === "granted") return <p>{words.notificationsOn}</p>;
-  if (permission === "denied") return <p>{isSecureContext ? words.notificationsBlocked : words.notificationsPlain}</p>;
+  if (!isSecureContext) return <p>{words.notificationsPlain}</p>;
+  if (permission === "unsupported") return <p>{words.notificationsUnsupported}</p>;
+  if (permission === "denied") return <p>{words.notificationsBlocked}</p>;
   return (
     <div>
       <button type="button" class="button" onClick={() => void turnOn()}>
         {words.notificationsAsk}
       </button>
-    </div>
-  );
-}
-
-interface ChoicesProps<Id extends string> {
-  readonly label: string;
-  readonly options: Readonly<Record<Id, string>>;
-  readonly current: Id;
-  readonly onChoose: (id: Id) => void;
-}
-
-function Choices<Id extends string>({ label, options, current, onChoose }: ChoicesProps<Id>) {
-  return (
-    <div class="setting">
-      <h3>{label}</h3>
-      <div class="choices" role="radiogroup" aria-label={label}>
-        {(Object.keys(options) as Id[]).map((id) => (
-          <label key={id}>
-            <input type="radio" name={label} checked={id === current} onChange={() => onChoose(id)} />
-            {options[id]}
-          </label>
-        ))}
-      </div>
     </div>
   );
 }

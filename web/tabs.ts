@@ -1,25 +1,18 @@
 /**
- * What one tab does for all of this browser: by the browser's locks, or, at an address that it does not hold for secure (plain HTTP in a
- * room), by a lease in its storage. A tab that is closed, or that crashes, is followed by another one.
+ * Elects one tab to work for all tabs, with a lease in localStorage. Web Locks would not do: plain HTTP has none, and
+ * phones suspend a background tab without releasing its locks. A suspended, closed or crashed tab just stops renewing.
  */
 
-/** A hidden tab's timers may come only once a second. */
+/** A hidden tab's timers may fire only once a second. */
 const LEASE_MS = 4_000;
 const RENEW_MS = 1_000;
-/** Two tabs that take a free lease at the same time both see the later one's name by then. */
+/** If two tabs take a free lease at once, both see the later write after this time. */
 const SETTLE_MS = 60;
 
 const SELF = Math.random().toString(36).slice(2);
 
-/** `begin` returns what ends it: another tab may have taken over while this one slept. */
+/** Calls `begin` when this tab gets the lease, and the function that it returns when another tab takes over. */
 export function leadTabs(name: string, begin: () => () => void): void {
-  if (navigator.locks !== undefined) {
-    void navigator.locks.request(name, async () => {
-      // For as long as this page lives.
-      await new Promise<never>(() => begin());
-    });
-    return;
-  }
   const lease = new Lease(name);
   let end: (() => void) | undefined;
   const update = async (): Promise<void> => {
@@ -30,13 +23,15 @@ export function leadTabs(name: string, begin: () => () => void): void {
       end = undefined;
     }
   };
+  // The first paint waits for the connection, so it starts at once. If this tab loses the race, it ends again.
+  if (lease.isFree()) end = begin();
   void update();
   setInterval(() => void update(), RENEW_MS);
   addEventListener("storage", ({ key }) => void (key === lease.key && lease.isFree() && update()));
-  addEventListener("pagehide", () => lease.leave());
+  addEventListener("pagehide", () => lease.release());
 }
 
-/** One tab after the other. */
+/** Runs `work` while no other tab does. It is short, so a real lock is safe where the browser has one. */
 export async function oneTabAtATime<T>(name: string, work: () => Promise<T>): Promise<T> {
   if (navigator.locks !== undefined) return await navigator.locks.request(name, work);
   const lease = new Lease(name);
@@ -46,7 +41,7 @@ export async function oneTabAtATime<T>(name: string, work: () => Promise<T>): Pr
     return await work();
   } finally {
     clearInterval(renewing);
-    lease.leave();
+    lease.release();
   }
 }
 
@@ -60,11 +55,11 @@ class Lease {
   isFree(): boolean {
     const [owner, until] = this.#read();
     const leftMs = Number(until) - Date.now();
-    // Nobody's, over, or of a clock that was set back.
+    // The lease is also free if it is missing, has expired, or dates from before the clock was set back.
     return owner === SELF || !(leftMs > 0 && leftMs <= LEASE_MS);
   }
 
-  /** Or renews it. Where nothing can be stored, each tab works for itself. */
+  /** Takes or renews the lease. Without storage, every tab works for itself. */
   async take(): Promise<boolean> {
     if (!this.isFree()) return false;
     const wasOurs = this.#read()[0] === SELF;
@@ -74,7 +69,7 @@ class Lease {
     return this.#read()[0] === SELF;
   }
 
-  leave(): void {
+  release(): void {
     if (this.#read()[0] === SELF) this.#write("");
   }
 

@@ -55,7 +55,14 @@ export async function answerIn<Reply>(
   onProgress: (progress: unknown) => void,
   signal?: AbortSignal,
 ): Promise<Reply> {
-  if (!(response.headers.get("content-type") ?? "").includes("ndjson")) {
+  const type = response.headers.get("content-type") ?? "";
+  // A reverse proxy's other error pages mean that the node is unreachable, but a retry cannot fix this one.
+  if (response.status === 413 && !type.includes("json"))
+    throw new NodeError(
+      "DIKAST_SOURCE_TOO_LARGE",
+      "this is too large for the contest's web server; tell the organizers",
+    );
+  if (!type.includes("ndjson")) {
     const body = await reading(response.json(), signal);
     return checked(body) as Reply;
   }

@@ -28,7 +28,15 @@ async function join(name: string, dataDirectory: string, evaluator: string, invi
   const lock = await lockDirectory(dataDirectory);
   const secretKey = await loadOrCreateKey(dataDirectory);
   const sandboxOf = evaluator === "fake" ? { sandbox: "fake" } : { evaluator };
-  const flags = { dataDirectory, name, listen: "/ip4/127.0.0.1/tcp/0", relay: "never", web: "off", nearby: "off", keepAwake: "off" };
+  const flags = {
+    dataDirectory,
+    name,
+    listen: "/ip4/127.0.0.1/tcp/0",
+    relay: "never",
+    web: "off",
+    nearby: "off",
+    keepAwake: "off",
+  };
   const settings = await loadSettings({
     flags: { ...flags, ...sandboxOf },
     environment: process.env,

@@ -3,7 +3,7 @@ import { balloonsOf } from "../../src/contest/index.ts";
 import type { MachineView } from "../../src/api/operations/index.ts";
 import type { Instant } from "../../src/model/index.ts";
 import { hashOf, fakeContest, nodeOf } from "../../test/web/contest.ts";
-import { answer, openStage, type Stage } from "../../test/web/stage.ts";
+import { answer, type Answers, openStage, type Stage } from "../../test/web/stage.ts";
 
 const MINUTE_MS = 60_000;
 const TEAMS = 40;
@@ -17,7 +17,7 @@ function placeOf(index: number): string {
   return `${String.fromCodePoint(65 + Math.floor(index / 10))}${(index % 10) + 1}`;
 }
 
-export async function openDashboard(): Promise<Stage> {
+export async function openDashboard(more: Answers = {}): Promise<Stage & { readonly status: object }> {
   const made = fakeContest({ teams: TEAMS, problems: 9, minutesOver: 130 });
   const { answers, rules, submissions } = made;
   const [organizer, second] = [nodeOf(TEAMS), nodeOf(TEAMS + 1)];
@@ -68,7 +68,7 @@ export async function openDashboard(): Promise<Stage> {
     answers: [],
   });
   const said = { id: hashOf(9_100), at: (now - 40 * MINUTE_MS) as Instant, by: organizer };
-  return await openStage(
+  const stage = await openStage(
     {
       ...answers,
       status: { type: "status", status: { ...status, node: organizer, role: "sage" } },
@@ -120,7 +120,9 @@ export async function openDashboard(): Promise<Stage> {
         ],
       }),
       rejudgings: answer("rejudgings", { type: "rejudgings", rejudgings: [] }),
+      ...more,
     },
     { ...made.hello, node: organizer, organizes: true },
   );
+  return { ...stage, status: { ...status, node: organizer, role: "sage" } };
 }

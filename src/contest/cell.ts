@@ -3,6 +3,9 @@ import type { BoardCell } from "./board.ts";
 import type { JudgedSubmission, ScoredProblem, ScoringRules } from "./rules.ts";
 import { elapsedMs, isOver } from "./timeline.ts";
 
+type Scale = Pick<ScoredProblem, "pointsMicros" | "fullScoreMicros" | "worstScoreMicros">;
+type Score = Pick<JudgedSubmission, "verdict" | "scoreMicros">;
+
 const MINUTE_MS = 60_000;
 
 /**
@@ -64,7 +67,7 @@ function ioiCell(
   counted: readonly JudgedSubmission[],
   isHidden: (each: JudgedSubmission) => boolean,
 ): Omit<BoardCell, "first"> {
-  const { id, fullScoreMicros, pointsMicros, worstScoreMicros } = problem;
+  const { id, fullScoreMicros, worstScoreMicros } = problem;
   let attempts = 0;
   let pending = 0;
   let best = 0;
@@ -89,22 +92,29 @@ function ioiCell(
     }
     solved ||= fullScoreMicros === null ? each.verdict === "AC" : best === fullScoreMicros;
   }
-  // Integers only, and no product beyond 2^53.
-  const points =
-    fullScoreMicros === null ? best : Number((BigInt(pointsMicros) * BigInt(best)) / BigInt(fullScoreMicros));
-  return { problem: id, attempts, pending, solved, minutes, penaltyMinutes: 0, pointsMicros: points };
+  return { problem: id, attempts, pending, solved, minutes, penaltyMinutes: 0, pointsMicros: scaled(problem, best) };
 }
 
 /** Higher is better, whichever way the package's points run. A submission that is not accepted gets the worst score. */
-function scoreOf({ worstScoreMicros }: ScoredProblem, { verdict, scoreMicros }: JudgedSubmission): number {
+function scoreOf({ worstScoreMicros }: Scale, { verdict, scoreMicros }: Score): number {
   if (worstScoreMicros === undefined) return scoreMicros ?? 0;
   return verdict === "AC" ? Math.max(0, worstScoreMicros - (scoreMicros ?? worstScoreMicros)) : 0;
 }
 
 /** All that its problem gives, by one submission. */
-export function isFull(rules: ScoringRules, problem: ScoredProblem, each: JudgedSubmission): boolean {
+export function isFull(rules: Pick<ScoringRules, "type">, problem: Scale, each: Score): boolean {
   if (each.verdict !== "AC") return false;
   return rules.type === "icpc" || problem.fullScoreMicros === null || scoreOf(problem, each) >= problem.fullScoreMicros;
+}
+
+/** The points that this submission alone earns, in millionths. */
+export function pointsOf(problem: Scale, each: Score): number {
+  return scaled(problem, Math.min(scoreOf(problem, each), problem.fullScoreMicros ?? Number.MAX_SAFE_INTEGER));
+}
+
+/** Uses integers only, and no product beyond 2^53. */
+function scaled({ pointsMicros, fullScoreMicros }: Scale, score: number): number {
+  return fullScoreMicros === null ? score : Number((BigInt(pointsMicros) * BigInt(score)) / BigInt(fullScoreMicros));
 }
 
 export function isPending(each: JudgedSubmission): boolean {

@@ -17,7 +17,7 @@ export {
 export { type Award, awardsOf, type Medal, type Medals } from "./awards.ts";
 export { type Balloon, balloonsOf } from "./balloons.ts";
 export type { Board, BoardCell, BoardRow } from "./board.ts";
-export { cellOf, isPending } from "./cell.ts";
+export { cellOf, isFull, isPending, pointsOf } from "./cell.ts";
 export { type Ceremony, ceremonyOf, firstStage, type Happened, nextStage, type Stage } from "./ceremony.ts";
 export { decodePrintRequest, PRINTED_CHARACTERS_MAX, encodePrintRequest, type PrintRequest } from "./print-requests.ts";
 export { type Packed, packed, packedOne, type PackedSubmission, unpacked } from "./packed.ts";

@@ -5,6 +5,7 @@ import type { BrowserContext, Page, Request } from "playwright-core";
 import { NO_BROWSER, startBrowser } from "./browser.ts";
 import { seriousViolations } from "./accessibility.ts";
 import { PageContest, READER, RIGHT, WRONG } from "../support/page-contest.ts";
+import { eventually } from "../support/eventually.ts";
 
 const LONG_MS = 60_000;
 
@@ -45,7 +46,7 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
     await page.keyboard.press("Control+Enter");
     await page.getByText("1 of 2 samples failed.").waitFor();
     assert.match(await page.locator(".difference .differs").innerText(), /13[\s\S]*20/);
-    await page.getByRole("tab", { name: "Custom input" }).click();
+    await page.getByRole("tab", { name: "Custom tests" }).click();
     await page.getByLabel("Input for your program").fill("39");
     await page.getByRole("button", { name: "Run", exact: true }).click();
     await page.locator(".run .output pre").filter({ hasText: "42" }).waitFor();
@@ -62,13 +63,13 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
     await write(page, WRONG);
     await page.keyboard.press("Control+Shift+Enter");
     await page.locator(".mine").getByText("Wrong answer").click();
-    await page.getByText("tests passed").waitFor();
+    await page.getByText(/\d+ passed, 1 failed/).waitFor();
     await page.locator(".source").getByText("console.log(3").waitFor();
     await page.getByRole("button", { name: "Open in editor" }).click();
     await write(page, RIGHT);
     await page.keyboard.press("Control+Shift+Enter");
     await page.locator(".mine").getByText("Accepted").click();
-    await page.getByText("14 of 14 tests passed").waitFor();
+    await page.getByText("14 tests passed").waitFor();
     await page.getByLabel("Compare with").selectOption({ index: 1 });
     await page.locator(".cm-deletedChunk, .cm-changedLine").first().waitFor();
   });
@@ -84,7 +85,7 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
     for (const each of [page, other]) await each.getByText("Submissions (3)").waitFor();
     await page.getByRole("tab", { name: /Submissions/ }).click();
     await page.locator(".mine li").first().getByText("Accepted").waitFor();
-    assert.equal(watch.open.size, 1);
+    await eventually("one tab holds the connection", () => watch.open.size === 1);
     await other.close();
   });
 

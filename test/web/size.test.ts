@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { buildClient } from "../../src/servers/page/client-build.ts";
 import { temporaryDirectory } from "../support/directories.ts";
+import { browserProblems, unsupportedInScript, unsupportedInStyles } from "../../scripts/browser-support.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const KB = 1000;
@@ -29,6 +30,9 @@ function kilobytes(directory: string, files: Iterable<string>): number {
 test("page: script of the first view below 60 kB, with the editor below 250 kB", async (t) => {
   const directory = await temporaryDirectory(t);
   await buildClient(ROOT, directory);
+  await t.test("it uses nothing that a supported browser lacks", () =>
+    assert.deepEqual(browserProblems(directory), []),
+  );
   const { script, files } = JSON.parse(readFileSync(path.join(directory, "client.json"), "utf8")) as {
     readonly script: string;
     readonly files: readonly string[];
@@ -50,4 +54,17 @@ test("page: script of the first view below 60 kB, with the editor below 250 kB",
   t.diagnostic(`first view ${small.toFixed(1)} kB, with the editor and the largest grammar ${large.toFixed(1)} kB`);
   assert.ok(small <= 60, `${small} kB`);
   assert.ok(large <= 250, `${large} kB`);
+});
+
+test("page: the browser check finds features that are too new, and accepts old ones", () => {
+  const css =
+    "a{color:light-dark(#000,#fff);float:inline-end;height:1dvh}@starting-style{a:has(b):popover-open{gap:0}}";
+  assert.deepEqual(unsupportedInStyles(css).toSorted(), [
+    "float:inline-end",
+    "light-dark",
+    "popover-open",
+    "starting-style",
+  ]);
+  const script = "Promise.withResolvers();Map.groupBy(a);AbortSignal.any([]);a.union(b);a.toSorted();Object.hasOwn(a)";
+  assert.deepEqual(unsupportedInScript(script), ["Promise.withResolvers", "Map.groupBy", "AbortSignal.any", "withResolvers", "groupBy", "union"]);
 });

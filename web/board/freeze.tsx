@@ -1,5 +1,7 @@
 /** The freeze banner. Organizers can view the unfrozen scoreboard, except in projector mode. */
 import { useEffect } from "preact/hooks";
+import { duration } from "../parts/time.tsx";
+import { contestTimeOf } from "../state/time.ts";
 import { hello } from "../state/contest.ts";
 import { standings } from "../state/standings.ts";
 import { t } from "../texts/index.ts";
@@ -12,9 +14,15 @@ export function Freeze({ isFrozen, isOnWall }: { readonly isFrozen: boolean; rea
     return () => (showsUnfrozen.value = false);
   }, [isOnWall]);
   if (!isFrozen && (!showsUnfrozen.value || standings.value?.hiddenFrom == null)) return null;
+  const from = standings.value?.hiddenFrom ?? null;
+  const since = from === null ? null : contestTimeOf(from);
   return (
     <p class={showsUnfrozen.value ? "message tone-slow frozen" : "message tone-pending frozen"}>
-      {showsUnfrozen.value ? words.behindMore : words.frozen}
+      {showsUnfrozen.value
+        ? words.behindMore
+        : since === null
+          ? words.frozen
+          : words.frozenSince(duration(since, true))}
       {hello.value?.organizes === true && !isOnWall && (
         <button
           type="button"

@@ -39,8 +39,12 @@ export const Row = memo(({ row, type, problems, isOwn, isFavourite, onOpen }: Ro
       </span>
       <span role="cell" class="score">
         <strong>{type === "icpc" ? row.solved : points(row.pointsMicros)}</strong>
-        {type === "icpc" && <span>{row.penaltyMinutes}</span>}
       </span>
+      {type === "icpc" && (
+        <span role="cell" class="penalty">
+          {row.penaltyMinutes}
+        </span>
+      )}
       <span role="none" class="cells">
         {row.cells.map((cell, index) => (
           <Cell key={cell.problem} cell={cell} type={type} label={problems[index]?.label ?? ""} />

@@ -4,7 +4,7 @@ import { Dialog } from "../parts/dialog.tsx";
 import { points } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
 import { ContestTime } from "../parts/time.tsx";
-import { VerdictBadge } from "../parts/verdict.tsx";
+import { ResultBadge } from "../submissions/badge.tsx";
 import { standings } from "../state/standings.ts";
 import { t } from "../texts/index.ts";
 import { attemptsOf } from "./state.ts";
@@ -45,10 +45,7 @@ export function Team({ row, board, onClose }: TeamProps) {
                 {verdict === undefined && hiddenFrom !== null && at >= hiddenFrom ? (
                   <span class="muted">{words.board.hidden}</span>
                 ) : (
-                  <VerdictBadge
-                    verdict={verdict ?? null}
-                    more={board.rules === "ioi" && verdict !== undefined ? points(scoreMicros ?? 0) : undefined}
-                  />
+                  <ResultBadge judged={{ problem, verdict: verdict ?? null, scoreMicros: scoreMicros ?? 0 }} />
                 )}
               </td>
               <td class="number">

@@ -70,7 +70,12 @@ const colours = HighlightStyle.define([
 ]);
 
 const look = EditorView.theme({
-  "&": { height: "100%", fontSize: "0.875rem", backgroundColor: "var(--surface)", color: "var(--ink)" },
+  "&": {
+    height: "100%",
+    fontSize: "var(--code-size, 0.875rem)",
+    backgroundColor: "var(--surface)",
+    color: "var(--ink)",
+  },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.55" },
   ".cm-content": { caretColor: "var(--accent)", padding: "0.5rem 0 40vh" },
@@ -115,6 +120,9 @@ export class CodeEditor {
   readonly #options: EditorOptions;
   readonly #view: EditorView;
   readonly #grammar = new Compartment();
+  readonly #bindings = new Compartment();
+  #keys: Extension = [];
+  #wantsVim = false;
   /** States of the files that are not open. */
   readonly #states = new Map<string, EditorState>();
   #open: OpenDocument | undefined;
@@ -134,9 +142,19 @@ export class CodeEditor {
     this.#open = document;
     if (before?.id !== document.id) {
       this.#view.setState(this.#states.get(document.id) ?? this.#stateOf(document));
+      this.#view.dispatch({ effects: this.#bindings.reconfigure(this.#keys) });
       void this.#highlight(document);
     }
     this.#take(document.text);
+  }
+
+  /** Vim's key bindings are large, so they are loaded only for those who choose them. */
+  async useVim(isOn: boolean): Promise<void> {
+    this.#wantsVim = isOn;
+    const keys = isOn ? (await import("@replit/codemirror-vim")).vim({ status: true }) : [];
+    if (this.#wantsVim !== isOn) return;
+    this.#keys = keys;
+    this.#view.dispatch({ effects: this.#bindings.reconfigure(keys) });
   }
 
   focus(): void {
@@ -177,6 +195,7 @@ export class CodeEditor {
             { key: "Mod-s", run: () => true },
           ]),
         ),
+        this.#bindings.of([]),
         codeLook,
         foldGutter(),
         highlightActiveLineGutter(),

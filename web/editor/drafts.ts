@@ -2,7 +2,8 @@
  * Drafts are stored in the browser per contest, problem and language. If the storage is full, drafts of other contests
  * are deleted, oldest first.
  */
-import type { Language } from "../../src/model/language.ts";
+import { isLanguage, type Language } from "../../src/model/language.ts";
+import { personalTemplates } from "../state/editor-settings.ts";
 import { read, write } from "../state/settings.ts";
 import type { SourceFile } from "./files.ts";
 import { TEMPLATES } from "./templates.ts";
@@ -25,7 +26,15 @@ function keyOf({ contest, problem, language }: DraftId): string {
 }
 
 export function templateOf(language: Language): readonly SourceFile[] {
-  return [TEMPLATES[language]];
+  const { name, text } = TEMPLATES[language];
+  return [{ name, text: personalTemplates.peek()[language] ?? text }];
+}
+
+export const LAST_LANGUAGE = "dikast/last-language";
+
+export function lastLanguage(): Language | undefined {
+  const language = read(LAST_LANGUAGE) ?? "";
+  return isLanguage(language) ? language : undefined;
 }
 
 /** Returns the template if there is no draft. */

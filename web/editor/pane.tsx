@@ -4,10 +4,12 @@ import type { Language } from "../../src/model/language.ts";
 import { Icon } from "../parts/icon.tsx";
 import { toast } from "../parts/announce.tsx";
 import { bytes } from "../parts/quantity.ts";
+import { fontSize, keyBindings } from "../state/editor-settings.ts";
+import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import type { CodeEditor } from "./code-editor.ts";
 import { FileDialog } from "./file-dialog.tsx";
-import { FILES_MAX, plainName, SOURCE_BYTES_MAX, type SourceFile, textOf } from "./files.ts";
+import { FILES_MAX, languageOf, plainName, SOURCE_BYTES_MAX, type SourceFile, textOf } from "./files.ts";
 import { takeSource } from "./open-source.ts";
 import type { Workbench } from "./workbench.ts";
 
@@ -26,12 +28,19 @@ export function EditorPane(props: PaneProps) {
   const take = async (list: FileList | readonly File[]): Promise<void> => {
     const files = await readFiles([...list], Math.min(codeBytesMax, SOURCE_BYTES_MAX));
     if (files.length === 0) return;
+    const language = languageOf(
+      files.map(({ name }) => name),
+      bench.allowed,
+    );
+    if (language !== undefined && !bench.allowed.includes(language))
+      return toast(t().editor.notAllowed(files[0]?.name ?? "", t().editor.languages[language]), { tone: "bad" });
     const replaced = bench.take(files);
     if (replaced !== null) toast(t().editor.replaced(files[0]?.name ?? "", replaced));
   };
   return (
     <section
       class={isOver ? "editor-pane over" : "editor-pane"}
+      style={{ "--code-size": `${fontSize.value / 16}rem` }}
       data-drop={t().editor.dropHere}
       onDragOver={(event) => {
         if (!hasFiles(event)) return;
@@ -119,6 +128,7 @@ function Toolbar({
           <Icon name="plus" />
         </button>
       </div>
+      <PracticeTag />
       {isRunning ? (
         <button type="button" class="button compact" onClick={onStop}>
           <Icon name="stop" />
@@ -158,6 +168,16 @@ function Toolbar({
   );
 }
 
+/** A component of its own, because the clock changes every second. */
+function PracticeTag() {
+  if (clock.value.type !== "over") return null;
+  return (
+    <span class="verdict tone-quiet" title={t().editor.practice}>
+      {t().submissions.practice}
+    </span>
+  );
+}
+
 function Code({ bench, onRun, onSubmit }: PaneProps) {
   const parent = useRef<HTMLDivElement>(null);
   const [editor, setEditor] = useState<CodeEditor | null>(null);
@@ -183,6 +203,7 @@ function Code({ bench, onRun, onSubmit }: PaneProps) {
       made?.close();
     };
   }, [bench]);
+  useEffect(() => void editor?.useVim(keyBindings.value === "vim"), [editor, keyBindings.value]);
   const { name } = bench.open;
   const [language, current, revision] = [bench.language.value, bench.current.value, bench.revision.value];
   useEffect(() => {

@@ -2,13 +2,11 @@
 import { computed, type Signal, signal } from "@preact/signals";
 import { LANGUAGES, type Language } from "../../src/model/language.ts";
 import { read, write } from "../state/settings.ts";
-import { type DraftId, draftOf, saveDraft, onDraftOfOtherTab, templateOf } from "./drafts.ts";
+import { type DraftId, draftOf, LAST_LANGUAGE, saveDraft, onDraftOfOtherTab, templateOf } from "./drafts.ts";
 import { isSame, languageOf, type SourceFile } from "./files.ts";
-import { TEMPLATES } from "./templates.ts";
 
 /** A browser crash loses at most this much typing. */
 const SAVE_DELAY_MS = 250;
-const LAST_LANGUAGE = "dikast/last-language";
 
 export class Workbench {
   readonly contest: string;
@@ -90,7 +88,7 @@ export class Workbench {
     if (others.length === 0 && (more.length === 0 || isSame(before, templateOf(this.language.peek())))) {
       this.#change(taken);
       this.current.value = 0;
-      return only.text === TEMPLATES[this.language.peek()].text ? null : only.name;
+      return only.text === templateOf(this.language.peek())[0]?.text ? null : only.name;
     }
     const added = taken.filter(({ name }) => !before.some((file) => file.name === name));
     this.#change([...before.map((file) => taken.find(({ name }) => name === file.name) ?? file), ...added]);

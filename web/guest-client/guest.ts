@@ -1,5 +1,5 @@
 /** A guest's client. It fails over to another host without losing anything that the guest signed. */
-import { type ReadonlySignal, signal } from "@preact/signals-core";
+import { computed, type ReadonlySignal, signal } from "@preact/signals-core";
 import type { GuestHost } from "../../src/api/operations/guests.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import { encodePrintRequest } from "../../src/contest/index.ts";
@@ -16,6 +16,7 @@ import {
   type ReplyOf,
   type RequestOf,
   type Transport,
+  UNREACHABLE,
 } from "../transport.ts";
 import { takeKeyFromAddress } from "./address.ts";
 import { fromBase64 } from "./bytes.ts";
@@ -51,6 +52,8 @@ export interface Guest extends Transport {
   /** The reason why registration is closed, or null if it is open. */
   readonly closed: ReadonlySignal<string | null>;
   readonly status: ReadonlySignal<HostStatus>;
+  /** The submissions that have no receipt yet. They are known even if no host answers. */
+  readonly unsent: ReadonlySignal<readonly SubmissionView[]>;
   /** The verification result of each of the guest's verdicts, by submission id. */
   readonly checked: ReadonlySignal<ReadonlyMap<string, Checked>>;
   /** @throws NodeError with the sage's reason (`DIKAST_REJECTED_NAME_TAKEN`, …) */
@@ -85,6 +88,10 @@ class BrowserGuest implements Guest {
   readonly name = signal<string | null>(null);
   readonly needsToken = signal(false);
   readonly closed = signal<string | null>(null);
+  readonly unsent = computed((): readonly SubmissionView[] => {
+    void this.#store.revision.value;
+    return this.#store.unlogged().flatMap(({ view }) => view ?? []);
+  });
   readonly #checks: boolean;
   readonly #store: GuestStore;
   readonly #hosts: Hosts;
@@ -163,7 +170,10 @@ class BrowserGuest implements Guest {
         this.name.value = reply.name;
         return;
       } catch (error) {
-        if (!isUnreachable(error) || Date.now() > until) throw error;
+        // A loaded sage answers late, and asking again is harmless.
+        const isBusy = isUnreachable(error) || (error instanceof NodeError && error.code === "DIKAST_NO_SAGE");
+        if (!isBusy) throw error;
+        if (Date.now() > until) throw new NodeError(UNREACHABLE, "the contest does not answer");
         await new Promise((resolve) => setTimeout(resolve, retryMs * (0.5 + Math.random())));
       }
     }

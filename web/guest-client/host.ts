@@ -52,22 +52,27 @@ export class HostConnection {
 
   /** `wanted` is the expected contest id, or null for any. @throws NodeError */
   static async enter(address: string, key: GuestKey, wanted: string | null): Promise<HostConnection> {
+    const endpoint = { address, contest: wanted };
     const timeout = AbortSignal.timeout(ENTER_MS_MAX);
     try {
       const askedAt = Date.now();
-      const invitation = await post(address, "", "invitation", {}, () => {}, timeout);
+      const invitation = await post(endpoint, "", "invitation", {}, () => {}, timeout);
       const offsetMs = invitation.at - (askedAt + Date.now()) / 2;
       const contest = contestOf(invitation);
       if (wanted !== null && contest.id !== wanted)
         throw new NodeError("DIKAST_GUEST_CONTEST", "that host serves another contest");
       const at = Math.round(Date.now() + offsetMs);
       const entry = toBase64(encodeMessage(entryTo({ key, contest: contest.id, at }, invitation.host.node)));
-      const entered = await post(address, "", "enter", { entry }, () => {}, timeout);
+      const entered = await post(endpoint, "", "enter", { entry }, () => {}, timeout);
       return new HostConnection(address, invitation, contest, offsetMs, entered);
     } catch (error) {
       if (timeout.aborted) throw new NodeError(UNREACHABLE, "the host does not answer");
       throw error;
     }
+  }
+
+  get #endpoint(): Endpoint {
+    return { address: this.address, contest: this.contest.id };
   }
 
   get host(): NodeId {
@@ -92,13 +97,13 @@ export class HostConnection {
     onProgress: (progress: unknown) => void = () => {},
     signal?: AbortSignal,
   ): Promise<GuestReplyOf<N>> {
-    return await post(this.address, this.#session, name, request, onProgress, signal);
+    return await post(this.#endpoint, this.#session, name, request, onProgress, signal);
   }
 
   /** Calls one of the node's read operations as this guest. */
   async read(name: string, request: object, signal?: AbortSignal): Promise<unknown> {
     return await post(
-      this.address,
+      this.#endpoint,
       this.#session,
       name as "log",
       request as { readonly from: number },
@@ -117,7 +122,7 @@ export class HostConnection {
     try {
       signal.throwIfAborted();
       const headers = { "x-dikast": this.#session };
-      const request = fetch(`${this.address}/guest/events`, { headers, signal: stop.signal });
+      const request = fetch(urlOf(this.#endpoint, "events"), { headers, signal: stop.signal });
       const response = await reading(request, signal);
       if (!response.ok) await answerIn(response, () => {}, signal);
       for await (const line of linesOf(response, signal)) {
@@ -126,14 +131,26 @@ export class HostConnection {
         if (line.startsWith("data: ")) onEvent(JSON.parse(line.slice(6)) as PageEvent);
       }
     } finally {
+      // After an error the stream is still open, and a browser has only six connections per host.
+      stop.abort();
       clearTimeout(timer);
       signal.removeEventListener("abort", unsubscribe);
     }
   }
 }
 
+interface Endpoint {
+  readonly address: string;
+  readonly contest: string | null;
+}
+
+/** A host accepts requests from any origin that knows the contest id. It is in the URL so that a preflight has it. */
+function urlOf({ address, contest }: Endpoint, operation: string): string {
+  return `${address}/guest/${operation}${contest === null ? "" : `?contest=${contest}`}`;
+}
+
 async function post<N extends keyof GuestOperations>(
-  address: string,
+  endpoint: Endpoint,
   session: string,
   name: N,
   request: GuestRequestOf<N>,
@@ -146,7 +163,7 @@ async function post<N extends keyof GuestOperations>(
     body: JSON.stringify(request),
   };
   if (signal !== undefined) options.signal = signal;
-  return await answerIn(await reading(fetch(`${address}/guest/${name}`, options), signal), onProgress, signal);
+  return await answerIn(await reading(fetch(urlOf(endpoint, name), options), signal), onProgress, signal);
 }
 
 /** All hosts send the same manifest, so its signature is verified once. */

@@ -1,4 +1,5 @@
 /** A guest's browser storage: the key, the contest id, the hosts and the unlogged messages. */
+import { signal } from "@preact/signals-core";
 import type { Hash } from "../../src/model/ids.ts";
 import type { GuestHost } from "../../src/api/operations/guests.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
@@ -23,6 +24,8 @@ const UNLOGGED_LIST = "dikast/guest-unlogged";
 
 /** Falls back to memory if the storage is full or blocked. */
 export class GuestStore {
+  /** Changes whenever this tab stores or drops a message. */
+  readonly revision = signal(0);
   readonly #storage: GuestStorage;
   readonly #memory = new Map<string, string>();
   #key: GuestKey | undefined;
@@ -72,6 +75,7 @@ export class GuestStore {
   keep(unlogged: Unlogged): void {
     this.#write(UNLOGGED + unlogged.id, JSON.stringify(unlogged));
     this.#write(UNLOGGED_LIST, [...new Set([...this.#ids(), unlogged.id])].join(" "));
+    this.revision.value = this.revision.peek() + 1;
   }
 
   logged(id: string): void {
@@ -80,6 +84,7 @@ export class GuestStore {
     this.#write(UNLOGGED_LIST, left.filter((other) => other !== id).join(" "));
     this.#memory.delete(UNLOGGED + id);
     this.#storage.removeItem(UNLOGGED + id);
+    this.revision.value = this.revision.peek() + 1;
   }
 
   /** Not cached, because other tabs write too. */

@@ -6,9 +6,11 @@ import { nameOfHost } from "../state/guest.ts";
 import { t } from "../texts/index.ts";
 import { move } from "./failover.ts";
 
+const OFFERED_HOSTS_MAX = 3;
+
 export function HostBanner({ guest }: { readonly guest: Guest }) {
   const words = t().guest;
-  const { host, hasSwitchedHost } = guest.status.value;
+  const { host, others, hasSwitchedHost } = guest.status.value;
   if (ended.value !== null)
     return (
       <div class="banner tone-bad">
@@ -25,9 +27,17 @@ export function HostBanner({ guest }: { readonly guest: Guest }) {
       </div>
     );
   if (host !== null && connection.value !== "lost") return null;
+  // An HTTPS page may not send requests to an HTTP host, but it may navigate there. That is the user's decision.
+  const unencrypted =
+    location.protocol === "https:" ? others.filter(({ addresses }) => addresses[0]?.startsWith("http:")) : [];
   return (
     <div class="banner tone-slow">
       <strong>{words.noHost}</strong> <span>{words.noHostMore}</span>
+      {unencrypted.slice(0, OFFERED_HOSTS_MAX).map((other) => (
+        <button key={other.node} type="button" class="button compact" onClick={() => void move(other)}>
+          {words.continueUnencrypted(nameOfHost(other))}
+        </button>
+      ))}
     </div>
   );
 }

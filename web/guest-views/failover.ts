@@ -3,8 +3,10 @@
  * As soon as the user is idle, the page navigates to the new host and takes its storage along in the URL fragment.
  */
 import { effect, signal } from "@preact/signals";
+import { scoped, unscoped, withoutBase } from "../base.ts";
 import { guest } from "../state/guest.ts";
 import { loadTexts } from "../texts/index.ts";
+import type { GuestHost } from "../../src/api/operations/guests.ts";
 
 /** The user counts as idle after this time without input. */
 const PAUSE_MS = 3_000;
@@ -12,8 +14,8 @@ const PAUSE_MS = 3_000;
 const URL_CHARACTERS_MAX = 900_000;
 const MIGRATED = /[#&]carried=([\w-]+)$/;
 const PREFIX = "dikast";
-/** Tab leases are not migrated. */
-const TAB_LOCAL = /\/tab$/;
+/** Tab leases stay behind. The key travels separately, so that a link cannot replace it without a question. */
+const NOT_MIGRATED = /\/tab$|^dikast\/guest-key$/;
 
 interface Migrated {
   readonly from: string;
@@ -28,14 +30,15 @@ export async function importMigratedStorage(): Promise<void> {
   const packed = MIGRATED.exec(location.hash)?.[1];
   if (packed === undefined) return;
   history.replaceState(null, "", location.pathname + location.hash.replace(MIGRATED, ""));
+  if (!/[#&]guest=/.test(location.hash)) return;
   try {
     // The URL is untrusted input.
     const { from, storage } = JSON.parse(await unpacked(packed)) as Readonly<Record<keyof Migrated, unknown>>;
     for (const [name, text] of Object.entries(storage ?? {})) {
-      if (!name.startsWith(PREFIX) || typeof text !== "string") continue;
-      localStorage.setItem(name, text);
+      if (!name.startsWith(PREFIX) || NOT_MIGRATED.test(name) || typeof text !== "string") continue;
+      localStorage.setItem(scoped(name), text);
       // Updates the settings that were already read, as if another tab had changed them.
-      dispatchEvent(new StorageEvent("storage", { key: name, newValue: text }));
+      dispatchEvent(new StorageEvent("storage", { key: scoped(name), newValue: text }));
     }
     await loadTexts();
     if (typeof from === "string") movedFrom.value = from;
@@ -60,14 +63,13 @@ export function followHost(): void {
 
 let isMoving = false;
 
-/** Navigates to the current host. */
-export async function move(): Promise<void> {
-  const { host } = guest.peek()?.status.peek() ?? {};
+/** Navigates to a host, by default the current one. */
+export async function move(host: GuestHost | null | undefined = guest.peek()?.status.peek().host): Promise<void> {
   if (host == null || isMoving) return;
   isMoving = true;
   try {
     const address = new URL(guest.peek()?.addressAt(host) ?? "");
-    address.pathname = location.pathname;
+    address.pathname += withoutBase(location.pathname).slice(1);
     const hash = address.hash === "" ? "#" : `${address.hash}&`;
     address.hash = `${hash}carried=${await packedStorage()}`;
     // Replaces the history entry, because the old page no longer loads.
@@ -79,7 +81,8 @@ export async function move(): Promise<void> {
 
 async function packedStorage(): Promise<string> {
   const entries = Object.entries(localStorage)
-    .filter(([name]) => name.startsWith(PREFIX) && !TAB_LOCAL.test(name))
+    .map(([name, text]: [string, string]) => [unscoped(name) ?? "", text] as const)
+    .filter(([name]) => name.startsWith(PREFIX) && !NOT_MIGRATED.test(name))
     .toSorted(([, one], [, other]) => one.length - other.length);
   for (;;) {
     const packed = await packedText(JSON.stringify({ from: location.host, storage: Object.fromEntries(entries) }));

@@ -51,7 +51,8 @@ export function SignIn({ guest }: { readonly guest: Guest }) {
     });
   useEffect(() => void (contest !== null && registered.peek() === self && register()), [self]);
 
-  if (contest === null)
+  // A guest who is already registered is only being recognized again, so the form would be confusing.
+  if (contest === null || (isBusy.value && registered.value === self))
     return (
       <div class="empty" aria-busy="true">
         <span class="spinner" /> {words.looking}

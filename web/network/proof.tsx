@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import type { Proof } from "../../src/api/operations/index.ts";
 import { Icon } from "../parts/icon.tsx";
 import { ContestTime } from "../parts/time.tsx";
-import { VerdictBadge } from "../parts/verdict.tsx";
+import { ResultBadge } from "../submissions/badge.tsx";
 import { labelOf } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
 import { Verification } from "../submissions/verification.tsx";
@@ -26,7 +26,7 @@ export function ProofOf({ proof }: { readonly proof: Proof }) {
             ? words.proofOfYours(labelOf(submission.problem))
             : words.proofOf(labelOf(submission.problem), nameOf(submission.submitter))}
         </h1>
-        <VerdictBadge verdict={submission.verdict} />
+        <ResultBadge judged={submission} />
       </div>
       <ol class="proof-steps">
         <Step isDone={receipt !== null} title={words.steps.received}>

@@ -5,7 +5,8 @@ import { onEvent } from "../events.ts";
 import { resource } from "../resource.ts";
 import { hello, labelOf, status } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
-import { type Tone, toneOf } from "../parts/verdict.tsx";
+import type { Tone } from "../parts/verdict.tsx";
+import { describeResult } from "../state/results.ts";
 import { type Group, GROUPS_MAX } from "./layout.ts";
 
 const peersReply = resource("peers", {});
@@ -99,10 +100,10 @@ export function watch(): () => void {
       const text = (): string => t().network.moves.assigned(cluster + 1);
       add({ type: "assigned", group: cluster, submitter: null, tone: "pending", text, submission });
     } else if (notice.type === "verdict-settled") {
-      const { submission, submitter, cluster, verdict, voters, problem } = notice;
+      const { submission, submitter, cluster, voters, problem } = notice;
       const text = (): string =>
-        t().network.moves.judged(cluster + 1, labelOf(problem), t().verdicts[verdict], voters.length);
-      add({ type: "judged", group: cluster, submitter, tone: toneOf(verdict), text, submission });
+        t().network.moves.judged(cluster + 1, labelOf(problem), describeResult(notice).text, voters.length);
+      add({ type: "judged", group: cluster, submitter, tone: describeResult(notice).tone, text, submission });
     } else if (["session-started", "leader-elected", "died", "returned", "excluded"].includes(notice.type)) readSoon();
   });
 }

@@ -10,13 +10,13 @@ const LOGGED_MS = 4_000;
  * `onSent` receives the id of the signed command. Returns `kept` if it is still queued. @throws NodeError if invalid
  */
 export async function order(wish: AdminCommand, onSent?: (id: Hash) => void): Promise<"done" | "kept"> {
-  const { promise, resolve, reject } = Promise.withResolvers<"done" | "kept">();
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  stream("order", { wish }, ({ id }) => {
-    onSent?.(id);
-    timer = setTimeout(() => resolve("kept"), LOGGED_MS);
-  })
-    .then(() => resolve("done"), reject)
-    .finally(() => clearTimeout(timer));
-  return await promise;
+  return await new Promise((resolve, reject) => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    stream("order", { wish }, ({ id }) => {
+      onSent?.(id);
+      timer = setTimeout(() => resolve("kept"), LOGGED_MS);
+    })
+      .then(() => resolve("done"), reject)
+      .finally(() => clearTimeout(timer));
+  });
 }

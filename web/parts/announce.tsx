@@ -1,5 +1,7 @@
 /** Toasts, and a live region that announces them to screen readers. */
 import { signal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { route } from "../router.ts";
 import { t } from "../texts/index.ts";
 import { Icon } from "./icon.tsx";
 import type { Tone } from "./verdict.tsx";
@@ -28,7 +30,8 @@ export function announce(text: string): void {
 
 export function toast(text: string, { tone = "pending", href }: { tone?: Tone; href?: string } = {}): void {
   const id = ++count;
-  toasts.value = [...toasts.value, { id, text, tone, href }].slice(-TOASTS_MAX);
+  // A repeated error replaces its earlier toast instead of piling up.
+  toasts.value = [...toasts.peek().filter((each) => each.text !== text), { id, text, tone, href }].slice(-TOASTS_MAX);
   announce(text);
   setTimeout(() => dismiss(id), SHOWN_MS);
 }
@@ -39,6 +42,10 @@ function dismiss(id: number): void {
 
 /** Render this once. */
 export function Announcements() {
+  // An error belongs to the view in which it happened. A toast with a link is news, and stays.
+  useEffect(() => {
+    toasts.value = toasts.peek().filter(({ tone, href }) => tone !== "bad" || href !== undefined);
+  }, [route.value]);
   return (
     <>
       <div class="visually-hidden" role="status" aria-live="polite">

@@ -1,6 +1,6 @@
 /** Two resizable panes. The divider moves by dragging or with the arrow keys, and a double click resets it. */
 import type { ComponentChildren } from "preact";
-import { useMemo, useRef } from "preact/hooks";
+import { useMemo, useRef, useState } from "preact/hooks";
 import { stored } from "../state/settings.ts";
 
 interface SplitProps {
@@ -9,6 +9,8 @@ interface SplitProps {
   readonly direction: "row" | "column";
   /** Width of the first pane, in percent. */
   readonly initial: number;
+  /** Temporarily caps the first pane, in percent. Moving the divider overrides it. */
+  readonly limit?: number | undefined;
   readonly label: string;
   readonly children: readonly [ComponentChildren, ComponentChildren];
 }
@@ -17,14 +19,17 @@ const LEAST = 15;
 const MOST = 85;
 const STEP = 4;
 
-export function Split({ id, direction, initial, label, children }: SplitProps) {
-  const place = useMemo(
+export function Split({ id, direction, initial, limit = MOST, label, children }: SplitProps) {
+  const position = useMemo(
     () => stored(`split/${id}`, initial, (value) => typeof value === "number" && value >= LEAST && value <= MOST),
     [id, initial],
   );
   const element = useRef<HTMLDivElement>(null);
+  const [wasMoved, setMoved] = useState(false);
+  const shown = wasMoved ? position.value : Math.min(position.value, limit);
   const move = (to: number): void => {
-    place.value = Math.round(Math.min(MOST, Math.max(LEAST, to)) * 10) / 10;
+    if (limit < MOST) setMoved(true);
+    position.value = Math.round(Math.min(MOST, Math.max(LEAST, to)) * 10) / 10;
   };
   const onPointerMove = (event: PointerEvent): void => {
     const bar = event.currentTarget as HTMLElement;
@@ -40,14 +45,10 @@ export function Split({ id, direction, initial, label, children }: SplitProps) {
     const by = { ArrowLeft: -STEP, ArrowUp: -STEP, ArrowRight: STEP, ArrowDown: STEP }[event.key];
     if (by === undefined) return;
     event.preventDefault();
-    move(place.value + by);
+    move(shown + by);
   };
   return (
-    <div
-      class={`split ${direction}`}
-      ref={element}
-      style={{ "--first": `${place.value}fr`, "--second": `${100 - place.value}fr` }}
-    >
+    <div class={`split ${direction}`} ref={element} style={{ "--first": `${shown}fr`, "--second": `${100 - shown}fr` }}>
       <div class="pane">{children[0]}</div>
       <div
         class="split-bar"
@@ -55,7 +56,7 @@ export function Split({ id, direction, initial, label, children }: SplitProps) {
         tabIndex={0}
         aria-label={label}
         aria-orientation={direction === "row" ? "vertical" : "horizontal"}
-        aria-valuenow={Math.round(place.value)}
+        aria-valuenow={Math.round(shown)}
         aria-valuemin={LEAST}
         aria-valuemax={MOST}
         onPointerDown={(event) => {

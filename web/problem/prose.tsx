@@ -4,6 +4,7 @@
 import { render } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
+import { withBase } from "../base.ts";
 import { humanLanguage } from "../texts/index.ts";
 import { SampleView } from "./samples.tsx";
 
@@ -17,12 +18,40 @@ export function placedSamples(html: string): ReadonlySet<number> {
   return new Set(Array.from(html.matchAll(/<div data-sample="(\d+)">/g), ([, index]) => Number(index)));
 }
 
+/** A template is inert, so no image is requested before its path has the prefix. */
+function parsed(html: string): DocumentFragment {
+  const { content } = Object.assign(document.createElement("template"), { innerHTML: html });
+  for (const attribute of ["src", "href", "data-pdf"])
+    for (const each of content.querySelectorAll(`[${attribute}^="/files/"]`))
+      each.setAttribute(attribute, withBase(each.getAttribute(attribute) ?? ""));
+  for (const formula of content.querySelectorAll('math:not([display="block"])')) keepWithPunctuation(formula);
+  return content;
+}
+
+/** Removes the match from a text node and returns it. */
+function take(node: Node | null, pattern: RegExp): string {
+  if (!(node instanceof Text)) return "";
+  const found = pattern.exec(node.data);
+  if (found !== null) node.deleteData(found.index, found[0].length);
+  return found?.[0] ?? "";
+}
+
+/** Browsers may break a line on either side of a formula, which strands a comma or a bracket on another line. */
+function keepWithPunctuation(formula: Element): void {
+  const before = take(formula.previousSibling, /[([“‘«¿¡]{1,3}$/);
+  const after = take(formula.nextSibling, /^[.,;:!?)\]”’»…%-]+/);
+  if (before === "" && after === "") return;
+  const wrapper = Object.assign(document.createElement("span"), { className: "formula" });
+  formula.replaceWith(wrapper);
+  wrapper.append(before, formula, after);
+}
+
 export function Prose({ page, html }: ProseProps) {
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const root = element.current;
     if (root === null) return;
-    root.innerHTML = html;
+    root.replaceChildren(parsed(html));
     // The security policy blocks `style` attributes in HTML, but allows setting them from a script.
     for (const each of root.querySelectorAll<HTMLElement>("[data-style]"))
       each.style.cssText = each.dataset["style"] ?? "";

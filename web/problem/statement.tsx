@@ -1,6 +1,7 @@
 /** A problem as contestants read it. */
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
+import { withBase } from "../base.ts";
 import { bytes, milliseconds } from "../parts/quantity.ts";
 import { Icon } from "../parts/icon.tsx";
 import { stored } from "../state/settings.ts";
@@ -114,7 +115,7 @@ function Pdf({ address }: { readonly address: string }) {
     setState("drawing");
     const draw = async (): Promise<void> => {
       const { drawStatement } = await import("./pdf.ts");
-      if (current !== null) await drawStatement(current, address, leaving.signal);
+      if (current !== null) await drawStatement(current, withBase(address), leaving.signal);
     };
     draw().then(
       () => setState("drawn"),

@@ -3,19 +3,20 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ProblemPage, ProblemView } from "../../src/api/operations/index.ts";
 import { EditorPane } from "../editor/pane.tsx";
 import { Workbench } from "../editor/workbench.ts";
-import { announce, toast } from "../parts/announce.tsx";
 import { Split } from "../parts/split.tsx";
 import { go } from "../router.ts";
+import { customTestsOf } from "../run/custom-tests.tsx";
 import { RunPanel, type RunTab } from "../run/panel.tsx";
 import { Runner } from "../run/runner.ts";
 import { resultOf, problems, status } from "../state/contest.ts";
-import { submit } from "../state/outbox.ts";
 import { pageOf } from "../state/pages.ts";
-import { stored } from "../state/settings.ts";
-import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import { Letter } from "./letter.tsx";
 import { Statement } from "./statement.tsx";
+import { useSubmit } from "./submit.tsx";
+
+/** While there is a failure or a custom test to show, the editor gives up some of its height. */
+const EDITOR_PERCENT_MAX = 45;
 
 export function Workspace({ problem }: { readonly problem: ProblemView }) {
   const answer = pageOf(problem.id);
@@ -69,46 +70,32 @@ function Letters({ current }: { readonly current: string }) {
 }
 
 function Solver({ page, contest }: { readonly page: ProblemPage; readonly contest: string }) {
-  const words = t().editor;
   const bench = useMemo(
     () => new Workbench(contest, page.id, page.languages),
     [contest, page.id, page.languages.join()],
   );
   const runner = useMemo(() => new Runner(), [page.id]);
-  const [tab, setTab] = useState<RunTab>(page.interactive || page.samples.length > 0 ? "samples" : "own");
-  const input = stored(`input/${contest}/${page.id}`, "", (value) => typeof value === "string");
-  const isSubmitting = useRef(false);
+  const hasSamples = page.interactive || page.samples.length > 0;
+  const [tab, setTab] = useState<RunTab>(hasSamples ? "samples" : "own");
+  const tests = customTestsOf(contest, page.id);
+  const state = runner.state.value;
+  const hasDetails =
+    state.type === "done" && (state.verdict === "CE" || state.runs.some(({ verdict }) => verdict !== "AC"));
   useEffect(() => () => bench.close(), [bench]);
   useEffect(() => () => runner.stop(), [runner]);
 
   const run = (): void => {
-    const wanted = tab === "mine" ? "samples" : tab;
+    const wanted = !hasSamples ? "own" : tab === "mine" ? "samples" : tab;
     setTab(wanted);
-    void runner.run(page.id, bench.language.peek(), bench.files.peek(), wanted === "own" ? input.peek() : null);
+    void runner.run(page.id, bench.language.peek(), bench.files.peek(), wanted === "own" ? tests.peek() : null);
   };
-  const send = async (): Promise<void> => {
-    // A second press while the node has not answered is no second submission.
-    if (isSubmitting.current) return;
-    if (bench.files.peek().every(({ text }) => text.trim() === "")) return toast(words.empty, { tone: "slow" });
-    isSubmitting.current = true;
-    try {
-      const submission = await submit(page.id, bench.language.peek(), bench.files.peek());
-      setTab("mine");
-      if (submission === null) toast(words.savedOffline, { tone: "slow" });
-      else if (clock.peek().type === "over") toast(words.practice);
-      // The panel shows it.
-      else announce(words.submitted(page.label));
-    } catch (error) {
-      toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
-    } finally {
-      isSubmitting.current = false;
-    }
-  };
+  const [send, submitDialog] = useSubmit(bench, () => setTab("mine"));
   // The shortcuts also work outside the editor.
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== "Enter" || event.defaultPrevented || !(event.ctrlKey || event.metaKey)) return;
+    if (document.querySelector("dialog[open]") !== null) return;
     event.preventDefault();
-    if (event.shiftKey) void send();
+    if (event.shiftKey) send();
     else run();
   };
   const newest = useRef(onKeyDown);
@@ -120,17 +107,27 @@ function Solver({ page, contest }: { readonly page: ProblemPage; readonly contes
   }, []);
 
   return (
-    <Split id="results" direction="column" initial={66} label={t().problems.resizeRun}>
-      <EditorPane
-        bench={bench}
-        codeBytesMax={page.limits.codeKiB * 1024}
-        isRunning={runner.state.value.type === "running"}
-        onRun={run}
-        onStop={() => runner.stop()}
-        onSubmit={() => void send()}
-      />
-      <RunPanel page={page} runner={runner} tab={tab} onTab={setTab} input={input} />
-    </Split>
+    <>
+      {" "}
+      <Split
+        id="results"
+        direction="column"
+        initial={66}
+        limit={tab === "own" || (hasDetails && tab === "samples") ? EDITOR_PERCENT_MAX : undefined}
+        label={t().problems.resizeRun}
+      >
+        <EditorPane
+          bench={bench}
+          codeBytesMax={page.limits.codeKiB * 1024}
+          isRunning={state.type === "running"}
+          onRun={run}
+          onStop={() => runner.stop()}
+          onSubmit={send}
+        />
+        <RunPanel page={page} runner={runner} tab={tab} onTab={setTab} tests={tests} />
+      </Split>
+      {submitDialog}
+    </>
   );
 }
 

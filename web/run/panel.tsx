@@ -5,10 +5,11 @@ import { Tabs } from "../parts/tabs.tsx";
 import { ContestTime } from "../parts/time.tsx";
 import { submissions, timeOf } from "../state/contest.ts";
 import { waiting } from "../state/outbox.ts";
-import { SubmissionBadge } from "../submissions/badge.tsx";
+import { delayOf, SubmissionBadge } from "../submissions/badge.tsx";
 import { t } from "../texts/index.ts";
 import { Results } from "./results.tsx";
-import type { Runner } from "./runner.ts";
+import { CustomTests } from "./custom-tests.tsx";
+import type { CustomTest, Runner } from "./runner.ts";
 
 export type RunTab = "samples" | "own" | "mine";
 
@@ -17,10 +18,10 @@ interface PanelProps {
   readonly runner: Runner;
   readonly tab: RunTab;
   readonly onTab: (tab: RunTab) => void;
-  readonly input: Signal<string>;
+  readonly tests: Signal<readonly CustomTest[]>;
 }
 
-export function RunPanel({ page, runner, tab, onTab, input }: PanelProps) {
+export function RunPanel({ page, runner, tab, onTab, tests }: PanelProps) {
   const words = t().run;
   const mine = submissions.value?.filter(({ problem }) => problem === page.id) ?? [];
   const state = runner.state.value;
@@ -40,16 +41,7 @@ export function RunPanel({ page, runner, tab, onTab, input }: PanelProps) {
       />
       <div class="run-body" role="tabpanel" aria-label={words[tab]} tabIndex={0}>
         {tab === "samples" && !hasSamples && <p class="muted">{words.noSamples}</p>}
-        {tab === "own" && (
-          <textarea
-            class="input own-input"
-            aria-label={words.ownLabel}
-            placeholder={words.ownLabel}
-            spellcheck={false}
-            value={input.value}
-            onInput={(event) => (input.value = event.currentTarget.value)}
-          />
-        )}
+        {tab === "own" && <CustomTests tests={tests} />}
         {tab === "mine" ? (
           <Mine problem={page.id} />
         ) : (state.type === "idle" || (isOwnRun && tab === "samples")) && (tab === "own" || hasSamples) ? (
@@ -74,6 +66,7 @@ function Mine({ problem }: { readonly problem: string }) {
       {here.map(({ at }) => (
         <li key={at}>
           <span class="verdict tone-slow">{words.submissions.kept}</span>
+          <small class="muted delay">{words.submissions.here}</small>
         </li>
       ))}
       {mine.map((each) => (
@@ -85,6 +78,7 @@ function Mine({ problem }: { readonly problem: string }) {
           <span class="muted small">
             <ContestTime at={timeOf(each)} />
           </span>
+          <small class="muted delay">{delayOf(each)}</small>
         </li>
       ))}
     </ul>

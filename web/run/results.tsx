@@ -1,4 +1,5 @@
 /** The results of running a draft. */
+import { useEffect, useRef } from "preact/hooks";
 import { CopyButton } from "../parts/copy-button.tsx";
 import { bytes, milliseconds } from "../parts/quantity.ts";
 import { VerdictBadge } from "../parts/verdict.tsx";
@@ -9,11 +10,16 @@ import type { RunState, TestRun } from "./runner.ts";
 
 export function Results({ state }: { readonly state: RunState }) {
   const words = t().run;
+  const element = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (state.type !== "done") return;
+    (element.current?.querySelector(".run.failed") ?? element.current)?.scrollIntoView({ block: "nearest" });
+  }, [state]);
   if (state.type === "idle") return null;
   if (state.type === "failed") return <p class="message tone-bad">{state.reason}</p>;
   const compileLog = state.type === "done" ? state.compileLog : "";
   return (
-    <div class="results">
+    <div class="results" ref={element}>
       <p class="results-head" role="status">
         {headOf(state)}
       </p>
@@ -39,8 +45,12 @@ function headOf(state: Exclude<RunState, { readonly type: "idle" | "failed" }>) 
     );
   }
   const wrong = state.runs.filter(({ verdict }) => verdict !== "AC").length;
+  // Without a run, `AC` only means that the code compiled.
+  if (state.runs.length === 0 && state.verdict === "AC")
+    return <span class="message tone-slow">{words.nothingRan}</span>;
   if (state.verdict === "CE" || state.runs.length === 0) return <VerdictBadge verdict={state.verdict} />;
-  if (state.runs.every(({ sample }) => sample === null)) return words.ran;
+  if (state.runs.every(({ sample }) => sample === null))
+    return wrong === 0 ? words.ran : words.someTestsWrong(wrong, state.runs.length);
   return wrong === 0 ? words.allRight : words.someWrong(wrong, state.runs.length);
 }
 
@@ -52,10 +62,10 @@ function Run({ run }: { readonly run: TestRun }) {
   const isPlain = run.remark === null || run.remark === "" || run.remark === `exit code ${run.exitCode}`;
   const errors = run.errors !== "" && <Output title={words.errors} text={run.errors} />;
   return (
-    <details class="run" open={isOwn || run.verdict !== "AC"}>
+    <details class={run.verdict === "AC" ? "run" : "run failed"} open={isOwn || run.verdict !== "AC"}>
       <summary>
-        <strong>{isOwn ? words.own : t().problems.sample(run.sample)}</strong>
-        {isOwn && run.verdict === "AC" ? (
+        <strong>{run.sample === null ? words.test(run.custom ?? 1) : t().problems.sample(run.sample)}</strong>
+        {isOwn && run.verdict === "AC" && run.expected === null ? (
           <span class="verdict tone-quiet">{words.ran}</span>
         ) : (
           <VerdictBadge verdict={run.verdict} />

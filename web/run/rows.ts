@@ -16,7 +16,7 @@ function wordsOf(line: string): string {
   return line.trim().replace(/\s+/g, " ");
 }
 
-function isSameLine(a: string, b: string): boolean {
+export function hasSameTokens(a: string, b: string): boolean {
   return wordsOf(a) === wordsOf(b);
 }
 
@@ -31,9 +31,13 @@ export function rowsOf(mine: string, expected: string): readonly Row[] {
   const pairs = (from: number, to: number, count: number): Row[] =>
     Array.from({ length: count }, (_, index) => {
       const [a, b] = [left[from + index], right[to + index]];
-      return { mine: a ?? null, expected: b ?? null, isSame: a !== undefined && b !== undefined && isSameLine(a, b) };
+      return {
+        mine: a ?? null,
+        expected: b ?? null,
+        isSame: a !== undefined && b !== undefined && hasSameTokens(a, b),
+      };
     });
-  const parts = diffArrays([...left], [...right], { comparator: isSameLine, maxEditLength: EDITS_MAX });
+  const parts = diffArrays([...left], [...right], { comparator: hasSameTokens, maxEditLength: EDITS_MAX });
   if (parts === undefined) return pairs(0, 0, Math.max(left.length, right.length));
   const rows: Row[] = [];
   let [at, to] = [0, 0];

@@ -5,9 +5,17 @@ import type { ProgressOf, ReplyOf } from "../node.ts";
 import { isUnreachable, stream } from "../node.ts";
 import { t } from "../texts/index.ts";
 import { base64Of, type SourceFile } from "../editor/files.ts";
+import { hasSameTokens } from "./rows.ts";
 
 type Progress = Extract<ProgressOf<"try">, { readonly type: "try-progress" }>;
-export type TestRun = ReplyOf<"try">["runs"][number];
+export interface CustomTest {
+  readonly input: string;
+  /** Empty if the output is not checked. */
+  readonly expected: string;
+}
+
+/** `custom` numbers the run of a custom test, from 1. */
+export type TestRun = ReplyOf<"try">["runs"][number] & { readonly custom?: number };
 
 export type RunState =
   | { readonly type: "idle" }
@@ -25,21 +33,35 @@ export class Runner {
   readonly state = signal<RunState>({ type: "idle" });
   #running: AbortController | undefined;
 
-  /** Runs on all samples if `input` is null. A previous run is stopped. */
-  async run(problem: string, language: Language, files: readonly SourceFile[], input: string | null): Promise<void> {
+  /** Runs the samples if `tests` is null. A previous run is stopped. */
+  async run(
+    problem: string,
+    language: Language,
+    files: readonly SourceFile[],
+    tests: readonly CustomTest[] | null,
+  ): Promise<void> {
     this.stop();
     const running = new AbortController();
     this.#running = running;
     this.state.value = { type: "running", progress: null, runs: [] };
     const sources = files.map(({ name, text }) => ({ filename: name, source: base64Of(text) }));
+    const runs: TestRun[] = [];
     try {
-      const { verdict, compileLog, runs } = await stream(
-        "try",
-        { problem, language, files: sources, input },
-        (progress) => this.#onProgress(progress, running.signal),
-        running.signal,
-      );
-      if (!running.signal.aborted) this.state.value = { type: "done", verdict, compileLog, runs };
+      for (const [index, test] of (tests ?? [null]).entries()) {
+        const checked = (run: TestRun): TestRun => (test === null ? run : checkedRun(run, test, index + 1));
+        const onProgress = (progress: ProgressOf<"try">): void =>
+          this.#onProgress(
+            progress.type === "try-run" ? { ...progress, run: checked(progress.run) } : progress,
+            running.signal,
+          );
+        const request = { problem, language, files: sources, input: test?.input ?? null };
+        const reply = await stream("try", request, onProgress, running.signal);
+        if (running.signal.aborted) return;
+        runs.push(...reply.runs.map(checked));
+        if (reply.runs.length > 0 && index + 1 < (tests?.length ?? 0)) continue;
+        this.state.value = { type: "done", verdict: reply.verdict, compileLog: reply.compileLog, runs };
+        return;
+      }
     } catch (error) {
       if (running.signal.aborted) return;
       const reason = error instanceof Error ? error.message : String(error);
@@ -63,4 +85,11 @@ export class Runner {
         ? { ...state, runs: [...state.runs, progress.run] }
         : { ...state, progress: progress };
   }
+}
+
+/** Compares tokens, as the default checker does. A truncated output cannot be compared. */
+function checkedRun(run: TestRun, { expected }: CustomTest, custom: number): TestRun {
+  if (expected.trim() === "" || run.cut) return { ...run, custom };
+  const isWrong = run.verdict === "AC" && !hasSameTokens(run.output, expected);
+  return { ...run, custom, expected, verdict: isWrong ? "WA" : run.verdict };
 }

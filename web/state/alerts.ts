@@ -6,16 +6,18 @@ import { effect, signal } from "@preact/signals";
 import type { Notice, SubmissionView } from "../../sessions/index.ts";
 import { isListeningTab, onEvent } from "../events.ts";
 import { toast } from "../parts/announce.tsx";
-import { type Tone, toneOf } from "../parts/verdict.tsx";
+import { plainMessage } from "../parts/message-text.tsx";
+import type { Tone } from "../parts/verdict.tsx";
 import { go, route } from "../router.ts";
 import { t } from "../texts/index.ts";
 import { hello, home, labelOf, status } from "./contest.ts";
 import { delivered } from "./outbox.ts";
+import { describeResult } from "./results.ts";
 import { read, write } from "./settings.ts";
 
-export type Permission = NotificationPermission;
+export type Permission = NotificationPermission | "unsupported";
 
-export const permission = signal<Permission>("Notification" in globalThis ? Notification.permission : "denied");
+export const permission = signal<Permission>("Notification" in globalThis ? Notification.permission : "unsupported");
 
 /** Browsers require a user gesture for this. */
 export async function turnOn(): Promise<void> {
@@ -41,18 +43,26 @@ function wasNotified(id: string): boolean {
   return (read(NOTIFIED_KEY) ?? "").split("\n").includes(id);
 }
 
-function notify({ id, title, text, href, tone }: Alert): void {
+function showOnDesktop({ id, title, text, href }: Alert): void {
+  try {
+    const notification = new Notification(title, { body: text, tag: id });
+    notification.addEventListener("click", () => {
+      window.focus();
+      go(href);
+      notification.close();
+    });
+  } catch {
+    // Chrome for Android grants the permission, but its constructor always throws.
+    permission.value = "unsupported";
+  }
+}
+
+function notify(alert: Alert): void {
+  const { id, title, text, href, tone } = alert;
   if (!wasNotified(id)) {
     toast(text === "" ? title : `${title}: ${text}`, { tone, href });
     if (document.hidden) unseen.value += 1;
-    if (isListeningTab() && permission.peek() === "granted" && !document.hasFocus()) {
-      const notification = new Notification(title, { body: text, tag: id });
-      notification.addEventListener("click", () => {
-        window.focus();
-        go(href);
-        notification.close();
-      });
-    }
+    if (isListeningTab() && permission.peek() === "granted" && !document.hasFocus()) showOnDesktop(alert);
   }
   // Delayed, so that other tabs that receive the same event also show it.
   setTimeout(() => {
@@ -71,12 +81,13 @@ function onSubmission(view: SubmissionView): void {
   if (verdict === null || before === undefined || before === verdict) return;
   // The submission's own page shows it.
   if (document.hasFocus() && route.peek()[1] === submission) return;
+  const result = describeResult(view);
   notify({
     id: `${submission.slice(0, 16)}/${attempt}/${verdict}`,
-    title: t().submissions.verdictOf(labelOf(problem), t().verdicts[verdict]),
-    text: "",
+    title: t().submissions.verdictOf(labelOf(problem), result.text),
+    text: view.practice ? t().submissions.practice : "",
     href: `/submissions/${submission}`,
-    tone: toneOf(verdict),
+    tone: result.tone,
   });
 }
 
@@ -93,7 +104,7 @@ function onNotice(notice: Notice): void {
   const about = { text: "", href: "/questions", tone: "pending" } as const;
   if (notice.type === "notice-posted") {
     const title = notice.problem === null ? words.notice : `${words.notice} · ${labelOf(notice.problem)}`;
-    notify({ ...about, id: notice.id, title, text: notice.text });
+    notify({ ...about, id: notice.id, title, text: plainMessage(notice.text) });
   } else if (notice.type === "question-answered") {
     const title = notice.toAll ? words.answerToAll : words.answer;
     notify({ ...about, id: `${notice.question}/answer`, title });
@@ -122,7 +133,9 @@ export function startAlerts(): void {
     // A contest can be extended after its end, so the id includes the end time.
     if (phase === "running" && now === "ended") {
       const id = `${hello.peek()?.node}/over/${status.peek()?.endsAt}`;
-      notify({ id, title: t().alerts.over, text: t().alerts.overMore, href: "/board", tone: "pending" });
+      const isSage = status.peek()?.role === "sage";
+      const href = hello.peek()?.organizes === true ? "/results" : "/board";
+      notify({ id, title: t().alerts.over, text: isSage ? "" : t().alerts.overMore, href, tone: "pending" });
     }
     phase = now ?? phase;
   });

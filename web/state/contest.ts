@@ -4,6 +4,8 @@ import type { PageEvent } from "../../src/api/operations/index.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
 import { onEvent } from "../events.ts";
 import { resource } from "../resource.ts";
+import { guest } from "./guest.ts";
+import { isFull } from "../../src/contest/index.ts";
 
 type Hello = Extract<PageEvent, { readonly type: "hello" }>;
 
@@ -72,8 +74,28 @@ const submissionsReply = resource("submissions", () => ({ of: own.peek(), countM
 export const submissions = computed<readonly SubmissionView[] | null>(() => {
   if (own.value === null) return null;
   const views = submissionsReply.value?.submissions;
-  return views === undefined ? null : views.toSorted((a, b) => timeOf(b) - timeOf(a));
+  if (views === undefined) return null;
+  const unsent = guest.value?.unsent.value.filter((each) => !views.some((view) => view.submission === each.submission));
+  return [...views, ...(unsent ?? [])].sort((a, b) => timeOf(b) - timeOf(a));
 });
+
+/** A node sends no event for a submission that it cannot deliver, nor when the reason for a delay changes. */
+const POLL_INTERVAL_MS = 4_000;
+/** Events are enough for a submission that is judged in the usual time. */
+const SLOW_MS = 15_000;
+
+function isDelayed(view: SubmissionView): boolean {
+  if (view.verdict !== null || view.phase === "dead-letter") return false;
+  return view.phase === "queued" || contestNow() - timeOf(view) > SLOW_MS;
+}
+
+setInterval(() => {
+  if (!document.hidden && submissionsReply.isKnown && submissions.peek()?.some(isDelayed)) void reloadSubmissions();
+}, POLL_INTERVAL_MS);
+
+export async function reloadSubmissions(): Promise<void> {
+  await submissionsReply.reload();
+}
 
 export function submissionOf(id: string): SubmissionView | undefined {
   return submissions.value?.find(({ submission }) => submission === id);
@@ -99,7 +121,11 @@ export type ProblemResult = "solved" | "partial" | "tried" | "pending" | "none";
 
 export function resultOf(problem: string): ProblemResult {
   const views = submissions.value?.filter((each) => each.problem === problem && !each.practice) ?? [];
-  if (views.some(({ verdict }) => verdict === "AC")) return "solved";
+  const scored = nodeInfo.value?.points?.find(({ id }) => id === problem);
+  const isSolved = ({ verdict, scoreMicros }: SubmissionView): boolean =>
+    verdict === "AC" &&
+    (scored === undefined || isFull({ type: "ioi" }, scored, { verdict, scoreMicros: scoreMicros ?? 0 }));
+  if (views.some(isSolved)) return "solved";
   // A judging error does not count as an attempt.
   if (views.some(({ verdict }) => verdict === null || verdict === "JE")) return "pending";
   if (views.some(({ scoreMicros }) => (scoreMicros ?? 0) > 0)) return "partial";

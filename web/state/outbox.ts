@@ -8,7 +8,7 @@ import { base64Of, isSame, type SourceFile } from "../editor/files.ts";
 import { onEvent } from "../events.ts";
 import { call, isUnreachable } from "../node.ts";
 import { oneTabAtATime } from "../tabs.ts";
-import { contestNow, status } from "./contest.ts";
+import { contestNow, reloadSubmissions, status } from "./contest.ts";
 import { stored } from "./settings.ts";
 
 interface Waiting {
@@ -40,7 +40,9 @@ export async function submit(problem: string, language: Language, files: readonl
 async function send(problem: string, language: Language, files: readonly SourceFile[]): Promise<Hash> {
   const [main, ...companions] = files.map(({ name, text }) => ({ filename: name, source: base64Of(text) }));
   if (main === undefined) throw new RangeError("a submission has a main file");
-  return (await call("submit", { problem, language, ...main, companions })).submission;
+  const { submission } = await call("submit", { problem, language, ...main, companions });
+  void reloadSubmissions();
+  return submission;
 }
 
 /** The request may have reached the node even though its reply was lost. */

@@ -1,5 +1,6 @@
 /** Settings that are stored in the browser. */
 import { effect, signal, type Signal } from "@preact/signals";
+import { scoped } from "../base.ts";
 
 export type Theme = "system" | "light" | "dark";
 
@@ -24,7 +25,7 @@ export function stored<T>(key: string, initial: T, isAllowed: (value: unknown) =
     write(name, JSON.stringify(setting.value));
   });
   addEventListener("storage", (event) => {
-    if (event.key === name) setting.value = parse(event.newValue);
+    if (event.key === scoped(name)) setting.value = parse(event.newValue);
   });
   settings.set(key, setting);
   return setting;
@@ -33,7 +34,7 @@ export function stored<T>(key: string, initial: T, isAllowed: (value: unknown) =
 /** The page keeps working if the storage is blocked or full. */
 export function read(name: string): string | null {
   try {
-    return localStorage.getItem(name);
+    return localStorage.getItem(scoped(name));
   } catch {
     return null;
   }
@@ -41,8 +42,8 @@ export function read(name: string): string | null {
 
 export function write(name: string, text: string | null): boolean {
   try {
-    if (text === null) localStorage.removeItem(name);
-    else if (localStorage.getItem(name) !== text) localStorage.setItem(name, text);
+    if (text === null) localStorage.removeItem(scoped(name));
+    else if (localStorage.getItem(scoped(name)) !== text) localStorage.setItem(scoped(name), text);
     return true;
   } catch {
     return false;

@@ -9,6 +9,7 @@ import { resource } from "../resource.ts";
 import { timeOf } from "../state/contest.ts";
 import { contestTimeOf } from "../state/time.ts";
 import { t } from "../texts/index.ts";
+import { describeResult } from "../state/results.ts";
 
 type File = ReplyOf<"source">["files"][number];
 
@@ -40,7 +41,7 @@ export function Source({ submission, others }: SourceProps) {
               <option value="">{words.compareNone}</option>
               {comparable.map((each) => (
                 <option key={each.submission} value={each.submission}>
-                  {timeWords(each)} · {t().verdicts[each.verdict ?? "pending"]}
+                  {timeWords(each)} · {describeResult(each).text}
                 </option>
               ))}
             </select>

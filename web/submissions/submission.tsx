@@ -13,7 +13,7 @@ import { Verification } from "./verification.tsx";
 import { guest } from "../state/guest.ts";
 import { labelOf, problems, timeOf, virtualMs } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
-import { SubmissionBadge } from "./badge.tsx";
+import { delayOf, SubmissionBadge } from "./badge.tsx";
 import { Dispute } from "./dispute.tsx";
 import { Source } from "./source.tsx";
 
@@ -24,7 +24,8 @@ interface SubmissionProps {
 
 export function Submission({ submission, others }: SubmissionProps) {
   const words = t().submissions;
-  const { problem, verdict, compileLog, phase, refusal } = submission;
+  const { problem, verdict, compileLog } = submission;
+  const delay = delayOf(submission);
   const label = labelOf(problem);
   const name = problems.value?.find(({ id }) => id === problem)?.name ?? problem;
   const edit = async (): Promise<void> => {
@@ -65,10 +66,8 @@ export function Submission({ submission, others }: SubmissionProps) {
       </div>
       {guest.value !== null && verdict !== null && <Verification submission={submission.submission} />}
       <Progress submission={submission} />
-      {phase === "queued" && (
-        <p class="message tone-slow">{refusal === null ? words.undeliveredMore : words.refused(refusal)}</p>
-      )}
-      {phase === "dead-letter" && <p class="message tone-slow">{words.deadLetter}</p>}
+      {delay !== null && <p class="message tone-slow">{delay}</p>}
+      {submission.practice && <p class="message tone-quiet">{t().editor.practice}</p>}
       {submission.rejudging && <p class="message tone-pending">{words.rejudging}</p>}
       {compileLog !== null && compileLog !== "" && <Output title={words.compiler} text={compileLog} />}
       {verdict !== null && <Tests submission={submission} />}
@@ -125,7 +124,9 @@ function Tests({ submission: { tests, verdict, compileLog } }: { readonly submis
   return (
     <section class="tests">
       <h2>{words.tests}</h2>
-      <p class="muted">{words.testsPassed(passed, tests.length)}</p>
+      <p class="muted">
+        {passed === tests.length ? words.testsPassed(passed) : words.testsFailed(passed, tests.length - passed)}
+      </p>
       <ol class="squares">
         {tests.map((each, index) => (
           <li key={each.id}>

@@ -44,6 +44,8 @@ export const en = {
     toProblems: "Go to problems",
     failed: "This page could not be loaded.",
     again: "Try again",
+    notificationsUnsupported: "This browser cannot show them. The tab title shows the number of new events instead.",
+    rules: "Rules",
   },
   guest: {
     looking: "Connecting to the contest",
@@ -79,6 +81,7 @@ export const en = {
       `Signed by ${signers} of ${members} judging machines and verified in this browser.`,
     wrong: (reason: string) => `This verdict failed verification: ${reason}. Please tell the organizers.`,
     hostHolds: "Your host verified every signature.",
+    continueUnencrypted: (host: string) => `Continue at ${host} (not encrypted)`,
   },
   clock: {
     startsIn: "Starts in",
@@ -187,21 +190,38 @@ export const en = {
     run: "Run",
     stop: "Stop",
     submit: "Submit",
-    submitted: (problem: string) => `Submitted to problem ${problem}.`,
+    submitted: (problem: string) =>
+      `Your solution to problem ${problem} is saved. The Submissions tab shows its state.`,
     savedOffline:
       "Not submitted yet: dikast is not responding. Your solution is saved and will be submitted automatically.",
     sentLater: (problem: string) => `Your saved solution to problem ${problem} has now been submitted.`,
     empty: "The editor is empty.",
     practice: "The contest is over. This is a practice submission and does not affect the scoreboard.",
+    notAllowed: (file: string, language: string) =>
+      `${file} was not opened: ${language} is not allowed for this problem.`,
+    otherLanguage: (file: string, named: string, chosen: string) =>
+      `${file} looks like ${named}, but the selected language is ${chosen}.`,
+    duplicate: (problem: string) =>
+      `You already submitted exactly this code to problem ${problem}. It would count as another attempt.`,
+    confirmTitle: "Submit this code?",
+    submitAnyway: "Submit anyway",
+    fontSize: "Editor font size",
+    keyBindings: "Editor keys",
+    bindings: { standard: "Standard", vim: "Vim" },
+    templates: "Code templates",
+    templatesMore: "A problem that you have not edited yet starts with this code.",
+    templateLanguage: "Template language",
+    templateFor: (language: string) => `Template for ${language}`,
+    restoreTemplate: "Restore default",
   },
   run: {
     panel: "Results",
     samples: "Samples",
-    own: "Custom input",
+    own: "Custom tests",
     ownLabel: "Input for your program",
     mine: "Submissions",
     hint: "runs your code on the samples.",
-    hintOwn: "runs your code on this input.",
+    hintOwn: "runs your code on your tests.",
     waiting: "In queue",
     compiling: "Compiling",
     running: (done: number, total: number) => `Running ${done} of ${total}`,
@@ -217,7 +237,13 @@ export const en = {
     exitCode: (code: number) => `Exit code ${code}`,
     cut: "The output is truncated.",
     differs: "differs",
-    noSamples: "This problem has no samples to run. Use Custom input instead.",
+    noSamples: "This problem has no samples to run. Use Custom tests instead.",
+    test: (number: number) => `Test ${number}`,
+    addTest: "Add test",
+    removeTest: (number: number) => `Delete test ${number}`,
+    expectedLabel: "Expected output (optional)",
+    someTestsWrong: (wrong: number, total: number) => `${wrong} of ${total} tests failed.`,
+    nothingRan: "Your code compiled but was not run: this problem has no samples that can run here. Use Custom tests.",
   },
   submissions: {
     title: "Submissions",
@@ -245,7 +271,7 @@ export const en = {
     deadLetter: "This submission could not be judged. The organizers will look into it.",
     tests: "Tests",
     test: "Test",
-    testsPassed: (passed: number, total: number) => `${passed} of ${total} tests passed`,
+    testsPassed: (count: number) => (count === 1 ? "1 test passed" : `${count} tests passed`),
     testsHidden: "This contest does not show the results of individual tests.",
     compiler: "Compiler output",
     source: "Source",
@@ -272,6 +298,11 @@ export const en = {
       undecided: "Disputed: the panel reached no decision",
     },
     verdictOf: (problem: string, verdict: string) => `Problem ${problem}: ${verdict}`,
+    testsFailed: (passed: number, failed: number) =>
+      `${passed} passed, ${failed} failed. Tests that were skipped after a failure are not shown.`,
+    onTest: (verdict: string, test: number) => `${verdict} on test ${test}`,
+    partial: "Partially correct",
+    cause: (cause: string) => `Reason for the delay: ${cause}`,
   },
   alerts: {
     notice: "Announcement",
@@ -294,7 +325,7 @@ export const en = {
     rank: "Rank",
     team: "Team",
     points: "Points",
-    solvedTime: "Solved, penalty",
+
     nobody: "No matching teams.",
     first: "First to solve",
     solved: "Solved",
@@ -322,6 +353,9 @@ export const en = {
     summary: (rank: number, solved: number, minutes: number) => `Rank ${rank} · ${solved} solved · penalty ${minutes}`,
     summaryPoints: (rank: number, points: string) => `Rank ${rank} · ${points} points`,
     proof: "Proof",
+    penalty: "Penalty",
+    frozenSince: (time: string) =>
+      `The scoreboard was frozen at ${time}. Later results stay hidden until the organizers reveal them.`,
   },
   questions: {
     title: "Clarifications",
@@ -458,6 +492,9 @@ export const en = {
       judged: "Judged",
       pending: "In queue",
       teamsThere: "Machines connected",
+      latest: "Latest submissions",
+      leaders: "Top teams",
+      solvedBy: "Teams that solved each problem",
     },
     opening: {
       open: "Start the contest",
@@ -488,6 +525,10 @@ export const en = {
       unfreeze: "Unfreeze scoreboard",
       unfreezeMore:
         "Everyone will see all results immediately. This cannot be undone. If you plan a ceremony, hold it first.",
+      endNow: "End now",
+      endNowMore:
+        "The contest will end in five seconds. Submissions that were already received are still judged. Until you finalize the results, you can reopen it with Change end time.",
+      endNowLate: "The network did not confirm this in time. If the clock is still running, try again.",
     },
     questions: {
       waiting: "Unanswered",

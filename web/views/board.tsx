@@ -13,7 +13,7 @@ import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 
 /** Sizes in em: the columns before the cells, a cell that includes its time, and a row's height. */
-const HEAD_EM = 21;
+const HEAD_EM = 24;
 const CELL_EM = 3.2;
 const ROW_EM = { wide: 3, narrow: 4.25 };
 /** On a phone, up to this many cells have room for a result next to the letter. */
@@ -103,7 +103,7 @@ function Standing({ board: shown, onOpen, isOnWall }: StandingProps) {
   const rowHeight = Math.round((isNarrow ? ROW_EM.narrow : ROW_EM.wide) * em);
   return (
     <div
-      class={`standing ${isNarrow ? "narrow" : ""} ${shown.problems.length <= FEW ? "few" : ""}`}
+      class={`standing ${shown.rules} ${isNarrow ? "narrow" : ""} ${shown.problems.length <= FEW ? "few" : ""}`}
       role="table"
       aria-label={words.title}
       aria-rowcount={wanted.length + 1}
@@ -118,8 +118,13 @@ function Standing({ board: shown, onOpen, isOnWall }: StandingProps) {
           {words.team}
         </span>
         <span role="columnheader" class="score">
-          {shown.rules === "icpc" ? words.solvedTime : words.points}
+          {shown.rules === "icpc" ? words.solved : words.points}
         </span>
+        {shown.rules === "icpc" && (
+          <span role="columnheader" class="penalty">
+            {words.penalty}
+          </span>
+        )}
         <span role="none" class="cells">
           {shown.problems.map(({ id, label, name }, index) => (
             <span role="columnheader" key={id} class="cell">

@@ -3,8 +3,9 @@ import { effect } from "@preact/signals";
 import { takeToken } from "../guest-views/sign-in.tsx";
 import { askForKey } from "../guest-views/key.tsx";
 import { followHost, movedFrom, importMigratedStorage } from "../guest-views/failover.ts";
+import { BASE, scoped } from "../base.ts";
 import { startEvents } from "../events.ts";
-import { openGuest } from "../guest-client/index.ts";
+import { type GuestOptions, openGuest } from "../guest-client/index.ts";
 import { useTransport } from "../node.ts";
 import { toast } from "../parts/announce.tsx";
 import { guest } from "../state/guest.ts";
@@ -14,11 +15,17 @@ export { HostBanner } from "../guest-views/banner.tsx";
 export { SignIn } from "../guest-views/sign-in.tsx";
 export { GuestKey } from "../guest-views/key.tsx";
 
+const storage: GuestOptions["storage"] = {
+  getItem: (name) => localStorage.getItem(scoped(name)),
+  setItem: (name, text) => localStorage.setItem(scoped(name), text),
+  removeItem: (name) => localStorage.removeItem(scoped(name)),
+};
+
 export async function becomeGuest(): Promise<void> {
   await askForKey();
   await importMigratedStorage();
   takeToken();
-  const self = await openGuest({ address: location.origin, storage: localStorage });
+  const self = await openGuest({ address: location.origin + BASE, storage });
   useTransport(self);
   guest.value = self;
   followHost();

@@ -6,7 +6,7 @@ import { ProofOf } from "../network/proof.tsx";
 import { groups, moves, watch } from "../network/state.ts";
 import { Icon } from "../parts/icon.tsx";
 import { duration } from "../parts/time.tsx";
-import { VerdictBadge } from "../parts/verdict.tsx";
+import { ResultBadge } from "../submissions/badge.tsx";
 import { onEvent } from "../events.ts";
 import { resource } from "../resource.ts";
 import { route } from "../router.ts";
@@ -76,10 +76,10 @@ function Overview() {
           <h2>{words.yours}</h2>
           {own.length === 0 && <p class="muted">{words.noneYet}</p>}
           <ul class="own-proofs">
-            {own.slice(0, OWN_SHOWN).map(({ submission, problem, verdict }) => (
+            {own.slice(0, OWN_SHOWN).map(({ submission, problem, verdict, scoreMicros }) => (
               <li key={submission}>
                 <a href={`/network/${submission}`}>{words.proofLink(labelOf(problem))}</a>
-                <VerdictBadge verdict={verdict} />
+                <ResultBadge judged={{ problem, verdict, scoreMicros }} />
               </li>
             ))}
           </ul>

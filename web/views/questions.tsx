@@ -6,6 +6,7 @@ import { decodePrintRequest } from "../../src/contest/index.ts";
 import { call, isUnreachable } from "../node.ts";
 import { announce } from "../parts/announce.tsx";
 import { Icon } from "../parts/icon.tsx";
+import { MessageText } from "../parts/message-text.tsx";
 import { ContestTime } from "../parts/time.tsx";
 import { clarifications, hello, labelOf, problems } from "../state/contest.ts";
 import { stored } from "../state/settings.ts";
@@ -83,7 +84,7 @@ function Notice({ notice: { at, problem, text } }: { readonly notice: NoticeView
         <About problem={problem} />
         <ContestTime at={at} />
       </p>
-      <p class="said">{text}</p>
+      <MessageText text={text} />
     </li>
   );
 }
@@ -107,7 +108,7 @@ function Question({ question }: { readonly question: QuestionView }) {
             <strong>{answer.toAll ? words.answerToAll : words.answer}</strong>
             <ContestTime at={answer.at} />
           </p>
-          <p class="said">{answer.text}</p>
+          <MessageText text={answer.text} />
         </div>
       ))}
       {readable.length === 0 && <p class="muted waiting">{words.waiting}</p>}

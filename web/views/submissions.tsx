@@ -6,7 +6,7 @@ import { ContestTime } from "../parts/time.tsx";
 import { route } from "../router.ts";
 import { labelOf, problems, submissions, timeOf, virtualMs } from "../state/contest.ts";
 import { waiting } from "../state/outbox.ts";
-import { SubmissionBadge } from "../submissions/badge.tsx";
+import { delayOf, SubmissionBadge } from "../submissions/badge.tsx";
 import { Submission } from "../submissions/submission.tsx";
 import { t } from "../texts/index.ts";
 
@@ -37,15 +37,17 @@ function List({ all }: { readonly all: readonly SubmissionView[] }) {
       </div>
       <Undelivered />
       {all.length === 0 ? (
-        <div class="empty card">
-          <strong>{words.none}</strong>
-          <p>
-            {words.noneMore} <kbd>Ctrl</kbd> <kbd>Shift</kbd> <kbd>Enter</kbd>
-          </p>
-          <a class="button" href="/problems">
-            {t().frame.toProblems}
-          </a>
-        </div>
+        waiting.value.length === 0 && (
+          <div class="empty card">
+            <strong>{words.none}</strong>
+            <p>
+              {words.noneMore} <kbd>Ctrl</kbd> <kbd>Shift</kbd> <kbd>Enter</kbd>
+            </p>
+            <a class="button" href="/problems">
+              {t().frame.toProblems}
+            </a>
+          </div>
+        )
       ) : (
         <div class="card submissions">
           <Table
@@ -86,7 +88,7 @@ function Row({ submission }: { readonly submission: SubmissionView }) {
       </td>
       <td>
         <SubmissionBadge submission={submission} />
-        {submission.practice && <span class="muted small"> {t().submissions.practice}</span>}
+        <small class="muted delay">{delayOf(submission)}</small>
       </td>
       <td>{t().editor.languages[language]}</td>
       <td class="number">{ran ? milliseconds(virtualMs(costMax)) : "–"}</td>

@@ -107,7 +107,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     rules: {
       type: contest.rules,
       penaltyMinutes: Math.round(contest.penaltyMs / 60_000),
-      freezeMs: contest.freezeDurationMs ?? null,
+      freezeMs: contest.freezeDurationMs || null,
       compileErrorPenalty: contest.compilePenalty,
       scoreMode: contest.scoreMode,
       submissionIntervalMs: contest.submissionIntervalMs,

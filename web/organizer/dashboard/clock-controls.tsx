@@ -1,7 +1,9 @@
 /** Controls for the contest clock: start, pause, end time and freeze. */
+import type { TargetedKeyboardEvent } from "preact";
 import { useState } from "preact/hooks";
 import { Dialog } from "../../parts/dialog.tsx";
 import { life, status } from "../../state/contest.ts";
+import { clock } from "../../state/time.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
@@ -17,8 +19,35 @@ export function ClockControls() {
     <div class="dashboard-clock">
       {phase === "running" && <Pause />}
       <Extension />
+      {phase === "running" && <EndNow />}
       <Freeze />
     </div>
+  );
+}
+
+function pressesButtonOnEnter({ key, currentTarget }: TargetedKeyboardEvent<HTMLInputElement>): void {
+  if (key === "Enter") currentTarget.closest("dialog")?.querySelector<HTMLElement>(".button.primary")?.click();
+}
+
+/** The end cannot be moved into the past, so the command needs some time to reach the log. */
+const END_DELAY_MS = 5_000;
+
+function EndNow() {
+  const words = t().dashboard.clock;
+  const end = async (): Promise<unknown> => {
+    const state = clock.peek();
+    const leftMs = "leftMs" in state ? Math.round(state.leftMs) : 0;
+    if (leftMs > END_DELAY_MS) await order({ type: "extend", byMs: END_DELAY_MS - leftMs }).then(mustBeLogged);
+    return state.type === "paused" ? await order({ type: "resume" }) : "done";
+  };
+  // A queued command would arrive after the end that it names, and be refused.
+  const mustBeLogged = (result: "done" | "kept"): void => {
+    if (result === "kept") throw new Error(words.endNowLate);
+  };
+  return (
+    <ActionButton confirm={{ title: words.endNow, text: words.endNowMore, yes: words.endNow }} onAction={end}>
+      {words.endNow}
+    </ActionButton>
   );
 }
 
@@ -48,6 +77,7 @@ function Pause() {
               maxLength={200}
               placeholder={words.reasonExample}
               onInput={(event) => setReason(event.currentTarget.value)}
+              onKeyDown={pressesButtonOnEnter}
             />
           </label>
           <div class="dialog-actions">
@@ -102,8 +132,9 @@ function Extension() {
                 type="number"
                 step={1}
                 onInput={(event) => setOwn(Math.trunc(event.currentTarget.valueAsNumber || 0))}
+                onKeyDown={pressesButtonOnEnter}
               />
-              <ActionButton disabled={own === 0} onAction={async () => await extend(own)}>
+              <ActionButton class="primary" disabled={own === 0} onAction={async () => await extend(own)}>
                 {words.minutes(own)}
               </ActionButton>
             </span>

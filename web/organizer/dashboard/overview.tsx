@@ -8,6 +8,7 @@ import type { Tone } from "../../parts/verdict.tsx";
 import { life, nodeInfo, status } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
 import type { Warning } from "./warnings.ts";
+import { LatestSubmissions, Progress } from "./activity.tsx";
 import { OpenQuestions } from "./question-card.tsx";
 import { deadLetters, machines, nodes, warnings, openQuestions, waitingBalloons, waitingPrints } from "./state.ts";
 
@@ -24,6 +25,7 @@ export function OverviewTab() {
             <OpenQuestions />
           </>
         )}
+        {!isBefore && <LatestSubmissions />}
       </section>
       <aside>
         <Facts />
@@ -42,6 +44,7 @@ export function OverviewTab() {
             ))}
           </ul>
         )}
+        {!isBefore && <Progress />}
       </aside>
     </div>
   );
@@ -59,7 +62,7 @@ function Waiting() {
   ].filter(({ count }) => count > 0);
   if (waiting.length === 0 && openQuestions.value.length === 0)
     return (
-      <div class="card empty">
+      <div class="card padded dashboard-bar dashboard-idle">
         <strong>{status.value?.phase === "ended" ? words.over : isWrong ? words.nothingBut : words.nothing}</strong>
         {status.value?.phase === "ended" && (
           <a class="button primary" href="/results">

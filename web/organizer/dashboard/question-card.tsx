@@ -3,6 +3,7 @@ import type { TargetedKeyboardEvent } from "preact";
 import { useState } from "preact/hooks";
 import type { QuestionView } from "../../../sessions/index.ts";
 import { Icon } from "../../parts/icon.tsx";
+import { MessageText } from "../../parts/message-text.tsx";
 import { Ago } from "../../parts/time.tsx";
 import { labelOf } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
@@ -44,7 +45,7 @@ export function QuestionCard({ question }: { readonly question: QuestionView }) 
             <span>{organizerName(answer.by)}</span>
             <Ago at={answer.at} />
           </p>
-          <p class="said">{answer.text}</p>
+          <MessageText text={answer.text} />
         </div>
       ))}
       {isOpen ? (

@@ -1,6 +1,7 @@
 /** The organizers' view of clarifications and announcements. */
 import { useState } from "preact/hooks";
 import { Icon } from "../../parts/icon.tsx";
+import { MessageText } from "../../parts/message-text.tsx";
 import { Ago } from "../../parts/time.tsx";
 import { clarifications, labelOf, problems } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
@@ -42,7 +43,7 @@ export function ClarificationsTab() {
                 {problem !== null && <span>{t().questions.problem(labelOf(problem))}</span>}
                 <Ago at={at} />
               </p>
-              <p class="said">{text}</p>
+              <MessageText text={text} />
             </li>
           ))}
         </ol>
@@ -81,7 +82,16 @@ function NoticeForm() {
       <ActionButton
         class="primary"
         disabled={text.trim() === ""}
-        confirm={{ title: words.title, text: words.more, yes: words.send }}
+        confirm={{
+          title: words.title,
+          text: (
+            <>
+              <MessageText text={text.trim()} />
+              <p class="muted">{words.more}</p>
+            </>
+          ),
+          yes: words.send,
+        }}
         onAction={async () => {
           const given = await order({ type: "notice", problem: problem === "" ? null : problem, text: text.trim() });
           setText("");

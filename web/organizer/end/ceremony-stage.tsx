@@ -54,7 +54,7 @@ export function CeremonyStage() {
     if (caption !== "") announce(caption);
   }, [caption]);
   return (
-    <div class="ceremony" ref={element}>
+    <div class="ceremony always-dark" ref={element}>
       <header class="ceremony-head">
         <strong>{status.value?.name}</strong>
         <span>{caption}</span>

@@ -12,10 +12,13 @@ interface Group {
 
 /** Groups findings of the same rule, because one click fixes them all. */
 function grouped(findings: readonly MakingFinding[]): readonly Group[] {
-  const groups = Map.groupBy(findings, ({ rule, severity, mend: fix, message }) =>
-    fix === null ? `${severity} ${rule} ${message}` : `${severity} ${rule}`,
-  );
-  return Array.from(groups.values(), ([first, ...rest]) => ({ first: first as MakingFinding, more: rest.length }));
+  const groups = new Map<string, Group>();
+  for (const finding of findings) {
+    const key = `${finding.severity} ${finding.rule} ${finding.mend === null ? finding.message : ""}`;
+    const group = groups.get(key);
+    groups.set(key, group === undefined ? { first: finding, more: 0 } : { ...group, more: group.more + 1 });
+  }
+  return [...groups.values()];
 }
 
 export function Findings({

@@ -1,4 +1,5 @@
 /** The form controls for contest settings. */
+import { useEffect, useState } from "preact/hooks";
 import type { Making } from "../../../src/api/operations/index.ts";
 import { controlOf, defaultText, type Setting } from "../../../src/contest/settings/index.ts";
 import { t } from "../../texts/index.ts";
@@ -95,29 +96,37 @@ interface Changed {
   readonly onChange: (value: Value) => void;
 }
 
+/** The two fields are one value, so it is saved when the focus leaves both. Half of it, such as 0:00, may be invalid. */
 function Duration({ label, ms, onChange }: Changed & { readonly ms: number }) {
   const text = words().settings;
-  const parts = { hours: Math.floor(ms / HOUR_MS), minutes: Math.floor((ms % HOUR_MS) / MINUTE_MS) };
+  const saved = { hours: String(Math.floor(ms / HOUR_MS)), minutes: String(Math.floor((ms % HOUR_MS) / MINUTE_MS)) };
+  const [typed, setTyped] = useState<typeof saved | null>(null);
+  useEffect(() => setTyped(null), [ms]);
+  const parts = typed ?? saved;
+  const save = (): void => {
+    if (typed === null) return;
+    const minutes = Math.max(0, Math.round(Number(typed.hours) * 60 + Number(typed.minutes)));
+    onChange(`${Math.floor(minutes / 60)}:${digits(minutes % 60)}:00`);
+  };
   const part = (unit: keyof typeof parts) => (
     <label class="setup-inline">
       <input
         class="input"
         type="number"
         min={0}
-        max={unit === "hours" ? 743 : 59}
         aria-label={`${label}: ${text[unit]}`}
         value={parts[unit]}
-        onChange={(event) => {
-          const changed = Math.floor(event.currentTarget.valueAsNumber) || 0;
-          const [hours, minutes] = unit === "hours" ? [changed, parts.minutes] : [parts.hours, changed];
-          onChange(`${hours}:${String(minutes).padStart(2, "0")}:00`);
-        }}
+        onInput={(event) => setTyped({ ...parts, [unit]: event.currentTarget.value })}
+        onKeyDown={({ key }) => key === "Enter" && save()}
       />
       {text[unit]}
     </label>
   );
   return (
-    <span class="setup-duration">
+    <span
+      class="setup-duration"
+      onFocusOut={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget as Node | null) || save()}
+    >
       {part("hours")}
       {part("minutes")}
     </span>
@@ -136,7 +145,7 @@ function Moment({ label, at, onChange }: Changed & { readonly at: number | undef
   );
 }
 
-/** A new moment lies on the next full hour that leaves time to register. */
+/** A newly set start defaults to the first full hour that is at least an hour away. */
 function Start({
   label,
   at,
@@ -195,7 +204,7 @@ function Languages({
   );
 }
 
-/** `2027-01-16T10:00`, by this machine's clock. */
+/** Formats an instant in local time, such as `2027-01-16T10:00`. */
 function localOf(at: number): string {
   const shifted = new Date(at - new Date(at).getTimezoneOffset() * MINUTE_MS);
   return shifted.toISOString().slice(0, 16);
@@ -205,7 +214,7 @@ function digits(value: number): string {
   return String(value).padStart(2, "0");
 }
 
-/** With the zone that this machine has on that day. */
+/** Adds the local time zone's offset on that day. */
 function instantOf(local: string): string | null {
   if (local === "") return null;
   const east = -new Date(local).getTimezoneOffset();

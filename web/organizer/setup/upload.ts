@@ -31,23 +31,19 @@ function useful(files: readonly Dropped[]): readonly Dropped[] {
 
 async function filesBelow(entry: FileSystemEntry, parent: string): Promise<readonly Dropped[]> {
   const path = parent + entry.name;
-  const { promise, resolve, reject } = Promise.withResolvers<readonly Dropped[]>();
   if (entry.isFile) {
-    (entry as FileSystemFileEntry).file((file) => resolve([{ path, file }]), reject);
-    return await promise;
+    const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
+    return [{ path, file }];
   }
   const reader = (entry as FileSystemDirectoryEntry).createReader();
   const all: FileSystemEntry[] = [];
-  // Browsers return 100 entries at a time, and an empty list at the end.
-  const next = (): void =>
-    reader.readEntries((entries) => {
-      all.push(...entries);
-      if (entries.length > 0) next();
-      else
-        resolve(Promise.all(all.map(async (each) => await filesBelow(each, `${path}/`))).then((found) => found.flat()));
-    }, reject);
-  next();
-  return await promise;
+  for (;;) {
+    // Browsers return 100 entries at a time, and an empty list at the end.
+    const entries = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
+    if (entries.length === 0) break;
+    all.push(...entries);
+  }
+  return (await Promise.all(all.map(async (each) => await filesBelow(each, `${path}/`)))).flat();
 }
 
 /** `onSent` receives the progress from 0 to 1. @throws NodeError */

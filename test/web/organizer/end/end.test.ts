@@ -63,11 +63,10 @@ test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, asy
 
   await t.test("what is open keeps the results from being final, and leads to where it is closed", async () => {
     await hall.service("p2").ask("ask", { problem: null, text: "Is there cake?" });
-    const { life } = await sage.ask("life", {});
-    // The end cannot be moved into the past.
-    const byMs = Date.now() + 2_000 - (life.endsAt ?? 0);
-    await sage.ask("order", { wish: { type: "extend", byMs } });
-    await page.getByRole("link", { name: "Results" }).click();
+    await page.getByRole("link", { name: "Dashboard" }).click();
+    await user.press("End now");
+    await user.press("End now", page.getByRole("dialog"));
+    await page.getByRole("link", { name: "Results", exact: true }).click();
     await page.getByText("The contest is still running.").waitFor({ state: "detached" });
     assert.equal(await page.getByRole("button", { name: "Finalize results" }).isEnabled(), false);
     await page.getByRole("link", { name: "1 question is unanswered." }).click();

@@ -76,13 +76,17 @@ test("making a contest: from the first page to the start in few clicks", { skip:
   await steps.allJudged(user, zips.length);
   await steps.fixAll(user);
   const serious = await seriousViolations(page);
-  await steps.setDuration(user, 3);
+  await steps.setDuration(user, 0, 45);
   const invite = await steps.openRegistration(user);
   assert.match(invite, /^dikast:\/\//);
 
   await started(t, ["join", invite, "--name", "Ada", "--data-dir", path.join(directory, "ada")], "ready");
   await page.getByText("1 machine registered").waitFor();
   await openContest(user);
+  await page
+    .getByRole("timer")
+    .getByText(/^4[45]:\d\d$/)
+    .waitFor();
   t.diagnostic(`${user.clicks} clicks`);
   assert.ok(user.clicks <= CLICKS_MAX, `${user.clicks} clicks`);
   assert.deepEqual(faults, []);

@@ -37,9 +37,11 @@ export async function fixAll(user: User): Promise<void> {
   await button.waitFor({ state: "detached" });
 }
 
-export async function setDuration(user: User, hours: number): Promise<void> {
+export async function setDuration(user: User, hours: number, minutes: number): Promise<void> {
   await user.write(user.page.getByLabel("Duration: hours"), String(hours));
   await user.page.keyboard.press("Tab");
+  await user.page.keyboard.type(String(minutes));
+  await user.page.keyboard.press("Enter");
 }
 
 /** Returns true if every verdict was as expected. */

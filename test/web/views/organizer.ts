@@ -1,0 +1,31 @@
+/** The dashboard on a fake contest. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { openDashboard } from "../../../scripts/screenshots/dashboard.ts";
+import { eventually } from "../../support/eventually.ts";
+import { NO_BROWSER } from "../browser.ts";
+import { hashOf } from "../contest.ts";
+import { leave, newContext } from "./browser.ts";
+
+test("page: dashboard: its old path, recent activity, Enter in a dialog, and the end", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  const stage = await openDashboard({ order: { type: "ordered", id: hashOf(1) } });
+  t.after(async () => await leave(stage));
+  const page = await (await newContext()).newPage();
+  await page.goto(stage.address);
+  // tidy-allow
+  await page.goto(`${stage.server.address}evening`);
+  await page.getByRole("table", { name: "Latest submissions" }).getByRole("row").nth(8).waitFor();
+  await page.getByRole("heading", { name: "Top teams" }).waitFor();
+
+  await page.getByRole("button", { name: "Change end time" }).click();
+  await page.getByRole("spinbutton").fill("-7");
+  await page.getByRole("spinbutton").press("Enter");
+  const sent = () => stage.asked.find(({ operation }) => operation === "order")?.request;
+  await eventually("the command is sent", () => sent() !== undefined);
+  assert.deepEqual(sent(), { wish: { type: "extend", byMs: -420_000 } });
+
+  stage.tell({ type: "status", status: { ...stage.status, phase: "ended" } as never });
+  assert.equal(await page.locator(".toast-text").innerText(), "The contest is over");
+});

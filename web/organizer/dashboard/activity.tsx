@@ -1,0 +1,103 @@
+/** The state of the contest at a glance: the latest submissions, the leading teams and each problem's progress. */
+import { computed } from "@preact/signals";
+import { boardOf } from "../../../src/contest/index.ts";
+import { points } from "../../parts/quantity.ts";
+import { Table } from "../../parts/table.tsx";
+import { ContestTime } from "../../parts/time.tsx";
+import { labelOf } from "../../state/contest.ts";
+import { standings } from "../../state/standings.ts";
+import { ResultBadge } from "../../submissions/badge.tsx";
+import { t } from "../../texts/index.ts";
+import { submissions } from "./state.ts";
+
+const LATEST_SHOWN = 8;
+const LEADERS_SHOWN = 5;
+
+/** Respects the freeze, because contestants walk past an organizer's screen. */
+const board = computed(() =>
+  standings.value === null ? null : boardOf(standings.value.fold, standings.value.hiddenFrom),
+);
+const latest = computed(() => submissions.value.toSorted((a, b) => b.index - a.index).slice(0, LATEST_SHOWN));
+
+export function LatestSubmissions() {
+  const words = t().dashboard.now;
+  const { columns } = t().submissions;
+  const { fold, hiddenFrom = null } = standings.value ?? {};
+  return (
+    <>
+      <h2>{words.latest}</h2>
+      {latest.value.length === 0 ? (
+        <p class="muted">{t().submissions.none}.</p>
+      ) : (
+        <div class="card">
+          <Table
+            caption={words.latest}
+            columns={[columns.time, t().board.team, columns.problem, columns.verdict].map((label) => ({ label }))}
+          >
+            {latest.value.map((each) => (
+              <tr key={each.id}>
+                <td class="muted">
+                  <ContestTime at={each.at} />
+                </td>
+                <td>
+                  <a class="row-link" href={`/network/${each.id}`}>
+                    {fold?.teams.get(each.submitter)?.displayName ?? each.submitter.slice(-6)}
+                  </a>
+                </td>
+                <td>{labelOf(each.problem)}</td>
+                <td>
+                  {hiddenFrom !== null && each.at >= hiddenFrom ? (
+                    <span class="muted">{t().board.hidden}</span>
+                  ) : (
+                    <ResultBadge judged={each} />
+                  )}
+                </td>
+              </tr>
+            ))}
+          </Table>
+        </div>
+      )}
+    </>
+  );
+}
+
+export function Progress() {
+  const words = t().dashboard.now;
+  if (board.value === null) return null;
+  const { rows, problems, rules } = board.value;
+  const leaders = rows.slice(0, LEADERS_SHOWN).filter(({ solved, pointsMicros }) => solved + pointsMicros > 0);
+  return (
+    <>
+      {leaders.length > 0 && (
+        <>
+          <h2>{words.leaders}</h2>
+          <dl class="card padded dashboard-ranks">
+            {leaders.map(({ team, rank, displayName, solved, pointsMicros }) => (
+              <div key={team}>
+                <dt>
+                  {rank}. {displayName}
+                </dt>
+                <dd>{rules === "icpc" ? solved : points(pointsMicros)}</dd>
+              </div>
+            ))}
+          </dl>
+        </>
+      )}
+      <h2>{words.solvedBy}</h2>
+      <dl class="card padded dashboard-ranks">
+        {problems.map(({ id, label, name }, index) => {
+          const count = rows.filter(({ cells }) => cells[index]?.solved).length;
+          return (
+            <div key={id}>
+              <dt title={name}>{label}</dt>
+              <dd class="dashboard-share">
+                <progress class="progress" value={count} max={Math.max(1, rows.length)} aria-label={name} />
+                {count}
+              </dd>
+            </div>
+          );
+        })}
+      </dl>
+    </>
+  );
+}

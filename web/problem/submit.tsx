@@ -1,0 +1,88 @@
+/** The Submit action, with the checks that save a contestant from a needless penalty. */
+import type { ComponentChildren } from "preact";
+import { useRef, useState } from "preact/hooks";
+import { languageOfFile } from "../../src/model/language.ts";
+import type { Workbench } from "../editor/workbench.ts";
+import { announce, toast } from "../parts/announce.tsx";
+import { Dialog } from "../parts/dialog.tsx";
+import { hello, labelOf } from "../state/contest.ts";
+import { submit } from "../state/outbox.ts";
+import { stored } from "../state/settings.ts";
+import { clock } from "../state/time.ts";
+import { t } from "../texts/index.ts";
+
+/** The same code within this time is a double click, which needs no question. */
+const DOUBLE_CLICK_MS = 1_500;
+const FINGERPRINTS_MAX = 500;
+
+const submitted = stored<readonly string[]>("submitted", [], Array.isArray);
+
+/** Two independent 32-bit hashes. A collision would only cause a needless question. */
+function fingerprintOf(bench: Workbench): string {
+  const sources = bench.files.peek().map(({ text }) => text.trimEnd());
+  const text = JSON.stringify([bench.contest, hello.peek()?.node, bench.problem, bench.language.peek(), sources]);
+  let [first, second] = [0x811c9dc5, 5381];
+  for (let at = 0; at < text.length; at += 1) {
+    first = Math.imul(first ^ text.charCodeAt(at), 0x01000193);
+    second = (Math.imul(second, 33) + text.charCodeAt(at)) | 0;
+  }
+  return `${first}/${second}`;
+}
+
+function warningOf(bench: Workbench): string | null {
+  const words = t().editor;
+  const [main, chosen] = [bench.files.peek()[0]?.name ?? "", bench.language.peek()];
+  const named = languageOfFile(main);
+  if (named !== undefined && named !== chosen)
+    return words.otherLanguage(main, words.languages[named], words.languages[chosen]);
+  return submitted.peek().includes(fingerprintOf(bench)) ? words.duplicate(labelOf(bench.problem)) : null;
+}
+
+/** Returns the action and its dialog. `onSending` is called at once, because a reply can take long. */
+export function useSubmit(bench: Workbench, onSending: () => void): readonly [() => void, ComponentChildren] {
+  const words = t().editor;
+  const [warning, setWarning] = useState<string | null>(null);
+  const last = useRef({ fingerprint: "", untilMs: 0 });
+
+  const send = async (): Promise<void> => {
+    const attempt = { fingerprint: fingerprintOf(bench), untilMs: Number.POSITIVE_INFINITY };
+    last.current = attempt;
+    setWarning(null);
+    onSending();
+    try {
+      const submission = await submit(bench.problem, bench.language.peek(), bench.files.peek());
+      submitted.value = [...submitted.peek(), attempt.fingerprint].slice(-FINGERPRINTS_MAX);
+      attempt.untilMs = performance.now() + DOUBLE_CLICK_MS;
+      if (submission === null) toast(words.savedOffline, { tone: "slow" });
+      else if (clock.peek().type === "over") toast(words.practice);
+      else announce(words.submitted(labelOf(bench.problem)));
+    } catch (error) {
+      attempt.untilMs = 0;
+      toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
+    }
+  };
+  const isRepeatedClick = (): boolean =>
+    last.current.fingerprint === fingerprintOf(bench) && performance.now() < last.current.untilMs;
+  const request = (): void => {
+    if (isRepeatedClick()) return;
+    if (bench.files.peek().every(({ text }) => text.trim() === "")) return toast(words.empty, { tone: "slow" });
+    const found = warningOf(bench);
+    if (found === null) void send();
+    else setWarning(found);
+  };
+
+  const dialog = warning !== null && (
+    <Dialog title={words.confirmTitle} onClose={() => setWarning(null)}>
+      <p>{warning}</p>
+      <div class="dialog-actions">
+        <button type="button" class="button" onClick={() => setWarning(null)}>
+          {t().common.cancel}
+        </button>
+        <button type="button" class="button primary" onClick={() => void (isRepeatedClick() || send())}>
+          {words.submitAnyway}
+        </button>
+      </div>
+    </Dialog>
+  );
+  return [request, dialog];
+}

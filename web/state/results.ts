@@ -1,0 +1,31 @@
+/** Names a verdict for the user. In a scored contest, `AC` without the full score is only a partial solution. */
+import { isFull, pointsOf } from "../../src/contest/index.ts";
+import type { Verdict } from "../../src/model/index.ts";
+import { points } from "../parts/quantity.ts";
+import { type Tone, toneOf } from "../parts/verdict.tsx";
+import { t } from "../texts/index.ts";
+import { nodeInfo } from "./contest.ts";
+
+export interface Judged {
+  readonly problem: string;
+  readonly verdict?: Verdict | null;
+  readonly scoreMicros?: number | null;
+  readonly tests?: readonly { readonly verdict: Verdict }[] | null;
+}
+
+export function describeResult({ problem, verdict, scoreMicros, tests }: Judged): { text: string; tone: Tone } {
+  const words = t().verdicts;
+  if (verdict == null) return { text: words.pending, tone: "pending" };
+  const plain = { text: words[verdict], tone: toneOf(verdict) };
+  if (verdict === "CE" || verdict === "JE") return plain;
+  const scored = nodeInfo.value?.points?.find(({ id }) => id === problem);
+  if (scored === undefined || scoreMicros == null) {
+    const failed = verdict === "AC" ? -1 : (tests?.findIndex((test) => test.verdict === verdict) ?? -1);
+    return failed < 0 ? plain : { ...plain, text: t().submissions.onTest(plain.text, failed + 1) };
+  }
+  const earned = pointsOf(scored, { verdict, scoreMicros });
+  const score = points(earned) + (scored.fullScoreMicros === null ? "" : `/${points(scored.pointsMicros)}`);
+  const isPartial = !isFull({ type: "ioi" }, scored, { verdict, scoreMicros }) && (verdict === "AC" || earned > 0);
+  if (isPartial) return { text: `${t().submissions.partial} · ${score}`, tone: "slow" };
+  return { ...plain, text: `${plain.text} · ${score}` };
+}
