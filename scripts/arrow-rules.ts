@@ -30,8 +30,8 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   "src/similarity": { folders: ["src/model"], packages: ["@lezer/*"], pure: false },
   "src/core": { folders: ["src/model", "src/ledger", "sessions", "sage"], packages: [], pure: true },
   sandbox: { folders: ["src/model", "src/files", "src/platform"], packages: "any", pure: false },
-  // What a node's service says, as types: the node, the page and the commands share them.
-  "src/api/operations": { folders: ["src/model", "src/contest", "sessions"], packages: [], pure: true },
+  // The data that operations return. The node, the page and the commands share these types.
+  "src/api/views": { folders: ["src/model", "src/contest", "sessions"], packages: [], pure: true },
   "src/node": {
     folders: [
       "src/model",
@@ -41,7 +41,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/packages",
       "src/files",
       "src/platform",
-      "src/api/operations",
+      "src/api/views",
       "sessions",
       "sage",
       "sandbox",
@@ -78,7 +78,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/statements",
       "src/files",
       "src/platform",
-      "src/api/operations",
+      "src/api/views",
       "src/node",
       "src/archive",
       "sessions",
@@ -118,7 +118,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/archive",
       "sessions",
     ],
-    packages: ["node:*", "esbuild", "prom-client"],
+    packages: ["node:*", "esbuild", "prom-client", "valibot"],
     pure: false,
   },
   // Runs in browsers: types of the API, and the pure folds.

@@ -1,7 +1,7 @@
 /** Guests of a node: contestants who open a link. */
 import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
-import { GuestDesk } from "../../src/api/service/index.ts";
+import { GuestService } from "../../src/api/service/index.ts";
 import type { ServiceOptions } from "../../src/api/service/index.ts";
 import type { GuestsPlace, Settings } from "../../src/node/config/index.ts";
 import { Guests } from "../../src/servers/guests/index.ts";
@@ -21,7 +21,7 @@ export async function openGuests(
   const { dataDirectory: directory, guests } = settings;
   const place = guests === "off" ? { address: null, port: null } : guests;
   const tls = await tlsOf(settings);
-  const desk = new GuestDesk(options);
+  const desk = new GuestService(options);
   try {
     const isAsked = guests !== "off";
     return await Guests.open({ node, desk, directory, client: pageClient(), place, isAsked, tls, token });

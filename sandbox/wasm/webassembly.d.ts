@@ -14,7 +14,7 @@ declare namespace WebAssembly {
   }
 
   class Module {
-    constructor(bytes: Uint8Array | ArrayBuffer);
+    constructor(bytes: Uint8Array<ArrayBuffer> | ArrayBuffer);
     static imports(module: Module): ImportDescriptor[];
     static exports(module: Module): ExportDescriptor[];
     static customSections(module: Module, name: string): ArrayBuffer[];
@@ -22,7 +22,7 @@ declare namespace WebAssembly {
   }
   type ExportValue = Memory | Table | Global | Tag | ((...args: never[]) => unknown);
   type Exports = Record<string, ExportValue>;
-  type Imports = Record<string, Record<string, unknown>>;
+  type Imports = Record<string, Record<string, ExportValue | number>>;
 
   class Instance {
     constructor(module: Module, imports?: Imports);
@@ -63,7 +63,7 @@ declare namespace WebAssembly {
   class RuntimeError extends Error {}
 
   function compile(bytes: Uint8Array | ArrayBuffer): Promise<Module>;
-  function validate(bytes: Uint8Array | ArrayBuffer): boolean;
+  function validate(bytes: Uint8Array<ArrayBuffer> | ArrayBuffer): boolean;
   function instantiate(module: Module, imports?: Imports): Promise<Instance>;
   function instantiate(
     bytes: Uint8Array | ArrayBuffer,

@@ -1,1 +1,1 @@
-export { type GuestCall, GuestDesk, type GuestFile } from "../api/service/index.ts";
+export { type GuestCall, GuestService as GuestDesk, type ProblemFile as GuestFile } from "../api/service/index.ts";

@@ -1,7 +1,10 @@
-export type { AnswerTo, ApiCommand, ApiRequest, ApiResponse, Failed, ToldStatement } from "../api/client/index.ts";
+export type { AnswerTo, ApiCommand, ApiRequest, ApiResponse, Failed } from "../api/client/index.ts";
 export { ApiClient, ApiError, connectApi, RemoteService, socketPathOf } from "../api/client/index.ts";
-export type { RemoteServiceOptions } from "../api/client/index.ts";
+export type { OperationHooks, RemoteServiceOptions } from "../api/client/index.ts";
+import type { ReplyOf } from "../api/operations/index.ts";
+export type ToldStatement = ReplyOf<"statement">["statement"];
 export type { NodeInfo, Trace, TraceSpan } from "../api/operations/index.ts";
-export type { OperationHooks, ServiceNode, ServiceNode as ApiNode, ServiceOptions } from "../api/service/index.ts";
-export { inviteOf, NodeService, OperationError } from "../api/service/index.ts";
+export type { ServiceNode, ServiceNode as ApiNode, ServiceOptions } from "../api/service/index.ts";
+export { ApiError as OperationError } from "../api/client/index.ts";
+export { inviteOf, NodeService } from "../api/service/index.ts";
 export * from "../servers/socket/index.ts";

@@ -4,7 +4,7 @@ import type { GuestHost } from "../../src/api/operations/guests.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import { encodePrintRequest } from "../../src/contest/index.ts";
 import { fromHex } from "../../src/model/bytes.ts";
-import type { NodeId } from "../../src/model/ids.ts";
+import type { Hash, NodeId } from "../../src/model/ids.ts";
 import { openPayload } from "../../src/model/sealed-box.ts";
 import { encodeMessage } from "../../src/model/signing.ts";
 import type { GuestClarifications, SubmissionView } from "../../sessions/index.ts";
@@ -126,7 +126,8 @@ class BrowserGuest implements Guest {
       clarifications: async (request, _onNews, stop) =>
         this.#opened((await this.#read("clarifications", request, stop)) as GuestClarifications),
       // A print request reaches the organizers as a question.
-      print: async (request) => {
+      print: async ({ title, submission, text = "" }) => {
+        const request = submission === undefined ? { title, text } : { title, submission: submission as Hash };
         const asked = await this.#outbox.ask({ problem: null, text: encodePrintRequest(request) }, () => {});
         return { type: "printing", id: (asked as ReplyOf<"ask">).id };
       },

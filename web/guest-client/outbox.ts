@@ -67,7 +67,11 @@ export class GuestOutbox {
 
   async ask(question: RequestOf<"ask">, onProgress: OnProgress, stop?: AbortSignal): Promise<unknown> {
     const host = await this.#hosts.known();
-    return await this.#send(questionOf(this.contextAt(host), host.readers(), question), onProgress, stop);
+    return await this.#send(
+      questionOf(this.contextAt(host), host.readers(), { problem: null, ...question }),
+      onProgress,
+      stop,
+    );
   }
 
   /** Encrypts a question again after a sage was replaced, because the new sage cannot read the old message. */
@@ -90,7 +94,7 @@ export class GuestOutbox {
   ): Promise<unknown> {
     const host = await this.#hosts.connect();
     const reply = (await host.read("submission", { submission }, stop)) as ReplyOf<"submission">;
-    return await this.#send(disputeOf(this.contextAt(host), reply.submission, reason), onProgress, stop);
+    return await this.#send(disputeOf(this.contextAt(host), reply.submission, reason ?? ""), onProgress, stop);
   }
 
   contextAt({ contest, offsetMs }: HostConnection): SigningContext {

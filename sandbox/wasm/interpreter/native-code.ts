@@ -64,7 +64,7 @@ export class LearningModule {
     if (shared !== undefined) {
       this.module = shared;
       this.#uses = Infinity;
-    } else this.module = this.#load(wire) ?? new WebAssembly.Module(wire);
+    } else this.module = this.#load(wire) ?? new WebAssembly.Module(wire as Uint8Array<ArrayBuffer>);
   }
 
   /** How often it was used, here and in the processes that its machine code comes from. */

@@ -57,7 +57,9 @@ export function prepareJavaScript(cache: DiskCache, meter: MeterPort): PreparedJ
     return slim(bootModule, { keepExport: () => true, dropData: true });
   });
   const snapshot = cache.readOrMake(`javascript-snapshot-${key}`, () =>
-    encodeSnapshot(boot(new WebAssembly.Module(bootModule ?? meter.instrument(wasm)), guest, meter)),
+    encodeSnapshot(
+      boot(new WebAssembly.Module((bootModule ?? meter.instrument(wasm)) as Uint8Array<ArrayBuffer>), guest, meter),
+    ),
   );
   return {
     module: runModule,

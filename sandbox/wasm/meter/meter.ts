@@ -89,7 +89,7 @@ export interface MeteredModule {
 export function meterModule(original: Uint8Array, options: MeterOptions = {}): MeteredModule {
   const costs = options.costs ?? COST_TABLE;
   if (original.length > MODULE_BYTES_MAX) beyondBound("module size");
-  const valid = WebAssembly.validate(original);
+  const valid = WebAssembly.validate(original as Uint8Array<ArrayBuffer>);
   const bytes = valid && (options.copies ?? true) ? inlineRecursion(original) : original;
   const shape = readModuleShape(bytes);
   if (shape.exportNames.some((name) => name.startsWith(RESERVED_PREFIX))) unsupported("an export with a reserved name");

@@ -83,7 +83,7 @@ export function preparePython(cache: DiskCache, meter: MeterPort): PreparedPytho
     return exposeState(slim(bootModule, { keepExport: () => true, dropData: true }));
   });
   const snapshot = cache.readOrMake(`python-snapshot-${key}`, () =>
-    encodeSnapshot(boot(new WebAssembly.Module(bootModule ?? metered()), library, meter)),
+    encodeSnapshot(boot(new WebAssembly.Module((bootModule ?? metered()) as Uint8Array<ArrayBuffer>), library, meter)),
   );
   return {
     module: runModule,

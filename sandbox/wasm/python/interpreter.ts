@@ -43,7 +43,7 @@ export class Interpreter {
         };
       }
     }
-    this.instance = new WebAssembly.Instance(module, imports);
+    this.instance = new WebAssembly.Instance(module, imports as WebAssembly.Imports);
     this.memory = this.instance.exports["memory"] as WebAssembly.Memory;
     this.guest = new GuestMemory(this.memory);
     const table = this.instance.exports["__indirect_function_table"] as WebAssembly.Table;

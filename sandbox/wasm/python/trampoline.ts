@@ -18,7 +18,7 @@ let compiled: WebAssembly.Module | undefined;
 
 /** Puts the trampoline into the table's last place, which must be free, and returns its index. */
 export function installTrampoline(memory: WebAssembly.Memory, table: WebAssembly.Table, index: number): void {
-  compiled ??= new WebAssembly.Module(MODULE);
+  compiled ??= new WebAssembly.Module(MODULE as Uint8Array<ArrayBuffer>);
   const instance = new WebAssembly.Instance(compiled, { env: { memory, __indirect_function_table: table } });
   table.set(index, instance.exports["trampoline_call"]);
 }

@@ -37,7 +37,7 @@ export class PreparedModule {
 
   /** For all runs from now on. */
   optimized(): WebAssembly.Module {
-    if (this.#bytes !== undefined) this.#module = new WebAssembly.Module(this.#bytes);
+    if (this.#bytes !== undefined) this.#module = new WebAssembly.Module(this.#bytes as Uint8Array<ArrayBuffer>);
     this.#bytes = undefined;
     return this.#module;
   }

@@ -59,7 +59,7 @@ export class WasiSystem {
     const functions: Record<string, unknown> = {};
     for (const [name, implementation] of Object.entries(this.#functions()))
       functions[name] = this.#guarded(implementation);
-    return { [WASI_MODULE]: functions };
+    return { [WASI_MODULE]: functions } as WebAssembly.Imports;
   }
 
   #guarded(implementation: (...args: never[]) => Errno): (...args: never[]) => Errno {

@@ -1,20 +1,16 @@
 /** Talks to a running node over its socket. */
 import { connect, type Socket } from "node:net";
 import type { NewsOf, OperationName, ReplyOf, RequestOf } from "../operations/index.ts";
-import type { OperationHooks } from "../answers.ts";
-import type { AnswerTo } from "./replies.ts";
+import { ApiError } from "./errors.ts";
 import { socketPathOf } from "./socket-path.ts";
-import { ANSWER_BYTES_MAX, type ApiCommand, type ApiResponse, LineSplitter } from "./wire.ts";
-
-/** The node is not there, refused the command, or went away. `code` is stable. */
-export class ApiError extends Error {
-  override readonly name = "ApiError";
-  readonly code: string;
-  constructor(code: string, message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.code = code;
-  }
-}
+import {
+  ANSWER_BYTES_MAX,
+  type AnswerTo,
+  type ApiCommand,
+  type ApiResponse,
+  LineSplitter,
+  type OperationHooks,
+} from "./wire.ts";
 
 interface Answer {
   readonly body: unknown;
@@ -45,7 +41,7 @@ export class ApiClient {
     socket.on("close", () => {
       const error = new ApiError(
         "DIKAST_API_CLOSED",
-        "the node stopped before it answered; what stopped it is said in its terminal and in log/dikast.log, `dikast join` starts it again",
+        "the node stopped before it answered; see its terminal or log/dikast.log for the cause, and start it again with `dikast join`",
       );
       for (const { onError } of this.#pending.values()) onError(error);
       this.#pending.clear();
@@ -58,13 +54,13 @@ export class ApiClient {
     return this.#closed.promise;
   }
 
-  /** The final answer. @throws ApiError */
+  /** Sends a command and returns its final reply. @throws ApiError */
   async request<Command extends ApiCommand>(command: Command): Promise<AnswerTo<Command>> {
     for await (const { body, final } of this.#answers(command, undefined)) if (final) return body as AnswerTo<Command>;
-    throw new ApiError("DIKAST_API_CLOSED", "the node ended without an answer");
+    throw new ApiError("DIKAST_API_CLOSED", "the node stopped before it answered");
   }
 
-  /** An operation of the node's typed service. @throws ApiError */
+  /** Calls an operation and returns its reply. @throws ApiError */
   async call<Name extends OperationName>(
     operation: Name,
     request: RequestOf<Name>,
@@ -74,11 +70,11 @@ export class ApiClient {
       if (final) return body as ReplyOf<Name>;
       onNews?.(body as NewsOf<Name>);
     }
-    throw new ApiError("DIKAST_API_CLOSED", "the node ended without an answer");
+    throw new ApiError("DIKAST_API_CLOSED", "the node stopped before it answered");
   }
 
   /**
-   * Every answer, the final one last. Leaving the loop early, or the signal, ends what the node does for it.
+   * Yields every reply, the final one last. Leaving the loop early or aborting the signal cancels the command.
    * @throws ApiError, or the signal's reason
    */
   async *stream<Command extends ApiCommand>(

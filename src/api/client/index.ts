@@ -8,8 +8,8 @@
  * for await (const update of api.stream({ type: "watch", submission })) console.log(update);
  * ```
  */
-export { ApiClient, ApiError, connectApi } from "./client.ts";
+export { ApiClient, connectApi } from "./client.ts";
+export { ApiError, errorBody, type Failed, malformed, refused } from "./errors.ts";
 export { RemoteService, type RemoteServiceOptions } from "./remote-service.ts";
-export type { AnswerTo, Failed, ToldStatement } from "./replies.ts";
 export { socketPathOf } from "./socket-path.ts";
 export * from "./wire.ts";

@@ -1,7 +1,7 @@
-/** The service of a node in another process, over its socket: what the demo's page shows. */
+/** The service of a node in another process, over its socket: the demo's page uses it. */
 import { type ApiClient, connectApi } from "./client.ts";
 import type { OperationName, PageEvent } from "../operations/index.ts";
-import type { OperationHooks } from "../answers.ts";
+import type { OperationHooks } from "./wire.ts";
 
 export interface RemoteServiceOptions {
   readonly dataDirectory: string;
@@ -10,7 +10,7 @@ export interface RemoteServiceOptions {
 
 const RETRY_MS = 250;
 
-/** Goes on with the next process when the node has died and was started again. */
+/** Reconnects when the node is restarted. */
 export class RemoteService {
   readonly #options: RemoteServiceOptions;
   #api: Promise<ApiClient> | undefined;
@@ -38,17 +38,17 @@ export class RemoteService {
     return reply.bytes === null ? undefined : { path, bytes: Buffer.from(reply.bytes, "base64") };
   }
 
-  /** The node's files are this machine's, too. */
+  /** The node runs on this machine, so its files are read directly. */
   async download(file: string): Promise<string | undefined> {
     const { downloadAt } = await import("../handlers/downloads.ts");
     return await downloadAt(this.#options.dataDirectory, file);
   }
 
   listen(listener: (event: PageEvent) => void): () => void {
-    const left = new AbortController();
-    this.#away(listener);
-    void this.#follow(listener, left.signal);
-    return () => left.abort(new Error("left"));
+    const stopped = new AbortController();
+    this.#reportDown(listener);
+    void this.#follow(listener, stopped.signal);
+    return () => stopped.abort(new Error("the listener unsubscribed"));
   }
 
   close(): void {
@@ -58,21 +58,21 @@ export class RemoteService {
     );
   }
 
-  /** The node does not run, or not yet. */
-  #away(listener: (event: PageEvent) => void): void {
+  /** Reports that the node is not running. */
+  #reportDown(listener: (event: PageEvent) => void): void {
     listener({ type: "hello", state: "starting", node: null, version: this.#options.version, at: Date.now() });
   }
 
   async #follow(listener: (event: PageEvent) => void, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      let isThere = false;
+      let wasConnected = false;
       try {
         const api = await this.#connected();
-        isThere = true;
+        wasConnected = true;
         for await (const event of api.stream({ type: "events" }, signal)) listener(event);
       } catch {
-        // It says hello when it is back.
-        if (isThere && !signal.aborted) this.#away(listener);
+        // The node sends `hello` when it is back.
+        if (wasConnected && !signal.aborted) this.#reportDown(listener);
       }
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     }

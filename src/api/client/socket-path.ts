@@ -1,7 +1,7 @@
-/** Where a node's API is. */
+/** The path of a node's socket. */
 import { socketIn } from "../../platform/index.ts";
 
-/** A function of the data directory alone, so that node and command find each other. */
+/** Depends only on the data directory, so that the node and its clients agree on it. */
 export function socketPathOf(dataDirectory: string, platform: NodeJS.Platform = process.platform): string {
   return socketIn(dataDirectory, "api.sock", "", platform);
 }

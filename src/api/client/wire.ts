@@ -1,96 +1,84 @@
 /**
- * The local API's wire format: JSON Lines over a Unix socket. A request names itself, the answers repeat the name; the last
- * one is `final`. Bounded on both sides.
+ * The socket's wire format: JSON Lines. Each request carries an id that its responses repeat; the last response is
+ * `final`. Both directions are bounded.
  */
+import type { SageNotice } from "../../../sage/index.ts";
+import type { Notice } from "../../../sessions/index.ts";
+import type { NodeNotice } from "../../node/runtime/index.ts";
+import type { NewsOf, OperationName, PageEvent, ReplyOf, RequestOf } from "../operations/index.ts";
+import type { Failed } from "./errors.ts";
 
-import type { DisputeCommand, AdministrationCommand } from "../../../sessions/index.ts";
-import type { ApiVersion } from "../../clics/index.ts";
-import type { NodeId } from "../../model/index.ts";
+/** Commands that concern the connection or the process. Every other command is an operation. */
+interface SocketCommands {
+  /** Streams every notice from now on. */
+  readonly subscribe:
+    | { readonly type: "subscribed" }
+    | { readonly type: "notice"; readonly at: number; readonly notice: Notice | SageNotice | NodeNotice };
+  /** Streams the events that open pages get, starting with `hello`. */
+  readonly events: PageEvent;
+  /** Returns the page's URL with its token, or null if the node serves no page. */
+  readonly page: { readonly type: "page"; readonly address: string | null };
+  readonly stop: { readonly type: "stopping" };
+}
 
-export type ApiRequest =
-  | {
-      /** Chosen by the client, unique on its connection while the answer is outstanding. */
-      readonly id: number;
-      readonly command: ApiCommand;
-    }
-  /** The client needs no more answers; there are none after it. */
-  | { readonly id: number; readonly cancel: true };
+/** Released command names that differ from the name of their operation. */
+export const COMMAND_ALIASES = { invite: "invite-until" } as const satisfies Record<string, OperationName>;
 
-/** What the node answers by itself; everything else goes to its machines. */
-export type NodeApiCommand =
-  /** Who this node is; answer: {@link NodeInfo}. */
-  | { readonly type: "node" }
-  /** Every notice from now on, until the connection closes. */
-  | { readonly type: "subscribe" }
-  /** Connections; answer: `{ peers }`. */
-  | { readonly type: "connections" }
-  /** The contest's problems; answer: `problems`. */
-  | { readonly type: "problems" }
-  /** Statement, samples and attachments of an open problem, by letter or short name; answer: `statement` or `failed`. */
-  | { readonly type: "statement"; readonly problem: string }
-  /** Whether this node is ready to take part; answer: `readiness`. */
-  | { readonly type: "readiness" }
-  /** The invitation of this sage; answer: `invite` with the text or null, and whether it can expire. */
-  | { readonly type: "invite"; readonly untilMs: number | null }
-  /** Signs this sage's authority over; null: takes it back, with `force` also from a holder that does not answer. Answer: `transferred`, `taken-back` or `failed`. */
-  | { readonly type: "transfer-authority"; readonly to: NodeId | null; readonly force: boolean }
-  /** Writes a file of this node's user; answer: `exported` with its size. Without `archive`: the submissions as a zip. */
-  | {
-      readonly type: "export";
-      /** Absolute. */
-      readonly file: string;
-      readonly archive: { readonly sources: boolean; readonly bundles: boolean } | null;
-    }
-  /** The event feed of the CLICS Contest API as a file; answer: `exported-feed`. */
-  | { readonly type: "export-feed"; readonly file: string; readonly version: ApiVersion }
-  /** The same and all else as a CLICS contest package, into a new folder; answer: `exported-contest-package`. */
-  | { readonly type: "export-contest-package"; readonly directory: string; readonly version: ApiVersion }
-  | { readonly type: "stop" }
-  /** Where this node's page is; answer: `page`, with the address that lets a browser in, or null. */
-  | { readonly type: "page" }
-  /** An operation of the typed service: its news and its reply come as answers, its fault as an error. */
-  | { readonly type: "call"; readonly operation: string; readonly request: unknown }
-  /** What open pages are told, until the client leaves; the first is `hello`. */
-  | { readonly type: "events" }
-  /** A file of an open problem's package that contestants may see; answer: `file`, with `bytes` in base64 or null. */
-  | { readonly type: "file"; readonly problem: string; readonly path: string };
+type CommandName = OperationName | keyof typeof COMMAND_ALIASES;
+type OperationOf<Name> = Name extends keyof typeof COMMAND_ALIASES
+  ? (typeof COMMAND_ALIASES)[Name]
+  : Extract<Name, OperationName>;
 
 export type ApiCommand =
-  | NodeApiCommand
-  | {
-      readonly type: "submit";
-      readonly problem: string;
-      readonly language: string;
-      readonly filename: string;
-      /** Base64. */
-      readonly source: string;
-      /** Files beside the main one; at most 31. */
-      readonly companions?: readonly { readonly filename: string; readonly source: string }[];
-    }
-  | { readonly type: "watch"; readonly submission: string }
-  | { readonly type: "submission"; readonly submission: string }
-  | { readonly type: "submissions"; readonly of: string | null; readonly countMax: number }
-  | { readonly type: "withdraw" }
-  | { readonly type: "status" }
-  | { readonly type: "board"; readonly full?: boolean }
-  | AdministrationCommand
-  | DisputeCommand
-  | { readonly type: "peers" }
-  | { readonly type: "open-contest"; readonly inMs: number | null }
-  | { readonly type: "registrations" }
-  | { readonly type: "ban"; readonly node: string; readonly reason: string };
+  | { [Name in keyof SocketCommands]: { readonly type: Name } }[keyof SocketCommands]
+  /** `{ type: OPERATION, ...request }`. If a machine refuses it, the reply is {@link Failed}. */
+  | { [Name in CommandName]: { readonly type: Name } & RequestOf<OperationOf<Name>> }[CommandName]
+  /** Calls an operation with the rights of the node's page. Every refusal is an error. */
+  | { readonly type: "call"; readonly operation: string; readonly request: unknown };
+
+/** The machines never refuse these commands. */
+type Infallible =
+  | "node"
+  | "connections"
+  | "problems"
+  | "readiness"
+  | "invite"
+  | "file"
+  | "submissions"
+  | "status"
+  | "board"
+  | "peers";
+
+export type AnswerTo<Command extends ApiCommand, Name = Command["type"]> = Name extends keyof SocketCommands
+  ? SocketCommands[Name]
+  : Name extends CommandName
+    ? ReplyOf<OperationOf<Name>> | NewsOf<OperationOf<Name>> | (Name extends Infallible ? never : Failed)
+    : unknown;
+
+export type ApiRequest =
+  /** The client chooses the id. It must be unique on the connection until the final response. */
+  | { readonly id: number; readonly command: ApiCommand }
+  /** Cancels a request; no further responses follow. */
+  | { readonly id: number; readonly cancel: true };
+
+export interface OperationHooks<Progress = unknown> {
+  /** Aborted when the caller no longer wants the result. */
+  readonly signal?: AbortSignal;
+  /** Receives progress updates before the reply. */
+  readonly onNews?: (progress: Progress) => void;
+}
 
 export type ApiResponse =
   | { readonly id: number; readonly final: boolean; readonly body: unknown }
   | { readonly id: number; readonly final: true; readonly error: { readonly code: string; readonly message: string } };
 
-/** A submission of 1 MiB in base64 and its envelope. */
+/** Fits a 1 MiB submission in base64 with its envelope. */
 export const LINE_BYTES_MAX = 2 * 1024 * 1024;
-/** A board of 15,000 rows and more. */
+/** Fits a scoreboard of more than 15,000 rows. */
 export const ANSWER_BYTES_MAX = 64 * 1024 * 1024;
 export const CONNECTIONS_MAX = 64;
 export const REQUESTS_PER_CONNECTION_MAX = 64;
-/** A subscriber that reads nothing is disconnected when so much waits for it. */
+/** A client is disconnected when this much output is waiting for it. */
 export const UNREAD_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Splits a byte stream into lines. */

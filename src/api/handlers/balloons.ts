@@ -1,19 +1,19 @@
-/** Balloons: from the standings, with what the organizers' desk remembers of them. */
+/** Balloons follow from the standings. The organizers' shared map stores their colours and deliveries. */
 import { standingsView } from "../../../sessions/index.ts";
 import { balloonsOf } from "../../contest/index.ts";
 import type { NodeId } from "../../model/index.ts";
-import type { BalloonView } from "../operations/organizing.ts";
+import type { BalloonView } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { placeOf } from "./machines.ts";
 
 const BROUGHT = "brought";
-const COLOUR = /^(?:#[\da-f]{6}|[a-z]{3,20})$/i;
+export const COLOUR = /^(?:#[\da-f]{6}|[a-z]{3,20})$/i;
 
 export async function balloonViews(node: ServiceNode): Promise<readonly BalloonView[]> {
   const standings = standingsView(node.state);
   if (standings === null) return [];
   const { desk } = node.organizing;
-  // The colours of contest.yaml, until an organizer chooses others.
+  // The colours in contest.yaml apply until an organizer chooses others.
   const { problems = {} } = (await node.archived?.appearance?.()) ?? {};
   const teams = new Map(standings.teams.map((team) => [team.id, team]));
   const labels = new Map(standings.rules.problems.map(({ id, label }) => [id, label]));
@@ -34,7 +34,7 @@ export async function balloonViews(node: ServiceNode): Promise<readonly BalloonV
   });
 }
 
-export async function tickBalloon(
+export async function setDelivered(
   { organizing }: Pick<ServiceNode, "organizing">,
   { team, problem, isBrought }: { readonly team: NodeId; readonly problem: string; readonly isBrought: boolean },
   by: string,
@@ -42,19 +42,16 @@ export async function tickBalloon(
   await organizing.desk.write(tickKey(team, problem), isBrought ? BROUGHT : "", by);
 }
 
-/** @returns false when it is no colour */
-export async function colourBalloon(
+export async function setBalloonColour(
   { organizing }: Pick<ServiceNode, "organizing">,
   problem: string,
   colour: string,
   by: string,
-): Promise<boolean> {
-  if (!COLOUR.test(colour)) return false;
+): Promise<void> {
   await organizing.desk.write(colourKey(problem), colour, by);
-  return true;
 }
 
-/** What another machine wrote may be anything. */
+/** Values written by other machines are not trusted. */
 function colourOf(value: string | null = null): string | null {
   return value !== null && COLOUR.test(value) ? value : null;
 }

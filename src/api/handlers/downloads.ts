@@ -1,8 +1,6 @@
-/** Files for the page to download: written by the exports of `dikast export`, below the data directory, one of each kind. */
+/** Writes the files that the page offers for download. The data directory keeps the latest one of each kind. */
 import { mkdir, stat } from "node:fs/promises";
 import path from "node:path";
-import type { ArchiveSource } from "../../archive/index.ts";
-import type { Board } from "../../contest/index.ts";
 import {
   archiveNameOf,
   fileNameOf,
@@ -14,10 +12,10 @@ import {
 import { API_VERSIONS } from "../../clics/index.ts";
 import { writeAtomic } from "../../files/index.ts";
 import type { Hash } from "../../model/index.ts";
-import { type Fields, malformed, OperationError } from "../answers.ts";
-import type { ServiceOptions } from "./node-info.ts";
-import type { ReplyOf } from "../operations/index.ts";
-import type { DownloadKind } from "../operations/results.ts";
+import { ApiError } from "../client/errors.ts";
+import type { DownloadKind } from "../views/index.ts";
+import { askMachine } from "./machine.ts";
+import { archivedBy, type ServiceNode, type ServiceOptions } from "./node-info.ts";
 
 const FOLDER = "downloads";
 const STANDINGS = { html: standingsHtml, csv: standingsCsv, json: standingsJson, tsv: standingsTsv } as const;
@@ -32,73 +30,68 @@ const FILES: { readonly [Kind in DownloadKind]: (contest: string) => string } = 
   feed: (contest) => `${fileNameOf(contest)}-feed.ndjson`,
 };
 
-type Written = Pick<ReplyOf<"download">, "bytes" | "missing" | "isFrozen">;
+interface Written {
+  readonly bytes: number;
+  /** Submissions whose sources this node does not have. */
+  readonly missing: readonly Hash[];
+  /** True if verdicts are left out because the scoreboard is frozen. */
+  readonly isFrozen: boolean;
+}
 
-/** By file: who asks while it is being written gets the same one. */
-const working = new Map<string, Promise<Written>>();
+/** Concurrent requests for the same file share one write. */
+const writing = new Map<string, Promise<Written>>();
 
-/** @throws OperationError, ArchiveError */
+/** @throws ApiError, ArchiveError */
 export async function writeDownload(
   { node, dataDirectory }: ServiceOptions,
-  { what }: Fields,
-  boardOf: () => Promise<Board | null>,
-): Promise<ReplyOf<"download">> {
-  if (!isKind(what)) throw malformed(`\`what\` is none of ${Object.keys(FILES).join(", ")}`);
+  what: DownloadKind,
+): Promise<{ readonly type: "download"; readonly file: string } & Written> {
   const contestName = node.manifest()?.name ?? "Contest";
   const file = FILES[what](contestName);
-  const place = path.join(dataDirectory, FOLDER, file);
-  let work = working.get(place);
-  if (work === undefined) {
-    await mkdir(path.dirname(place), { recursive: true, mode: 0o700 });
-    work = write(node.archived, what, place, async () => {
-      const board = await boardOf();
-      if (board === null) throw new OperationError("DIKAST_NO_BOARD", "the contest has no board yet");
-      return { contestName, board };
-    }).finally(() => working.delete(place));
-    working.set(place, work);
-  }
+  const target = path.join(dataDirectory, FOLDER, file);
+  const work = writing.get(target) ?? write(node, what, target, contestName).finally(() => writing.delete(target));
+  writing.set(target, work);
   return { type: "download", file, ...(await work) };
 }
 
-/** Where a written file lies; undefined: there is none of that name. */
+/** The path of a written file, or undefined if there is none of that name. */
 export async function downloadAt(dataDirectory: string, file: string): Promise<string | undefined> {
-  // A name of ours: no path leads out, and nothing half written is handed out.
+  // This rules out paths that leave the folder, and files that are still being written.
   if (!/^[A-Za-z0-9][\w.-]{0,120}$/.test(file) || file.endsWith(".partial")) return undefined;
-  const place = path.join(dataDirectory, FOLDER, file);
-  const found = await stat(place).catch(() => undefined);
-  return found?.isFile() === true ? place : undefined;
+  const target = path.join(dataDirectory, FOLDER, file);
+  const found = await stat(target).catch(() => undefined);
+  return found?.isFile() === true ? target : undefined;
 }
 
-async function write(
-  archived: ServiceOptions["node"]["archived"],
-  what: DownloadKind,
-  place: string,
-  standings: () => Promise<Parameters<typeof standingsHtml>[0]>,
-): Promise<Written> {
+async function write(node: ServiceNode, what: DownloadKind, target: string, contestName: string): Promise<Written> {
+  await mkdir(path.dirname(target), { recursive: true, mode: 0o700 });
   if (isStandings(what)) {
-    const shown = await standings();
-    const text = STANDINGS[what](shown);
-    await writeAtomic(place, text, { mode: 0o600 });
-    return { bytes: Buffer.byteLength(text), missing: [], isFrozen: shown.board.frozen };
+    const { board } = await askMachine<"board">({ node }, { type: "board" });
+    if (board === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has no scoreboard yet");
+    const text = STANDINGS[what]({ contestName, board });
+    await writeAtomic(target, text, { mode: 0o600 });
+    return { bytes: Buffer.byteLength(text), missing: [], isFrozen: board.frozen };
   }
-  if (archived === undefined) throw new OperationError("DIKAST_FAILURE", "this node keeps nothing to export");
-  // Loaded when it is asked for.
-  const { exportArchive, exportFeed, exportSubmissions } = await import("../../archive/index.ts");
-  if (what === "feed") {
-    const { bytes, frozen } = await exportFeed(archived, place, API_VERSIONS[0]);
-    return { bytes, missing: [], isFrozen: frozen };
+  if (what !== "feed") {
+    const parts = what === "archive" ? { sources: true, bundles: true } : null;
+    return { ...(await writeArchive(node, target, parts)), isFrozen: false };
   }
-  const missing: Hash[] = [];
-  const source: ArchiveSource = { ...archived, onMissing: (submission) => void missing.push(submission) };
-  const bytes =
-    what === "archive"
-      ? await exportArchive(source, place, { sources: true, bundles: true })
-      : await exportSubmissions(source, place);
-  return { bytes, missing, isFrozen: false };
+  const { exportFeed } = await import("../../archive/index.ts");
+  const { bytes, frozen } = await exportFeed(archivedBy(node), target, API_VERSIONS[0]);
+  return { bytes, missing: [], isFrozen: frozen };
 }
 
-function isKind(what: unknown): what is DownloadKind {
-  return typeof what === "string" && Object.hasOwn(FILES, what);
+/** Writes the contest's archive with the given parts or, if `parts` is null, a zip of the submissions. */
+export async function writeArchive(
+  node: ServiceNode,
+  target: string,
+  parts: { readonly sources: boolean; readonly bundles: boolean } | null,
+): Promise<Omit<Written, "isFrozen">> {
+  const { exportArchive, exportSubmissions } = await import("../../archive/index.ts");
+  const missing: Hash[] = [];
+  const source = { ...archivedBy(node), onMissing: (submission: Hash): void => void missing.push(submission) };
+  const bytes = parts === null ? await exportSubmissions(source, target) : await exportArchive(source, target, parts);
+  return { bytes, missing };
 }
 
 function isStandings(what: DownloadKind): what is keyof typeof STANDINGS {

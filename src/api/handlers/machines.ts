@@ -1,9 +1,9 @@
-/** Who takes part and who organizes, with what is known of their machines. */
+/** Lists participants and organizers, with the state of their machines. */
 import type { RegistrationView } from "../../../sage/index.ts";
 import { membersOf, peersOf } from "../../../sessions/index.ts";
 import type { NodeId } from "../../model/index.ts";
-import type { MachineView, OrganizerView } from "../operations/organizing.ts";
-import { askNode } from "../answers.ts";
+import type { MachineView, OrganizerView } from "../views/index.ts";
+import { askMachine } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
 
 export async function machinesOf(node: ServiceNode): Promise<readonly MachineView[]> {
@@ -11,11 +11,11 @@ export async function machinesOf(node: ServiceNode): Promise<readonly MachineVie
   const members = membersOf(node.state);
   const peers = new Map(peersOf(node.state).map((peer) => [peer.peer, peer]));
   const connected = new Set(node.peers().flatMap((peer) => (peer.connected ? [peer.id] : [])));
-  const looked = node.organizing.machines();
+  const reports = node.organizing.machines();
   const registered = new Map(registrations.map((each) => [each.node, each]));
   const known = [
     ...(members ?? registrations).map(({ node: id, displayName, role }) => ({ id, displayName, role })),
-    // Removed before the start: in no roster.
+    // Participants who were removed before the start are not in the roster.
     ...registrations.flatMap(({ node: id, displayName, role, removed }) =>
       members !== null && removed && !members.some((member) => member.node === id) ? [{ id, displayName, role }] : [],
     ),
@@ -24,7 +24,7 @@ export async function machinesOf(node: ServiceNode): Promise<readonly MachineVie
   return known.map(({ id, displayName, role }) => {
     const peer = peers.get(id);
     const registration = registered.get(id);
-    const { clockOffMs = null, problems = null, condition = null } = looked.get(id) ?? {};
+    const { clockOffMs = null, problems = null, condition = null } = reports.get(id) ?? {};
     return {
       node: id,
       displayName,
@@ -48,11 +48,9 @@ export async function machinesOf(node: ServiceNode): Promise<readonly MachineVie
   });
 }
 
-/** None at an organizer's node that holds no seat. */
+/** Empty on an organizer's node that is not a sage. */
 async function registrationsOf(node: ServiceNode): Promise<readonly RegistrationView[]> {
-  const reply = (await askNode(node, { type: "registrations" }).catch(() => undefined)) as
-    | { readonly registrations?: readonly RegistrationView[] }
-    | undefined;
+  const reply = await askMachine<"registrations">({ node }, { type: "registrations" }).catch(() => undefined);
   return reply?.registrations ?? [];
 }
 
@@ -70,7 +68,7 @@ export function placeKeyOf(team: NodeId): string {
   return `place/${team}`;
 }
 
-/** In the hall; empty: nobody has said. */
+/** The team's seat in the hall, or an empty string. */
 export function placeOf(node: Pick<ServiceNode, "organizing">, team: NodeId): string {
   return node.organizing.desk.get(placeKeyOf(team))?.value ?? "";
 }

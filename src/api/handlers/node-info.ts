@@ -1,11 +1,11 @@
-/** Who a node is, and what the service needs of it. */
+/** Describes a node, and defines what handlers need from it. */
 import { expiringToken } from "../../../sage/index.ts";
 import { type Manifest, protocolOf } from "../../model/index.ts";
 import { formatInvite } from "../../node/config/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
-import type { NodeInfo } from "../operations/index.ts";
+import { ApiError } from "../client/errors.ts";
+import type { NodeInfo } from "../views/index.ts";
 
-/** What the API needs of a node. */
 export type ServiceNode = Pick<
   RunningNode,
   | "id"
@@ -66,6 +66,12 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
   };
 }
 
+/** @throws ApiError */
+export function archivedBy({ archived }: ServiceNode): NonNullable<ServiceNode["archived"]> {
+  if (archived === undefined) throw new ApiError("DIKAST_FAILURE", "this node stores nothing that could be exported");
+  return archived;
+}
+
 function pointsOf(manifest: Manifest | null): NodeInfo["points"] {
   if (manifest?.rules.type !== "ioi") return null;
   return manifest.problems.map(({ id, pointsMicros, fullScoreMicros, worstScoreMicros }) => ({
@@ -76,7 +82,7 @@ function pointsOf(manifest: Manifest | null): NodeInfo["points"] {
   }));
 }
 
-/** `untilMs`: the invitation expires then, where the contest has a token; null: never. */
+/** Null unless the node is a sage. If the contest has a token, the invite expires at `untilMs`. */
 export function inviteOf(
   node: Pick<ServiceNode, "contest" | "organized" | "sages">,
   untilMs: number | null = null,

@@ -1,58 +1,40 @@
-/** What contestants want on paper: it comes as a question to the organizers, and is answered when it lies ready. */
-import { readableQuestionsOf, submissionOf } from "../../../sessions/index.ts";
-import {
-  decodePrintRequest,
-  PRINTED_CHARACTERS_MAX,
-  encodePrintRequest,
-  type PrintRequest,
-} from "../../contest/index.ts";
-import { type Hash, parseHash } from "../../model/index.ts";
-import { type Fields, malformed, OperationError, submitRequest } from "../answers.ts";
-import type { ServiceNode } from "./node-info.ts";
-import type { PrintView } from "../operations/organizing.ts";
+/** Print requests. Each travels to the organizers as a question, and is answered when the printout is ready. */
+import { readableQuestionsOf } from "../../../sessions/index.ts";
+import { decodePrintRequest, encodePrintRequest, PRINTED_CHARACTERS_MAX } from "../../contest/index.ts";
+import type { Hash } from "../../model/index.ts";
+import { ApiError, malformed } from "../client/errors.ts";
+import type { PrintView } from "../views/index.ts";
+import { sendToLog } from "./machine.ts";
 import { placeOf } from "./machines.ts";
+import type { ServiceNode } from "./node-info.ts";
+import { sourceFiles, submitterOf } from "./source.ts";
 
 export function printsOf(node: ServiceNode): readonly PrintView[] {
-  return readableQuestionsOf(node.state).flatMap(({ id, asker, displayName, at, text, answers }) => {
-    const request = text === null ? undefined : decodePrintRequest(text);
-    if (request === undefined) return [];
-    return [
-      {
-        id,
-        team: asker,
-        displayName,
-        place: placeOf(node, asker),
-        at,
-        title: request.title,
-        isPrinted: answers.length > 0,
-      },
-    ];
+  return readableQuestionsOf(node.state).flatMap(({ id, asker: team, displayName, at, text, answers }) => {
+    const title = text === null ? undefined : decodePrintRequest(text)?.title;
+    if (title === undefined) return [];
+    return [{ id, team, displayName, place: placeOf(node, team), at, title, isPrinted: answers.length > 0 }];
   });
 }
 
-/** A contestant's wish; checked, because it may come from outside. @throws OperationError */
-export function printRequestIn({ title, text, submission }: Fields): PrintRequest {
-  if (typeof title !== "string" || !title.isWellFormed()) throw malformed("`title` is missing");
-  if (typeof submission === "string") {
-    const id = parseHash(submission);
-    if (id === undefined) throw malformed("`submission` is not a submission's id (64 hex digits)");
-    return { title, submission: id };
+/** Prints the submission if one is named, and otherwise the text. @throws ApiError */
+export async function requestPrint(
+  node: ServiceNode,
+  { title, submission, text = "" }: { title: string; submission?: Hash | undefined; text?: string | undefined },
+): Promise<Hash> {
+  if (submission !== undefined) {
+    if (submitterOf(node, submission) !== node.id)
+      throw new ApiError("DIKAST_NOT_YOURS", "you can print only your own submissions");
+  } else if (text.trim() === "") throw malformed("`text` is missing");
+  else if (text.length > PRINTED_CHARACTERS_MAX) {
+    const message = `the text has ${text.length} characters and the limit is ${PRINTED_CHARACTERS_MAX}; a submission of any length can be printed`;
+    throw new ApiError("DIKAST_TOO_LONG", message);
   }
-  if (typeof text !== "string" || !text.isWellFormed() || text.trim() === "") throw malformed("`text` is missing");
-  if (text.length > PRINTED_CHARACTERS_MAX) {
-    const reason = `the text has ${text.length} characters; at most ${PRINTED_CHARACTERS_MAX} can be sent. A submission of any length can be printed`;
-    throw new OperationError("DIKAST_TOO_LONG", reason);
-  }
-  return { title, text };
+  const request = submission === undefined ? { title, text } : { title, submission };
+  return await sendToLog(node, { type: "ask", problem: null, text: encodePrintRequest(request) });
 }
 
-export async function askForPrint(node: ServiceNode, request: PrintRequest): Promise<Hash> {
-  if ("submission" in request && submissionOf(node.state, request.submission)?.submitter !== node.id)
-    throw new OperationError("DIKAST_NOT_YOURS", "only an own submission is printed");
-  return await submitRequest(node, { type: "ask", problem: null, text: encodePrintRequest(request) });
-}
-
-/** Sources are gathered while the contest runs: one that was handed in a moment ago may take a few seconds. @throws OperationError */
+/** A new submission's source can take a few seconds to reach this node. @throws ApiError */
 export async function pagesOf(
   node: ServiceNode,
   id: Hash,
@@ -60,22 +42,15 @@ export async function pagesOf(
   const question = readableQuestionsOf(node.state).find((each) => each.id === id);
   const request = question?.text == null ? undefined : decodePrintRequest(question.text);
   if (question === undefined || request === undefined)
-    throw new OperationError("DIKAST_NOT_FOUND", "there is no such wish to print");
+    throw new ApiError("DIKAST_NOT_FOUND", "there is no such print request");
   if ("text" in request) return [{ filename: request.title, text: request.text }];
-  // Participants get paper with their own source only.
-  if (submissionOf(node.state, request.submission)?.submitter !== question.asker)
-    throw new OperationError("DIKAST_NOT_YOURS", "this submission is not the asker's own");
-  const { storedSource } = await import("../../archive/index.ts");
-  const files = node.archived && (await storedSource(node.archived.store, request.submission));
-  if (files === undefined)
-    throw new OperationError("DIKAST_NO_SOURCE", "its source has not come to this machine yet; try again in a moment");
+  if (submitterOf(node, request.submission) !== question.asker)
+    throw new ApiError("DIKAST_NOT_YOURS", "this team asked to print another team's submission");
+  const files = await sourceFiles(node, request.submission);
   return files.map(({ filename, source }) => ({ filename, text: new TextDecoder().decode(source) }));
 }
 
-export async function printed(node: ServiceNode, id: Hash, by: string): Promise<void> {
+export async function markPrinted(node: ServiceNode, id: Hash, by: string): Promise<void> {
   const text = by === "" ? "Printed." : `Printed (${by}).`;
-  await submitRequest(node, {
-    type: "order",
-    wish: { type: "answer", question: id, toAll: false, quote: false, text },
-  });
+  await sendToLog(node, { type: "order", wish: { type: "answer", question: id, toAll: false, quote: false, text } });
 }

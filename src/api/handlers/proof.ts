@@ -1,4 +1,4 @@
-/** The proof of a verdict: read from the stored log, its signatures checked once more. */
+/** Builds the proof of a verdict from the stored log, and verifies its signatures again. */
 import { checkVerdict, proofView, submissionOf } from "../../../sessions/index.ts";
 import {
   STORED,
@@ -15,33 +15,33 @@ import {
 } from "../../model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import type { Store } from "../../node/store/index.ts";
-import { OperationError } from "../answers.ts";
+import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
-import type { Proof } from "../operations/index.ts";
+import type { Proof } from "../views/index.ts";
 
-const LOG_PREFIX = STORED.log;
-const INDEX_DIGITS = 10;
+type State = ServiceNode["state"];
 
-type ProofNode = Pick<ServiceNode, "contest" | "state" | "archived">;
+export function logKey(index: number): string {
+  return STORED.log + String(index).padStart(10, "0");
+}
 
-/** @throws OperationError */
-export async function proofOf(node: ProofNode, id: Hash): Promise<Proof> {
-  const submission = submissionOf(node.state, id);
-  if (submission === undefined)
-    throw new OperationError("DIKAST_UNKNOWN_SUBMISSION", "this node knows no such submission");
-  const view = proofView(node.state, id);
+/** `state` is the contest as the caller may see it. @throws ApiError */
+export async function proofOf(node: ServiceNode, state: State, id: Hash): Promise<Proof> {
+  const submission = submissionOf(state, id);
+  if (submission === undefined) throw new ApiError("DIKAST_UNKNOWN_SUBMISSION", "there is no such submission");
+  const view = proofView(state, id);
   if (view === undefined) return { submission, receipt: null, attempts: [], certificate: null };
   const blocks = new StoredBlocks(node);
   const attempts = [];
   for (const { block, isJury, ...attempt } of view.attempts)
     attempts.push({ ...attempt, jury: isJury, leader: await blocks.signerOf(block) });
   const { receipt, verdictBlock } = view;
-  const certificate = verdictBlock === null ? null : await certificateIn(node, blocks, id, verdictBlock);
+  const certificate = verdictBlock === null ? null : await certificateIn(state, blocks, id, verdictBlock);
   return { submission, receipt, attempts, certificate };
 }
 
 async function certificateIn(
-  node: ProofNode,
+  state: State,
   blocks: StoredBlocks,
   id: Hash,
   index: number,
@@ -52,7 +52,7 @@ async function certificateIn(
   );
   if (entry?.type !== "verdict") return null;
   const { statement, votes } = entry.certificate;
-  const { quorum, members, fault } = checkVerdict(node.state, entry.certificate, fastVerifier);
+  const { quorum, members, fault } = checkVerdict(state, entry.certificate, fastVerifier);
   return {
     digest: statement.digest,
     signers: votes.map(({ evaluator }) => evaluator),
@@ -69,18 +69,18 @@ interface StoredBlock {
   readonly message: SignedMessage;
 }
 
-/** Committed blocks, read when they are asked for. */
+/** Reads committed blocks on demand. */
 class StoredBlocks {
   readonly #store: Store | undefined;
-  readonly #contest: ProofNode["contest"];
+  readonly #contest: ServiceNode["contest"];
   readonly #known = new Map<number, StoredBlock>();
 
-  constructor({ archived, contest }: ProofNode) {
+  constructor({ archived, contest }: ServiceNode) {
     this.#store = archived?.store;
     this.#contest = contest;
   }
 
-  /** Null: it is not here, or somebody else wrote it. */
+  /** Null if the block is missing or its signature is invalid. */
   async signerOf(index: number): Promise<NodeId | null> {
     const found = await this.at(index);
     return found !== undefined && verifyMessage(fastVerifier, this.#contest, found.message)
@@ -95,8 +95,7 @@ class StoredBlocks {
 
   /** Groups are stored under the index of their last block. */
   async #read(index: number): Promise<void> {
-    const from = LOG_PREFIX + String(index).padStart(INDEX_DIGITS, "0");
-    const [group] = (await this.#store?.read({ from, to: `${LOG_PREFIX}~`, countMax: 1 })) ?? [];
+    const [group] = (await this.#store?.read({ from: logKey(index), to: `${STORED.log}~`, countMax: 1 })) ?? [];
     const body = group && codec.decode(committed, group.value, LOG_RANGE_BYTES_MAX);
     for (const message of body?.blocks ?? []) {
       const block = codec.decode(blockShape, message.body, 4 * BLOCK_BYTES_MAX);

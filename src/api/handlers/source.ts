@@ -1,37 +1,41 @@
-/** The files of a submission, as they were handed in. */
-import { submissionOf } from "../../../sessions/index.ts";
-import { type Hash, type SourceFile, sourceFilesOf } from "../../model/index.ts";
-import { OperationError } from "../answers.ts";
+/** Reads the files of a submission. */
+import { type Hash, type NodeId, type SourceFile, sourceFilesOf } from "../../model/index.ts";
+import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
-import type { ReplyOf } from "../operations/index.ts";
 
-/** @throws OperationError */
-export async function sourceOf(node: ServiceNode, id: Hash): Promise<ReplyOf<"source">> {
-  const { outbox } = node.state;
-  const view = submissionOf(node.state, id);
-  if (view === undefined) throw new OperationError("DIKAST_UNKNOWN_SUBMISSION", "this node knows no such submission");
-  if (view.submitter !== node.id && !node.organizing.isEntitled)
-    throw new OperationError(
-      "DIKAST_NOT_YOURS",
-      "only its submitter and the organizers read a submission's source here",
-    );
-  const waiting = outbox.get(id)?.submission;
-  // Loaded when it is asked for, as for exports.
-  const { storedSource } = await import("../../archive/index.ts");
-  const stored = node.archived && (await storedSource(node.archived.store, id));
-  return toldSource(waiting === undefined ? stored : sourceFilesOf(waiting));
+export interface SourceReply {
+  readonly type: "source";
+  /** `text` is null if the file is not valid UTF-8. */
+  readonly files: readonly { readonly filename: string; readonly text: string | null; readonly bytes: number }[];
 }
 
-/** @throws OperationError without files */
-export function toldSource(files: readonly SourceFile[] | undefined): ReplyOf<"source"> {
-  if (files === undefined) throw new OperationError("DIKAST_NO_SOURCE", "its source is not at this node any more");
+/** Guests and participants can read their own sources, and organizers can read all. @throws ApiError */
+export async function sourceOf(node: ServiceNode, id: Hash, guest: NodeId | null): Promise<SourceReply> {
+  const submitter = submitterOf(node, id);
+  if (submitter === undefined) throw new ApiError("DIKAST_UNKNOWN_SUBMISSION", "there is no such submission");
+  if (submitter !== (guest ?? node.id) && !(guest === null && node.organizing.isEntitled))
+    throw new ApiError("DIKAST_NOT_YOURS", "only the submitter and the organizers can read this source");
+  const files = await sourceFiles(node, id);
   return {
     type: "source",
     files: files.map(({ filename, source }) => ({ filename, text: textOf(source), bytes: source.length })),
   };
 }
 
-/** Null: it is no text. */
+export function submitterOf({ state }: Pick<ServiceNode, "state">, id: Hash): NodeId | undefined {
+  return state.live?.ledger.submissions.get(id)?.submitter ?? state.outbox.get(id)?.message.signer;
+}
+
+/** Does not check who is asking. @throws ApiError if this node does not have the files */
+export async function sourceFiles(node: ServiceNode, id: Hash): Promise<readonly SourceFile[]> {
+  const queued = node.state.outbox.get(id)?.submission;
+  if (queued !== undefined) return sourceFilesOf(queued);
+  const { storedSource } = await import("../../archive/index.ts");
+  const files = node.archived && (await storedSource(node.archived.store, id));
+  if (files !== undefined) return files;
+  throw new ApiError("DIKAST_NO_SOURCE", "this node does not have the source; if it is new, try again in a moment");
+}
+
 function textOf(source: Uint8Array): string | null {
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(source);

@@ -1,56 +1,56 @@
-/** A submission's way: what the log says, and what the nodes that had to do with it remember. */
+/** Builds a submission's timeline from the log and from what the nodes involved remember. */
 import { logOf } from "../../../sessions/index.ts";
 import { displayNameOf } from "../../ledger/clusters/history.ts";
 import type { Hash, NodeId } from "../../model/index.ts";
 import type { Step } from "../../node/tracing/index.ts";
 import type { ServiceNode } from "./node-info.ts";
-import type { Proof, Trace, TraceSpan } from "../operations/index.ts";
+import type { Proof, Trace, TraceSpan } from "../views/index.ts";
 import { proofOf } from "./proof.ts";
 
-/** Machines of the last attempts, where a submission had many. */
+/** If a submission had many attempts, only the machines of the latest ones are asked. */
 const ASKED_MAX = 24;
 
-/** @throws OperationError */
+/** @throws ApiError */
 export async function traceOf(node: ServiceNode, id: Hash): Promise<Trace> {
-  const proof = await proofOf(node, id);
+  const proof = await proofOf(node, node.state, id);
   const { submission } = proof;
   const { submitter } = submission;
-  // Otherwise no one is told.
-  const isEntitled = submitter === node.id || node.organizing.isEntitled;
+  // Other nodes answer only the submitter and the organizers.
+  const mayAsk = submitter === node.id || node.organizing.isEntitled;
   const involved = [
     node.id,
     submitter,
     ...proof.attempts.toReversed().flatMap(({ leader, members }) => [...(leader === null ? [] : [leader]), ...members]),
   ];
   const maps = logOf(node.state)?.ledger.maps;
-  // A guest has no node that could tell.
+  // A guest has no node to ask.
   const asked = [...new Set(involved)]
     .filter((each) => maps?.guests.has(each) !== true)
-    .slice(0, isEntitled ? ASKED_MAX : 1);
-  const told = new Map<NodeId, readonly Step[]>();
+    .slice(0, mayAsk ? ASKED_MAX : 1);
+  const reported = new Map<NodeId, readonly Step[]>();
   await Promise.all(
     asked.map(async (each) => {
       const steps = await node.tracing?.stepsAt(each, id);
-      if (steps !== undefined) told.set(each, steps);
+      if (steps !== undefined) reported.set(each, steps);
     }),
   );
   const sages = new Set(node.sages().map(({ id: sage }) => sage));
   const nameOf = (each: NodeId): string => (maps && displayNameOf(maps, each)) ?? (sages.has(each) ? "sage" : "");
-  const spans = spansOf(proof, told, node.id).map((span) => ({ ...span, displayName: nameOf(span.node) }));
-  return { submission, spans, silent: asked.filter((each) => !told.has(each)) };
+  const spans = spansOf(proof, reported, node.id).map((span) => ({ ...span, displayName: nameOf(span.node) }));
+  return { submission, spans, silent: asked.filter((each) => !reported.has(each)) };
 }
 
 type Span = Omit<TraceSpan, "displayName">;
 
-/** `told`: by node. A clock that is a little off makes no span end before it began. */
+/** A span never ends before it starts, even if a clock is slightly off. */
 export function spansOf(
   { submission, receipt, attempts, certificate }: Proof,
-  told: ReadonlyMap<NodeId, readonly Step[]>,
+  reported: ReadonlyMap<NodeId, readonly Step[]>,
   reader: NodeId,
 ): readonly Span[] {
   const { submitter, settledAt, attempt: last } = submission;
   const at = (node: NodeId, what: Step["what"], attempt: number): number | undefined =>
-    told.get(node)?.findLast((step) => step.what === what && step.attempt === attempt)?.at;
+    reported.get(node)?.findLast((step) => step.what === what && step.attempt === attempt)?.at;
   const spans: Span[] = [];
   const add = (name: Span["name"], node: NodeId, attempt: number | null, from?: number | null, to?: number | null) => {
     if (typeof from === "number" && typeof to === "number")
@@ -72,7 +72,7 @@ export function spansOf(
   const { signers = [] } = certificate ?? {};
   const ended = signers.flatMap((signer) => at(signer, "ended", last) ?? []);
   const leader = attempts.at(-1)?.leader;
-  // The one that made the majority may be the one that does not tell.
+  // If a signer did not report, it may be the one that completed the majority.
   if (leader && ended.length > 0 && ended.length === signers.length)
     add("certify", leader, last, Math.max(...ended), settledAt);
   for (const each of new Set([submitter, reader])) add("show", each, last, settledAt, at(each, "shown", last));

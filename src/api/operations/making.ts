@@ -2,7 +2,7 @@
  * Making a contest in the browser, before there is a network: a folder on this machine with `contest.yaml` and packages, which the commands
  * read as well. Only a node without a contest answers these ({@link FirstPageOperations}).
  */
-import type { ProblemPage } from "./problem-page.ts";
+import type { ProblemPage } from "../views/index.ts";
 
 /** How a finding can be mended here. */
 export type Mend =
@@ -196,20 +196,5 @@ export interface MakingOperations {
   readonly "open-registration": {
     readonly request: { readonly port: number; readonly announce: string; readonly isNew: boolean };
     readonly reply: Done;
-  };
-}
-
-/** At a node that organizes. */
-export interface InvitationOperations {
-  readonly invitation: {
-    /** Null: for as long as people may register. */
-    readonly request: { readonly validMs: number | null };
-    readonly reply: {
-      readonly type: "invitation";
-      /** Null: this node is no sage. */
-      readonly invite: string | null;
-      /** Whether invites of this contest can expire: they hold a secret. */
-      readonly canExpire: boolean;
-    };
   };
 }

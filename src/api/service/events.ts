@@ -1,212 +1,188 @@
 /**
- * What open pages are told by themselves, computed once whatever the number of listeners. Notices that the freeze hides never come here
- * (`mayRead`); what is left out below tells of verdicts that are not in force yet, and of keys.
+ * The event hub: turns a node's notices into the events of open pages. Listeners are keyed by viewer. An event for all
+ * viewers is computed once and is one object, so that servers can also encode it once.
  */
 import { type Notice, standingsChange, type Status, submissionOf } from "../../../sessions/index.ts";
-import type { SageNotice } from "../../../sage/index.ts";
-import type { Hash } from "../../model/index.ts";
-import type { ServiceOptions } from "../handlers/node-info.ts";
+import type { Hash, NodeId } from "../../model/index.ts";
+import type { ServiceNode } from "../handlers/node-info.ts";
+import { submitterOf } from "../handlers/source.ts";
 import type { OperationName, PageEvent } from "../operations/index.ts";
+import type { Role, Trigger } from "../operations/operation.ts";
+import { allows, STALE_AFTER } from "../operations/table.ts";
 
 type Listener = (event: PageEvent) => void;
 
-/** Phases, pauses and the freeze begin by the clock, without a notice. */
-const LOOK_MS = 500;
-/** Tests and compiler output come from an evaluator, a moment after the log has the verdict; it may have gone. */
-const DETAIL_LOOK_MS = 25;
-const DETAIL_MS_MAX = 5_000;
+/** Stands for all viewers of a hub. As a guest, it sees only what everyone may see. */
+export const ANYONE = "" as NodeId;
 
-export class NodeEvents {
-  readonly #options: ServiceOptions;
-  readonly #listeners = new Set<Listener>();
-  /** Submissions whose place in the standings has changed since pages were told. */
-  readonly #changed = new Set<Hash>();
-  /** Own settled submissions without what an evaluator tells, and until when it is waited for. */
-  readonly #details = new Map<Hash, number>();
-  /** What changes with every submission of many is told with the next look. */
-  readonly #later = new Set<OperationName>();
-  #isFlushing = false;
-  #leave: (() => void) | undefined;
-  #lastStatus = "";
-  #last: Pick<Status, "frozen" | "phase"> | undefined;
-
-  constructor(options: ServiceOptions) {
-    this.#options = options;
-  }
-
-  listen(listener: Listener): () => void {
-    listener(this.#hello());
-    listener({ type: "status", status: this.#options.node.status() });
-    this.#listeners.add(listener);
-    this.#leave ??= this.#begin();
-    return () => {
-      this.#listeners.delete(listener);
-      if (this.#listeners.size > 0) return;
-      this.#leave?.();
-      this.#leave = undefined;
-    };
-  }
-
-  #hello(): PageEvent {
-    const { node, version } = this.#options;
-    return {
-      type: "hello",
-      state: "contest",
-      node: node.id,
-      version,
-      at: Date.now(),
-      ...(node.organizing.isEntitled ? { organizes: true } : {}),
-    };
-  }
-
-  #begin(): () => void {
-    const leaveDesk = this.#options.node.organizing.watch();
-    const leave = this.#options.node.subscribe((notice) => this.#onNotice(notice as Notice));
-    const look = setInterval(() => {
-      this.#status();
-      if (this.#later.size > 0) this.#tell({ type: "changed", what: [...this.#later] });
-      this.#later.clear();
-    }, LOOK_MS);
-    look.unref();
-    return () => {
-      clearInterval(look);
-      leaveDesk();
-      leave();
-    };
-  }
-
-  #onNotice(notice: Notice): void {
-    if ("submission" in notice) this.#submission(notice.submission);
-    if (STANDINGS.has(notice.type) && "submission" in notice) this.#changed.add(notice.submission);
-    if (!UNTOLD.has(notice.type)) this.#tell({ type: "notice", at: Date.now(), notice });
-    if (notice.type === "authority-passed") this.#tell(this.#hello());
-    const what = READ_AGAIN[notice.type];
-    if (what !== undefined) this.#tell({ type: "changed", what });
-    if (notice.type === "rejudged") for (const each of REJUDGINGS) this.#later.add(each);
-    // What one block tells of a hundred submissions goes in one event.
-    if (this.#isFlushing) return;
-    this.#isFlushing = true;
-    setImmediate(() => this.#flush());
-  }
-
-  #flush(): void {
-    this.#isFlushing = false;
-    if (this.#changed.size > 0) {
-      this.#tell({ type: "standings", ...standingsChange(this.#options.node.state, this.#changed) });
-      this.#changed.clear();
-      if (this.#options.node.organizing.isEntitled) this.#tell({ type: "changed", what: ["balloons"] });
-    }
-    this.#status();
-  }
-
-  /** An own one, with its progress, its tests, its verdict. */
-  #submission(id: Hash): void {
-    const { node } = this.#options;
-    const submission = submissionOf(node.state, id);
-    if (submission?.submitter !== node.id) return;
-    this.#tell({ type: "submission", submission });
-    const isBare = submission.phase === "settled" && submission.compileLog === null;
-    if (!isBare || this.#details.has(id)) return;
-    this.#details.set(id, performance.now() + DETAIL_MS_MAX);
-    if (this.#details.size === 1) this.#lookForDetails();
-  }
-
-  #lookForDetails(): void {
-    const timer = setInterval(() => {
-      for (const [id, untilMs] of this.#details) {
-        const isThere = submissionOf(this.#options.node.state, id)?.compileLog !== null;
-        if (!isThere && performance.now() < untilMs) continue;
-        this.#details.delete(id);
-        if (isThere) this.#submission(id);
-      }
-      if (this.#details.size === 0) clearInterval(timer);
-    }, DETAIL_LOOK_MS);
-    timer.unref();
-  }
-
-  #status(): void {
-    const status = this.#options.node.status();
-    const text = JSON.stringify({ ...status, clock: null });
-    if (text === this.#lastStatus) return;
-    this.#lastStatus = text;
-    this.#tell({ type: "status", status });
-    const { phase, frozen } = status;
-    const last = this.#last;
-    this.#last = { phase, frozen };
-    // Verdicts appear that were hidden, or the board is hidden from now on.
-    if (last !== undefined && last.frozen !== frozen) this.#tell({ type: "changed", what: ["standings", "board"] });
-    if (last !== undefined && last.phase !== phase)
-      this.#tell({ type: "changed", what: ["problems", "life", "standings"] });
-  }
-
-  #tell(event: PageEvent): void {
-    for (const listener of this.#listeners) listener(event);
-  }
+/** The viewers of one hub: the node's owner, or its guests. */
+export interface Audience {
+  readonly roles: () => readonly Role[];
+  readonly subscribe: (listener: (notice: { readonly type: string }) => void) => () => void;
+  readonly stateOf: (viewer: NodeId) => ServiceNode["state"];
+  readonly hello: (viewer: NodeId) => Omit<Extract<PageEvent, { readonly type: "hello" }>, "type" | "state">;
+  readonly status: (viewer: NodeId) => Status;
+  /** Status fields that do not cause an event when they change. */
+  readonly volatile: Partial<Record<keyof Status, unknown>>;
+  /** True if status changes are sent only at each poll, and not after each notice. */
+  readonly isStatusThrottled: boolean;
+  /** Who receives the notice: one viewer, {@link ANYONE}, or no one. */
+  readonly recipientOf: (notice: Notice) => NodeId | undefined;
+  /** How long to collect stale operations before pages are told to read them again. */
+  readonly staleDelayMs: (trigger: Trigger) => number;
 }
 
-const REJUDGINGS = ["rejudgings", "rejudging"] as const satisfies readonly OperationName[];
+/** Phases, pauses and the freeze start by the clock, without a notice. */
+const POLL_INTERVAL_MS = 500;
+/** Test results and compiler output arrive from an evaluator shortly after the verdict, unless it has gone offline. */
+const DETAILS_POLL_INTERVAL_MS = 25;
+const DETAILS_TIMEOUT_MS = 5_000;
 
-export const STANDINGS: ReadonlySet<string> = new Set([
+const CHANGES_STANDINGS: ReadonlySet<string> = new Set<Trigger>([
   "submission-accepted",
   "verdict-settled",
   "dead-letter",
   "dispute-heard",
-] satisfies Notice["type"][]);
+]);
 
-/** What the node itself tells beside its machines. */
-type NodeNews = "problem-changed" | "disk-changed" | "desk-changed";
+export class EventHub {
+  readonly #node: ServiceNode;
+  readonly #audience: Audience;
+  readonly #listeners = new Map<NodeId, Set<Listener>>();
+  /** Submissions whose standings entry changed since the last flush. */
+  readonly #changed = new Set<Hash>();
+  /** Judged submissions that still lack their details, each with its deadline. */
+  readonly #awaited = new Map<Hash, number>();
+  /** Stale operations that have not been announced yet, by delay. */
+  readonly #stale = new Map<number, Set<OperationName>>();
+  #isFlushScheduled = false;
+  #stop: (() => void) | undefined;
+  #last: { readonly key: string; readonly status: Status } | undefined;
 
-/** Too many, or not for people: verdicts before they count, keys. */
-const UNTOLD: ReadonlySet<string> = new Set([
-  "keys-released",
-  "problem-replaced",
-  "evaluation-finished",
-  "result-received",
-  "rejudged",
-  "progress",
-  "block-committed",
-  "board-changed",
-  "refused",
-  "problem-changed",
-  "disk-changed",
-  "desk-changed",
-] satisfies (Notice["type"] | NodeNews)[]);
+  constructor(node: ServiceNode, audience: Audience) {
+    this.#node = node;
+    this.#audience = audience;
+  }
 
-/** By the type of a notice, the machines' or the node's own. */
-export const READ_AGAIN: Readonly<Partial<Record<string, readonly OperationName[]>>> = {
-  "contest-known": ["problems", "node"],
-  roster: ["standings", "peers", "problems", "machines"],
-  latecomer: ["standings", "peers", "machines"],
-  "keys-released": ["problems"],
-  "problem-changed": ["problems"],
-  "problem-replaced": ["problems", "problem-page"],
-  "session-started": ["peers"],
-  "leader-elected": ["peers"],
-  died: ["peers"],
-  returned: ["peers"],
-  excluded: ["peers"],
-  quarantined: ["peers"],
-  released: ["peers"],
-  "caught-up": ["standings", "submissions", "clarifications", "life"],
-  "contest-changed": [
-    "life",
-    "standings",
-    "submissions",
-    "clarifications",
-    "orders",
-    "machines",
-    "balloons",
-    ...REJUDGINGS,
-  ],
-  "notice-posted": ["clarifications", "orders"],
-  "question-asked": ["clarifications", "prints", "life"],
-  "question-answered": ["clarifications", "prints", "life", "orders"],
-  "dead-letter": ["life"],
-  "disk-changed": ["node", "machines"],
-  "desk-changed": ["balloons", "machines", "prints"],
-  admitted: ["machines"],
-  removed: ["machines"],
-  disputed: ["disputes"],
-  "jury-drawn": ["disputes"],
-  "dispute-heard": ["disputes"],
-} satisfies Partial<Record<Notice["type"] | SageNotice["type"] | NodeNews, readonly OperationName[]>>;
+  listen(viewer: NodeId, listener: Listener): () => void {
+    listener(this.#hello(viewer));
+    listener({ type: "status", status: this.#audience.status(viewer) });
+    const own = this.#listeners.get(viewer) ?? new Set();
+    this.#listeners.set(viewer, own.add(listener));
+    this.#stop ??= this.#start();
+    return () => {
+      if (own.delete(listener) && own.size === 0) this.#listeners.delete(viewer);
+      if (this.#listeners.size > 0) return;
+      this.#stop?.();
+      this.#stop = undefined;
+    };
+  }
+
+  #hello(viewer: NodeId): PageEvent {
+    return { type: "hello", state: "contest", ...this.#audience.hello(viewer) };
+  }
+
+  #start(): () => void {
+    const unsubscribe = this.#audience.subscribe((notice) => this.#onNotice(notice as Notice));
+    const poll = setInterval(() => this.#emitStatus(), POLL_INTERVAL_MS).unref();
+    return () => {
+      clearInterval(poll);
+      unsubscribe();
+    };
+  }
+
+  #onNotice(notice: Notice): void {
+    if ("submission" in notice) {
+      this.#emitSubmission(notice.submission);
+      if (CHANGES_STANDINGS.has(notice.type)) this.#changed.add(notice.submission);
+    }
+    const recipient = this.#audience.recipientOf(notice);
+    if (recipient !== undefined) this.#emit(recipient, { type: "notice", at: Date.now(), notice });
+    // Only the owner's role can change, and only a guest can be removed.
+    const { id } = this.#node;
+    if (notice.type === "authority-passed" && this.#listeners.has(id)) this.#emit(id, this.#hello(id));
+    if (notice.type === "guest-removed")
+      this.#emit(notice.guest, { type: "ended", code: "DIKAST_REJECTED_BANNED", message: notice.reason });
+    this.#invalidate(notice.type);
+    // One block can change a hundred submissions; they go out as one event.
+    if (this.#isFlushScheduled) return;
+    this.#isFlushScheduled = true;
+    setImmediate(() => this.#flush());
+  }
+
+  #invalidate(trigger: Trigger): void {
+    const what = STALE_AFTER.get(trigger)?.filter((name) => allows(name, this.#audience.roles())) ?? [];
+    if (what.length === 0) return;
+    const delayMs = this.#audience.staleDelayMs(trigger);
+    if (delayMs === 0) return this.#emit(ANYONE, { type: "changed", what });
+    const pending = this.#stale.get(delayMs);
+    if (pending !== undefined) return what.forEach((name) => pending.add(name));
+    const stale = new Set(what);
+    this.#stale.set(delayMs, stale);
+    setTimeout(() => {
+      this.#stale.delete(delayMs);
+      this.#emit(ANYONE, { type: "changed", what: [...stale] });
+    }, delayMs).unref();
+  }
+
+  #flush(): void {
+    this.#isFlushScheduled = false;
+    if (this.#changed.size > 0) this.#emitStandings();
+    if (!this.#audience.isStatusThrottled) this.#emitStatus();
+  }
+
+  #emitStandings(): void {
+    const shared = this.#audience.stateOf(ANYONE);
+    const change = standingsChange(shared, this.#changed);
+    this.#emit(ANYONE, { type: "standings", ...change });
+    // The freeze does not hide a viewer's own verdicts from that viewer.
+    for (const id of change.hiddenFrom === null ? [] : this.#changed) {
+      const { at = 0, submitter = ANYONE } = shared.live?.ledger.submissions.get(id) ?? {};
+      if (at < (change.hiddenFrom ?? 0) || !this.#listeners.has(submitter)) continue;
+      const own = this.#audience.stateOf(submitter);
+      if (own !== shared) this.#emit(submitter, { type: "standings", ...standingsChange(own, [id]) });
+    }
+    this.#changed.clear();
+    this.#invalidate("standings-changed");
+  }
+
+  /** Only the submitter follows a submission's progress. */
+  #emitSubmission(id: Hash): void {
+    const submitter = submitterOf(this.#node, id);
+    if (submitter === undefined || !this.#listeners.has(submitter)) return;
+    const submission = submissionOf(this.#audience.stateOf(submitter), id);
+    if (submission === undefined) return;
+    this.#emit(submitter, { type: "submission", submission });
+    if (submission.phase !== "settled" || submission.compileLog !== null || this.#awaited.has(id)) return;
+    this.#awaited.set(id, performance.now() + DETAILS_TIMEOUT_MS);
+    if (this.#awaited.size === 1) this.#pollDetails();
+  }
+
+  #pollDetails(): void {
+    const timer = setInterval(() => {
+      for (const [id, deadline] of this.#awaited) {
+        const hasArrived = typeof this.#node.state.details.get(id)?.compileLog === "string";
+        // The entry is removed afterwards, so that emitting does not start to wait for it again.
+        if (hasArrived) this.#emitSubmission(id);
+        if (hasArrived || performance.now() >= deadline) this.#awaited.delete(id);
+      }
+      if (this.#awaited.size === 0) clearInterval(timer);
+    }, DETAILS_POLL_INTERVAL_MS).unref();
+  }
+
+  #emitStatus(): void {
+    const status = this.#audience.status(ANYONE);
+    const key = JSON.stringify({ ...status, ...this.#audience.volatile });
+    const last = this.#last;
+    if (key === last?.key) return;
+    this.#last = { key, status };
+    this.#emit(ANYONE, { type: "status", status });
+    if (last !== undefined && last.status.frozen !== status.frozen) this.#invalidate("freeze-changed");
+    if (last !== undefined && last.status.phase !== status.phase) this.#invalidate("phase-changed");
+  }
+
+  #emit(viewer: NodeId, event: PageEvent): void {
+    const groups = viewer === ANYONE ? this.#listeners.values() : [this.#listeners.get(viewer) ?? []];
+    for (const listeners of groups) for (const listener of listeners) listener(event);
+  }
+}

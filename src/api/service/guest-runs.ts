@@ -1,13 +1,13 @@
 /**
- * Guests' sample runs, in turn: one at a time at this host, one of each guest waiting or running, and none while this node evaluates for the
- * contest or for its owner, up to a bound. The sandbox itself lets evaluations pass.
+ * Queues guests' test runs. The host runs one at a time, each guest can have one waiting or running, and runs wait for
+ * a limited time while the node is judging.
  */
 import type { NodeId } from "../../model/index.ts";
-import { OperationError } from "../answers.ts";
+import { ApiError } from "../client/errors.ts";
 
-/** A guest that has waited so long runs beside the contest's work. */
-const PATIENCE_MS = 20_000;
-const LOOK_MS = 100;
+/** After this time a run starts even if the node is still judging. */
+const WAIT_MS_MAX = 20_000;
+const POLL_INTERVAL_MS = 100;
 const WAITING_MAX = 500;
 
 interface Waiting {
@@ -16,23 +16,24 @@ interface Waiting {
   readonly begin: () => void;
 }
 
-export class GuestTrials {
+export class GuestRuns {
   readonly #isBusy: () => boolean;
-  /** In the order of coming; who ran last comes last. */
+  /** First in, first out. */
   readonly #waiting: Waiting[] = [];
   readonly #guests = new Set<NodeId>();
   #running = 0;
-  #looksAgain = false;
+  #isPolling = false;
 
   constructor(isBusy: () => boolean) {
     this.#isBusy = isBusy;
   }
 
-  /** @throws OperationError when the guest has one under way; the signal's reason */
+  /** @throws ApiError if the guest already has a run; the signal's reason */
   async run<T>(guest: NodeId, signal: AbortSignal, work: () => Promise<T>): Promise<T> {
     if (this.#guests.has(guest))
-      throw new OperationError("DIKAST_GUEST_RUNNING", "your last run is still under way: stop it, or wait for it");
-    if (this.#guests.size >= WAITING_MAX) throw new OperationError("DIKAST_API_BUSY", "too many runs wait already");
+      throw new ApiError("DIKAST_GUEST_RUNNING", "your previous run has not finished; stop it or wait for it");
+    if (this.#guests.size >= WAITING_MAX)
+      throw new ApiError("DIKAST_API_BUSY", "too many runs are waiting; try again in a moment");
     this.#guests.add(guest);
     try {
       await this.#turn(guest, signal);
@@ -44,7 +45,7 @@ export class GuestTrials {
       }
     } finally {
       this.#guests.delete(guest);
-      this.#look();
+      this.#startNext();
     }
   }
 
@@ -52,27 +53,27 @@ export class GuestTrials {
     signal.throwIfAborted();
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     const waiting = { guest, sinceMs: performance.now(), begin: resolve };
-    const leave = (): void => {
+    const cancel = (): void => {
       const at = this.#waiting.indexOf(waiting);
       if (at >= 0) this.#waiting.splice(at, 1);
       reject(signal.reason as Error);
     };
-    signal.addEventListener("abort", leave, { once: true });
+    signal.addEventListener("abort", cancel, { once: true });
     this.#waiting.push(waiting);
-    this.#look();
-    await promise.finally(() => signal.removeEventListener("abort", leave));
+    this.#startNext();
+    await promise.finally(() => signal.removeEventListener("abort", cancel));
   }
 
-  #look(): void {
+  #startNext(): void {
     const [first] = this.#waiting;
     if (first === undefined || this.#running > 0) return;
-    if (this.#isBusy() && performance.now() - first.sinceMs < PATIENCE_MS) {
-      if (this.#looksAgain) return;
-      this.#looksAgain = true;
+    if (this.#isBusy() && performance.now() - first.sinceMs < WAIT_MS_MAX) {
+      if (this.#isPolling) return;
+      this.#isPolling = true;
       setTimeout(() => {
-        this.#looksAgain = false;
-        this.#look();
-      }, LOOK_MS).unref();
+        this.#isPolling = false;
+        this.#startNext();
+      }, POLL_INTERVAL_MS).unref();
       return;
     }
     this.#waiting.shift();

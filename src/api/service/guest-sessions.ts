@@ -1,4 +1,4 @@
-/** Browsers that have proved to hold a guest's key. */
+/** Sessions of browsers that have proved that they hold a guest's key. */
 import { randomBytes } from "node:crypto";
 import {
   codec,
@@ -11,15 +11,15 @@ import {
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
-import { malformed, OperationError } from "../answers.ts";
+import { ApiError, malformed } from "../client/errors.ts";
 
-/** Tabs and devices; the one that was used longest ago is forgotten first, and enters again by itself. */
+/** Each tab has a session. The least recently used one is dropped first, and its browser enters again. */
 const SESSIONS_MAX = 10_000;
 const ENTRY_BYTES_MAX = 1_024;
 /** The browser takes the time from its host. */
 const LATE_MS_MAX = 60_000;
-/** Who was here within so long is here. */
-const HERE_MS = 120_000;
+/** A guest counts as present for this long after a request. */
+const PRESENT_MS = 120_000;
 
 interface Session {
   readonly guest: NodeId;
@@ -38,13 +38,13 @@ export class GuestSessions {
     this.#verifier = verifier;
   }
 
-  /** @throws OperationError */
-  enter(entry: string, now: number): { readonly guest: NodeId; readonly session: string } {
-    const { message, at } = this.#opened(entry);
+  /** @throws ApiError */
+  enter(entry: Uint8Array, now: number): { readonly guest: NodeId; readonly session: string } {
+    const { message, at } = this.#decode(entry);
     if (Math.abs(at - now) > LATE_MS_MAX)
-      throw new OperationError("DIKAST_GUEST_CLOCK", "this entry was signed too long ago; reload the page");
+      throw new ApiError("DIKAST_GUEST_CLOCK", "this entry was signed too long ago; reload the page");
     if (!verifyMessage(this.#verifier, this.#contest, message))
-      throw new OperationError("DIKAST_GUEST_FORGED", "this entry was not signed with the guest's key");
+      throw new ApiError("DIKAST_GUEST_FORGED", "this entry was not signed with the guest's key");
     const session = randomBytes(24).toString("base64url");
     this.#sessions.set(session, { guest: message.signer, usedMs: performance.now() });
     const [oldest] = this.#sessions.keys();
@@ -52,28 +52,28 @@ export class GuestSessions {
     return { guest: message.signer, session };
   }
 
-  #opened(entry: string): { readonly message: SignedMessage; readonly at: number } {
-    const message = decodeMessage(new Uint8Array(Buffer.from(entry, "base64")), ENTRY_BYTES_MAX);
+  #decode(entry: Uint8Array): { readonly message: SignedMessage; readonly at: number } {
+    const message = decodeMessage(entry, ENTRY_BYTES_MAX);
     const body = message && codec.decode(guestEntry, message.body, ENTRY_BYTES_MAX);
     if (message?.kind !== GUEST_ENTRY_KIND || body?.host !== this.#host)
-      throw malformed("this is no entry to this host");
+      throw malformed("the entry is invalid or was made for another host");
     return { message, at: body.at };
   }
 
-  /** @throws OperationError when nobody entered with it */
+  /** @throws ApiError if the session is unknown */
   guestOf(session: string | null): NodeId {
     const known = session === null ? undefined : this.#sessions.get(session);
     if (known === undefined || session === null)
-      throw new OperationError("DIKAST_GUEST_UNKNOWN", "this host does not know the browser yet");
+      throw new ApiError("DIKAST_GUEST_UNKNOWN", "this browser has no session with this host");
     known.usedMs = performance.now();
-    // The newest ones stand last.
+    // Keeps the map in order of last use.
     this.#sessions.delete(session);
     this.#sessions.set(session, known);
     return known.guest;
   }
 
   get count(): number {
-    const since = performance.now() - HERE_MS;
+    const since = performance.now() - PRESENT_MS;
     return new Set([...this.#sessions.values()].flatMap(({ guest, usedMs }) => (usedMs >= since ? [guest] : []))).size;
   }
 

@@ -1,7 +1,7 @@
 /** One running node: network, store, machines, sandbox and problems put together. */
 import path from "node:path";
 import type { JudgeProfile, Sandbox } from "../../../sandbox/index.ts";
-import type { ReplyOf } from "../../api/operations/index.ts";
+import type { TryResult } from "../../api/views/index.ts";
 import type { SageConfig } from "../../../sage/index.ts";
 import type { NodeRole, ParticipantConfig, ParticipantState } from "../../../sessions/index.ts";
 import {
@@ -330,7 +330,7 @@ export class RunningNode {
   }
 
   /** Nothing is submitted. @throws StatementError, SandboxError, or the signal's reason */
-  async tryProgram(trial: Trial, hooks: TrialHooks): Promise<ReplyOf<"try">> {
+  async tryProgram(trial: Trial, hooks: TrialHooks): Promise<TryResult> {
     const place = { library: this.library, sandbox: this.#sandbox };
     if (trial.problem === null) return await tryProgram(place, trial, hooks);
     const { id } = openProblem(this.problems(), this.problemNamed(trial.problem) ?? trial.problem);

@@ -6,7 +6,7 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { readdir, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import type { ProblemState } from "../../api/operations/index.ts";
+import type { ProblemState } from "../../api/views/index.ts";
 import type { Hash, NodeId, Problem } from "../../model/index.ts";
 import { type BundleFiles, fetchBundle } from "../bundles/index.ts";
 import type { Host } from "../network/host.ts";

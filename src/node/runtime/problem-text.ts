@@ -1,6 +1,6 @@
 /** What a contestant reads of an open problem: statements, limits, samples, attachments. */
 import type { ProblemLimits } from "../../model/index.ts";
-import type { ProblemView } from "../../api/operations/index.ts";
+import type { ProblemView } from "../../api/views/index.ts";
 import { shownFiles } from "../../packages/shown/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { Sandbox, SourceFile, TestReport } from "../../../sandbox/index.ts";
-import type { NewsOf, ReplyOf, TriedRun } from "../../api/operations/index.ts";
+import type { TriedRun, TryProgress, TryResult } from "../../api/views/index.ts";
 import type { Language, Problem } from "../../model/index.ts";
 import { testsOf } from "../../model/problem.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
@@ -18,7 +18,7 @@ export interface Trial {
 
 export interface TrialHooks {
   readonly signal: AbortSignal;
-  readonly onNews: (news: NewsOf<"try">) => void;
+  readonly onNews: (news: TryProgress) => void;
 }
 
 export interface TrialPlace {
@@ -26,14 +26,12 @@ export interface TrialPlace {
   readonly sandbox: () => Promise<Sandbox>;
 }
 
-type Tried = ReplyOf<"try">;
-
 /** `dikast run`'s; a problem has its own. */
 const LIMITS = { timeLimitMs: 10_000, memoryLimitMiB: 2_048, outputLimitMiB: 8 } as const;
 const EXPECTED_BYTES_MAX = 64 * 1024;
 
 /** @throws the signal's reason, SandboxError when too many wait already */
-export async function tryProgram(place: TrialPlace, trial: Trial, hooks: TrialHooks): Promise<Tried> {
+export async function tryProgram(place: TrialPlace, trial: Trial, hooks: TrialHooks): Promise<TryResult> {
   const sandbox = await place.sandbox();
   if (trial.problem === null) return await runFreely(sandbox, trial, hooks);
   const { problem, directory, release } = await place.library.use(trial.problem, hooks.signal);
@@ -49,7 +47,7 @@ async function runOn(
   { problem, directory }: { readonly problem: Problem; readonly directory: string },
   { language, sources, input }: Trial,
   { signal, onNews }: TrialHooks,
-): Promise<Tried> {
+): Promise<TryResult> {
   const runs: TriedRun[] = [];
   const expected = input === null ? await answersOf(problem, directory) : new Map<string, string>();
   const result = await sandbox.judge(
@@ -108,7 +106,7 @@ async function answersOf({ validator, root }: Problem, directory: string): Promi
   return new Map(await Promise.all(answers));
 }
 
-async function runFreely(sandbox: Sandbox, trial: Trial, { signal, onNews }: TrialHooks): Promise<Tried> {
+async function runFreely(sandbox: Sandbox, trial: Trial, { signal, onNews }: TrialHooks): Promise<TryResult> {
   const { language, sources, input } = trial;
   const result = await sandbox.run(
     { ...LIMITS, language, sources, stdin: input ?? new Uint8Array(0) },

@@ -1,27 +1,23 @@
-/** What a helper's link can do: the operations of its scopes, and nothing else. */
-import type { BalloonView, HelperScope, OperationName, PageEvent } from "../../api/operations/index.ts";
-import { HttpError } from "../http/responses.ts";
+/** The backend of a helper's link: only the operations that allow one of its scopes. */
+import type { BalloonView, HelperScope, PageEvent } from "../../api/operations/index.ts";
+import { allows } from "../../api/operations/table.ts";
+import type { ApiError } from "../../api/client/index.ts";
+import { httpError } from "../http/responses.ts";
 import type { CallHooks, PageBackend } from "../page/backend.ts";
 
-export const SCOPES: Readonly<Record<HelperScope, ReadonlySet<OperationName>>> = {
-  balloons: new Set(["balloons", "tick-balloon"]),
-  printing: new Set(["prints", "print-pages", "print-done"]),
-};
-
 export interface HelperLink {
-  /** Shown to the organizers; tells nothing of the token. */
+  /** Identifies the link without revealing its token. */
   readonly id: string;
-  /** Whom it was made for. */
+  /** The helper's name. */
   readonly name: string;
   readonly scopes: readonly HelperScope[];
 }
 
 export class ScopedBackend implements PageBackend {
   readonly #link: HelperLink;
-  /** The node's, whatever it is now. */
-  readonly #node: () => PageBackend;
+  readonly #node: PageBackend;
 
-  constructor(link: HelperLink, node: () => PageBackend) {
+  constructor(link: HelperLink, node: PageBackend) {
     this.#link = link;
     this.#node = node;
   }
@@ -31,15 +27,15 @@ export class ScopedBackend implements PageBackend {
     if (operation === "helper") return { type: "helper", name, scopes };
     if (!this.#may(operation)) throw notAllowed();
     const fields = typeof request === "object" ? request : null;
-    // The link's holder answers for what it does.
-    const reply = await this.#node().call(operation, { ...fields, by: name }, hooks);
+    // The link decides whose name is recorded, not the request.
+    const reply = await this.#node.call(operation, { ...fields, by: name }, hooks);
     return operation === "balloons" ? withoutHidden(reply as BalloonsReply) : reply;
   }
 
   listen(listener: (event: PageEvent) => void): () => void {
-    return this.#node().listen((event) => {
-      const told = this.#told(event);
-      if (told !== undefined) listener(told);
+    return this.#node.listen((event) => {
+      const filtered = this.#filter(event);
+      if (filtered !== undefined) listener(filtered);
     });
   }
 
@@ -48,11 +44,14 @@ export class ScopedBackend implements PageBackend {
   }
 
   #may(operation: string): boolean {
-    return this.#link.scopes.some((scope) => (SCOPES[scope] as ReadonlySet<string>).has(operation));
+    return allows(
+      operation,
+      this.#link.scopes.map((scope) => `helper:${scope}` as const),
+    );
   }
 
-  /** That there is something new, never what. */
-  #told(event: PageEvent): PageEvent | undefined {
+  /** A helper learns only that something has changed. */
+  #filter(event: PageEvent): PageEvent | undefined {
     if (event.type === "hello") {
       const { version, at } = event;
       const state = event.state === "contest" ? "helper" : "starting";
@@ -68,12 +67,11 @@ interface BalloonsReply {
   readonly balloons: readonly BalloonView[];
 }
 
-/** A balloon that is carried through the hall tells everybody what the freeze hides. */
+/** Delivering a balloon during the freeze would reveal the result. */
 function withoutHidden(reply: BalloonsReply): BalloonsReply {
   return { ...reply, balloons: reply.balloons.filter(({ isHidden }) => !isHidden) };
 }
 
-function notAllowed(): HttpError {
-  const reason = "this link cannot do that; ask the organizers";
-  return new HttpError({ status: 403, code: "DIKAST_NOT_ALLOWED", reason });
+function notAllowed(): ApiError {
+  return httpError(403, "this link does not allow that; ask the organizers");
 }

@@ -1,72 +1,73 @@
-/** How the page's server answers. */
+/** HTTP errors and complete responses. */
 import type { ServerResponse } from "node:http";
-import { pageHeaders, type Refusal } from "./guard.ts";
+import { ApiError, errorBody } from "../../api/client/index.ts";
+import { jsonable } from "../../platform/index.ts";
+import { type Headers, pageHeaders } from "./headers.ts";
 
-/** A request that cannot be done: what the page is told. */
-export class HttpError extends Error {
-  override readonly name = "HttpError";
-  readonly status: number;
-  readonly code: string;
-  constructor({ status, code, reason }: Refusal) {
-    super(reason);
-    this.status = status;
-    this.code = code;
-  }
+const CODES = {
+  400: "DIKAST_API_MALFORMED",
+  401: "DIKAST_UNAUTHORIZED",
+  403: "DIKAST_NOT_ALLOWED",
+  404: "DIKAST_NOT_FOUND",
+  405: "DIKAST_METHOD",
+  413: "DIKAST_API_TOO_LARGE",
+  415: "DIKAST_API_MALFORMED",
+  503: "DIKAST_API_BUSY",
+} as const;
+
+export function httpError(status: keyof typeof CODES, message: string, headers: Headers = {}): ApiError {
+  return new ApiError(CODES[status], message, { status, headers });
 }
 
-export interface Failure {
-  readonly error: { readonly code: string; readonly message: string };
+export function notFound(message = "there is nothing at this address"): ApiError {
+  return httpError(404, message);
 }
 
-export function failureOf(error: unknown): Failure {
-  const code = (error as { readonly code?: unknown } | null)?.code;
-  const message = error instanceof Error ? error.message : String(error);
-  return { error: { code: typeof code === "string" ? code : "DIKAST_FAILURE", message } };
+export function methodNotAllowed(allow: string): ApiError {
+  return httpError(405, `this address accepts only ${allow}`, { allow });
 }
 
-/** 400 for what the asker can mend; 500 is a fault of this node. */
-export function statusOf(error: unknown): number {
-  if (error instanceof HttpError) return error.status;
-  const { code } = failureOf(error).error;
-  if (code === "DIKAST_FAILURE") return 500;
-  return code === "DIKAST_API_BUSY" ? 503 : 400;
+export function tooManyRequests(message: string, retrySeconds: number, code = "DIKAST_API_BUSY"): ApiError {
+  const headers = { "retry-after": String(Math.max(1, Math.ceil(retrySeconds))) };
+  return new ApiError(code, message, { status: 429, headers });
 }
 
-export function notFound(): HttpError {
-  return new HttpError({ status: 404, code: "DIKAST_NOT_FOUND", reason: "there is nothing at this address" });
-}
-
-/** A part of an address. @throws HttpError */
-export function decoded(part: string): string {
+/** Decodes one segment of a URL's path. @throws ApiError */
+export function decoded(segment: string): string {
   try {
-    return decodeURIComponent(part);
+    return decodeURIComponent(segment);
   } catch {
     throw notFound();
   }
 }
 
-export function sendText(
+/** Node leaves out the body if the request was HEAD. */
+export function send(
   response: ServerResponse,
   status: number,
-  text: string,
-  type = "text/plain",
-  headers = pageHeaders(),
+  type: string,
+  body: string | Uint8Array,
+  headers: Headers,
 ): void {
-  const body = Buffer.from(text);
+  const length = Buffer.byteLength(body);
   response.writeHead(status, {
-    ...headers,
-    "content-type": `${type}; charset=utf-8`,
-    "content-length": body.length,
     "cache-control": "no-store",
+    ...headers,
+    "content-type": type,
+    "content-length": length,
   });
   response.end(body);
 }
 
-export function sendJson(response: ServerResponse, status: number, value: unknown): void {
-  sendText(response, status, JSON.stringify(value, jsonable), "application/json");
+export function sendJson(response: ServerResponse, status: number, value: unknown, headers = pageHeaders()): void {
+  send(response, status, "application/json", JSON.stringify(value, jsonable), headers);
 }
 
-export function jsonable(_key: string, value: unknown): unknown {
-  if (typeof value === "bigint") return value.toString();
-  return value instanceof Uint8Array ? Buffer.from(value).toString("base64") : value;
+/** Sends `{ "error": { "code", "message" } }`. An error without a code is a bug in this node. */
+export function sendError(response: ServerResponse, error: unknown): void {
+  if (response.headersSent) return void response.destroy();
+  const body = errorBody(error);
+  const { status, headers } = error instanceof ApiError ? error : { status: undefined, headers: {} };
+  const usual = body.code === "DIKAST_FAILURE" ? 500 : body.code === "DIKAST_API_BUSY" ? 503 : 400;
+  sendJson(response, status ?? usual, { error: body }, { ...pageHeaders(), ...headers });
 }

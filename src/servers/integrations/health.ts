@@ -1,12 +1,12 @@
-/** `/health`: whether this node can do its part, for whatever restarts or watches it. */
+/** `/health`: whether this node is working, for supervisors and monitoring. */
 import type { ServerResponse } from "node:http";
-import { sendJson } from "./answers.ts";
+import { sendData } from "./responses.ts";
 import type { NodeReadings } from "./backend.ts";
 
 export interface Health {
   readonly status: "ok" | "degraded";
   readonly phase: string;
-  /** A sentence for each thing that keeps it from its part. */
+  /** One sentence for each problem. */
   readonly faults: readonly string[];
 }
 
@@ -14,15 +14,15 @@ export function healthOf({ status, peers, diskWarning }: NodeReadings): Health {
   const faults: string[] = [];
   if (status.phase === "running") {
     if (peers.connected === 0) faults.push("no other node is connected");
-    if (status.central === null) faults.push("the contest has no leader that this node knows");
+    if (status.central === null) faults.push("this node knows of no central leader");
   }
-  // Everybody may read this: no paths.
-  if (diskWarning !== null) faults.push("there is little room left on its disk");
+  // This response is public, so it names no paths.
+  if (diskWarning !== null) faults.push("disk space is low");
   return { status: faults.length === 0 ? "ok" : "degraded", phase: status.phase, faults };
 }
 
-/** 503 while something is wrong: container engines and load balancers read nothing else. */
+/** Sends 503 while something is wrong, because container engines and load balancers look only at the status. */
 export function sendHealth(response: ServerResponse, readings: NodeReadings): void {
   const health = healthOf(readings);
-  sendJson(response, health.status === "ok" ? 200 : 503, health);
+  sendData(response, health.status === "ok" ? 200 : 503, health);
 }

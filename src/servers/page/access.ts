@@ -1,6 +1,6 @@
 /**
- * Who may see the page: a browser that was opened with this node's token. The token comes once in the address, becomes a cookie,
- * and the address is cleaned. Port and token stay with the data directory, so that an open page goes on after a restart of its node.
+ * Access to the page. The node's token arrives once in the URL and becomes a cookie. The data directory stores the port
+ * and the token, so that an open page keeps working after the node restarts.
  */
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { readFile } from "node:fs/promises";
@@ -10,7 +10,7 @@ import { writeAtomic } from "../../files/index.ts";
 export interface Access {
   /** 43 characters of base64url. */
   readonly token: string;
-  /** Where the page was last; 0: any port. */
+  /** The port that the page used last, or 0. */
   readonly port: number;
 }
 
@@ -21,7 +21,7 @@ export function newAccess(): Access {
   return { token: randomBytes(32).toString("base64url"), port: 0 };
 }
 
-/** What the data directory remembers, else a new one. */
+/** Returns the stored access, or a new one. */
 export async function loadAccess(directory: string): Promise<Access> {
   const text = await readFile(path.join(directory, ACCESS_FILE), "utf8").catch(() => "");
   try {
@@ -29,7 +29,7 @@ export async function loadAccess(directory: string): Promise<Access> {
     if (typeof token === "string" && TOKEN.test(token) && Number.isSafeInteger(port) && isPort(port as number))
       return { token, port: port as number };
   } catch {
-    // None yet, or a damaged one: a new token only means that the page is opened anew.
+    // The file is missing or damaged. A new token only means that the page must be opened again.
   }
   return newAccess();
 }
@@ -43,20 +43,20 @@ export function isPort(port: number): boolean {
   return port >= 0 && port <= 65_535;
 }
 
-/** Cookies of 127.0.0.1 belong to all its ports: each node needs a name of its own. */
+/** All ports of 127.0.0.1 share their cookies, so each node needs its own cookie name. */
 export function cookieName(port: number): string {
   return `dikast-${port}`;
 }
 
 /**
- * What the page itself has to show when it asks for something, beside the cookie: cookies go to every port of this machine, and whatever
- * listens there could use them. It is told once behind the address's `#`, and the browser keeps it for this port only.
+ * The page must send this key as well as the cookie, because cookies go to every port of this machine, where another
+ * program could reuse them. The key arrives once in the URL's fragment, and the browser stores it for this port only.
  */
 export function pageKeyOf(token: string): string {
   return createHmac("sha256", token).update("dikast page").digest("base64url");
 }
 
-/** `Lax`: a `Strict` one is not sent after the redirect of a browser that was opened from a file. */
+/** A `Strict` cookie would not be sent after the redirect from the local file that opens the browser. */
 export function cookieOf(port: number, token: string): string {
   return `${cookieName(port)}=${token}; Path=/; HttpOnly; SameSite=Lax`;
 }
@@ -67,7 +67,7 @@ export function hasCookie(header: string | undefined, port: number, token: strin
   return found !== undefined && isEqual(found.slice(wanted.length), token);
 }
 
-/** In a time that tells nothing. */
+/** Compares in constant time. */
 export function isEqual(given: string, token: string): boolean {
   const [a, b] = [Buffer.from(given), Buffer.from(token)];
   return a.length === b.length && timingSafeEqual(a, b);

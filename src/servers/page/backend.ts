@@ -1,24 +1,67 @@
-/** What the page is about: a running node, one that starts, or none yet. */
+/** What a page shows: a running node, a node that is starting, or the first page. */
 import type { PageEvent } from "../../api/operations/index.ts";
+import type { CallHooks } from "../http/operation-requests.ts";
 
-export interface CallHooks {
-  /** The page has gone, or does not want it any more. */
-  readonly signal: AbortSignal;
-  readonly onNews: (news: unknown) => void;
-}
+export type { CallHooks };
 
 export interface PageFile {
   readonly path: string;
   readonly bytes: Uint8Array;
 }
 
+/** Its methods throw errors that have a `DIKAST_*` code. */
 export interface PageBackend {
-  /** `request` is what the browser sent. @throws an error with a `DIKAST_*` code */
+  /** `operation` and `request` are untrusted. */
   call(operation: string, request: unknown, hooks: CallHooks): Promise<unknown>;
-  /** The listener hears `hello` before this returns, then everything else, until the returned function is called. */
+  /** Sends `hello` before it returns, then every event until the returned function is called. */
   listen(listener: (event: PageEvent) => void): () => void;
-  /** A file of an open problem. @throws an error with a `DIKAST_*` code */
+  /** A file of an open problem. */
   file(problem: string, path: string): Promise<PageFile | undefined>;
-  /** Where a file lies that the operation `download` has written; absent: it writes none. */
+  /** The path of a file that the operation `download` has written. */
   download?(file: string): Promise<string | undefined>;
+}
+
+/** A browser that has this token gets this backend and no other. */
+export interface Visitor {
+  readonly token: string;
+  readonly backend: PageBackend;
+}
+
+/** Adds organizer operations to a node's page and forwards everything else. They run one at a time. */
+export abstract class OrganizerBackend implements PageBackend {
+  readonly #node: PageBackend;
+  #last: Promise<unknown> = Promise.resolve();
+
+  protected abstract readonly operations: Readonly<Record<string, (request: unknown) => Promise<unknown>>>;
+
+  constructor(node: PageBackend) {
+    this.#node = node;
+  }
+
+  async call(operation: string, request: unknown, hooks: CallHooks): Promise<unknown> {
+    const run = Object.hasOwn(this.operations, operation) ? this.operations[operation] : undefined;
+    if (run === undefined) return await this.#node.call(operation, request, hooks);
+    // The node refuses this unless its owner is an organizer.
+    await this.#node.call("contest-folder", {}, hooks);
+    const reply = this.#last.then(async () => await run(request));
+    this.#last = reply.catch(() => undefined);
+    return await reply;
+  }
+
+  listen(listener: (event: PageEvent) => void): () => void {
+    return this.#node.listen(listener);
+  }
+
+  async file(problem: string, path: string): Promise<PageFile | undefined> {
+    return await this.#node.file(problem, path);
+  }
+
+  async download(file: string): Promise<string | undefined> {
+    return await this.#node.download?.(file);
+  }
+
+  /** Resolves when no operation is running. */
+  protected async idle(): Promise<void> {
+    await this.#last;
+  }
 }

@@ -1,6 +1,6 @@
 /**
- * The page's client: built by esbuild from `web/`, with an editor and others in pieces of their own that are loaded when they are needed.
- * The published package holds it built (`npm run build`); a checkout builds it at the first use, and anew when a source has changed.
+ * Builds the page's client from `web/` with esbuild. The editor and other large parts are separate chunks. The published
+ * package contains the result; a checkout builds it on first use, and again when a source has changed.
  */
 import { createHash } from "node:crypto";
 import { existsSync, globSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -11,23 +11,21 @@ import { replaceFileSync } from "../../files/index.ts";
 
 export interface ClientFiles {
   readonly directory: string;
-  /** By name below `directory`. */
+  /** All names are relative to `directory`. */
   readonly script: string;
-  /** What `script` imports at once: the browser need not read it first to know. */
+  /** The static imports of `script`, for preloading. */
   readonly imports: readonly string[];
   readonly styles: readonly string[];
-  /** What each view loads beside them, by the name of its source: `board`. */
+  /** The extra chunks of each view, by the name of its source file: `board`. */
   readonly views?: Readonly<Record<string, readonly string[]>>;
-  /** Everything that may be asked for. */
+  /** Every file that may be served. */
   readonly files: readonly string[];
 }
 
 const MANIFEST = "client.json";
-/** What the client is made of. */
 const SOURCES = [
   "web/**/*",
   "src/{model,contest,ledger}/**/*.ts",
-  "src/api/operations/**/*.ts",
   "src/servers/page/client-build.ts",
   "package-lock.json",
 ];
@@ -35,7 +33,7 @@ const LOADERS = { ".svg": "file", ".png": "file", ".woff2": "file", ".ico": "fil
 
 /** Builds `ROOT/web/main.tsx` into `directory`. @throws esbuild's failure, which names file and line. */
 export async function buildClient(root: string, directory: string): Promise<void> {
-  // Absent in the published package, which never comes here.
+  // The published package does not have esbuild, and never gets here.
   const { build } = await import("esbuild");
   const { metafile } = await build({
     absWorkingDir: root,
@@ -75,7 +73,7 @@ export async function buildClient(root: string, directory: string): Promise<void
   writeFileSync(path.join(directory, MANIFEST), JSON.stringify({ script, imports, styles, views, files }));
 }
 
-/** All that a file imports when it is loaded, and what these import. */
+/** The transitive static imports of a file. */
 function importsOf(outputs: Metafile["outputs"], file: string, known = new Set<string>()): ReadonlySet<string> {
   for (const { path: imported, kind } of outputs[file]?.imports ?? []) {
     if (kind !== "import-statement" || known.has(imported)) continue;
@@ -96,20 +94,20 @@ export class Client {
     this.#isCheckout = existsSync(path.join(root, "web", "main.tsx"));
   }
 
-  /** As the sources are now. */
+  /** Builds again if a source has changed. */
   async files(): Promise<ClientFiles> {
     const stamp = this.#isCheckout ? stampOf(this.#root) : "built";
     if (this.#built?.stamp !== stamp) {
       const files = this.#isCheckout ? buildInto(this.#root, stamp) : readClient(path.join(this.#root, "web"));
       this.#built = { stamp, files };
-      // Tried again at the next request.
+      // The next request retries.
       files.catch(() => (this.#built = undefined));
     }
     return await this.#built.files;
   }
 }
 
-const KEPT = 3;
+const BUILDS_MAX = 3;
 
 async function buildInto(root: string, stamp: string): Promise<ClientFiles> {
   const folder = path.join(root, ".tools", "page");
@@ -134,11 +132,11 @@ async function readClient(directory: string): Promise<ClientFiles> {
   return { directory, ...(JSON.parse(text) as Omit<ClientFiles, "directory">) };
 }
 
-/** A page that is open may still load pieces of an earlier one. */
+/** Keeps a few builds, because an open page may still load their chunks. */
 function removeOld(folder: string): void {
   const aged = readdirSync(folder).map((name) => ({ name, madeMs: statSync(path.join(folder, name)).mtimeMs }));
   aged.sort((one, other) => other.madeMs - one.madeMs);
-  for (const { name } of aged.slice(KEPT)) rmSync(path.join(folder, name), { recursive: true, force: true });
+  for (const { name } of aged.slice(BUILDS_MAX)) rmSync(path.join(folder, name), { recursive: true, force: true });
 }
 
 function stampOf(root: string): string {

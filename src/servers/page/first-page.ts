@@ -1,36 +1,38 @@
-/** The page of a node that takes part in nothing yet: it waits until somebody has chosen a contest there. */
+/** The page's backend while the node has no contest. It waits for the user to choose or create one. */
 import type { FirstPageOperations, PageEvent } from "../../api/operations/index.ts";
-import { HttpError } from "../http/responses.ts";
+import * as v from "valibot";
+import { ApiError, malformed } from "../../api/client/index.ts";
+import { name, parseRequest, text } from "../../api/operations/schemas.ts";
 import type { PageBackend } from "./backend.ts";
 
 type Operations = FirstPageOperations;
 export type NearbyContest = Operations["contests"]["reply"]["nearby"][number];
 export type EarlierContest = Operations["contests"]["reply"]["earlier"][number];
 
-/** Making a contest (`src/contest-making`), which this page only carries. */
+/** Contest setup, whose operations this page only forwards. */
 export interface MakingPage {
   readonly answers: (operation: string) => boolean;
   readonly call: (operation: string, request: Fields) => Promise<unknown>;
   readonly file: PageBackend["file"];
-  /** Hears when `making` has another answer. */
+  /** Calls the listener when the reply of `making` changes. */
   readonly listen: (listener: () => void) => () => void;
 }
 
 export interface FirstPageOptions {
   readonly version: string;
-  /** What an invite says. @throws an error with a code when it is none, or of no use any more */
+  /** Decodes an invite. @throws an error with a code if it is invalid or has expired */
   readonly open: (text: string) => Omit<Operations["invite"]["reply"], "type">;
   readonly earlier: () => readonly EarlierContest[];
-  /** Asks this network, which shows there that somebody does; absent: it is never asked. */
+  /** Searches the local network, where others can see the query. Absent if the settings forbid it. */
   readonly look?: () => Promise<readonly NearbyContest[]>;
-  /** Absent: contests are made elsewhere. */
+  /** Absent if this page cannot create contests. */
   readonly making?: MakingPage;
 }
 
 export type Choice =
   | { readonly type: "join"; readonly text: string; readonly name: string }
   | { readonly type: "continue"; readonly contest: string }
-  /** This node becomes the sage of a contest that was made here. */
+  /** This node becomes the sage of a contest that was created here. */
   | {
       readonly type: "serve";
       readonly folder: string;
@@ -41,8 +43,8 @@ export type Choice =
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const INVITE_CHARACTERS_MAX = 16_384;
-const NAME_CHARACTERS_MAX = 60;
+const invite = v.object({ text: text(16_384) });
+const join = v.object({ ...invite.entries, name });
 
 export class FirstPage implements PageBackend {
   readonly #options: FirstPageOptions;
@@ -53,7 +55,7 @@ export class FirstPage implements PageBackend {
     this.#options = options;
   }
 
-  /** The first one that somebody makes. */
+  /** Resolves with the first choice. */
   get choice(): Promise<Choice> {
     return this.#choice.promise;
   }
@@ -62,10 +64,8 @@ export class FirstPage implements PageBackend {
     const fields: Fields = { ...(typeof request === "object" ? request : null) };
     const { making } = this.#options;
     if (making?.answers(operation) === true) return await making.call(operation, fields);
-    if (!Object.hasOwn(ANSWERS, operation)) {
-      const reason = "this node takes part in no contest yet";
-      throw new HttpError({ status: 409, code: "DIKAST_NO_CONTEST", reason });
-    }
+    if (!Object.hasOwn(ANSWERS, operation))
+      throw new ApiError("DIKAST_NO_CONTEST", "this node has not joined a contest yet", { status: 409 });
     return await ANSWERS[operation as keyof Operations](this.#options, fields, (choice) => this.choose(choice));
   }
 
@@ -78,16 +78,11 @@ export class FirstPage implements PageBackend {
     return this.#options.making?.listen(() => listener({ type: "changed", what: ["making"] })) ?? (() => undefined);
   }
 
-  /** @throws HttpError after the first one */
+  /** @throws ApiError if a contest was already chosen */
   choose(choice: Choice): void {
-    if (this.#isChosen)
-      throw new HttpError({
-        status: 409,
-        code: "DIKAST_STARTING",
-        reason: "the node is already on its way into a contest",
-      });
+    if (this.#isChosen) throw new ApiError("DIKAST_STARTING", "the node is already joining a contest", { status: 409 });
     this.#isChosen = true;
-    // The answer first: the page goes on with what the events say.
+    // The reply goes out first. The page then follows the events.
     setImmediate(() => this.#choice.resolve(choice));
   }
 }
@@ -101,13 +96,11 @@ type Answers = {
 };
 
 const ANSWERS: Answers = {
-  invite: ({ open }, request) => ({ type: "invite", ...open(textIn(request, "text", INVITE_CHARACTERS_MAX)) }),
+  invite: ({ open }, request) => ({ type: "invite", ...open(parseRequest(invite, request).text) }),
   join: ({ open }, request, choose) => {
-    const text = textIn(request, "text", INVITE_CHARACTERS_MAX);
-    const name = textIn(request, "name", NAME_CHARACTERS_MAX).trim();
-    open(text);
-    if (name === "") throw malformed("a name for the board is needed");
-    choose({ type: "join", text, name });
+    const parsed = parseRequest(join, request);
+    open(parsed.text);
+    choose({ type: "join", ...parsed });
     return { type: "joined" };
   },
   contests: async ({ earlier, look }, request) => ({
@@ -123,14 +116,3 @@ const ANSWERS: Answers = {
     return { type: "joined" };
   },
 };
-
-function textIn(fields: Fields, name: string, charactersMax: number): string {
-  const value = fields[name];
-  if (typeof value !== "string" || !value.isWellFormed()) throw malformed(`\`${name}\` is no text`);
-  if (value.length > charactersMax) throw malformed(`\`${name}\` has more than ${charactersMax} characters`);
-  return value;
-}
-
-function malformed(reason: string): HttpError {
-  return new HttpError({ status: 400, code: "DIKAST_API_MALFORMED", reason });
-}

@@ -1,6 +1,6 @@
 /**
- * Opens the page in the user's browser, in a desktop session only. The browser is given a private file that leads to the page: a
- * command line is seen by everybody on the machine, and would show the token.
+ * Opens the page in the user's browser. The browser gets a private file that redirects to the page, because every user
+ * of the machine can see a command line, and it would show the token.
  */
 import { spawn } from "node:child_process";
 import { existsSync, rmSync } from "node:fs";
@@ -12,7 +12,7 @@ import { pathToFileURL } from "node:url";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** A person sits before a desktop of this machine. */
+/** True in an interactive desktop session on this machine. */
 export function mayOpenBrowser(
   environment: Environment = process.env,
   isTerminal: boolean = process.stdout.isTTY && process.stdin.isTTY,
@@ -26,9 +26,9 @@ export function mayOpenBrowser(
 /** Long enough for a browser that has to start. */
 const FILE_MS = 30_000;
 
-/** Resolves when the system has been asked; false: it has no way to open a page. */
+/** Resolves once the system has been asked. Returns false if it has no way to open a page. */
 export async function openBrowser(address: string, directory: string): Promise<boolean> {
-  const file = path.join(placeOf(directory), `dikast-page-${process.pid}.html`);
+  const file = path.join(readableFolder(directory), `dikast-page-${process.pid}.html`);
   const html = `<!doctype html><meta charset="utf-8"><title>dikast</title><meta http-equiv="refresh" content="0;url=${address}"><a href="${address}">dikast</a>\n`;
   await writeFile(file, html, { mode: 0o600, flush: true });
   const remove = (): void => rmSync(file, { force: true });
@@ -37,8 +37,8 @@ export async function openBrowser(address: string, directory: string): Promise<b
   return await started(pathToFileURL(file).href);
 }
 
-/** Browsers that are snaps may not read hidden folders. */
-function placeOf(directory: string): string {
+/** Browsers installed as snaps cannot read hidden folders. */
+function readableFolder(directory: string): string {
   const isHidden = directory.split(path.sep).some((part) => part.startsWith("."));
   const isSnap = ["firefox", "chromium"].some((name) => existsSync(`/snap/bin/${name}`));
   return isHidden && isSnap ? homedir() : directory;

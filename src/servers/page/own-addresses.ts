@@ -1,4 +1,4 @@
-/** Where others in this machine's network find it. */
+/** The addresses at which other machines in the network can reach this one. */
 import { networkInterfaces } from "node:os";
 
 type Interfaces = Readonly<
@@ -11,7 +11,7 @@ type Interfaces = Readonly<
 /** Networks that only this machine sees: containers, virtual machines, tunnels. */
 const VIRTUAL = /^(?:br-|docker|veth|virbr|vmnet|vboxnet|vEthernet|tun|tap|utun|zt|tailscale|wg|podman|cni|bridge)/i;
 
-/** IPv4 addresses, a room's own network first. */
+/** IPv4 addresses, private networks first. */
 export function ownAddresses(interfaces: Interfaces = networkInterfaces()): readonly string[] {
   const found = Object.entries(interfaces).flatMap(([name, addresses = []]) =>
     addresses.flatMap(({ family, internal, address }) =>
@@ -23,7 +23,7 @@ export function ownAddresses(interfaces: Interfaces = networkInterfaces()): read
 
 function rankOf(name: string, address: string): number {
   if (VIRTUAL.test(name)) return 3;
-  // Given by nobody: the machine has no network there.
+  // A link-local address means that the interface has no real network.
   if (address.startsWith("169.254.")) return 2;
   return /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./.test(address) ? 0 : 1;
 }

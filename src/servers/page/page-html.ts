@@ -1,4 +1,4 @@
-/** The page's one HTML document, and the types of what it loads. */
+/** The page's only HTML document, and the media types of the files that it loads. */
 import path from "node:path/posix";
 import type { ClientFiles } from "./client-build.ts";
 
@@ -17,23 +17,28 @@ const TYPES: Readonly<Record<string, string>> = {
   ".woff2": "font/woff2",
 };
 
-/** What is none of these is saved, not shown. */
+export const HTML_TYPE = "text/html; charset=utf-8";
+
+/** Files of any other type are saved and not displayed. */
 export function typeOf(file: string): string {
   return TYPES[path.extname(file).toLowerCase()] ?? "application/octet-stream";
 }
 
-/** `isGuests`: for `web/guest`, which asks a host. `place`: the address's path. What its view loads is on its way before the page's own script has run. The editor finds the nonce at the script: `document.querySelector("script").nonce`. */
-export function pageHtml(files: ClientFiles, nonce: string, place = "/", isGuests = false): string {
+/**
+ * Preloads the modules of the view at `pathname`. The editor finds the nonce for its styles with
+ * `document.querySelector("script").nonce`.
+ */
+export function pageHtml(files: ClientFiles, nonce: string, pathname = "/", isForGuests = false): string {
   const { script, imports, styles, views = {} } = files;
-  const [, first] = place.split("/");
+  const [, first] = pathname.split("/");
   const view = first === "" || first === "problems" ? "problem" : (first ?? "");
-  const wanted = [view, ...(isGuests ? ["guest"] : [])];
+  const wanted = [view, ...(isForGuests ? ["guest"] : [])];
   const early = new Set([
     ...imports,
     ...wanted.flatMap((each) => (Object.hasOwn(views, each) ? (views[each] ?? []) : [])),
   ]);
   return `<!doctype html>
-<html lang="en"${isGuests ? " data-guest" : ""}>
+<html lang="en"${isForGuests ? " data-guest" : ""}>
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -43,7 +48,7 @@ ${styles.map((style) => `<link rel="stylesheet" href="/assets/${style}">\n`).joi
 </head>
 <body>
 <div id="page"></div>
-<noscript>This page needs JavaScript. The commands do not: dikast --help</noscript>
+<noscript>This page needs JavaScript. You can also use the command line: dikast --help</noscript>
 </body>
 </html>
 `;

@@ -1,11 +1,11 @@
-/** The page while its node, or the demo's whole network, starts: what happens, and how far it is. */
+/** The page's backend while its node, or the demo's network, is starting. It reports progress. */
 import type { PageEvent } from "../../api/operations/index.ts";
-import { HttpError } from "../http/responses.ts";
+import { ApiError } from "../../api/client/index.ts";
 import type { PageBackend } from "./backend.ts";
 
 export type StartingStep = Omit<Extract<PageEvent, { readonly type: "starting" }>, "type">;
 
-/** Steps kept for a page that is opened later. */
+/** A page that opens later is sent the earlier steps. */
 const STEPS_MAX = 100;
 
 export class StartingBackend implements PageBackend {
@@ -23,7 +23,7 @@ export class StartingBackend implements PageBackend {
   }
 
   async call(): Promise<never> {
-    throw new HttpError({ status: 503, code: "DIKAST_STARTING", reason: "the node is still starting" });
+    throw new ApiError("DIKAST_STARTING", "the node is still starting", { status: 503 });
   }
 
   async file(): Promise<never> {

@@ -75,7 +75,7 @@ test("health: 503 and a sentence while a node cannot do its part", async (t) => 
   };
   assert.deepEqual(await ask(), [200, "ok", []]);
   backend.changed = { status: { ...QUIET_STATUS, central: null }, diskWarning: "the disk of /home/ada is full" };
-  const faults = ["the contest has no leader that this node knows", "there is little room left on its disk"];
+  const faults = ["this node knows of no central leader", "disk space is low"];
   assert.deepEqual(await ask(), [503, "degraded", faults]);
 });
 

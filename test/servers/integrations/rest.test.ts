@@ -7,6 +7,7 @@ import { Ajv2020 } from "ajv/dist/2020.js";
 import type { SubmissionView } from "../../../sessions/index.ts";
 import { OPENAPI_FILE, ROUTES } from "../../../src/servers/integrations/index.ts";
 import { newToken, revokeToken } from "../../../src/servers/integrations/tokens/index.ts";
+import { openApiDocument } from "../../../scripts/openapi.ts";
 import { dikast } from "../../support/dikast.ts";
 import { eventful } from "../../support/eventful-contest.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -15,7 +16,7 @@ import { ID, NODE, TestService, VIEW } from "./test-service.ts";
 
 interface Described {
   readonly security: readonly { readonly token: readonly string[] }[];
-  readonly responses: Readonly<Record<string, { readonly content: Readonly<Record<string, object>> }>>;
+  readonly responses: Readonly<Record<string, { readonly content?: Readonly<Record<string, object>> }>>;
 }
 
 const DOCUMENT = JSON.parse(readFileSync(OPENAPI_FILE, "utf8")) as {
@@ -83,6 +84,10 @@ interface Sent {
   readonly token: string | null;
 }
 
+test("rest: the OpenAPI file is what `node scripts/openapi.ts` generates", () => {
+  assert.deepEqual(DOCUMENT, JSON.parse(JSON.stringify(openApiDocument())));
+});
+
 test("rest: the OpenAPI file and the server agree on every request, answer and fault", async (t) => {
   const maker = eventful("icpc");
   const service = new TestService(maker);
@@ -118,9 +123,10 @@ test("rest: the OpenAPI file and the server agree on every request, answer and f
       assert.equal(response.status, status, `${operation} ${JSON.stringify(change).slice(0, 200)}: ${text}`);
       assert.equal(response.headers.has("retry-after"), status === 429);
       const content = DOCUMENT.paths[path]?.[method.toLowerCase()]?.responses[status]?.content ?? {};
-      const [media = "none"] = Object.keys(content);
+      const [media = "application/json"] = Object.keys(content);
       assert.equal(response.headers.get("content-type"), media, `${operation} ${status}`);
-      const pointer = ["paths", path, method.toLowerCase(), "responses", String(status), "content", media, "schema"];
+      const owner = status < 400 ? ["paths", path, method.toLowerCase()] : ["components"];
+      const pointer = [...owner, "responses", String(status), "content", media, "schema"];
       const place = pointer.map((part) => encodeURIComponent(part.replaceAll("/", "~1"))).join("/");
       const check = ajv.compile({ $ref: `openapi#/${place}` });
       assert.ok(check(JSON.parse(text)), `${operation} ${status}: ${ajv.errorsText(check.errors)}: ${text}`);

@@ -1,6 +1,7 @@
 /** A node's service that answers as a test tells it. */
 import type { SubmissionView } from "../../../sessions/index.ts";
-import { type NodeService, OperationError } from "../../../src/api/service/index.ts";
+import { ApiError } from "../../../src/api/client/index.ts";
+import type { NodeService } from "../../../src/api/service/index.ts";
 import { boardOf } from "../../../src/contest/index.ts";
 import type { ContestMaker } from "../../support/contest-maker.ts";
 
@@ -56,7 +57,7 @@ export class TestService {
 
   ask = (async (name: string, request: object) => {
     this.asked.push({ name, request: { ...request } });
-    if (this.fault !== undefined) throw new OperationError(this.fault, "a sentence");
+    if (this.fault !== undefined) throw new ApiError(this.fault, "a sentence");
     return this.#answer(name);
   }) as unknown as NodeService["ask"];
 

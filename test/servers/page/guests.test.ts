@@ -10,7 +10,8 @@ import { test, type TestContext } from "node:test";
 import type { PageEvent } from "../../../src/api/operations/index.ts";
 import { type GuestServer, type GuestServerOptions, serveGuests } from "../../../src/servers/guests/index.ts";
 import { addressesOf } from "../../../src/servers/guests/guests.ts";
-import { askerAt, GUEST_LIMITS, type Pace, Paces } from "../../../src/servers/guests/limits.ts";
+import { GUEST_LIMITS } from "../../../src/servers/guests/limits.ts";
+import { clientOf, type Rate, RateLimiter } from "../../../src/servers/http/rate-limiter.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { type Answer, send } from "./rig.ts";
 
@@ -83,7 +84,10 @@ test("guests: everybody who has the address sees the page, and gets no cookie; i
     assert.match(body, /<html lang="en" data-guest>/);
     assert.equal(headers["set-cookie"], undefined);
     const policy = String(headers["content-security-policy"]);
-    assert.match(policy, /^default-src 'none'; script-src 'self'; style-src 'self' 'nonce-[\w-]{22}'; img-src 'self';/);
+    assert.match(
+      policy,
+      /^default-src 'none'; script-src 'self'; style-src 'self' 'nonce-[\w-]{22}'; img-src 'self' data:;/,
+    );
     assert.match(policy, /frame-ancestors 'none'; base-uri 'none'/);
     assert.equal(headers["x-content-type-options"], "nosniff");
   }
@@ -174,10 +178,10 @@ test("guests: a classroom of sixty behind one address comes in, registers and ha
   const limits = GUEST_LIMITS;
   const pupils = Array.from({ length: 60 }, (_, index) => `pupil ${index}`);
   /** Each pupil so often; the last of them is still served. */
-  const isServed = (pace: Pace, times: number, isOneAddress = true): boolean => {
-    const paces = new Paces(pace);
+  const isServed = (rate: Rate, times: number, isOneAddress = true): boolean => {
+    const limiter = new RateLimiter(rate);
     return pupils.every((pupil) =>
-      Array.from({ length: times }).every(() => paces.take(isOneAddress ? "room" : pupil, 0) === 0),
+      Array.from({ length: times }).every(() => limiter.take(isOneAddress ? "room" : pupil, 0) === 0),
     );
   };
   // A page with the editor is some thirty files, then what the views ask; a name may be taken.
@@ -193,12 +197,12 @@ test("guests: a classroom of sixty behind one address comes in, registers and ha
 });
 
 test("guests: a machine that takes many addresses of its network is one asker", () => {
-  const one = ["2001:db8:0:7::1", "2001:db8:0:7:1:2:3:4", "2001:db8:0:7:ffff::"].map((each) => askerAt(each));
+  const one = ["2001:db8:0:7::1", "2001:db8:0:7:1:2:3:4", "2001:db8:0:7:ffff::"].map((each) => clientOf(each));
   assert.deepEqual(new Set(one), new Set(["2001:db8:0:7"]));
-  assert.equal(askerAt("2001:db8::1"), "2001:db8:0:0");
-  assert.equal(askerAt("fe80::1%eth0"), "fe80:0:0:0");
+  assert.equal(clientOf("2001:db8::1"), "2001:db8:0:0");
+  assert.equal(clientOf("fe80::1%eth0"), "fe80:0:0:0");
   assert.deepEqual(
-    ["::ffff:192.0.2.7", "192.0.2.7"].map((each) => askerAt(each)),
+    ["::ffff:192.0.2.7", "192.0.2.7"].map((each) => clientOf(each)),
     ["192.0.2.7", "192.0.2.7"],
   );
 });

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { test, type TestContext } from "node:test";
 import type { HelperOperations, HelperScope, PageEvent } from "../../../src/api/operations/index.ts";
-import { hostRefusal, writeRefusal } from "../../../src/servers/http/guard.ts";
+import { checkHost, checkWrite } from "../../../src/servers/http/guard.ts";
 import { Helpers } from "../../../src/servers/helpers/index.ts";
 import { type PageBackend, pageKeyOf } from "../../../src/servers/page/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
@@ -177,16 +177,15 @@ test("helpers: bad wishes are refused", async (t) => {
 });
 
 test("guard: in a network a server answers to addresses and its machine's name, and still to its own page only", () => {
-  for (const host of ["192.0.2.7:8123", "[2001:db8::1]:80", "127.0.0.1"])
-    assert.equal(hostRefusal(from(host), "network"), null);
-  assert.notEqual(hostRefusal(from("192.0.2.7:8123")), null);
+  for (const host of ["192.0.2.7:8123", "[2001:db8::1]:80", "127.0.0.1"]) checkHost(from(host), "network");
+  assert.throws(() => checkHost(from("192.0.2.7:8123")), { status: 403 });
   for (const host of ["rebound.test", "192.0.2.7.rebound.test", ""])
-    assert.notEqual(hostRefusal(from(host), "network"), null);
+    assert.throws(() => checkHost(from(host), "network"), { status: 403 });
   const own = { origin: "http://192.0.2.7:8123", "x-dikast": "key" };
-  assert.equal(writeRefusal(from("192.0.2.7:8123", own), "network"), null);
-  assert.notEqual(writeRefusal(from("192.0.2.7:8123", own)), null);
+  checkWrite(from("192.0.2.7:8123", own), "network");
+  assert.throws(() => checkWrite(from("192.0.2.7:8123", own)), { status: 403 });
   for (const wrong of [{ origin: "http://example.org" }, { "sec-fetch-site": "cross-site" }])
-    assert.notEqual(writeRefusal(from("192.0.2.7:8123", { ...own, ...wrong }), "network"), null);
+    assert.throws(() => checkWrite(from("192.0.2.7:8123", { ...own, ...wrong }), "network"), { status: 403 });
 });
 
 function from(host: string, headers: Record<string, string> = {}) {

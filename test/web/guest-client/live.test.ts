@@ -4,7 +4,7 @@ import { createReadStream } from "node:fs";
 import path from "node:path";
 import { after, before, describe, test } from "node:test";
 import { FakeSandbox } from "../../../sandbox/index.ts";
-import { GuestDesk } from "../../../src/api/service/index.ts";
+import { GuestService } from "../../../src/api/service/index.ts";
 import { NodeService } from "../../../src/api/service/index.ts";
 import { auditArchive, exportArchive } from "../../../src/archive/index.ts";
 import type { PageEvent } from "../../../src/api/operations/index.ts";
@@ -29,7 +29,7 @@ const FILES = {
 
 interface Host {
   readonly server: GuestServer;
-  readonly desk: GuestDesk;
+  readonly desk: GuestService;
   readonly address: string;
 }
 
@@ -77,7 +77,7 @@ describe("guests of a real network", () => {
 
   const serve = async (name: string): Promise<Host> => {
     const dataDirectory = path.join(folder.directory, name);
-    const desk = new GuestDesk({ node: network.node(name), dataDirectory, version: "1" });
+    const desk = new GuestService({ node: network.node(name), dataDirectory, version: "1" });
     const client = {
       files: async () => ({ directory: dataDirectory, script: "", imports: [], styles: [], files: [] }),
     };

@@ -5,7 +5,7 @@
 import { hostname } from "node:os";
 import path from "node:path";
 import { FakeSandbox } from "../../../sandbox/index.ts";
-import { GuestDesk } from "../../../src/api/service/index.ts";
+import { GuestService } from "../../../src/api/service/index.ts";
 import { NodeService } from "../../../src/api/service/index.ts";
 import { saveMembership } from "../../../src/node/config/index.ts";
 import { Client, newAccess, servePage } from "../../../src/servers/page/index.ts";
@@ -76,7 +76,7 @@ export class Room {
 
   /** Serves guests as `dikast join … --guests` does, and returns their address. */
   async serveGuests(name: string): Promise<string> {
-    const desk = new GuestDesk(this.#options(name));
+    const desk = new GuestService(this.#options(name));
     const server = await serveGuests({ address: "127.0.0.1", port: 0, client: this.#client, desk });
     const address = `http://${NAME}:${server.port}`;
     desk.open([address]);
@@ -88,7 +88,7 @@ export class Room {
   async organizersPage(): Promise<string> {
     const guests = await Guests.open({
       node: this.service("sage"),
-      desk: new GuestDesk(this.#options("sage")),
+      desk: new GuestService(this.#options("sage")),
       directory: this.#at("sage"),
       client: this.#client,
       place: { address: "127.0.0.1", port: 0 },
@@ -117,7 +117,7 @@ export class Room {
     return path.join(this.#folder.directory, name);
   }
 
-  #options(name: string): ConstructorParameters<typeof GuestDesk>[0] {
+  #options(name: string): ConstructorParameters<typeof GuestService>[0] {
     return { node: this.network.node(name), dataDirectory: this.#at(name), version: "1" };
   }
 }

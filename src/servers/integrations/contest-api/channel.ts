@@ -1,4 +1,4 @@
-/** What changes for all readers of one role and one version, computed once whatever their number. */
+/** Computes the feed's changes once for all clients of one role and one version. */
 import { createHash } from "node:crypto";
 import {
   type ApiVersion,
@@ -14,7 +14,7 @@ import type { ContestNow, ToolsBackend } from "../backend.ts";
 
 export interface ChannelOptions {
   readonly backend: ToolsBackend;
-  /** In tokens. */
+  /** The prefix of its tokens. */
   readonly kind: string;
   readonly role: Role;
   readonly version: ApiVersion;
@@ -25,11 +25,11 @@ interface Seen {
   readonly token: string;
 }
 
-/** Start, freeze and end come by the clock, and what evaluators tell comes without news. */
-const LOOK_MS = 1_000;
-/** What happens at the same time is told at once. */
+/** The start, the freeze, the end and evaluators' details all come without a notice. */
+const POLL_INTERVAL_MS = 1_000;
+/** Changes that happen together are sent together. */
 const GATHER_MS = 20;
-/** The larger the contest, the more a look costs: at most this share of the time. */
+/** A refresh costs more in a larger contest. Refreshing takes at most this share of the time. */
 const SHARE = 1 / 20;
 
 export function tokenOf(kind: string, { blocks, head }: Pick<ContestNow, "blocks" | "head">): string {
@@ -47,20 +47,21 @@ export function eventsIn(given: {
 }
 
 /**
- * Each event has a token of its own, because some readers (live-v3) pass over one that they know; what follows the dot tells them apart and
- * says nothing else. A reader that is cut off in the middle has only the last complete state: that one's token stands at all events but the last.
+ * Every event gets a distinct token, because some clients (live-v3) skip tokens that they have seen. The part after the
+ * dot only makes it distinct. A client that is cut off midway has only the previous complete state, so every event but
+ * the last carries that state's position.
  */
 export function* linesOf(events: readonly object[], before: string, after: string): Generator<string> {
   const [, state = ""] = after.split("-");
   for (const [index, event] of events.entries()) {
     const digest = createHash("sha1").update(JSON.stringify(event)).digest("hex").slice(0, 10);
-    const token = `${placeIn(index === events.length - 1 ? after : before)}.${state}-${digest}`;
+    const token = `${positionIn(index === events.length - 1 ? after : before)}.${state}-${digest}`;
     yield `${JSON.stringify({ ...event, token })}\n`;
   }
 }
 
-/** What a token says: how far the log had come. */
-export function placeIn(token: string): string {
+/** The log position that a token names. */
+export function positionIn(token: string): string {
   return token.split(".", 1)[0] ?? token;
 }
 
@@ -71,15 +72,15 @@ export class Channel {
   #seen: Seen;
   #restsUntilMs = 0;
   #timer: NodeJS.Timeout | undefined;
-  #leave: (() => void) | undefined;
+  #stop: (() => void) | undefined;
 
   constructor(options: ChannelOptions) {
     this.#options = options;
     this.#seen = { events: [], token: `${options.kind}-0` };
   }
 
-  /** As it is now; listeners are told of what is new. */
-  look(): Seen {
+  /** Returns the current state, and sends the changes to the listeners. */
+  refresh(): Seen {
     const { backend, kind, role, version } = this.#options;
     const now = backend.contest();
     if (now === null) return this.#seen;
@@ -97,15 +98,15 @@ export class Channel {
     return seen;
   }
 
-  /** Events for a client that knows what the last look saw. */
+  /** Subscribes a client that is up to date with the last refresh. */
   listen(listener: (lines: string) => void): () => void {
     if (this.#listeners.size === 0) {
       changesSince(this.#known, this.#seen.events);
-      const leave = this.#options.backend.listen(() => this.#lookSoon(GATHER_MS));
-      const clock = setInterval(() => this.#lookSoon(0), LOOK_MS);
+      const unsubscribe = this.#options.backend.listen(() => this.#refreshSoon(GATHER_MS));
+      const clock = setInterval(() => this.#refreshSoon(0), POLL_INTERVAL_MS);
       clock.unref();
-      this.#leave = () => {
-        leave();
+      this.#stop = () => {
+        unsubscribe();
         clearInterval(clock);
       };
     }
@@ -117,19 +118,19 @@ export class Channel {
   }
 
   close(): void {
-    this.#leave?.();
-    this.#leave = undefined;
+    this.#stop?.();
+    this.#stop = undefined;
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#known.clear();
   }
 
-  #lookSoon(ms: number): void {
+  #refreshSoon(ms: number): void {
     if (this.#timer !== undefined) return;
     this.#timer = setTimeout(
       () => {
         this.#timer = undefined;
-        this.look();
+        this.refresh();
       },
       Math.max(ms, this.#restsUntilMs - performance.now()),
     );

@@ -1,38 +1,38 @@
 /**
- * The live event feed. A token says how far the log had come: the log is the same everywhere, so a reader that was cut off goes on with its
- * token at any node, which folds its own log up to there and tells what is different since.
+ * The live event feed. A token names a position in the log. Since the log is the same everywhere, a client can resume at
+ * any node, which folds its own log up to that position and sends what has changed since.
  */
 import { once } from "node:events";
 import type { ServerResponse } from "node:http";
 import { type ApiVersion, changesSince, type Known, type Role } from "../../../clics/index.ts";
-import { headersOf, ToolsError, tooMuch } from "../answers.ts";
+import { DATA_HEADERS } from "../../http/headers.ts";
+import { httpError, tooManyRequests } from "../../http/responses.ts";
+import { openStream, type Write } from "../../http/stream.ts";
 import type { ContestNow, ToolsBackend } from "../backend.ts";
-import { Channel, eventsIn, linesOf, placeIn, tokenOf } from "./channel.ts";
+import { Channel, eventsIn, linesOf, positionIn, tokenOf } from "./channel.ts";
 
 export interface FeedsOptions {
   readonly backend: ToolsBackend;
-  /** Between two signs of life. */
+  /** The keepalive interval. */
   readonly aliveMs?: number;
-  /** How long a log that is behind a token may take to come so far. */
+  /** How long to wait for this node's log to reach a token's position. */
   readonly catchUpMs?: number;
 }
 
 export interface FeedRequest {
   readonly role: Role;
   readonly version: ApiVersion;
-  /** Null: from the beginning. */
+  /** Null starts from the beginning. */
   readonly since: string | null;
 }
 
-/** Some readers take newlines in quick succession for broken JSON; the specification wants one every two minutes. */
-const ALIVE_MS = 60_000;
+/** Some clients mistake frequent newlines for broken JSON. The specification requires one every two minutes. */
+const KEEPALIVE_MS = 60_000;
 const CATCH_UP_MS = 5_000;
-const LOOK_MS = 50;
+const POLL_INTERVAL_MS = 50;
 export const READERS_MAX = 64;
-/** Folding the log costs time: one after the other. */
+/** Folding the log is expensive, so folds are queued. */
 const FOLDS_MAX = 16;
-/** A reader that does not read is left when so much waits for it. */
-const UNREAD_BYTES_MAX = 16 * 1024 * 1024;
 const PIECE_CHARACTERS = 64 * 1024;
 
 export class ContestFeeds {
@@ -50,15 +50,16 @@ export class ContestFeeds {
     return this.#readers.size;
   }
 
-  /** Answers until the reader leaves. @throws ToolsError before anything was sent */
+  /** Streams until the client disconnects. @throws ApiError before anything is sent */
   async send(
     response: ServerResponse,
     { role, version, since }: FeedRequest,
     headers: Readonly<Record<string, string>>,
   ): Promise<void> {
-    // Gone while its token was looked up: it says so no second time, and would count as a reader for ever.
+    // If it disconnected during authentication, `close` has already fired and it would be counted forever.
     if (response.destroyed) return;
-    if (this.#readers.size >= READERS_MAX) throw tooMuch(`${READERS_MAX} readers follow this feed already`, 30);
+    if (this.#readers.size >= READERS_MAX)
+      throw tooManyRequests(`${READERS_MAX} clients are already reading the feed`, 30);
     this.#readers.add(response);
     response.on("close", () => this.#readers.delete(response));
     const kind = `${role === "admin" ? "a" : "p"}${version.slice(2, 4)}`;
@@ -67,12 +68,11 @@ export class ContestFeeds {
       throw error;
     });
     if (response.destroyed) return;
-    response.writeHead(200, headersOf("application/x-ndjson", headers));
+    const keepaliveMs = this.#options.aliveMs ?? KEEPALIVE_MS;
+    const write = openStream(response, { format: "ndjson", headers: { ...DATA_HEADERS, ...headers }, keepaliveMs });
     response.flushHeaders();
     if (response.req.method === "HEAD") return void response.end();
-    const alive = setInterval(() => response.write("\n"), this.#options.aliveMs ?? ALIVE_MS);
-    response.on("close", () => clearInterval(alive));
-    await follow(this.#channel(kind, { role, version }), response, known, since ?? `${kind}-0`);
+    await follow(this.#channel(kind, { role, version }), response, write, known, since ?? `${kind}-0`);
   }
 
   close(): void {
@@ -88,7 +88,7 @@ export class ContestFeeds {
     return channel;
   }
 
-  /** What the reader has heard. */
+  /** Reconstructs what the client has already received. */
   async #knownAt(
     since: string | null,
     kind: string,
@@ -98,16 +98,13 @@ export class ContestFeeds {
     const [, of, count = "0", head] =
       /^(\w{1,4})-(\d{1,10})(?:-([0-9a-f]{8}))?(?:\.[\w-]{1,40})?$/.exec(since ?? `${kind}-0`) ?? [];
     if (of !== kind)
-      throw new ToolsError(400, "this since_token is none of this feed's: tokens belong to one version and one role");
+      throw httpError(400, "this since_token is from another feed; a token belongs to one version and one role");
     const blocks = Number(count);
     if (blocks === 0) return known;
     const past = await this.#pastOf(blocks);
-    if (past === undefined || tokenOf(kind, past) !== placeIn(since ?? ""))
-      throw new ToolsError(
-        400,
-        `this node's log has no such place as ${head ?? "the one named"}: read from the beginning`,
-      );
-    // Whether the last ones were told with their files by then, nobody remembers: better twice than never.
+    if (past === undefined || tokenOf(kind, past) !== positionIn(since ?? ""))
+      throw httpError(400, `this node's log does not contain ${head ?? "that position"}; read from the beginning`);
+    // The latest submissions may have been held back for their files. Sending them twice is better than never.
     const knowledge = { ...this.#options.backend.knowledge(), isComing: () => true };
     changesSince(known, eventsIn({ ...past, role, version, knowledge }));
     return known;
@@ -117,9 +114,9 @@ export class ContestFeeds {
     const { backend, catchUpMs = CATCH_UP_MS } = this.#options;
     for (const endMs = performance.now() + catchUpMs; (backend.contest()?.blocks ?? 0) < blocks; ) {
       if (performance.now() > endMs) return undefined;
-      await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
+      await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
     }
-    if (this.#folds >= FOLDS_MAX) throw tooMuch("too many readers come back at the same time", 2);
+    if (this.#folds >= FOLDS_MAX) throw tooManyRequests("too many clients are resuming at once", 2);
     this.#folds += 1;
     const past = this.#folding.then(async () => await backend.past(blocks));
     this.#folding = past.catch(() => undefined);
@@ -127,32 +124,34 @@ export class ContestFeeds {
   }
 }
 
-/** First what the reader does not know, however long that takes to be read; then whatever happens. */
-async function follow(channel: Channel, response: ServerResponse, known: Known, since: string): Promise<void> {
+/** Sends what the client has missed, as fast as it reads, and then live events. */
+async function follow(
+  channel: Channel,
+  response: ServerResponse,
+  write: Write,
+  known: Known,
+  since: string,
+): Promise<void> {
   for (let last = since; !response.destroyed; ) {
-    const { events, token } = channel.look();
+    const { events, token } = channel.refresh();
     const missed = changesSince(known, events);
     if (missed.length === 0) break;
-    await write(response, linesOf(missed, last, token));
+    await writeAll(response, linesOf(missed, last, token));
     last = token;
   }
   if (response.destroyed) return;
-  const leave = channel.listen((lines) => {
-    if (response.writableLength > UNREAD_BYTES_MAX) response.destroy();
-    else response.write(lines);
-  });
-  response.on("close", leave);
+  response.on("close", channel.listen(write));
 }
 
-async function write(response: ServerResponse, lines: Iterable<string>): Promise<void> {
+async function writeAll(response: ServerResponse, lines: Iterable<string>): Promise<void> {
   let piece = "";
-  const left = new AbortController();
-  response.once("close", () => left.abort());
+  const closed = new AbortController();
+  response.once("close", () => closed.abort());
   const flush = async (): Promise<void> => {
     const text = piece;
     piece = "";
     if (!response.destroyed && !response.write(text))
-      await once(response, "drain", { signal: left.signal }).catch(() => undefined);
+      await once(response, "drain", { signal: closed.signal }).catch(() => undefined);
   };
   for (const line of lines) {
     piece += line;

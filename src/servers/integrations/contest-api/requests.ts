@@ -1,4 +1,4 @@
-/** The CLICS Contest API, read-only: which object a path names, for whom. */
+/** The CLICS Contest API: finds the object that a path names, as the client may see it. */
 import type { ServerResponse } from "node:http";
 import {
   accessOf,
@@ -14,19 +14,12 @@ import {
   viewOf,
 } from "../../../clics/index.ts";
 import { zipFiles } from "../../../packages/archive/index.ts";
-import { headersOf, notFound, sendBytes, sendJson, ToolsError } from "../answers.ts";
-import type { Asker } from "../asker.ts";
+import { DATA_HEADERS } from "../../http/headers.ts";
+import { httpError, methodNotAllowed, notFound, send } from "../../http/responses.ts";
+import type { Call, Client } from "../client.ts";
+import { sendData } from "../responses.ts";
 import type { ToolsBackend } from "../backend.ts";
 import type { ContestFeeds } from "./feeds.ts";
-
-export interface ContestApiRequest {
-  readonly version: ApiVersion;
-  /** Below the base URL, decoded. */
-  readonly path: readonly string[];
-  readonly query: URLSearchParams;
-  readonly asker: Asker;
-  readonly response: ServerResponse;
-}
 
 export class ContestApi {
   readonly #backend: ToolsBackend;
@@ -37,17 +30,25 @@ export class ContestApi {
     this.#feeds = feeds;
   }
 
-  /** @throws ToolsError */
-  async answer({ version, path, query, asker, response }: ContestApiRequest): Promise<void> {
-    const headers = this.#headers(asker);
+  /** @throws ApiError */
+  async answer({
+    version,
+    path,
+    query,
+    client,
+    request,
+    response,
+  }: Call & { readonly version: ApiVersion }): Promise<void> {
+    if (request.method !== "GET" && request.method !== "HEAD") throw methodNotAllowed("GET, HEAD");
+    const headers = this.#headers(client);
     const [collection, contest, endpoint, id, property, ...more] = path;
     if (collection === undefined)
-      return sendJson(response, 200, informationOf(version, this.#backend.version), headers);
+      return sendData(response, 200, informationOf(version, this.#backend.version), headers);
     if (collection !== "contests" || more.length > 0) throw notFound();
-    const view = this.#view(version, asker);
+    const view = this.#view(version, client);
     if (contest === undefined) {
       const contests = view === null ? [] : [endpointsOf(view).contest];
-      return sendJson(response, 200, contests, headers);
+      return sendData(response, 200, contests, headers);
     }
     if (view === null || contest !== hashIdOf(view.ledger.basis.contest))
       throw notFound(`there is no contest "${contest}" here`);
@@ -58,19 +59,19 @@ export class ContestApi {
     if (endpoint === "submissions" && id !== undefined && property === "files")
       return await this.#sources(view, id, response, headers);
     if (property !== undefined) throw notFound();
-    sendJson(response, 200, objectsAt(view, endpoint, id, query), headers);
+    sendData(response, 200, objectsAt(view, endpoint, id, query), headers);
   }
 
-  /** Organizers' nodes show all to those who have a token for it. */
-  #view(version: ApiVersion, { scopes }: Asker): ContestView | null {
+  /** An organizer's node shows everything to a token with the scope `contest`. */
+  #view(version: ApiVersion, { scopes }: Client): ContestView | null {
     const now = this.#backend.contest();
     if (now === null) return null;
     const role = scopes.has("contest") && this.#backend.isOrganizers() ? "admin" : "public";
     return viewOf({ ledger: now.ledger, at: now.at, role, version, knowledge: this.#backend.knowledge() });
   }
 
-  /** Pages of others may read what everybody may, where no contestant sits. */
-  #headers({ name }: Asker): Readonly<Record<string, string>> {
+  /** Other sites may read public data, but not from a contestant's machine. */
+  #headers({ name }: Client): Readonly<Record<string, string>> {
     return name === null && this.#backend.isOrganizers() ? { "access-control-allow-origin": "*" } : {};
   }
 
@@ -80,7 +81,7 @@ export class ContestApi {
     response: ServerResponse,
     headers: Readonly<Record<string, string>>,
   ): Promise<void> {
-    if (view.role !== "admin") throw new ToolsError(403, "only organizers read sources");
+    if (view.role !== "admin") throw httpError(403, "only organizers can read sources");
     const submission = view.submissions.find((each) => submissionIdOf(each) === id);
     const files = submission && (await this.#backend.sources(submission.id));
     if (files === undefined) throw notFound("this node does not have the files of that submission");
@@ -88,14 +89,15 @@ export class ContestApi {
     for await (const part of zipFiles(files.map(({ filename, source }) => ({ path: filename, bytes: source }))))
       parts.push(part);
     const named = { "content-disposition": `attachment; filename="${SOURCES_FILE}"` };
-    sendBytes(response, 200, Buffer.concat(parts), headersOf("application/zip", { ...headers, ...named }));
+    send(response, 200, "application/zip", Buffer.concat(parts), { ...DATA_HEADERS, ...headers, ...named });
   }
 }
 
 function sinceIn(query: URLSearchParams): string | null {
   const token = query.get("since_token");
-  // Before tokens there were ids, and some readers name both.
-  if (token === null && query.has("since_id")) throw new ToolsError(400, "this feed goes on after a since_token");
+  // Older versions of the API used ids, and some clients send both.
+  if (token === null && query.has("since_id"))
+    throw httpError(400, "this feed resumes from a since_token, not from a since_id");
   return token;
 }
 
@@ -127,7 +129,7 @@ function isCollection(found: ApiObject | Collection): found is Collection {
   return Array.isArray(found);
 }
 
-/** By any property that holds an id; an empty text stands for null. */
+/** Filters by any property that holds an id. An empty string means null. */
 function isWanted(object: ApiObject, query: URLSearchParams): boolean {
   for (const [name, wanted] of query) {
     if (name.endsWith("_id") && (object[name] ?? "") !== wanted) return false;

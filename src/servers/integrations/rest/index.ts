@@ -1,24 +1,20 @@
-/** REST for scripts: what the person at this node can do, with a token. */
+/** The REST API: with a token, a script can do what the node's owner can. */
 import { readFile } from "node:fs/promises";
-import type { IncomingMessage, ServerResponse } from "node:http";
 import { fileURLToPath } from "node:url";
-import { headersOf, notFound, sendBytes, sendJson, ToolsError, tooMuch } from "../answers.ts";
-import { type Asker, mustHave } from "../asker.ts";
+import { parseRequest } from "../../../api/operations/schemas.ts";
+import { DATA_HEADERS } from "../../http/headers.ts";
+import { methodNotAllowed, notFound, send, tooManyRequests } from "../../http/responses.ts";
 import type { ToolsBackend } from "../backend.ts";
-import { refusalOf, type Route, ROUTES } from "./routes.ts";
+import { type Call, requireScope } from "../client.ts";
+import { rethrowWithStatus, sendData } from "../responses.ts";
+import { bodyOf } from "./body.ts";
+import type { Route } from "./route.ts";
+import { ROUTES } from "./routes.ts";
 
-export { type Route, ROUTES } from "./routes.ts";
+export { type Route, ROUTES };
 export const OPENAPI_FILE = fileURLToPath(new URL("openapi.json", import.meta.url));
 
-export interface RestCall {
-  readonly path: readonly string[];
-  readonly query: URLSearchParams;
-  readonly asker: Asker;
-  readonly request: IncomingMessage;
-  readonly response: ServerResponse;
-}
-
-/** Requests of all scripts that are answered at the same time, streams among them. */
+/** Concurrent requests of all clients, including streams. */
 export const CALLS_MAX = 64;
 
 export class Rest {
@@ -29,42 +25,48 @@ export class Rest {
     this.#backend = backend;
   }
 
-  /** @throws ToolsError */
-  async answer({ path, query, asker, request, response }: RestCall): Promise<void> {
+  /** @throws ApiError */
+  async answer(call: Call): Promise<void> {
+    const { path, request, response } = call;
     const method = request.method === "HEAD" ? "GET" : request.method;
-    if (path.length === 1 && path[0] === "openapi.json" && method === "GET")
-      return sendBytes(response, 200, await readFile(OPENAPI_FILE), headersOf("application/json"));
-    const there = ROUTES.flatMap((route) => {
-      const id = matched(route, path);
-      return id === undefined ? [] : [{ route, id }];
-    });
-    if (there.length === 0) throw notFound();
-    const found = there.find(({ route }) => route.method === method);
-    const allow = there.map(({ route }) => route.method).join(", ");
-    if (found === undefined) throw new ToolsError(405, `only ${allow} is possible here`, { allow });
-    mustHave(asker, found.route.scope);
-    if (this.#calls >= CALLS_MAX) throw tooMuch(`${CALLS_MAX} requests are under way already`, 1);
+    if (path.join("/") === "openapi.json" && method === "GET")
+      return send(response, 200, "application/json", await readFile(OPENAPI_FILE), DATA_HEADERS);
+    const candidates = ROUTES.filter((route) => pathFields(route, path) !== undefined);
+    if (candidates.length === 0) throw notFound();
+    const route = candidates.find((each) => each.method === method);
+    if (route === undefined) throw methodNotAllowed(candidates.map((each) => each.method).join(", "));
+    requireScope(call.client, route.scope);
+    if (this.#calls >= CALLS_MAX) throw tooManyRequests(`${CALLS_MAX} requests are already in progress`, 1);
     this.#calls += 1;
-    try {
-      const answer = await found.route.answer({ backend: this.#backend, request, response, query, id: found.id });
-      if (answer !== undefined) sendJson(response, answer.status, answer.body, answer.headers);
-    } catch (error) {
-      throw refusalOf(error);
-    } finally {
-      this.#calls -= 1;
-    }
+    await this.#run(route, call)
+      .catch(rethrowWithStatus)
+      .finally(() => (this.#calls -= 1));
+  }
+
+  async #run(route: Route, { path, query, request, response }: Call): Promise<void> {
+    const backend = this.#backend;
+    const fields = route.method === "GET" ? queryFields(route, query) : await bodyOf(request);
+    const parsed = parseRequest(route.request, { ...fields, ...pathFields(route, path) });
+    const reply = await route.answer({ backend, ask: backend.service.ask.bind(backend.service), response }, parsed);
+    if (route.isStream !== true) sendData(response, route.method === "GET" ? 200 : 201, reply);
   }
 }
 
-/** What stands for the route's `{name}`, empty where it has none; undefined: another path. */
-function matched({ path }: Route, given: readonly string[]): string | undefined {
-  const wanted = path.slice(1).split("/");
-  if (wanted.length !== given.length) return undefined;
-  let id = "";
-  for (const [index, part] of wanted.entries()) {
-    const text = given[index] ?? "";
-    if (part.startsWith("{")) id = text;
-    else if (part !== text) return undefined;
-  }
-  return id;
+/** The values of the route's `{name}` segments, or undefined if the path does not match. */
+function pathFields(route: Route, path: readonly string[]): object | undefined {
+  const pattern = route.path.slice(1).split("/");
+  const matches =
+    pattern.length === path.length && pattern.every((part, index) => part.startsWith("{") || part === path[index]);
+  if (!matches) return undefined;
+  return Object.fromEntries(
+    pattern.flatMap((part, index) => (part.startsWith("{") ? [[part.slice(1, -1), path[index]]] : [])),
+  );
+}
+
+/** A query has only strings, so a value is converted if its field is a number. */
+function queryFields({ request }: Route, query: URLSearchParams): object {
+  const { entries = {} } = request as { readonly entries?: Readonly<Record<string, { readonly expects: string }>> };
+  const isNumber = (name: string): boolean =>
+    Object.hasOwn(entries, name) && /\bnumber\b/.test(entries[name]?.expects ?? "");
+  return Object.fromEntries([...query].map(([name, value]) => [name, isNumber(name) ? Number(value) : value]));
 }

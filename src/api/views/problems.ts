@@ -1,7 +1,27 @@
-/** One problem as the page shows it. */
 import type { Language, ProblemLimits } from "../../model/index.ts";
 
-/** One problem as a contestant reads it, ready to be shown. */
+export type ProblemState =
+  /** No peer that has any part of it has been found. */
+  | "wanted"
+  | "fetching"
+  /** Downloaded, and waiting for its key. */
+  | "sealed"
+  | "open"
+  /** It could not be stored or opened, and `fault` says why. The node retries. */
+  | "failed";
+
+/** A problem of the contest and its download state on this node. */
+export interface ProblemView {
+  readonly id: string;
+  readonly label: string;
+  readonly name: string;
+  readonly state: ProblemState;
+  readonly chunksDone: number;
+  readonly chunksTotal: number;
+  readonly fault: string | null;
+}
+
+/** A problem as a contestant reads it, ready to display. */
 export interface ProblemPage {
   readonly id: string;
   readonly label: string;
@@ -10,17 +30,18 @@ export interface ProblemPage {
   readonly interactive: boolean;
   readonly passes: number;
   readonly limits: ProblemLimits;
-  /** That this problem allows in this contest. */
+  /** The languages allowed for this problem. */
   readonly languages: readonly Language[];
-  /** One for each human language of the package (`en`, `sv`, …). */
+  /** One statement for each human language of the package (`en`, `sv`, …). */
   readonly statements: readonly (
     | {
         readonly language: string;
         readonly title: string;
         readonly format: "html";
         /**
-         * Safe: built by our own converter, never passed through. Images point to `/files/…`. The page fills `<div data-sample="2">` with
-         * `samples[2]` (samples without such a place follow), puts `data-style` into `element.style` and draws `<span data-pdf>`.
+         * Safe HTML from our own converter. Images point to `/files/…`. The page fills `<div data-sample="2">` with
+         * `samples[2]` and appends the other samples, copies `data-style` to `element.style`, and draws
+         * `<span data-pdf>`.
          */
         readonly html: string;
         /** What could not be rendered. */
@@ -43,10 +64,10 @@ export type Sample =
   | {
       readonly type: "interaction";
       readonly name: string;
-      /** `pass`: from 1; more than one in multi-pass problems. */
       readonly turns: readonly {
         readonly from: "judge" | "submission";
         readonly text: string;
+        /** Starts at 1; only multi-pass problems have more. */
         readonly pass: number;
       }[];
     };

@@ -1,7 +1,7 @@
 /** Guests' sample runs: in turn, one of each guest, and after the contest's evaluations. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { GuestTrials } from "../../src/api/service/guest-runs.ts";
+import { GuestRuns } from "../../src/api/service/guest-runs.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import { eventually } from "../support/eventually.ts";
 
@@ -9,7 +9,7 @@ const [ada, bea, cyd] = ["ada", "bea", "cyd"] as unknown as [NodeId, NodeId, Nod
 
 test("one at a time, in the order of coming, and none while the node evaluates", async () => {
   let isBusy = true;
-  const trials = new GuestTrials(() => isBusy);
+  const trials = new GuestRuns(() => isBusy);
   const told: string[] = [];
   const held = new Map<string, () => void>();
   const run = async (guest: NodeId, signal = new AbortController().signal): Promise<void> =>

@@ -1,4 +1,6 @@
-/** Who a node is and how it judges. */
+import type { NodeId } from "../../model/index.ts";
+
+/** Describes a node and its judge. */
 export interface NodeInfo {
   readonly type: "node";
   readonly node: string;
@@ -8,29 +10,38 @@ export interface NodeInfo {
   readonly version: string;
   readonly dataDirectory: string;
   readonly addresses: readonly string[];
-  /** Sages only. */
+  /** Null unless the node is a sage. */
   readonly invite: string | null;
-  /** What a full solution is worth, and the score it has (null: scores are the points); null: none are given, or not known yet. */
+  /** What each problem is worth. Null if the contest gives no points or is not known yet. */
   readonly points:
     | readonly {
         readonly id: string;
         readonly pointsMicros: number;
+        /** The score of a full solution. Null if scores are points. */
         readonly fullScoreMicros: number | null;
         readonly worstScoreMicros?: number;
       }[]
     | null;
-  /** This node's sandbox, and the profile (64 hex digits) that the contest is judged by; a node with another one does not evaluate. */
+  /** A node judges only if its profile (64 hex digits) equals the contest's. */
   readonly judge: {
     /** wasm, docker or fake. */
     readonly sandbox: string;
     readonly profile: string;
-    /** Null: not known yet. */
+    /** Null until the contest is known. */
     readonly contestProfile: string | null;
     readonly costPerVirtualMs: number;
   };
-  /** Problems whose files are open at this node. */
+  /** The number of problems that this node has decrypted. */
   readonly problemsOpen: number;
-  /** Where the disk has little room left; null: it has enough. */
+  /** Null unless disk space is low. */
   readonly diskWarning: string | null;
   readonly counters: unknown;
+}
+
+/** A node that serves guests. */
+export interface GuestHost {
+  readonly node: NodeId;
+  readonly name: string;
+  /** URLs such as `http://192.168.1.7:8080`, best first. */
+  readonly addresses: readonly string[];
 }

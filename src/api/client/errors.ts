@@ -1,0 +1,46 @@
+/** The one error class of the API: handlers throw it, servers send it, and the socket client throws it again. */
+
+export interface ApiErrorOptions extends ErrorOptions {
+  /** The HTTP status, if it does not follow from the code. */
+  readonly status?: number;
+  /** Extra HTTP headers, such as `retry-after`. */
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+/** A request was refused or could not be carried out. `code` is stable; docs/errors.md lists all codes. */
+export class ApiError extends Error {
+  override readonly name = "ApiError";
+  readonly code: string;
+  readonly status: number | undefined;
+  readonly headers: Readonly<Record<string, string>>;
+
+  constructor(code: string, message: string, { status, headers = {}, ...options }: ApiErrorOptions = {}) {
+    super(message, options);
+    this.code = code;
+    this.status = status;
+    this.headers = headers;
+  }
+}
+
+export function malformed(message: string): ApiError {
+  return new ApiError("DIKAST_API_MALFORMED", message);
+}
+
+/** How a state machine refuses a command. Socket commands receive it as their reply. */
+export interface Failed {
+  readonly type: "failed";
+  readonly code: string;
+  readonly reason: string;
+}
+
+/** Turns a machine's refusal into an error: `not-joined` becomes `DIKAST_NOT_JOINED`. */
+export function refused(failed: Failed): ApiError {
+  return new ApiError(`DIKAST_${failed.code.toUpperCase().replaceAll("-", "_")}`, failed.reason, { cause: failed });
+}
+
+/** What a client is told about any error. */
+export function errorBody(error: unknown): { readonly code: string; readonly message: string } {
+  const code = (error as { readonly code?: unknown } | null)?.code;
+  const message = error instanceof Error ? error.message : String(error);
+  return { code: typeof code === "string" ? code : "DIKAST_FAILURE", message };
+}

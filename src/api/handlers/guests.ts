@@ -1,0 +1,99 @@
+/** What a host does for its guests: it opens their messages, relays registrations, and serves the log. */
+import { hostsOf } from "../../../sessions/index.ts";
+import { encodeCertificate } from "../../ledger/certificates/roster.ts";
+import { displayNameOf } from "../../ledger/clusters/history.ts";
+import { decodeMessage, type NodeId, openPayload, type SignedMessage, STORED } from "../../model/index.ts";
+import { ApiError, malformed, refused } from "../client/errors.ts";
+import type { GuestHost } from "../views/index.ts";
+import { askMachine } from "./machine.ts";
+import type { ServiceNode } from "./node-info.ts";
+import { logKey } from "./proof.ts";
+
+/** Decrypts a payload that a guest encrypted for this host. @throws ApiError */
+export function unseal(node: ServiceNode, sealed: Uint8Array): Uint8Array {
+  const { letterBox } = node.state.config;
+  const plain = letterBox && openPayload(letterBox, sealed);
+  if (plain === undefined)
+    throw new ApiError("DIKAST_GUEST_UNKNOWN", "this request was encrypted for another host; reload the page");
+  return plain;
+}
+
+/** Decrypts a message and checks that it names the guest as its signer. @throws ApiError */
+export function signedBy(node: ServiceNode, guest: NodeId, sealed: Uint8Array): SignedMessage {
+  const message = decodeMessage(unseal(node, sealed));
+  if (message === undefined) throw malformed("the payload is not a signed message");
+  if (message.signer !== guest) throw new ApiError("DIKAST_NOT_YOURS", "another guest signed this message");
+  return message;
+}
+
+/** A sage answers within milliseconds, so an attempt that takes longer was lost. */
+const ATTEMPT_MS = 1_500;
+const ATTEMPTS_MAX = 12;
+
+/** Returns the name that the sage admitted. @throws ApiError with the sage's reason; the signal's reason */
+export async function register(node: ServiceNode, message: SignedMessage, signal: AbortSignal): Promise<string> {
+  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
+    const timeout = AbortSignal.timeout(ATTEMPT_MS);
+    try {
+      const caller = { node, signal: AbortSignal.any([signal, timeout]) };
+      const reply = await askMachine<"guest-registered" | "guest-rejected">(caller, {
+        type: "register-guest",
+        message,
+      });
+      if (reply.type === "guest-registered") return reply.name;
+      throw refused({ type: "failed", code: `rejected-${reply.code}`, reason: reply.reason });
+    } catch (error) {
+      signal.throwIfAborted();
+      if (!timeout.aborted) throw error;
+    }
+  }
+  throw new ApiError("DIKAST_NO_SAGE", "the organizer's machine is not responding; try again in a moment");
+}
+
+/** Why no guest can register now, or null if registration is open. */
+export function closedReason(node: ServiceNode): string | null {
+  const { manifest, live } = node.state;
+  if (manifest?.protocol === undefined)
+    return "this contest was created by a version of dikast that does not support guests; join with `dikast join`";
+  if (live === null) return null;
+  if (node.status().phase === "ended") return "the contest is over";
+  return manifest.registration.late ? null : "the contest has started and registration is closed";
+}
+
+export function hostOf({ state: { live } }: ServiceNode, node: NodeId, addresses: readonly string[]): GuestHost {
+  return { node, name: (live && displayNameOf(live.ledger.maps, node)) ?? "", addresses };
+}
+
+export function otherHosts(node: ServiceNode): readonly GuestHost[] {
+  return hostsOf(node.state).map((host) => hostOf(node, host.node, host.pages));
+}
+
+/** The size of one reply. */
+const LOG_BYTES_MAX = 1024 * 1024;
+
+export interface LogReply {
+  readonly type: "log";
+  /** The roster's certificate in base64. Only the reply that starts at block 0 has it. */
+  readonly roster: string | null;
+  /** Groups of blocks as they were committed, in base64. */
+  readonly groups: readonly string[];
+  /** True if there are more blocks. */
+  readonly isCut: boolean;
+}
+
+export async function logFrom(node: ServiceNode, from: number): Promise<LogReply> {
+  const { rosterCertificate } = node.state;
+  const range = { from: logKey(from), to: `${STORED.log}~`, bytesMax: LOG_BYTES_MAX };
+  const records = (await node.archived?.store.read(range)) ?? [];
+  const last = records.at(-1)?.key.slice(STORED.log.length) ?? "";
+  return {
+    type: "log",
+    roster: rosterCertificate === null || from !== 0 ? null : toBase64(encodeCertificate(rosterCertificate)),
+    groups: records.map(({ value }) => toBase64(value)),
+    isCut: last !== "" && Number(last) < (node.state.live?.chain.committed.head.index ?? -1),
+  };
+}
+
+export function toBase64(bytes: Uint8Array): string {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString("base64");
+}

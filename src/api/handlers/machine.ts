@@ -1,0 +1,66 @@
+/** Sends commands to the node's state machines and waits for their replies. */
+import type { SageCommand, SageReply } from "../../../sage/index.ts";
+import type { ParticipantCommand, ParticipantReply } from "../../../sessions/index.ts";
+import type { Hash } from "../../model/index.ts";
+import { ApiError, refused } from "../client/errors.ts";
+import type { ServiceNode } from "./node-info.ts";
+
+type Reply = ParticipantReply | SageReply;
+export type MachineReply<Type extends Reply["type"]> = Extract<Reply, { readonly type: Type }>;
+
+/** A question, dispute or admin command has been signed and stored, but is not in the log yet. */
+export type Sent = MachineReply<"sent">;
+
+interface Caller {
+  readonly node: Pick<ServiceNode, "command">;
+  readonly signal?: AbortSignal;
+  /** Receives the replies before the final one. */
+  readonly emit?: (progress: never) => void;
+}
+
+/** Returns the final reply, which has type `Type`. @throws ApiError if the machine refuses; the signal's reason */
+export async function askMachine<Type extends Reply["type"]>(
+  { node, signal, emit }: Caller,
+  command: ParticipantCommand | SageCommand,
+): Promise<MachineReply<Type>> {
+  signal?.throwIfAborted();
+  const { promise, resolve, reject } = Promise.withResolvers<MachineReply<Type>>();
+  const stop = node.command(command, (body, final) => {
+    const reply = body as Reply;
+    if (reply.type === "failed") reject(refused(reply));
+    else if (final) resolve(reply as MachineReply<Type>);
+    else emit?.(reply as never);
+  });
+  if (stop === undefined) throw new ApiError("DIKAST_API_BUSY", "the node is handling too many commands; try again");
+  const cancel = (): void => {
+    stop();
+    reject(signal?.reason);
+  };
+  signal?.addEventListener("abort", cancel, { once: true });
+  return await promise.finally(() => signal?.removeEventListener("abort", cancel));
+}
+
+/** With a leader, logging takes milliseconds. Without one, the node keeps retrying in the background. */
+const LOGGED_MS = 3_000;
+
+/** Returns the id of a question or admin command once it is logged, or stored for later delivery. @throws ApiError */
+export async function sendToLog(
+  node: Caller["node"],
+  command: Extract<ParticipantCommand, { readonly type: "ask" | "order" }>,
+): Promise<Hash> {
+  const { promise, resolve, reject } = Promise.withResolvers<Hash>();
+  let timer: NodeJS.Timeout | undefined;
+  const emit = ({ id }: Sent): void => void (timer ??= setTimeout(() => resolve(id), LOGGED_MS));
+  askMachine<"asked" | "ordered">({ node, emit }, command)
+    .then(({ id }) => resolve(id), reject)
+    .finally(() => clearTimeout(timer));
+  return await promise;
+}
+
+/** Resolves a problem's letter to its short name. Unknown names pass through, and are refused where they are used. */
+export function problemId<Name extends string | null>(
+  node: Pick<ServiceNode, "problemNamed">,
+  name: Name,
+): string | Name {
+  return name === null ? name : (node.problemNamed(name) ?? name);
+}

@@ -1,0 +1,82 @@
+/** What a row of the operation table consists of. */
+import type * as v from "valibot";
+import type { SageNotice } from "../../../sage/index.ts";
+import type { Notice, ParticipantState } from "../../../sessions/index.ts";
+import type { NodeId } from "../../model/index.ts";
+import type { ServiceOptions } from "../handlers/node-info.ts";
+import type { HelperScope } from "../views/index.ts";
+
+export type Role =
+  /** The person who runs the node, through its page, the socket or a token. */
+  | "owner"
+  /** The owner of a node that may issue admin commands. */
+  | "organizer"
+  /** A program on the local socket. Operations that write to any path are restricted to this role. */
+  | "socket"
+  /** A browser that has proved that it holds a guest's key. */
+  | "guest"
+  /** A browser at the guests' address that has proved nothing yet. */
+  | "visitor"
+  | `helper:${HelperScope}`;
+
+/** What can make a reply stale: a notice of the machines or of the node, or a change that the event hub detects. */
+export type Trigger =
+  | Notice["type"]
+  | SageNotice["type"]
+  | "problem-changed"
+  | "disk-changed"
+  | "desk-changed"
+  | "freeze-changed"
+  | "phase-changed"
+  | "standings-changed";
+
+export interface Context<Progress = never> extends ServiceOptions {
+  /** The calling guest. Null if the caller acts as this node. */
+  readonly guest: NodeId | null;
+  /** The contest as the caller may see it. Views that read this respect the freeze for owners and guests alike. */
+  readonly state: ParticipantState;
+  /** Aborted when the caller disconnects. */
+  readonly signal: AbortSignal;
+  /** Sends a progress update before the reply. */
+  readonly emit: (progress: Progress) => void;
+}
+
+export interface Operation<Schema extends v.GenericSchema, Reply, Progress, Extra = unknown> {
+  readonly request: Schema;
+  readonly allow: readonly Role[];
+  /** Open pages are told to read the operation again when one of these happens. */
+  readonly invalidatedBy?: readonly Trigger[];
+  /** To send progress, annotate the first parameter as `Context<YourProgress>`. @throws ApiError */
+  run(context: Context<Progress> & Extra, request: v.InferOutput<Schema>): Reply | Promise<Reply>;
+}
+
+export type AnyOperation<Extra = unknown> = Operation<v.GenericSchema, unknown, unknown, Extra>;
+
+/** Infers a row's request, progress and reply types, so that clients are typed from the table alone. */
+export function operation<Schema extends v.GenericSchema, const Reply, Progress = never>(
+  row: Operation<Schema, Reply, Progress>,
+): Operation<Schema, Reply, Progress> {
+  return row;
+}
+
+type Frozen<T> = T extends string | number | boolean | null | undefined
+  ? T
+  : T extends readonly (infer Item)[]
+    ? readonly Frozen<Item>[]
+    : { readonly [Key in keyof T]: Frozen<Exclude<T[Key], undefined>> };
+
+interface Row {
+  readonly request: v.GenericSchema;
+  run(context: Context, request: never): unknown;
+}
+
+/** The types that a client sees for each row of a table. */
+export type TypesOf<Table extends Readonly<Record<string, Row>>> = {
+  readonly [Name in keyof Table]: {
+    readonly request: Frozen<v.InferInput<Table[Name]["request"]>>;
+    readonly news: Parameters<Parameters<Table[Name]["run"]>[0]["emit"]>[0];
+    readonly reply: Awaited<ReturnType<Table[Name]["run"]>>;
+  };
+};
+
+export const DONE = { type: "done" } as const;

@@ -1,0 +1,148 @@
+/** Operations on submissions: submit, test, follow, inspect, dispute and print. */
+import * as v from "valibot";
+import { disputesFor, submissionOf, submissionsOf } from "../../../sessions/index.ts";
+import { COMPANIONS_MAX, FILENAME } from "../../model/index.ts";
+import { ApiError } from "../client/errors.ts";
+import { askMachine, type MachineReply, problemId, type Sent } from "../handlers/machine.ts";
+import { requestPrint } from "../handlers/printing.ts";
+import { proofOf } from "../handlers/proof.ts";
+import { sourceOf } from "../handlers/source.ts";
+import { traceOf } from "../handlers/trace.ts";
+import type { TryProgress } from "../views/index.ts";
+import { type Context, operation } from "./operation.ts";
+import { anyText, base64, hash, integer, language, nodeId, nothing, ofSubmission, problem, text } from "./schemas.ts";
+
+const SOURCE_BYTES_MAX = 1024 * 1024;
+const GUEST_LIST_MAX = 1_000;
+
+const sourceFile = v.object({
+  filename: text(255),
+  source: v.pipe(
+    base64,
+    v.check((bytes) => bytes.length <= SOURCE_BYTES_MAX, "must be at most 1 MiB"),
+  ),
+});
+
+const plainFilename = v.pipe(text(100), v.regex(FILENAME, "may contain only letters, digits, ., _, + and -"));
+
+export const tryRequest = v.pipe(
+  v.object({
+    /** Null runs the program without a problem, under the limits of `dikast run`. */
+    problem: v.nullish(problem, null),
+    language,
+    files: v.pipe(
+      v.array(v.object({ filename: plainFilename, source: base64 })),
+      v.minLength(1),
+      v.maxLength(COMPANIONS_MAX + 1),
+      v.check(
+        (files) => new Set(files.map(({ filename }) => filename)).size === files.length,
+        "must have distinct names",
+      ),
+      v.check(
+        (files) => files.reduce((sum, { source }) => sum + source.length, 0) <= SOURCE_BYTES_MAX,
+        "must total at most 1 MiB",
+      ),
+    ),
+    /** Null runs all samples. An interactor receives custom input as the test's input. */
+    input: v.nullish(v.string(), null),
+  }),
+  v.transform(({ files, input, ...rest }) => ({
+    ...rest,
+    sources: files.map(({ filename, source }) => ({ name: filename, bytes: source })),
+    input: input === null ? null : new TextEncoder().encode(input),
+  })),
+);
+
+export const SUBMISSION_OPERATIONS = {
+  submit: operation({
+    request: v.object({
+      problem,
+      language,
+      ...sourceFile.entries,
+      /** Extra files beside the main one. */
+      companions: v.optional(v.pipe(v.array(sourceFile), v.maxLength(COMPANIONS_MAX)), []),
+    }),
+    allow: ["owner"],
+    run: async (context, request) =>
+      await askMachine<"submitted">(context, {
+        type: "submit",
+        ...request,
+        problem: problemId(context.node, request.problem),
+      }),
+  }),
+  /** Runs a program in this node's sandbox without submitting it. */
+  try: operation({
+    request: tryRequest,
+    allow: ["owner"],
+    run: async ({ node, signal, emit }: Context<TryProgress>, request) => {
+      const { evaluating, queued } = node.status();
+      emit({ type: "try-progress", phase: evaluating + queued > 0 ? "waiting" : "compiling", done: 0, total: 0 });
+      return await node.tryProgram(request, { signal, onNews: emit });
+    },
+  }),
+  /** Lists submissions, newest first: those of the node `of`, or everyone's. Guests get only their own. */
+  submissions: operation({
+    request: v.object({ of: v.nullish(nodeId, null), countMax: v.optional(integer(1, 10_000), GUEST_LIST_MAX) }),
+    allow: ["owner", "guest"],
+    invalidatedBy: ["caught-up", "contest-changed", "freeze-changed"],
+    run: async (context, request): Promise<MachineReply<"submissions">> => {
+      if (context.guest === null) return await askMachine<"submissions">(context, { type: "submissions", ...request });
+      const count = Math.min(request.countMax, GUEST_LIST_MAX);
+      return { type: "submissions", submissions: submissionsOf(context.state, context.guest, count) };
+    },
+  }),
+  submission: operation({
+    request: ofSubmission,
+    allow: ["owner", "guest"],
+    run: async (context, request): Promise<MachineReply<"submission">> => {
+      if (context.guest === null) return await askMachine<"submission">(context, { type: "submission", ...request });
+      const submission = submissionOf(context.state, request.submission);
+      if (submission === undefined) throw new ApiError("DIKAST_UNKNOWN_SUBMISSION", "there is no such submission");
+      return { type: "submission", submission };
+    },
+  }),
+  /** Reports every change of a submission, and replies when it has a verdict. */
+  watch: operation({
+    request: ofSubmission,
+    allow: ["socket"],
+    run: async (context: Context<MachineReply<"submission">>, request) =>
+      await askMachine<"submission">(context, { type: "watch", ...request }),
+  }),
+  /** The files of one of the caller's submissions. Organizers can read any source that their node has collected. */
+  source: operation({
+    request: ofSubmission,
+    allow: ["owner"],
+    run: async ({ node }, { submission }) => await sourceOf(node, submission, null),
+  }),
+  proof: operation({
+    request: ofSubmission,
+    allow: ["owner", "guest"],
+    run: async ({ node, state }, { submission }) => ({ type: "proof", proof: await proofOf(node, state, submission) }),
+  }),
+  trace: operation({
+    request: ofSubmission,
+    allow: ["owner"],
+    run: async ({ node }, { submission }) => ({ type: "trace", trace: await traceOf(node, submission) }),
+  }),
+  dispute: operation({
+    request: v.object({ submission: hash, reason: v.optional(anyText, "") }),
+    allow: ["owner"],
+    run: async (context: Context<Sent>, request) =>
+      await askMachine<"disputed">(context, { type: "dispute", ...request }),
+  }),
+  disputes: operation({
+    request: nothing,
+    allow: ["owner", "guest"],
+    invalidatedBy: ["disputed", "jury-drawn", "dispute-heard"],
+    run: async (context): Promise<MachineReply<"disputes">> =>
+      context.guest === null
+        ? await askMachine<"disputes">(context, { type: "disputes" })
+        : { type: "disputes", ...disputesFor(context.node.state, context.guest) },
+  }),
+  /** Asks the organizers to print a text or one of the caller's submissions. */
+  print: operation({
+    request: v.object({ title: anyText, submission: v.optional(hash), text: v.optional(anyText) }),
+    allow: ["owner"],
+    run: async ({ node }, request) => ({ type: "printing", id: await requestPrint(node, request) }),
+  }),
+};

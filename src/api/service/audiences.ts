@@ -1,0 +1,79 @@
+/** How the events of the node's owner differ from those of guests. */
+import { type Notice, seenBy } from "../../../sessions/index.ts";
+import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
+import { guestStatus } from "../operations/contest.ts";
+import type { Role, Trigger } from "../operations/operation.ts";
+import { ANYONE, type Audience } from "./events.ts";
+
+export function ownerRoles(node: ServiceNode): readonly Role[] {
+  return node.organizing.isEntitled ? ["owner", "organizer"] : ["owner"];
+}
+
+/** These notices are too frequent, or contain keys or verdicts that do not count yet. */
+const INTERNAL: ReadonlySet<string> = new Set<Trigger>([
+  "keys-released",
+  "problem-replaced",
+  "evaluation-finished",
+  "result-received",
+  "rejudged",
+  "progress",
+  "block-committed",
+  "board-changed",
+  "refused",
+  "problem-changed",
+  "disk-changed",
+  "desk-changed",
+]);
+
+export function ownerAudience({ node, version }: ServiceOptions): Audience {
+  return {
+    roles: () => ownerRoles(node),
+    // `subscribe` already leaves out the notices that the freeze hides.
+    subscribe: (listener) => {
+      const stops = [node.organizing.watch(), node.subscribe(listener)];
+      return () => stops.forEach((stop) => stop());
+    },
+    stateOf: () => node.state,
+    hello: () => ({
+      node: node.id,
+      version,
+      at: Date.now(),
+      ...(node.organizing.isEntitled ? { organizes: true } : {}),
+    }),
+    status: () => node.status(),
+    volatile: { clock: null },
+    isStatusThrottled: false,
+    recipientOf: ({ type }) => (INTERNAL.has(type) ? undefined : ANYONE),
+    // A rejudging reports each of its many submissions.
+    staleDelayMs: (trigger) => (trigger === "rejudged" ? 500 : 0),
+  };
+}
+
+/** These happen all the time while a class is joining, and every page would read after each one. */
+const THROTTLED: ReadonlySet<string> = new Set<Trigger>([
+  "latecomer",
+  "died",
+  "returned",
+  "leader-elected",
+  "session-started",
+]);
+
+export function guestAudience({ node, version }: ServiceOptions): Audience {
+  return {
+    roles: () => ["guest"],
+    // A guest may see its own verdicts during the freeze, even though the host's owner may not.
+    subscribe: (listener) => node.hearAll?.(listener) ?? node.subscribe(listener),
+    stateOf: (guest) => seenBy(node.state, guest),
+    hello: (guest) => ({ node: guest, version, at: node.state.now }),
+    // Later updates are shared by all guests, whose browsers fill in their own id.
+    status: (guest) => ({ ...guestStatus(seenBy(node.state, guest)), node: guest === ANYONE ? node.id : guest }),
+    volatile: { clock: 0, blocks: 0, head: 0, pending: 0, judged: 0 },
+    isStatusThrottled: true,
+    recipientOf: (notice: Notice) => {
+      if (notice.type === "notice-posted" || notice.type === "contest-changed") return ANYONE;
+      if (notice.type !== "question-answered") return undefined;
+      return notice.toAll ? ANYONE : node.state.live?.ledger.administration.questions.get(notice.question)?.asker;
+    },
+    staleDelayMs: (trigger) => (THROTTLED.has(trigger) ? 5_000 : 150),
+  };
+}

@@ -1,0 +1,5 @@
+/** The plain, JSON-compatible data that operations return. The node, the page and the commands share these types. */
+export type * from "./node.ts";
+export * from "./organizer.ts";
+export type * from "./problems.ts";
+export type * from "./submissions.ts";

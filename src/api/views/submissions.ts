@@ -1,0 +1,113 @@
+import type { StandingsView, SubmissionView } from "../../../sessions/index.ts";
+import type { Hash, NodeId, Verdict } from "../../model/index.ts";
+
+/** A file of a submission; `source` is base64. */
+export interface SourceText {
+  readonly filename: string;
+  readonly source: string;
+}
+
+/** One run of the operation `try`. */
+export interface TriedRun {
+  /** The sample's name. Null for custom input. */
+  readonly sample: string | null;
+  readonly verdict: Verdict;
+  readonly virtualMs: number;
+  readonly memoryBytes: number;
+  readonly exitCode: number | null;
+  readonly output: string;
+  readonly errors: string;
+  /** True if `output` or `errors` was truncated. */
+  readonly cut: boolean;
+  /** Null if there is no single correct answer. */
+  readonly expected: string | null;
+  /** The dialogue of an interactive problem. Null for other problems. */
+  readonly turns: readonly { readonly from: "judge" | "submission"; readonly text: string }[] | null;
+  readonly remark: string | null;
+}
+
+export type TryProgress =
+  | {
+      readonly type: "try-progress";
+      readonly phase: "waiting" | "compiling" | "running";
+      readonly done: number;
+      readonly total: number;
+    }
+  | { readonly type: "try-run"; readonly run: TriedRun };
+
+export interface TryResult {
+  readonly type: "tried";
+  readonly verdict: Verdict;
+  readonly compileLog: string;
+  readonly runs: readonly TriedRun[];
+}
+
+/**
+ * Every submission that counts; `src/contest` computes the scoreboard of any moment from it. Verdicts that the freeze
+ * hides from this node are absent. Organizers get them all, and `hiddenFrom` says what the public does not see.
+ */
+export type Standings = StandingsView;
+
+/** How a verdict was reached, according to this node's log. Signatures are verified on every request. */
+export interface Proof {
+  readonly submission: SubmissionView;
+  readonly receipt: { readonly block: number; readonly at: number } | null;
+  readonly attempts: readonly {
+    /** Starts at 1. */
+    readonly attempt: number;
+    readonly cluster: number;
+    readonly session: number;
+    /** True if a dispute panel judged it; `cluster` is meaningless then. */
+    readonly jury: boolean;
+    /** The central leader that assigned it. Null if this node lacks the block or its signature is invalid. */
+    readonly leader: NodeId | null;
+    readonly at: number;
+    /** The cluster's members. Empty if the session is too old for this node to remember. */
+    readonly members: readonly NodeId[];
+  }[];
+  readonly certificate: {
+    readonly digest: Hash;
+    /** The nodes that signed the same result. */
+    readonly signers: readonly NodeId[];
+    /** The number of matching results required. */
+    readonly quorum: number;
+    readonly clusterSize: number;
+    readonly block: number;
+    /** True if every signature is valid and every signer was entitled to sign. */
+    readonly checked: boolean;
+    /** Why the check failed. Null if it passed. */
+    readonly fault: string | null;
+  } | null;
+}
+
+/** The timeline of a submission from its submitter to the scoreboard, by the contest's clock. */
+export interface Trace {
+  readonly submission: SubmissionView;
+  /** Sorted by start time. */
+  readonly spans: readonly TraceSpan[];
+  /** Nodes that were involved but did not answer, because they are offline or run an older version. */
+  readonly silent: readonly NodeId[];
+}
+
+export interface TraceSpan {
+  readonly name: /** From the submitter's signature until the leader has it. */
+    | "deliver"
+    /** Until the council has stored it and it is in the leader's log. */
+    | "order"
+    /** Until it is assigned to a cluster. */
+    | "assign"
+    /** Until a machine of the cluster starts on it. */
+    | "wait"
+    /** That machine compiles and runs it. */
+    | "evaluate"
+    /** From the evaluation that completed the majority until the verdict is logged. */
+    | "certify"
+    /** Until it is on a scoreboard. */
+    | "show";
+  readonly node: NodeId;
+  readonly displayName: string;
+  /** Starts at 1. Null if the span belongs to no attempt. */
+  readonly attempt: number | null;
+  readonly from: number;
+  readonly to: number;
+}

@@ -1,0 +1,33 @@
+/**
+ * Carries one operation over HTTP, for `POST /node/OPERATION` and `POST /guest/OPERATION`. The request is JSON. The
+ * reply is JSON too or, if there is progress to report, JSON Lines with the reply or the error as the last line.
+ */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { errorBody, type OperationHooks } from "../../api/client/index.ts";
+import { parseJson, readBody } from "./request-body.ts";
+import { sendJson } from "./responses.ts";
+import { jsonLine, openStream, type Write } from "./stream.ts";
+
+export type CallHooks = Required<OperationHooks>;
+
+/** @throws whatever fails before the first progress update */
+export async function answerOperation(
+  run: (body: unknown, hooks: CallHooks) => Promise<unknown>,
+  request: IncomingMessage,
+  response: ServerResponse,
+  bytesMax?: number,
+): Promise<void> {
+  const closed = new AbortController();
+  response.on("close", () => closed.abort(new Error("the client disconnected")));
+  let write: Write | undefined;
+  const writeLine = (value: unknown): void => (write ??= openStream(response, { format: "ndjson" }))(jsonLine(value));
+  try {
+    const reply = await run(parseJson(await readBody(request, bytesMax)), { signal: closed.signal, onNews: writeLine });
+    if (write === undefined) return sendJson(response, 200, reply);
+    writeLine(reply);
+  } catch (error) {
+    if (write === undefined) throw error;
+    writeLine({ error: errorBody(error) });
+  }
+  response.end();
+}

@@ -1,0 +1,93 @@
+/** The shell of every HTTP server: limits, listening, error responses and shutdown. */
+import type { IncomingMessage, Server, ServerResponse } from "node:http";
+import process from "node:process";
+import { createServer } from "./node-http.ts";
+import { clientOf, Counts } from "./rate-limiter.ts";
+import { notFound, sendError } from "./responses.ts";
+
+export interface HttpLimits {
+  readonly connections: number;
+  readonly connectionsOfAddress?: number;
+  readonly headerBytes?: number;
+  /** How long a client may take to send a request's headers, and the whole request. */
+  readonly headersMs: number;
+  readonly requestMs: number;
+}
+
+export interface HttpServerOptions {
+  /** An IP address. Undefined listens on all of them. */
+  readonly address: string | undefined;
+  /** 0 picks a free port. */
+  readonly port: number;
+  /** A certificate and its key in PEM. Without them the server speaks plain HTTP. */
+  readonly tls?: { readonly cert: string; readonly key: string } | undefined;
+  readonly limits: HttpLimits;
+  readonly handle: (url: URL, request: IncomingMessage, response: ServerResponse) => Promise<void>;
+  /** Sends the response for an error that `handle` threw. */
+  readonly sendError?: (response: ServerResponse, error: unknown) => void;
+}
+
+const HEADER_BYTES_MAX = 16 * 1024;
+/** Gives the last responses time to reach their clients. */
+const SHUTDOWN_GRACE_MS = 200;
+
+export class HttpServer {
+  readonly #options: HttpServerOptions;
+  readonly #server: Server;
+
+  constructor(options: HttpServerOptions) {
+    this.#options = options;
+    const { limits, tls } = options;
+    const settings = {
+      maxHeaderSize: limits.headerBytes ?? HEADER_BYTES_MAX,
+      headersTimeout: limits.headersMs,
+      requestTimeout: limits.requestMs,
+      // By default Node checks the timeouts only every 30 seconds.
+      connectionsCheckingInterval: Math.min(1_000, limits.headersMs),
+    };
+    this.#server = tls
+      ? process.getBuiltinModule("node:https").createServer({ ...settings, ...tls })
+      : createServer(settings);
+    this.#server.on("request", (request, response) => void this.#handle(request, response));
+    this.#server.maxConnections = limits.connections;
+    const connections = new Counts();
+    this.#server.on("connection", (socket) => {
+      const client = clientOf(socket.remoteAddress);
+      if (connections.of(client) >= (limits.connectionsOfAddress ?? Infinity)) return void socket.destroy();
+      socket.on("close", connections.add(client));
+    });
+  }
+
+  get port(): number {
+    const address = this.#server.address();
+    return typeof address === "object" && address !== null ? address.port : 0;
+  }
+
+  /** @throws the system's error if the port is taken */
+  async listen(): Promise<void> {
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    this.#server.once("error", reject);
+    this.#server.listen(this.#options.port, this.#options.address, resolve);
+    await promise;
+    this.#server.removeListener("error", reject);
+  }
+
+  /** The caller ends its open streams first. */
+  async close(): Promise<void> {
+    const closed = new Promise((resolve) => this.#server.close(resolve));
+    this.#server.closeIdleConnections();
+    setTimeout(() => this.#server.closeAllConnections(), SHUTDOWN_GRACE_MS).unref();
+    await closed;
+  }
+
+  async #handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    response.on("error", () => response.destroy());
+    try {
+      const url = URL.parse(request.url ?? "/", "http://localhost");
+      if (url === null) throw notFound();
+      await this.#options.handle(url, request, response);
+    } catch (error) {
+      (this.#options.sendError ?? sendError)(response, error);
+    }
+  }
+}

@@ -1,0 +1,50 @@
+/** The one writer of streaming responses: server-sent events and JSON Lines. */
+import type { ServerResponse } from "node:http";
+import { jsonable } from "../../platform/index.ts";
+import { type Headers, pageHeaders } from "./headers.ts";
+
+export interface StreamOptions {
+  readonly format: keyof typeof FORMATS;
+  readonly headers?: Headers;
+  /** Without it, an idle stream stays silent. */
+  readonly keepaliveMs?: number;
+  /** A client is disconnected when this much output is waiting for it. */
+  readonly unreadBytesMax?: number;
+}
+
+export type Write = (text: string) => void;
+
+const FORMATS = {
+  sse: { type: "text/event-stream; charset=utf-8", keepalive: ":\n\n" },
+  ndjson: { type: "application/x-ndjson", keepalive: "\n" },
+} as const;
+const UNREAD_BYTES_MAX = 16 * 1024 * 1024;
+
+/** Starts a 200 response. Writing after the response has ended does nothing. */
+export function openStream(response: ServerResponse, options: StreamOptions): Write {
+  const { format, headers = pageHeaders(), keepaliveMs, unreadBytesMax = UNREAD_BYTES_MAX } = options;
+  const { type, keepalive } = FORMATS[format];
+  response.writeHead(200, { ...headers, "content-type": type, "cache-control": "no-store" });
+  const write: Write = (text) => {
+    if (response.writableLength > unreadBytesMax) response.destroy();
+    else if (!response.destroyed && !response.writableEnded) response.write(text);
+  };
+  if (keepaliveMs !== undefined && !response.destroyed) {
+    const timer = setInterval(() => write(keepalive), keepaliveMs).unref();
+    response.on("close", () => clearInterval(timer));
+  }
+  return write;
+}
+
+export function jsonLine(value: unknown): string {
+  return `${JSON.stringify(value, jsonable)}\n`;
+}
+
+const encoded = new WeakMap<object, string>();
+
+/** An event that goes to hundreds of clients is encoded once. */
+export function serverSentEvent(event: object): string {
+  const text = encoded.get(event) ?? `data: ${jsonLine(event)}\n`;
+  encoded.set(event, text);
+  return text;
+}
