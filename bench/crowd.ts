@@ -121,7 +121,6 @@ function nodeOf(name: string, args: (restart: boolean) => readonly string[]): No
         main,
         [...args(restart), ...shared, ...listen],
         {
-          DIKAST_BOOTSTRAPPED: "1",
           DIKAST_NEARBY: "off",
           DIKAST_LOG_LEVEL: "error",
           NODE_COMPILE_CACHE: path.join(root, ".tools", "compile-cache"),

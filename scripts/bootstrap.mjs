@@ -1,21 +1,21 @@
 /**
- * Makes a fresh clone runnable: installs the locked dependencies when they are missing, gets Node 24 from the npm
- * registry when the machine's own Node is too old, and runs a TypeScript entry under it.
+ * Makes a fresh clone runnable: installs the locked dependencies if they are missing, downloads Node 24 from the npm
+ * registry if the machine's Node is too old, and runs a TypeScript entry point under it.
  *
- * `node scripts/bootstrap.mjs ENTRY [ARG …]` · plain JavaScript for Node ≥18, no dependencies.
+ * Usage: `node scripts/bootstrap.mjs ENTRY [ARG …]`. Plain JavaScript for Node 18 and newer, without dependencies.
  */
 import { spawnSync } from "node:child_process";
 import module from "node:module";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { LaunchError, locked, nodeBinary, npm, readJson, runUnder, say } from "../bin/launch/runtime.mjs";
+import { fail, LaunchError, locked, nodeBinary, npm, readJson, runUnder, say } from "../bin/launch/runtime.cjs";
 
 export const ROOT = path.resolve(path.dirname(fileURLToPath(import.meta.url)), "..");
-/** Where a checkout keeps a Node of its own; ignored by git, kept by `npm ci`. */
+/** Where a checkout keeps its own Node. Git ignores it, and `npm ci` leaves it alone. */
 const NODE_DIRECTORY = path.join(ROOT, ".tools", "node");
 const COMPILE_CACHE = path.join(ROOT, ".tools", "compile-cache");
 
-/** Whether node_modules holds what the lock says, by npm's own record of what it installed. */
+/** Whether node_modules matches the lock file, according to npm's own record of what it installed. */
 function dependenciesInstalled() {
   const wanted = readJson(path.join(ROOT, "package-lock.json"))?.packages;
   if (wanted === undefined)
@@ -27,49 +27,45 @@ function dependenciesInstalled() {
   );
 }
 
-/** Whether something had to be installed. */
-function installDependencies() {
+/** Returns whether anything had to be installed. */
+async function installDependencies() {
   if (dependenciesInstalled()) return false;
-  locked(path.join(ROOT, ".tools", "lock"), () => {
+  await locked(path.join(ROOT, ".tools", "lock"), async () => {
     if (dependenciesInstalled()) return;
-    say("installing the locked dependencies (once, about a minute) …");
-    if (!npm(["ci", "--no-audit", "--no-fund", "--loglevel=error"], ROOT)) {
-      throw new LaunchError("installing the dependencies failed (see above); is the npm registry reachable?");
-    }
+    say("installing the locked dependencies (once) …");
+    // The install scripts would only compile optional add-ons of the Docker client, which takes longer than the rest.
+    if (!(await npm(["ci", "--ignore-scripts"], ROOT)))
+      throw new LaunchError("could not install the dependencies (see above); is the npm registry reachable?");
+    // The database needs compiling on a system for which it ships no binary.
+    const loads = spawnSync(process.execPath, ["-e", "require('classic-level')"], { cwd: ROOT }).status === 0;
+    if (!loads) await npm(["rebuild", "classic-level"], ROOT);
   });
   return true;
 }
 
-/** What the published package brings along (100 MB), a checkout makes: the precompiled C++ header and clang's paused run. If it fails, the first compile makes them. */
+/** Builds the precompiled C++ header and the compiler snapshot, which only the published package ships. */
 function prepareCompiler(binary) {
-  say("getting the C++ compiler ready (once, half a minute) …");
+  say("preparing the C++ compiler (once, half a minute) …");
+  // If this fails, the first compilation builds them.
   spawnSync(binary, [path.join(ROOT, "scripts", "prebuild-header.ts")], { cwd: ROOT, stdio: ["ignore", 2, 2] });
 }
 
 /**
- * Runs `entry` (relative to the checkout) here if this Node is new enough, else in a child that dies with us.
- * `isInstalled`: npm has just put the dependencies in place, without the record that tells which.
+ * Runs `entry` (relative to the checkout) in this process if its Node is new enough, and otherwise in a child.
+ * `isInstalled` means that npm has just installed the dependencies, but has not yet written its record of them.
  */
 export async function bootstrap(entry, args, { nodeDirectory = NODE_DIRECTORY, isInstalled = false } = {}) {
-  let binary;
-  try {
-    const isNew = !isInstalled && installDependencies();
-    binary = nodeBinary(nodeDirectory);
-    // What is built for a package alone compiles nothing.
-    if (isNew && nodeDirectory === NODE_DIRECTORY) prepareCompiler(binary);
-  } catch (error) {
-    if (!(error instanceof LaunchError)) throw error;
-    say(error.message);
-    process.exit(1);
-  }
+  // Both are awaited even if one fails, so that no npm keeps running.
+  const steps = await Promise.allSettled([isInstalled ? false : installDependencies(), nodeBinary(nodeDirectory)]);
+  const [isNew, binary] = steps.map((step) => (step.status === "fulfilled" ? step.value : fail(step.reason)));
+  // The demo prepares the compiler while its network starts, and building a package needs no compiler cache.
+  if (isNew && nodeDirectory === NODE_DIRECTORY && args[0] !== "demo") prepareCompiler(binary);
   const script = path.join(ROOT, entry);
-  if (binary === process.execPath) {
-    module.enableCompileCache?.(COMPILE_CACHE);
-    process.argv = [process.execPath, script, ...args];
-    await import(pathToFileURL(script).href);
-    return;
-  }
-  runUnder(binary, script, args, { NODE_COMPILE_CACHE: COMPILE_CACHE });
+  if (binary !== process.execPath) return runUnder(binary, script, args, { NODE_COMPILE_CACHE: COMPILE_CACHE });
+  process.env.NODE_COMPILE_CACHE ??= COMPILE_CACHE;
+  module.enableCompileCache(process.env.NODE_COMPILE_CACHE);
+  process.argv = [process.execPath, script, ...args];
+  await import(pathToFileURL(script).href);
 }
 
 if (process.argv[1] !== undefined && path.resolve(process.argv[1]) === fileURLToPath(import.meta.url)) {

@@ -6,6 +6,8 @@
 import { spawnSync } from "node:child_process";
 import { chmodSync, cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { makeBundle } from "./make-bundle.ts";
+import { BUNDLED } from "../bin/launch/bundles.cjs";
 import { buildCommit } from "../bin/support/version.ts";
 import { buildClient } from "../src/servers/page/index.ts";
 
@@ -36,9 +38,15 @@ const headers = path.join(ROOT, "scripts", "prebuild-header.ts");
 const precompiled = spawnSync(process.execPath, [headers, DIST], { cwd: ROOT, stdio: "inherit" });
 if (precompiled.status !== 0) process.exit(1);
 
+const bundles = { root: DIST, extension: "js", directory: path.join(DIST, "bin", "bundles") } as const;
+for (const name of Object.keys(BUNDLED)) await makeBundle(name, bundles);
+
+// Git hooks and service files of earlier versions name this file.
 const launcher = path.join(DIST, "bin", "dikast.js");
-writeFileSync(launcher, '#!/usr/bin/env node\nimport "./launch/installed.mjs";\n');
+writeFileSync(launcher, '#!/usr/bin/env node\nimport "./launch/start.cjs";\n');
 chmodSync(launcher, 0o755);
+// Git for Windows would otherwise convert line ends in the branch `package`, which changes the judge profile.
+writeFileSync(path.join(DIST, ".gitattributes"), "* -text\n");
 
 const manifest = JSON.parse(readFileSync(path.join(ROOT, "package.json"), "utf8")) as Record<string, unknown>;
 const published = Object.fromEntries(
@@ -46,6 +54,6 @@ const published = Object.fromEntries(
 );
 writeFileSync(
   path.join(DIST, "package.json"),
-  `${JSON.stringify({ ...published, gitHead: buildCommit() ?? undefined, bin: { dikast: "bin/dikast.js" } }, null, 2)}\n`,
+  `${JSON.stringify({ ...published, gitHead: buildCommit() ?? undefined, bin: { dikast: "bin/launch/start.cjs" } }, null, 2)}\n`,
 );
 console.log(`built ${path.relative(process.cwd(), DIST) || "dist"}`);

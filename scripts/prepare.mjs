@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { say, sharedNodeDirectory } from "../bin/launch/runtime.mjs";
+import { say, sharedNodeDirectory } from "../bin/launch/runtime.cjs";
 import { bootstrap, ROOT } from "./bootstrap.mjs";
 
 /** Where npm was called: for a Git URL elsewhere than in npm's temporary clone. */

@@ -68,7 +68,11 @@ async function run(chosen: readonly string[], concurrency: number): Promise<numb
       ...chosen,
     ],
     // Tests must not announce their contests on this machine's networks.
-    { cwd: ROOT, stdio: "inherit", env: { ...process.env, DIKAST_NEARBY: "off" } },
+    {
+      cwd: ROOT,
+      stdio: "inherit",
+      env: { ...process.env, DIKAST_NEARBY: "off", DIKAST_KEEP_WARM: "off", DIKAST_PRIORITY: "normal" },
+    },
   );
   const { promise, resolve } = Promise.withResolvers<number>();
   child.on("exit", (exitCode) => resolve(exitCode ?? 130));

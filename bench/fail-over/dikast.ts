@@ -10,7 +10,6 @@ import { PACKAGE, writeTree } from "../../test/support/trees.ts";
 import { freePorts, type Group, LIMIT_MS, MEMBERS } from "./group.ts";
 
 const ENVIRONMENT = {
-  DIKAST_BOOTSTRAPPED: "1",
   DIKAST_NEARBY: "off",
   DIKAST_LOG_LEVEL: "error",
   DIKAST_SANDBOX: "fake",

@@ -12,12 +12,11 @@ import {
   languageOption,
   positiveNumber,
   readInput,
-  readProgramFor,
   readProgramOf,
   type SandboxKind,
   sandboxOption,
   withInterrupt,
-  withSandbox,
+  withWarmSandbox,
 } from "./judging/sandbox-choice.ts";
 import { type Program, runningNode, tryInNode } from "./judging/trial.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
@@ -51,7 +50,8 @@ The exit code is 0 if the program exited with 0 within its limits, and 3 if not.
     .addHelpText(
       "after",
       `
-While your node runs (dikast join), its warm sandbox does the work.
+The compiler stays warm between runs: in your node if it is running, and otherwise in a background process (see
+\`dikast evaluator\`).
 
 Examples:
   echo 3 | dikast run sum.cpp
@@ -68,9 +68,10 @@ Examples:
       await withInterrupt(async (signal) => {
         const stdin = await readStdin(options.stdin, signal);
         const startMs = performance.now();
-        const result = hasDefaultLimits ? await runInNode(program, stdin, options, signal) : undefined;
-        if (result === undefined) await runHere(files, stdin, options);
-        else report(file, program.language, result, performance.now() - startMs, options);
+        const result =
+          (hasDefaultLimits ? await runInNode(program, stdin, options, signal) : undefined) ??
+          (await runInSandbox(program, stdin, options, signal));
+        report(file, program.language, result, performance.now() - startMs, options);
       });
     });
 }
@@ -119,24 +120,24 @@ function bytesOf(text = ""): Uint8Array {
   return new TextEncoder().encode(text);
 }
 
-async function runHere(files: readonly string[], stdin: Uint8Array, options: RunOptions): Promise<void> {
-  await withSandbox(options.sandbox, async (sandbox, signal) => {
-    const { language, sources } = await readProgramFor(sandbox, files, options.language);
-    const startMs = performance.now();
-    const result = await sandbox.run(
-      {
-        language,
-        sources,
-        stdin,
-        timeLimitMs: Math.ceil(options.timeLimit * 1000),
-        memoryLimitMiB: Math.ceil(options.memory),
-        outputLimitMiB: Math.ceil(options.output),
-      },
-      { signal },
-    );
-    report(files[0] ?? "", language, result, performance.now() - startMs, options);
-    return result.verdict === "AC" ? 0 : EXIT_NOT_ACCEPTED;
-  });
+async function runInSandbox(
+  program: Program,
+  stdin: Uint8Array,
+  options: RunOptions,
+  signal: AbortSignal,
+): Promise<RunResult> {
+  const task = {
+    ...program,
+    stdin,
+    timeLimitMs: Math.ceil(options.timeLimit * 1000),
+    memoryLimitMiB: Math.ceil(options.memory),
+    outputLimitMiB: Math.ceil(options.output),
+  };
+  return await withWarmSandbox(
+    options.sandbox,
+    program.language,
+    async (sandbox) => await sandbox.run(task, { signal }),
+  );
 }
 
 function report(file: string, language: Language, result: RunResult, wallMs: number, options: RunOptions): void {

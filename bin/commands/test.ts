@@ -1,29 +1,33 @@
 /** `dikast test FILE --problem P`: runs a solution on the samples, or against an interactor played by the user. */
+import { existsSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
 import type { Command } from "commander";
+import { expandPatterns } from "../../src/platform/index.ts";
+import { runOnEverySave } from "./judging/watch.ts";
 import { type ApiClient, ApiError } from "../../src/api/client/index.ts";
 import type { Language } from "../../src/model/language.ts";
 import { readPackage } from "../../src/packages/index.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_NOT_ACCEPTED, Progress } from "../support/output.ts";
+import { CommandError, EXIT_NOT_ACCEPTED, Progress, EXIT_USAGE } from "../support/output.ts";
 import {
   languageOption,
-  readProgramFor,
+  readInput,
   readProgramOf,
   type SandboxKind,
   sandboxOption,
   withInterrupt,
-  withSandbox,
+  withWarmSandbox,
 } from "./judging/sandbox-choice.ts";
 import { interactByHand, interactFromFile } from "./judging/talk.ts";
 import { printTried, printTriedJson } from "./judging/tried.ts";
-import { runningNode, type Tried, tryInNode, tryInSandbox } from "./judging/trial.ts";
+import { runningNode, type Tried, tryInNode, tryInSandbox, type Program, type TrialHooks } from "./judging/trial.ts";
 
 interface TestOptions extends SharedOptions {
   readonly problem?: string;
   readonly jury?: string | true;
+  readonly watch?: true;
   readonly language?: Language;
   readonly sandbox: SandboxKind;
 }
@@ -45,15 +49,17 @@ For a wrong answer, the start of your output is shown with the expected output. 
       "--jury [file]",
       "play the interactor of an interactive problem, by hand or from a file (a < line is sent, a > line waits for your program)",
     )
+    .option("-w, --watch", "run the samples again whenever you save the source")
     .addOption(languageOption())
     .addOption(sandboxOption())
     .addHelpText(
       "after",
       `
-While your node runs, its sandbox does the work: it is warm, and the contest's own judge.
+If your node is running, the test uses its sandbox, which is the one that judges the contest.
 
 Examples:
   dikast test sum.cpp --problem A
+  dikast test sum.cpp --problem A --watch
   dikast test sum.cpp --problem packages/sum
   dikast test guess.py --jury                # you play the interactor
   dikast test guess.py --jury talk.txt
@@ -61,18 +67,49 @@ Examples:
     )
     .action(async (file: string, more: string[], options: TestOptions, command: Command) => {
       const files = [file, ...more];
-      if (options.jury !== undefined) return await playInteractor(files, options);
-      if (options.problem === undefined)
-        throw new CommandError("DIKAST_USAGE", "name the problem with --problem A or --problem DIR", 2);
-      const isOwnSandbox = command.getOptionValueSource("sandbox") !== "default";
-      const api = isOwnSandbox || (await isFolderOnly(options.problem)) ? undefined : await runningNode(options);
-      if (api === undefined) return await testFolder(files, options, options.problem);
-      try {
-        await testInNode(api, files, options, options.problem);
-      } finally {
-        api.close();
-      }
+      const { problem, jury, watch } = options;
+      if (problem === undefined && jury === undefined)
+        throw new CommandError("DIKAST_USAGE", "name the problem with --problem A or --problem DIR", EXIT_USAGE);
+      if (watch === true && jury === true)
+        throw new CommandError(
+          "DIKAST_USAGE",
+          "--watch needs the interactor's lines in a file: --jury FILE",
+          EXIT_USAGE,
+        );
+      const mayUseNode = command.getOptionValueSource("sandbox") === "default";
+      const run = async (signal: AbortSignal): Promise<void> => {
+        const program = await readProgramOf(files, options.language);
+        if (jury !== undefined) await playInteractor(program, options, signal);
+        else await testSamples(program, { ...options, problem: problem ?? "", mayUseNode }, signal);
+      };
+      await withInterrupt(async (signal) => {
+        if (watch !== true) return await run(signal);
+        // A mistyped file name is reported at once instead of being watched.
+        for (const each of expandPatterns(files)) await readInput(each, Infinity);
+        const watched = [...expandPatterns(files), ...(typeof jury === "string" ? [jury] : [])];
+        await runOnEverySave(watched, { json: options.json === true, signal }, run);
+      });
     });
+}
+
+interface SampleOptions extends TestOptions {
+  readonly problem: string;
+  readonly mayUseNode: boolean;
+}
+
+async function testSamples(program: Program, options: SampleOptions, signal: AbortSignal): Promise<void> {
+  const status = new Progress();
+  const hooks = { signal, onProgress: (text: string) => status.show(text) };
+  const api = options.mayUseNode && !(await isFolderOnly(options.problem)) ? await runningNode(options) : undefined;
+  try {
+    const tested =
+      (api && (await testInNode(api, program, options.problem, hooks))) ?? (await testFolder(program, options, hooks));
+    status.clear();
+    await report(tested.tried, options, tested.isInteractive);
+  } finally {
+    status.clear();
+    api?.close();
+  }
 }
 
 /** True for a path, or for an author's package. A contestant's copy of a problem has no secret tests. */
@@ -81,43 +118,40 @@ async function isFolderOnly(problem: string): Promise<boolean> {
   return (await stat(path.join(problem, "data", "secret")).catch(() => undefined))?.isDirectory() === true;
 }
 
-async function testInNode(
-  api: ApiClient,
-  files: readonly string[],
-  options: TestOptions,
-  problem: string,
-): Promise<void> {
-  const program = await readProgramOf(files, options.language);
-  const status = new Progress();
-  await withInterrupt(async (signal) => {
-    const hooks = { signal, onProgress: (text: string) => status.show(text) };
-    const tried = await tryInNode(api, program, { problem, input: null }, hooks).catch(async (error: unknown) => {
-      // The user may mean a folder with this name.
-      const isUnknown = error instanceof ApiError && error.code === "DIKAST_UNKNOWN_PROBLEM";
-      if (isUnknown && (await stat(problem).catch(() => undefined)) !== undefined) return undefined;
-      throw error;
-    });
-    status.clear();
-    if (tried === undefined) await testFolder(files, options, problem);
-    else await report(tried, options, async () => (await api.call("problem-page", { problem })).page.interactive);
-  });
+interface Tested {
+  readonly tried: Tried;
+  readonly isInteractive: () => Promise<boolean>;
 }
 
-async function testFolder(files: readonly string[], options: TestOptions, folder: string): Promise<void> {
-  if ((await stat(folder).catch(() => undefined)) === undefined)
+/** Undefined if the contest has no such problem, but a folder with this name exists. */
+async function testInNode(
+  api: ApiClient,
+  program: Program,
+  problem: string,
+  hooks: TrialHooks,
+): Promise<Tested | undefined> {
+  try {
+    const tried = await tryInNode(api, program, { problem, input: null }, hooks);
+    return { tried, isInteractive: async () => (await api.call("problem-page", { problem })).page.interactive };
+  } catch (error) {
+    if (error instanceof ApiError && error.code === "DIKAST_UNKNOWN_PROBLEM" && existsSync(problem)) return undefined;
+    throw error;
+  }
+}
+
+async function testFolder(program: Program, options: SampleOptions, hooks: TrialHooks): Promise<Tested> {
+  const { problem: folder, sandbox: kind } = options;
+  if (!existsSync(folder))
     throw new CommandError(
       "DIKAST_NO_PROBLEM",
       `the folder "${folder}" does not exist; to test a contest problem, start your node first (dikast join)`,
     );
-  await withSandbox(options.sandbox, async (sandbox, signal) => {
-    const program = await readProgramFor(sandbox, files, options.language);
-    const found = await readPackage(folder);
-    const status = new Progress();
-    const tried = await tryInSandbox(sandbox, program, found, { signal, onProgress: (text) => status.show(text) });
-    status.clear();
-    await report(tried, options, async () => await Promise.resolve(found.problem.validator.type === "interactive"));
-    return tried.verdict === "AC" ? 0 : EXIT_NOT_ACCEPTED;
-  });
+  // The background evaluator has its own working directory.
+  const found = await readPackage(path.resolve(folder));
+  const tried = await withWarmSandbox(kind, program.language, (sandbox) =>
+    tryInSandbox(sandbox, program, found, hooks),
+  );
+  return { tried, isInteractive: () => Promise.resolve(found.problem.validator.type === "interactive") };
 }
 
 async function report(tried: Tried, options: TestOptions, isInteractive: () => Promise<boolean>): Promise<void> {
@@ -130,11 +164,14 @@ async function report(tried: Tried, options: TestOptions, isInteractive: () => P
   if (tried.verdict !== "AC") process.exitCode = EXIT_NOT_ACCEPTED;
 }
 
-async function playInteractor(files: readonly string[], { jury, sandbox: kind, language }: TestOptions): Promise<void> {
-  await withSandbox(kind, async (sandbox, signal) => {
-    const program = await readProgramFor(sandbox, files, language);
-    return typeof jury === "string"
+async function playInteractor(
+  program: Program,
+  { jury, sandbox: kind }: TestOptions,
+  signal: AbortSignal,
+): Promise<void> {
+  process.exitCode = await withWarmSandbox(kind, program.language, async (sandbox) =>
+    typeof jury === "string"
       ? await interactFromFile(sandbox, program, jury, signal)
-      : await interactByHand(sandbox, program, signal);
-  });
+      : await interactByHand(sandbox, program, signal),
+  );
 }

@@ -172,9 +172,7 @@ export class DemoNetwork {
       spawn: (restart) =>
         !restart && crowd !== undefined
           ? crowd.member(name)
-          : new Child(name, options.program, [...args(), "--data-dir", dataDirectory, "--name", name], {
-              DIKAST_BOOTSTRAPPED: "1",
-            }),
+          : new Child(name, options.program, [...args(), "--data-dir", dataDirectory, "--name", name]),
       onNotice: options.onNotice,
       onDied: options.onDied,
     });

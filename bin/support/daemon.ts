@@ -2,6 +2,7 @@
  * Runs a node in the foreground: locks the data directory, starts the node and its API, waits until it is stopped, and
  * cleans up however it ends.
  */
+import { flushCompileCache } from "node:module";
 import path from "node:path";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
@@ -199,6 +200,8 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
   };
   options.onReady(parts.node, end, served, follow);
   forget();
+  // Otherwise Node keeps the compile cache in memory until the process exits.
+  flushCompileCache();
 }
 
 /** The HTTP API is loaded only if it is enabled. */

@@ -4,8 +4,9 @@
  */
 export { commandLine, quoted } from "./command-line.ts";
 export { jsonable } from "./json.ts";
+export { isMemoryShort } from "./memory.ts";
 export { isAlive } from "./processes.ts";
 export { expandHome, expandPatterns } from "./paths.ts";
 export { preventSleep, sleepInhibitor } from "./sleep.ts";
 export { isPipe, pipeOf, socketIn, socketOf } from "./sockets.ts";
-export { lowerBackgroundPriority, threadStackMib } from "./threads.ts";
+export { lowerBackgroundPriority, lowerProcessPriority, threadStackMib } from "./threads.ts";

@@ -1,6 +1,6 @@
 /** Stacks and priorities of threads. */
 import { readdirSync, readFileSync } from "node:fs";
-import { setPriority } from "node:os";
+import { constants, getPriority, setPriority } from "node:os";
 
 /** Windows commits a thread's whole stack when it starts: three of a GiB are more than many laptops have to give. */
 const WINDOWS_STACK_MIB_MAX = 256;
@@ -26,5 +26,17 @@ export function lowerBackgroundPriority(platform: NodeJS.Platform = process.plat
     }
   } catch {
     // No /proc, or the process is nicer already: only speed depends on it.
+  }
+}
+
+/** Lets this whole process give way to the user's own programs. Threads that start later inherit the priority. */
+export function lowerProcessPriority(platform: NodeJS.Platform = process.platform): void {
+  const { PRIORITY_BELOW_NORMAL } = constants.priority;
+  try {
+    // On Linux each thread has its own priority.
+    for (const id of platform === "linux" ? readdirSync("/proc/self/task").map(Number) : [0])
+      if (getPriority(id) < PRIORITY_BELOW_NORMAL) setPriority(id, PRIORITY_BELOW_NORMAL);
+  } catch {
+    // Only speed depends on it.
   }
 }

@@ -15,6 +15,7 @@ import {
   quoted,
   socketOf,
   threadStackMib,
+  isMemoryShort,
 } from "../../src/platform/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 
@@ -91,4 +92,12 @@ test("renames: on Windows a file that cannot be replaced is an error after some 
   await writeFile(absent, "new");
   replaceFileSync(absent, `${absent}2`, "win32");
   assert.equal(await readFile(`${absent}2`, "utf8"), "new");
+});
+
+const isShort = (total: number, available: number, platform: NodeJS.Platform = "linux") =>
+  isMemoryShort({ totalBytes: total * 2 ** 30, availableBytes: available * 2 ** 30 }, platform);
+
+test("memory: short on a small machine or when little is available, which macOS cannot report", () => {
+  assert.deepEqual([isShort(4, 3), isShort(16, 1), isShort(16, 8)], [true, true, false]);
+  assert.deepEqual([isShort(4, 3, "darwin"), isShort(16, 0.1, "darwin")], [true, false]);
 });

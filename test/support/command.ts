@@ -35,7 +35,15 @@ export function start(
   const child = spawn(program, rest, {
     stdio: ["pipe", "pipe", "pipe"],
     // Nothing of a test is told to this machine's networks, also when its file runs alone.
-    env: { ...process.env, NO_COLOR: "1", DIKAST_NEARBY: "off", DIKAST_KEEP_AWAKE: "off", ...environment },
+    env: {
+      ...process.env,
+      NO_COLOR: "1",
+      DIKAST_NEARBY: "off",
+      DIKAST_KEEP_WARM: "off",
+      DIKAST_PRIORITY: "normal",
+      DIKAST_KEEP_AWAKE: "off",
+      ...environment,
+    },
   });
   let stdout = "";
   let stderr = "";

@@ -19,7 +19,15 @@ export async function dikast(
   options: { readonly cwd?: string; readonly env?: NodeJS.ProcessEnv } = {},
 ): Promise<CommandOutcome> {
   const { promise, resolve } = Promise.withResolvers<CommandOutcome>();
-  const env = { ...process.env, NO_COLOR: "1", DIKAST_NEARBY: "off", DIKAST_KEEP_AWAKE: "off", ...options.env };
+  const env = {
+    ...process.env,
+    NO_COLOR: "1",
+    DIKAST_NEARBY: "off",
+    DIKAST_KEEP_WARM: "off",
+    DIKAST_PRIORITY: "normal",
+    DIKAST_KEEP_AWAKE: "off",
+    ...options.env,
+  };
   const child = execFile(
     process.execPath,
     [MAIN, ...args],

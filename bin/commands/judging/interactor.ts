@@ -60,7 +60,7 @@ export class ScriptedInteractor {
   }
 
   static async of(sandbox: Sandbox, program: Program): Promise<ScriptedInteractor> {
-    const directory = await mkdtemp(path.join(tmpdir(), "dikast-jury-"));
+    const directory = await mkdtemp(path.resolve(tmpdir(), "dikast-interactor-"));
     const files = {
       "problem.yaml": "name: jury\nvalidation: custom interactive\n",
       "output_validators/jury/jury.js": INTERACTOR,

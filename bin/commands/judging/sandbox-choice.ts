@@ -1,5 +1,6 @@
 /** What `run`, `test` and `verify` have in common: the sandbox, sources from disk. */
 import { InvalidArgumentError, Option } from "commander";
+import { connectBackgroundEvaluator } from "../../evaluator/connect.ts";
 import { type Language, languageNamed, LANGUAGES } from "../../../src/model/language.ts";
 import type { Sandbox, SourceFile } from "../../../sandbox/index.ts";
 import { CommandError, EXIT_INTERRUPTED } from "../../support/output.ts";
@@ -51,6 +52,25 @@ export async function withSandbox(
   });
 }
 
+/**
+ * Calls `use` with a sandbox for a user's own program: the background evaluator if possible, or else a new sandbox.
+ * @throws CommandError if the sandbox does not support the language.
+ */
+export async function withWarmSandbox<T>(
+  kind: SandboxKind,
+  language: Language,
+  use: (sandbox: Sandbox) => Promise<T>,
+): Promise<T> {
+  const sandbox =
+    (kind === "wasm" ? await connectBackgroundEvaluator(language) : undefined) ?? (await openSandbox(kind));
+  try {
+    checkSupported(sandbox, language);
+    return await use(sandbox);
+  } finally {
+    await sandbox.close();
+  }
+}
+
 /** Ctrl-C fires the signal. @throws whatever `use` throws; `DIKAST_INTERRUPTED` when cancelled. */
 export async function withInterrupt(use: (signal: AbortSignal) => Promise<void>): Promise<void> {
   const controller = new AbortController();
@@ -67,17 +87,7 @@ export async function withInterrupt(use: (signal: AbortSignal) => Promise<void>)
 
 const SOURCE_BYTES_MAX = 16 * 1024 * 1024;
 
-/** A program from disk, in a language that the sandbox has. @throws CommandError in every other case. */
-export async function readProgramFor(
-  sandbox: Sandbox,
-  files: readonly string[],
-  named: string | undefined,
-): Promise<{ readonly language: Language; readonly sources: readonly SourceFile[] }> {
-  const program = await readProgramOf(files, named);
-  return { ...program, language: knownTo(sandbox, program.language) };
-}
-
-/** As {@link readProgramFor}, whatever sandbox will run it. */
+/** Reads a program from disk. @throws CommandError if it is unreadable or its language is unknown. */
 export async function readProgramOf(
   files: readonly string[],
   named: string | undefined,
@@ -89,8 +99,8 @@ export async function readProgramOf(
   };
 }
 
-function knownTo(sandbox: Sandbox, language: Language): Language {
-  if (sandbox.profile.languages.includes(language)) return language;
+function checkSupported(sandbox: Sandbox, language: Language): void {
+  if (sandbox.profile.languages.includes(language)) return;
   throw new CommandError(
     "DIKAST_NO_LANGUAGE",
     `the ${sandbox.profile.sandbox} sandbox does not support ${language} (it supports ${sandbox.profile.languages.join(", ")})`,

@@ -23,7 +23,6 @@ export async function rehearse(
   const more = ["--concurrency", `${CONCURRENCY}`, ...(sandbox === "fake" ? ["--sandbox", "fake"] : [])];
   const child = spawn(process.execPath, [entry("main"), ...args, ...more], {
     stdio: ["ignore", "pipe", "pipe"],
-    env: { ...process.env, DIKAST_BOOTSTRAPPED: "1" },
   });
   const kill = (): void => void child.kill("SIGKILL");
   let timer: NodeJS.Timeout | undefined;

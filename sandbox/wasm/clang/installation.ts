@@ -82,7 +82,7 @@ function treeOf(resources: Uint8Array, headers: readonly OwnFile[]): DirectoryNo
 /** SHA-256, hexadecimal; computed anew when anything about the file has changed. */
 export function hashOfFile(file: string, cache: DiskCache): string {
   const { dev, ino, size, mtimeNs, ctimeNs } = statSync(file, { bigint: true });
-  const state = sha256([file, dev, ino, size, mtimeNs, ctimeNs].join("\0"));
+  const state = sha256([dev, ino, size, mtimeNs, ctimeNs].join("\0"));
   const made = cache.readOrMake(`shipped-${path.basename(file)}-${state.slice(0, 32)}`, () =>
     Buffer.from(sha256(readFileSync(file))),
   );

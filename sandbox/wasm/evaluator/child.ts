@@ -1,11 +1,12 @@
 /** One child process of the evaluator: started, talked to, watched, ended. */
 import { type ChildProcess, fork } from "node:child_process";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { SandboxError } from "../../sandbox.ts";
 
 /** What is kept of a child's last words, for the error when it dies. */
-const LAST_WORDS_BYTES = 4096;
-const LAST_WORDS_MS = 500;
+const STDERR_BYTES_KEPT = 4096;
+const STDERR_GRACE_MS = 500;
 /** Seconds are counted as this process lives through them: when the machine slept, the child slept too. */
 const START_SECONDS_MAX = 60;
 
@@ -14,6 +15,8 @@ export interface ChildOptions {
   readonly entry: string;
   readonly execArgv: readonly string[];
   readonly arguments: readonly string[];
+  /** Where Node caches the compiled modules, unless NODE_COMPILE_CACHE names a place. */
+  readonly cacheDirectory?: string;
 }
 
 /**
@@ -23,7 +26,7 @@ export interface ChildOptions {
 export class Child<To extends object, From extends { readonly type: string }> {
   readonly #process: ChildProcess;
   readonly #exited: Promise<void>;
-  #lastWords = "";
+  #stderr = "";
   #onMessage: (message: From) => void = () => undefined;
   #onDeath: (reason: string) => void = () => undefined;
   /** Ends the wait for its start, which would keep this process alive for a minute. */
@@ -33,15 +36,17 @@ export class Child<To extends object, From extends { readonly type: string }> {
   #diedOf: string | undefined;
 
   constructor(options: ChildOptions) {
-    const ending = import.meta.url.endsWith(".ts") ? ".ts" : ".js";
-    this.#process = fork(fileURLToPath(new URL(options.entry + ending, import.meta.url)), options.arguments, {
+    const extension = import.meta.url.endsWith(".ts") ? ".ts" : ".js";
+    const { cacheDirectory } = options;
+    const compileCache = process.env["NODE_COMPILE_CACHE"] ?? (cacheDirectory && join(cacheDirectory, "modules"));
+    this.#process = fork(fileURLToPath(new URL(options.entry + extension, import.meta.url)), options.arguments, {
       execArgv: [...options.execArgv],
       serialization: "advanced",
       stdio: ["ignore", "ignore", "pipe", "ipc"],
-      env: {},
+      env: compileCache === undefined ? {} : { NODE_COMPILE_CACHE: compileCache },
     });
     this.#process.stderr?.setEncoding("utf8").on("data", (text: string) => {
-      this.#lastWords = (this.#lastWords + text).slice(-LAST_WORDS_BYTES);
+      this.#stderr = (this.#stderr + text).slice(-STDERR_BYTES_KEPT);
     });
     this.#process.on("message", (message) => {
       if (!this.#ended) this.#onMessage(message as From);
@@ -52,7 +57,7 @@ export class Child<To extends object, From extends { readonly type: string }> {
     const died = (how: string): void => {
       if (this.#ended) return;
       this.#ended = true;
-      this.#diedOf = this.#lastWords === "" ? how : `${how}: ${this.#lastWords.trim()}`;
+      this.#diedOf = this.#stderr === "" ? how : `${how}: ${this.#stderr.trim()}`;
       this.#onDeath(this.#diedOf);
     };
     this.#process.on("error", (error) => {
@@ -62,12 +67,12 @@ export class Child<To extends object, From extends { readonly type: string }> {
     });
     this.#process.on("exit", (code, signal) => {
       resolve();
-      const tell = (): void => died(`process ended (${signal ?? code})`);
+      const report = (): void => died(`process ended (${signal ?? code})`);
       // Its last words may still be on their way.
-      const timer = setTimeout(tell, LAST_WORDS_MS);
+      const timer = setTimeout(report, STDERR_GRACE_MS);
       this.#process.on("close", () => {
         clearTimeout(timer);
-        tell();
+        report();
       });
     });
     // A child does not keep its parent alive: a caller that waits for a result holds the event loop.

@@ -20,10 +20,12 @@ type Unnumbered = HostRequest extends infer R ? (R extends { readonly id: number
 
 /**
  * Connects to the evaluator that serves `socketPath`.
+ * @param timeoutMs how long to wait for its greeting; 0 waits forever.
  * @throws SandboxError when no evaluator serves it. Later, jobs fail with `DIKAST_SANDBOX_LOST` when the evaluator is gone.
  */
-export async function connectEvaluator(socketPath: string): Promise<Sandbox> {
+export async function connectEvaluator(socketPath: string, timeoutMs = 0): Promise<Sandbox> {
   const socket = createConnection(socketOf(socketPath));
+  socket.setTimeout(timeoutMs, () => socket.destroy());
   return await new Promise((resolve, reject) => {
     const failed = (cause: unknown): void =>
       reject(new SandboxError("DIKAST_SANDBOX_UNREACHABLE", `no evaluator serves ${socketPath}`, { cause }));
@@ -32,7 +34,7 @@ export async function connectEvaluator(socketPath: string): Promise<Sandbox> {
     const pending = new Map<number, Pending>();
     receiveFrames(socket, (value) => {
       const reply = value as HostReply;
-      if (reply.type === "hello") return resolve(new RemoteSandbox(socket, reply.profile, pending));
+      if (reply.type === "hello") return resolve(new RemoteSandbox(socket.setTimeout(0), reply.profile, pending));
       const job = pending.get(reply.id);
       if (reply.type === "progress") return job?.onProgress?.(reply.progress);
       if (reply.type === "test") return job?.onTest?.(reply.report);
@@ -42,7 +44,7 @@ export async function connectEvaluator(socketPath: string): Promise<Sandbox> {
     });
     socket.on("close", () => {
       for (const job of pending.values())
-        job.reject(new SandboxError("DIKAST_SANDBOX_LOST", "the evaluator has gone away"));
+        job.reject(new SandboxError("DIKAST_SANDBOX_LOST", "the evaluator has stopped"));
       pending.clear();
     });
   });
@@ -89,7 +91,7 @@ class RemoteSandbox implements Sandbox {
 
   async #ask(request: Unnumbered, { signal, onProgress, onTest }: JudgeOptions): Promise<unknown> {
     signal?.throwIfAborted();
-    if (this.#socket.destroyed) throw new SandboxError("DIKAST_SANDBOX_LOST", "the evaluator has gone away");
+    if (this.#socket.destroyed) throw new SandboxError("DIKAST_SANDBOX_LOST", "the evaluator has stopped");
     const id = this.#nextId++;
     let onAbort: (() => void) | undefined;
     try {

@@ -1,20 +1,22 @@
 /** Entry of a compile process: like a run process, with compilers instead of programs. */
+import { flushCompileCache } from "node:module";
 import { Worker } from "node:worker_threads";
-import { lowerBackgroundPriority, threadStackMib } from "../../../src/platform/index.ts";
+import { lowerBackgroundPriority, threadStackMib, lowerProcessPriority } from "../../../src/platform/index.ts";
 import type { FromCompileProcess, ToCompileProcess } from "./messages.ts";
 
 /** More than clang can need: what it does without end, its own stack or a count of its depth ends first. */
 const COMPILER_STACK_MIB = 1024;
 
-const [cacheDirectory = ""] = process.argv.slice(2);
+const [cacheDirectory = "", priority] = process.argv.slice(2);
 
 process.on("disconnect", () => process.exit(0));
+if (priority === "low") lowerProcessPriority();
 
 // V8 goes on optimizing clang after a compilation, just when its program is to run.
 lowerBackgroundPriority();
 
-const ending = import.meta.url.endsWith(".ts") ? ".ts" : ".js";
-const thread = new Worker(new URL(`./compile-thread${ending}`, import.meta.url), {
+const extension = import.meta.url.endsWith(".ts") ? ".ts" : ".js";
+const thread = new Worker(new URL(`./compile-thread${extension}`, import.meta.url), {
   workerData: { cacheDirectory },
   resourceLimits: { stackSizeMb: threadStackMib(COMPILER_STACK_MIB) },
 });
@@ -25,3 +27,4 @@ thread.on("error", (error) => {
   process.stderr.write(`${error.message}\n`, () => process.exit(1));
 });
 process.on("message", (message: ToCompileProcess) => thread.postMessage(message));
+flushCompileCache();

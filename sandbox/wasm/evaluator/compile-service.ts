@@ -13,6 +13,8 @@ const CACHE_ENTRIES_MAX = 1024;
  */
 const WALL_FACTOR = 5;
 const WALL_EXTRA_MS = 120_000;
+/** A warm-up step past the last sample loads the compiler and compiles nothing. */
+const LOAD_ONLY = Number.MAX_SAFE_INTEGER;
 
 interface Waiting {
   readonly message: ToCompileProcess;
@@ -24,6 +26,7 @@ export interface CompileServiceOptions {
   readonly processes: number;
   readonly cacheDirectory: string;
   readonly execArgv: readonly string[];
+  readonly lowPriority: boolean;
 }
 
 export class CompileService {
@@ -51,7 +54,7 @@ export class CompileService {
     }
     const running = this.#inFlight.get(key);
     if (running !== undefined) return await running;
-    const started = this.#compileAnew(key, request);
+    const started = this.#compileUncached(key, request);
     this.#inFlight.set(key, started);
     try {
       return await started;
@@ -72,6 +75,19 @@ export class CompileService {
     if (this.#options.processes > 1) await Promise.all(Array.from({ length: this.#options.processes }, warm));
   }
 
+  /** Starts a compiler if there is none, so that it loads while a run process starts. */
+  preload(language: Language): void {
+    if (this.#all.size === 0) void this.#ask({ type: "warm", languages: [language], step: LOAD_ONLY }, WALL_EXTRA_MS);
+  }
+
+  /** Ends the idle compilers. The next compilation starts a new one. */
+  release(): void {
+    for (const child of this.#idle.splice(0)) {
+      this.#all.delete(child);
+      void child.kill();
+    }
+  }
+
   async close(): Promise<void> {
     this.#closed = true;
     for (const { resolve } of this.#waiting.splice(0)) resolve(failure("the sandbox is closed"));
@@ -79,7 +95,7 @@ export class CompileService {
     this.#all.clear();
   }
 
-  async #compileAnew(key: string, request: CompileRequest): Promise<CompileReply> {
+  async #compileUncached(key: string, request: CompileRequest): Promise<CompileReply> {
     const message = await this.#ask({ type: "compile", request }, request.limits.timeMs * WALL_FACTOR + WALL_EXTRA_MS);
     const reply: CompileReply =
       message.type === "compiled" ? message.reply : { type: "failed", reason: "the compiler gave no answer" };
@@ -142,7 +158,8 @@ export class CompileService {
     const child = new Child<ToCompileProcess, FromCompileProcess>({
       entry: "./compile-process",
       execArgv: this.#options.execArgv,
-      arguments: [this.#options.cacheDirectory],
+      arguments: [this.#options.cacheDirectory, this.#options.lowPriority ? "low" : "normal"],
+      cacheDirectory: this.#options.cacheDirectory,
     });
     this.#all.add(child);
     child.hold(true);

@@ -1,4 +1,5 @@
 /** Entry of the thread that compiles, one request at a time. */
+import { flushCompileCache } from "node:module";
 import { parentPort, workerData } from "node:worker_threads";
 import type { Toolchain } from "../../engine.ts";
 import type { Language } from "../../../src/model/language.ts";
@@ -7,7 +8,7 @@ import { createToolchains } from "./toolchains.ts";
 
 const { cacheDirectory } = workerData as { readonly cacheDirectory: string };
 const toolchains: ReadonlyMap<Language, Toolchain> = createToolchains(cacheDirectory);
-const tell = (message: FromCompileProcess): void => parentPort?.postMessage(message);
+const send = (message: FromCompileProcess): void => parentPort?.postMessage(message);
 
 async function compile({ language, sources, limits }: CompileRequest): Promise<CompileReply> {
   const toolchain = toolchains.get(language);
@@ -35,9 +36,11 @@ async function warm(languages: readonly Language[], step: number): Promise<boole
 }
 
 async function onMessage(message: ToCompileProcess): Promise<void> {
-  if (message.type === "compile") tell({ type: "compiled", reply: await compile(message.request) });
-  else tell({ type: "warmed", more: await warm(message.languages, message.step) });
+  if (message.type === "compile") send({ type: "compiled", reply: await compile(message.request) });
+  else send({ type: "warmed", more: await warm(message.languages, message.step) });
 }
 
 parentPort?.on("message", (message: ToCompileProcess) => void onMessage(message));
-tell({ type: "ready" });
+send({ type: "ready" });
+// Node would write its compile cache at exit, but this process is killed.
+flushCompileCache();

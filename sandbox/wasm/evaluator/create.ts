@@ -13,6 +13,7 @@ export async function createEvaluator(
   const resolved = evaluatorOptions(options);
   const evaluator = new Evaluator(resolved);
   try {
+    if (options.preload !== undefined) evaluator.preload(options.preload);
     if (options.lazy !== true) await evaluator.start();
     return { evaluator, profile: judgeProfile(toolchainParts(resolved.cacheDirectory)) };
   } catch (error) {

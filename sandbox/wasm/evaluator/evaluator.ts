@@ -1,4 +1,6 @@
 /** Hands jobs to run processes, one each at a time, and keeps the processes in order. */
+import { availableParallelism } from "node:os";
+import { isMemoryShort } from "../../../src/platform/index.ts";
 import type { Language } from "../../../src/model/language.ts";
 import { SandboxError } from "../../sandbox.ts";
 import type { JudgeOptions } from "../../sandbox.ts";
@@ -13,9 +15,11 @@ import { COMPILE_PROCESS_FLAGS, RUN_PROCESS_FLAGS } from "./process-flags.ts";
 const QUEUE_MAX = 256;
 const TRIALS_WAITING_MAX = 4;
 /** So long programs that somebody tries let evaluations go first; then one of them runs beside these. */
-const TRIAL_PATIENCE_MS = 1_500;
+const TRIAL_WAIT_MS_MAX = 1_500;
 /** A run process that holds more after a job is replaced before the next one. */
 const RECYCLE_BYTES = 768 * 1024 * 1024;
+/** How long the evaluator must be idle before it considers giving memory back, and how often it looks again. */
+const RELEASE_CHECK_MS = 2 * 60_000;
 
 export interface EvaluatorOptions {
   readonly workers: number;
@@ -25,6 +29,8 @@ export interface EvaluatorOptions {
   readonly residentMibMax: number;
   /** Processes start with the first job that needs them. */
   readonly lazy: boolean;
+  readonly lowPriority: boolean;
+  readonly releaseAfterMs: number | undefined;
 }
 
 export type JobOptions = JudgeOptions;
@@ -64,6 +70,7 @@ export class Evaluator {
   #starting = 0;
   #working = 0;
   #closed = false;
+  #releaseTimer: NodeJS.Timeout | undefined;
 
   constructor(options: EvaluatorOptions) {
     this.#options = options;
@@ -72,7 +79,13 @@ export class Evaluator {
       processes: options.compileWorkers,
       cacheDirectory: options.cacheDirectory,
       execArgv: COMPILE_PROCESS_FLAGS,
+      lowPriority: options.lowPriority,
     });
+    this.#scheduleRelease();
+  }
+
+  preload(language: Language): void {
+    if (sampleOf(language) !== undefined) this.#compiler.preload(language);
   }
 
   /** Starts the run processes that are missing. @throws SandboxError when they do not start. */
@@ -126,6 +139,7 @@ export class Evaluator {
     this.#closed = true;
     const closed = new SandboxError("DIKAST_SANDBOX_CLOSED", "the sandbox is closed");
     clearTimeout(this.#trialTimer);
+    clearTimeout(this.#releaseTimer);
     for (const queue of [this.#queue, this.#trials])
       for (const waiting of queue.remove(() => true)) waiting.reject(closed);
     await Promise.all([this.#compiler.close(), ...[...this.#children].map((child) => this.#discard(child))]);
@@ -169,15 +183,31 @@ export class Evaluator {
     if (this.#closed) return;
     this.#dispatch();
     this.#refill();
+    this.#scheduleRelease();
   }
 
-  /** A process is free, or a trial has waited long enough to run beside the evaluations. */
+  #scheduleRelease(): void {
+    clearTimeout(this.#releaseTimer);
+    this.#releaseTimer = setTimeout(() => this.#release(), this.#options.releaseAfterMs ?? RELEASE_CHECK_MS).unref();
+  }
+
+  /** Ends the extra processes of test runs and, if memory is needed, all the others too. */
+  #release(): void {
+    // The end of the job schedules the next check.
+    if (this.#working + this.#trying > 0) return;
+    const releasesAll = this.#options.releaseAfterMs !== undefined || isMemoryShort();
+    for (const child of this.#idle.slice(releasesAll ? 0 : this.#options.workers)) void this.#discard(child);
+    if (releasesAll) this.#compiler.release();
+    else this.#scheduleRelease();
+  }
+
+  /** True if a core is free, or if a test run has waited long enough to share one with the evaluations. */
   #mayTry(): boolean {
     if (this.#trials.isEmpty) return false;
-    if (this.#working + this.#trying < this.#options.workers) return true;
+    if (this.#working + this.#trying < Math.max(this.#options.workers, availableParallelism())) return true;
     const nowMs = performance.now();
     this.#trialWaitsFromMs ??= nowMs;
-    const leftMs = this.#trialWaitsFromMs + TRIAL_PATIENCE_MS - nowMs;
+    const leftMs = this.#trialWaitsFromMs + TRIAL_WAIT_MS_MAX - nowMs;
     if (leftMs <= 0) return true;
     clearTimeout(this.#trialTimer);
     this.#trialTimer = setTimeout(() => this.#dispatch(), leftMs);
@@ -206,10 +236,11 @@ export class Evaluator {
 
   async #carryOut(waiting: Waiting): Promise<void> {
     let child: RunChild | undefined;
+    if ("task" in waiting.job && this.#idle.length === 0) this.preload(waiting.job.task.language);
     try {
       child = this.#takeIdle(waiting.child) ?? (await this.#spawn());
       const { result, residentBytes } = await this.#converse(child, waiting);
-      const isOneTooMany = this.#children.size > this.#options.workers;
+      const isOneTooMany = this.#children.size > this.#options.workers + this.#trialsMax;
       if (residentBytes > RECYCLE_BYTES || isOneTooMany) void this.#discard(child);
       else this.#idle.push(child);
       waiting.resolve(result);
@@ -275,11 +306,12 @@ export class Evaluator {
   }
 
   async #spawn(): Promise<RunChild> {
-    const { cacheDirectory, residentMibMax } = this.#options;
+    const { cacheDirectory, residentMibMax, lowPriority } = this.#options;
     const child: RunChild = new Child({
       entry: "./run-process",
       execArgv: RUN_PROCESS_FLAGS,
-      arguments: [cacheDirectory, String(residentMibMax)],
+      arguments: [cacheDirectory, String(residentMibMax), lowPriority ? "low" : "normal"],
+      cacheDirectory,
     });
     this.#children.add(child);
     child.hold(true);

@@ -33,6 +33,13 @@ export type HostReply =
   | { readonly type: "result"; readonly id: number; readonly result: unknown }
   | { readonly type: "error"; readonly id: number; readonly code: string; readonly message: string };
 
+export interface HostOptions extends WasmSandboxOptions {
+  /** Called for each new client. If it returns false, the connection is closed. */
+  readonly admit?: () => boolean;
+  /** Called when the last client has left. `hasWorked` says whether any job was requested since the previous call. */
+  readonly onIdle?: (hasWorked: boolean) => void;
+}
+
 export interface EvaluatorHost {
   readonly profile: JudgeProfile;
   /** Gets compilers and runtimes ready. */
@@ -46,17 +53,25 @@ export interface EvaluatorHost {
  * programs, and lose their jobs when they disconnect. A socket file without a server is replaced.
  * @throws SandboxError when another evaluator serves that path, or the sandbox cannot start.
  */
-export async function serveEvaluator(file: string, options: WasmSandboxOptions = {}): Promise<EvaluatorHost> {
+export async function serveEvaluator(file: string, options: HostOptions = {}): Promise<EvaluatorHost> {
   const socketPath = socketOf(file);
   if (await isServed(socketPath))
     throw new SandboxError("DIKAST_SANDBOX_SERVED", `another evaluator serves ${socketPath}`);
   const { evaluator, profile } = await createEvaluator(options);
   const sockets = new Set<Socket>();
   let nextClient = 0;
+  let hasWorked = false;
   const server = createServer((socket) => {
     sockets.add(socket);
-    socket.on("close", () => sockets.delete(socket));
-    serveClient(socket, evaluator, profile, `client-${nextClient++}`);
+    socket.on("close", () => {
+      sockets.delete(socket);
+      hasWorked ||= socket.bytesRead > 0;
+      if (sockets.size > 0) return;
+      options.onIdle?.(hasWorked);
+      hasWorked = false;
+    });
+    if (options.admit?.() === false) socket.destroy();
+    else serveClient(socket, evaluator, profile, `client-${nextClient++}`);
   });
   try {
     await removeSocket(socketPath);

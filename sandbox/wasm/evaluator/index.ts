@@ -13,4 +13,4 @@
 export { connectEvaluator } from "./client.ts";
 export { createWasmSandbox } from "./create.ts";
 export { type EvaluatorHost, serveEvaluator } from "./host.ts";
-export type { WasmSandboxOptions } from "./options.ts";
+export { defaultCacheDirectory, type WasmSandboxOptions } from "./options.ts";

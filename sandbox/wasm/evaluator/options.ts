@@ -1,6 +1,7 @@
 /** Options of the embedded sandbox and what they default to. */
 import { homedir, availableParallelism } from "node:os";
 import { join } from "node:path";
+import type { Language } from "../../../src/model/language.ts";
 import type { EvaluatorOptions } from "./evaluator.ts";
 
 export interface WasmSandboxOptions {
@@ -14,6 +15,15 @@ export interface WasmSandboxOptions {
   readonly residentMibMax?: number;
   /** Run processes start with the first job that needs them instead of at once. Default false. */
   readonly lazy?: boolean;
+  /** Starts loading this language's compiler at once. */
+  readonly preload?: Language;
+  /** Runs at low priority, so that the machine's owner is not slowed down. Default false. */
+  readonly lowPriority?: boolean;
+  /**
+   * All processes are ended after this long without work, and start again with the next job. By default that happens
+   * after two minutes, and only while memory is short.
+   */
+  readonly releaseAfterMs?: number | undefined;
 }
 
 const RESIDENT_MIB_MAX = 4096;
@@ -25,6 +35,8 @@ export function evaluatorOptions(options: WasmSandboxOptions): EvaluatorOptions 
     cacheDirectory: options.cacheDirectory ?? defaultCacheDirectory(),
     residentMibMax: options.residentMibMax ?? RESIDENT_MIB_MAX,
     lazy: options.lazy === true,
+    lowPriority: options.lowPriority === true,
+    releaseAfterMs: options.releaseAfterMs,
   };
 }
 

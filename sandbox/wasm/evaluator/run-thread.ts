@@ -1,4 +1,5 @@
 /** Entry of the thread that runs programs: carries out one job after the other. */
+import { flushCompileCache } from "node:module";
 import { parentPort, workerData } from "node:worker_threads";
 import type { Language } from "../../../src/model/language.ts";
 import type { CompileOutcome } from "../../engine.ts";
@@ -25,7 +26,7 @@ const { cacheDirectory, watch: shared } = workerData as {
   readonly watch: SharedArrayBuffer;
 };
 const watch = new RunWatch(shared);
-const tell = (message: FromRunProcess): void => parentPort?.postMessage(message);
+const send = (message: FromRunProcess): void => parentPort?.postMessage(message);
 
 const runner = new WasmRunner({ cacheDirectory, onRun: (costMax) => watch.begin(costMax) });
 const interpreted = createInterpretedToolchains(cacheDirectory, runner.engines);
@@ -42,7 +43,7 @@ async function compile(request: CompileRequest): Promise<CompileOutcome> {
   const id = nextCompile++;
   const reply = await new Promise<CompileReply>((resolve) => {
     compiling.set(id, resolve);
-    tell({ type: "compile", id, request });
+    send({ type: "compile", id, request });
   });
   if (reply.type === "failed") throw new JudgeError(reply.reason);
   return reply.outcome;
@@ -55,17 +56,17 @@ const engine: JudgeEngine = {
   costMaxFor: (_language, timeMs) => timeMs * COST_PER_VIRTUAL_MS,
 };
 
-const onTest = (report: TestReport): void => tell({ type: "test", report });
+const onTest = (report: TestReport): void => send({ type: "test", report });
 
 async function carryOut(job: Job): Promise<JobResult> {
   switch (job.type) {
     case "judge": {
-      let toldMs = 0;
+      let sentMs = 0;
       const onProgress = (progress: JudgeProgress): void => {
         const nowMs = performance.now();
-        if (progress.done < progress.total && nowMs - toldMs < PROGRESS_EVERY_MS) return;
-        toldMs = nowMs;
-        tell({ type: "progress", progress });
+        if (progress.done < progress.total && nowMs - sentMs < PROGRESS_EVERY_MS) return;
+        sentMs = nowMs;
+        send({ type: "progress", progress });
       };
       return {
         type: "judge",
@@ -94,9 +95,9 @@ async function warm(language: Language): Promise<void> {
 
 async function onJob(job: Job): Promise<void> {
   try {
-    tell({ type: "finished", result: await carryOut(job), residentBytes: 0 });
+    send({ type: "finished", result: await carryOut(job), residentBytes: 0 });
   } catch (error) {
-    tell({ type: "failed", reason: error instanceof Error ? error.message : "unknown failure" });
+    send({ type: "failed", reason: error instanceof Error ? error.message : "unknown failure" });
   } finally {
     watch.idle();
   }
@@ -109,4 +110,6 @@ parentPort?.on("message", (message: ToRunProcess) => {
     compiling.delete(message.id);
   }
 });
-tell({ type: "ready" });
+send({ type: "ready" });
+// Node would write its compile cache at exit, but this process is killed.
+flushCompileCache();

@@ -23,6 +23,10 @@ export interface Settings {
   readonly cacheMib: number;
   /** Evaluations at the same time. */
   readonly slots: number;
+  /** The priority of the processes that compile and run submissions. */
+  readonly priority: "low" | "normal";
+  /** Idle minutes after which compilers are unloaded. `auto` unloads them after two, if memory is short. */
+  readonly unloadAfter: number | "auto";
   readonly sandbox: "wasm" | "docker" | "fake";
   /** The page's port on this machine; 0: any free one. */
   readonly web: number | "off";
@@ -187,6 +191,20 @@ export const SETTINGS: Table = {
     read: (text) => (/^\d{1,4}$/.test(text) && Number(text) <= 1024 ? Number(text) : undefined),
     expected: "a number from 0 to 1024 (0: this node does not evaluate)",
     fallback: 1,
+  },
+  priority: {
+    variable: "DIKAST_PRIORITY",
+    help: "the processor priority of judging: low lets your own programs go first, normal does not",
+    read: oneOf(["low", "normal"]),
+    expected: "low or normal",
+    fallback: "low",
+  },
+  unloadAfter: {
+    variable: "DIKAST_UNLOAD_AFTER",
+    help: "idle minutes after which compilers are unloaded to free memory; auto does so after two if memory is short",
+    read: (text) => (text === "auto" ? text : Number(text) > 0 && Number(text) <= 10_000 ? Number(text) : undefined),
+    expected: "auto, or a number of minutes up to 10000",
+    fallback: "auto",
   },
   sandbox: {
     variable: "DIKAST_SANDBOX",

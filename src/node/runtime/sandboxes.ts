@@ -3,7 +3,9 @@ import type { Sandbox } from "../../../sandbox/index.ts";
 import { setTimeout } from "node:timers/promises";
 import type { Settings } from "../config/index.ts";
 
-export async function openSandbox(settings: Pick<Settings, "sandbox" | "evaluator" | "slots">): Promise<Sandbox> {
+export async function openSandbox(
+  settings: Pick<Settings, "sandbox" | "evaluator" | "slots"> & Partial<Pick<Settings, "priority" | "unloadAfter">>,
+): Promise<Sandbox> {
   if (settings.sandbox === "fake") {
     const { FakeSandbox } = await import("../../../sandbox/fake/index.ts");
     return new FakeSandbox();
@@ -15,7 +17,11 @@ export async function openSandbox(settings: Pick<Settings, "sandbox" | "evaluato
   // Loaded when needed: a node that shares an evaluator starts faster without the sandbox's own parts.
   const { connectEvaluator, createWasmSandbox } = await import("../../../sandbox/wasm/index.ts");
   if (settings.evaluator !== "") return await patiently(() => connectEvaluator(settings.evaluator));
-  return await createWasmSandbox({ workers: Math.max(1, settings.slots) });
+  return await createWasmSandbox({
+    workers: Math.max(1, settings.slots),
+    lowPriority: settings.priority === "low",
+    releaseAfterMs: typeof settings.unloadAfter === "number" ? settings.unloadAfter * 60_000 : undefined,
+  });
 }
 
 /** A shared evaluator starts together with its nodes, and gets its compilers ready first. */

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { getPriority, tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import type { RunTask } from "../../../../sandbox/sandbox.ts";
@@ -169,4 +169,17 @@ test("evaluator: large inputs, one after the other: they are freed, and the proc
   const large = { ...task("1"), stdin: new Uint8Array(32 * 2 ** 20).fill(49) };
   for (let round = 0; round < 40; round++) assert.equal((await sandbox.run(large)).verdict, "AC");
   assert.deepEqual(runProcesses(process.pid), before);
+});
+
+test("evaluator: low priority and release: its processes are niced, end when idle, and start again", async () => {
+  const sandbox = await createWasmSandbox({ workers: 1, cacheDirectory, lowPriority: true, releaseAfterMs: 1_000 });
+  try {
+    await sandbox.run(task(ECHO, "first"));
+    const [{ pid } = assert.fail("no run process")] = runProcesses(process.pid);
+    for (const thread of readdirSync(`/proc/${pid}/task`)) assert.ok(getPriority(Number(thread)) >= 10, thread);
+    await until("the run process is released", () => runProcesses(process.pid).length === 0);
+    assert.equal(new TextDecoder().decode((await sandbox.run(task(ECHO, "second"))).stdout), "second\n");
+  } finally {
+    await sandbox.close();
+  }
 });

@@ -25,7 +25,7 @@ async function started(t: TestContext, args: readonly string[], type: string): P
   const flags = ["--json", "--no-open", "--sandbox", "fake", "--listen", "/ip4/127.0.0.1/tcp/0"];
   const child = spawn(process.execPath, [MAIN, ...args, ...flags], {
     stdio: ["ignore", "pipe", "inherit"],
-    env: { ...process.env, DIKAST_NEARBY: "off", DIKAST_BOOTSTRAPPED: "1" },
+    env: { ...process.env, DIKAST_NEARBY: "off" },
   });
   t.after(async () => {
     const ended = new Promise((resolve) => child.once("exit", resolve));

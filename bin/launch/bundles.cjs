@@ -1,0 +1,98 @@
+/**
+ * Runs a short command from its own bundle, with V8's code cache. Loading the same code as modules takes several times
+ * as long as the command itself. `scripts/make-bundle.ts` writes the bundles.
+ *
+ * A bundle's first line is a comment with JSON: its `id`, and in a checkout the `inputs` it was made from and their
+ * `stamp`. The rest is one function expression.
+ */
+"use strict";
+const { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } = require("node:fs");
+const path = require("node:path");
+const { cacheDirectory } = require("./runtime.cjs");
+
+/** The commands that have a bundle, each with its module in bin/commands. The others run long enough not to need one. */
+const BUNDLED = {
+  help: "index",
+  board: "board",
+  clarify: "clarify",
+  "dead-letters": "dead-letters",
+  dispute: "dispute",
+  evaluator: "evaluator",
+  notice: "notice",
+  open: "open",
+  peers: "peers",
+  problems: "problems",
+  registration: "registration",
+  rejudge: "rejudge",
+  run: "run",
+  statement: "problems",
+  status: "status",
+  stop: "stop",
+  submissions: "submissions",
+  submit: "submit",
+  test: "test",
+  trace: "trace",
+};
+
+/** The bundle that can run these arguments, or undefined. */
+function bundleFor(args) {
+  const [first, second] = args.filter((arg) => !arg.startsWith("-"));
+  const name = (first === "help" ? second : first) ?? "help";
+  return Object.hasOwn(BUNDLED, name) ? name : undefined;
+}
+
+/** Changes whenever one of the files does. Unlike the modification time, the change time cannot be set back. */
+function stampOf(root, files) {
+  return files
+    .map((file) => {
+      const found = statSync(`${root}/${file}`, { throwIfNoEntry: false });
+      return `${found?.size}:${found?.ctimeMs}`;
+    })
+    .join();
+}
+
+/** Starts the command. Returns false if the bundle is missing or out of date. */
+function runBundle(root, directory, name) {
+  const filename = path.join(directory, `${name}.cjs`);
+  let source;
+  let header;
+  try {
+    // The bundle is ASCII, and Latin-1 is the fastest way to decode that.
+    source = readFileSync(filename, "latin1");
+    header = JSON.parse(source.slice(2, source.indexOf("\n")));
+  } catch {
+    return false;
+  }
+  if (stampOf(root, header.inputs) !== header.stamp) return false;
+  const cacheFile = path.join(cacheDirectory(), "commands", `${name}.bin`);
+  const cachedData = readCodeCache(cacheFile, header.id);
+  const script = new (require("node:vm").Script)(source, { filename, cachedData });
+  // Written at exit, so that it also covers the functions that were compiled on first use.
+  if (cachedData === undefined || script.cachedDataRejected)
+    process.once("exit", () => writeCodeCache(cacheFile, header.id, script));
+  script.runInThisContext()(require, root);
+  return true;
+}
+
+/** V8 compares only the length of the source, so the file starts with the bundle's id. */
+function readCodeCache(file, id) {
+  try {
+    const bytes = readFileSync(file);
+    return bytes.toString("latin1", 0, id.length) === id ? bytes.subarray(id.length) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function writeCodeCache(file, id, script) {
+  try {
+    mkdirSync(path.dirname(file), { recursive: true });
+    // V8 does not verify the contents, so a crash must not leave a partly written file under the final name.
+    writeFileSync(`${file}.${process.pid}`, Buffer.concat([Buffer.from(id), script.createCachedData()]), { flush: true });
+    renameSync(`${file}.${process.pid}`, file);
+  } catch {
+    // A full or read-only disk only costs time.
+  }
+}
+
+module.exports = { BUNDLED, bundleFor, runBundle, stampOf };

@@ -1,0 +1,5 @@
+/** Types of `bundles.cjs`. */
+export const BUNDLED: Readonly<Record<string, string>>;
+export function bundleFor(args: readonly string[]): string | undefined;
+export function runBundle(root: string, directory: string, name: string): boolean;
+export function stampOf(root: string, files: readonly string[]): string;

@@ -1,0 +1,38 @@
+#!/usr/bin/env node
+/** The `dikast` command, in a checkout and in the installed package, on any Node from 18 on. */
+"use strict";
+const { existsSync, readFileSync, writeSync } = require("node:fs");
+const path = require("node:path");
+
+const ROOT = path.resolve(__dirname, "..", "..");
+
+function start(args) {
+  if (args.length === 1 && (args[0] === "--version" || args[0] === "-V")) {
+    writeSync(1, `${JSON.parse(readFileSync(path.join(ROOT, "package.json"), "utf8")).version}\n`);
+    return;
+  }
+  const { fail, findNode, nodeBinary, runUnder } = require("./runtime.cjs");
+  const isCheckout = existsSync(path.join(ROOT, "scripts", "bootstrap.mjs"));
+  const binary = findNode(isCheckout ? path.join(ROOT, ".tools", "node") : undefined);
+  if (binary === undefined && !isCheckout) {
+    nodeBinary().then((installed) => runUnder(installed, __filename, args), fail);
+    return;
+  }
+  if (binary !== undefined && binary !== process.execPath) {
+    runUnder(binary, __filename, args);
+    return;
+  }
+  const { bundleFor, runBundle } = require("./bundles.cjs");
+  const name = bundleFor(args);
+  const bundles = isCheckout ? path.join(ROOT, ".tools", "commands") : path.join(ROOT, "bin", "bundles");
+  if (binary !== undefined && name !== undefined && runBundle(ROOT, bundles, name)) return;
+  if (!isCheckout) {
+    void import("../main.js");
+    return;
+  }
+  // A checkout may also lack its dependencies or its Node. The bootstrap installs what is missing.
+  const entry = name === undefined ? "bin/main.ts" : "scripts/rebundle.ts";
+  void import("../../scripts/bootstrap.mjs").then(({ bootstrap }) => bootstrap(entry, args));
+}
+
+start(process.argv.slice(2));

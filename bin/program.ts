@@ -1,0 +1,37 @@
+/** Parses the command line and runs the command. Both `main.ts` and the commands' bundles start here. */
+import process from "node:process";
+import { CommanderError } from "commander";
+import { createProgram, loadCommands } from "./commands/index.ts";
+import { EXIT_FAILURE, EXIT_USAGE, reportError } from "./support/output.ts";
+
+export async function main(): Promise<void> {
+  // `dikast board | head -1` is not a failure.
+  process.stdout.on("error", (error: NodeJS.ErrnoException) => {
+    if (error.code === "EPIPE") process.exit(0);
+    throw error;
+  });
+
+  // The launcher's channel closes when it is killed, and a command must not outlive it.
+  if (process.connected) {
+    process.on("disconnect", () => {
+      // Emitted rather than sent, because on Windows a signal kills a process without running its handlers.
+      if (!process.emit("SIGTERM", "SIGTERM")) process.exit(143);
+    });
+    process.channel?.unref();
+  }
+
+  const args = process.argv.slice(2);
+  const program = createProgram();
+  await loadCommands(program, args);
+  try {
+    await program.parseAsync(args, { from: "user" });
+  } catch (error) {
+    if (error instanceof CommanderError) {
+      // Commander has already printed its message. Help and version are not failures.
+      process.exitCode = error.exitCode === 0 ? 0 : EXIT_USAGE;
+    } else {
+      reportError(error, args.includes("--json"));
+      process.exitCode ||= EXIT_FAILURE;
+    }
+  }
+}

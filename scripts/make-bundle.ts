@@ -1,0 +1,101 @@
+/** Writes the bundle of one command, in the format that `bin/launch/bundles.cjs` runs. */
+import { createHash } from "node:crypto";
+import { mkdirSync, readFileSync, statSync } from "node:fs";
+import path from "node:path";
+import { build, type Plugin } from "esbuild";
+import { BUNDLED, stampOf } from "../bin/launch/bundles.cjs";
+import { writeAtomic } from "../src/files/index.ts";
+
+export interface BundleOptions {
+  /** A checkout, or the built package. */
+  readonly root: string;
+  readonly extension: "ts" | "js";
+  readonly directory: string;
+}
+
+/** Besides its sources, a checkout's bundle depends on these. The lock files stand for all of node_modules. */
+const OTHER_INPUTS = ["package-lock.json", "node_modules/.package-lock.json", "scripts/make-bundle.ts"];
+/** File systems keep change times with a coarse clock. */
+const CLOCK_STEP_MS = 20;
+
+const PROLOGUE = `(function (require, dikastRoot) { "use strict";
+const dikastPath = (file) => require("node:path").join(dikastRoot, file);
+const dikastUrl = (file) => require("node:url").pathToFileURL(dikastPath(file)).href;`;
+
+/** @throws if bundling fails, or if a source changed meanwhile. */
+export async function makeBundle(name: string, { root, extension, directory }: BundleOptions): Promise<void> {
+  const startedMs = Date.now();
+  const reexporting = new Set<string>();
+  const { outputFiles, metafile } = await build({
+    stdin: { contents: `import { main } from "./bin/program.${extension}"; void main();`, resolveDir: root },
+    absWorkingDir: root,
+    bundle: true,
+    write: false,
+    metafile: true,
+    format: "cjs",
+    platform: "node",
+    target: "node24",
+    // `import()` does not work in code from V8's cache, and `require` loads ES modules too.
+    supported: { "dynamic-import": false },
+    minifyWhitespace: true,
+    legalComments: "none",
+    logLevel: "silent",
+    logOverride: { "ignored-bare-import": "error" },
+    plugins: [ownModules(root, path.join(root, "bin", "commands", `${BUNDLED[name]}.${extension}`), reexporting)],
+  });
+  const code = `${PROLOGUE}\n${ascii(outputFiles[0]?.text ?? "")}})\n`;
+  if (/\bimport_meta\d*\./.test(code)) throw new Error(`the bundle of ${name} uses an unsupported part of import.meta`);
+  const used = Object.entries(Object.values(metafile.outputs)[0]?.inputs ?? {})
+    .filter(([file, { bytesInOutput }]) => bytesInOutput > 0 && file.endsWith(".ts"))
+    .map(([file]) => file);
+  const inputs = extension === "js" ? [] : [...new Set([...used, ...reexporting, ...OTHER_INPUTS])];
+  const stamp = stampOf(root, inputs);
+  const changedMs = (file: string): number => statSync(path.join(root, file), { throwIfNoEntry: false })?.ctimeMs ?? 0;
+  if (inputs.some((file) => changedMs(file) > startedMs - CLOCK_STEP_MS)) throw new Error("a source has just changed");
+  const id = createHash("sha256").update(code).digest("hex");
+  mkdirSync(directory, { recursive: true });
+  await writeAtomic(path.join(directory, `${name}.cjs`), `//${ascii(JSON.stringify({ id, inputs, stamp }))}\n${code}`);
+}
+
+function relative(from: string, file: string): string {
+  return path.relative(from, file).replaceAll(path.sep, "/");
+}
+
+/** esbuild leaves regular expressions as they are. */
+function ascii(text: string): string {
+  return text.replaceAll(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
+}
+
+/**
+ * Bundles only what the command uses, and keeps each module's own location.
+ * @param reexporting collects the modules that add no code, but decide which module a name comes from.
+ */
+function ownModules(root: string, command: string, reexporting: Set<string>): Plugin {
+  const bin = path.join(root, "bin", path.sep);
+  const table = path.join(bin, "commands", `index${path.extname(command)}`);
+  const isOwn = (file: string): boolean => !/^\.\.\/|node_modules\//.test(relative(root, file));
+  return {
+    name: "own-modules",
+    setup(bundler): void {
+      bundler.onResolve({ filter: /./ }, ({ path: wanted, importer, resolveDir, kind }) => {
+        if (!isOwn(resolveDir) || wanted.startsWith("node:")) return undefined;
+        const file = wanted.startsWith(".") ? path.resolve(resolveDir, wanted) : undefined;
+        // Other commands, and whatever is loaded on demand from outside bin/, stay where they are.
+        const isLazy = kind === "dynamic-import" && (importer === table ? file !== command : !file?.startsWith(bin));
+        // The bundle's `require` is that of bin/launch.
+        if (isLazy) return { path: file === undefined ? wanted : `../${relative(bin, file)}`, external: true };
+        // Without this, importing one name from an index.ts would run the whole folder.
+        return file === undefined ? undefined : { path: file, sideEffects: false };
+      });
+      bundler.onLoad({ filter: /\.[jt]s$/ }, ({ path: file }) => {
+        if (!isOwn(file)) return undefined;
+        const text = readFileSync(file, "utf8");
+        if (/^export (?:\*|\{[^}]*\})/m.test(text)) reexporting.add(relative(root, file));
+        const contents = text
+          .replaceAll("import.meta.url", `/* @__PURE__ */ dikastUrl("${relative(root, file)}")`)
+          .replaceAll("import.meta.dirname", `/* @__PURE__ */ dikastPath("${relative(root, path.dirname(file))}")`);
+        return { contents, loader: file.endsWith(".ts") ? "ts" : "js" };
+      });
+    },
+  };
+}

@@ -1,0 +1,85 @@
+import assert from "node:assert/strict";
+import { readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import process from "node:process";
+import { test } from "node:test";
+import { BUNDLED, bundleFor, runBundle } from "../../bin/launch/bundles.cjs";
+import { makeBundle } from "../../scripts/make-bundle.ts";
+import { start } from "../support/command.ts";
+import { temporaryDirectory } from "../support/directories.ts";
+import { eventually } from "../support/eventually.ts";
+import { writeTree } from "../support/trees.ts";
+
+const ROOT = path.resolve(import.meta.dirname, "../..");
+
+test("bundles: arguments choose the bundle, and long-running commands have none", () => {
+  const chosen = [[], ["--help"], ["help", "run"], ["status", "--json"], ["join"], ["constructor"]].map(bundleFor);
+  assert.deepEqual(chosen, ["help", "help", "run", "status", undefined, undefined]);
+});
+
+test("bundles: an edited source never runs from the old bundle", async (t) => {
+  const root = await temporaryDirectory(t);
+  // Keeps the code cache of this toy program out of the user's cache.
+  t.mock.method(process, "once", () => process);
+  await writeTree(root, {
+    "bin/program.ts": 'import { word } from "../src/index.ts"; export function main() { process.env.WORD = word; }',
+    "src/index.ts": 'export { word } from "./a.ts";',
+    "src/a.ts": 'export const word = "één";',
+    "src/b.ts": 'export const word = "other";',
+  });
+  const directory = path.join(root, "bundles");
+  const rebuildAndRun = async (): Promise<string | undefined> => {
+    // A file that has just been written is refused, because it may change again within the same clock tick.
+    const make = () => makeBundle("help", { root, extension: "ts", directory });
+    await eventually("it is bundled", () =>
+      make().then(
+        () => true,
+        () => false,
+      ),
+    );
+    assert.equal(runBundle(root, directory, "help"), true);
+    return process.env["WORD"];
+  };
+  assert.equal(runBundle(root, directory, "help"), false);
+  assert.equal(await rebuildAndRun(), "één");
+
+  // The same size and the same modification time.
+  const file = path.join(root, "src/a.ts");
+  const { atime, mtime } = statSync(file);
+  writeFileSync(file, 'export const word = "three";');
+  utimesSync(file, atime, mtime);
+  assert.equal(runBundle(root, directory, "help"), false);
+  assert.equal(await rebuildAndRun(), "three");
+
+  // This file adds no code to the bundle.
+  writeFileSync(path.join(root, "src/index.ts"), 'export { word } from "./b.ts";');
+  assert.equal(runBundle(root, directory, "help"), false);
+  assert.equal(await rebuildAndRun(), "other");
+});
+
+test("bundles: every short command can be bundled, and pulls in nothing heavy", async (t) => {
+  const directory = await temporaryDirectory(t);
+  for (const name of Object.keys(BUNDLED)) {
+    await makeBundle(name, { root: ROOT, extension: "ts", directory });
+    const kilobytes = readFileSync(path.join(directory, `${name}.cjs`)).length / 1000;
+    // `test` reads problem packages.
+    const limit = name === "test" ? 700 : 260;
+    assert.ok(kilobytes < limit, `${name} has ${kilobytes} kB: load its large imports with await import()`);
+  }
+});
+
+test("launcher: a bundled command behaves like its sources, with and without the code cache", async (t) => {
+  const directory = await temporaryDirectory(t);
+  const outcomeOf = async (main?: string) => {
+    const args = ["status", "--json", "--data-dir", directory];
+    const { code, stdout, stderr } = await start(args, { XDG_CACHE_HOME: directory }, undefined, [], main).ended;
+    return { code, stdout, stderr };
+  };
+  const expected = await outcomeOf();
+  assert.match(expected.stdout, /DIKAST_NOT_RUNNING/);
+  await makeBundle("status", { root: ROOT, extension: "ts", directory: path.join(ROOT, ".tools", "commands") });
+  const launcher = path.join(ROOT, "bin", "dikast");
+  assert.deepEqual(await outcomeOf(launcher), expected);
+  assert.ok(statSync(path.join(directory, "dikast", "commands", "status.bin")).size > 0);
+  assert.deepEqual(await outcomeOf(launcher), expected);
+});
