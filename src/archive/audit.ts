@@ -53,6 +53,7 @@ import { BundleAudit, problemDirectory } from "./bundle-audit.ts";
 import { bundlesIn } from "./collect.ts";
 import { type AuditFault, Fault } from "./fault.ts";
 import { ArchiveError, type ArchiveRecord, readArchive, RECORD, type RecordName } from "./format.ts";
+import { MaterialAudit, type StoredMaterial } from "./materials.ts";
 
 export interface AuditedArchive {
   readonly contest: Hash;
@@ -74,6 +75,8 @@ export interface AuditedArchive {
   readonly remarks: readonly string[];
   /** The submissions chosen for re-execution. */
   readonly kept: readonly KeptSubmission[];
+  readonly materials: readonly StoredMaterial[];
+  readonly ledger: LogAudit["ledger"];
 }
 
 export interface KeptSubmission {
@@ -134,6 +137,7 @@ export async function auditArchive(source: AsyncIterable<Uint8Array>, options: A
 }
 
 const ID_BYTES = 32;
+const UNSIGNED_MATERIALS = "the archive includes reference solutions or editorials; no signature covers them";
 
 class ArchiveAudit {
   readonly #options: AuditOptions;
@@ -154,11 +158,13 @@ class ArchiveAudit {
   #sources = 0;
   #present = 0;
   #bundles: BundleAudit | undefined;
+  readonly #materials: MaterialAudit;
   readonly #kept: KeptSubmission[] = [];
   readonly #remarks: string[] = [];
 
   constructor(options: AuditOptions) {
     this.#options = options;
+    this.#materials = new MaterialAudit(options.directory);
     this.#verifier = {
       verify: (digest, signature, signer) => {
         this.#signatures += 1;
@@ -192,13 +198,16 @@ class ArchiveAudit {
         return await this.#bundles?.onBundle(record.payload);
       case "chunk":
         return await this.#bundles?.onChunk(record.payload);
+      case "material":
+        return await this.#materials.onMaterial(record.payload);
       case "end":
     }
   }
 
   /** Checks the order of the parts. `undefined` stands for the end of the archive. */
   async onPart(name: RecordName | undefined): Promise<void> {
-    const part = name === undefined ? RECORD.end : RECORD[name];
+    // Materials follow everything that the contest itself recorded.
+    const part = name === undefined || name === "material" ? RECORD.end : RECORD[name];
     const isSame = part === this.#part;
     if (isSame && part <= RECORD.keys) throw new Fault("order", `a second ${name} record`);
     const unfinished = this.#bundles?.unfinished;
@@ -212,7 +221,7 @@ class ArchiveAudit {
     if (this.#part < RECORD.roster && part > RECORD.roster) throw new Fault("order", "there is no roster");
     if (part > RECORD.log && this.#contents === undefined) this.#onLogEnd();
     if (part > RECORD.source && this.#part <= RECORD.source) this.#onSourcesEnd();
-    if (part === RECORD.end) this.#bundles?.onEnd();
+    if (part === RECORD.end && !isSame) this.#bundles?.onEnd();
     this.#part = part;
   }
 
@@ -378,7 +387,9 @@ class ArchiveAudit {
       sources: this.#present,
       opened: this.#bundles?.opened ?? 0,
       bundles: this.#bundles?.seen ?? 0,
-      remarks: this.#remarks,
+      remarks: this.#materials.stored.length === 0 ? this.#remarks : [...this.#remarks, UNSIGNED_MATERIALS],
+      materials: this.#materials.stored,
+      ledger: audit.ledger,
       kept: this.#kept,
     };
   }

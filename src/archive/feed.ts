@@ -2,7 +2,7 @@
 import { type ApiVersion, type FeedEvent, NO_KNOWLEDGE, resolverFeedOf, viewOf } from "../clics/index.ts";
 import { mayOrder } from "../ledger/administration/authority.ts";
 import { type ArchiveSource, logIn } from "./collect.ts";
-import { writeAtomic } from "./files.ts";
+import { writeStream } from "./files.ts";
 
 export interface ExportedFeed {
   readonly bytes: number;
@@ -22,7 +22,7 @@ export async function exportFeed(
   const knowledge = { ...NO_KNOWLEDGE, appearance: (await appearance?.()) ?? null };
   // Where this machine's clock is behind, the log knows better.
   const view = viewOf({ ledger, at: Math.max(at, ledger.blockAt), role, version, knowledge });
-  const bytes = await writeAtomic(file, linesOf(resolverFeedOf(view)));
+  const bytes = await writeStream(file, linesOf(resolverFeedOf(view)));
   return { bytes, frozen: view.hiddenFrom !== null, finalized: ledger.administration.finalized !== null };
 }
 

@@ -16,7 +16,7 @@ import { replaceFile } from "../files/index.ts";
 
 /** In bytes. @throws ArchiveError when the node lacks something that belongs in it; errors of the disk. */
 export async function exportArchive(source: ArchiveSource, file: string, parts: ArchiveParts): Promise<number> {
-  return await writeAtomic(file, writeArchive(recordsOf(source, parts)));
+  return await writeStream(file, writeArchive(recordsOf(source, parts)));
 }
 
 /** All submissions as a zip, with `submissions.csv`; equal stores give equal bytes. @throws as {@link exportArchive} */
@@ -49,7 +49,7 @@ export async function exportSubmissions(source: ArchiveSource, file: string): Pr
       return { ...each, filename: files?.[0]?.filename ?? "source", missing: files === undefined };
     }),
   );
-  return await writeAtomic(file, zipFiles(zipInputs(places, named)));
+  return await writeStream(file, zipFiles(zipInputs(places, named)));
 }
 
 function labelOf(manifest: Manifest, problem: string): string {
@@ -70,7 +70,7 @@ function* zipInputs(
   }
 }
 
-export async function writeAtomic(file: string, bytes: AsyncIterable<Uint8Array>): Promise<number> {
+export async function writeStream(file: string, bytes: AsyncIterable<Uint8Array>): Promise<number> {
   const partial = `${file}.partial`;
   try {
     await pipeline(bytes, createWriteStream(partial, { flush: true }));

@@ -13,6 +13,7 @@
  * | 6 source | any | submissions as their submitters signed them, in the order of their receipts; 32 bytes: the id of one that the archive lacks |
  * | 7 bundle | any | a bundle's index; in the order of the manifest, the open one before the sealed one |
  * | 8 chunk | after each bundle | its chunks, in order |
+ * | 11 material | any | a file of a reference solution or an editorial; not signed |
  * | 9 end | 1, last | SHA-256 of everything before this record |
  *
  * Equal stores give equal archives. A node that never ran with the contest's judge profile cannot name its parts and
@@ -36,12 +37,14 @@ export const RECORD = {
   chunk: 8,
   end: 9,
   judge: 10,
+  material: 11,
 } as const;
 export type RecordName = keyof typeof RECORD;
 const NAMES = new Map<number, RecordName>(Object.entries(RECORD).map(([name, type]) => [type, name as RecordName]));
 
 const HEAD_BYTES = 5;
 const MIB = 1024 * 1024;
+export const MATERIAL_BYTES_MAX = 16 * MIB;
 /** The largest payload of each type. */
 const BYTES_MAX: Readonly<Record<RecordName, number>> = {
   manifest: MIB,
@@ -54,6 +57,7 @@ const BYTES_MAX: Readonly<Record<RecordName, number>> = {
   chunk: MIB,
   end: 32,
   judge: JUDGE_RECORD_BYTES_MAX,
+  material: MATERIAL_BYTES_MAX,
 };
 
 export interface ArchiveRecord {

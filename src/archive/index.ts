@@ -17,11 +17,13 @@ export {
   type AuditResult,
   type KeptSubmission,
 } from "./audit.ts";
+export { problemDirectory } from "./bundle-audit.ts";
 export { type ArchiveParts, type ArchiveSource, recordsOf, sourceOf as storedSource } from "./collect.ts";
 export { type ExportedPackage, exportContestPackage } from "./contest-package.ts";
 export type { AuditFault } from "./fault.ts";
 export { type ExportedFeed, exportFeed } from "./feed.ts";
 export { exportArchive, exportSubmissions } from "./files.ts";
 export { ARCHIVE_LINE, ArchiveError, type ArchiveRecord, readArchive, RECORD, writeArchive } from "./format.ts";
+export { MATERIAL_FILE_BYTES_MAX, setMaterials, type StoredMaterial } from "./materials.ts";
 export { pastIn, type PastContest } from "./past.ts";
 export { type Comparison, reexecute, type Reexecuted, type ReexecutionOutcome } from "./reexecution.ts";
