@@ -83,6 +83,8 @@ export interface SubmissionView {
   readonly settledAt: Instant | null;
   /** Received after the end: judged, never counted. */
   readonly practice: boolean;
+  /** Present if this machine judged it alone, after the contest. It is not in the log and has no certificate. */
+  readonly local?: true;
   /** Being judged again, or again at work after it was given up; a verdict that is there stays in force. */
   readonly rejudging: boolean;
   readonly cluster: number | null;

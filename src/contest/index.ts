@@ -21,6 +21,7 @@ export { cellOf, isFull, isPending, pointsOf } from "./cell.ts";
 export { type Ceremony, ceremonyOf, firstStage, type Happened, nextStage, type Stage } from "./ceremony.ts";
 export { decodePrintRequest, PRINTED_CHARACTERS_MAX, encodePrintRequest, type PrintRequest } from "./print-requests.ts";
 export { type Packed, packed, packedOne, type PackedSubmission, unpacked } from "./packed.ts";
+export { type Replay, replayedAt, replayFrom, replayFrozenFrom } from "./replay.ts";
 export type { JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
 export {
   boardOf,

@@ -1,0 +1,80 @@
+/** Runs a program again on one test, to show its input, the expected answer and the program's output. */
+import { open } from "node:fs/promises";
+import path from "node:path";
+import type { JudgeTask, Sandbox, TestReport } from "../../../sandbox/index.ts";
+import type { Problem, Verdict } from "../../model/index.ts";
+import { PASS_FAIL_SCORING, testsOf } from "../../model/problem.ts";
+
+/** A problem with all its tests, unpacked in `directory`. */
+export interface OpenProblem {
+  readonly problem: Problem;
+  readonly directory: string;
+}
+
+export interface TestDetail {
+  readonly test: string;
+  readonly verdict: Verdict;
+  readonly virtualMs: number;
+  readonly memoryBytes: number;
+  readonly exitCode: number | null;
+  readonly input: string;
+  /** The package's answer file. With a checker, other answers may be right too. */
+  readonly expected: string;
+  readonly output: string;
+  readonly errors: string;
+  /** The dialogue of an interactive problem. Null for other problems. */
+  readonly turns: readonly { readonly from: "judge" | "submission"; readonly text: string }[] | null;
+  /** What the checker said about the output. */
+  readonly checkerMessage: string;
+  /** True if any of the texts is only the beginning. */
+  readonly truncated: boolean;
+}
+
+/** More than a person reads, and as much as the sandbox records of an output. */
+const SHOWN_BYTES_MAX = 64 * 1024;
+
+/** Returns undefined if the problem has no such test or the program does not compile. @throws as `Sandbox.judge` */
+export async function inspectTest(
+  sandbox: Sandbox,
+  { problem, directory }: OpenProblem,
+  program: Pick<JudgeTask, "language" | "sources">,
+  testId: string,
+  signal: AbortSignal,
+): Promise<TestDetail | undefined> {
+  const test = testsOf(problem.root).find(({ id }) => id === testId);
+  if (test === undefined) return undefined;
+  const root = { id: problem.root.id, scoring: PASS_FAIL_SCORING, children: [{ type: "test", test }] } as const;
+  let report: TestReport | undefined;
+  await sandbox.judge(
+    { ...program, problem: { ...problem, root }, packageDirectory: directory, tests: "all", verifies: true },
+    { signal, isTrial: true, onTest: (each) => (report = each) },
+  );
+  if (report === undefined) return undefined;
+  const input = await beginningOf(directory, test.inputFile);
+  const expected = await beginningOf(directory, test.answerFile);
+  return {
+    test: testId,
+    verdict: report.verdict,
+    virtualMs: report.cost / sandbox.profile.costPerVirtualMs,
+    memoryBytes: report.memoryBytes,
+    exitCode: report.exitCode,
+    input: input.text,
+    expected: expected.text,
+    output: textOf(report.stdout),
+    errors: textOf(report.stderr),
+    turns: report.turns?.map(({ from, bytes }) => ({ from, text: textOf(bytes) })) ?? null,
+    checkerMessage: report.judgeMessage || report.remark,
+    truncated: report.isCut || input.truncated || expected.truncated,
+  };
+}
+
+async function beginningOf(directory: string, file: string): Promise<{ text: string; truncated: boolean }> {
+  await using handle = await open(path.join(directory, ...file.split("/")));
+  const { buffer, bytesRead } = await handle.read(new Uint8Array(SHOWN_BYTES_MAX + 1), 0, SHOWN_BYTES_MAX + 1, 0);
+  const text = textOf(buffer.subarray(0, Math.min(bytesRead, SHOWN_BYTES_MAX)));
+  return { text, truncated: bytesRead > SHOWN_BYTES_MAX };
+}
+
+function textOf(bytes: Uint8Array): string {
+  return new TextDecoder().decode(bytes);
+}
