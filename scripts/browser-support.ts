@@ -83,9 +83,9 @@ const METHODS = new Set(
 );
 
 function isStaticSupported(reference: string): boolean {
-    const [owner = "", member = ""] = reference.split(".");
-    const parent = globals.get(owner);
-    return isSupported(parent) && isSupported(parent?.[`${member}_static`] ?? parent?.[member]);
+  const [owner = "", member = ""] = reference.split(".");
+  const parent = globals.get(owner);
+  return isSupported(parent) && isSupported(parent?.[`${member}_static`] ?? parent?.[member]);
 }
 
 export function unsupportedInScript(script: string): readonly string[] {

@@ -66,5 +66,12 @@ test("page: the browser check finds features that are too new, and accepts old o
     "starting-style",
   ]);
   const script = "Promise.withResolvers();Map.groupBy(a);AbortSignal.any([]);a.union(b);a.toSorted();Object.hasOwn(a)";
-  assert.deepEqual(unsupportedInScript(script), ["Promise.withResolvers", "Map.groupBy", "AbortSignal.any", "withResolvers", "groupBy", "union"]);
+  assert.deepEqual(unsupportedInScript(script), [
+    "Promise.withResolvers",
+    "Map.groupBy",
+    "AbortSignal.any",
+    "withResolvers",
+    "groupBy",
+    "union",
+  ]);
 });
