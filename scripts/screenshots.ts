@@ -68,7 +68,8 @@ const IN_DOCS: Readonly<Record<string, string>> = {
   "submission-1280-light": "submission",
   "network-1280-light": "network",
   "board-390-dark": "board-phone",
-  "making-1280-light": "making",
+  "setup-1280-light": "setup",
+  "dashboard-1280-light": "dashboard",
 };
 
 function waitFor(selector: string): (page: Page) => Promise<void> {
@@ -178,7 +179,7 @@ async function webpOf(browser: Browser, file: string): Promise<Buffer> {
 
 const FIRST_SHOTS: readonly Shot[] = [
   ["first-page", "/"],
-  ["making", "/make", makeContest],
+  ["setup", "/make", makeContest],
 ];
 
 async function shootFirstPage(browser: Browser, shots: readonly Shot[]): Promise<void> {

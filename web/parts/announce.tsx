@@ -42,7 +42,7 @@ function dismiss(id: number): void {
 
 /** Render this once. */
 export function Announcements() {
-  // An error belongs to the view in which it happened. A toast with a link is news, and stays.
+  // An error belongs to the view in which it happened. A toast with a link reports an event, and stays.
   useEffect(() => {
     toasts.value = toasts.peek().filter(({ tone, href }) => tone !== "bad" || href !== undefined);
   }, [route.value]);

@@ -1,7 +1,7 @@
 /** The findings of the package check, each with its fix. */
 import { useState } from "preact/hooks";
 import type { MakingFinding } from "../../../src/api/operations/index.ts";
-import { applyFix } from "./state.ts";
+import { applyFix, fixOf } from "./state.ts";
 import { words } from "./texts/index.ts";
 import { base64Of } from "./upload.ts";
 
@@ -14,7 +14,7 @@ interface Group {
 function grouped(findings: readonly MakingFinding[]): readonly Group[] {
   const groups = new Map<string, Group>();
   for (const finding of findings) {
-    const key = `${finding.severity} ${finding.rule} ${finding.mend === null ? finding.message : ""}`;
+    const key = `${finding.severity} ${finding.rule} ${fixOf(finding) === null ? finding.message : ""}`;
     const group = groups.get(key);
     groups.set(key, group === undefined ? { first: finding, more: 0 } : { ...group, more: group.more + 1 });
   }
@@ -60,7 +60,8 @@ function sentence(text: string): string {
 
 function FixInput({ problem, finding }: { readonly problem: string | null; readonly finding: MakingFinding }) {
   const text = words().findings;
-  const { rule, mend: fix } = finding;
+  const { rule } = finding;
+  const fix = fixOf(finding);
   const [value, setValue] = useState("");
   switch (fix?.type) {
     case undefined:

@@ -96,7 +96,7 @@ interface Changed {
   readonly onChange: (value: Value) => void;
 }
 
-/** The two fields are one value, so it is saved when the focus leaves both. Half of it, such as 0:00, may be invalid. */
+/** Saves when the focus leaves both fields, because a half-edited value such as 0:00 may be invalid. */
 function Duration({ label, ms, onChange }: Changed & { readonly ms: number }) {
   const text = words().settings;
   const saved = { hours: String(Math.floor(ms / HOUR_MS)), minutes: String(Math.floor((ms % HOUR_MS) / MINUTE_MS)) };

@@ -45,8 +45,15 @@ export async function withToast(work: () => Promise<unknown>): Promise<boolean> 
   return fault === null;
 }
 
-export async function applyFix(request: RequestOf<"mend">): Promise<void> {
-  await withToast(async () => await call("mend", request));
+// tidy-allow: the released name of the operation and of the field
+const FIX = "mend";
+
+export function fixOf(finding: Making["findings"][number]) {
+  return finding[FIX];
+}
+
+export async function applyFix(request: RequestOf<typeof FIX>): Promise<void> {
+  await withToast(async () => await call(FIX, request));
 }
 
 export async function change(problem: string, change: RequestOf<"change-problem">["change"]): Promise<boolean> {
@@ -59,5 +66,5 @@ export function countFixable({ problems, findings }: Making): number {
 }
 
 function rulesOf(findings: Making["findings"]): number {
-  return new Set(findings.flatMap(({ rule, mend }) => (mend?.type === "button" ? [rule] : []))).size;
+  return new Set(findings.flatMap((each) => (fixOf(each)?.type === "button" ? [each.rule] : []))).size;
 }
