@@ -27,6 +27,8 @@ export const MENDS: Readonly<Record<string, Mend>> = {
   "redundancy-large": BUTTON,
   "start-past": BUTTON,
   "package-unused": BUTTON,
+  "statement-misplaced": BUTTON,
+  "solution-misplaced": BUTTON,
   "license-missing": { type: "choice", from: LICENSES },
   "license-unknown": { type: "choice", from: LICENSES },
   "rights-owner-missing": TEXT,
@@ -35,7 +37,7 @@ export const MENDS: Readonly<Record<string, Mend>> = {
   "accepted-missing": SOLUTION,
   "wrong-answer-missing": SOLUTION,
   "too-slow-missing": SOLUTION,
-  "statement-missing": { type: "file", endings: [".md", ".tex", ".pdf"] },
+  "statement-missing": { type: "file", endings: [".md", ".tex", ".pdf", ".html"] },
 };
 
 const AGAIN = "mend it in the package, and drop the package again";

@@ -1,11 +1,21 @@
 /** Mends what the check finds in a package: the same faults everywhere in it at once. */
 import { randomUUID } from "node:crypto";
-import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { mkdir, readFile, rename, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { writeAtomic } from "../files/index.ts";
 import { testsOf } from "../model/problem.ts";
 import { toUtf8 } from "../model/text.ts";
-import { validatePath, type ProblemPackage, readPackage } from "../packages/index.ts";
+import {
+  IMAGE,
+  type Move,
+  type ProblemPackage,
+  readPackage,
+  scanPackage,
+  straySolutions,
+  strayStatement,
+  validatePath,
+} from "../packages/index.ts";
 import { LICENSES } from "./advice.ts";
 import { MakingError } from "./errors.ts";
 import { editedYaml, withValue } from "./yaml-edit.ts";
@@ -56,13 +66,38 @@ export const PACKAGE_MENDS: Readonly<Record<string, Edit>> = {
   "accepted-missing": async (read, remedy) => await addFile(read, "submissions/accepted", remedy),
   "wrong-answer-missing": async (read, remedy) => await addFile(read, "submissions/wrong_answer", remedy),
   "too-slow-missing": async (read, remedy) => await addFile(read, "submissions/time_limit_exceeded", remedy),
+  "statement-misplaced": async (read) => {
+    const tree = await scanPackage(read.directory);
+    const folder = statementFolderOf(read);
+    const stray = strayStatement(tree, folder);
+    if (stray === undefined) return;
+    const images = tree.list(path.posix.dirname(stray.from).replace(/^\.$/, "")).filter(({ name }) => IMAGE.test(name));
+    await move(read, [stray, ...images.map(({ name, path: from }) => ({ from, to: `${folder}/${name}` }))]);
+  },
+  "solution-misplaced": async (read) => await move(read, straySolutions(await scanPackage(read.directory))),
   "statement-missing": async (read, { file, ...remedy }) => {
-    const ending = /\.(?:md|tex|pdf)$/i.exec(file?.name ?? "")?.[0].toLowerCase();
-    if (file === undefined || ending === undefined) throw refused("a statement is a .md, .tex or .pdf file");
-    const folder = read.format === "legacy" ? "problem_statement" : "statement";
-    await addFile(read, folder, { ...remedy, file: { name: `problem.en${ending}`, bytes: file.bytes } });
+    const ending = /\.(?:md|tex|pdf|html)$/i.exec(file?.name ?? "")?.[0].toLowerCase();
+    if (file === undefined || ending === undefined)
+      throw refused("a statement must be a .md, .tex, .pdf or .html file");
+    await addFile(read, statementFolderOf(read), {
+      ...remedy,
+      file: { name: `problem.en${ending}`, bytes: file.bytes },
+    });
   },
 };
+
+function statementFolderOf({ format }: ProblemPackage): string {
+  return format === "legacy" ? "problem_statement" : "statement";
+}
+
+/** Never replaces a file. */
+async function move(read: ProblemPackage, moves: readonly Move[]): Promise<void> {
+  for (const { from, to } of moves) {
+    if (existsSync(at(read, to))) continue;
+    await mkdir(path.dirname(at(read, to)), { recursive: true });
+    await rename(at(read, from), at(read, to));
+  }
+}
 
 function at({ directory }: ProblemPackage, file: string): string {
   return path.join(directory, ...file.split("/"));

@@ -1,5 +1,7 @@
 /** What of a problem package leaves the organizer's machine, by path. */
-export const ROOT_FILES = new Set(["problem.yaml", "domjudge-problem.ini", ".timelimit", "problem.pdf"]);
+import { ROOT_STATEMENTS } from "../model/statement-files.ts";
+
+export const ROOT_FILES = new Set(["problem.yaml", "domjudge-problem.ini", ".timelimit", ...ROOT_STATEMENTS]);
 export const FOLDERS = [
   "statement",
   "problem_statement",

@@ -39,3 +39,5 @@ export { readPackage } from "./package.ts";
 export { validatePath, PathSet } from "./paths.ts";
 export { brokenTestRule, globMatches } from "./submissions-yaml.ts";
 export * from "../compat/packages.ts";
+export { IMAGE, type Move, straySolutions, strayStatement } from "./strays.ts";
+export { scanPackage } from "./tree.ts";

@@ -1,6 +1,7 @@
 /** What a problem package holds besides the `Problem` that a judge needs. */
 import type { Language } from "../model/language.ts";
 import type { Problem } from "../model/problem.ts";
+import type { StatementType } from "../model/statement-files.ts";
 import type { Verdict } from "../model/verdict.ts";
 import type { Warning } from "./errors.ts";
 
@@ -11,7 +12,7 @@ export interface Statement {
   readonly language: string;
   /** Relative to the package. */
   readonly file: string;
-  readonly type: "tex" | "md" | "pdf";
+  readonly type: StatementType;
   /** The problem's name in this language. */
   readonly name: string;
 }

@@ -148,9 +148,9 @@ function hasCustomGrading({ scoring, children }: TestGroup): boolean {
 async function readIni(tree: PackageTree): Promise<ReadonlyMap<string, string>> {
   if (!tree.has(INI)) return new Map();
   const text = await tree.readText(INI, YAML_BYTES_MAX);
-  const lines = text.matchAll(/^[ \t]*([a-z_-]+)[ \t]*=[ \t]*(?:'([^'\r\n]*)'|"([^"\r\n]*)"|([^'"\r\n]*?))[ \t]*$/gim);
+  const lines = text.matchAll(/^[ \t]*([a-z_-]+)[ \t]*=[ \t]*(?:'([^'\r\n]*)'|"([^"\r\n]*)"|([^'"\s][^'"\r\n]*)$)/gim);
   const entries = [...lines].map(
-    ([, name = "", single, double, bare]) => [name.toLowerCase(), single ?? double ?? bare ?? ""] as const,
+    ([, name = "", single, double, bare]) => [name.toLowerCase(), single ?? double ?? bare?.trim() ?? ""] as const,
   );
   return new Map(entries.filter(([, value]) => value !== ""));
 }

@@ -230,7 +230,7 @@ function readDraftValidation(value: YamlValue | undefined): { interactive: boole
 
 function readAuthorLine(value: YamlValue | undefined): Person[] {
   if (value !== undefined && (value.isList || value.isMap)) return readAuthors(value);
-  const names = (value?.string() ?? "").split(/,\s*|\s+and\s+|\s+&\s+/);
+  const names = (value?.string() ?? "").split(/,|\sand\s|\s&\s/);
   return names.filter((name) => name.trim() !== "").map(person);
 }
 
@@ -278,6 +278,6 @@ function readAuthors(credits: YamlValue | undefined): Person[] {
 }
 
 function person(text: string): Person {
-  const match = /^(.*?)\s*<([^<>]*)>$/.exec(text.trim());
-  return match === null ? { name: text.trim() } : { name: match[1] ?? "", email: match[2] ?? "" };
+  const match = /^([^<]*)<([^<>]*)>$/.exec(text.trim());
+  return match === null ? { name: text.trim() } : { name: match[1]?.trim() ?? "", email: match[2] ?? "" };
 }

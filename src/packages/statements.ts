@@ -1,14 +1,10 @@
 /** Problem statements: one per language, and the name they give the problem. */
+import { plainProblemName, statementFiles } from "../model/statement-files.ts";
 import { STATEMENT_BYTES_MAX } from "./bounds.ts";
 import type { Statement } from "./model.ts";
 import type { PackageTree } from "./tree.ts";
 
-const FILE = /^problem(?:\.(?<language>[a-z]{2,3}(?:-[A-Z]{2})?))?\.(?<type>tex|md|pdf)$/;
-
-/** The statement of a package without a folder of statements. */
-const ROOT_FILE = "problem.pdf";
-
-/** From the first of these folders that exists. `names`: by language, from problem.yaml (2025-09); they win over titles in the text. */
+/** Reads the first of `folders` that exists. `names` come from problem.yaml and win over titles in the text. */
 export async function readStatements(
   tree: PackageTree,
   folders: readonly string[],
@@ -16,27 +12,21 @@ export async function readStatements(
   fallbackName: string,
 ): Promise<Statement[]> {
   const folder = folders.find((candidate) => tree.hasDirectory(candidate));
-  // DOMjudge's packages keep it beside problem.yaml.
-  if (folder === undefined && tree.has(ROOT_FILE))
-    return [{ language: "en", file: ROOT_FILE, type: "pdf", name: names.get("en") ?? fallbackName }];
-  if (folder === undefined) return [];
+  const entries = [...(folder === undefined ? [] : tree.list(folder)), ...tree.list("")];
+  const paths = entries.filter((entry) => entry.type === "file").map((entry) => entry.path);
   const statements: Statement[] = [];
-  for (const entry of tree.list(folder)) {
-    const groups = entry.type === "file" ? FILE.exec(entry.name)?.groups : undefined;
-    if (groups === undefined) continue;
-    const type = groups["type"] as Statement["type"];
-    const language = groups["language"] ?? "en";
-    const text = type === "pdf" ? "" : await tree.readTextHead(entry.path, STATEMENT_BYTES_MAX);
+  for (const { path: file, language, type } of statementFiles(paths)) {
+    // Reading the text also refuses an unknown encoding. `contest check` does that for HTML and plain text.
+    const text = type === "tex" || type === "md" ? await tree.readTextHead(file, STATEMENT_BYTES_MAX) : "";
     const title = type === "tex" ? titleOf(text) : undefined;
-    statements.push({ language, file: entry.path, type, name: names.get(language) ?? title ?? fallbackName });
+    statements.push({ language, file, type, name: names.get(language) ?? title ?? fallbackName });
   }
   return statements;
 }
 
-/** `%% plainproblemname: …` or `\problemname{…}`. */
 function titleOf(text: string): string | undefined {
-  const plain = /^%%\s*plainproblemname:\s*(\S.*?)\s*$/m.exec(text)?.[1];
-  const title = plain ?? /\\problemname\{((?:[^{}]|\{[^{}]*\})*)\}/.exec(text)?.[1]?.trim();
+  const title =
+    plainProblemName(text) ?? /\\problemname\{((?:[^{}]|\{[^{}]{0,300}\}){0,300})\}/.exec(text)?.[1]?.trim();
   return title === "" ? undefined : title;
 }
 

@@ -14,6 +14,8 @@ const OUTPUT_CHARACTERS_MAX = 4_000_000;
 const FORMULAS_MAX = 5_000;
 /** All formulas together. */
 const FORMULA_CHARACTERS_MAX = 300_000;
+/** The addresses of all links and images together. */
+const ADDRESS_CHARACTERS_MAX = 1_000_000;
 const WARNINGS_MAX = 20;
 const WARNING_CHARACTERS_MAX = 300;
 
@@ -26,6 +28,7 @@ export class Budget {
   #written = 0;
   #formulas = 0;
   #formulaCharacters = 0;
+  #addressCharacters = 0;
   #stopped = false;
 
   get warnings(): readonly string[] {
@@ -38,7 +41,7 @@ export class Budget {
   }
 
   warn(message: string): void {
-    if (this.#warnings.size >= WARNINGS_MAX) return;
+    if (this.#warnings.size >= WARNINGS_MAX) return void this.#warnings.add("there are more warnings than these");
     const flat = message.replaceAll(/\s+/g, " ");
     this.#warnings.add(
       flat.length > WARNING_CHARACTERS_MAX ? `${flat.slice(0, WARNING_CHARACTERS_MAX).toWellFormed()}…` : flat,
@@ -49,12 +52,12 @@ export class Budget {
     if (this.#stopped) return;
     this.#stopped = true;
     // Always told, however many warnings came before.
-    this.#warnings.add(`the statement is shown up to here only: ${reason}`);
+    this.#warnings.add(`the rest of the statement is not shown: ${reason}`);
   }
 
   read(): void {
     this.#read += 1;
-    if (this.#read > CHARACTERS_READ_MAX) this.stop("its macros make too much text");
+    if (this.#read > CHARACTERS_READ_MAX) this.stop("its macros produce too much text");
   }
 
   /** Returns false when the macro may not be expanded any more. */
@@ -69,7 +72,7 @@ export class Budget {
   /** Runs `inner` one level deeper; `otherwise` where that is too deep. */
   nested<Result>(inner: () => Result, otherwise: Result): Result {
     if (this.#depth >= DEPTH_MAX) {
-      this.stop(`more than ${DEPTH_MAX} groups stand inside one another`);
+      this.stop(`more than ${DEPTH_MAX} groups are nested`);
       return otherwise;
     }
     this.#depth += 1;
@@ -82,8 +85,15 @@ export class Budget {
 
   write(characters: number): boolean {
     this.#written += characters;
-    if (this.#written > OUTPUT_CHARACTERS_MAX) this.stop("it becomes too long");
+    if (this.#written > OUTPUT_CHARACTERS_MAX) this.stop("it is too long");
     return this.#written <= OUTPUT_CHARACTERS_MAX;
+  }
+
+  address(characters: number): boolean {
+    this.#addressCharacters += characters;
+    if (this.#addressCharacters <= ADDRESS_CHARACTERS_MAX) return true;
+    this.warn("the addresses of links and images are too long in total, so the later ones are left out");
+    return false;
   }
 
   formula(characters: number): boolean {

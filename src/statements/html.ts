@@ -1,7 +1,7 @@
 /** A small tree of HTML. Tags and attributes come from this folder's code only; texts are escaped when the tree is written. */
 import type { Budget } from "./budget.ts";
 
-export type Html = string | HtmlElement | Markup | Reference | Break;
+export type Html = string | HtmlElement | Markup | Deferred | Break;
 export interface HtmlElement {
   readonly type: "element";
   readonly tag: string;
@@ -14,10 +14,10 @@ export interface Markup {
   readonly html: string;
   readonly text: string;
 }
-/** The number of a figure or table, known at the end only. */
-export interface Reference {
-  readonly type: "reference";
-  readonly label: string;
+/** A node that can be made only after the whole text is read, such as a reference to a later figure. */
+export interface Deferred {
+  readonly type: "deferred";
+  readonly resolve: () => Html;
 }
 /** Between two paragraphs. */
 export interface Break {
@@ -89,7 +89,7 @@ export function trimmed(nodes: readonly Html[]): Html[] {
   const first = rest[0];
   if (typeof first === "string") rest[0] = first.replace(/^[ \n]+/, "");
   const last = rest.at(-1);
-  if (typeof last === "string") rest[rest.length - 1] = last.replace(/[ \n]+$/, "");
+  if (typeof last === "string") rest[rest.length - 1] = last.replace(/(?<![ \n])[ \n]+$/, "");
   return rest;
 }
 
@@ -126,19 +126,22 @@ export function plainText(nodes: readonly Html[]): string {
     .trim();
 }
 
-export function toHtml(nodes: readonly Html[], numbers: ReadonlyMap<string, string>, budget: Budget): string {
+export function toHtml(nodes: readonly Html[], budget: Budget): string {
   const parts: string[] = [];
   const put = (text: string): void => {
     if (budget.write(text.length)) parts.push(text);
   };
   const visit = (node: Html): void => {
+    if (!budget.write(0)) return;
     if (typeof node === "string") put(escapeHtml(node));
     else if (node.type === "markup") put(node.html);
-    else if (node.type === "reference") put(escapeHtml(numbers.get(node.label) ?? "?"));
+    else if (node.type === "deferred") visit(node.resolve());
     else if (node.type === "element") {
       const attributes = Object.entries(node.attributes).map(([name, value]) => ` ${name}="${escapeHtml(value)}"`);
-      // Tags are closed even when the budget is used up.
-      parts.push(`<${node.tag}${attributes.join("")}>`);
+      const tag = `<${node.tag}${attributes.join("")}>`;
+      if (!budget.write(tag.length)) return;
+      // A tag that was opened is closed even if the budget runs out inside it.
+      parts.push(tag);
       if (VOID.has(node.tag)) return;
       for (const child of node.children) visit(child);
       parts.push(`</${node.tag}>`);

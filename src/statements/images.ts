@@ -4,6 +4,8 @@ import { element, type Html } from "./html.ts";
 import type { PackageFile } from "./model.ts";
 
 const SHOWN = /\.(?:png|jpe?g|gif|svg|webp)$/i;
+/** DOMjudge's statements in HTML embed their images. SVG is excluded because it can contain scripts. */
+const EMBEDDED = /^data:image\/(?:png|jpe?g|gif|webp);base64,[\w+/=\s]*$/i;
 /** As LaTeX tries them, what a browser draws first. */
 const ENDINGS = ["", ".png", ".jpg", ".jpeg", ".svg", ".gif", ".PNG", ".JPG", ".JPEG", ".pdf", ".PDF"];
 
@@ -17,7 +19,7 @@ export class Images {
   constructor(problem: string, folder: string, files: readonly PackageFile[], budget: Budget) {
     this.#problem = problem;
     this.#folder = folder;
-    this.#files = new Map(files.map((file) => [file.path, file]));
+    this.#files = new Map(files.map((file) => [file.path.normalize("NFC"), file]));
     this.#budget = budget;
   }
 
@@ -29,10 +31,15 @@ export class Images {
 
   /** `attributes` go to the image; `description` stands for it where it cannot be seen. */
   image(name: string, description: string, attributes: Readonly<Record<string, string>>): Html {
-    const found = this.#find(name.trim());
+    if (EMBEDDED.test(name)) return element("img", [], { src: name, alt: description, ...attributes });
+    const found = this.#find(name.trim().normalize("NFC"));
     if (found === undefined) {
-      this.#budget.warn(`the image ${name} is not in the package`);
-      return element("span", [`[${description === "" ? name : description}]`], { class: "missing-image" });
+      this.#budget.warn(
+        `the image "${name.slice(0, 200)}" is not in the package, or is not a PNG, JPEG, GIF, WebP, SVG or PDF file`,
+      );
+      return element("span", [`[${description === "" ? name.slice(0, 200) : description}]`], {
+        class: "missing-image",
+      });
     }
     const address = fileAddress(this.#problem, found);
     if (SHOWN.test(found)) return element("img", [], { src: address, alt: description, ...attributes });

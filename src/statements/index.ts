@@ -5,14 +5,17 @@
  * const { statements, samples, attachments } = renderProblem({ id: "bakery", name: "Bakery", files });
  * ```
  *
- * LaTeX is read by `latex/`, Markdown by `markdown/`, formulas become MathML. Nothing is passed through: every tag is written here, links lead
- * to http(s) only, images come from the package, and a budget ends statements whose macros never do.
+ * LaTeX, Markdown and HTML are parsed into one tree (`html.ts`), and formulas become MathML. No markup is copied to the
+ * output: links lead only to http(s), images come only from the package, and a budget bounds the work. Whatever cannot
+ * be shown is named in the statement's `warnings`.
  */
+import { plainProblemName, type StatementFile, statementFiles } from "../model/statement-files.ts";
 import { Budget, SOURCE_BYTES_MAX } from "./budget.ts";
-import { plainText, toHtml } from "./html.ts";
+import { readHtml, withoutTitle } from "./html-statement.ts";
+import { element, type Html, plainText, toHtml } from "./html.ts";
 import { Images } from "./images.ts";
-import { Latex } from "./latex/latex.ts";
-import { markdownToHtml } from "./markdown/index.ts";
+import { Latex, type Surroundings } from "./latex/latex.ts";
+import { readMarkdown } from "./markdown/index.ts";
 import type { PackageFile, ProblemFiles, RenderedProblem, RenderedSample, RenderedStatement } from "./model.ts";
 import { namesOf } from "./names.ts";
 import { SamplePlaces } from "./sample-places.ts";
@@ -22,30 +25,19 @@ import { wordsOf } from "./words.ts";
 
 export type { PackageFile, ProblemFiles, RenderedProblem, RenderedSample, RenderedStatement };
 
-const FILE =
-  /^(?<folder>(?:problem_)?statement\/)problem(?:\.(?<language>[a-z]{2,3}(?:-[A-Z]{2})?))?\.(?<type>tex|md|pdf)$/;
-/** The statement of a package without a folder of statements. */
-const ROOT_FILE = "problem.pdf";
 const STATEMENTS_MAX = 50;
 const TITLE_CHARACTERS_MAX = 300;
-
-interface Source {
-  readonly file: PackageFile;
-  readonly folder: string;
-  readonly language: string;
-  readonly type: string;
-}
 
 export function renderProblem(problem: ProblemFiles): RenderedProblem {
   const samples = samplesOf(problem.files);
   const names = namesOf(problem.files);
-  const sources = sourcesOf(problem.files);
-  const statements = sources.map((source) => statement(problem, source, samples, names));
-  // A PDF beside a statement in text: for printing, and for what cannot be shown here.
-  const shown = new Set(sources.map(({ file }) => file.path));
-  const others = problem.files.filter(({ path }) => FILE.exec(path)?.groups?.["type"] === "pdf" && !shown.has(path));
+  const all = statementFiles(problem.files.map(({ path }) => path));
+  const shown = shownStatements(all);
+  const statements = shown.map((source) => statement(problem, source, samples, names));
+  // A PDF beside a text statement is offered for download.
+  const pdfs = new Set(all.filter((each) => each.type === "pdf" && !shown.includes(each)).map(({ path }) => path));
   const attached = problem.files.filter(({ path }) => path.startsWith("attachments/"));
-  const attachments = [...attached, ...others].map(({ path, bytes }) => ({
+  const attachments = [...attached, ...problem.files.filter(({ path }) => pdfs.has(path))].map(({ path, bytes }) => ({
     file: path,
     name: path.replace(/^attachments\/|^.*\//, ""),
     bytes: bytes.length,
@@ -53,50 +45,48 @@ export function renderProblem(problem: ProblemFiles): RenderedProblem {
   return { statements, samples, attachments };
 }
 
-/** One for each language, English first. */
-function sourcesOf(files: readonly PackageFile[]): Source[] {
-  const found = new Map<string, Source>();
-  for (const file of files) {
-    const groups = FILE.exec(file.path)?.groups;
-    if (groups === undefined) continue;
-    const { folder = "", language = "en", type = "" } = groups;
-    const known = found.get(language);
-    if (known === undefined || (known.type === "pdf" && type !== "pdf"))
-      found.set(language, { file, folder, language, type });
+/** One statement for each language, English first. A text is preferred to a PDF. */
+export function shownStatements(all: readonly StatementFile[]): StatementFile[] {
+  const found = new Map<string, StatementFile>();
+  for (const file of all) {
+    const known = found.get(file.language);
+    if (known === undefined || (known.type === "pdf" && file.type !== "pdf")) found.set(file.language, file);
   }
-  const root = files.find(({ path }) => path === ROOT_FILE);
-  if (found.size === 0 && root !== undefined) found.set("en", { file: root, folder: "", language: "en", type: "pdf" });
-  const order = ({ language }: Source): string => (language === "en" ? "" : language);
-  return [...found.values()].toSorted((a, b) => (order(a) < order(b) ? -1 : 1)).slice(0, STATEMENTS_MAX);
+  return [...found.values()].toSorted((a, b) => (b.language !== "en" && (a.language === "en" || a.language < b.language) ? -1 : 1)).slice(0, STATEMENTS_MAX);
 }
 
 function statement(
   problem: ProblemFiles,
-  { file, folder, language, type }: Source,
+  { path, folder, language, type }: StatementFile,
   samples: readonly RenderedSample[],
   names: ReadonlyMap<string, string>,
 ): RenderedStatement {
-  const fallback = names.get(language) ?? problem.name;
-  if (type === "pdf") return { language, title: fallback, format: "pdf", file: file.path };
+  const name = names.get(language) ?? problem.name;
+  if (type === "pdf") return { language, title: name, format: "pdf", file: path };
   const budget = new Budget();
-  if (file.bytes.length > SOURCE_BYTES_MAX) budget.warn("the statement is longer than 1 MB and shown in part");
-  const text = textOf(file.bytes.subarray(0, SOURCE_BYTES_MAX));
-  const surroundings = {
-    name: fallback,
+  const bytes = problem.files.find((file) => file.path === path)?.bytes ?? new Uint8Array();
+  if (bytes.length > SOURCE_BYTES_MAX) budget.warn("only the first 1 MiB of the statement is shown");
+  const { nodes, title } = parse(textOf(bytes.subarray(0, SOURCE_BYTES_MAX)), type, {
+    name,
     images: new Images(problem.id, folder, problem.files, budget),
     samples: new SamplePlaces(samples, budget),
     words: wordsOf(language),
     budget,
-  };
-  if (type === "md") {
-    const html = markdownToHtml(text, surroundings);
-    return { language, title: fallback, format: "html", html, warnings: budget.warnings };
-  }
+  });
+  const html = toHtml(nodes, budget);
+  return { language, title: names.get(language) ?? title ?? name, format: "html", html, warnings: budget.warnings };
+}
+
+function parse(
+  text: string,
+  type: StatementFile["type"],
+  surroundings: Surroundings,
+): { readonly nodes: readonly Html[]; readonly title?: string | undefined } {
+  if (type === "txt") return { nodes: [element("pre", [text.trimEnd()], { class: "plain-text" })] };
+  if (type === "html") return { nodes: readHtml(text, surroundings.name, surroundings) };
+  if (type === "md") return { nodes: withoutTitle(readMarkdown(text, surroundings), surroundings.name) };
   const latex = new Latex(text, surroundings);
   const nodes = latex.document();
-  const html = toHtml(nodes, latex.numbers, budget);
-  const plain = /^%%\s*plainproblemname:\s*(\S.*?)\s*$/m.exec(text)?.[1];
   const written = plainText(latex.title).slice(0, TITLE_CHARACTERS_MAX).toWellFormed();
-  const title = names.get(language) ?? plain ?? (written === "" ? fallback : written);
-  return { language, title, format: "html", html, warnings: budget.warnings };
+  return { nodes, title: plainProblemName(text) ?? (written === "" ? undefined : written) };
 }

@@ -9,7 +9,7 @@ const FORMULA_CHARACTERS_MAX = 20_000;
 /** In em: nothing of a formula leaves its place. */
 const SIZES_MAX: [number, number] = [10, 40];
 
-const TAGS = new Set(
+export const MATHML_TAGS = new Set(
   (
     "math semantics mrow mi mo mn ms mtext mspace mfrac msqrt mroot msup msub msubsup munder mover munderover mmultiscripts " +
     "mprescripts mtable mtr mtd mphantom mpadded mstyle menclose merror"
@@ -25,13 +25,29 @@ const ATTRIBUTES = new Set(
 const STYLE =
   /^(?:padding|margin|border|color|background-color|text-align|font|width|height|min-width|vertical-align|math-|line-height|direction)/;
 
+/** Commands of common packages and of Polygon that Temml lacks. */
+const MACROS: Readonly<Record<string, string>> = {
+  "\\nicefrac": "{}^{#1}\\!/\\!{}_{#2}",
+  "\\mathds": "\\mathbb{#1}",
+  "\\mathbbm": "\\mathbb{#1}",
+  "\\hdots": "\\dots",
+  "\\t": "\\texttt{#1}",
+  "\\lcm": "\\operatorname{lcm}",
+  "\\textdegree": "{}^\\circ",
+  "\\intertext": "\\text{#1}\\\\",
+  "\\vspace": "\\@firstoftwo{}{#1}",
+  ...Object.fromEntries(
+    ["qedhere", "hfill", "noindent", "displaybreak", "centering"].map((name) => [`\\${name}`, "{}"]),
+  ),
+};
+
 /** `display`: on a line of its own. */
 export function formula(source: string, display: boolean, budget: Budget): Html {
   const tex = source.trim();
   if (tex === "") return "";
   if (!budget.formula(tex.length)) return "";
   if (tex.length > FORMULA_CHARACTERS_MAX) {
-    budget.warn("a formula is too long to be set");
+    budget.warn("a formula is too long to be typeset");
     return element("code", [tex.slice(0, FORMULA_CHARACTERS_MAX).toWellFormed()]);
   }
   try {
@@ -39,19 +55,20 @@ export function formula(source: string, display: boolean, budget: Budget): Html 
       displayMode: display,
       throwOnError: true,
       trust: false,
+      macros: { ...MACROS },
       maxSize: SIZES_MAX,
       maxExpand: EXPANSIONS_MAX,
     });
     return { type: "markup", html: checked(html), text: asText(tex) };
   } catch (error) {
     const reason = error instanceof RangeError ? "it is nested too deeply" : messageOf(error);
-    budget.warn(`a formula stands as it was written: ${reason}`);
+    budget.warn(`a formula is shown as source text: ${reason}`);
     return element("code", [tex], { class: "tex" });
   }
 }
 
 function messageOf(error: unknown): string {
-  const message = error instanceof Error ? error.message : "Temml does not read it";
+  const message = error instanceof Error ? error.message : "it cannot be parsed";
   // Temml underlines the place with combining characters.
   return message.replaceAll(/\u0332/g, "").trim();
 }
@@ -60,9 +77,7 @@ function messageOf(error: unknown): string {
 function forTemml(tex: string): string {
   return (
     tex
-      .replaceAll(/\\(begin|end)\{eqnarray(\*?)\}/g, (_, side: string) =>
-        side === "begin" ? "\\begin{array}{rcl}" : "\\end{array}",
-      )
+      .replaceAll(/@\{[^{}]{0,20}\}/g, "")
       .replaceAll(/\\(?:mbox|hbox|textnormal|textup|textsl)(?![A-Za-z])/g, "\\text")
       .replaceAll(/\\strut(?![A-Za-z])/g, "\\mathstrut")
       .replaceAll(/\\(?:A|a)rrowvert(?![A-Za-z])/g, "|")
@@ -81,7 +96,8 @@ function forTemml(tex: string): string {
 function checked(html: string): string {
   return html.replaceAll(/<[^>]*>/g, (tag) => {
     const match = /^<(\/?)([a-z]+)((?: [a-z-]+="[^"<>]*")*) ?\/?>$/.exec(tag);
-    if (match === null || !TAGS.has(match[2] ?? "")) throw new Error("it holds something that is no mathematics");
+    if (match === null || !MATHML_TAGS.has(match[2] ?? ""))
+      throw new Error("it contains something other than mathematics");
     const attributes = (match[3] ?? "").replaceAll(/ ([a-z-]+)="([^"]*)"/g, (whole, name: string, value: string) => {
       if (name === "style") {
         const kept = declarations(value);

@@ -10,7 +10,7 @@ export function namesOf(files: readonly PackageFile[]): ReadonlyMap<string, stri
   if (file === undefined || file.bytes.length > BYTES_MAX) return new Map();
   let document: unknown;
   try {
-    document = parse(textOf(file.bytes), { logLevel: "silent" });
+    document = parse(textOf(file.bytes), { logLevel: "silent", uniqueKeys: false });
   } catch {
     // The package was read before; what it said about names is known to the caller.
     return new Map();

@@ -15,7 +15,10 @@ test("markdown: the tags that authors use, without their attributes; widths of i
     'H<sub onclick="x">2</sub>O<br/><!-- a --><center>\n<img src="map.png" width=50% onerror=x></center>',
     files,
   );
-  assert.equal(html, '<p>H<sub>2</sub>O<br>\n<img src="/files/demo/statement/map.png" alt="" class="wide-50"></p>\n');
+  assert.equal(
+    html,
+    'H<sub>2</sub>O<br><div class="centered">\n<img src="/files/demo/statement/map.png" alt="" class="wide-50"></div>',
+  );
   assert.match(markdown("![m](map.png){width=200px} x", files), /alt="m" width="200"> x/);
   assert.equal(markdown("<video src=x> 1<2"), "<p>&lt;video src=x&gt; 1&lt;2</p>\n");
 });

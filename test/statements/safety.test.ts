@@ -33,13 +33,16 @@ const ATTACKS = [
   "$\\href{javascript:alert(1)}{x}$ $\\class{a}{x}$ $\\style{position:fixed}{x}$ $\\includegraphics{https://example.org/x}$",
   "$\\text{<script>alert(1)</script>}$ $\\color{red;position:fixed}x$ $<img src=x onerror=alert(1)>$ $\\id{page}{x}$",
   "\\begin{tabular}{l}<td onclick=x>\\end{tabular} \\begin{verbatim}</pre><script>x</script>\\end{verbatim}",
+  '<dikast-node n="0">x</dikast-node><math><mi><style><img src=x onerror=alert(1)></style></mi></math>',
+  '<img src="data:image/svg+xml;base64,AAAA"><a href=" java&#x09;script:alert(1)">x</a><td colspan="1 onclick=x">',
+  "<noscript><p title='</noscript><img src=x onerror=alert(1)>'><form action=//example.org><base href=//example.org>",
   "[^1]\n\n[^1]: <script>x</script>",
   '```html" onclick=x\n</pre><script>\n```',
 ]; // prettier-ignore
 
-test("statements: scripts, foreign images and other addresses: text in LaTeX and Markdown alike", () => {
+test("statements: scripts, foreign images and other addresses: harmless in every format", () => {
   for (const attack of ATTACKS)
-    for (const type of ["tex", "md"])
+    for (const type of ["tex", "md", "html"])
       assertHarmless(statement({ [`statement/problem.en.${type}`]: attack, "statement/x.png": "" }).html);
 });
 

@@ -12,7 +12,8 @@ import { type Finding, Findings, type Report, sortedFindings } from "./finding.t
 import { checkContestRules } from "./rules/contest.ts";
 import { checkLimits, checkSubmissions, checkValidators } from "./rules/judging.ts";
 import { checkLayout } from "./rules/layout.ts";
-import { checkMetadata, checkStatements } from "./rules/metadata.ts";
+import { checkMetadata } from "./rules/metadata.ts";
+import { checkStatements } from "./rules/statements.ts";
 import { checkTests } from "./rules/test-files.ts";
 import { type CheckOptions, keyLines, subjectOf } from "./subject.ts";
 

@@ -1,7 +1,8 @@
 /** What the rules look at. */
-import { LineCounter, isMap, isScalar, parseDocument } from "yaml";
+import { isMap, isScalar } from "yaml";
 import type { TestCase } from "../../model/problem.ts";
 import { testsOf } from "../../model/problem.ts";
+import { parseYamlText } from "../../yaml/index.ts";
 import { YAML_BYTES_MAX } from "../bounds.ts";
 import type { ProblemPackage } from "../model.ts";
 import type { PackageTree } from "../tree.ts";
@@ -35,8 +36,8 @@ export async function subjectOf(
 
 /** Line numbers, from 1, of a document's top-level keys. */
 export function keyLines(text: string): ReadonlyMap<string, number> {
-  const counter = new LineCounter();
-  const { contents } = parseDocument(text, { lineCounter: counter, schema: "core" });
+  const { document, lines: counter } = parseYamlText(text);
+  const { contents } = document;
   const found = new Map<string, number>();
   if (!isMap(contents)) return found;
   for (const { key } of contents.items) {

@@ -3,19 +3,21 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import { type Constants, constantsInFile } from "../../model/constants.ts";
 import type { Problem } from "../../model/problem.ts";
+import { ROOT_STATEMENTS } from "../../model/statement-files.ts";
 import { markedToUtf8, toUtf8 } from "../../model/text.ts";
 
 /** A statement, a sample, an image: what is larger is left out. */
+export const SHOWN_LIMITS = "8 MiB per file, and 500 files or 32 MiB in total";
 const FILE_BYTES_MAX = 8 * 1024 * 1024;
 const FILES_MAX = 500;
 const TOTAL_BYTES_MAX = 32 * 1024 * 1024;
 /** Everything that contestants may see; the rest of a package is for judges. */
-const SHOWN_FILES = ["problem.yaml", "problem.pdf"];
+const SHOWN_FILES = ["problem.yaml", ...ROOT_STATEMENTS];
 const SHOWN = ["statement", "problem_statement", "attachments", "data/sample"];
 /** What the interactor of a sample reads: often the very secret. People see the `.interaction` file (formats legacy and 2025-09, "Interactive problems"). */
 const OF_THE_JURY = /^data\/sample\/.*\.(?:in|ans|args|files\/.*)$/;
 /** Where constants stand for their values. */
-const STATEMENT = /^(?:problem_)?statement\/[^/]*\.(?:md|tex)$/;
+const STATEMENT = /^(?:(?:problem_)?statement\/[^/]*|problem)\.(?:md|tex|html|txt)$/;
 
 export interface ShownFile {
   /** Inside the package: `statement/problem.en.md`, `data/sample/1.in`, `attachments/kit.zip`. */
@@ -23,12 +25,13 @@ export interface ShownFile {
   readonly bytes: Uint8Array;
 }
 
-/** Files of the package in `directory`. */
+/** `onTooLarge` gets each file that is left out because of the limits. */
 export async function shownFiles(
   directory: string,
   { constants, validator }: Pick<Problem, "constants" | "validator">,
+  onTooLarge: (path: string) => void = () => {},
 ): Promise<readonly ShownFile[]> {
-  const files = await filesIn(directory, constants);
+  const files = await filesIn(directory, constants, onTooLarge);
   return validator.type === "interactive" ? files.filter((file) => !OF_THE_JURY.test(file.path)) : files;
 }
 
@@ -38,13 +41,19 @@ function textOf(file: string, bytes: Uint8Array, constants: Constants | undefine
   return file.startsWith("data/sample/") ? markedToUtf8(bytes) : bytes;
 }
 
-async function filesIn(directory: string, constants: Constants | undefined): Promise<ShownFile[]> {
+async function filesIn(
+  directory: string,
+  constants: Constants | undefined,
+  onTooLarge: (path: string) => void,
+): Promise<ShownFile[]> {
   const files: ShownFile[] = [];
   let total = 0;
   // With it, the folder that `dikast statement --out` writes is a package that `dikast test` takes.
   for (const name of SHOWN_FILES) {
     const bytes = await readFile(path.join(directory, name)).catch(() => undefined);
-    if (bytes !== undefined && bytes.length <= FILE_BYTES_MAX) files.push({ path: name, bytes: new Uint8Array(bytes) });
+    if (bytes === undefined) continue;
+    if (bytes.length > FILE_BYTES_MAX) onTooLarge(name);
+    else files.push({ path: name, bytes: textOf(name, new Uint8Array(bytes), constants) });
   }
   for (const folder of SHOWN) {
     const entries = await readdir(path.join(directory, folder), { recursive: true, withFileTypes: true }).catch(
@@ -53,9 +62,12 @@ async function filesIn(directory: string, constants: Constants | undefined): Pro
     const names = entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
     for (const name of names.toSorted()) {
       const { size } = await stat(name);
-      if (size > FILE_BYTES_MAX || files.length >= FILES_MAX || total + size > TOTAL_BYTES_MAX) continue;
+      const relative = path.relative(directory, name).split(path.sep).join("/").normalize("NFC");
+      if (size > FILE_BYTES_MAX || files.length >= FILES_MAX || total + size > TOTAL_BYTES_MAX) {
+        onTooLarge(relative);
+        continue;
+      }
       total += size;
-      const relative = path.relative(directory, name).split(path.sep).join("/");
       const bytes = new Uint8Array(await readFile(name));
       files.push({ path: relative, bytes: textOf(relative, bytes, constants) });
     }

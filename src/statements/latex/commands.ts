@@ -19,9 +19,9 @@ export const IGNORED: Readonly<Record<string, number>> = {
   ...counted(
     1,
     `vspace usepackage pagestyle thispagestyle needspace enlargethispage graphicspath pagenumbering stepcounter refstepcounter hyphenation
-    phantom hphantom vphantom linespread usetikzlibrary tikzset pgfplotsset lstset captionsetup author date setlist newlength newcounter`,
+    phantom hphantom vphantom linespread usetikzlibrary tikzset pgfplotsset lstset captionsetup author date setlist cellcolor columncolor newlength newcounter`,
   ),
-  ...counted(2, "setlength addtolength setcounter addtocounter fontsize lstdefinestyle"),
+  ...counted(2, "setlength addtolength fontsize lstdefinestyle"),
   ...counted(3, "definecolor"),
 };
 
@@ -79,6 +79,10 @@ const fonts: Readonly<Record<string, Command>> = {
   uline: around("u"),
   sout: around("s"),
   st: around("s"),
+  s: around("s"),
+  cancel: around("s"),
+  hl: around("mark"),
+  enquote: (latex) => ["“", ...latex.argument(), "”"],
   textsc: around("span", { class: "small-caps" }),
   textsf: around("span", { class: "sans" }),
   textrm: (latex) => latex.argument(),
@@ -189,6 +193,19 @@ const structure: Readonly<Record<string, Command>> = {
     latex.notes.push(note);
     return [element("sup", [String(latex.notes.length)], { class: "note" })];
   },
+  footnotemark: (latex) => {
+    const number = latex.reader.option()?.trim();
+    if (number === undefined) latex.marks.push(latex.notes.push([]) - 1);
+    return [element("sup", [number ?? String(latex.notes.length)], { class: "note" })];
+  },
+  footnotetext: (latex) => {
+    latex.reader.option();
+    const note = latex.argument();
+    latex.notes[latex.marks.shift() ?? latex.notes.length] = note;
+    return [];
+  },
+  setcounter: (latex) => changeCounter(latex, (_, amount) => amount),
+  addtocounter: (latex) => changeCounter(latex, (value, amount) => value + amount),
   multicolumn: spanning,
   multicol: spanning,
   multirow: (latex) => {
@@ -200,6 +217,17 @@ const structure: Readonly<Record<string, Command>> = {
     return latex.argument();
   },
 };
+
+/** Only the counters of lists and equations are shown, so the others need no change. */
+function changeCounter(latex: LatexParser, change: (value: number, amount: number) => number): Html[] {
+  const [name, amount] = [latex.reader.argument().trim(), Number.parseInt(latex.reader.argument(), 10)];
+  const isList = /^enum[iv]+$/.test(name) && latex.item !== undefined;
+  if (!isList && name !== "equation") return [];
+  if (!(Math.abs(amount) < 1e6)) latex.budget.warn(`the counter ${name} can only be set to a plain number`);
+  else if (isList) latex.item = change(latex.item ?? 0, amount);
+  else latex.equations.count = change(latex.equations.count, amount);
+  return [];
+}
 
 function spanning(latex: LatexParser): Html[] {
   latex.cell.columns = Number.parseInt(latex.reader.argument(), 10) || 1;
@@ -217,7 +245,7 @@ function exampleTable(latex: LatexParser, input: string, output: string): Html[]
     element(
       "div",
       pair.map(([title, text]) =>
-        element("figure", [element("figcaption", [title]), element("pre", [text.replaceAll(/^\n+|\s+$/g, "")])]),
+        element("figure", [element("figcaption", [title]), element("pre", [text.replace(/^\n+/, "").trimEnd()])]),
       ),
       { class: "example" },
     ),
@@ -234,14 +262,17 @@ const references: Readonly<Record<string, Command>> = {
     return [linkTo(address, latex.argument(), latex.budget)];
   },
   label: (latex) => {
-    latex.labels.push(latex.reader.argument().trim());
+    const label = latex.reader.argument().trim();
+    latex.labels.push(label);
+    // A figure or table around the label replaces this number.
+    if (latex.item !== undefined) latex.equations.numbers.set(label, String(latex.item));
     return [];
   },
   ref: reference,
   cref: reference,
   Cref: reference,
   autoref: reference,
-  eqref: reference,
+  eqref: (latex) => [latex.equations.reference(latex.reader.argument(), "eqref")],
   pageref: reference,
   verb: (latex) => {
     latex.reader.take("*");
@@ -263,7 +294,7 @@ const references: Readonly<Record<string, Command>> = {
 };
 
 function reference(latex: LatexParser): Html[] {
-  return [{ type: "reference", label: latex.reader.argument().trim() }];
+  return [latex.equations.reference(latex.reader.argument(), "ref")];
 }
 
 function included(latex: LatexParser): Html[] {

@@ -7,8 +7,8 @@ import { columnsOf, tabular } from "./tabular.ts";
 type Environment = (latex: LatexParser, name: string, place: Place) => Html[];
 
 function block(tag: string, attributes: Readonly<Record<string, string>> = {}): Environment {
-  return (latex) => {
-    latex.reader.option();
+  return (latex, name) => {
+    if (name === "mdframed") latex.reader.option();
     return [element(tag, paragraphs(latex.body()), attributes)];
   };
 }
@@ -31,14 +31,19 @@ function list(tag: "ul" | "ol"): Environment {
   return (latex) => {
     const options = latex.reader.option() ?? "";
     const kind = LABELS.find(([pattern]) => pattern.test(options))?.[1];
-    const start = /\bstart\s*=\s*(\d{1,4})/.exec(options)?.[1];
-    const items = itemsOf(latex).map(({ label, content }) =>
+    const start = /\bresume\b/.test(options) ? String(latex.lastItem + 1) : /\bstart ?= ?(\d{1,4})/.exec(options)?.[1];
+    const first = Number(start ?? 1);
+    const items = itemsOf(latex, tag === "ol" ? first - 1 : undefined).map(({ label, content, number }, index) =>
       element(
         "li",
         label === undefined
           ? paragraphs(content, true)
           : [element("span", label, { class: "label" }), " ", ...paragraphs(content, true)],
-        label === undefined ? {} : { class: "labelled" },
+        label !== undefined
+          ? { class: "labelled" }
+          : tag === "ol" && number !== first + index
+            ? { value: String(number) }
+            : {},
       ),
     );
     return [
@@ -49,17 +54,26 @@ function list(tag: "ul" | "ol"): Environment {
 
 const description: Environment = (latex) => {
   latex.reader.option();
-  const parts = itemsOf(latex).flatMap(({ label, content }) => [
+  const parts = itemsOf(latex, undefined).flatMap(({ label, content }) => [
     element("dt", label ?? []),
     element("dd", paragraphs(content, true)),
   ]);
   return [element("dl", parts)];
 };
 
-function itemsOf(latex: LatexParser): { label: Html[] | undefined; content: readonly Html[] }[] {
-  const items: { label: Html[] | undefined; content: readonly Html[] }[] = [];
+interface Item {
+  readonly label: Html[] | undefined;
+  readonly number: number;
+  readonly content: readonly Html[];
+}
+
+/** `counter` is the number before the first item, or undefined if the list is not numbered. */
+function itemsOf(latex: LatexParser, counter: number | undefined): Item[] {
+  const items: Item[] = [];
+  const outer = latex.item;
+  latex.item = counter ?? outer;
   const before = latex.content({ environment: true, list: true });
-  if (plainText(before) !== "") items.push({ label: undefined, content: before });
+  if (plainText(before) !== "") items.push({ label: [], number: 0, content: before });
   while (latex.takeHeld() === "item") {
     const written = latex.reader.option();
     let label: Html[] | undefined;
@@ -67,8 +81,11 @@ function itemsOf(latex: LatexParser): { label: Html[] | undefined; content: read
       latex.reader.push(`{${written}}`);
       label = latex.argument();
     }
-    items.push({ label, content: latex.content({ environment: true, list: true }) });
+    if (counter !== undefined && label === undefined) latex.item = (latex.item ?? 0) + 1;
+    items.push({ label, number: latex.item ?? 0, content: latex.content({ environment: true, list: true }) });
   }
+  if (counter !== undefined) latex.lastItem = latex.item ?? 0;
+  latex.item = outer;
   // What ended the list was its own \end.
   latex.reader.argument();
   return items;
@@ -95,7 +112,7 @@ const verbatim: Environment = (latex, name) => {
 /** Temml reads these as they stand. */
 const formulas: Environment = (latex, name) => {
   const source = raw(latex, name);
-  const bare = /^(?:displaymath|math|equation\*?)$/.test(name);
+  const bare = /^(?:displaymath|math)$/.test(name);
   return [latex.formula(bare ? source : `\\begin{${name}}${source}\\end{${name}}`, name !== "math")];
 };
 
@@ -113,7 +130,7 @@ function float(
     latex.labels = outer;
     if (labels.length === 0) return [element("figure", content, attributes)];
     const number = latex.figureNumber(kind);
-    for (const label of labels) latex.numbers.set(label, number);
+    for (const label of labels) latex.equations.numbers.set(label, number);
     return [element("figure", numbered(content, `${latex.words[kind]} ${number}: `), attributes)];
   };
 }
@@ -162,13 +179,14 @@ function table(before: (latex: LatexParser) => void): Environment {
 
 const drawing: Environment = (latex, name) => {
   raw(latex, name);
-  latex.budget.warn("a drawing made of LaTeX commands cannot be shown here; the PDF statement has it, if there is one");
+  latex.budget.warn("a drawing made of LaTeX commands (such as TikZ) cannot be shown");
   return [element("span", ["[…]"], { class: "missing-image" })];
 };
 
 export const environments: Readonly<Record<string, Environment>> = {
   document: transparent,
   samepage: transparent,
+  subequations: transparent,
   afterSample: transparent,
   center: block("div", { class: "centered" }),
   centering: block("div", { class: "centered" }),

@@ -3,9 +3,9 @@
  * text before the rest, and what ends a group, a cell or an item is left for the code that opened it.
  */
 import type { Budget } from "../budget.ts";
+import { Equations } from "../equations.ts";
 import { BREAK, element, type Html, paragraphs } from "../html.ts";
 import type { Images } from "../images.ts";
-import { formula } from "../math.ts";
 import type { SamplePlaces } from "../sample-places.ts";
 import type { Words } from "../words.ts";
 import { commands, IGNORED } from "./commands.ts";
@@ -51,9 +51,11 @@ export class Latex implements LatexParser {
   readonly samples: SamplePlaces;
   readonly words: Words;
   readonly budget: Budget;
-  /** Figures and tables by their labels. */
-  readonly numbers = new Map<string, string>();
+  readonly equations: Equations;
   readonly notes: (readonly Html[])[] = [];
+  readonly marks: number[] = [];
+  item: number | undefined;
+  lastItem = 0;
   title: readonly Html[] = [];
   /** Labels that wait for the number of the figure around them. */
   labels: string[] = [];
@@ -67,6 +69,7 @@ export class Latex implements LatexParser {
 
   constructor(source: string, { name, images, samples, words, budget }: Surroundings) {
     this.budget = budget;
+    this.equations = new Equations(budget);
     this.reader = new Reader(source, budget);
     this.macros = new Macros(budget);
     // BAPCtools: `\problemname{\problemyamlname}`.
@@ -129,7 +132,7 @@ export class Latex implements LatexParser {
   }
 
   formula(source: string, display: boolean): Html {
-    return formula(this.macros.inFormula(source), display, this.budget);
+    return this.equations.formula(this.macros.inFormula(source), display);
   }
 
   #content(place: Place): Html[] {
@@ -144,19 +147,20 @@ export class Latex implements LatexParser {
       if (this.#held !== undefined || character === "\\") {
         const name = this.#held ?? (this.reader.next(), this.reader.commandName());
         this.#held = undefined;
+        if (name === "end" && this.#endsOwnEnvironment()) continue;
         if (this.#ends(place, name)) {
           this.#held = name;
           break;
         }
         flush();
-        nodes.push(...this.#command(name, place));
+        for (const node of this.#command(name, place)) nodes.push(node);
       } else if (character === "") break;
       else if (character === "}" && place.group === true) break;
       else if (character === "&" && place.row === true) break;
       else if (character === "%") this.reader.comment();
       else if (character === "{") {
         flush();
-        nodes.push(...this.#group(place));
+        for (const node of this.#group(place)) nodes.push(node);
       } else if (character === "$") {
         flush();
         nodes.push(this.#dollars());
@@ -169,6 +173,15 @@ export class Latex implements LatexParser {
     }
     flush();
     return nodes;
+  }
+
+  /** Expands the end of an environment that the statement defined, which may close other environments. */
+  #endsOwnEnvironment(): boolean {
+    const name = this.reader.argument().trim();
+    const isOwn = this.macros.has(`end ${name}`) && !Object.hasOwn(environments, name.replace(/\*$/, ""));
+    this.reader.push(isOwn ? "}" : `{${name}}`);
+    if (isOwn) this.macros.expand(`end ${name}`, this.reader);
+    return isOwn;
   }
 
   #ends(place: Place, name: string): boolean {
@@ -248,13 +261,14 @@ export class Latex implements LatexParser {
     const ignored = Object.hasOwn(IGNORED, name) ? IGNORED[name] : undefined;
     if (ignored !== undefined) {
       this.reader.take("*");
-      this.reader.option();
+      // Most commands without arguments take no option, so a bracket after them is text: `\noindent [1, 5]`.
+      if (ignored > 0 || name.endsWith("break")) this.reader.option();
       for (let count = 0; count < ignored; count += 1) this.reader.argument();
       return [];
     }
     const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
     if (command !== undefined) return command(this, place);
-    this.budget.warn(`\\${name} is not known here; its text is shown without it`);
+    this.budget.warn(`\\${name} is not supported; only its text is shown`);
     return [];
   }
 
@@ -264,12 +278,11 @@ export class Latex implements LatexParser {
     if (read !== undefined) return read(this, name, place);
     if (this.macros.has(`begin ${name}`)) {
       this.macros.expand(`begin ${name}`, this.reader);
-      const nodes = this.content({ environment: true });
-      if (this.takeHeld() === "end") this.reader.argument();
-      this.reader.push(this.macros.text(`end ${name}`) ?? "");
-      return nodes;
+      // The group keeps a font that the environment selects inside it.
+      this.reader.push("{");
+      return [];
     }
-    this.budget.warn(`\\begin{${name}} is not known here; its text is shown without it`);
+    this.budget.warn(`\\begin{${name}} is not supported; only its text is shown`);
     return this.body();
   }
 }

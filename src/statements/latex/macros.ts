@@ -26,6 +26,7 @@ const PRESETS: readonly (readonly [string, number, string])[] = [
   ["milli", 0, "m"],
   ...["cases", "matrix", "pmatrix"].map((name) => [name, 1, `\\begin{${name}}#1\\end{${name}}`] as const),
   ["displaylines", 1, "\\begin{gathered}#1\\end{gathered}"],
+  ["nicefrac", 2, "\\ensuremath{{}^{#1}\\!/\\!{}_{#2}}"],
   ["cr", 0, "\\\\"],
 ];
 
@@ -52,7 +53,7 @@ export class Macros {
 
   set(name: string, body: string, parameters = 0, preset?: string): void {
     if (this.#macros.size >= MACROS_MAX && !this.#macros.has(name)) {
-      this.#budget.warn(`only ${MACROS_MAX} macros are read`);
+      this.#budget.warn(`only ${MACROS_MAX} macros are supported`);
       return;
     }
     this.#macros.set(name, { parameters: Math.min(parameters, PARAMETERS_MAX), preset, body });
@@ -72,6 +73,15 @@ export class Macros {
         const body = reader.argument();
         if (command !== "providecommand" || !this.has(name))
           this.set(name, body, Number.isInteger(count) ? count : 0, preset);
+        return true;
+      }
+      case "newenvironment":
+      case "renewenvironment": {
+        const name = reader.argument().trim();
+        const count = Number(reader.option() ?? 0);
+        const preset = reader.option();
+        this.set(`begin ${name}`, reader.argument(), Number.isInteger(count) ? count : 0, preset);
+        this.set(`end ${name}`, reader.argument());
         return true;
       }
       case "DeclareMathOperator": {

@@ -1,5 +1,6 @@
 /** What commands and environments see of the parser that reads them. */
 import type { Budget } from "../budget.ts";
+import type { Equations } from "../equations.ts";
 import type { Html } from "../html.ts";
 import type { Images } from "../images.ts";
 import type { SamplePlaces } from "../sample-places.ts";
@@ -22,9 +23,14 @@ export interface LatexParser {
   readonly samples: SamplePlaces;
   readonly words: Words;
   readonly budget: Budget;
-  /** Figures and tables by their labels. */
-  readonly numbers: Map<string, string>;
+  readonly equations: Equations;
   readonly notes: (readonly Html[])[];
+  /** The indices of footnotes that `\footnotemark` made and that still wait for their `\footnotetext`. */
+  readonly marks: number[];
+  /** The number of the current item of a numbered list; undefined outside one. */
+  item: number | undefined;
+  /** The last number of the previous numbered list, for `[resume]`. */
+  lastItem: number;
   title: readonly Html[];
   /** Labels that wait for the number of the figure around them. */
   labels: string[];

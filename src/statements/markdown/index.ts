@@ -1,20 +1,24 @@
-/** Markdown statements: CommonMark with tables, footnotes and formulas. HTML in them is text, but for a few tags without attributes. */
+/**
+ * Statements in Markdown: CommonMark with tables, footnotes, formulas and a subset of HTML. markdown-it writes HTML with
+ * placeholders for formulas, links, images and samples, and the sanitizer turns that into the tree.
+ */
 import MarkdownIt from "markdown-it";
 import footnote from "markdown-it-footnote";
 import type { Budget } from "../budget.ts";
-import { element, toHtml, type Html } from "../html.ts";
+import { Equations } from "../equations.ts";
+import { element, type Html } from "../html.ts";
 import type { Images } from "../images.ts";
-import { safeAddress } from "../links.ts";
-import { formula } from "../math.ts";
+import { linkTo } from "../links.ts";
 import type { SamplePlaces } from "../sample-places.ts";
+import { decodePath, PLACEHOLDER_TAG, sanitize, widthOf } from "../sanitize.ts";
 import { formulas } from "./formulas.ts";
 import { samplePlaces } from "./samples.ts";
-import { imageWidths, tags, widthOf } from "./tags.ts";
+import { protectTableCells } from "./tables.ts";
+import { imageWidths, tags } from "./tags.ts";
 
 const NESTING_MAX = 40;
-/** markdown-it needs more than twice the time for twice the brackets. */
+/** markdown-it takes more than linear time on nested brackets. */
 const CHARACTERS_MAX = 200_000;
-const NO_NUMBERS: ReadonlyMap<string, string> = new Map();
 
 export interface Surroundings {
   readonly images: Images;
@@ -22,35 +26,38 @@ export interface Surroundings {
   readonly budget: Budget;
 }
 
-export function markdownToHtml(source: string, { images, samples, budget }: Surroundings): string {
-  const write = (nodes: readonly Html[]): string => toHtml(nodes, NO_NUMBERS, budget);
+export function readMarkdown(source: string, { images, samples, budget }: Surroundings): Html[] {
+  const builders: ((children: readonly Html[]) => Html[])[] = [];
+  const open = (build: (typeof builders)[number]): string => `<${PLACEHOLDER_TAG} n="${builders.push(build) - 1}">`;
+  const close = `</${PLACEHOLDER_TAG}>`;
+  const write = (nodes: readonly Html[]): string => open(() => [...nodes]) + close;
+  const equations = new Equations(budget);
   const markdown = new MarkdownIt({ html: false, linkify: false, typographer: false, maxNesting: NESTING_MAX });
   markdown.use(footnote);
-  formulas(markdown, (tex, display) => write([formula(tex, display, budget)]));
+  formulas(markdown, (tex, display) => write([equations.formula(tex, display)]));
   samplePlaces(markdown, samples, write);
-  tags(markdown, images, write);
+  tags(markdown);
   imageWidths(markdown);
-  // Every address is looked at below; what markdown-it refuses itself would stay as source text.
+  // `linkTo` checks every address. One that markdown-it refused would be shown as source text.
   markdown.validateLink = () => true;
   const { rules } = markdown.renderer;
+  // A reference can repeat a long address many times, so addresses are counted before they are processed.
   rules["image"] = (tokens, index) => {
     const token = tokens[index];
-    const name = String(token?.attrGet("src") ?? "");
-    return write([images.image(decoded(name), token?.content ?? "", widthOf(String(token?.attrGet("width") ?? "")))]);
+    const [name, width] = [String(token?.attrGet("src") ?? ""), widthOf(String(token?.attrGet("width") ?? ""))];
+    return budget.address(name.length) ? write([images.image(decodePath(name), token?.content ?? "", width)]) : "";
   };
   rules["link_open"] = (tokens, index) => {
-    const written = String(tokens[index]?.attrGet("href") ?? "");
-    const address = safeAddress(written);
-    if (address !== undefined)
-      return `<a href="${markdown.utils.escapeHtml(address)}" target="_blank" rel="noopener noreferrer">`;
-    budget.warn(`the link to ${written.slice(0, 100)} is left out: only http and https are followed`);
-    return "<a>";
+    const address = String(tokens[index]?.attrGet("href") ?? "");
+    return open((children) => (budget.address(address.length) ? [linkTo(address, children, budget)] : [...children]));
   };
-  rules["fence"] = rules["code_block"] = (tokens, index) =>
-    write([element("pre", [(tokens[index]?.content ?? "").replace(/\n$/, "")])]);
-  rules["table_open"] = () => '<div class="table-scroll"><table>';
-  rules["table_close"] = () => "</table></div>";
-  // Plain numbers: a link to #fn1 would lead the page elsewhere.
+  rules["link_close"] = () => close;
+  rules["fence"] = rules["code_block"] = (tokens, index) => {
+    const { content = "", info = "" } = tokens[index] ?? {};
+    if (info.trim() === "math") return write([element("p", [equations.formula(content, true)])]);
+    return write([element("pre", [content.replace(/\n$/, "")])]);
+  };
+  // Footnotes are plain numbers, because the page's router would follow a link to #fn1.
   rules["footnote_ref"] = (tokens, index) =>
     `<sup class="note">${((tokens[index]?.meta as { id: number } | null)?.id ?? 0) + 1}</sup>`;
   rules["footnote_anchor"] = () => "";
@@ -58,29 +65,8 @@ export function markdownToHtml(source: string, { images, samples, budget }: Surr
   rules["footnote_block_close"] = () => "</ol></section>";
   rules["footnote_open"] = () => "<li>";
   rules["footnote_close"] = () => "</li>";
-  // Classes instead of `style`, which a content security policy forbids.
-  markdown.core.ruler.push("cells", ({ tokens }) => {
-    for (const token of tokens) {
-      const align = /^text-align:(center|right)$/.exec(String(token.attrGet("style") ?? ""))?.[1];
-      if (token.type === "th_open" || token.type === "td_open")
-        token.attrs = align === undefined ? null : [["class", align]];
-    }
-  });
-  // The page's first heading is the problem's title.
-  markdown.core.ruler.push("headings", ({ tokens }) => {
-    if (!tokens.some(({ tag }) => tag === "h1")) return;
-    for (const token of tokens) if (/^h[1-5]$/.test(token.tag)) token.tag = `h${Number(token.tag[1]) + 1}`;
-  });
   if (source.length > CHARACTERS_MAX)
     budget.warn(`only the first ${CHARACTERS_MAX} characters of the statement are shown`);
-  const html = markdown.render(source.slice(0, CHARACTERS_MAX).toWellFormed());
-  return budget.write(html.length) ? html : "";
-}
-
-function decoded(address: string): string {
-  try {
-    return decodeURIComponent(address);
-  } catch {
-    return address;
-  }
+  const html = markdown.render(protectTableCells(source.slice(0, CHARACTERS_MAX).toWellFormed(), budget));
+  return sanitize(html, { images, budget, placeholder: (index, children) => builders[index]?.(children) ?? [] });
 }

@@ -1,58 +1,50 @@
 /**
- * The few tags of HTML that authors use in Markdown: line breaks, raised and lowered text, images with a width. They are read and written
- * anew without their attributes; containers count for nothing, and every other tag is text.
+ * HTML inside Markdown. Known tags are passed on to the sanitizer, and the Markdown between them is still read. Any
+ * other tag stays text.
  */
 import type { MarkdownIt } from "markdown-it";
-import type { Html } from "../html.ts";
-import type { Images } from "../images.ts";
+import { isKnownTag } from "../sanitize.ts";
 
 const TAG =
-  /^<(\/?)([a-z][a-z0-9]{0,9})((?:\s+[a-z-]{1,20}(?:\s*=\s*(?:"[^"<>]{0,500}"|'[^'<>]{0,500}'|[^\s"'=<>`]{1,500}))?){0,12})\s*\/?>/i;
+  /^<\/?([a-z][a-z0-9]{0,9})(?:\s+[a-z-]{1,20}(?:\s*=\s*(?:"[^"<>]*"|'[^'<>]*'|[^\s"'=<>`]{1,500}))?){0,12}\s*\/?>/i;
 const COMMENT = /^<!--[^>]{0,2000}?-->/;
-const KEPT = new Set(["b", "strong", "i", "em", "u", "s", "sub", "sup", "kbd", "code"]);
-const CONTAINERS = new Set(["p", "div", "span", "center", "figure", "figcaption", "font"]);
+const BLOCK = /^<\/?(?:table|thead|tbody|tfoot|tr|td|th|caption|div|center|p|pre|[uod]l|li|d[td]|details|figure)\b/i;
 /** Pandoc's `![map](map.png){width=50%}`. */
 const ATTRIBUTES = /^\{([^{}]{1,200})\}/;
 
-export function tags(markdown: MarkdownIt, images: Images, write: (nodes: readonly Html[]) => string): void {
+export function tags(markdown: MarkdownIt): void {
   markdown.inline.ruler.before("autolink", "tag", (state, silent) => {
     if (state.src[state.pos] !== "<") return false;
     const rest = state.src.slice(state.pos, state.posMax);
-    const length = COMMENT.exec(rest)?.[0].length;
-    const [whole = "", slash = "", written = "", attributes = ""] = length === undefined ? (TAG.exec(rest) ?? []) : [];
-    const name = written.toLowerCase();
-    const html = length !== undefined || CONTAINERS.has(name) ? "" : htmlOf(name, slash, attributes);
+    const [tag, name = ""] = TAG.exec(rest) ?? [];
+    const html = isKnownTag(name.toLowerCase()) ? tag : COMMENT.exec(rest)?.[0];
     if (html === undefined) return false;
-    if (!silent) state.push("tag", "", 0).content = html;
-    state.pos += length ?? whole.length;
+    if (!silent) state.push("html_inline", "", 0).content = html;
+    state.pos += html.length;
     return true;
   });
-  markdown.renderer.rules["tag"] = (tokens, index) => tokens[index]?.content ?? "";
-
-  const htmlOf = (name: string, slash: string, attributes: string): string | undefined => {
-    if (name === "br") return "<br>";
-    if (KEPT.has(name)) return `<${slash}${name}>`;
-    if (name !== "img" || slash !== "") return undefined;
-    const source = valueOf(attributes, "src");
-    if (source === undefined) return undefined;
-    return write([images.image(source, valueOf(attributes, "alt") ?? "", widthOf(valueOf(attributes, "width")))]);
-  };
+  // The content of `<pre>` is not Markdown.
+  markdown.block.ruler.before("paragraph", "pre", (state, startLine, endLine) => {
+    const lineAt = (line: number): string => state.src.slice(state.bMarks[line], state.eMarks[line]);
+    if (!/^ {0,3}<pre>/i.test(lineAt(startLine))) return false;
+    let last = startLine;
+    while (last < endLine - 1 && !/<\/pre>/i.test(lineAt(last))) last += 1;
+    const text = state.getLines(startLine, last + 1, state.blkIndent, true);
+    state.push("html_block", "", 0).content = text.replaceAll(/<(?!\/?(?:pre|code|b|i|sub|sup)>)/gi, "&lt;");
+    state.line = last + 1;
+    return true;
+  });
+  // An HTML table with empty lines spans several paragraphs, whose own tags would close its cells.
+  markdown.core.ruler.push("html-blocks", ({ tokens }) => {
+    for (const [index, { type, content }] of tokens.entries()) {
+      if (type !== "inline" || tokens[index - 1]?.type !== "paragraph_open") continue;
+      if (!BLOCK.test(content) && !BLOCK.test(/<[^<>]*>$/.exec(content)?.[0] ?? "")) continue;
+      for (const paragraph of [tokens[index - 1], tokens[index + 1]]) if (paragraph) paragraph.hidden = true;
+    }
+  });
 }
 
-function valueOf(attributes: string, name: string): string | undefined {
-  const match = new RegExp(`(?:^|\\s)${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)'|([^\\s"']+))`, "i").exec(attributes);
-  return match?.[1] ?? match?.[2] ?? match?.[3];
-}
-
-/** `50%`, `300`, `300px` */
-export function widthOf(written: string | undefined): Readonly<Record<string, string>> {
-  const [, amount, unit] = /^\s*(\d{1,4})(?:\.\d+)?\s*(%|px)?\s*$/.exec(written ?? "") ?? [];
-  if (amount === undefined || Number(amount) === 0) return {};
-  if (unit !== "%") return { width: amount };
-  return { class: `wide-${Math.min(100, Math.max(5, Math.round(Number(amount) / 5) * 5))}` };
-}
-
-/** Reads the braces after an image; their width goes to it. */
+/** Moves the width in the braces after an image to the image. */
 export function imageWidths(markdown: MarkdownIt): void {
   markdown.core.ruler.push("image-widths", ({ tokens }) => {
     for (const { children } of tokens) {
@@ -60,7 +52,7 @@ export function imageWidths(markdown: MarkdownIt): void {
         const next = children?.[index + 1];
         const braces = image.type === "image" && next?.type === "text" ? ATTRIBUTES.exec(next.content) : null;
         if (next === undefined || braces === null) continue;
-        image.attrSet("width", valueOf(braces[1] ?? "", "width") ?? "");
+        image.attrSet("width", /\bwidth ?= ?["']?([^\s"']+)/i.exec(braces[1] ?? "")?.[1] ?? "");
         next.content = next.content.slice(braces[0].length);
       }
     }

@@ -80,7 +80,7 @@ const FAULTS: readonly (readonly [string, Readonly<Record<string, string | Uint8
   [
     "an image that is not there",
     { "sum/statement/problem.en.md": "A long enough statement about loaves of bread.\n\n![x](loaf.png)\n" },
-    /problem.en.md:3: warning: names the image "loaf.png"/,
+    /problem.en.md:3: warning: the image "loaf.png" is not in/,
   ],
   [
     "an answer is missing",

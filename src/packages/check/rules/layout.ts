@@ -2,6 +2,8 @@
 import { bundledFiles } from "../../bundle/contents.ts";
 import { PathSet, validatePath } from "../../paths.ts";
 import { nearestOf } from "../../../model/index.ts";
+import { ROOT_STATEMENTS } from "../../../model/statement-files.ts";
+import { straySolutions } from "../../strays.ts";
 import type { Report } from "../finding.ts";
 import type { PackageSubject } from "../subject.ts";
 
@@ -10,7 +12,7 @@ const KNOWN = [
   "problem.yaml",
   "domjudge-problem.ini",
   ".timelimit",
-  "problem.pdf",
+  ...ROOT_STATEMENTS,
   "submissions.json",
   "statement",
   "problem_statement",
@@ -37,10 +39,23 @@ const DATA_ENDINGS = /\.(?:in|ans|out|yaml|hint|desc|png|jpe?g|svg|files|interac
 /** More takes minutes to reach everybody; protocol.md §2 is designed for 100 MB. */
 const DISTRIBUTED_BYTES_MANY = 100 * 1024 * 1024;
 
-export function checkLayout({ tree }: PackageSubject, report: Report): void {
+export function checkLayout({ tree, package: read }: PackageSubject, report: Report): void {
+  const solutions = read.submissions.length === 0 ? straySolutions(tree) : [];
+  for (const { from, to } of solutions)
+    report(
+      "warning",
+      "solution-misplaced",
+      { file: from },
+      `is not used; if it is a correct solution, move it to ${to}`,
+    );
   for (const entry of tree.list("")) {
     if (KNOWN.includes(entry.name) || (entry.type === "file" && OWN.test(entry.name))) continue;
-    const nearest = nearestOf(entry.name, KNOWN);
+    if (solutions.some(({ from }) => from === entry.path)) continue;
+    // A file with an extension is not a misspelled folder.
+    const nearest = nearestOf(
+      entry.name,
+      KNOWN.filter((name) => name.includes(".") === entry.name.includes(".")),
+    );
     const hint = nearest === undefined ? "" : `; did you mean "${nearest}"?`;
     report("warning", "unknown-entry", { file: entry.path }, `is not part of the format and is not distributed${hint}`);
   }

@@ -1,0 +1,26 @@
+/** Statements in HTML, as DOMjudge and FPS have them. */
+import { FormulaFinder } from "./delimiters.ts";
+import { Equations } from "./equations.ts";
+import { type Html, plainText } from "./html.ts";
+import { sanitize, type SanitizeOptions } from "./sanitize.ts";
+
+export function readHtml(source: string, title: string, { images, budget }: SanitizeOptions): Html[] {
+  const equations = new Equations(budget);
+  const withFormulas = (text: string): Html[] => {
+    const nodes: Html[] = [];
+    let from = 0;
+    for (const { start, end, tex, display } of new FormulaFinder(text).all()) {
+      nodes.push(text.slice(from, start), equations.formula(tex, display));
+      from = end;
+    }
+    return [...nodes, text.slice(from)];
+  };
+  return withoutTitle(sanitize(source, { images, budget, text: withFormulas }), title);
+}
+
+/** The page shows the title above the statement, so a first heading that repeats it is dropped. */
+export function withoutTitle(nodes: readonly Html[], title: string): Html[] {
+  const first = nodes.find((node) => typeof node !== "string" || node.trim() !== "");
+  const isHeading = typeof first === "object" && first.type === "element" && first.tag === "h2";
+  return nodes.filter((node) => !(node === first && isHeading && plainText([node]) === title));
+}
