@@ -40,6 +40,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/core",
       "src/packages",
       "src/files",
+      "src/yaml",
       "src/platform",
       "src/api/views",
       "sessions",

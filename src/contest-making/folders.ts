@@ -4,9 +4,9 @@ import path from "node:path";
 import { writeAtomic } from "../files/index.ts";
 import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
 import { readContestFile } from "../packages/index.ts";
+import { shortName } from "../packages/import/index.ts";
 import { contestYaml } from "../packages/template/index.ts";
 import { MakingError } from "./errors.ts";
-import { shortName } from "./taking.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 
 const MADE_FOLDER = "made";

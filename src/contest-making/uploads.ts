@@ -51,7 +51,9 @@ export class Upload {
     await rm(this.directory, { recursive: true, force: true });
   }
 
-  async #takeOne({ path: name, at, bytes }: UploadPiece): Promise<void> {
+  async #takeOne({ path: written, at, bytes }: UploadPiece): Promise<void> {
+    // Browsers on macOS send accented letters decomposed.
+    const name = written.normalize("NFC");
     const known = this.#sizes.get(name);
     if (known === undefined) {
       const fault = validatePath(name) ?? this.#names.add(name);

@@ -14,6 +14,7 @@ import {
   readProblemset,
 } from "./contest-yaml/index.ts";
 import { ContestError, type Fail, PackageError, type Warning } from "./errors.ts";
+import { importAdvice } from "./import/formats.ts";
 import { mergeJudgingSettings } from "./judging-settings.ts";
 import { readLibraries } from "./libraries.ts";
 import { misnamedSettings } from "./misnamed.ts";
@@ -45,9 +46,9 @@ export async function readContest(directory: string): Promise<Contest> {
   const entries = await readEntries(root, yaml.problems, warn);
   const problems = entries === undefined ? await allPackages(root, warnings) : await namedPackages(root, entries);
   if (problems.length === 0) {
-    throw new ContestError("DIKAST_CONTEST_NO_PROBLEMS", "holds no problem package (a folder with problem.yaml)", {
-      file: directory,
-    });
+    const [unconverted] = await unconvertedProblems(root);
+    const reason = unconverted?.message ?? "contains no problem package (a folder with problem.yaml)";
+    throw new ContestError("DIKAST_CONTEST_NO_PROBLEMS", reason, { file: join(directory, unconverted?.file ?? "") });
   }
   const libraries = yaml.libraries === undefined ? {} : { libraries: await readLibraries(root, yaml.libraries) };
   const scoring = problems.some((problem) => problem.package.problem.type === "scoring");
@@ -114,6 +115,20 @@ async function readEntries(
     if (found !== undefined && idsOf(found) !== idsOf(entries))
       warn({ file: list.file, message: "is not read: another file names the problems already, and names others" });
     found ??= entries;
+  }
+  return found;
+}
+
+/** The folder itself or those of its subfolders that are problems in another format, each with what to do about it. */
+export async function unconvertedProblems(root: string): Promise<Warning[]> {
+  const own = await importAdvice(root);
+  if (own !== undefined) return [{ file: "", message: own }];
+  const found: Warning[] = [];
+  for (const entry of (await readdir(root, { withFileTypes: true })).slice(0, 10 * CONTEST_PROBLEMS_MAX)) {
+    const isCandidate =
+      entry.isDirectory() && !entry.name.startsWith(".") && !(await isPackage(join(root, entry.name)));
+    const message = isCandidate ? await importAdvice(join(root, entry.name)) : undefined;
+    if (message !== undefined) found.push({ file: entry.name, message });
   }
   return found;
 }
@@ -193,9 +208,12 @@ async function findPackage(root: string, entry: ProblemEntry): Promise<string> {
       badValue(`"${entry.id}" leads out of the contest's folder`, entry.position);
     return folder;
   }
+  const advice = await importAdvice(join(root, entry.id));
   throw new ContestError(
     "DIKAST_CONTEST_PROBLEM_MISSING",
-    `there is no problem package "${entry.id}" beside it`,
+    advice === undefined
+      ? `there is no problem package "${entry.id}" in the contest's folder`
+      : `"${entry.id}" ${advice}`,
     entry.position,
   );
 }

@@ -9,6 +9,7 @@
  *
  * Everything read is bounded (`bounds.ts`), names cannot lead out of the folder, and every complaint names file and line.
  */
+export { CONTEST_PROBLEMS_MAX } from "./bounds.ts";
 export { readContest } from "./contest.ts";
 export { readContestFile } from "./contest-files.ts";
 export type { Contest, ContestNetwork, ContestProblem, ContestStart } from "./contest-model.ts";

@@ -107,3 +107,9 @@ export function timeLimitFrom(slowestMs: number, multipliers: TimeMultipliers): 
   const steps = Math.max(1, Math.ceil(exactMs / multipliers.resolutionMs));
   return Math.min(TIME_LIMIT_MS_MAX, steps * multipliers.resolutionMs);
 }
+
+/** The keys of `limits` that state a time limit. The format wants it to be a multiple of the resolution, 1 s by default. */
+export function timeLimitKeys(timeMs: number): Readonly<Record<string, number>> {
+  const resolution = timeMs % 1000 === 0 ? {} : { time_resolution: timeMs % 100 === 0 ? 0.1 : 0.001 };
+  return { time_limit: timeMs / 1000, ...resolution };
+}

@@ -4,6 +4,7 @@ import { isLanguage, type Language, languageNamed } from "../model/language.ts";
 import type { Problem, TestGroup } from "../model/problem.ts";
 import { YAML_BYTES_MAX } from "./bounds.ts";
 import { type Fail, PackageError, type Warning } from "./errors.ts";
+import { importAdvice } from "./import/formats.ts";
 import { secondsToMs, TIME_LIMIT_DEFAULT_MS, TIME_LIMIT_MS_MAX } from "./limits.ts";
 import { checkNames, misnamedSettings } from "./misnamed.ts";
 import type { ProblemPackage } from "./model.ts";
@@ -32,6 +33,13 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
   const tree = await scanPackage(directory);
   const misnamed = misnamedSettings(tree.list("").map(({ name }) => name));
   if (misnamed !== undefined) badValue('is not read under this name: rename it to "problem.yaml"', { file: misnamed });
+  const advice = tree.hasDirectory("data") && tree.has("problem.yaml") ? undefined : await importAdvice(tree.directory);
+  if (advice !== undefined)
+    throw new PackageError(
+      tree.has("problem.yaml") ? "DIKAST_PACKAGE_NO_TESTS" : "DIKAST_PACKAGE_NO_PROBLEM_YAML",
+      `"${basename(tree.directory)}" ${advice}`,
+      { file: "problem.yaml" },
+    );
   if (!tree.has("problem.yaml")) {
     throw new PackageError(
       "DIKAST_PACKAGE_NO_PROBLEM_YAML",
@@ -62,7 +70,7 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
       file: "problem.yaml",
       message: `the time limit of ${yaml.read.timeMs / 1000} s is no multiple of the time_resolution, ${resolutionMs / 1000} s`,
     });
-  const includes = readIncludes(tree, warn);
+  const includes = readIncludes(tree, yaml.submissionNames, warn);
   const submissions = await readSubmissions(tree, yaml.format === "legacy", badValue, warn);
   const root = yaml.scoring && yaml.format === "legacy" ? rootWithPoints(data.root, submissions, warn) : data.root;
   const grader = hasCustomGrading(data.root) ? await findGrader(tree, warn) : undefined;
@@ -176,7 +184,11 @@ async function readTimeLimitFile(
   return parse(".timelimit", await tree.readText(".timelimit", YAML_BYTES_MAX));
 }
 
-function readIncludes(tree: PackageTree, warn: (warning: Warning) => void): NonNullable<Problem["includes"]> {
+function readIncludes(
+  tree: PackageTree,
+  submissionNames: ReadonlyMap<string, string>,
+  warn: (warning: Warning) => void,
+): NonNullable<Problem["includes"]> {
   return tree.list("include").flatMap((entry) => {
     if (entry.type !== "directory") return [];
     const language = entry.name === "default" || isLanguage(entry.name) ? entry.name : undefined;
@@ -185,6 +197,11 @@ function readIncludes(tree: PackageTree, warn: (warning: Warning) => void): NonN
       return [];
     }
     const files = tree.list(entry.path).filter((file) => file.type === "file");
-    return files.length === 0 ? [] : [{ language, files: files.map((file) => file.path) }];
+    if (files.length === 0) return [];
+    const submissionName = submissionNames.get(language);
+    // A grader that imports the submission is the program to run. Linked languages find their `main` themselves.
+    const entryPoint = submissionName && files.find(({ name }) => /^grader\.(?:py|js|ts|java|kt)$/.test(name))?.name;
+    const names = { ...(submissionName ? { submissionName } : {}), ...(entryPoint ? { entryPoint } : {}) };
+    return [{ language, files: files.map((file) => file.path), ...names }];
   });
 }

@@ -1,5 +1,6 @@
 /** `problem.yaml` of both families of the format, read into one shape. */
 import { CONSTANT_NAME, type Constants } from "../model/constants.ts";
+import { languageNamed } from "../model/language.ts";
 import type { Fail, Warn } from "./errors.ts";
 import { JUDGING_KEYS, type JudgingSettings, readJudgingSettings } from "./judging-settings.ts";
 import { LEGACY_LIMIT_KEYS, MODERN_LIMIT_KEYS, OLD_MULTIPLIERS, readLimits, type ReadLimits } from "./limits.ts";
@@ -34,6 +35,13 @@ export interface ProblemYaml {
   readonly fileWriting: boolean;
   /** Legacy: scores and range where no group says them, from before there was `testdata.yaml`. */
   readonly oldGrading: YamlMap | undefined;
+}
+
+/** Keys that dikast adds to every version of the format. */
+interface Extensions {
+  readonly judging: JudgingSettings;
+  /** The file name that a submission gets, so that the grader of its language can import or include it. */
+  readonly submissionNames: ReadonlyMap<string, string>;
 }
 
 const LEGACY_KEYS = [
@@ -79,16 +87,12 @@ const KEYS: Readonly<Record<PackageFormat, readonly string[]>> = {
   "2025-09": MODERN_KEYS,
 };
 
-export function readProblemYaml(
-  text: string,
-  fail: Fail,
-  warn: Warn,
-): ProblemYaml & { readonly judging: JudgingSettings } {
+export function readProblemYaml(text: string, fail: Fail, warn: Warn): ProblemYaml & Extensions {
   const map = parseYaml(text, "problem.yaml", fail, warn);
   if (text.trim() === "") warn({ file: "problem.yaml", message: "is empty: was it saved? Everything has its default" });
   const format = formatOf(map);
   const legacy = format === "legacy";
-  for (const unknown of map.unknown([...KEYS[format], ...JUDGING_KEYS])) {
+  for (const unknown of map.unknown([...KEYS[format], ...JUDGING_KEYS, "submission_names"])) {
     warn({ ...unknown.position, message: unknown.message });
   }
   const limitsMap = map.get("limits")?.map();
@@ -99,7 +103,19 @@ export function readProblemYaml(
     warn({ ...unknown.position, message: unknown.message });
   }
   const read = readLimits(limitsMap, format, warn);
-  return { ...(legacy ? readLegacy : readModern)(map, format, read), judging: readJudgingSettings(map, warn) };
+  return {
+    ...(legacy ? readLegacy : readModern)(map, format, read),
+    judging: readJudgingSettings(map, warn),
+    submissionNames: readSubmissionNames(map.get("submission_names")),
+  };
+}
+
+function readSubmissionNames(value: YamlValue | undefined): ReadonlyMap<string, string> {
+  const entries = (value?.map().entries() ?? []).map(({ name, value: file }): [string, string] => [
+    languageNamed(name) ?? file.fail(`"${name}" is not a supported language`),
+    /^\w[\w.-]{0,63}$/.test(file.string()) ? file.string() : file.expected("a file name such as solution.py"),
+  ]);
+  return new Map(entries);
 }
 
 function formatOf(map: YamlMap): PackageFormat {

@@ -1,6 +1,7 @@
 /** The test groups of `data/`, in the order and with the settings of the package's format. */
 import { type Constants, constantsInText } from "../model/constants.ts";
 import {
+  groupOf,
   PASS_FAIL_SCORING,
   type GroupScoring,
   type TestCase,
@@ -106,8 +107,27 @@ export async function readModernTestData(
     if (children.length > 0) groups.push({ type: "group", group: { id: role, scoring, children } });
   }
   checkGroups(context, groups);
-  const root: TestGroup = { id: "", scoring: PASS_FAIL_SCORING, children: groups };
+  const root: TestGroup = withoutEmptyRequirements(context.tree, {
+    id: "",
+    scoring: PASS_FAIL_SCORING,
+    children: groups,
+  });
   return { root: checked(context, root), rangeMicros: { min: 0, max } };
+}
+
+/** A group without tests has passed, such as a `sample` that has only `.interaction` files. */
+function withoutEmptyRequirements(tree: PackageTree, root: TestGroup): TestGroup {
+  const isEmpty = (id: string): boolean =>
+    (id === "sample" || tree.hasDirectory(`data/${id}`)) && groupOf(root, id) === undefined;
+  const visit = (group: TestGroup): TestGroup => ({
+    ...group,
+    scoring:
+      group.scoring.type === "points"
+        ? { ...group.scoring, requirePass: group.scoring.requirePass.filter((id) => !isEmpty(id)) }
+        : group.scoring,
+    children: group.children.map((child) => (child.type === "group" ? { ...child, group: visit(child.group) } : child)),
+  });
+  return visit(root);
 }
 
 /** BAPCtools puts the arguments of all tests into `data/test_group.yaml`, which the format does not know. */
@@ -225,9 +245,14 @@ function testFiles(tree: PackageTree, path: string): Pick<TestCase, "inputFile" 
   const extraFiles = tree.below(`${path}.files`).map((entry) => entry.path);
   return {
     inputFile: tree.target(`${path}.in`),
-    answerFile: tree.target(`${path}.ans`),
+    answerFile: tree.target(answerOf(tree, path) ?? `${path}.ans`),
     ...(extraFiles.length === 0 ? {} : { extraFiles }),
   };
+}
+
+/** The format wants `.ans`. Many people write `.out`, which is taken where there is no `.ans`. */
+function answerOf(tree: PackageTree, stem: string): string | undefined {
+  return [`${stem}.ans`, `${stem}.out`].find((file) => tree.has(file));
 }
 
 /** Names (without ending) of a folder's tests: an `.in` with an `.ans`. */
@@ -241,7 +266,7 @@ function testNames(context: TestDataContext, directory: string): string[] {
       context.warn({ file: entry.path, message: "an answer without an input file; it is ignored" });
     }
     if (!entry.name.endsWith(".in")) continue;
-    if (tree.has(`${stem}.ans`)) names.push(stem);
+    if (answerOf(tree, stem) !== undefined) names.push(stem);
     else if (directory.startsWith("data/sample"))
       context.warn({ file: entry.path, message: "has no answer file; it is not judged" });
     else context.fail(`the test has no answer file "${stem}.ans"`, { file: entry.path });

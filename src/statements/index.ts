@@ -52,7 +52,9 @@ export function shownStatements(all: readonly StatementFile[]): StatementFile[] 
     const known = found.get(file.language);
     if (known === undefined || (known.type === "pdf" && file.type !== "pdf")) found.set(file.language, file);
   }
-  return [...found.values()].toSorted((a, b) => (b.language !== "en" && (a.language === "en" || a.language < b.language) ? -1 : 1)).slice(0, STATEMENTS_MAX);
+  return [...found.values()]
+    .toSorted((a, b) => (b.language !== "en" && (a.language === "en" || a.language < b.language) ? -1 : 1))
+    .slice(0, STATEMENTS_MAX);
 }
 
 function statement(

@@ -63,7 +63,14 @@ interface OpenElement {
 
 export function sanitize(source: string, options: SanitizeOptions): Html[] {
   const { budget } = options;
-  const root: OpenElement = { name: "", attributes: {}, children: [], isVerbatim: false, isMath: false, isHidden: false };
+  const root: OpenElement = {
+    name: "",
+    attributes: {},
+    children: [],
+    isVerbatim: false,
+    isMath: false,
+    isHidden: false,
+  };
   const stack: OpenElement[] = [root];
   // The page's only first-level heading is the problem's title.
   const headingShift = /<h1[\s>]/i.test(source) ? 1 : 0;

@@ -23,9 +23,9 @@ const REFUSED: readonly (readonly [what: string, files: Files, says: RegExp])[] 
   ["a RAR archive", { "sum.rar": "Rar!\u001A\u0007" }, /^"sum\.rar" is a RAR archive: unpack it/],
   ["a page to log in", { "sum.zip": "<!DOCTYPE html><title>Log in</title>" }, /"sum\.zip".*web page.*log in/],
   ["half a zip", { "sum.zip": zipped(SUM).subarray(0, 200) }, /^sum\.zip is no zip archive, or was cut off/],
-  ["no file name's end is seen", below("sum", { "problem.yaml.txt": "name: Sum" }), /has to be called problem\.yaml/],
+  ["no file name's end is seen", below("sum", { "problem.yaml.txt": "name: Sum" }), /must be named problem\.yaml/],
   ["a password", { "x.zip": zipOf([{ name: "problem.yaml", flags: 0x801 }]) }, /encrypted; pack it without a password/],
-  ["solutions only", { "sum.cpp": "int main() {}" }, /no problem package.*problem\.yaml.*problem\.xml/],
+  ["solutions only", { "sum.cpp": "int main() {}" }, /no problem was found: expected tests such as 1\.in/],
   ["two of one name", { "sum.zip": zipped(SUM), ...below("Sum", SUM) }, /two packages "[Ss]um".*rename one/],
 ];
 for (const [what, files, says] of REFUSED) {
@@ -42,6 +42,9 @@ const TAKEN: readonly (readonly [what: string, files: Files, ids: readonly strin
   ["a zip without a folder, fetched twice", { "sum (1).zip": zipped(SUM) }, ["sum"]],
   ["a zip from a Mac", { "a.zip": zipped({ ...below("sum", SUM), "__MACOSX/sum/._problem.yaml": "x" }) }, ["sum"]],
   ["a folder of zips and folders", { "all/a.zip": zipped(SUM), ...below("all/b", SUM) }, ["a", "b"]],
+  ["a plain folder", below("Añadir 2", { "1.in": "1 2", "1.out": "3", "solucio\u0301n.py": "" }), ["Anadir-2"]],
+  ["loose tests", { "input1.txt": "1 2", "output1.txt": "3" }, ["problem"]],
+  ["a zip of tests", { "sum.zip": zipped({ "tests/01": "1 2", "tests/01.a": "3" }) }, ["sum"]],
   ["a package of Polygon", { "divisor-4$linux.zip": zipped(BATCH) }, ["divisor"]],
 ];
 for (const [what, files, ids] of TAKEN) {
@@ -93,4 +96,20 @@ test("making: dropped: a whole contest: its settings come along, the given name 
       ["X", "sum"],
     ],
   );
+});
+
+test("making: a statement and a solution beside problem.yaml are moved by one click", async (t) => {
+  const { ask, drop, making } = await makingRig(t);
+  const files = {
+    "problem.yaml": "",
+    "data/secret/1.in": "",
+    "data/secret/1.out": "",
+    "statement.md": "Add.",
+    "sum.py": "",
+  };
+  await drop(below("sum", files));
+  const rules = async () => (await making()).problems[0]?.findings.map(({ rule }) => rule).join() ?? "";
+  assert.match(await rules(), /statement-misplaced.*solution-misplaced/);
+  await ask("mend", { problem: null, rule: null });
+  assert.doesNotMatch(await rules(), /misplaced|statement-missing|accepted-missing/);
 });

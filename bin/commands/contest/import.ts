@@ -1,33 +1,36 @@
-/** `dikast contest import POLYGON DIR` */
+/** `dikast contest import SOURCE DIR` */
+import process from "node:process";
 import type { Command } from "commander";
 import { counted, print, printJson, printable, styled } from "../../support/output.ts";
-import { withPackageFolder } from "../../support/package-source.ts";
 
 export function registerImport(contest: Command): void {
   contest
     .command("import")
-    .summary("add a problem from Polygon")
+    .summary("add problems from a folder of tests or from another judge")
     .description(
-      `Convert a full package of Polygon (problem.xml, tests, testlib checker and interactor, solutions, statements) into a problem package
-in a folder of its short name. Checkers stay what they are and run in the sandbox. Check it afterwards: dikast contest check`,
+      `Convert problems into packages in the contest's folder. The source can be a plain folder of tests (1.in and 1.out,
+with an optional statement and solution), a package from Polygon, CMS, TPS, DMOJ or Hydro, an FPS file, or a folder or
+zip with several of these. Whatever cannot be carried over is listed. The exit code is 1 if a problem was left out.`,
     )
-    .argument("<polygon>", "the package from Polygon: a .zip or an unpacked folder")
-    .argument("<dir>", "the folder of the contest")
-    .option("--json", "JSON Lines")
+    .argument("<source>", "a folder, a .zip or an FPS .xml file")
+    .argument("<dir>", "the contest's folder")
+    .option("--json", "print JSON Lines")
     .action(async (source: string, directory: string, options: { readonly json?: true }) => {
-      const { importPolygon } = await import("../../../src/packages/polygon/index.ts");
-      await withPackageFolder(source, async (folder) => {
-        const imported = await importPolygon(folder, directory);
-        if (options.json === true) {
-          printJson({ type: "problem-imported", ...imported });
-          return;
-        }
-        for (const warning of imported.warnings) print(styled("yellow", `warning: ${printable(warning)}`));
-        const made = `${counted(imported.tests, "test")}, ${counted(imported.submissions, "submission")}`;
-        print(`${imported.id}: ${made}, in ${imported.directory}`);
-        print(
-          `Next: add "${imported.id}" to the problems of contest.yaml, then  dikast contest check ${directory} --verify`,
-        );
-      });
+      const { importProblems } = await import("../../../src/packages/import/index.ts");
+      const { imported, leftOut } = await importProblems(source, directory);
+      if (leftOut.length > 0) process.exitCode = 1;
+      if (options.json === true) {
+        for (const problem of imported) printJson({ type: "problem-imported", ...problem });
+        for (const { code, message } of leftOut) printJson({ type: "problem-left-out", code, message });
+        return;
+      }
+      for (const problem of imported) {
+        const made = `${counted(problem.tests, "test")}, ${counted(problem.submissions, "submission")}`;
+        print(`${problem.id}: ${made}, in ${printable(problem.directory)}`);
+        for (const warning of problem.warnings) print(styled("yellow", `  warning: ${printable(warning)}`));
+      }
+      for (const { message } of leftOut) print(styled("red", `left out: ${printable(message)}`));
+      const names = imported.length === 1 ? `"${imported[0]?.id}"` : "them";
+      print(`Next: add ${names} to the problems in contest.yaml, then run: dikast contest check ${directory} --verify`);
     });
 }

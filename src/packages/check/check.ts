@@ -2,7 +2,7 @@
 import { readdir, readFile, realpath, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { YAML_BYTES_MAX } from "../bounds.ts";
-import { readContest } from "../contest.ts";
+import { readContest, unconvertedProblems } from "../contest.ts";
 import type { Contest } from "../contest-model.ts";
 import { ContestError, PackageError, type Position, type Warning } from "../errors.ts";
 import type { ProblemPackage } from "../model.ts";
@@ -148,6 +148,9 @@ function withoutEchoes(whole: readonly Finding[], ofPackages: readonly Finding[]
 
 /** Packages beside the contest that it does not name. */
 async function checkForgotten(contest: Contest, report: Report): Promise<void> {
+  if (!(await isPackage(contest.directory)))
+    for (const { file, message } of await unconvertedProblems(contest.directory))
+      report("warning", "package-unconverted", { file }, message);
   const used = new Set(contest.problems.map((problem) => problem.package.directory));
   for (const folder of await packageFolders(contest.directory)) {
     if (used.has(folder)) continue;

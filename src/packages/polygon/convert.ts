@@ -5,9 +5,10 @@ import { copyFile, mkdir, open, readFile, rm, stat, writeFile } from "node:fs/pr
 import { basename, dirname, join } from "node:path";
 import { randomUUID } from "node:crypto";
 import { stringify } from "yaml";
-import { languageOfFile } from "../../model/language.ts";
+import { languageNamed, languageOfFile } from "../../model/language.ts";
 import { SHORT_NAME } from "../../model/messages/manifest.ts";
 import { SOURCE_BYTES_MAX } from "../bounds.ts";
+import { timeLimitKeys } from "../limits.ts";
 import { validatePath } from "../paths.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
 import { PolygonError } from "./errors.ts";
@@ -100,14 +101,13 @@ class Conversion {
   readonly #tree: PackageTree;
   readonly #problem: PolygonProblem;
   readonly #out: string;
-  readonly warnings: string[];
+  readonly warnings: string[] = [];
   submissions = 0;
 
   constructor(tree: PackageTree, problem: PolygonProblem, out: string) {
     this.#tree = tree;
     this.#problem = problem;
     this.#out = out;
-    this.warnings = [...problem.warnings];
   }
 
   readonly #warn = (message: string): void => void this.warnings.push(message);
@@ -115,19 +115,20 @@ class Conversion {
   async run(): Promise<void> {
     const layout = testLayout(this.#problem, await this.#traits());
     layout.warnings.forEach(this.#warn);
-    await this.#write("problem.yaml", this.#problemYaml(layout));
+    await this.#write("problem.yaml", this.#problemYaml(layout, await this.#graders()));
     for (const { path, content } of await convertStatements(this.#tree, this.#problem, this.#warn)) {
       if (typeof content === "string") await this.#write(path, content);
       else await this.#copy(content.copyOf, path);
     }
     await this.#tests(layout);
+    await this.#shownSamples(layout);
     await this.#outputValidator();
     await this.#inputValidators();
     await this.#solutions();
   }
 
-  #problemYaml({ scoring }: TestLayout): string {
-    const { names, shortName, url, timeMs, memoryBytes, interactor, tags } = this.#problem;
+  #problemYaml({ scoring }: TestLayout, submissionNames: Readonly<Record<string, string>>): string {
+    const { names, shortName, url, timeMs, memoryBytes, interactor, tags, inputFile, outputFile } = this.#problem;
     const named = [...names].flatMap(([language, name]) => {
       const code = languageCode(language);
       return code === undefined ? [] : [[code, name] as const];
@@ -142,8 +143,48 @@ class Conversion {
       license: "unknown",
       ...(url === undefined ? {} : { source: { name: "Polygon", url } }),
       ...(tags.length > 0 ? { keywords: tags } : {}),
-      limits: { time_limit: timeMs / 1000, memory: Math.max(1, Math.round(memoryBytes / 2 ** 20)) },
+      limits: { ...timeLimitKeys(timeMs), memory: Math.max(1, Math.round(memoryBytes / 2 ** 20)) },
+      ...(inputFile === "" ? {} : { input_file: inputFile }),
+      ...(outputFile === "" ? {} : { output_file: outputFile }),
+      ...(Object.keys(submissionNames).length === 0 ? {} : { submission_names: submissionNames }),
     });
+  }
+
+  /** Returns the file names that the graders expect a submission to have. */
+  async #graders(): Promise<Record<string, string>> {
+    const names: Record<string, string> = {};
+    for (const { path, types } of this.#problem.graders) {
+      const named = types.split(/[;,|]/).flatMap((type) => languageNamed(type.replace(/[.*].*/, "")) ?? []);
+      const languages = new Set(named.length > 0 ? named : [languageOfFile(path) ?? []].flat());
+      if (languages.size === 0) this.#warn(`the grader file "${path}" is left out: its language is not supported`);
+      for (const language of languages) {
+        await this.#source(path, `include/${language}/${basename(path)}`);
+        // Polygon runs a Python grader beside the submission, which it names solution.py.
+        if (language === "python3") names[language] = "solution.py";
+      }
+    }
+    return names;
+  }
+
+  /** An author can give a sample another input or output for the statement, and must for an interactive problem. */
+  async #shownSamples({ places }: TestLayout): Promise<void> {
+    const examples = ["statement-sections", "statements"]
+      .flatMap((parent) => [`${parent}/english`, ...this.#tree.list(parent).map(({ path }) => path)])
+      .map((folder) => this.#tree.list(folder).filter(({ name }) => /^example\.\d+$/.test(name)))
+      .find((found) => found.length > 0);
+    for (const [index, { stem }] of places.filter((place) => place.stem.startsWith("sample/")).entries()) {
+      const example = examples?.[index]?.path;
+      for (const [from, extension] of [
+        [example, "in"],
+        [`${example}.a`, "ans"],
+      ] as const) {
+        if (from === undefined || !this.#tree.has(from)) continue;
+        const shown = (await this.#text(from)).replaceAll("\r\n", "\n");
+        const judged = await readFile(join(this.#out, `data/${stem}.${extension}`), "utf8");
+        if (this.#problem.interactor !== undefined || shown.trimEnd() !== judged.trimEnd())
+          await this.#write(`data/${stem}.${extension}.statement`, shown);
+      }
+    }
   }
 
   async #tests(layout: TestLayout): Promise<void> {

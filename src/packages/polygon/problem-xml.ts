@@ -42,7 +42,11 @@ export interface PolygonProblem {
   readonly solutions: readonly (PolygonSource & { readonly tag: string })[];
   readonly resources: readonly string[];
   readonly tags: readonly string[];
-  readonly warnings: readonly string[];
+  /** Resources that are compiled or run with solutions. `types` is a pattern such as `cpp.*`. */
+  readonly graders: readonly { readonly path: string; readonly types: string }[];
+  /** Empty for standard input and output. */
+  readonly inputFile: string;
+  readonly outputFile: string;
 }
 
 const FILE = "problem.xml";
@@ -54,14 +58,7 @@ export function readProblemXml(text: string): PolygonProblem {
   if (root.name !== "problem") fail("is no problem of Polygon", root);
   const judging = child(root, "judging");
   const testset = chosenTestset(judging) ?? fail('has no "testset"', root);
-  const warnings: string[] = [];
   const named = (key: string): string | undefined => judging?.attributes[key];
-  for (const key of ["input-file", "output-file"]) {
-    if ((named(key) ?? "") !== "")
-      warnings.push(
-        `the problem reads or writes the file "${named(key)}"; here programs use standard input and output`,
-      );
-  }
   if (Number(named("run-count") ?? "1") > 1) fail("runs the solution twice, which is not supported", judging ?? root);
   return {
     shortName: root.attributes["short-name"] ?? fail('has no "short-name"', root),
@@ -92,7 +89,11 @@ export function readProblemXml(text: string): PolygonProblem {
     }),
     resources: children(root, "files", "resources", "file").flatMap(({ attributes }) => attributes["path"] ?? []),
     tags: children(root, "tags", "tag").flatMap(({ attributes }) => attributes["value"] ?? []),
-    warnings,
+    graders: children(root, "files", "resources", "file")
+      .filter((file) => children(file, "assets", "asset").some(({ attributes }) => attributes["name"] === "solution"))
+      .map(({ attributes }) => ({ path: attributes["path"] ?? "", types: attributes["for-types"] ?? "" })),
+    inputFile: named("input-file") ?? "",
+    outputFile: named("output-file") ?? "",
   };
 }
 

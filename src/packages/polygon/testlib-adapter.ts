@@ -47,16 +47,23 @@ export function testlibAdapter(
   testlib: string | undefined,
   sources: readonly string[],
 ): string {
+  return `${[adapterPrelude(program, testlib, sources), LEAVE, mainOf(program)].join("\n")}\n`;
+}
+
+/** Includes the program and catches its `exit` and `fopen`. The caller adds `leave`, `open_file` and `main`. */
+export function adapterPrelude(
+  program: TestlibProgram,
+  testlib: string | undefined,
+  sources: readonly string[],
+): string {
   const parts = [
     HEAD,
     systemHeaders([testlib ?? "", ...sources]),
     CATCH,
     ...(testlib === undefined ? [] : [UNNAMED_TESTLIB]),
     ...programs(program, clashingNames(testlib ?? ""), sources),
-    LEAVE,
-    mainOf(program),
   ];
-  return `${parts.join("\n")}\n`;
+  return parts.join("\n");
 }
 
 /**

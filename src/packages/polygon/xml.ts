@@ -1,5 +1,6 @@
 /** XML as a small tree: bounded, without document types, so that no entity can grow. */
 import { SaxesParser } from "saxes";
+import type { Fail } from "../errors.ts";
 import { PolygonError } from "./errors.ts";
 
 export interface XmlElement {
@@ -8,6 +9,8 @@ export interface XmlElement {
   readonly children: readonly XmlElement[];
   /** Text of this element alone, trimmed. */
   readonly text: string;
+  /** The same text with its surrounding white space. */
+  readonly raw: string;
   readonly line: number;
 }
 
@@ -16,6 +19,7 @@ interface Building {
   readonly attributes: Record<string, string>;
   readonly children: Building[];
   text: string;
+  raw: string;
   readonly line: number;
 }
 
@@ -36,17 +40,19 @@ export function textInDeclaredPage(bytes: Uint8Array): string | undefined {
   }
 }
 
-/** @throws PolygonError with file and line. */
-export function parseXml(text: string, file: string): XmlElement {
+const badXml: Fail = (message, position) => {
+  throw new PolygonError("DIKAST_POLYGON_BAD_XML", message, position);
+};
+
+/** An allowed document type is skipped: its entities are never expanded or fetched. @throws PolygonError by default. */
+export function parseXml(text: string, file: string, { fail = badXml, allowDoctype = false } = {}): XmlElement {
   const parser = new SaxesParser({ xmlns: false, position: true, fileName: file });
   const stack: Building[] = [];
   let root: Building | undefined;
   let elements = 0;
-  const refuse = (message: string): never => {
-    throw new PolygonError("DIKAST_POLYGON_BAD_XML", message, { file, line: parser.line });
-  };
+  const refuse = (message: string): never => fail(message, { file, line: parser.line });
   parser.on("error", (error) => refuse(`not valid XML: ${error.message.replace(/^.*?:\d+:\d+: /, "")}`));
-  parser.on("doctype", () => refuse("document types are not accepted"));
+  if (!allowDoctype) parser.on("doctype", () => refuse("document types are not accepted"));
   parser.on("opentag", (tag) => {
     elements += 1;
     if (elements > ELEMENTS_MAX || stack.length >= DEPTH_MAX) refuse("too many or too deeply nested elements");
@@ -55,19 +61,22 @@ export function parseXml(text: string, file: string): XmlElement {
       attributes: { ...tag.attributes },
       children: [],
       text: "",
+      raw: "",
       line: parser.line,
     };
     stack.at(-1)?.children.push(element);
     root ??= element;
     stack.push(element);
   });
-  parser.on("text", (piece) => {
+  const append = (piece: string): void => {
     const element = stack.at(-1);
-    if (element !== undefined) element.text += piece;
-  });
+    if (element !== undefined) element.raw += piece;
+  };
+  parser.on("text", append);
+  parser.on("cdata", append);
   parser.on("closetag", () => {
     const element = stack.pop();
-    if (element !== undefined) element.text = element.text.trim();
+    if (element !== undefined) element.text = element.raw.trim();
   });
   parser.write(text).close();
   return root ?? refuse("is empty");

@@ -97,7 +97,8 @@ export function checkSubmissions({ package: read, tree }: PackageSubject, report
   const sizes = new Map(tree.below("submissions").map((entry) => [entry.path, entry.sizeBytes]));
   if (!submissions.some((submission) => expects("AC")(submission) && submission.expectation?.verdicts.length === 1))
     report(
-      "error",
+      // Reference solutions are optional, but a package that has only failing ones has lost its accepted one.
+      submissions.some(({ expectation }) => expectation !== undefined) ? "error" : "warning",
       "accepted-missing",
       { file: "submissions/accepted" },
       "no submission shows that the problem can be solved",

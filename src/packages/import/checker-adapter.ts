@@ -1,0 +1,111 @@
+/**
+ * Runs another judge's checker or interactor as an output validator. As for Polygon (`testlib-adapter.ts`), the program
+ * is included unchanged. Judges differ in the order of its arguments and in how it reports the result.
+ */
+import { adapterPrelude } from "../polygon/index.ts";
+
+interface Convention {
+  /** C++ expressions: `input`, `answer`, `output` and `report` are file names. */
+  readonly arguments: string;
+  /** A C++ expression for the share of the points, from 0 to 1, or -1 if the checker failed. */
+  readonly share: string;
+}
+
+const CONVENTIONS = {
+  /** CMS and TPS print the share. */
+  cms: { arguments: "input, answer, output", share: "code == 0 ? number_in(printed) : -1" },
+  /** DMOJ's testlib checkers report points of the test. */
+  testlib: {
+    arguments: "input, output, answer, report",
+    share: "code == 7 ? reported() / full_points : verdict(code)",
+  },
+  /** Hydro's report a share or a percentage. */
+  hydro: { arguments: "input, output, answer, report", share: "code == 7 ? percent(reported()) : verdict(code)" },
+  dmoj: { arguments: "input, output, answer", share: "code <= 1 ? 1 - code : -1" },
+  coci: { arguments: "input, output, answer", share: "code == 7 ? fraction_in(errors) : verdict(code)" },
+  hustoj: { arguments: "input, answer, output", share: "code == 0" },
+  qduoj: { arguments: "input, output", share: "code == 0" },
+  lemon: { arguments: 'input, output, answer, "100", score, report', share: "code == 0 ? number_in(score) / 100 : -1" },
+} as const satisfies Readonly<Record<string, Convention>>;
+
+export type CheckerConvention = keyof typeof CONVENTIONS;
+
+/** The name of the checker's source beside the adapter. */
+export const CHECKER_FILE = "dikast-checker.h";
+
+/**
+ * A group whose tests can get part of their points passes a test's full points as the validator's argument. Without that
+ * argument, anything less than the whole share is a wrong answer.
+ */
+export function checkerAdapter(
+  convention: CheckerConvention,
+  isInteractor: boolean,
+  testlib: string | undefined,
+  sources: readonly string[],
+): string {
+  const { share, arguments: usual } = CONVENTIONS[convention];
+  const hasTranscript = convention === "testlib" || convention === "hydro";
+  const redirect = `std::ofstream(output, std::ios::binary) << std::cin.rdbuf();
+    if (!std::freopen(printed.c_str(), "w", stdout)) return 3;`;
+  return `${adapterPrelude({ type: "checker", checker: CHECKER_FILE }, testlib, sources)}
+#undef exit
+#undef fopen
+namespace dikast {
+static std::string output, printed, errors, report, score;
+
+std::FILE* open_file(const char* name, const char* mode) { return std::fopen(name, mode); }
+
+static inline std::string text_of(const std::string& file) {
+    std::ifstream stream(file);
+    return std::string(std::istreambuf_iterator<char>(stream), {});
+}
+static inline double number_in(const std::string& file, const char* format = "%lf") {
+    double number;
+    return std::sscanf(text_of(file).c_str(), format, &number) == 1 ? number : -1;
+}
+static inline double reported() { return std::max(number_in(report), number_in(report, " points %lf")); }
+static inline double percent(double points) { return points > 1 ? points / 100 : points; }
+static inline double fraction_in(const std::string& file) {
+    std::string text = text_of(file);
+    double part, whole;
+    std::size_t at = text.find("partial ");
+    return at != text.npos && std::sscanf(&text[at], "partial %lf/%lf", &part, &whole) == 2 ? part / whole : -1;
+}
+/** testlib's exit codes. */
+static inline double verdict(int code) {
+    if (code >= 50 && code <= 150) return (code - 50) / 100.0;
+    return code == 0 ? 1 : code == 1 || code == 2 || code == 4 || code == 8 ? 0 : -1;
+}
+
+void leave(int code) {
+    std::cout.flush();
+    std::fflush(nullptr);
+    double part = ${share};
+    std::ofstream(feedback + "judgemessage.txt") << text_of(report) << text_of(errors) << text_of(printed);
+    for (const std::string& file : {output, printed, errors, report, score}) std::remove(file.c_str());
+    if (!(part >= 0)) std::_Exit(3);
+    if (part >= 1) std::_Exit(42);
+    if (part == 0 || !share) std::_Exit(43);
+    std::ofstream(feedback + "score_multiplier.txt") << std::fixed << std::setprecision(9) << part << "\\n";
+    std::_Exit(42);
+}
+}  // namespace dikast
+
+int main(int argc, char** argv) {
+    using dikast::input, dikast::answer, dikast::feedback, dikast::output, dikast::printed, dikast::errors;
+    using dikast::report, dikast::score;
+    if (argc < 4) return 3;
+    input = argv[1], answer = argv[2], feedback = argv[3];
+    output = feedback + "output", printed = feedback + "stdout", errors = feedback + "stderr";
+    report = feedback + "report", score = feedback + "points";
+    if (argc > 4) dikast::share = true, dikast::full_points = std::max(std::atof(argv[4]), 1e-9);
+    ${isInteractor ? "" : redirect}
+    if (!std::freopen(errors.c_str(), "w", stderr)) return 3;
+    std::vector<std::string> words{"checker", ${isInteractor && !hasTranscript ? "input, answer" : usual}};
+    std::vector<char*> arguments;
+    for (std::string& word : words) arguments.push_back(&word[0]);
+    arguments.push_back(nullptr);
+    dikast::leave(dikast::run_checker(int(words.size()), arguments.data()));
+}
+`;
+}

@@ -1,0 +1,53 @@
+/** Pairs input files with answer files by their names. */
+
+export interface Pair {
+  /** The input's path without the part that marks it as an input. */
+  readonly name: string;
+  readonly input: string;
+  readonly answer: string;
+}
+
+export interface Pairing {
+  /** In natural order: 2 before 10. */
+  readonly pairs: readonly Pair[];
+  /** Files that look like an input or an answer but have no partner. */
+  readonly unpaired: readonly string[];
+}
+
+/** A word in a path that tells the file's role: `1.in`, `input1.txt`, `sum.out.3`, `out/7`, `01.a`, `TEST.I1`. */
+const ROLE =
+  /(?<![a-z])(?:(inputs?|in|dat)|outputs?|out|answers?|ans|expected|ok|sol|res)(?![a-z])|\.(?:(i)|o|ou|a)(?=\d*$)/g;
+const NOT_A_TEST =
+  /\.(?:c|cc|cpp|h|py|js|ts|java|kt|go|rs|pas|sh|md|tex|pdf|html?|ya?ml|json|xml|png|jpe?g|svg|zip|exe)$/i;
+const NATURAL = new Intl.Collator("en", { numeric: true });
+
+export function pairFiles(paths: readonly string[]): Pairing {
+  const inputs = new Map<string, string>();
+  const answers = new Map<string, string>();
+  const unmarked = new Map<string, string>();
+  const unpaired: string[] = [];
+  for (const path of paths.filter((each) => !NOT_A_TEST.test(each))) {
+    const plain = path
+      .normalize("NFC")
+      .toLowerCase()
+      .replace(/\.txt$/, "");
+    const role = [...plain.matchAll(ROLE)].at(-1);
+    const byName = role === undefined ? unmarked : (role[1] ?? role[2]) === undefined ? answers : inputs;
+    const name = plain
+      .replaceAll(ROLE, "-")
+      .replaceAll(/[-_. ]+/g, "-")
+      .replaceAll(/-?\/[-/]*/g, "/")
+      .replaceAll(/^[-/]+|-$/g, "");
+    if (!byName.has(name)) byName.set(name, path);
+    else if (role !== undefined) unpaired.push(path);
+  }
+  const pairs: Pair[] = [];
+  for (const [name, answer] of answers) {
+    // Polygon's inputs have no mark: `01` and `01.a`.
+    const input = inputs.get(name) ?? unmarked.get(name);
+    if (input !== undefined) pairs.push({ name, input, answer });
+    else if (/\d/.test(answer)) unpaired.push(answer);
+  }
+  for (const [name, input] of inputs) if (!answers.has(name)) unpaired.push(input);
+  return { pairs: pairs.sort((a, b) => NATURAL.compare(a.name, b.name)), unpaired };
+}

@@ -1,0 +1,223 @@
+/** Writes a draft as a package in the 2025-09 format. */
+import { randomUUID } from "node:crypto";
+import { mkdir, readFile, realpath, rm, stat, writeFile } from "node:fs/promises";
+import { dirname, join, sep } from "node:path";
+import { stringify } from "yaml";
+import { replaceFile } from "../../files/index.ts";
+import { markedToUtf8 } from "../../model/text.ts";
+import { TESTS_MAX } from "../bounds.ts";
+import { PackageError } from "../errors.ts";
+import { timeLimitKeys } from "../limits.ts";
+import { validatePath } from "../paths.ts";
+import type { ImportedProblem } from "../polygon/index.ts";
+import { CHECKER_FILE, checkerAdapter } from "./checker-adapter.ts";
+import { badValue, type Checker, type Content, type Draft, type DraftTest, type Subtask } from "./draft.ts";
+
+const MIB = 2 ** 20;
+const OUTPUT_MIB_DEFAULT = 8;
+
+/** The package appears whole or not at all, in a folder of its short name below `parent`. */
+export async function writeDraft(draft: Draft, parent: string): Promise<ImportedProblem> {
+  const partial = join(parent, `.${randomUUID()}.partial`);
+  const directory = join(parent, draft.id);
+  const writer = new Writer(draft, partial);
+  try {
+    await writer.write();
+    await replaceFile(partial, directory);
+  } finally {
+    await rm(partial, { recursive: true, force: true });
+  }
+  const submissions = [...draft.files.keys()].filter((path) => path.startsWith("submissions/")).length;
+  return { directory, id: draft.id, tests: writer.tests, submissions, warnings: draft.warnings };
+}
+
+export async function bytesOf(content: Content): Promise<Buffer> {
+  if (typeof content === "string" || content instanceof Uint8Array) return Buffer.from(content);
+  const { tree, path } = content;
+  const file = await realpath(join(tree.directory, path));
+  // What is imported reaches contestants, so a link must not bring in the organizer's other files.
+  if (!file.startsWith(tree.directory + sep))
+    throw new PackageError(
+      "DIKAST_PACKAGE_LINK_ESCAPES",
+      "is a link to a file outside the problem; replace it with a copy",
+      { file: path },
+    );
+  return await readFile(file);
+}
+
+class Writer {
+  readonly #draft: Draft;
+  readonly #directory: string;
+  #largestAnswer = 0;
+  tests = 0;
+
+  constructor(draft: Draft, directory: string) {
+    this.#draft = draft;
+    this.#directory = directory;
+  }
+
+  async write(): Promise<void> {
+    const draft = this.#draft;
+    const { checker, samples, examples, tests, subtasks } = draft;
+    const count = subtasks.reduce((sum, subtask) => sum + subtask.tests.length, tests.length);
+    if (count === 0 || count > TESTS_MAX)
+      badValue(count === 0 ? "has no tests" : `has more than ${TESTS_MAX} tests`, { file: draft.id });
+    for (const [path, content] of draft.files) await this.#put(path, await bytesOf(content));
+    const givesParts = checker !== undefined && (await this.#checker(checker));
+    const comparison =
+      checker === undefined && draft.comparison.length > 0 ? { output_validator_args: draft.comparison } : {};
+    await this.#tests("data/sample", samples, "");
+    await this.#tests("data/sample", examples, ".statement");
+    await this.#tests("data/secret", tests, "");
+    const points = await this.#subtasks(givesParts);
+    if (samples.length > 0) await this.#yaml("data/sample/test_group.yaml", comparison);
+    await this.#yaml("data/secret/test_group.yaml", {
+      ...comparison,
+      ...(subtasks.length > 0 ? { max_score: points } : {}),
+    });
+    await this.#yaml("problem.yaml", this.#settings());
+    if (![...draft.files.keys()].some((path) => path.startsWith("statement/problem.")))
+      draft.warn("no statement was found; add one as statement/problem.en.md, .tex or .pdf");
+  }
+
+  #settings(): object {
+    const { id, name, source, keywords, timeMs, memoryMiB, fileIo, timeFactors, submissionNames, checker } =
+      this.#draft;
+    const type = this.#draft.subtasks.length > 0 ? "scoring" : "pass-fail";
+    const needed = Math.ceil((2 * this.#largestAnswer) / MIB);
+    const output = needed > OUTPUT_MIB_DEFAULT ? needed : undefined;
+    return {
+      problem_format_version: "2025-09",
+      uuid: randomUUID(),
+      type: checker?.isInteractor === true ? [type, "interactive"] : type,
+      name: name ?? id,
+      source,
+      keywords: keywords.length === 0 ? undefined : keywords,
+      limits: {
+        ...(timeMs === undefined ? {} : timeLimitKeys(timeMs)),
+        memory: memoryMiB && Math.ceil(memoryMiB),
+        output,
+        // The adapter copies the submission's output to a file.
+        validation_output: checker && (output ?? OUTPUT_MIB_DEFAULT) + 1,
+      },
+      input_file: fileIo.input,
+      output_file: fileIo.output,
+      time_factors: Object.keys(timeFactors).length === 0 ? undefined : timeFactors,
+      submission_names: Object.keys(submissionNames).length === 0 ? undefined : submissionNames,
+    };
+  }
+
+  /** Returns whether the checker may give a test part of its points. */
+  async #checker({ convention, isInteractor = false, source, headers }: Checker): Promise<boolean> {
+    const texts = new Map<string, string>();
+    for (const [name, content] of [...headers, [CHECKER_FILE, source] as const]) {
+      const bytes = await bytesOf(content);
+      texts.set(name, bytes.toString("latin1"));
+      await this.#put(`output_validator/${name}`, bytes);
+    }
+    const own = [...texts].filter(([name]) => name !== "testlib.h").map(([, text]) => text);
+    const usesTestlib = own.some((text) => /#\s{0,9}include\s{0,9}["<]testlib\.h/.test(text));
+    if (usesTestlib && !texts.has("testlib.h"))
+      this.#draft.warn(
+        "the checker needs testlib.h: copy it from github.com/MikeMirzayanov/testlib into output_validator/",
+      );
+    // A `#include <testlib.h>` would not find the copy beside it, and the adapter includes it first anyway.
+    const quoted = (texts.get(CHECKER_FILE) ?? "").replace("<testlib.h>", '"testlib.h"');
+    await this.#put(`output_validator/${CHECKER_FILE}`, Buffer.from(quoted, "latin1"));
+    const testlib = usesTestlib ? (texts.get("testlib.h") ?? "string format(") : undefined;
+    await this.#put("output_validator/main.cpp", checkerAdapter(convention, isInteractor, testlib, own));
+    if (usesTestlib) return own.some((text) => /quitp|_points|_pc\b|partial|exit\s?\(/.test(text));
+    return convention !== "hustoj" && convention !== "qduoj" && convention !== "dmoj";
+  }
+
+  /** Returns the sum of all points. */
+  async #subtasks(givesParts: boolean): Promise<number> {
+    const folders = new Map<Subtask, string>();
+    let total = 0;
+    for (const subtask of this.#draft.subtasks.filter(({ tests }) => tests.length > 0)) {
+      const folder = `secret/${numbered(folders.size, this.#draft.subtasks.length, subtask.name)}`;
+      const isAllOrNothing = subtask.scoring === "min" && !givesParts;
+      const included = isAllOrNothing ? includedIn(subtask, [...folders.keys()]) : [];
+      const judged = new Set(included.flatMap(({ tests }) => tests.map(({ name }) => name)));
+      const required = new Set([...(subtask.requires ?? []), ...included].flatMap((each) => folders.get(each) ?? []));
+      const points = Math.round(subtask.points);
+      if (Math.abs(points - subtask.points) > 1e-6)
+        this.#draft.warn(
+          `the ${Number(subtask.points.toFixed(3))} points of "${subtask.name}" are rounded to ${points}`,
+        );
+      const perTest = subtask.scoring === "sum" ? points / subtask.tests.length : points;
+      await this.#yaml(`data/${folder}/test_group.yaml`, {
+        max_score: points,
+        score_aggregation: isAllOrNothing ? "pass-fail" : subtask.scoring,
+        require_pass: required.size === 0 ? undefined : [...required],
+        output_validator_args: givesParts ? [String(perTest)] : undefined,
+      });
+      await this.#tests(
+        `data/${folder}`,
+        subtask.tests.filter(({ name }) => !judged.has(name)),
+        "",
+      );
+      folders.set(subtask, folder);
+      total += points;
+    }
+    return total;
+  }
+
+  /** Tests are numbered, because a package runs them in the order of their names. */
+  async #tests(folder: string, tests: readonly DraftTest[], suffix: string): Promise<void> {
+    for (const [index, { name, input, answer }] of tests.entries()) {
+      const stem = `${folder}/${folder === "data/sample" ? index + 1 + (suffix === "" ? 0 : this.#draft.samples.length) : numbered(index, tests.length, name)}`;
+      const expected = await this.#testData(answer);
+      this.#largestAnswer = Math.max(this.#largestAnswer, expected.length);
+      await this.#put(`${stem}.in${suffix}`, await this.#testData(input));
+      await this.#put(`${stem}.ans${suffix}`, expected);
+      if (suffix === "") this.tests += 1;
+    }
+  }
+
+  /** Tests that were typed or made on Windows get the line ends that programs here expect. */
+  async #testData(content: Content): Promise<Uint8Array> {
+    const bytes = Buffer.from(markedToUtf8(await bytesOf(content)));
+    if (bytes.length === 0 || bytes.includes(0)) return bytes;
+    const hasReturns = bytes.includes("\r");
+    if (hasReturns) this.#draft.warn("Windows line ends in the tests were converted");
+    const plain = hasReturns ? Buffer.from(bytes.toString("latin1").replaceAll(/\r\n?/g, "\n"), "latin1") : bytes;
+    return plain.at(-1) === 0x0a ? plain : Buffer.concat([plain, Buffer.from("\n")]);
+  }
+
+  async #yaml(path: string, value: object): Promise<void> {
+    if (Object.keys(value).length > 0) await this.#put(path, stringify(value, { aliasDuplicateObjects: false }));
+  }
+
+  async #put(path: string, data: string | Uint8Array): Promise<void> {
+    const error = validatePath(path.normalize("NFC"));
+    if (error !== undefined) badValue(`the file name ${error}`, { file: path });
+    const file = join(this.#directory, ...path.normalize("NFC").split("/"));
+    await mkdir(dirname(file), { recursive: true });
+    await writeFile(file, data);
+  }
+}
+
+/** Earlier subtasks whose tests are a proper part of this one's. Requiring them saves storing and running those twice. */
+function includedIn(subtask: Subtask, earlier: readonly Subtask[]): readonly Subtask[] {
+  const names = new Set(subtask.tests.map(({ name }) => name));
+  const included = earlier.filter(
+    (each) => each.requires === undefined && each.tests.every(({ name }) => names.has(name)),
+  );
+  const covered = new Set(included.flatMap(({ tests }) => tests.map(({ name }) => name)));
+  return covered.size < names.size ? included : [];
+}
+
+/** `03-large`, or `03` if the name says no more than the number. */
+function numbered(index: number, count: number, name: string): string {
+  const number = String(index + 1).padStart(Math.max(2, String(count).length), "0");
+  const plain = name
+    .replaceAll(/[^A-Za-z0-9_]+/g, "-")
+    .slice(0, 40)
+    .replaceAll(/^-|-$/g, "");
+  return plain === "" || Number(plain) === index + 1 ? number : `${number}-${plain}`;
+}
+
+export async function exists(path: string): Promise<boolean> {
+  return (await stat(path).catch(() => undefined)) !== undefined;
+}
