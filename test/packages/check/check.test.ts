@@ -126,7 +126,7 @@ const FAULTS: readonly (readonly [string, Readonly<Record<string, string | Uint8
     /problem.yaml:\d+: error: "mine" is not one of the allowed licenses.*\[license-unknown\]/,
   ],
   ["no license", { [YAML]: "license: unknown\n" }, /problem.yaml:\d+: warning: .*\[license-missing\]/],
-  ["a malformed uuid", { [YAML]: "uuid: 123\n" }, /problem.yaml:\d+: error: "123" is no UUID/],
+  ["a malformed uuid", { [YAML]: "uuid: 123\n" }, /problem.yaml:\d+: error: "123" is not a UUID/],
   [
     "an unknown key",
     { [YAML]: "licence: cc0\n" },
