@@ -1,4 +1,5 @@
 /** Dispatches events between submodules. Within one event, the order of the calls matters. */
+import { unattestedClaim } from "../src/ledger/attestation.ts";
 import {
   type LeaderCertificate,
   type NodeId,
@@ -24,7 +25,7 @@ import { type ChangeOf, passBy, tell } from "./log/notifications.ts";
 import { askTime } from "./liveness/clock.ts";
 import { greetNextCluster, DISCOVERY_TIMER, followWork, startBeating } from "./liveness/heartbeats.ts";
 import { onBackgroundBody, pumpBackground } from "./administration/background.ts";
-import { scheduleCollecting } from "./administration/collecting.ts";
+import { collects, scheduleCollecting } from "./administration/collecting.ts";
 import {
   afterBlock,
   announceRevisions,
@@ -39,10 +40,14 @@ import type { InternalEvent, Live, Machine } from "./state.ts";
 import { resumeSigned, startWatching } from "./recovery/recovery.ts";
 import { followClock, onMapLogged, onMapTimer } from "./session.ts";
 import { onGuestLogged } from "./guests/registering.ts";
+import { reportPresence } from "./liveness/attendance.ts";
+import { salvageBlocks } from "./log/salvage.ts";
+import { beginSwitch } from "./log/switching.ts";
 import { deliver, deliverAtOnce } from "./submissions/outbox.ts";
 import { beginDetail, settleDetail } from "./submissions/details.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
 import { readableVerdict } from "./secrecy/readable.ts";
+import { deliverAttested } from "./submissions/attesting.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
@@ -95,6 +100,12 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
     case "member-died":
       onMemberDied(m, live, event.member);
       return;
+    case "branch-lost":
+      beginSwitch(m, live, event.rival);
+      return;
+    case "blocks-dropped":
+      salvageBlocks(m, live, event.groups);
+      return;
     case "tail-adopted":
       tryWin(m, live);
       return;
@@ -124,6 +135,8 @@ function onRosterKnown(m: Machine, live: Live): void {
   if (m.now < live.basis.startsAt) greetNextCluster(m, live, 0);
   deliver(m);
   deliverRequests(m);
+  deliverAttested(m, live, true);
+  reportPresence(m, live);
   scheduleCollecting(m, live);
   announceRevisions(m, live);
 }
@@ -136,6 +149,8 @@ function onNewCentralLeader(m: Machine, live: Live, certificate: LeaderCertifica
     startLeading(m, live, certificate);
   } else forwardToNextLeader(m, live);
   reportLeadership(m, live, true);
+  deliverAttested(m, live, true);
+  reportPresence(m, live);
   deliverAtOnce(m);
   deliverRequestsAtOnce(m);
 }
@@ -190,6 +205,8 @@ function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: num
       break;
     case "ordered":
       onOrdered(m, live, change);
+      if (change.order.action.type === "disqualify" && live.ledger.excluded.has(change.order.action.node))
+        depose(m, live, change.order.action.node);
       break;
     case "asked":
       onQuestionLogged(m, change);
@@ -206,6 +223,20 @@ function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: num
       break;
     case "recovered":
       notify(m, { type: "council-recovered", council: change.council });
+      reportPresence(m, live);
+      break;
+    case "absent":
+      if (change.nodes.includes(m.self)) reportPresence(m, live);
+      break;
+    case "present":
+      break;
+    case "retimed":
+      notify(m, { type: "submission-retimed", submission: change.submission.id, at: change.at });
+      notify(m, { type: "board-changed", index });
+      notifyWatchers(m, change.submission.id);
+      break;
+    case "retried":
+      notify(m, { type: "dead-letter-retried", submission: change.submission.id });
       break;
     case "void":
       notify(m, { type: "refused", kind: change.entry, from: live.leader?.leader ?? m.self, code: change.fault });
@@ -241,6 +272,10 @@ function logHeldEvidence(m: Machine, live: Live): void {
 function onExcluded(m: Machine, live: Live, node: NodeId, offence: Offence): void {
   live.accused.delete(node);
   notify(m, { type: "excluded", node, offence });
+  depose(m, live, node);
+}
+
+function depose(m: Machine, live: Live, node: NodeId): void {
   deposeClusterLeader(m, live, node);
   if (node === m.self) standDown(m, live);
   else if (live.leader?.leader === node) deposeCentralLeader(m, live);
@@ -251,6 +286,10 @@ function onReceived(m: Machine, change: ChangeOf<"received">, index: number): vo
   // The guest's host may die, so every host must be able to report everything.
   const isServed = m.guests.pages.length > 0 && m.live?.ledger.maps.guests.has(submitter) === true;
   if (isServed && !m.details.has(id)) beginDetail(m, id, submitter);
+  const claimedAt = m.live === null ? undefined : unattestedClaim(m.live.ledger, change.submission);
+  if (claimedAt !== undefined && (m.outbox.has(id) || collects(m))) {
+    notify(m, { type: "submission-delayed", submission: id, submitter, claimedAt, at: change.submission.at });
+  }
   tell(m, change, index);
   notifyWatchers(m, id);
 }

@@ -2,7 +2,7 @@
 import { termOfCertificate } from "../src/model/index.ts";
 import { endOf, TAIL_MAX } from "../src/ledger/chain.ts";
 import type { Live, Machine } from "./state.ts";
-import { PENDING_MAX } from "./submissions/intake.ts";
+import { PENDING_MAX } from "./submissions/admissible.ts";
 
 const NONE: readonly string[] = [];
 

@@ -25,6 +25,8 @@ import { onRecordsRead } from "./log/catch-up.ts";
 import type { Machine, ParticipantEffect, ParticipantEvent } from "./state.ts";
 import { flushAssignments } from "./evaluation/dispatch.ts";
 import { onEvaluationFinished, onEvaluationProgressed } from "./evaluation/evaluator.ts";
+import { onSalvageRead } from "./log/salvage.ts";
+import { onSwitchRead } from "./log/switching.ts";
 import { restoring } from "./restore.ts";
 import { ROUTES } from "./routes.ts";
 import { ignore, reject, type Validity } from "./routing.ts";
@@ -137,6 +139,8 @@ function dispatch(m: Machine, event: OtherEvent): void {
       return;
     case "records-read":
       if (m.live === null || onBodiesRead(m, m.live, event.read, event.records)) return;
+      if (onSwitchRead(m, m.live, event.read, event.records) || onSalvageRead(m, m.live, event.read, event.records))
+        return;
       onRecordsRead(m, m.live, event.read, event.records);
       return;
     case "command-received":
@@ -162,7 +166,9 @@ function onMessageReceived(
   event: Extract<ParticipantEvent, { readonly type: "message-received" }>,
 ): Validity {
   const validity = receive(m, event.from, event.message);
-  if (validity.outcome === "accept") hear(m, event.message.signer, m.now);
+  // Other nodes keep and repeat some messages long after their signer has gone.
+  const isFresh = event.via === "gossip" || event.from === event.message.signer;
+  if (validity.outcome === "accept" && isFresh) hear(m, event.message.signer, m.now);
   return validity;
 }
 

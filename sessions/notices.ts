@@ -125,6 +125,25 @@ export type Notice =
    */
   | { readonly type: "recovery"; readonly attempt: number; readonly council: readonly NodeId[] }
   | { readonly type: "council-recovered"; readonly council: readonly NodeId[] }
+  /**
+   * Two different blocks were committed at this index. `partition`: the sages took over while the peers were still at
+   * work. `lie`: some node signed for both branches. `switched`: this node was on the branch that does not count.
+   */
+  | { readonly type: "fork"; readonly index: number; readonly switched: boolean; readonly cause: "partition" | "lie" }
+  /** The blocks from this index on were replaced. Anything derived from the log must be built again. */
+  | { readonly type: "log-replaced"; readonly from: number }
+  /** An own submission has no receipt yet, but its time is safe. */
+  | { readonly type: "submission-attested"; readonly submission: Hash; readonly at: Instant }
+  | { readonly type: "submission-retimed"; readonly submission: Hash; readonly at: Instant }
+  /** At the submitter and the organizers: it counts at `at`, since nobody attested the earlier time that it claims. */
+  | {
+      readonly type: "submission-delayed";
+      readonly submission: Hash;
+      readonly submitter: NodeId;
+      readonly claimedAt: Instant;
+      readonly at: Instant;
+    }
+  | { readonly type: "dead-letter-retried"; readonly submission: Hash }
   | { readonly type: "contest-ended" }
   /** This node has been sent keys of secret tests. The driver reads them with `lockedBundlesOf`. */
   | { readonly type: "keys-received" }

@@ -2,6 +2,7 @@
 import type { Action, Hash, Instant, NodeId, RegisteredRole } from "../src/model/index.ts";
 import type { LoggedOrder } from "../src/ledger/administration/state.ts";
 import { displayNameOf } from "../src/ledger/clusters/history.ts";
+import { workOf } from "../src/ledger/scheduling/work.ts";
 import type { Ledger } from "../src/ledger/state.ts";
 import type { QuestionView } from "./administration/commands.ts";
 import { questionsOf } from "./administration/view.ts";
@@ -31,6 +32,9 @@ export interface MemberView {
   readonly judges: boolean;
   /** The reason; null: it is not. */
   readonly disqualified: string | null;
+  /** Expected judging time that this machine has given to others, and that its own submissions have used. */
+  readonly workGivenMs?: number;
+  readonly workUsedMs?: number;
 }
 
 const ORDERS_SHOWN_MAX = 500;
@@ -69,7 +73,7 @@ function teamOf(ledger: Ledger, action: Action): string | null {
       ? action.node
       : action.type === "answer"
         ? ledger.administration.questions.get(action.question)?.asker
-        : action.type === "dismiss"
+        : action.type === "dismiss" || action.type === "accept-time"
           ? ledger.submissions.get(action.submission)?.submitter
           : undefined;
   return node === undefined ? null : (displayNameOf(ledger.maps, node) ?? null);
@@ -85,12 +89,17 @@ export function membersOf({ live }: Machine): readonly MemberView[] | null {
   if (live === null) return null;
   const { judgeProfile } = live.basis.manifest;
   const { maps, administration } = live.ledger;
+  const work = (id: NodeId): Pick<MemberView, "workGivenMs" | "workUsedMs"> => {
+    const { givenMs, usedMs } = workOf(live.ledger, id);
+    return givenMs + usedMs === 0 ? {} : { workGivenMs: givenMs, workUsedMs: usedMs };
+  };
   const members = [...maps.members.values()].map(({ id, displayName, role, capabilities }) => ({
     node: id,
     displayName,
     role,
     judges: capabilities.slots > 0 && capabilities.judgeProfile === judgeProfile,
     disqualified: administration.disqualified.get(id) ?? null,
+    ...work(id),
   }));
   const guests = [...maps.guests.values()].map(({ id, displayName }) => ({
     node: id,
@@ -98,6 +107,7 @@ export function membersOf({ live }: Machine): readonly MemberView[] | null {
     role: "guest" as const,
     judges: false,
     disqualified: administration.disqualified.get(id) ?? null,
+    ...work(id),
   }));
   return [...members, ...guests];
 }

@@ -50,14 +50,14 @@ export function proofView(m: Machine, id: Hash): ProofView | undefined {
   if (live === null || logged === undefined) return undefined;
   return {
     receipt: { block: logged.block, at: logged.at },
-    attempts: logged.assignments.map(({ session, cluster, at, index, jury }, position) => ({
+    attempts: logged.assignments.map(({ session, cluster, at, index, jury, members }, position) => ({
       attempt: position + 1,
       session,
       cluster,
       isJury: cluster === JURY,
       at,
       block: index,
-      members: jury ?? (cluster === TRUSTED ? everTrusted(live) : clusterOf(live, session, cluster)),
+      members: jury ?? members ?? (cluster === TRUSTED ? everTrusted(live) : clusterOf(live, session, cluster)),
     })),
     verdictBlock: isHidden(m, logged) ? null : (logged.verdict?.block ?? null),
   };
@@ -99,7 +99,8 @@ export function checkVerdict(m: Machine, certificate: VerdictCertificate, verifi
   if (live === null || logged === undefined || assigned === undefined)
     return { quorum: 0, members: 0, fault: "not-assigned" };
   const { session, cluster, jury, index } = assigned;
-  const members = jury ?? (cluster === TRUSTED ? everTrusted(live) : clusterOf(live, session, cluster));
+  const members =
+    jury ?? assigned.members ?? (cluster === TRUSTED ? everTrusted(live) : clusterOf(live, session, cluster));
   if (members.length === 0) return { quorum: 0, members: 0, fault: "unknown-cluster" };
   const { submitter } = logged;
   const isAlone = isDecidedAlone(live.ledger, cluster) || (cluster === JURY && isSecretLevel(live.basis.manifest));

@@ -4,6 +4,7 @@ import {
   type Hash,
   recordsBelow,
   type Restoring,
+  STORED,
   type StoredRecord,
   SUBMISSION_BYTES_MAX,
 } from "../src/model/index.ts";
@@ -16,10 +17,12 @@ import { TAIL_KEY_PREFIX, VOID_KEY_PREFIX } from "./log/following.ts";
 import { restoreCommitted, restoreTail, resumeCommitted } from "./log/restoring.ts";
 import { collects } from "./administration/collecting.ts";
 import { REQUEST_KEY_PREFIX, restoreRequest } from "./administration/requests.ts";
+import { restoreAcknowledged } from "./council/scrutiny.ts";
 import type { Live, Machine } from "./state.ts";
 import { restoreRecovery } from "./recovery/councils.ts";
 import { OUTBOX_KEY_PREFIX, restoreOutboxItem } from "./submissions/outbox.ts";
 import { restoreKey } from "./secrecy/key-exchange.ts";
+import { restoreAttested } from "./submissions/attesting.ts";
 
 const PREFIX = "session/";
 /** The records that grow with the contest, in key order. They are read in pieces. */
@@ -43,7 +46,7 @@ export function* restoring(m: Machine): Restoring<void> {
     // The last piece's blocks are enough: older ones are read from the store.
     forgetRecent(live);
     if (resumeCommitted(m, live, records)) return;
-    for (const { value } of records) restoreCommitted(m, live, value, hasVoids);
+    for (const { value } of records) restoreCommitted(live, value, hasVoids);
   });
   yield* restoreBodies(m, live);
   for (const { key, value } of few) {
@@ -52,7 +55,9 @@ export function* restoring(m: Machine): Restoring<void> {
   for (const { key, value } of few) {
     restorePromise(live, key, value);
     restoreRecovery(live, key, value);
+    restoreAttested(m, live, key, value);
   }
+  restoreAcknowledged(live, few.find(({ key }) => key === STORED.acknowledged)?.value);
   // A verdict may have been committed while this node was away.
   for (const id of m.outbox.keys()) if (live.ledger.submissions.get(id)?.phase === "settled") m.outbox.delete(id);
 }

@@ -14,6 +14,7 @@ import {
   type SignedMessage,
   SUBMISSION_KIND,
   TRIAL_KIND,
+  versionOf,
   VOTE_KIND,
 } from "../src/model/index.ts";
 import { notify } from "./effects.ts";
@@ -52,14 +53,17 @@ import type { Live, Machine } from "./state.ts";
 import { ACCEPT, ignore, reject, type Route, type RouteOf, route, type Validity } from "./routing.ts";
 import { onRecovery, onRecoveryVote } from "./recovery/recovery.ts";
 import { heardDetail } from "./submissions/details.ts";
-import { onSubmission } from "./submissions/intake.ts";
+import { logAttestations, onSubmission } from "./submissions/intake.ts";
 import { onRefusal } from "./submissions/outbox.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
 import { isTrustedJudge } from "../src/ledger/secrecy/judges.ts";
+import { onAbsence, onPresence, onSuspects } from "./liveness/attendance.ts";
+import { onDroppedBlocks } from "./log/forks.ts";
 import { onJudgeRequest } from "./secrecy/approval.ts";
 import { reportStatus } from "./secrecy/duties.ts";
 import { onJudgeAbstained, onJudgeStatus } from "./secrecy/judge-queue.ts";
 import { onKeyRequest, onKeys } from "./secrecy/key-exchange.ts";
+import { onAttestation } from "./submissions/attesting.ts";
 
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
@@ -93,6 +97,11 @@ function isMember(live: Live, node: NodeId): boolean {
   return live.ledger.maps.members.has(node);
 }
 
+/** From protocol 3 on a sage may sit on the council and lead. */
+function mayServe(m: Machine, live: Live, node: NodeId): boolean {
+  return isMember(live, node) || (versionOf(live.basis.manifest) >= 3 && isSage(m, node));
+}
+
 /** Guests may send these messages too. */
 function participants<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<BodyOf<Kind>>): Route {
   return during(kind, {
@@ -121,7 +130,7 @@ function members<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<Bod
   return during(kind, {
     ...definition,
     screen: (m, live, body, signer, from) =>
-      isMember(live, signer) ? screen?.(m, live, body, signer, from) : reject("not-in-roster"),
+      mayServe(m, live, signer) ? screen?.(m, live, body, signer, from) : reject("not-in-roster"),
   });
 }
 
@@ -212,6 +221,19 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     selfCertifying: true,
     handle: (m, live, body, _signer, from, message) => onCommitted(m, live, body, from, message),
   }),
+  "dropped-blocks": members("dropped-blocks", { handle: onDroppedBlocks }),
+  suspects: members("suspects", { handle: onSuspects }),
+  absence: members("absence", {
+    handle: (m, live, body, _signer, _from, message) => onAbsence(m, live, body, message),
+  }),
+  presence: members("presence", { handle: (m, live, _body, _signer, _from, message) => onPresence(m, live, message) }),
+  attestation: members("attestation", {
+    handle(m, live, body, _signer, _from, message) {
+      const validity = onAttestation(m, live, body, message);
+      if (validity === ACCEPT) logAttestations(m, live, body.submission);
+      return validity;
+    },
+  }),
   "log-request": during("log-request", { handle: onLogRequest }),
   "log-range": during("log-range", { handle: onLogRange }),
   "submission-request": during("submission-request", {
@@ -275,7 +297,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     handle(m, live, body, signer, _from, message) {
       if (onJudgeAbstained(m, live, body, signer)) return ACCEPT;
       const validity = onAbstention(m, live, body, signer, message);
-      return countAbstention(m, live, body, signer) ? ACCEPT : validity;
+      return countAbstention(m, live, body, message) ? ACCEPT : validity;
     },
   }),
   hindrance: members("hindrance", { handle: (m, live, body, signer) => onNoVerdictReason(m, live, body, signer) }),

@@ -1,27 +1,29 @@
 /** The state of one node. Each field belongs to the module named beside it; others only read it. */
-import type {
-  Admission,
-  ContestId,
-  Effect,
-  Event,
-  Evidence,
-  Hash,
-  Instant,
-  LeaderCertificate,
-  Manifest,
-  NodeId,
-  RandomState,
-  Recovery,
-  RecoveryStatement,
-  Reveal,
-  Roster,
-  RosterCertificate,
-  Seats,
-  SignedMessage,
-  StoredRecord,
-  Submission,
-  TestResult,
-  Vote,
+import {
+  type Admission,
+  type Committed,
+  type ContestId,
+  type Effect,
+  type Event,
+  type Evidence,
+  type Hash,
+  type Instant,
+  type LeaderCertificate,
+  type LogHead,
+  type Manifest,
+  type NodeId,
+  type RandomState,
+  type Recovery,
+  type RecoveryStatement,
+  type Reveal,
+  type Roster,
+  type RosterCertificate,
+  type Seats,
+  type SignedMessage,
+  type StoredRecord,
+  type Submission,
+  type TestResult,
+  type Vote,
 } from "../src/model/index.ts";
 import type { SessionMap } from "../src/ledger/clusters/history.ts";
 import type { ParticipantCommand, ParticipantReply } from "./commands.ts";
@@ -30,9 +32,11 @@ import type { Leading } from "./council/state.ts";
 import type { Election } from "./election/state.ts";
 import type { CoordinatedTask, Evaluator, StandbyTask } from "./evaluation/state.ts";
 import type { Chain } from "../src/ledger/chain.ts";
+import type { LogHistory } from "../src/ledger/forks.ts";
 import type { LinkedBlock, LogRules } from "../src/ledger/linked-block.ts";
 import type { Ledger, LedgerBasis, LedgerChange } from "../src/ledger/state.ts";
 import type { Guests } from "./guests/state.ts";
+import type { Folding } from "./log/folding.ts";
 import type { ElectionScope, Notice } from "./notices.ts";
 import type { Timing } from "./timing.ts";
 import type { Secrets } from "./secrecy/state.ts";
@@ -137,6 +141,8 @@ export interface OutboxItem {
   readonly message: SignedMessage;
   readonly submission: Submission;
   refusal: string | null;
+  /** When this node got it, or restarted. */
+  readonly since: Instant;
   /** Not before this instant, after a refusal with a time. */
   retryAt: Instant;
   attempts: number;
@@ -190,6 +196,24 @@ export interface Live {
   /** Indexes of the uncommitted blocks in the store. */
   readonly storedTail: Set<number>;
   readonly rules: LogRules;
+  readonly folding: Folding;
+  readonly forks: Forks;
+  /** council/scrutiny: the highest block that this node may have acknowledged. Null before protocol 3. */
+  acknowledged: LogHead | null;
+  /** submissions/attesting */
+  readonly attested: Map<Hash, Attested>;
+  /** council/ignored */
+  readonly watched: Map<
+    Hash,
+    { readonly message: SignedMessage; readonly since: Instant; term: number; reminders: number }
+  >;
+  /** liveness/attendance */
+  readonly attendance: {
+    /** At a council member: the suspects that it is contacting. */
+    roll: { readonly term: number; readonly nodes: readonly NodeId[]; readonly since: Instant } | null;
+    falseReports: { readonly term: number; readonly count: number };
+    presenceTries: number;
+  };
   readonly recovery: RecoveryState;
   /** The current session and the ones whose tasks may still be at work, newest first. */
   sessions: SessionView[];
@@ -252,6 +276,8 @@ export interface Distrust {
   readonly by: Map<NodeId, number>;
   /** A majority of a council gave its leader up; −1: none. */
   abandonedTerm: number;
+  /** When the council was last the one that the lot gives, or this term began. */
+  readonly lot: { term: number; followedAt: Instant };
   /** The end of the log that the leader has not committed, and since when this node holds it. */
   stuck: { readonly term: number; readonly end: Hash; readonly since: Instant } | null;
 }
@@ -275,6 +301,61 @@ export interface RecoveryState {
   watchedSince: Instant;
   /** When a majority of each council was last there. */
   councilHeardAt: Instant;
+  /** The rest belongs to recovery/trouble. Each time is the last one at which it was so. */
+  lookedAt: Instant;
+  unreachableAt: Instant;
+  lotFollowedAt: Instant;
+  /** Some other node asked this one for the leader. */
+  greetedAt: Instant;
+  rollCall: { readonly at: Instant; readonly head: Hash } | null;
+}
+
+/** Attestations of one submission that the log does not reflect yet. */
+export interface Attested {
+  /** Null if this node does not have it, or has it in its outbox. */
+  submission: SignedMessage | null;
+  readonly attestations: Map<NodeId, SignedMessage>;
+  readonly since: Instant;
+  retryAt: Instant;
+  attempts: number;
+  /** How often the attestations were sent without the submission. */
+  offers: number;
+}
+
+/** log/forks, log/switching and log/salvage */
+export interface Forks {
+  probe: ForkProbe | null;
+  readonly pausedUntil: Map<NodeId, number>;
+  /** While this is set the node is switching branches, and its log does not grow. */
+  replay: Replay | null;
+  dropped: { readonly message: SignedMessage; showings: number } | null;
+  /** The first differing block of each fork that this node has verified since it started. */
+  readonly seen: number[];
+}
+
+export interface ForkProbe {
+  readonly peer: NodeId;
+  from: number;
+  back: number;
+  requests: number;
+  rival: Rival | null;
+}
+
+/** The other branch of a fork, from its first differing block on. */
+export interface Rival {
+  readonly index: number;
+  readonly chain: Chain;
+  readonly history: LogHistory;
+  readonly groups: Committed[];
+  bytes: number;
+}
+
+export interface Replay {
+  readonly rival: Rival;
+  readonly fresh: Live;
+  readonly voids: Set<string>;
+  readonly droppedKeys: string[];
+  readonly dropped: Committed[];
 }
 
 export interface RecentLog {
@@ -322,6 +403,10 @@ export type InternalEvent =
   /** A proof was seen; it is not logged yet. */
   | { readonly type: "accused"; readonly accused: NodeId }
   | { readonly type: "tail-adopted" }
+  /** The log has forked, and the other branch counts. */
+  | { readonly type: "branch-lost"; readonly rival: Rival }
+  /** These committed blocks are on a branch that does not count. */
+  | { readonly type: "blocks-dropped"; readonly groups: readonly Committed[] }
   /** A seat transfer was announced. It may not be logged yet. */
   | { readonly type: "seat-passed" }
   | { readonly type: "body-kept"; readonly submission: Hash };

@@ -17,13 +17,18 @@ import { CATCH_UP_TIMER, onCatchUpTimer } from "./log/catch-up.ts";
 import { BACKGROUND_TIMER, pumpBackground } from "./administration/background.ts";
 import { COLLECT_TIMER, onCollectTimer } from "./administration/collecting.ts";
 import { deliverRequests, REQUESTS_TIMER } from "./administration/requests.ts";
+import { IGNORED_TIMER, onIgnoredTimer } from "./council/ignored.ts";
 import { onShortageTimer, SHORTAGE_TIMER } from "./evaluation/shortage.ts";
 import { onStandbyTimer, STANDBY_TIMER_PREFIX } from "./evaluation/standby.ts";
+import { onRollTimer, PRESENCE_TIMER, reportPresence, ROLL_TIMER } from "./liveness/attendance.ts";
+import { endProbe, FORK_TIMER } from "./log/forks.ts";
+import { DROPPED_TIMER, onDroppedTimer } from "./log/salvage.ts";
 import type { Live, Machine } from "./state.ts";
 import { onRecoveryTimer, RECOVERY_TIMER } from "./recovery/recovery.ts";
 import { END_TIMER, followClock, MAP_TIMER, onMapTimer, SESSION_TIMER } from "./session.ts";
 import { deliver, OUTBOX_TIMER } from "./submissions/outbox.ts";
 import { onSecrecyTimer, SECRECY_TIMER } from "./secrecy/duties.ts";
+import { ATTESTED_TIMER, deliverAttested } from "./submissions/attesting.ts";
 
 type TimerHandler = (m: Machine, live: Live) => void;
 
@@ -47,6 +52,12 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [BACKGROUND_TIMER]: pumpBackground,
   [COLLECT_TIMER]: onCollectTimer,
   [SHORTAGE_TIMER]: onShortageTimer,
+  [ROLL_TIMER]: onRollTimer,
+  [PRESENCE_TIMER]: reportPresence,
+  [IGNORED_TIMER]: onIgnoredTimer,
+  [ATTESTED_TIMER]: (m, live) => deliverAttested(m, live),
+  [FORK_TIMER]: endProbe,
+  [DROPPED_TIMER]: onDroppedTimer,
 };
 
 const PREFIXED: readonly (readonly [string, (m: Machine, live: Live, id: string) => void])[] = [

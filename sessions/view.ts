@@ -64,6 +64,7 @@ export function statusOf(m: Machine): Status {
     pending: live?.ledger.pending.size ?? 0,
     judged: live?.ledger.judged ?? 0,
     disputed: live?.ledger.disputes.open.size ?? 0,
+    ...(live === null || live.forks.seen.length === 0 ? {} : { forks: [...live.forks.seen] }),
     outbox: outbox.length,
     ...(waits === undefined ? {} : { waits }),
     undelivered: outbox.filter((id) => !live?.ledger.submissions.has(id)).length,
@@ -119,6 +120,7 @@ function peerView(m: Machine, live: Live | null, peer: NodeId, sages: readonly N
   const view = live?.sessions[0];
   const cluster = view?.drawn.map.clusterOf.get(peer) ?? null;
   const isSage = sages.includes(peer);
+  const work = live?.ledger.work.get(peer);
   return {
     peer,
     displayName: member?.displayName ?? (isSage ? "sage" : ""),
@@ -128,6 +130,7 @@ function peerView(m: Machine, live: Live | null, peer: NodeId, sages: readonly N
     cluster,
     isClusterLeader: live !== null && cluster !== null && leaderOf(live, cluster)?.leader === peer,
     isCentralLeader: live?.leader?.leader === peer,
+    ...(work === undefined ? {} : { work: { givenMs: work.givenMs, usedMs: work.usedMs } }),
     onCouncil: live?.chain.committed.councils.at(-1)?.includes(peer) ?? false,
     standing: live === null ? "good" : standingOf(live, peer),
   };

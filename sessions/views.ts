@@ -47,6 +47,8 @@ export interface Status {
   readonly judged: number;
   /** The number of disputed verdicts that a jury has not heard yet. */
   readonly disputed: number;
+  /** Forks of the log that this node has seen since it started, by their first block. Absent if there were none. */
+  readonly forks?: readonly number[];
   /** Own submissions not yet settled, and of those the ones without a receipt. */
   readonly outbox: number;
   /** While one of this node's submissions waits for machines: a sentence that says why. */
@@ -80,6 +82,10 @@ export interface SubmissionView {
   readonly sentAt: Instant | null;
   /** The receipt's time. */
   readonly receivedAt: Instant | null;
+  /** There is no receipt yet, but a sage or the council has attested this time, and it will count. */
+  readonly attestedAt?: Instant;
+  /** The submitter's own, much earlier time. Nobody attested it, so it counts only if an organizer accepts it. */
+  readonly claimedAt?: Instant;
   readonly settledAt: Instant | null;
   /** Received after the end: judged, never counted. */
   readonly practice: boolean;
@@ -123,6 +129,8 @@ export interface PeerView {
   readonly isClusterLeader: boolean;
   readonly isCentralLeader: boolean;
   readonly onCouncil: boolean;
+  /** Expected judging time that it has given to others, and that its submissions have used. Absent if none. */
+  readonly work?: { readonly givenMs: number; readonly usedMs: number };
   /**
    * quarantined: its results do not count until it has judged right on trial · excluded: proved to have lied
    * (protocol.md §9).

@@ -2,6 +2,7 @@
 import type { NodeId } from "../../src/model/index.ts";
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
+import { formatDuration } from "../../src/model/format.ts";
 import { counted, printable, shortId, styled, verdictText } from "./output.ts";
 
 export interface NoticeNames {
@@ -98,7 +99,19 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "released":
       return `${name(notice.node)} passed probation; its results count again`;
     case "recovery":
-      return styled("red", `most of the council is permanently offline; the sages appoint ${list(notice.council)}`);
+      return styled("red", `the council has stopped working; the sages take over with ${list(notice.council)}`);
+    case "fork":
+      return styled(
+        "red",
+        `the log forked at block ${notice.index} because ${notice.cause === "lie" ? "a machine signed two versions of it" : "the sages were cut off from the other machines"}; ${notice.switched ? "this node switches to the branch that counts, and its submissions keep their times" : "this node is on the branch that counts"}`,
+      );
+    case "submission-attested":
+      return `submission ${notice.submission.slice(0, 8)} has no receipt yet, but its time is attested and will count`;
+    case "submission-delayed":
+      return styled(
+        "yellow",
+        `submission ${notice.submission.slice(0, 8)} of ${name(notice.submitter)} arrived ${formatDuration(notice.at - notice.claimedAt)} after the time that it claims, and nobody attested that time; an organizer can accept it with \`dikast contest accept-time\``,
+      );
     case "council-recovered":
       return styled("cyan", `the log continues with the council that the sages appointed: ${list(notice.council)}`);
     case "returned":
@@ -147,6 +160,10 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "progress":
     case "block-committed":
     case "board-changed":
+    case "dead-letter-retried":
+    case "keys-received":
+    case "log-replaced":
+    case "submission-retimed":
     case "refused":
       return undefined;
   }

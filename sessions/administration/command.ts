@@ -15,6 +15,7 @@ import { administrationView, noticesOf, previewOf, questionsOf, rejudgingView } 
 import { planJudge } from "../secrecy/approval.ts";
 import { publication } from "../secrecy/automatic-orders.ts";
 import { readableLedger } from "../secrecy/readable.ts";
+import { awaitingReceipt } from "../submissions/attesting.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
 
@@ -97,6 +98,10 @@ function give(m: Machine, live: Live, request: string, wish: AdminCommand, reply
   const text = "text" in wish ? textFailure(wish.text) : undefined;
   if (text !== undefined) {
     reply(text, true);
+    return;
+  }
+  if (wish.type === "finalize" && awaitingReceipt(m, live).length > 0) {
+    reply(failed("unjudged", "the contest cannot be finalized yet: some attested submissions have no receipt"), true);
     return;
   }
   const action = actionOf(m, live, wish);

@@ -155,6 +155,15 @@ export interface AdministrationView {
   readonly disqualified: readonly { readonly node: NodeId; readonly displayName: string; readonly reason: string }[];
   /** Sages: sources that are not here yet. */
   readonly uncollected: number;
+  /** Submissions that claim a much earlier time than the one that counts. The order `accept-time` accepts it. */
+  readonly delayed?: readonly {
+    readonly submission: Hash;
+    readonly displayName: string;
+    readonly problem: string;
+    readonly claimedAt: Instant;
+    readonly receivedAt: Instant;
+    readonly practice: boolean;
+  }[];
   /** Whether this node may give orders. */
   readonly mayOrder: boolean;
 }

@@ -39,6 +39,8 @@ const SENTENCES: Readonly<Record<Exclude<AdministrationFailure, "unjudged" | "un
   "rejudging-ended": "that rejudging was already applied or cancelled",
   "no-dead-letter": "there is no such dead letter; see `dikast dead-letters list`",
   "unknown-node": "there is no such participant, or nothing to change; see `dikast peers`",
+  "unknown-submission": "there is no such submission, or this contest is too old for that order",
+  "not-earlier": "the submission already counts at that time or earlier",
   "other-board": "the scoreboard has changed; review it and finalize again",
   "no-secrets": "this contest keeps no secrets; that needs `evaluators: organizers` or `solvers` in contest.yaml",
   "wrong-key": "this node does not have the right keys",

@@ -89,6 +89,6 @@ export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChang
   }
   if (live.leading === null) return;
   // An extension and a receipt in one block: what was taken for practice is not.
-  if (changes.some((change) => change.type === "ordered")) assignUnassigned(m, live);
+  if (changes.some((change) => change.type === "ordered" || change.type === "retimed")) assignUnassigned(m, live);
   pumpBackground(m, live);
 }

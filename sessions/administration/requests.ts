@@ -3,7 +3,6 @@
  * they are logged (as submissions are, protocol.md §6.1). And at the leader: from the message to the log's queue.
  */
 import {
-  STORED,
   type Action,
   decodeMessage,
   encodeMessage,
@@ -11,12 +10,14 @@ import {
   type Instant,
   later,
   type Letter,
-  requestIdOf,
   MESSAGE_BYTES_MAX,
   type NodeId,
   ORDER_KIND,
   QUESTION_KIND,
+  requestIdOf,
   type SignedMessage,
+  STORED,
+  versionOf,
 } from "../../src/model/index.ts";
 import { backOff, forward, setTimer, signed, store } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
@@ -29,6 +30,7 @@ import type { AdministrationFailure } from "./commands.ts";
 import { type Failed, faulty } from "./faults.ts";
 import { openOrder, validateOrder } from "../../src/ledger/administration/orders.ts";
 import { openQuestion, validateQuestion } from "../../src/ledger/administration/questions.ts";
+import { watchRequest } from "../council/ignored.ts";
 import { logTransfers, mayOrderSoon, sendTransfers } from "./transfers.ts";
 
 export const REQUESTS_TIMER = "letters";
@@ -36,6 +38,8 @@ export const REQUEST_KEY_PREFIX = STORED.letter;
 /** Requests of one node that are not logged yet. */
 export const REQUESTS_WAITING_MAX = 64;
 const NONCE_BYTES = 16;
+/** After this many unanswered tries an order also goes to the council, since the leader may be ignoring it. */
+const TRIES_ALONE = 3;
 
 export function signOrder(m: Machine, action: Action): SignedMessage {
   return signed(m, ORDER_KIND, { nonce: m.config.secretBytes(NONCE_BYTES), at: m.now, action });
@@ -86,6 +90,10 @@ export function deliverRequests(m: Machine): void {
         if (item.message.kind === ORDER_KIND && !mayOrder(live.ledger, m.self)) sendTransfers(m, live.leader.leader);
         forward(m, live.leader.leader, item.message);
       }
+      if (item.message.kind === ORDER_KIND && item.attempts >= TRIES_ALONE && versionOf(live.basis.manifest) >= 3) {
+        watchRequest(m, live, item.message);
+        for (const member of live.ledger.council) if (member !== m.self) forward(m, member, item.message);
+      }
       item.attempts += 1;
       item.retryAt = later(m.now, backOff(m, item.attempts));
     }
@@ -132,6 +140,7 @@ function validateOrderRight(m: Machine, live: Live, message: SignedMessage): Adm
 export function onRequest(m: Machine, live: Live, message: SignedMessage, signer: NodeId, from: NodeId): Validity {
   const { ledger, leading } = live;
   if (leading === null) {
+    if (message.kind === ORDER_KIND) watchRequest(m, live, message);
     const leader = live.leader?.leader;
     if (from === signer && leader !== undefined && leader !== m.self) forward(m, leader, message);
     return ACCEPT;

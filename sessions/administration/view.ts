@@ -19,6 +19,7 @@ import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { hiddenFrom, teamsOf, unfinished } from "../../src/ledger/administration/orders.ts";
 import { changedBy } from "../../src/ledger/administration/rejudging.ts";
 import type { LoggedQuestion, Rejudging } from "../../src/ledger/administration/state.ts";
+import { unattestedClaim } from "../../src/ledger/attestation.ts";
 import { readableLedger, readableRejudging } from "../secrecy/readable.ts";
 
 export function administrationView(m: Machine, live: Live): AdministrationView {
@@ -57,6 +58,7 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
       reason,
     })),
     uncollected: live.uncollected.size,
+    ...(mayOrder(ledger, m.self) ? { delayed: delayedOf(ledger) } : {}),
     mayOrder: mayOrder(live.ledger, m.self),
   };
 }
@@ -168,4 +170,14 @@ function standingOf({ rank, solved, penaltyMinutes, pointsMicros }: Board["rows"
 
 function nameOf(ledger: Ledger, node: NodeId): string {
   return displayNameOf(ledger.maps, node) ?? "";
+}
+
+function delayedOf(ledger: Ledger): NonNullable<AdministrationView["delayed"]> {
+  return [...ledger.administration.claims].flatMap((id) => {
+    const logged = ledger.submissions.get(id);
+    const claimedAt = logged && unattestedClaim(ledger, logged);
+    if (logged === undefined || claimedAt === undefined) return [];
+    const { submitter, problem, at, practice } = logged;
+    return [{ submission: id, displayName: nameOf(ledger, submitter), problem, claimedAt, receivedAt: at, practice }];
+  });
 }

@@ -7,28 +7,44 @@ import {
   BLOCK_BYTES_MAX,
   BLOCK_ENTRIES_MAX,
   type Hash,
+  type Instant,
   JURY,
-  type Language,
   type LogEntry,
   type SignedMessage,
   sourceBytesOf,
   type Statement,
+  versionOf,
 } from "../../src/model/index.ts";
 import { chooseCluster, recordAssigned, recordDone } from "../../src/ledger/scheduling/scheduler.ts";
 import { isOver } from "../../src/contest/index.ts";
-import { costOf } from "../../src/ledger/state.ts";
-import type { Leading, Live, Proposal } from "../state.ts";
+import { endOf } from "../../src/ledger/chain.ts";
+import { councilByLot } from "../../src/ledger/clusters/attendance.ts";
+import { RECEIPT_AGE_MAX_MS } from "../../src/ledger/fold.ts";
+import { costOf, type LedgerSubmission } from "../../src/ledger/state.ts";
+import { type Leading, type Live, type Machine, type Proposal } from "../state.ts";
 import { countReceipt, limitFault } from "../../src/ledger/scheduling/limits.ts";
+import type { Placed } from "../../src/ledger/scheduling/placement.ts";
 import { reservedClusterFor } from "../../src/ledger/secrecy/route.ts";
+import { clusterFor } from "../evaluation/fallback.ts";
+import { deadLetterFor } from "../evaluation/no-verdict-reason.ts";
+import { attestedEntry } from "../submissions/attesting.ts";
 
 /** Bodies that travel with one block. */
 const BODIES_BYTES_MAX = 1024 * 1024;
 /** Length of one entry's encoding; each vote adds a signature. */
 const ENTRY_BYTES_GUESS = 300;
+/** A smaller difference between the submitter's time and the receipt's is just the network and the clocks. */
+const CLAIM_MIN_MS = 3000;
 
 interface Cut {
+  /** The time that the block will have. */
+  readonly at: Instant;
+  /** Submissions that the block assigns or moves to their attested time. */
+  readonly assigned: Set<Hash>;
+  readonly attested: Set<Hash>;
   readonly entries: LogEntry[];
   readonly bodies: SignedMessage[];
+  redraws: boolean;
   bytes: number;
   bodyBytes: number;
   /**
@@ -37,18 +53,30 @@ interface Cut {
   readonly undo: (() => void)[];
 }
 
-/** @param entriesMax at most {@link BLOCK_ENTRIES_MAX}; one proposal may bring two entries */
+/** @param entriesMax at most {@link BLOCK_ENTRIES_MAX}; one proposal may bring three entries */
 export function cutBlock(
+  m: Machine,
   live: Live,
   leading: Leading,
   entriesMax = BLOCK_ENTRIES_MAX,
 ): { readonly entries: readonly LogEntry[]; readonly bodies: readonly SignedMessage[] } {
-  const cut: Cut = { entries: [], bodies: [], bytes: 0, bodyBytes: 0, undo: [] };
+  const at = Math.max(m.now, endOf(live.chain).at) as Instant;
+  const cut: Cut = {
+    at,
+    assigned: new Set(),
+    attested: new Set(),
+    entries: [],
+    bodies: [],
+    redraws: false,
+    bytes: 0,
+    bodyBytes: 0,
+    undo: [],
+  };
   let taken = 0;
   for (const proposal of leading.queue) {
     if (isFull(cut) || cut.entries.length >= entriesMax) break;
     taken += 1;
-    add(live, cut, proposal);
+    add(m, live, cut, proposal);
   }
   leading.queue.splice(0, taken);
   for (const step of cut.undo.reverse()) step();
@@ -57,20 +85,28 @@ export function cutBlock(
 
 function isFull(cut: Cut): boolean {
   return (
-    cut.entries.length + 2 > BLOCK_ENTRIES_MAX ||
+    cut.entries.length + 3 > BLOCK_ENTRIES_MAX ||
     cut.bodies.length >= APPEND_BODIES_MAX ||
     cut.bytes > BLOCK_BYTES_MAX / 2 ||
     cut.bodyBytes > BODIES_BYTES_MAX
   );
 }
 
-function add(live: Live, cut: Cut, proposal: Proposal): void {
+function add(m: Machine, live: Live, cut: Cut, proposal: Proposal): void {
   switch (proposal.type) {
     case "receipt":
-      addReceipt(live, cut, proposal);
+      addReceipt(m, live, cut, proposal);
       return;
     case "assign":
-      addAssignment(live, cut, proposal.id);
+      addAssignment(m, live, cut, proposal);
+      return;
+    case "attested":
+      addAttested(live, cut, proposal.id, live.ledger.submissions.get(proposal.id)?.at ?? 0);
+      return;
+    case "council":
+      // The lot may have changed since the proposal.
+      if (proposal.council.join() === councilByLot(live.ledger).join())
+        cut.entries.push({ type: "council", council: proposal.council });
       return;
     case "verdict":
       if (!isAwaited(live, proposal.certificate.statement)) {
@@ -83,8 +119,26 @@ function add(live: Live, cut: Cut, proposal: Proposal): void {
       return;
     case "entry":
       cut.entries.push(proposal.entry);
-      cut.bytes += ENTRY_BYTES_GUESS * 4 + ("message" in proposal.entry ? proposal.entry.message.body.length : 0);
+      cut.redraws ||=
+        proposal.entry.type === "map" &&
+        proposal.entry.session === live.ledger.scheduler.session &&
+        versionOf(live.basis.manifest) >= 3;
+      cut.bytes += bytesOf(proposal.entry);
   }
+}
+
+function bytesOf(entry: LogEntry): number {
+  const messages = "messages" in entry ? entry.messages : "message" in entry ? [entry.message] : [];
+  return messages.reduce((sum, { body }) => sum + body.length + ENTRY_BYTES_GUESS, ENTRY_BYTES_GUESS * 3);
+}
+
+function addAttested(live: Live, cut: Cut, id: Hash, loggedAt: number): void {
+  const entry =
+    live.attested.size === 0 || cut.attested.has(id) ? undefined : attestedEntry(live, id, loggedAt, cut.at);
+  if (entry === undefined) return;
+  cut.attested.add(id);
+  cut.entries.push(entry);
+  cut.bytes += bytesOf(entry);
 }
 
 /** A verdict of a submission that waits for one, or of a jury. */
@@ -92,8 +146,10 @@ function isAwaited({ ledger }: Live, { submission, cluster }: Statement): boolea
   return cluster === JURY ? ledger.disputes.open.has(submission) : ledger.pending.has(submission);
 }
 
-function addReceipt(live: Live, cut: Cut, proposal: Extract<Proposal, { readonly type: "receipt" }>): void {
-  const { id, submission, at, message } = proposal;
+function addReceipt(m: Machine, live: Live, cut: Cut, proposal: Extract<Proposal, { readonly type: "receipt" }>): void {
+  const { id, submission, message } = proposal;
+  const isNew = versionOf(live.basis.manifest) >= 3;
+  const at = isNew ? Math.max(proposal.at, cut.at - RECEIPT_AGE_MAX_MS) : proposal.at;
   // An adopted block of an earlier leader may have brought it meanwhile.
   if (live.ledger.submissions.has(id)) return;
   const { problem, language } = submission;
@@ -106,39 +162,54 @@ function addReceipt(live: Live, cut: Cut, proposal: Extract<Proposal, { readonly
   }
   if (!isPractice) cut.undo.push(countReceipt(live.ledger.limits, { submitter, problem, at }));
   const sourceBytes = sourceBytesOf(submission);
-  cut.entries.push({ type: "receipt", submission: id, submitter, problem, language, at, sourceBytes });
+  const claim = isNew && at - submission.at >= CLAIM_MIN_MS ? { claimedAt: submission.at } : {};
+  cut.entries.push({ type: "receipt", submission: id, submitter, problem, language, at, sourceBytes, ...claim });
+  addAttested(live, cut, id, at);
   cut.bodies.push(message);
   cut.bytes += ENTRY_BYTES_GUESS;
   cut.bodyBytes += message.body.length;
   // Practice is assigned a few at a time (administration/background).
-  if (!isPractice) assign(live, cut, id, problem, language, []);
+  if (!isPractice) assign(m, live, cut, { id, submitter, problem, language });
 }
 
-function addAssignment(live: Live, cut: Cut, id: Hash): void {
-  const { ledger } = live;
-  const submission = ledger.pending.get(id);
-  if (submission === undefined || !live.bodies.has(id)) return;
-  cut.bytes += ENTRY_BYTES_GUESS;
-  if (submission.assignments.length - submission.triesFrom >= live.basis.manifest.attemptsMax) {
-    cut.entries.push({ type: "dead-letter", submission: id, reason: live.leading?.noVerdictReasons.get(id) ?? "" });
-    return;
-  }
-  const tried = submission.assignments
-    .filter((assignment) => assignment.session === ledger.scheduler.session)
-    .map((assignment) => assignment.cluster);
-  assign(live, cut, id, submission.problem, submission.language, tried);
+function addAssignment(
+  m: Machine,
+  live: Live,
+  cut: Cut,
+  { id, after }: Extract<Proposal, { readonly type: "assign" }>,
+): void {
+  const submission = live.ledger.pending.get(id);
+  if (submission === undefined || !live.bodies.has(id) || cut.assigned.has(id)) return;
+  if (after !== undefined && after !== submission.assignments.length) return;
+  const deadLetter = deadLetterFor(live, submission);
+  cut.bytes += ENTRY_BYTES_GUESS * (1 + 2 * (deadLetter?.abstentions?.length ?? 0));
+  if (deadLetter === undefined) assign(m, live, cut, submission);
+  else cut.entries.push(deadLetter);
 }
 
-function assign(live: Live, cut: Cut, id: Hash, problem: string, language: Language, tried: readonly number[]): void {
-  const { scheduler, pending } = live.ledger;
-  const cluster = reservedClusterFor(live.ledger) ?? chooseCluster(scheduler, id, language, tried);
-  if (cluster === undefined) return;
+function assign(m: Machine, live: Live, cut: Cut, task: Placed & Pick<LedgerSubmission, "id" | "problem">): void {
+  const { id, problem, language, assignments = [] } = task;
+  const { scheduler } = live.ledger;
+  const tried = assignments.filter(({ session }) => session === scheduler.session).map(({ cluster }) => cluster);
+  const cluster =
+    reservedClusterFor(live.ledger) ??
+    (versionOf(live.basis.manifest) >= 3
+      ? clusterFor(m, live, task, cut.at)
+      : chooseCluster(scheduler, id, language, tried));
+  // An assignment in the block that draws the clusters again would be void.
+  if (cluster === undefined || cut.redraws) return;
   const before = scheduler.assigned.get(id);
   recordAssigned(scheduler, id, cluster, costOf(live.ledger, { problem, language }));
   cut.undo.push(() => {
     recordDone(scheduler, id);
     if (before !== undefined) recordAssigned(scheduler, id, before.cluster, before.cost);
   });
-  const attempt = (pending.get(id)?.assignments.length ?? 0) + 1;
-  cut.entries.push({ type: "assignment", submission: id, attempt, session: scheduler.session, cluster });
+  cut.assigned.add(id);
+  cut.entries.push({
+    type: "assignment",
+    submission: id,
+    attempt: assignments.length + 1,
+    session: scheduler.session,
+    cluster,
+  });
 }

@@ -5,9 +5,10 @@
  * Once a majority of the council has sent it, the leader can no longer commit and also loses its cluster: if that is
  * the only cluster, another member must win there before it can be a candidate.
  */
-import { type Heartbeat, type NodeId, termOfCertificate } from "../../src/model/index.ts";
+import { type Heartbeat, type NodeId, termOfCertificate, versionOf } from "../../src/model/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { endOf } from "../../src/ledger/chain.ts";
+import { councilByLot } from "../../src/ledger/clusters/attendance.ts";
 import { sendAll } from "../effects.ts";
 import { deposeCentralLeader } from "../election/central-election.ts";
 import { leadersOf } from "../election/central-scope.ts";
@@ -70,6 +71,7 @@ export function watchProgress(m: Machine, live: Live, { head }: Heartbeat): void
   const { doubts, leader, chain } = live;
   if (leader === null || !councilsInForce(live).some((council) => council.includes(m.self))) return;
   const term = termOfCertificate(leader);
+  watchLot(m, live, term);
   const end = endOf(chain);
   if (end.term === term && end.head.index <= head.index) {
     doubts.stuck = null;
@@ -81,3 +83,18 @@ export function watchProgress(m: Machine, live: Live, { head }: Heartbeat): void
     giveUpLeader(m, live);
   }
 }
+
+/** A leader must not keep a council that suits it. It has time to find out that members of the next one are gone. */
+function watchLot(m: Machine, live: Live, term: number): void {
+  const { doubts, ledger } = live;
+  if (versionOf(live.basis.manifest) < 3) return;
+  if (doubts.lot.term !== term || councilByLot(ledger).join() === ledger.council.join()) {
+    doubts.lot.term = term;
+    doubts.lot.followedAt = m.now;
+  } else if (m.now - doubts.lot.followedAt >= LOT_DEAD_PERIODS * m.timing.deadMs + m.timing.censorshipMs) {
+    doubts.lot.followedAt = m.now;
+    giveUpLeader(m, live);
+  }
+}
+
+const LOT_DEAD_PERIODS = 6;

@@ -4,11 +4,12 @@
  * batches.
  */
 import {
+  type Ack,
   type appendRefused,
   BLOCK_ENTRIES_MAX,
   BLOCK_KIND,
-  type Committed,
   codec,
+  type Committed,
   encodeMessage,
   type Hash,
   hashOf,
@@ -16,12 +17,12 @@ import {
   type LeaderCertificate,
   type LogEntry,
   type NodeId,
-  type Ack,
   roundOfTerm,
   sessionOfTerm,
   type SignedMessage,
   submissionIdOf,
   termOfCertificate,
+  versionOf,
 } from "../../src/model/index.ts";
 import { buggify, clearTimer, emit, forward, notify, setTimer, signed } from "../effects.ts";
 import { deadNodes } from "../liveness/dead-nodes.ts";
@@ -32,13 +33,14 @@ import { linked } from "../../src/ledger/linked-block.ts";
 import { applyCommitted, keepTail } from "../log/following.ts";
 import type { Leading, Live, Machine, Proposal } from "../state.ts";
 import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
-import { pendingRecovery } from "../recovery/councils.ts";
+import { councilsInForce, pendingRecovery } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { overallBucket } from "../submissions/rate.ts";
 import { announce, announceMs, announceUnsaid } from "./announcing.ts";
 import { composeCouncil } from "./composition.ts";
 import { cutBlock } from "./cut.ts";
 import { BODY_KEY_PREFIX, receiptsIn, requestBodies, sendBodies } from "./bodies.ts";
+import { CLOCK_SKEW_MAX_MS } from "./scrutiny.ts";
 import { acknowledge } from "./seat.ts";
 
 export const APPEND_TIMER = "leading/append";
@@ -74,6 +76,8 @@ export function startLeading(m: Machine, live: Live, certificate: LeaderCertific
     unsaid: { blocks: [], acks: [], bytes: 0, end: 0 },
     leadersQueued: new Map(),
     evidenceQueued: new Set(),
+    roll: { lookedAt: m.now, invitedAt: 0 as Instant, greeted: new Map(), reports: new Map() },
+    stillJudged: new Set(),
     backgroundQueued: new Map(),
     bodiesAsked: new Map(),
   };
@@ -110,7 +114,9 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
   if (view === undefined) return;
   leading.status = "opening";
   const before = new Set(endOf(live.chain).councils.flat());
-  const council = composeCouncil(m, live, view, deadNodes(m, live));
+  // From protocol 3 on a new term keeps the council, and `upkeep.ts` moves to the one that the lot gives.
+  const hasLots = versionOf(live.basis.manifest) >= 3;
+  const council = hasLots ? (councilsInForce(live).at(-1) ?? []) : composeCouncil(m, live, view, deadNodes(m, live));
   const adopted = receiptsIn(live, live.chain.tail);
   for (const member of new Set([...before, ...council])) {
     if (member === m.self) continue;
@@ -126,7 +132,7 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
   // A certificate is as large as its cluster's majority.
   const votes = Math.max(1, ...unlogged.map((certificate) => certificate.votes.length));
   const leaders = unlogged
-    .slice(0, Math.floor(VOTES_PER_BLOCK_MAX / votes))
+    .slice(0, hasLots && recovery !== null ? 0 : Math.floor(VOTES_PER_BLOCK_MAX / votes))
     .map((certificate): LogEntry => ({ type: "cluster-leader", certificate }));
   propose(
     m,
@@ -178,7 +184,7 @@ export function pump(m: Machine, live: Live): void {
     return;
   }
   leading.cutAt = m.now;
-  const cut = cutBlock(live, leading, buggify(m, "block-of-one") ? 1 : BLOCK_ENTRIES_MAX);
+  const cut = cutBlock(m, live, leading, buggify(m, "block-of-one") ? 1 : BLOCK_ENTRIES_MAX);
   if (cut.entries.length > 0) propose(m, live, leading, cut.entries, cut.bodies);
 }
 
@@ -217,7 +223,7 @@ function propose(
   });
   leading.inFlight = { since: m.now, end: next, acks: new Map(), message: appending };
   for (const member of members) if (member !== m.self) forward(m, member, appending);
-  if (members.includes(m.self)) leading.inFlight.acks.set(m.self, acknowledge(m, next));
+  if (members.includes(m.self)) leading.inFlight.acks.set(m.self, acknowledge(m, live, next));
   setTimer(m, APPEND_TIMER, m.timing.appendRetryMs);
   commitIfAcknowledged(m, live, leading);
 }
@@ -274,6 +280,12 @@ export function onAppendTimer(m: Machine, live: Live): void {
   const flight = live.leading?.inFlight;
   if (flight === null || flight === undefined) return;
   if (m.now - flight.since >= m.timing.suspectMs / 2 && yieldToPromises(m, live)) return;
+  if (versionOf(live.basis.manifest) >= 3 && m.now - flight.since > CLOCK_SKEW_MAX_MS) {
+    // The council would refuse the block as backdated now. A new term puts a fresh one on top of it.
+    standDown(m, live);
+    nextRound(m, live, "timeout");
+    return;
+  }
   for (const member of new Set(flight.end.view.councils.flat())) {
     if (member !== m.self && !flight.acks.has(member)) forward(m, member, flight.message);
   }

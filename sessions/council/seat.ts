@@ -6,6 +6,7 @@ import {
   type NodeId,
   type SignedMessage,
   termOfCertificate,
+  versionOf,
 } from "../../src/model/index.ts";
 import { emit, send, signed } from "../effects.ts";
 import { accuse } from "../evidence/accusation.ts";
@@ -13,9 +14,11 @@ import { noteHead } from "../log/catch-up.ts";
 import { endOf, forksTerm, linkTail, supersedes } from "../../src/ledger/chain.ts";
 import { ackOf, type LinkedBlock, type ParsedBlock, parseBlocks } from "../../src/ledger/linked-block.ts";
 import { keepTail } from "../log/following.ts";
+import { checkHead } from "../log/forks.ts";
 import { keepBodies, requestBodies, withoutBody } from "./bodies.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
+import { CLOCK_SKEW_MAX_MS, contradictsAcknowledged, noteAcknowledged, objectionTo } from "./scrutiny.ts";
 
 export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof append>, signer: NodeId): Validity {
   // The leader of the promised term itself proves its right by its certificate, even if this node voted for another
@@ -25,14 +28,25 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
     send(m, signer, "append-refused", { term: body.term, promised: live.promised, head });
     return ignore("old-term");
   }
+  const isStrict = versionOf(live.basis.manifest) >= 3;
+  if (live.forks.replay !== null) return ignore("switching-branches");
+  if (isStrict && live.ledger.excluded.has(signer)) return ignore("excluded");
   const blocks = parseBlocks(body.blocks);
   if (blocks === undefined) return reject("malformed-block");
   const fork = forkIn(live, blocks);
   if (fork !== undefined) accuse(m, live, "fork", signer, fork);
   const tail = linkTail(live.rules, live.chain, blocks);
-  if (tail === "gap") {
+  if (tail === "gap" || tail === "parent-uncommitted") {
     noteHead(m, live, signer, (blocks[0]?.block.index ?? 0) - 1);
     return ignore("gap");
+  }
+  if (tail === "wrong-previous" && isStrict) {
+    noteHead(m, live, signer, (blocks[0]?.block.index ?? 0) - 1);
+    checkHead(m, live, signer, {
+      index: (blocks[0]?.block.index ?? 0) - 1,
+      hash: (blocks[0] as ParsedBlock).block.previous,
+    });
+    return ignore("other-branch");
   }
   if (tail === "stale") return ignore("stale");
   if (typeof tail === "string") return reject(tail);
@@ -45,12 +59,18 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
     requestBodies(m, [signer], missing);
     return ignore("without-bodies");
   }
+  if (contradictsAcknowledged(live, end.view.head)) return ignore("forked");
   if (supersedes(live.chain, tail)) {
+    const isBackdated = isStrict && end.block.at < m.now - CLOCK_SKEW_MAX_MS;
+    const objection = isBackdated ? "backdated" : objectionTo(m, live, tail, body.bodies);
+    if (objection !== undefined) return ignore(objection);
     keepTail(m, live, tail, keepBodies(m, live, body.bodies));
     live.promised = body.term;
     learnLeader(m, live, end);
   } else if (endOf(live.chain).head.hash !== end.hash) return ignore("stale");
-  if (end.view.councils.some((council) => council.includes(m.self))) send(m, signer, ACK_KIND, ackOf(end));
+  if (!end.view.councils.some((council) => council.includes(m.self))) return ACCEPT;
+  noteAcknowledged(live, end.view.head);
+  send(m, signer, ACK_KIND, ackOf(end));
   return ACCEPT;
 }
 
@@ -71,6 +91,7 @@ function learnLeader(m: Machine, live: Live, end: LinkedBlock): void {
   emit(m, { type: "central-led", certificate: entry.certificate, won: false });
 }
 
-export function acknowledge(m: Machine, end: LinkedBlock): Uint8Array {
+export function acknowledge(m: Machine, live: Live, end: LinkedBlock): Uint8Array {
+  noteAcknowledged(live, end.view.head);
   return signed(m, ACK_KIND, ackOf(end)).signature;
 }

@@ -56,6 +56,18 @@ export interface Leading {
   /** announcing */
   readonly unsaid: Unsaid;
   readonly evidenceQueued: Set<NodeId>;
+  /** council/upkeep and liveness/attendance */
+  readonly roll: {
+    lookedAt: Instant;
+    /** When the silent members of the next council were last greeted. */
+    invitedAt: Instant;
+    /** Silent members, with the time of the first greeting. */
+    readonly greeted: Map<NodeId, Instant>;
+    /** The latest `absence` report of each council member. */
+    readonly reports: Map<NodeId, SignedMessage>;
+  };
+  /** Submissions whose cluster reports trouble but still has a member at work on them. */
+  readonly stillJudged: Set<Hash>;
   /** administration/background: when a submission of that lane was queued; sources asked for. */
   readonly backgroundQueued: Map<Hash, Instant>;
   readonly bodiesAsked: Map<Hash, { readonly at: Instant; readonly attempt: number }>;
@@ -72,7 +84,10 @@ export interface Unsaid {
 
 export interface Abstained {
   readonly attempt: number;
-  readonly members: Set<NodeId>;
+  /** Their signed abstentions. */
+  readonly members: Map<NodeId, SignedMessage>;
+  /** One of them is merely overloaded. */
+  isBusy: boolean;
   /** The task was moved on because of it. */
   moved: boolean;
 }
@@ -85,7 +100,10 @@ export type Proposal =
       readonly submission: Submission;
       readonly at: Instant;
     }
-  | { readonly type: "assign"; readonly id: Hash }
+  /** `after`: the attempts so far. The proposal is dropped if there has been another one since. */
+  | { readonly type: "assign"; readonly id: Hash; readonly after?: number }
+  | { readonly type: "attested"; readonly id: Hash }
+  | { readonly type: "council"; readonly council: readonly NodeId[] }
   | { readonly type: "verdict"; readonly certificate: VerdictCertificate }
   | { readonly type: "entry"; readonly entry: LogEntry };
 

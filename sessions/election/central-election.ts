@@ -28,7 +28,15 @@ import type { CastVote, Live, Machine } from "../state.ts";
 import { majorityOf, majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
 import { committedCouncils, councilsInForce } from "../recovery/councils.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
-import { ballotOf, castFor, CENTRAL_ELECTION_TIMER, isTrusted, standingOf, votersOf } from "./central-scope.ts";
+import {
+  ballotOf,
+  castFor,
+  CENTRAL_ELECTION_TIMER,
+  isTrusted,
+  mustAbstain,
+  standingOf,
+  votersOf,
+} from "./central-scope.ts";
 import { firstLeaders, isReserve, standsFirst } from "./first-clusters.ts";
 import { validateCentralCertificate } from "../../src/ledger/certificates/leader.ts";
 import { candidacyWait, electionTimeout, requestRetry, reserveWait, roundBound } from "./intervals.ts";
@@ -234,6 +242,7 @@ export function tryWin(m: Machine, live: Live): void {
   const election = live.centralElection;
   if (election.role.type !== "candidate") return;
   askVoters(m, live, false);
+  if (mustAbstain(m, live)) return;
   const end = endOf(live.chain);
   const given = [...election.role.votes].filter(
     ([, cast]) => cast.head !== null && compareHeads(cast.head, end.head) <= 0,

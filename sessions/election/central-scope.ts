@@ -1,20 +1,22 @@
 /** What candidates and voters of the central election share (protocol.md §4, central scope; §5 `Sealed`). */
 import {
-  STORED,
   codec,
   ELECTION_BYTES_MAX,
   type LeaderCertificate,
   type NodeId,
   roundOfTerm,
   sessionOfTerm,
+  STORED,
   termOf,
   termOfCertificate,
+  versionOf,
   type Vote,
   vote,
 } from "../../src/model/index.ts";
 import { emit, notify, store } from "../effects.ts";
 import { isDistrusted } from "../evidence/accusation.ts";
 import { endOf } from "../../src/ledger/chain.ts";
+import { isBehindAcknowledged } from "../council/scrutiny.ts";
 import type { Election, Live, Machine, SessionView } from "../state.ts";
 import { councilsInForce } from "../recovery/councils.ts";
 import type { Ballot } from "./intervals.ts";
@@ -23,13 +25,27 @@ import { hearsLeader } from "./timeouts.ts";
 export const CENTRAL_ELECTION_TIMER = "election/central";
 const PROMISE_KEY = STORED.promise;
 
-/** Candidates are the leaders of this session's clusters. */
-export function standingOf(m: Machine, live: Live): LeaderCertificate | undefined {
+/** The right to stand: a cluster leader's certificate, or null for a sage that needs none. Undefined: no right. */
+export function standingOf(m: Machine, live: Live): LeaderCertificate | null | undefined {
   const view = live.sessions[0];
   if (live.ledger.excluded.has(m.self)) return undefined;
-  if (view === undefined || view.cluster === null || view.session !== live.centralElection.session) return undefined;
-  const certificate = view.leaders.get(view.cluster);
-  return certificate?.leader === m.self ? certificate : undefined;
+  if (view === undefined || view.session !== live.centralElection.session) return undefined;
+  const certificate = view.cluster === null ? undefined : view.leaders.get(view.cluster);
+  if (certificate?.leader === m.self) return certificate;
+  return standsAsSage(m, live, view, m.self) ? null : undefined;
+}
+
+/** From protocol 3 on a sage may stand while it sits on the council, and in a session without clusters. */
+export function standsAsSage(m: Machine, live: Live, view: SessionView, node: NodeId): boolean {
+  if (m.joining.seats?.wasSage(node) !== true || versionOf(live.basis.manifest) < 3) return false;
+  return view.drawn.map.clusters.length === 0 || votersOf(live).includes(node);
+}
+
+/** Whether a vote would be evidence against this node. A sage cannot be accused of that, and recoveries need its vote. */
+export function mustAbstain(m: Machine, live: Live): boolean {
+  return (
+    live.forks.replay !== null || (isBehindAcknowledged(live) && !live.ledger.administration.seats.wasSage(m.self))
+  );
 }
 
 export function ballotOf(election: Election): Ballot {

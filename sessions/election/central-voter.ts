@@ -5,7 +5,16 @@ import { isDistrusted } from "../evidence/accusation.ts";
 import { endOf } from "../../src/ledger/chain.ts";
 import type { Election, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
-import { ballotOf, castFor, CENTRAL_ELECTION_TIMER, isAbandoned, isLeaderHeard, votersOf } from "./central-scope.ts";
+import {
+  ballotOf,
+  castFor,
+  CENTRAL_ELECTION_TIMER,
+  isAbandoned,
+  isLeaderHeard,
+  mustAbstain,
+  standsAsSage,
+  votersOf,
+} from "./central-scope.ts";
 import { validateClusterCertificate } from "../../src/ledger/certificates/leader.ts";
 import { announcementWait, electionTimeout, goesBefore, roundBound } from "./intervals.ts";
 
@@ -15,9 +24,10 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
   const { standing } = body;
   if (isDistrusted(live, signer)) return ignore("excluded");
   if (isAbandoned(live, signer)) return ignore("abandoned");
-  if (standing === null || standing.leader !== signer || standing.session !== body.session)
+  if (standing === null && !standsAsSage(m, live, view, signer)) return ignore("no-standing");
+  if (standing !== null && (standing.leader !== signer || standing.session !== body.session))
     return reject("no-standing");
-  const cluster = standing.cluster === null ? undefined : view.drawn.map.clusters[standing.cluster];
+  const cluster = standing === null ? [] : view.drawn.map.clusters[standing.cluster ?? -1];
   if (cluster === undefined) return ignore("unknown-cluster");
   const term = termOf(body.session, body.round);
   if (isLeaderHeard(m, live, body.session) && live.leader !== null && live.leader.leader !== signer) {
@@ -29,7 +39,9 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
   const election = live.centralElection;
   if (election.role.type === "candidate" && !isOvertaken(m, live, term, signer)) return ignore("standing");
   if (isVoteLocked(m, election, body.session)) return ignore("waits-for-announcement");
-  if (validateClusterCertificate(live.rules, standing, cluster) !== undefined) return reject("bad-standing");
+  if (mustAbstain(m, live)) return ignore("behind-own-acknowledgement");
+  if (standing !== null && validateClusterCertificate(live.rules, standing, cluster) !== undefined)
+    return reject("bad-standing");
   const ballot = castFor(m, live, term, signer);
   send(m, signer, VOTE_KIND, ballot);
   if (body.session === election.session) {

@@ -3,19 +3,21 @@
  * others, it moves on before its time is up (protocol.md §6.8). Each abstention carries its member's own signature: the
  * cluster's leader cannot give a task up alone.
  */
-import type { NodeId, Task } from "../../src/model/index.ts";
-import { mapOf } from "../../src/ledger/clusters/history.ts";
+import { type BodyOf, type SignedMessage, versionOf } from "../../src/model/index.ts";
+import { judgesOf } from "../../src/ledger/clusters/history.ts";
 import { setTimer } from "../effects.ts";
 import { electorate } from "../../src/ledger/disputes/quarantine.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
+import { placeTask } from "../../src/ledger/scheduling/placement.ts";
 import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer } from "./dispatch.ts";
 import { chooseCluster } from "../../src/ledger/scheduling/scheduler.ts";
 import { canJudge } from "./task.ts";
 
 /** Whether it was about a task that is at work. */
-export function countAbstention(m: Machine, live: Live, task: Task, member: NodeId): boolean {
+export function countAbstention(m: Machine, live: Live, task: BodyOf<"abstention">, message: SignedMessage): boolean {
+  const member = message.signer;
   const { leading, ledger } = live;
   const submission = ledger.pending.get(task.submission);
   const assigned = submission?.assignments.at(-1);
@@ -23,21 +25,23 @@ export function countAbstention(m: Machine, live: Live, task: Task, member: Node
   const { id, assignments, language, submitter } = submission;
   const isAtWork =
     task.attempt === assignments.length && task.session === assigned.session && task.cluster === assigned.cluster;
-  const members = mapOf(ledger.maps, assigned.session)?.map.clusters[assigned.cluster];
+  const members = judgesOf(ledger.maps, assigned);
   if (!isAtWork || members?.includes(member) !== true) return false;
   let known = leading.abstained.get(id);
   if (known?.attempt !== task.attempt) {
-    known = { attempt: task.attempt, members: new Set(), moved: false };
+    known = { attempt: task.attempt, members: new Map(), isBusy: false, moved: false };
     leading.abstained.set(id, known);
   }
-  known.members.add(member);
+  known.members.set(member, message);
+  known.isBusy ||= task.busy === true;
   const { members: out } = known;
   const left = electorate(ledger, members, submitter, assigned.index).filter(
     (elector) => !out.has(elector) && canJudge(live, elector, language),
   );
   if (known.moved || left.length >= majorityOf(members.length)) return true;
   known.moved = true;
-  const waitMs = isWorthHurrying(live, submission) ? 0 : assigned.at + m.timing.evaluationSilentMs - m.now;
+  const waitMs =
+    !known.isBusy && isWorthHurrying(m, live, submission) ? 0 : assigned.at + m.timing.evaluationSilentMs - m.now;
   if (waitMs > 0) setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, waitMs);
   else onAssignmentTimer(m, live, id);
   return true;
@@ -47,10 +51,14 @@ export function countAbstention(m: Machine, live: Live, task: Task, member: Node
  * Another cluster may fare better at once, and after the last attempt none will. The same one is given a moment: its
  * trouble may pass.
  */
-function isWorthHurrying({ ledger, basis }: Live, { id, assignments, triesFrom, language }: LedgerSubmission): boolean {
+function isWorthHurrying(m: Machine, { ledger, basis }: Live, submission: LedgerSubmission): boolean {
+  const { id, assignments, triesFrom, language } = submission;
   if (assignments.length - triesFrom >= basis.manifest.attemptsMax) return true;
   const { scheduler } = ledger;
   const tried = assignments.filter(({ session }) => session === scheduler.session).map(({ cluster }) => cluster);
-  const next = chooseCluster(scheduler, id, language, tried);
+  const next =
+    versionOf(basis.manifest) >= 3
+      ? placeTask(ledger, submission, m.now)
+      : chooseCluster(scheduler, id, language, tried);
   return next !== undefined && !tried.includes(next);
 }

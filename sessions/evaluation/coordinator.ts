@@ -22,6 +22,7 @@ import {
   type Submission,
   type Task,
   type VerdictCertificate,
+  versionOf,
 } from "../../src/model/index.ts";
 import { challengeVerdict } from "../disputes/challenge.ts";
 import { electorsOf, isQuarantined } from "../../src/ledger/disputes/quarantine.ts";
@@ -91,6 +92,7 @@ function begin(
   { message, revision }: Assignment,
   submission: Submission,
 ): void {
+  const order = askingOrder(view, task, versionOf(live.basis.manifest) >= 3 ? message.signer : undefined);
   const held: CoordinatedTask = {
     task,
     revision,
@@ -99,7 +101,7 @@ function begin(
     members: view.members,
     quorum: majorityOf(view.members.length),
     // The submitter's own result would not count: it is never asked.
-    order: askingOrder(view, task).filter((member) => member !== message.signer),
+    order: order.filter((member) => member !== message.signer),
     ...emptyProgress(),
   };
   live.tasks.set(taskId(task), held);
@@ -331,9 +333,14 @@ function sendVerdict(m: Machine, live: Live, certificate: VerdictCertificate): v
  */
 function reportNoVerdictReason(m: Machine, live: Live, held: CoordinatedTask): void {
   const reason = failureReason(held);
-  if (held.certificate !== null || held.task.cluster === JURY || reason === held.noVerdictReason) return;
-  held.noVerdictReason = reason;
-  if (live.leader !== null) send(m, live.leader.leader, "hindrance", { ...held.task, reason });
+  const isAtWork = (member: NodeId): boolean =>
+    !held.commitments.has(member) && !held.abstained.has(member) && !live.suspects.has(member);
+  const isBusy = versionOf(live.basis.manifest) >= 3 && [...held.asked.keys()].some(isAtWork);
+  const report = reason === "" ? "" : `${reason}/${isBusy}`;
+  if (held.certificate !== null || held.task.cluster === JURY || report === held.noVerdictReason) return;
+  held.noVerdictReason = report;
+  if (live.leader !== null)
+    send(m, live.leader.leader, "hindrance", { ...held.task, reason, ...(isBusy ? { busy: true } : {}) });
 }
 
 /** Late members are passed over; a finished verdict is sent until it is in the log. */

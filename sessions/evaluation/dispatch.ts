@@ -10,21 +10,24 @@ import {
   JURY,
   requestIdOf,
   sessionOfTerm,
+  TRUSTED,
   type VerdictCertificate,
+  versionOf,
 } from "../../src/model/index.ts";
-import { mapOf } from "../../src/ledger/clusters/history.ts";
+import { judgesOf, mapOf } from "../../src/ledger/clusters/history.ts";
 import { clearTimer, send, setTimer } from "../effects.ts";
 import { enqueue, pump } from "../council/leading.ts";
 import { electorate } from "../../src/ledger/disputes/quarantine.ts";
 import { validateJuryVerdict } from "../../src/ledger/disputes/fold.ts";
 import { hearNow } from "../disputes/hearing.ts";
 import type { LedgerChange, LedgerSubmission } from "../../src/ledger/state.ts";
-import type { Live, Machine } from "../state.ts";
+import { type Leading, type Live, type Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { lookAgainMs, waitsForMachines, watchMachines } from "./shortage.ts";
 import { validateVerdict } from "../../src/ledger/certificates/verdict.ts";
 import { isSealedAsRequired } from "../../src/ledger/secrecy/freeze.ts";
 import { isReservedCluster, validateReservedVerdict } from "../../src/ledger/secrecy/route.ts";
+import { clusterFor, isShort, mayFallBack } from "./fallback.ts";
 
 export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
 /** The most bytes that an assignment adds to its submission. */
@@ -46,6 +49,7 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
     case "dead-letter":
       leading.settling.delete(change.submission.id);
       leading.abstained.delete(change.submission.id);
+      leading.stillJudged.delete(change.submission.id);
       clearTimer(m, ASSIGNMENT_TIMER_PREFIX + change.submission.id);
       return;
     case "jury":
@@ -79,9 +83,20 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
       // Its signer was removed as a trusted judge while the verdict waited. Another judge must be able to settle it.
       if (change.entry === "verdict" && change.fault === "foreign-evaluator") leading.settling.clear();
       return;
+    case "map":
+      if (
+        live.ledger.scheduler.drawn.index >= 0 &&
+        change.session === live.ledger.scheduler.session &&
+        leading.status === "active"
+      )
+        resumePending(m, live);
+      return;
     case "admitted":
     case "term":
-    case "map":
+    case "absent":
+    case "present":
+    case "retimed":
+    case "retried":
     case "excluded":
     case "quarantined":
     case "released":
@@ -94,11 +109,11 @@ export function sendAssignment(m: Machine, live: Live, submission: LedgerSubmiss
   // sessions/secrecy hands out the tasks of trusted judges and panels.
   if (last === undefined || isReservedCluster(last.cluster)) return;
   const { session, cluster, revision } = last;
-  setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, timeLeft(m, live, last));
+  setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, timeLeft(m, live, submission));
   watchMachines(m, live);
   const message = live.bodies.get(submission.id);
   const leader = live.sessions.find((view) => view.session === session)?.leaders.get(cluster)?.leader;
-  if (message === undefined || leader === undefined) return;
+  if (message === undefined || leader === undefined || isRedrawn(live, last)) return;
   const attempt = submission.assignments.length;
   live.leading?.assignmentsToSend.push({
     to: leader,
@@ -128,10 +143,36 @@ export function flushAssignments(m: Machine): void {
 }
 
 /** Counted from the logged assignment, so that a task does not wait forever however often leaders change. */
-function timeLeft(m: Machine, live: Live, assigned: LedgerSubmission["assignments"][number]): number {
+function timeLeft(m: Machine, live: Live, { assignments, triesFrom }: LedgerSubmission): number {
+  const assigned = assignments.at(-1) as Assigned;
   const { scheduler } = live.ledger;
   const load = assigned.session === scheduler.session ? (scheduler.clusters[assigned.cluster]?.load ?? 0) : 0;
-  return Math.max(m.timing.suspectMs, assigned.at + m.timing.assignmentMs + load - m.now);
+  // Every further attempt adds to the load that made the last one slow.
+  const doublings =
+    versionOf(live.basis.manifest) >= 3 ? Math.min(DOUBLINGS_MAX, Math.max(0, assignments.length - triesFrom - 1)) : 0;
+  return Math.max(m.timing.suspectMs, assigned.at + m.timing.assignmentMs * 2 ** doublings + load - m.now);
+}
+
+const DOUBLINGS_MAX = 3;
+
+type Assigned = LedgerSubmission["assignments"][number];
+
+/** Whether the task's session has had other clusters since, so that its number now means other members. */
+function isRedrawn({ ledger }: Live, { session, cluster, members }: Assigned): boolean {
+  const now = mapOf(ledger.maps, session)?.map.clusters[cluster];
+  return members !== undefined && members !== now && members.join() !== now?.join();
+}
+
+/** Moves tasks out of clusters that have lost their majority, without waiting for their timeouts. */
+export function moveStrandedTasks(m: Machine, live: Live, leading: Leading): void {
+  for (const [id, { cluster }] of live.ledger.scheduler.assigned) {
+    const submission = live.ledger.pending.get(id);
+    if (submission === undefined || leading.settling.has(id) || !isShort(m, live, submission, cluster)) continue;
+    const next = clusterFor(m, live, submission, m.now);
+    if (next === TRUSTED || (next !== undefined && !isShort(m, live, submission, next))) {
+      leading.queue.push({ type: "assign", id, after: submission.assignments.length });
+    }
+  }
 }
 
 /** A new leader of a cluster gets what its predecessor had; and what waited for any leader is assigned. */
@@ -149,7 +190,7 @@ export function assignUnassigned(m: Machine, live: Live): void {
   if (leading?.status !== "active") return;
   for (const submission of ledger.pending.values()) {
     const isForNow = submission.phase === "accepted" && !ledger.administration.waiting.has(submission.id);
-    if (isForNow) leading.queue.push({ type: "assign", id: submission.id });
+    if (isForNow) leading.queue.push({ type: "assign", id: submission.id, after: submission.assignments.length });
   }
   pump(m, live);
 }
@@ -160,11 +201,13 @@ export function resumePending(m: Machine, live: Live): void {
   for (const submission of live.ledger.pending.values()) {
     const last = submission.assignments.at(-1);
     if (last === undefined || submission.phase !== "assigned") continue;
-    const known = live.sessions.some((view) => view.session === last.session && view.leaders.has(last.cluster));
+    const known =
+      !isRedrawn(live, last) &&
+      live.sessions.some((view) => view.session === last.session && view.leaders.has(last.cluster));
     if (known) sendAssignment(m, live, submission);
     // The clusters of an older session finish what they have; its members may all be gone.
     if (last.session !== session || !known) {
-      const wait = Math.min(timeLeft(m, live, last), m.timing.suspectMs * OLD_SESSION_TIMEOUT_FACTOR);
+      const wait = Math.min(timeLeft(m, live, submission), m.timing.suspectMs * OLD_SESSION_TIMEOUT_FACTOR);
       setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, wait);
     }
   }
@@ -178,18 +221,24 @@ export function onAssignmentTimer(m: Machine, live: Live, id: Hash): void {
   if (live.leading === null || submission === undefined) return;
   if (submission.phase === "assigned" && isReservedCluster(submission.assignments.at(-1)?.cluster)) return;
   const { waited } = live.leading;
-  if (waitsForMachines(m, live, submission)) {
+  if (!mayFallBack(m, live, submission) && waitsForMachines(m, live, submission)) {
     waited.add(id);
     setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, lookAgainMs(m));
     return;
   }
   // They are back: their cluster still has the task, and its time begins now.
-  if (waited.delete(id) && submission.assignments.at(-1)?.session === live.ledger.scheduler.session) {
+  const last = submission.assignments.at(-1);
+  if (waited.delete(id) && last?.session === live.ledger.scheduler.session && !isRedrawn(live, last)) {
     setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, m.timing.evaluationSilentMs);
     return;
   }
-  enqueue(m, live, { type: "assign", id });
-  setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, m.timing.assignmentMs);
+  // The commit sets the timer again. This one is for the case that no cluster can take the task yet.
+  setTimer(
+    m,
+    ASSIGNMENT_TIMER_PREFIX + id,
+    versionOf(live.basis.manifest) >= 3 ? lookAgainMs(m) : m.timing.assignmentMs,
+  );
+  enqueue(m, live, { type: "assign", id, after: submission.assignments.length });
 }
 
 /** From a cluster leader, or from anyone who holds the results. */
@@ -212,7 +261,7 @@ export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Val
     enqueue(m, live, { type: "verdict", certificate: body });
     return ACCEPT;
   }
-  const members = mapOf(live.ledger.maps, session)?.map.clusters[cluster];
+  const members = judgesOf(live.ledger.maps, assigned);
   if (members === undefined) return ignore("unknown-cluster");
   const electors = electorate(live.ledger, members, submission.submitter, assigned.index);
   const fault = validateVerdict(live.rules, body, members, submission.submitter, { electors });

@@ -30,12 +30,14 @@ import {
   submissionIdOf,
   type Task,
   verifyMessage,
+  versionOf,
 } from "../../src/model/index.ts";
 import { challengeVerdict } from "../disputes/challenge.ts";
 import { sameFinding } from "../../src/ledger/disputes/finding.ts";
 import type { Jury } from "../../src/ledger/disputes/state.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submission.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
+import { isInDebt } from "../../src/ledger/scheduling/work.ts";
 import { standBy, standbysOf } from "./standby.ts";
 import { taskId } from "./task.ts";
 import { clearTimer, forward, notify, send, sendAll, setTimer, signed } from "../effects.ts";
@@ -106,7 +108,7 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
     progressAt: m.now,
   };
   if (live.evaluator.queue.size >= QUEUE_MAX) {
-    abstain(m, job, "too many evaluations are queued on this node");
+    abstain(m, job, "too many evaluations are queued on this node", true);
     return ACCEPT;
   }
   live.evaluator.queue.set(id, job);
@@ -168,7 +170,9 @@ export function fairest(live: Live, now: Instant): readonly [string, EvaluationJ
   let best: readonly [string, EvaluationJob] | undefined;
   let bestTurn = Number.POSITIVE_INFINITY;
   for (const [id, job] of queue) {
-    const turn = (order.get(job.submitter) ?? -1) + (isBehind(live, job, now) ? served.size + 1 : 0);
+    const owes = isInDebt(live.ledger, job.submitter) && now - job.progressAt < LANE_WAIT_MAX_MS;
+    const lane = isBehind(live, job, now) ? 2 : owes ? 1 : 0;
+    const turn = (order.get(job.submitter) ?? -1) + lane * (served.size + 1);
     if (turn < bestTurn) [best, bestTurn] = [[id, job], turn];
     if (turn < 0) break;
   }
@@ -231,13 +235,13 @@ export function onEvaluationFinished(m: Machine, live: Live, id: string, outcome
 
 function finish(m: Machine, live: Live, id: string, job: EvaluationJob, outcome: EvaluationOutcome): void {
   if (outcome.type === "judged") conclude(m, live, id, job, outcome.result, outcome.limits);
-  else abstain(m, job, outcome.reason);
+  else abstain(m, job, outcome.reason, outcome.busy);
 }
 
 export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
   if (!live.evaluator.running.has(id)) return;
   m.effects.push({ type: "cancel-evaluation", task: id });
-  onEvaluationFinished(m, live, id, { type: "abstained", reason: "it took far too long" });
+  onEvaluationFinished(m, live, id, { type: "abstained", reason: "it took far too long", busy: true });
 }
 
 function conclude(
@@ -370,8 +374,14 @@ export function onCommitmentSet(m: Machine, live: Live, body: CommitmentSet, sig
     return ACCEPT;
   }
   const view = live.sessions.find((each) => each.session === body.session);
-  if (view === undefined || view.cluster !== body.cluster) return ignore("other-cluster");
-  if (view.leaders.get(body.cluster)?.leader !== signer) return ignore("not-the-leader");
+  if (view?.cluster !== cluster || view.leaders.get(cluster)?.leader !== signer) {
+    // A late result counts even when its cluster is no more.
+    const members = live.ledger.submissions.get(submission)?.assignments[attempt - 1]?.members;
+    if (members === undefined || live.evaluator.done.get(taskId(task))?.leader !== signer)
+      return ignore("not-the-leader");
+    reveal(m, live, body, majorityOf(members.length), [signer]);
+    return ACCEPT;
+  }
   const standbys = standbysOf(view, task, signer);
   if (standbys.includes(m.self)) standBy(m, live, view, task, body);
   reveal(m, live, body, majorityOf(view.members.length), [signer, ...standbys]);
@@ -404,13 +414,14 @@ function rememberDone(
   const { done } = live.evaluator;
   const [oldest] = done.keys();
   if (done.size >= DONE_MAX && oldest !== undefined) done.delete(oldest);
-  const { submitter } = job;
-  done.set(id, { ...signedResult, submitter, tests: result.tests, compileLog: result.compileLog });
+  const { submitter, leader } = job;
+  done.set(id, { ...signedResult, submitter, leader, tests: result.tests, compileLog: result.compileLog });
 }
 
-function abstain(m: Machine, job: EvaluationJob, reason: string): void {
+function abstain(m: Machine, job: EvaluationJob, reason: string, isBusy = false): void {
+  const busy = isBusy && m.manifest !== null && versionOf(m.manifest) >= 3 ? ({ busy: true } as const) : {};
   notifyFinished(m, job.task, "abstained", reason);
-  send(m, job.leader, "abstention", { ...job.task, reason: publicReason(m, reason).slice(0, 300) });
+  send(m, job.leader, "abstention", { ...job.task, reason: publicReason(m, reason).slice(0, 300), ...busy });
 }
 
 function notifyFinished(

@@ -1,5 +1,6 @@
 /** Why a submission has no verdict (protocol.md §6.8). Cluster leaders report the reason, and dead letters show it. */
-import type { abstention, codec, NodeId } from "../../src/model/index.ts";
+import type { LedgerSubmission } from "../../src/ledger/state.ts";
+import { type abstention, type codec, type EntryOf, type NodeId, versionOf } from "../../src/model/index.ts";
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 
@@ -23,13 +24,15 @@ export function failureReason({ abstained, asked, results }: CoordinatedTask): s
 export function onNoVerdictReason(
   _m: Machine,
   live: Live,
-  { submission, session, cluster, reason }: codec.ShapeOf<typeof abstention>,
+  { submission, session, cluster, reason, busy }: codec.ShapeOf<typeof abstention>,
   signer: NodeId,
 ): Validity {
   const { leading, ledger } = live;
   if (leading === null || !ledger.pending.has(submission)) return ignore("not-pending");
   const view = live.sessions.find((each) => each.session === session);
   if (view?.leaders.get(cluster)?.leader !== signer) return ignore("not-leading");
+  if (busy === true) leading.stillJudged.add(submission);
+  else leading.stillJudged.delete(submission);
   const { noVerdictReasons } = leading;
   // The latest last.
   noVerdictReasons.delete(submission);
@@ -37,4 +40,25 @@ export function onNoVerdictReason(
   const [oldest] = noVerdictReasons.keys();
   if (noVerdictReasons.size > REASONS_MAX && oldest !== undefined) noVerdictReasons.delete(oldest);
   return ACCEPT;
+}
+
+/** Leaves room below `ATTEMPTS_MAX` for juries and rejudgings. */
+const ATTEMPTS_EVER_MAX = 900;
+
+/**
+ * The entry that gives a submission up, if it is time for that. From protocol 3 on a timeout is never enough: the
+ * evaluators must have reported that they cannot judge it, and not just that they are busy.
+ */
+export function deadLetterFor(
+  { basis, leading }: Live,
+  { id, assignments, triesFrom }: LedgerSubmission,
+): EntryOf<"dead-letter"> | undefined {
+  if (leading === null || assignments.length - triesFrom < basis.manifest.attemptsMax) return undefined;
+  const entry = { type: "dead-letter", submission: id, reason: leading.noVerdictReasons.get(id) ?? "" } as const;
+  if (versionOf(basis.manifest) < 3 || assignments.length >= ATTEMPTS_EVER_MAX) return entry;
+  const abstained = leading.abstained.get(id);
+  if (abstained?.attempt === assignments.length && abstained.moved) {
+    return abstained.isBusy ? undefined : { ...entry, abstentions: [...abstained.members.values()] };
+  }
+  return entry.reason === "" || leading.stillJudged.has(id) ? undefined : entry;
 }

@@ -3,7 +3,7 @@
  * another attempt would fail like the last one. The submission waits and keeps its attempts, and its submitter learns
  * why. The cluster leader asks members that come back, and a later session draws clusters from the live nodes.
  */
-import type { codec, NodeId, shortage } from "../../src/model/index.ts";
+import { type codec, type NodeId, type shortage, TRUSTED, versionOf } from "../../src/model/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { mapOf } from "../../src/ledger/clusters/history.ts";
 import { electorate } from "../../src/ledger/disputes/quarantine.ts";
@@ -12,6 +12,7 @@ import { notify, send, setTimer } from "../effects.ts";
 import { deadNodes, isDead } from "../liveness/dead-nodes.ts";
 import type { Live, Machine, Shortage } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
+import { mayFallBack } from "./fallback.ts";
 import { refillCluster } from "./refill.ts";
 import { canJudge } from "./task.ts";
 
@@ -40,7 +41,12 @@ export function onShortageTimer(m: Machine, live: Live): void {
   let looked = 0;
   let lacks = false;
   for (const submission of live.ledger.pending.values()) {
-    if (submission.phase !== "assigned") continue;
+    // From protocol 3 on a task is not even assigned while its clusters have no leader.
+    const isOut =
+      submission.phase === "assigned"
+        ? submission.assignments.at(-1)?.cluster !== TRUSTED
+        : versionOf(live.basis.manifest) >= 3;
+    if (!isOut || mayFallBack(m, live, submission)) continue;
     // Usually all members are present, and the first cluster shows it.
     const waits = waitsForMachines(m, live, submission);
     if (!waits && looked === 0 && deadNodes(m, live).size === 0) break;
@@ -48,7 +54,7 @@ export function onShortageTimer(m: Machine, live: Live): void {
     looked += 1;
     if (looked >= TOLD_MAX) break;
   }
-  if (lacks) refillCluster(m, live);
+  if (lacks && versionOf(live.basis.manifest) < 3) refillCluster(m, live);
   if (live.ledger.pending.size > 0) watchMachines(m, live);
 }
 

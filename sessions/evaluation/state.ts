@@ -88,6 +88,8 @@ export interface EvaluationDone {
   readonly message: SignedMessage;
   readonly statement: Statement;
   readonly submitter: NodeId;
+  /** The cluster leader that asked for it. */
+  readonly leader: NodeId;
   readonly tests: readonly TestResult[];
   readonly compileLog: string;
 }

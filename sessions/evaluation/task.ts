@@ -16,20 +16,23 @@ export function submissionIn(id: string): Hash {
 const orders = memo<SessionView["members"], Map<string, readonly NodeId[]>>();
 const ORDERS_MAX = 256;
 
-/** The order in which members are asked: by hash of task and beacon (protocol.md §6.4). */
-export function askingOrder(view: SessionView, task: Task): readonly NodeId[] {
+/**
+ * The order in which members are asked (protocol.md §6.4). From protocol 3 on it depends on the submitter instead of
+ * the submission, whose hash the submitter can choose.
+ */
+export function askingOrder(view: SessionView, task: Task, submitter?: NodeId): readonly NodeId[] {
   let known = orders.get(view.members);
   if (known === undefined || known.size >= ORDERS_MAX) orders.set(view.members, (known = new Map()));
-  const id = taskId(task);
+  const id = submitter === undefined ? taskId(task) : `${submitter}/${task.attempt}`;
   let order = known.get(id);
-  if (order === undefined) known.set(id, (order = drawOrder(view, task)));
+  if (order === undefined) known.set(id, (order = drawOrder(view, id)));
   return order;
 }
 
-function drawOrder(view: SessionView, task: Task): readonly NodeId[] {
+function drawOrder(view: SessionView, id: string): readonly NodeId[] {
   const { beacon } = view.drawn.map;
   return view.members
-    .map((member) => ({ member, rank: hashOfText(`${beacon}/${taskId(task)}/${member}`) }))
+    .map((member) => ({ member, rank: hashOfText(`${beacon}/${id}/${member}`) }))
     .sort((a, b) => (a.rank < b.rank ? -1 : 1))
     .map(({ member }) => member);
 }

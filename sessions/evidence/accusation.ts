@@ -68,7 +68,7 @@ export function accuseDoubleVoters(m: Machine, live: Live, one: LeaderCertificat
   }
 }
 
-function voteMessage(certificate: LeaderCertificate, cast: LeaderCertificate["votes"][number]): SignedMessage {
+export function voteMessage(certificate: LeaderCertificate, cast: LeaderCertificate["votes"][number]): SignedMessage {
   const body = codec.encode(vote, voteIn(certificate, cast));
   return { kind: VOTE_KIND, signer: cast.voter, body, signature: cast.signature };
 }

@@ -7,7 +7,13 @@ import { OWN_LEDGER } from "../log/folding.ts";
 import type { Live, Machine } from "../state.ts";
 
 /** The contest's state at one node before its first block. */
-export function newLive(m: Machine, manifest: Manifest, certificate: RosterCertificate, value: Roster): Live {
+export function newLive(
+  m: Machine,
+  manifest: Manifest,
+  certificate: RosterCertificate,
+  value: Roster,
+  folding = m.config.folding ?? OWN_LEDGER,
+): Live {
   const basis = {
     contest: m.contest,
     manifest,
@@ -27,7 +33,7 @@ export function newLive(m: Machine, manifest: Manifest, certificate: RosterCerti
     settledAt: 0 as Instant,
     rests: false,
   } as const;
-  const ledger = (m.config.folding ?? OWN_LEDGER).begin(basis);
+  const ledger = folding.begin(basis);
   return {
     basis,
     roster: value,
@@ -39,12 +45,23 @@ export function newLive(m: Machine, manifest: Manifest, certificate: RosterCerti
       () => m.live?.ledger ?? ledger,
     ),
     storedTail: new Set(),
+    folding,
+    forks: { probe: null, pausedUntil: new Map(), replay: null, dropped: null, seen: [] },
+    acknowledged: null,
+    attested: new Map(),
+    watched: new Map(),
+    attendance: { roll: null, falseReports: { term: -1, count: 0 }, presenceTries: 0 },
     recovery: {
       known: null,
       signed: null,
       votes: new Map(),
       watchedSince: 0 as Instant,
       councilHeardAt: 0 as Instant,
+      lookedAt: 0 as Instant,
+      unreachableAt: 0 as Instant,
+      lotFollowedAt: 0 as Instant,
+      greetedAt: 0 as Instant,
+      rollCall: null,
     },
     sessions: [],
     clusterElection: null,
@@ -84,7 +101,7 @@ export function newLive(m: Machine, manifest: Manifest, certificate: RosterCerti
     reveals: new Map(),
     presented: new Map(),
     distrustedTerm: -1,
-    doubts: { by: new Map(), abandonedTerm: -1, stuck: null },
+    doubts: { by: new Map(), abandonedTerm: -1, lot: { term: -1, followedAt: 0 as Instant }, stuck: null },
     accused: new Map(),
     ended: false,
     uncollected: new Map(),

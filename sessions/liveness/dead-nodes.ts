@@ -28,3 +28,18 @@ function isSpokenFor(m: Machine, live: Live, node: NodeId): boolean {
   const toldAt = live.clusterTold.get(leader);
   return toldAt !== undefined && m.now - toldAt <= m.timing.deadMs;
 }
+
+export function isHeardWithin(m: Machine, node: NodeId, ms: number): boolean {
+  return node === m.self || m.now - (lastHeardAt(m, node) ?? Number.NEGATIVE_INFINITY) <= ms;
+}
+
+/** A cluster has this many `deadMs` to elect a leader. Its leader answers a heartbeat at least twice in each. */
+const LOST_AFTER = 3;
+
+/** At the central leader: the cluster has had no leader for a while, so nobody reports on its members. */
+export function isClusterLost(m: Machine, { ledger, leading, clusterTold }: Live, cluster: number): boolean {
+  const leader = ledger.leaders.get(cluster)?.leader;
+  if (leading === null || leader === m.self) return false;
+  const heardAt = leader === undefined ? 0 : (clusterTold.get(leader) ?? lastHeardAt(m, leader) ?? 0);
+  return m.now - Math.max(heardAt, leading.openedAt, ledger.scheduler.drawn.at) > LOST_AFTER * m.timing.deadMs;
+}

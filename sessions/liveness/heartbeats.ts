@@ -13,11 +13,13 @@ import {
   type NodeId,
   termOf,
   termOfCertificate,
+  versionOf,
 } from "../../src/model/index.ts";
 import { mapOf } from "../../src/ledger/clusters/history.ts";
 import { emit, notify, peerOf, randomWait, send, sendAll, setTimer } from "../effects.ts";
 import { watchProgress } from "../council/distrust.ts";
 import { replaceDeadMembers } from "../council/leading.ts";
+import { keepUp } from "../council/upkeep.ts";
 import { learnCentralLeader, onCentralLeaderHeard, watchOrStand } from "../election/central-election.ts";
 import { decidesCentral, isAbandoned } from "../election/central-scope.ts";
 import { clusterTiming, firstLeaders, isResting, leaderOf, standsFirst } from "../election/first-clusters.ts";
@@ -32,10 +34,12 @@ import { noteConnection, othersOf } from "../election/timeouts.ts";
 import { isDistrusted } from "../evidence/accusation.ts";
 import { isSage, sagesOf } from "../joining/joining.ts";
 import { expectHead, sourcesOf } from "../log/catch-up.ts";
+import { checkHead } from "../log/forks.ts";
 import { askSomebody, askTime, isClockUnreliable, noteRoundTrip } from "./clock.ts";
 import type { Leading, Live, Machine, SessionView } from "../state.ts";
 import { answerRecovery } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
+import { greet } from "./greeting.ts";
 
 export const HEARTBEAT_TIMER = "heartbeat";
 export const DISCOVERY_TIMER = "roam";
@@ -54,7 +58,8 @@ export function onHeartbeatTimer(m: Machine, live: Live): void {
   }
   if (live.leading !== null) {
     beatCentral(m, live, view);
-    replaceDeadMembers(m, live);
+    if (versionOf(live.basis.manifest) >= 3) keepUp(m, live);
+    else replaceDeadMembers(m, live);
   }
   if (inCluster || live.leading !== null)
     setTimer(m, HEARTBEAT_TIMER, (live.leading === null ? clusterTiming(m, live) : m.timing).heartbeatMs);
@@ -160,7 +165,7 @@ function nextInTurn(m: Machine, leading: Leading, view: SessionView | undefined)
 const TURN_MS_PART = 1 / 2;
 
 export function onHeartbeat(m: Machine, live: Live, body: Heartbeat, signer: NodeId): Validity {
-  expectHead(m, live, signer, body.head.index);
+  if (!checkHead(m, live, signer, body.head)) expectHead(m, live, signer, body.head.index);
   if (isDistrusted(live, signer)) return ignore("excluded");
   const isLeader = body.cluster === null ? hearCentral(m, live, body, signer) : hearCluster(m, live, body, signer);
   if (!isLeader) {
@@ -301,7 +306,7 @@ function mayBeDrawn(m: Machine, { ledger }: Live): boolean {
 }
 
 export function onStatusReply(m: Machine, live: Live, body: BodyOf<"bearings">, signer: NodeId): Validity {
-  expectHead(m, live, signer, body.head.index);
+  if (!checkHead(m, live, signer, body.head)) expectHead(m, live, signer, body.head.index);
   if (body.central !== null) learnCentralLeader(m, live, body.central, signer, null);
   if (body.cluster !== null) learnClusterLeader(m, live, body.cluster, null);
   const isHeard = signer === live.leader?.leader || (live.leader !== null && !mayBeDrawn(m, live));
@@ -328,15 +333,13 @@ export function greetNextCluster(m: Machine, live: Live, session: number): void 
 }
 
 export function sayHello(m: Machine, live: Live, peer: NodeId): void {
-  send(m, peer, "hello", {
-    session: Math.max(0, live.sessions[0]?.session ?? 0),
-    head: live.chain.committed.head,
-  });
+  greet(m, live, [peer]);
 }
 
 export function onHello(m: Machine, live: Live, body: codec.ShapeOf<typeof hello>, signer: NodeId): Validity {
   live.reportedDead.delete(signer);
-  expectHead(m, live, signer, body.head.index);
+  live.recovery.greetedAt = m.now;
+  if (!checkHead(m, live, signer, body.head)) expectHead(m, live, signer, body.head.index);
   const view = live.sessions[0];
   const cluster = view?.drawn.map.clusterOf.get(signer);
   const certificate = cluster === undefined ? undefined : leaderOf(live, cluster);

@@ -21,7 +21,8 @@ import { awaitBlocks, encodingOf, logKey, noteHead, onProgress, remember } from 
 import { commit, linkTail, moveCommitted, supersedes } from "../../src/ledger/chain.ts";
 import type { LedgerChange } from "../../src/ledger/state.ts";
 import { type LinkedBlock, type LogView, parseBlocks } from "../../src/ledger/linked-block.ts";
-import { OWN_LEDGER } from "./folding.ts";
+import { isBehindAcknowledged, objectionTo, storeAcknowledged } from "../council/scrutiny.ts";
+import { checkHead, onProbeAnswer, suspectFork } from "./forks.ts";
 
 /** Names the groups of blocks that hold void entries. */
 export const VOID_KEY_PREFIX = STORED.void;
@@ -62,6 +63,7 @@ function follow(
   from: NodeId,
   message: SignedMessage | null,
 ): Validity {
+  if (live.forks.replay !== null) return ignore("switching-branches");
   const followed = followings.get(body)?.find((each) => isSamePlace(each, live));
   if (followed !== undefined) {
     moveCommitted(live.chain, followed.blocks);
@@ -75,7 +77,10 @@ function follow(
   // It is kept as it came: with a gap, this node would not find its way through after a restart.
   if (blocks.some(({ block }, position) => block.index !== first.block.index + position)) return reject("gap");
   const { head } = live.chain.committed;
-  if (last.block.index <= head.index) return ignore("known");
+  if (last.block.index <= head.index) {
+    if (groups.length === 0) checkHead(m, live, from, { index: last.block.index, hash: last.hash });
+    return ignore("known");
+  }
   if (first.block.index > head.index + 1) {
     apply(m, live, groups);
     if (message !== null && live.catchUp.early.size < EARLY_MAX) live.catchUp.early.set(first.block.index, message);
@@ -87,6 +92,7 @@ function follow(
   // Who may sign these blocks depends on the blocks before them.
   if (blocks.some(({ block }) => block.entries.some(setsCouncil))) apply(m, live, groups);
   const tail = linkTail(live.rules, live.chain, blocks);
+  if (tail === "wrong-previous" && suspectFork(m, live, from, head.index)) return ignore("other-branch");
   if (typeof tail === "string") return reject(tail);
   const behind = live.chain.tail.length === 0 ? live.chain.committed : undefined;
   const done = commit(live.rules, live.chain, tail, body.acks);
@@ -174,7 +180,7 @@ export function applyCommitted(m: Machine, live: Live, blocks: readonly LinkedBl
 function apply(m: Machine, live: Live, groups: Group[]): void {
   if (groups.length === 0) return;
   const all = groups.length === 1 ? (groups[0] as Group).blocks : groups.flatMap(({ blocks }) => blocks);
-  const { ledger, changes } = (m.config.folding ?? OWN_LEDGER).fold(live.ledger, all, live.rules.verifier);
+  const { ledger, changes } = live.folding.fold(live.ledger, all, live.rules.verifier);
   live.ledger = ledger;
   let from = 0;
   for (const group of groups) {
@@ -206,6 +212,7 @@ function settle(
   if (told.some(({ isPartlyVoid }) => isPartlyVoid)) {
     writes.push({ key: VOID_KEY_PREFIX + String(end.block.index), value: new Uint8Array(0) });
   }
+  if (isBehindAcknowledged(live)) storeAcknowledged(m, live);
   m.effects.push({ type: "store", writes });
   remember(live, first.block.index, end.block.index, encoded);
   for (const { effect, event } of told) {
@@ -216,6 +223,7 @@ function settle(
 }
 
 export function onLogRange(m: Machine, live: Live, body: codec.ShapeOf<typeof logRange>, signer: NodeId): Validity {
+  if (onProbeAnswer(m, live, body, signer)) return ACCEPT;
   const { catchUp, chain } = live;
   const from = chain.committed.head.index;
   const groups: Group[] = [];
@@ -249,6 +257,7 @@ function adoptTail(m: Machine, live: Live, messages: readonly SignedMessage[], v
     requestBodies(m, [voter], missing);
     return false;
   }
+  if (objectionTo(m, live, tail) !== undefined) return false;
   keepTail(m, live, tail);
   emit(m, { type: "tail-adopted" });
   return true;

@@ -11,7 +11,7 @@ import { moveCommitted } from "../../src/ledger/chain.ts";
 import { linked, parseBlocks } from "../../src/ledger/linked-block.ts";
 import type { Live, Machine } from "../state.ts";
 import { remember } from "./catch-up.ts";
-import { OWN_LEDGER } from "./folding.ts";
+
 import { storedMessage } from "./following.ts";
 
 /** Checked when it was first received. */
@@ -31,12 +31,7 @@ export function resumeCommitted({ config }: Machine, live: Live, records: readon
  * Restores the committed blocks in order, without notices. Signatures were checked before and are not checked again,
  * except in the few blocks with void entries: an entry that was invalid then must still be invalid.
  */
-export function restoreCommitted(
-  { config }: Machine,
-  live: Live,
-  value: Uint8Array,
-  hasVoids: (index: number) => boolean,
-): void {
+export function restoreCommitted(live: Live, value: Uint8Array, hasVoids: (index: number) => boolean): void {
   const body = codec.decodeOnce(committed, value, LOG_RANGE_BYTES_MAX);
   const known = live.chain.committed.head;
   // A group is kept as it came: its first blocks may have been committed before, in another one.
@@ -52,7 +47,7 @@ export function restoreCommitted(
   });
   moveCommitted(live.chain, done);
   const verifier = hasVoids(view.head.index) ? live.rules.verifier : TRUSTING;
-  const { fold } = config.folding ?? OWN_LEDGER;
+  const { fold } = live.folding;
   for (const each of done)
     live.ledger = fold(live.ledger, [each], isProof(each.block) ? live.rules.verifier : verifier).ledger;
   remember(live, first.block.index, view.head.index, value);

@@ -11,14 +11,16 @@
  */
 import {
   codec,
+  equalBytes,
   later,
   nextInteger,
   type NodeId,
-  RECOVERY_VOTE_KIND,
   type Recovery,
   recovery as recoveryShape,
+  RECOVERY_VOTE_KIND,
   type RecoveryStatement,
   recoveryStatement,
+  versionOf,
 } from "../../src/model/index.ts";
 import { bySortition } from "../../src/ledger/clusters/cluster-map.ts";
 import { lastHeardAt, notify, publish, sendAll, setTimer, signed, store } from "../effects.ts";
@@ -31,6 +33,7 @@ import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { recoveryHolds } from "../../src/ledger/certificates/recovery.ts";
 import { councilsInForce, isInForce, RECOVERY_KEY, SIGNED_KEY } from "./councils.ts";
+import { look, lookMs, troubleOf } from "./trouble.ts";
 
 export const RECOVERY_TIMER = "recovery";
 /** Looks in one time-out. */
@@ -45,26 +48,36 @@ const COUNCIL_MIN = 3;
 export function startWatching(m: Machine, live: Live): void {
   if (!isSage(m, m.self)) return;
   live.recovery.watchedSince = m.now;
-  setTimer(m, RECOVERY_TIMER, m.timing.recoveryMs / LOOKS);
+  setTimer(m, RECOVERY_TIMER, intervalMs(m, live));
+}
+
+function intervalMs(m: Machine, live: Live): number {
+  return versionOf(live.basis.manifest) >= 3 ? lookMs(m) : m.timing.recoveryMs / LOOKS;
 }
 
 export function onRecoveryTimer(m: Machine, live: Live): void {
   if (!sagesOf(m).includes(m.self)) return;
-  setTimer(m, RECOVERY_TIMER, m.timing.recoveryMs / LOOKS);
+  setTimer(m, RECOVERY_TIMER, intervalMs(m, live));
   if (m.now < live.basis.startsAt) {
     live.recovery.watchedSince = m.now;
     return;
   }
-  lookAround(m, live);
   const { known } = live.recovery;
   if (known !== null && isInForce(live, known)) {
     sendAll(m, known.statement.council, "recovery", known);
   }
+  if (versionOf(live.basis.manifest) >= 3) {
+    const proposal = look(m, live, m.joining.seats?.holders() ?? []);
+    if (proposal !== undefined) propose(m, live, proposal);
+    return;
+  }
+  lookAround(m, live);
   if (!isCouncilLost(m, live) || live.catchUp.target > live.chain.committed.head.index) return;
   const turn = sagesOf(m).indexOf(m.self);
   const lostMs = m.now - Math.max(live.recovery.watchedSince, live.recovery.councilHeardAt);
   if (lostMs < m.timing.recoveryMs * (1 + turn / LOOKS)) return;
-  propose(m, live);
+  const council = compose(m, live);
+  if (council.length >= Math.min(COUNCIL_MIN, live.roster.members.length)) propose(m, live, { council });
 }
 
 /** Members that are there answer, and show how far their logs go. */
@@ -94,7 +107,7 @@ function isCouncilLost(m: Machine, live: Live): boolean {
   return isLost && m.now - live.recovery.watchedSince >= m.timing.recoveryMs;
 }
 
-function propose(m: Machine, live: Live): void {
+function propose(m: Machine, live: Live, proposal: Omit<RecoveryStatement, "attempt" | "base">): void {
   const { signed: before, known } = live.recovery;
   const { head } = live.chain.committed;
   const again = before !== null && before.statement.base.hash === head.hash;
@@ -103,10 +116,9 @@ function propose(m: Machine, live: Live): void {
     sendAll(m, others(m), RECOVERY_VOTE_KIND, before.statement);
     return;
   }
-  const council = compose(m, live);
-  if (council.length < Math.min(COUNCIL_MIN, live.roster.members.length)) return;
+
   const attempt = Math.max(before?.statement.attempt ?? 0, known?.statement.attempt ?? 0) + 1;
-  sign(m, live, { attempt, base: head, council });
+  sign(m, live, { attempt, base: head, ...proposal });
 }
 
 /** The live members of the old council, then other live nodes by lot. */
@@ -152,7 +164,7 @@ export function onRecoveryVote(
   if (body.base.hash !== live.chain.committed.head.hash) return ignore("other-head");
   const mayAgain =
     own === null || own.statement.base.hash !== body.base.hash || m.now - own.at >= m.timing.recoveryMs * SIGN_AGAIN;
-  if (!mayAgain || !isCouncilLost(m, live) || !live.rules.isCouncil(body.council)) return ignore("disagrees");
+  if (!mayAgain || !agrees(m, live, body) || !live.rules.isCouncil(body.council)) return ignore("disagrees");
   if (body.attempt <= Math.max(own?.statement.attempt ?? 0, known?.statement.attempt ?? 0))
     return ignore("old-attempt");
   sign(m, live, body);
@@ -161,10 +173,14 @@ export function onRecoveryVote(
   return ACCEPT;
 }
 
+function agrees(m: Machine, live: Live, { overrules }: RecoveryStatement): boolean {
+  if (versionOf(live.basis.manifest) < 3) return isCouncilLost(m, live);
+  const trouble = troubleOf(m, live);
+  return overrules === true ? trouble === "failing" : trouble !== undefined;
+}
+
 function sameStatement(one: RecoveryStatement, other: RecoveryStatement): boolean {
-  return (
-    one.attempt === other.attempt && one.base.hash === other.base.hash && one.council.join() === other.council.join()
-  );
+  return equalBytes(codec.encode(recoveryStatement, one), codec.encode(recoveryStatement, other));
 }
 
 function conclude(m: Machine, live: Live): void {
@@ -202,6 +218,7 @@ function accept(m: Machine, live: Live, found: Recovery): boolean {
   const { known } = live.recovery;
   if (known !== null && found.statement.attempt <= known.statement.attempt) return false;
   live.recovery.known = found;
+  live.recovery.watchedSince = m.now;
   store(m, { key: RECOVERY_KEY, value: codec.encode(recoveryShape, found) });
   notify(m, { type: "recovery", attempt: found.statement.attempt, council: found.statement.council });
   // There are other voters now.

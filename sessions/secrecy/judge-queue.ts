@@ -13,10 +13,9 @@ import { lookAgainMs } from "../evaluation/shortage.ts";
 import { taskId } from "../evaluation/task.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
-import type { JudgeQueue, JudgeReport, QueuedTask } from "./state.ts";
+import { canJudge, type Judge, onlineJudges } from "./online-judges.ts";
+import type { JudgeQueue, QueuedTask } from "./state.ts";
 
-/** A judge is offline after this many `deadMs` without a report. Its machine is busy, so it gets more time. */
-const OFFLINE_AFTER = 2;
 /** The most submitters that are told at a time why they wait. */
 const WARNED_MAX = 256;
 
@@ -25,8 +24,6 @@ interface Awaited {
   readonly task: Task;
   readonly submission: LedgerSubmission;
 }
-
-type Judge = readonly [id: NodeId, report: JudgeReport];
 
 function queueOf(m: Machine, { leading }: Live): JudgeQueue | null {
   if (leading?.status !== "active") m.secrets.queue = null;
@@ -53,26 +50,9 @@ function awaitedTasks(live: Live): readonly Awaited[] {
   return [...new Set([...pending.values(), ...disputed])].flatMap((submission) => awaitedOf(live, submission) ?? []);
 }
 
-export function onlineJudges(m: Machine, { ledger }: Live): readonly Judge[] {
-  return [...m.secrets.judges].filter(
-    ([node, { at }]) => m.now - at <= OFFLINE_AFTER * m.timing.deadMs && isTrustedJudge(ledger, node),
-  );
-}
-
-type Judged = Pick<LedgerSubmission, "submitter" | "language" | "problem">;
-
-function canJudge([node, { languages, locked }]: Judge, { submitter, language, problem }: Judged): boolean {
-  return node !== submitter && languages.includes(language) && !locked.includes(problem);
-}
-
 function canTake(judge: Judge, { submission, task }: Awaited): boolean {
   const isSeated = submission.assignments[task.attempt - 1]?.jury?.includes(judge[0]) ?? true;
   return isSeated && canJudge(judge, submission);
-}
-
-/** At the leader: whether a trusted judge that could take this submission is online. */
-export function hasJudgeFor(m: Machine, live: Live, submission: Judged): boolean {
-  return onlineJudges(m, live).some((judge) => canJudge(judge, submission));
 }
 
 /** Forgets finished tasks, takes tasks away from offline judges, and counts what each judge holds. */
@@ -169,6 +149,8 @@ export function onJudgeAbstained(m: Machine, live: Live, body: BodyOf<"abstentio
   held.judge = null;
   held.declined.add(signer);
   live.leading?.noVerdictReasons.set(body.submission, body.reason);
+  if (body.busy === true) live.leading?.stillJudged.add(body.submission);
+  else live.leading?.stillJudged.delete(body.submission);
   feedJudges(m, live);
   return true;
 }

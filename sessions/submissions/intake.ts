@@ -6,25 +6,16 @@ import {
   type SignedMessage,
   type Submission,
   submissionIdOf,
-  sourceBytesOf,
-  hasDistinctNames,
 } from "../../src/model/index.ts";
-import { isOver, isPaused } from "../../src/contest/index.ts";
 import { forward, send, store } from "../effects.ts";
 import { keepBodies } from "../council/bodies.ts";
 import { watchPresented } from "../council/censorship.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, type Validity } from "../routing.ts";
-import { limitFault } from "../../src/ledger/scheduling/limits.ts";
 import { hasRoomOverall, takeToken } from "./rate.ts";
-import { SEALED_FILENAME, sentBytesMax } from "../../src/model/secrecy.ts";
-
-/** Receipts without a verdict, and submissions waiting for one. Beyond it the answer is to come back later. */
-export const PENDING_MAX = 20_000;
-const RETRY_OVERLOADED_MS = 2000;
-/** Practice that waits. */
-const PRACTICE_MAX = 2000;
+import { RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
+import { attest, attestedEntry } from "./attesting.ts";
 
 export function onSubmission(
   m: Machine,
@@ -37,7 +28,9 @@ export function onSubmission(
   const id = submissionIdOf(message);
   const { leading } = live;
   if (leading === null) {
-    watchPresented(m, live, signer, message, refusalOf(m, live, body, signer) !== undefined);
+    const refusal = validateSubmission(m, live, body, signer);
+    watchPresented(m, live, signer, message, refusal !== undefined);
+    if (refusal === undefined || refusal.code === "overloaded") attest(m, live, message);
     redirect(m, live, id, from, message);
     return ACCEPT;
   }
@@ -50,17 +43,15 @@ export function onSubmission(
     send(m, signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
     return ACCEPT;
   }
-  if (leading.queued.has(id)) return ACCEPT;
-  const code = refusalOf(m, live, body, signer);
-  if (code !== undefined) {
-    refuse(m, signer, id, code, isForGood(code) ? null : RETRY_OVERLOADED_MS);
+  if (leading.queued.has(id)) {
+    // Its block may be stuck for want of a majority.
+    if (m.now - (leading.inFlight?.since ?? m.now) > m.timing.appendRetryMs || leading.status !== "active")
+      attest(m, live, message);
     return ACCEPT;
   }
-  const limit = isOver(live.ledger.administration.timeline, m.now)
-    ? undefined
-    : limitFault(live.ledger.limits, live.basis.manifest, { submitter: signer, problem: body.problem, at: m.now });
-  if (limit !== undefined) {
-    refuse(m, signer, id, limit.code, limit.waitMs === null ? null : Math.min(3_600_000, limit.waitMs));
+  const refusal = validateSubmission(m, live, body, signer);
+  if (refusal !== undefined) {
+    refuse(m, signer, id, refusal.code, refusal.retryMs);
     return ACCEPT;
   }
   if (!hasRoomOverall(leading.overall, m.now)) {
@@ -90,29 +81,13 @@ function redirect(m: Machine, live: Live, id: Hash, from: NodeId, message: Signe
   if (live.leader === null) refuse(m, signer, id, "not-leading", RETRY_OVERLOADED_MS);
 }
 
-function isForGood(code: Refusal): boolean {
-  return code !== "overloaded" && code !== "not-leading" && code !== "not-started" && code !== "paused";
-}
-
 function refuse(m: Machine, to: NodeId, submission: Hash, code: Refusal, retryMs: number | null): void {
   send(m, to, "refusal", { submission, code, retryMs });
 }
 
-function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId): Refusal | undefined {
-  const { manifest } = live.basis;
-  if (m.now < live.basis.startsAt) return "not-started";
-  const { administration } = live.ledger;
-  if (isPaused(administration.timeline, m.now)) return "paused";
-  if (administration.disqualified.has(signer)) return "disqualified";
-  if (isOver(administration.timeline, m.now) && administration.waiting.size >= PRACTICE_MAX) return "overloaded";
-  const { members, guests } = live.ledger.maps;
-  if (members.get(signer)?.role !== "participant" && !guests.has(signer)) return "not-in-roster";
-  const problem = manifest.problems.find((each) => each.id === body.problem);
-  if (problem === undefined) return "unknown-problem";
-  if (!(problem.languages ?? manifest.languages).includes(body.language)) return "language-not-allowed";
-  if (sourceBytesOf(body) > sentBytesMax(problem)) return "source-too-large";
-  if (problem.sourceKey !== undefined && body.filename !== SEALED_FILENAME) return "malformed";
-  if (!hasDistinctNames(body)) return "malformed";
-  if (live.ledger.pending.size + (live.leading?.queue.length ?? 0) >= PENDING_MAX) return "overloaded";
-  return undefined;
+/** At the leader: an attestation has come for a submission that has its receipt already. */
+export function logAttestations(m: Machine, live: Live, id: Hash): void {
+  const logged = live.ledger.submissions.get(id);
+  if (logged !== undefined && attestedEntry(live, id, logged.at, m.now) !== undefined)
+    enqueue(m, live, { type: "attested", id });
 }

@@ -3,27 +3,28 @@
  * (protocol.md §6.1).
  */
 import {
-  STORED,
+  codec,
+  COMPANIONS_MAX,
   decodeMessage,
   encodeMessage,
-  codec,
   FILENAME,
+  hasDistinctNames,
   type Hash,
   type Instant,
   later,
   type NodeId,
   type refusal,
   type SignedMessage,
-  type Submission,
-  SUBMISSION_BYTES_MAX,
-  SUBMISSION_KIND,
-  submission as submissionShape,
-  submissionIdOf,
   sourceBytesOf,
   sourceFilesOf,
-  hasDistinctNames,
-  COMPANIONS_MAX,
+  STORED,
+  type Submission,
+  submission as submissionShape,
+  SUBMISSION_BYTES_MAX,
+  SUBMISSION_KIND,
+  submissionIdOf,
   utcText,
+  versionOf,
 } from "../../src/model/index.ts";
 import { isOver, isPaused } from "../../src/contest/index.ts";
 import type { CommandFailure, ParticipantCommand } from "../commands.ts";
@@ -70,7 +71,7 @@ export function submit(m: Machine, command: SubmitCommand): Hash | Failure {
 
 /** This node's own, or a guest's: presented until the log has it, kept until the verdict. */
 export function keepSubmission(m: Machine, id: Hash, message: SignedMessage, submission: Submission): void {
-  m.outbox.set(id, { message, submission, refusal: null, retryAt: m.now, attempts: 0 });
+  m.outbox.set(id, { message, submission, refusal: null, since: m.now, retryAt: m.now, attempts: 0 });
   beginDetail(m, id, message.signer);
   store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) });
   deliver(m);
@@ -152,7 +153,7 @@ export function restoreOutboxItem(m: Machine, value: Uint8Array): void {
   const body = message && codec.decode(submissionShape, message.body, SUBMISSION_BYTES_MAX);
   if (message === undefined || body === undefined) return;
   const id = submissionIdOf(message);
-  m.outbox.set(id, { message, submission: body, refusal: null, retryAt: 0 as Instant, attempts: 0 });
+  m.outbox.set(id, { message, submission: body, refusal: null, since: m.now, retryAt: 0 as Instant, attempts: 0 });
   beginDetail(m, id, message.signer);
 }
 
@@ -164,9 +165,11 @@ export function deliver(m: Machine): void {
   for (const [id, item] of m.outbox) {
     if (!isWaiting(live, id, item)) continue;
     if (item.retryAt <= m.now) {
-      for (const receiver of receiversOf(live, id, item)) forward(m, receiver, item.message);
+      for (const receiver of receiversOf(m, live, id, item)) forward(m, receiver, item.message);
       item.attempts += 1;
       item.retryAt = later(m.now, backOff(m, item.attempts));
+      const attestAt = later(item.since, ATTEST_AFTER_MS);
+      if (m.now < attestAt && attestAt < item.retryAt) item.retryAt = attestAt;
     }
     soonest = Math.min(soonest ?? Number.POSITIVE_INFINITY, item.retryAt - m.now);
   }
@@ -174,14 +177,30 @@ export function deliver(m: Machine): void {
 }
 
 /** The receivers: the leader or, after a few failed attempts, the whole council, which then watches the leader (§9). */
-function receiversOf(live: Live, id: Hash, item: OutboxItem): ReadonlySet<NodeId> {
+function receiversOf(m: Machine, live: Live, id: Hash, item: OutboxItem): ReadonlySet<NodeId> {
   const receivers = new Set<NodeId>(live.leader === null ? [] : [live.leader.leader]);
   const isIgnored = item.attempts >= PRESENT_ATTEMPTS && item.refusal === null && !live.ledger.submissions.has(id);
-  if (isIgnored) for (const member of live.chain.committed.councils.flat()) receivers.add(member);
+  const wantsProof = needsAttestation(m, live, id, item);
+  if (isIgnored || wantsProof) for (const member of live.chain.committed.councils.flat()) receivers.add(member);
+  if (wantsProof) for (const sage of live.ledger.administration.seats.holders()) receivers.add(sage);
   return receivers;
 }
 
 const PRESENT_ATTEMPTS = 3;
+/** Almost every receipt comes sooner. */
+const ATTEST_AFTER_MS = 1000;
+/** This close to the end every moment counts, so the submitter does not wait for the leader first. */
+const LAST_MOMENTS_MS = 3000;
+
+function needsAttestation(m: Machine, live: Live, id: Hash, { since, refusal }: OutboxItem): boolean {
+  const { submissions, administration } = live.ledger;
+  if (versionOf(live.basis.manifest) < 3 || submissions.has(id) || refusal === "too-fast") return false;
+  // A sage's attestation outlasts every council.
+  if (administration.seats.holders().some((sage) => live.attested.get(id)?.attestations.has(sage))) return false;
+  const isLastMoment =
+    !isOver(administration.timeline, m.now) && isOver(administration.timeline, m.now + LAST_MOMENTS_MS);
+  return isLastMoment || m.now - since >= ATTEST_AFTER_MS;
+}
 
 /** Without a receipt; or with one whose body the leader may have lost, which is presented again now and then. */
 function isWaiting(live: Live, id: Hash, item: OutboxItem): boolean {

@@ -1,8 +1,9 @@
 /** One submission as its own node sees it: the log, the outbox and the evaluators' reports. */
-import { type Hash, type Instant, JURY, toHex } from "../../src/model/index.ts";
+import { type Hash, type Instant, JURY, toHex, versionOf } from "../../src/model/index.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
+import { unattestedClaim } from "../../src/ledger/attestation.ts";
 import type { LedgerSubmission } from "../../src/ledger/state.ts";
 import { isDead } from "../liveness/dead-nodes.ts";
 import type { Machine, OutboxItem, SubmissionDetail } from "../state.ts";
@@ -11,6 +12,7 @@ import type { SubmissionView } from "../views.ts";
 import { ownOutbox } from "./outbox.ts";
 import { isSealed } from "../../src/ledger/submission.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
+import { provenTime } from "./attesting.ts";
 
 export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
@@ -20,7 +22,12 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
     const told =
       logged.verdict === null && logged.phase !== "dead-letter" ? shortageMessage(m, detail?.shortage) : null;
     const waits = told === null ? {} : { waits: shortageText(told) };
-    const view = { ...viewOfLogged(readableSubmission(m, logged), item, detail), ...waits };
+    const claimedAt = m.live === null ? undefined : unattestedClaim(m.live.ledger, logged);
+    const view = {
+      ...viewOfLogged(readableSubmission(m, logged), item, detail),
+      ...waits,
+      ...(claimedAt === undefined ? {} : { claimedAt }),
+    };
     return isHidden(m, logged) ? { ...view, ...HIDDEN } : { ...view, ...sealedParts(m, logged, detail) };
   }
   return item === undefined ? undefined : viewOfQueued(m, id, item);
@@ -143,6 +150,20 @@ function viewOfQueued(m: Machine, id: Hash, item: OutboxItem): SubmissionView {
     tests: null,
     compileLog: null,
     refusal: item.refusal,
-    ...(isLeaderless(m) ? { waits: LEADERLESS } : {}),
+    ...waitOf(m, id),
   };
 }
+
+function waitOf(m: Machine, id: Hash): Pick<SubmissionView, "waits" | "attestedAt"> {
+  const { live } = m;
+  const attestedAt = live === null ? undefined : provenTime(m, live, id);
+  const time = attestedAt === undefined ? {} : { attestedAt };
+  if (live === null || !isLeaderless(m)) return time;
+  if (versionOf(live.basis.manifest) < 3) return { waits: LEADERLESS };
+  return {
+    ...time,
+    waits: `${LEADERLESS}; ${attestedAt === undefined ? UNATTESTED : "its time is attested, so the wait costs nothing"}`,
+  };
+}
+
+const UNATTESTED = "no sage or council is reachable, so its time counts only if an organizer accepts it";

@@ -29,7 +29,11 @@ export function favour(name: string, { state, random }: Favouring): Interceptor 
       const { scheduler } = live.ledger;
       const { clusters } = scheduler;
       addLoad(scheduler, liked, -EASE);
+      // From protocol 3 on loads decide nothing, so it also believes that the cluster is everybody's home.
+      const { shares } = scheduler;
+      scheduler.shares = shares.map((_, index) => (index < liked % shares.length ? 0 : 1));
       undo = () => {
+        if (scheduler.clusters === clusters) scheduler.shares = shares;
         // A new session has others.
         if (scheduler.clusters === clusters) addLoad(scheduler, liked, EASE);
       };

@@ -27,6 +27,7 @@ import {
 import type { RandomStream } from "../engine/random.ts";
 import type { ParticipantState } from "../../sessions/index.ts";
 import type { Interceptor } from "../world/machine.ts";
+import { defy, grind, hide, impersonate, pack, slander, split } from "./capturing.ts";
 import { favour } from "./favouring.ts";
 import { copy, fork, voteTwice } from "./two-faced.ts";
 
@@ -60,6 +61,20 @@ export const LIAR_ROLES = [
   "stirring",
   /** As central leader gives tasks to the cluster it likes. */
   "favouring",
+  /** As central leader fills the council with its friends and calls everybody else dead. */
+  "packing",
+  /** As central leader reports living members as absent, and ignores their objections. */
+  "slandering",
+  /** Sends each submission under many nonces, to find a friendly cluster. */
+  "grinding",
+  /** As central leader logs submissions that their submitters never signed. */
+  "impersonating",
+  /** As central leader ignores the organizer's orders. */
+  "defying",
+  /** As central leader gets two blocks committed for one place. */
+  "splitting",
+  /** Votes with an old end of its log. */
+  "hiding",
 ] as const;
 export type LiarRole = (typeof LIAR_ROLES)[number];
 
@@ -67,6 +82,8 @@ export interface LiarContext {
   readonly contest: ContestId;
   readonly signer: Signer;
   readonly others: readonly NodeId[];
+  /** The nodes with the same role, this one included. */
+  readonly friends: ReadonlySet<NodeId>;
   readonly random: RandomStream;
   /** Its machine's; undefined while it is down. */
   readonly state: () => ParticipantState | undefined;
@@ -114,6 +131,21 @@ export function liar(role: LiarRole, context: LiarContext): Interceptor {
       return copy(role, context);
     case "favouring":
       return favour(role, context);
+    case "packing":
+      return pack(role, context);
+    case "slandering":
+      return slander(role, context);
+    case "grinding":
+      return grind(role, context);
+    case "impersonating":
+      return impersonate(role, context);
+    case "defying":
+      return defy(role);
+    case "splitting":
+      return split(role, context);
+    case "hiding":
+      return hide(role, context);
+
     default:
       return unreachable(role);
   }

@@ -4,11 +4,14 @@
  * is the least.
  */
 import { type Block, type EntryOf, type Hash, type NodeId, TRUSTED } from "../../src/model/index.ts";
+import { hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "10-assignments";
 
 export const assignments: CheckerMaker = ({ contest, isHonest, maps, model }) => {
+  // From protocol 3 on the lot decides instead of the loads (`lots.ts`).
+  if (hasLots(contest.scenario)) return { name: NAME, kinds: [] };
   let session = -1;
   const led = new Set<number>();
   const tasks = new Map<Hash, number>();

@@ -27,6 +27,8 @@ export interface Checker {
    * neither handles nor sends one of them nor tells anything: most steps are heartbeats.
    */
   readonly kinds?: readonly string[];
+  /** It does not assume a single log, so it goes on after a fork. All others stop there. */
+  readonly survivesForks?: boolean;
   /** After every step of every node, before its effects are carried out. */
   readonly stepped?: (host: Host, event: Event, effects: readonly Effect[]) => void;
   /** A message leaves its node, after any liar changed it. */
@@ -48,6 +50,8 @@ export interface CheckerContext {
   readonly isHonest: (node: number) => boolean;
   /** Nodes that are not honest and signed two things that contradict each other. */
   readonly contradicted: Set<number>;
+  /** The first index at which two honest nodes committed different blocks, if any. */
+  readonly fork: { index: number | null };
 }
 
 export type CheckerMaker = (context: CheckerContext) => Checker;

@@ -12,8 +12,10 @@ import { equalBoards } from "./equal-boards.ts";
 import { guestsApart } from "./guests-apart.ts";
 import { keptPromises } from "./kept-promises.ts";
 import { liveness } from "./liveness.ts";
+import { lots } from "./lots.ts";
 import { nobodyFramed } from "./no-false-accusation.ts";
 import { oneLeader } from "./one-leader.ts";
+import { oneLog } from "./one-log.ts";
 import { oneSpeaker } from "./one-speaker.ts";
 import { quarantine } from "./quarantine.ts";
 import { rightVerdict } from "./right-verdict.ts";
@@ -43,5 +45,7 @@ export const CHECKERS: readonly CheckerMaker[] = [
   steadyLeader,
   guestsApart,
   secrecy,
+  lots,
+  oneLog,
   liveness,
 ];

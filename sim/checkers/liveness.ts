@@ -2,11 +2,12 @@
  * Invariant 7: with a majority of the council and of each cluster connected and no more faults, every election ends and
  * every task settles.
  */
-import { statusOf, submissionOf } from "../../sessions/index.ts";
+import { type ParticipantState, statusOf, submissionOf } from "../../sessions/index.ts";
 import { mayHaveJury } from "../../src/ledger/disputes/jury.ts";
 import { HEARINGS_MAX } from "../../src/ledger/disputes/state.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerContext, type CheckerMaker, Violation } from "./checker.ts";
+import { divergence } from "./one-log.ts";
 
 const NAME = "7-liveness";
 /** The session in which it is logged, the next if its beacon is known by then, and one for each jury. */
@@ -14,6 +15,7 @@ const DISPUTE_SESSIONS = 2 + HEARINGS_MAX;
 
 export const liveness: CheckerMaker = (context) => ({
   name: NAME,
+  survivesForks: true,
   settled() {
     const missing = unsettled(context, true);
     if (missing !== undefined) throw new Violation(NAME, missing);
@@ -29,6 +31,8 @@ export function unsettled({ contest, isHonest }: CheckerContext, isTimeUp = fals
   if (ofGuests !== undefined) return ofGuests;
   if (!contest.secrets.isDone) return "an order of the organizer is not logged";
   const watched = contest.world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
+  const split = divergence(contest, watched);
+  if (split !== undefined) return split;
   for (const host of watched) {
     const missing = unsettledAt(host, contest, isTimeUp);
     if (missing !== undefined) return `node ${host.index}: ${missing}`;
@@ -65,6 +69,9 @@ function unsettledAt(host: Host, contest: CheckerContext["contest"], isTimeUp: b
   // A host may not have heard of the receipt yet.
   const ofGuests = [...state.outbox.values()].filter(({ message }) => message.signer !== host.id).length;
   if (ofGuests > 0) return `${ofGuests} submissions of guests have no verdict there`;
+  if (state.live?.ledger.attendance.absent.has(host.id) === true) return "is recorded as absent";
+
+  if ((state.live?.attested.size ?? 0) > 0 && awaitsLog(state)) return "holds attestations that the log lacks";
   if (status.pending > 0) return `${status.pending} submissions pending`;
   // Juries are drawn when a later session begins.
   const { sessionMs, livenessMs } = contest.scenario;
@@ -75,4 +82,11 @@ function unsettledAt(host: Host, contest: CheckerContext["contest"], isTimeUp: b
   const due = heard.filter(({ at }) => !isTimeUp || state.now - at > DISPUTE_SESSIONS * sessionMs);
   if (due.length > 0 && sessionMs < livenessMs) return `${due.length} disputes are open`;
   return undefined;
+}
+
+function awaitsLog({ live, self }: ParticipantState): boolean {
+  const isSage = live?.ledger.administration.seats.isHolder(self) === true;
+  return [...(live?.attested ?? [])].some(([id, { submission }]) =>
+    live?.ledger.submissions.has(id) ? isSage : submission !== null,
+  );
 }

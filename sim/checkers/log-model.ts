@@ -81,6 +81,7 @@ export class LogModel {
       else if (entry.type === "verdict") changes.push(this.#settle(entry));
       else if (entry.type === "dispute") this.#contradict(entry);
       else if (entry.type === "map" && entry.session === sessionOfTerm(block.term)) this.#refilled.add(entry.session);
+      else if (entry.type === "recovery") this.#refilled.add(sessionOfTerm(block.term));
       else if (entry.type === "dead-letter") changes.push(this.#bury(entry.submission));
     }
     return changes;
@@ -107,6 +108,8 @@ export class LogModel {
 
   #assign(entry: EntryOf<"assignment">, leader: NodeId): void {
     const submission = this.submissions.get(entry.submission);
+    // From protocol 3 on the log itself retries some dead letters.
+    if (submission?.settled === "dead-letter" && entry.attempt > submission.attempts.length) submission.settled = "no";
     if (submission === undefined || submission.settled !== "no") return;
     const last = submission.attempts.at(-1);
     if (entry.attempt === submission.attempts.length + 1) submission.attempts.push([entry]);

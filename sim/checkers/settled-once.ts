@@ -3,7 +3,8 @@
  * settled. Every node must tell the same of it, and what its own node took on is never lost, though every node be
  * killed at once.
  */
-import type { Hash } from "../../src/model/index.ts";
+import { decodeBody, type Hash } from "../../src/model/index.ts";
+import { hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { openedStatement } from "../contest/secrets.ts";
 
@@ -15,7 +16,14 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
   const outcomes = new Map<Hash, string>();
   /** Outcomes told in one life of a node. */
   const lives = new Map<string, Set<Hash>>();
+  /** Dead letters that the log took up again, and submissions whose time an attestation may have moved. */
+  const retried = new Set<Hash>();
+  const attested = new Set<Hash>();
   const tell = (life: string, submission: Hash, outcome: string): void => {
+    if (retried.has(submission)) {
+      outcomes.delete(submission);
+      return;
+    }
     const before = outcomes.get(submission);
     if (before !== undefined && before !== outcome) throw new Violation(NAME, `told to be ${before} and ${outcome}`);
     outcomes.set(submission, outcome);
@@ -26,14 +34,22 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
   };
   return {
     name: NAME,
+    committed({ block }) {
+      for (const entry of block.entries) {
+        const [first] = entry.type === "attested" ? entry.messages : [];
+        const id = first && decodeBody("attestation", first.body)?.submission;
+        if (id !== undefined) attested.add(id);
+      }
+    },
     noticed(host, notice) {
       if (!isHonest(host.index)) return;
       const { type } = notice;
+      if (notice.type === "dead-letter-retried") retried.add(notice.submission);
       if (type !== "submission-accepted" && type !== "verdict-settled" && type !== "dead-letter") return;
       const life = `${host.index} of life ${host.incarnation}`;
       if (notice.type === "submission-accepted") {
         const before = receipts.get(notice.submission);
-        if (before !== undefined && before !== notice.at)
+        if (before !== undefined && before !== notice.at && !hasLots(contest.scenario))
           throw new Violation(NAME, "two receipt times of one submission");
         receipts.set(notice.submission, notice.at);
       } else if (notice.type === "verdict-settled") {
@@ -43,14 +59,14 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
     },
     settled() {
       for (const [id, at] of receipts) {
-        if (model.submissions.get(id)?.at !== at)
+        if (model.submissions.get(id)?.at !== at && !attested.has(id))
           throw new Violation(NAME, "a receipt was told that is not in the log");
       }
       for (const submission of model.submissions.values()) {
         const verdict = submission.first && openedStatement(contest, submission, submission.first);
         if (submission.settled === "no") throw new Violation(NAME, "a submission with a receipt was never settled");
         const logged = verdict === undefined ? "a dead letter" : `${verdict.verdict} of attempt ${verdict.attempt}`;
-        const told = outcomes.get(submission.id);
+        const told = retried.has(submission.id) ? undefined : outcomes.get(submission.id);
         if (told !== undefined && told !== logged)
           throw new Violation(NAME, `told ${told}, but the log says ${logged}`);
       }

@@ -19,10 +19,16 @@ const COUNTED: ReadonlySet<Notice["type"]> = new Set([
   "jury-drawn",
   "quarantined",
   "released",
+  "council-recovered",
+  "log-replaced",
+  "submission-attested",
+  "submission-retimed",
+  "dead-letter-retried",
 ]);
 
 export class Sometimes implements Checker {
   readonly name = "sometimes";
+  readonly survivesForks = true;
   readonly #counts = new Map<string, number>();
 
   get counts(): Readonly<Record<string, number>> {

@@ -1,6 +1,6 @@
 /** A whole simulated contest: the world, its nodes, the submissions people make. */
 import type { Notice, ParticipantReply, ParticipantState } from "../../sessions/index.ts";
-import type { ContestId, Hash, NodeId, SignedMessage } from "../../src/model/index.ts";
+import { type ContestId, type Hash, type NodeId, type SignedMessage } from "../../src/model/index.ts";
 import { contestIdOf, STORED } from "../../src/model/index.ts";
 import { liar } from "../byzantine/liar.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
@@ -42,6 +42,8 @@ export class ContestWorld {
   /** By submission: what its submitter's own node took on. */
   readonly plannedOf = new Map<Hash, PlannedSubmission>();
   readonly nodeOf = new Map<NodeId, number>();
+  /** Every submission that its own submitter has sent. */
+  readonly signed = new Set<Hash>();
   readonly guests: GuestCrowd;
   readonly secrets: SecretsScript;
   /** Refusals by one's own node, by code. */
@@ -114,6 +116,15 @@ export class ContestWorld {
     );
     this.guests = new GuestCrowd(this);
     this.secrets = new SecretsScript(this);
+    this.world.observers.push({
+      stepped: (_host, event, effects) => {
+        if (event.type !== "command-received") return;
+        for (const effect of effects) {
+          const reply = effect.type === "reply" ? (effect.body as ParticipantReply) : undefined;
+          if (reply?.type === "submitted") this.signed.add(reply.submission);
+        }
+      },
+    });
     if (scenario.disputers !== "none")
       this.world.observers.push({ noticed: (host, notice) => this.#read(host, notice) });
     for (const node of nodes) this.nodeOf.set(keys.signer(node).id, node);
@@ -130,6 +141,7 @@ export class ContestWorld {
           contest: this.contest,
           signer: keys.signer(host.index),
           others,
+          friends: new Set(ids.filter((_, index) => scenario.liars[index] === role)),
           random,
           state: () => this.stateOf(host),
         }),

@@ -40,12 +40,25 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
     submission: submissionOf(hearing.submission),
     dissents: new Map(hearing.dissents),
   }));
-  const { maps, scheduler, standings, limits, administration, disputes, quarantine } = ledger;
+  const { maps, scheduler, standings, limits, administration, disputes, quarantine, attendance, history } = ledger;
   const copy: Ledger = {
     ...ledger,
     leaders: new Map(ledger.leaders),
     maps: { ...maps, anchors: maps.anchors.map((anchor) => ({ ...anchor, reached: { ...anchor.reached } })) },
     excluded: new Set(ledger.excluded),
+    attendance: {
+      ...attendance,
+      absent: new Map(attendance.absent),
+      returned: new Map(attendance.returned),
+      barred: new Set(attendance.barred),
+    },
+    work: new Map(ledger.work),
+    history: {
+      previous: [...history.previous],
+      times: [...history.times],
+      councils: [...history.councils],
+      recoveries: [...history.recoveries],
+    },
     submissions: mapped(ledger.submissions, submissionOf),
     pending: mapped(ledger.pending, submissionOf),
     scheduler: {
@@ -76,6 +89,8 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
       revisions: new Map(administration.revisions),
       waiting: mapped(administration.waiting, submissionOf),
       inWork: new Set(administration.inWork),
+      toRetry: new Set(administration.toRetry),
+      claims: new Set(administration.claims),
     },
     disputes: {
       open: mapped(disputes.open, hearingOf),

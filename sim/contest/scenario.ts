@@ -45,6 +45,8 @@ export interface PlannedOrder {
   readonly order:
     | { readonly type: "freeze" }
     | { readonly type: "unfreeze" }
+    /** The node should have no submissions planned. */
+    | { readonly type: "disqualify"; readonly node: number }
     | { readonly type: "judge"; readonly node: number; readonly trusted: boolean };
 }
 
@@ -155,4 +157,9 @@ export function isSage(scenario: Scenario, node: number): boolean {
 
 export function isParticipant(scenario: Scenario, node: number): boolean {
   return node >= scenario.sages && node < scenario.sages + scenario.participants;
+}
+
+/** Whether the run follows the rules of protocol 3 or later. */
+export function hasLots({ protocol = 3 }: Scenario): boolean {
+  return protocol >= 3;
 }

@@ -123,10 +123,15 @@ export class SecretsScript {
     if (world.now < planned.atMs * 1000 || world.hosts[0]?.status !== "up") return;
     const { order } = planned;
     const wish: AdminCommand =
-      order.type === "judge" ? { ...order, node: keys.signer(order.node).id, name: `node ${order.node}` } : order;
+      order.type === "judge"
+        ? { ...order, node: keys.signer(order.node).id, name: `node ${order.node}` }
+        : order.type === "disqualify"
+          ? { ...order, node: keys.signer(order.node).id, out: true, reason: "" }
+          : order;
     world.command(0, { type: "order", wish } as { readonly type: string }, (body) => {
       const reply = body as ParticipantReply;
-      const isInForce = reply.type === "failed" && ["frozen", "not-frozen", "unknown-judge"].includes(reply.code);
+      const isInForce =
+        reply.type === "failed" && ["frozen", "not-frozen", "unknown-judge", "unknown-node"].includes(reply.code);
       if (this.#given === index && (reply.type === "ordered" || isInForce)) this.#given += 1;
     });
   }

@@ -30,6 +30,69 @@ const CENTRAL_ELECTION = "sessions/election/central-election.ts";
 const CENTRAL_SCOPE = "sessions/election/central-scope.ts";
 
 export const MUTANTS: readonly Mutant[] = [
+  one(
+    "council-not-drawn",
+    "any council that a leader names is accepted",
+    "src/ledger/linked-block.ts",
+    'if (!isDrawn(entry.council)) return "council-not-drawn";',
+    "",
+  ),
+  one(
+    "absence-of-one",
+    "one council member's word makes a member absent",
+    "src/ledger/clusters/attendance.ts",
+    "const needed = majorityOf(ledger.council.length);",
+    "const needed = 1;",
+  ),
+  one(
+    "presence-unsaid",
+    "a member that is recorded as absent never objects",
+    "sessions/liveness/attendance.ts",
+    "if (since === undefined) return;",
+    "if (since === undefined || m.now > 0) return;",
+  ),
+  one(
+    "nonce-picks-cluster",
+    "the submission's hash chooses its cluster",
+    "src/ledger/scheduling/placement.ts",
+    "const home = homeOf(map, shares, task.submitter);",
+    "const home = Number.parseInt((task.id ?? task.submission).slice(0, 8), 16) % clusters.length;",
+  ),
+  one(
+    "receipt-unchecked",
+    "the council does not check that the submitter signed what a receipt names",
+    "sessions/council/scrutiny.ts",
+    "verifyMessage(rememberingOf(m), m.contest, message)",
+    "true",
+  ),
+  one(
+    "ban-ignored",
+    "a banned node goes on judging and leading",
+    "src/ledger/administration/orders.ts",
+    "setBarred(ledger, action.node, action.out);",
+    "{}",
+  ),
+  one(
+    "fork-kept",
+    "every node stays on its own branch",
+    "sessions/log/forks.ts",
+    'if (switches) emit(m, { type: "branch-lost", rival });',
+    "if (switches) return;",
+  ),
+  one(
+    "fork-loses-times",
+    "the receipts of a dropped branch are not attested",
+    "sessions/log/salvage.ts",
+    'if (isAttestor(live, m.self)) hold(m, live, submission, [signed(m, "attestation", { submission, at })]);',
+    "",
+  ),
+  one(
+    "attestation-ignored",
+    "an attested submission counts at the time of its receipt",
+    "src/ledger/attestation.ts",
+    "submission.at = at;",
+    "",
+  ),
   ...SECRECY_MUTANTS.map((mutant) => one(...mutant)),
   one(
     "reserve-never-stands",
@@ -233,7 +296,7 @@ export const MUTANTS: readonly Mutant[] = [
     "assignment-not-moved",
     "a task stays with a cluster that is gone",
     "sessions/evaluation/dispatch.ts",
-    'enqueue(m, live, { type: "assign", id });\n  setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, m.timing.assignmentMs);',
+    'enqueue(m, live, { type: "assign", id, after: submission.assignments.length });',
     "",
   ),
   one(
@@ -273,10 +336,10 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   one(
     "leader-favours",
-    "a leader gives tasks to the first cluster that could do them, whatever it has to do already",
+    "a leader gives the second cluster's tasks to the first",
     "sessions/council/cut.ts",
-    "const cluster = reservedClusterFor(live.ledger) ?? chooseCluster(scheduler, id, language, tried);",
-    "const led = scheduler.clusters.findIndex((each) => each.led && each.languages.has(language));\n  const cluster = reservedClusterFor(live.ledger) ?? (led < 0 ? undefined : led);",
+    "    cluster,\n  });",
+    "    cluster: cluster === 1 ? 0 : cluster,\n  });",
   ),
   one(
     "jury-of-its-own-case",
@@ -310,8 +373,8 @@ export const MUTANTS: readonly Mutant[] = [
     "barred-counts",
     "results of quarantined and excluded evaluators count",
     "src/ledger/disputes/quarantine.ts",
-    "return free.length >= majorityOf(members.length) ? free : others;",
-    "return free.length < 0 ? free : others;",
+    "return free.length >= majorityOf(members.length)",
+    "return free.length < 0",
   ),
   one(
     "outvoted-unheard",

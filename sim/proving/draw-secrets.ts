@@ -1,12 +1,12 @@
 /** Some seeds become contests at a secret level, with the same faults and liars as any other. */
-import { nodesFrom, type PlannedOrder, type PlannedSubmission, type Scenario } from "../contest/scenario.ts";
+import { hasLots, nodesFrom, type PlannedOrder, type PlannedSubmission, type Scenario } from "../contest/scenario.ts";
 import { Randomness } from "../engine/random.ts";
 
 const SECRET_SHARE = 0.2;
 
 export function withDrawnSecrets(scenario: Scenario): Scenario {
   const isSecret = new Randomness(scenario.seed).stream(-1, "draw/secret").chance(SECRET_SHARE);
-  return isSecret ? withSecrets(scenario) : scenario;
+  return isSecret && hasLots(scenario) ? withSecrets(scenario) : scenario;
 }
 
 export function withSecrets(scenario: Scenario): Scenario {

@@ -67,6 +67,7 @@ export function drawOpenScenario(seed: number): Scenario {
     ...drawFaults(randomness, nodes, safetyMs),
     ...drawChurn(randomness, sages, nodes, safetyMs),
     ...drawRestarts(randomness, safetyMs),
+    ...drawOutage(randomness, sages, nodes, safetyMs),
   ]
     .flatMap((fault) => onlyOneForgets(fault, bad))
     .sort((a, b) => a.atMs - b.atMs);
@@ -79,8 +80,19 @@ export function drawOpenScenario(seed: number): Scenario {
     : isOneSession
       ? {}
       : drawRoles(randomness.stream(-1, "draw/roles"), sages, nodes);
+  const workload = drawWorkload(work, sages, participants, safetyMs);
+  const rules = randomness.stream(-1, "draw/rules");
+  const isOld = rules.chance(0.1);
+  // Short enough for the sages to take over during a partition or a long crash.
+  const recovery = !isOld && rules.chance(0.35) ? { recoveryMs: rules.pick([6000, 10_000, 20_000]) } : {};
+  const banned = sages + rules.integer(participants + jurors);
+  const hasBan = !isOld && rules.chance(0.15) && !workload.some(({ node }) => node === banned);
   return {
     seed,
+    ...(isOld ? { protocol: 2 } : {}),
+    ...(hasBan
+      ? { orders: [{ atMs: rules.between(WARM_UP_MS, safetyMs), order: { type: "disqualify", node: banned } }] }
+      : {}),
     sages,
     joining,
     participants,
@@ -98,6 +110,7 @@ export function drawOpenScenario(seed: number): Scenario {
     // As in large networks.
     timing: {
       ...timing,
+      ...recovery,
       standingClusters: randomness.stream(-1, "draw/standing").pick([1, 2, 16, 16]),
       announcePerThousandMs: randomness.stream(-1, "draw/announce").pick([1000, 1000, 20_000, 60_000]),
     },
@@ -113,10 +126,10 @@ export function drawOpenScenario(seed: number): Scenario {
     clockOffsetMsMax: clock.pick([0, 0, 50, 1000]),
     clockDriftPpmMax: clock.pick([0, 50, 100]),
     evaluatorRoles,
-    liars: bad.type === "liar" ? { [bad.node]: bad.role } : {},
+    liars: bad.type === "liar" && !(isOld && NEW_LIARS.includes(bad.role)) ? { [bad.node]: bad.role } : {},
     twin: bad.type === "twin" ? bad.node : null,
     maybe: drawMaybe(randomness.stream(-1, "draw/maybe")),
-    workload: drawWorkload(work, sages, participants, safetyMs),
+    workload,
     guests: drawGuests(randomness.stream(-1, "draw/guests"), safetyMs),
     faults,
     safetyMs,
@@ -204,6 +217,9 @@ function drawPlot(random: RandomStream, sages: number, nodes: number): Record<nu
 
 /** They do their worst as the only leader of a long session. */
 const LEADING_LIARS: readonly LiarRole[] = ["stalling", "censoring", "mute", "withholding"];
+
+/** Protocol 2 has no defense against these. */
+const NEW_LIARS: readonly LiarRole[] = ["packing", "slandering", "impersonating", "splitting", "hiding"];
 
 type BadNode =
   | { readonly type: "none" }
@@ -365,4 +381,16 @@ export function drawFault(type: FaultType, atMs: number, nodes: number, random: 
     case "clock-jump":
       return { type, atMs, node, byMs: random.pick([-2000, -200, 200, 2000]) };
   }
+}
+
+/** The sages are cut off with a few members, or most members leave at once. */
+function drawOutage(randomness: Randomness, sages: number, nodes: number, safetyMs: number): Fault[] {
+  const random = randomness.stream(-1, "draw/outage");
+  if (random.chance(0.8)) return [];
+  const atMs = random.between(WARM_UP_MS, Math.max(WARM_UP_MS + 1, safetyMs / 3));
+  const forMs = random.between(8000, 60_000);
+  const members = random.shuffle(nodesFrom(sages, nodes - sages));
+  const few = members.splice(0, random.integer(4));
+  if (random.chance(0.5)) return members.map((node) => ({ type: "crash", atMs, node, downMs: forMs }));
+  return [{ type: "partition", atMs, side: [...nodesFrom(0, sages), ...few], oneWay: false, forMs }];
 }

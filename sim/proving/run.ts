@@ -23,7 +23,7 @@ import { unsettled } from "../checkers/liveness.ts";
 import { LogModel } from "../checkers/log-model.ts";
 import { Sometimes } from "../checkers/sometimes.ts";
 import { ContestWorld } from "../contest/contest-world.ts";
-import { isHonest, nodeCount, type Scenario } from "../contest/scenario.ts";
+import { hasLots, isHonest, nodeCount, type Scenario } from "../contest/scenario.ts";
 import { type IdealKeys, idealKeys } from "../crypto/ideal.ts";
 import { withShortCuts } from "../crypto/short-cuts.ts";
 import { FaultInjector } from "../faults/injector.ts";
@@ -33,6 +33,8 @@ export interface RunResult {
   readonly seed: number;
   /** Undefined when everything held. */
   readonly failure: { readonly invariant: string; readonly what: string; readonly atMs: number } | undefined;
+  /** The index at which two honest nodes committed different blocks. Absent if they never did. */
+  readonly forkedAt?: number;
   readonly traceHash: string;
   readonly virtualMs: number;
   readonly events: number;
@@ -50,11 +52,10 @@ export interface RunOptions {
 }
 
 /**
- * What no majority of crash-tolerant voters can uphold when one of them votes twice, forgets or runs twice; a leader
- * that meets the other one's blocks no longer knows its own log's end. Then it must have contradicted itself with its
- * own signature; that is all that is asked, and the run ends there.
+ * A voter that contradicts itself, or a sage that takes over from a living council, breaks these two. From protocol 3
+ * on the run continues, and must end on one log. Before that a fork was for ever, so the run ends there.
  */
-const SPLIT: ReadonlySet<string> = new Set(["1-one-leader", "2-committed-log", "machine"]);
+const SPLIT: ReadonlySet<string> = new Set(["1-one-leader", "2-committed-log"]);
 
 function honesty(scenario: Scenario): (node: number) => boolean {
   const honest = Array.from({ length: nodeCount(scenario) + 1 }, (_, node) => isHonest(scenario, node));
@@ -80,13 +81,33 @@ function run(scenario: Scenario, options: RunOptions): RunResult {
       validateCertificate(contest, maps, entry, submission, wasRefilled) === undefined,
     (leader) => scenario.liars[contest.nodeOf.get(leader) ?? -1] === "favouring",
   );
-  const context: CheckerContext = { contest, maps, model, isHonest: honesty(scenario), contradicted: new Set() };
+  const context: CheckerContext = {
+    contest,
+    maps,
+    model,
+    isHonest: honesty(scenario),
+    contradicted: new Set(),
+    fork: { index: null },
+  };
   const sometimes = new Sometimes();
   const checkers: readonly Checker[] = [...CHECKERS.map((make) => make(context)), sometimes];
+  let hasRecovery = false;
+  let isSplit = false;
+  /** Runs a check. Once the log may have split, only the checkers that expect that are asked. */
+  const check = (checker: Pick<Checker, "survivesForks">, act: () => void): void => {
+    if (isSplit && checker.survivesForks !== true) return;
+    try {
+      act();
+    } catch (error) {
+      const isExplained = hasLots(scenario) && (hasRecovery || context.contradicted.size > 0);
+      if (!(error instanceof Violation && SPLIT.has(error.invariant) && isExplained)) throw error;
+      isSplit = true;
+    }
+  };
   const log = new CommittedLog((message) => verifyMessage(contest.keys.verifier, contest.contest, message));
   log.listen((each) => {
     for (const change of model.apply(each)) sometimes.count(`log: ${change.type}`);
-    for (const checker of checkers) checker.committed?.(each);
+    for (const checker of checkers) check(checker, () => checker.committed?.(each));
   });
   const leaders = new Leaders();
   const admitted = new Set<number | undefined>();
@@ -105,12 +126,12 @@ function run(scenario: Scenario, options: RunOptions): RunResult {
       for (const effect of effects) {
         if (effect.type === "send" || effect.type === "publish") seeBlocks(log, effect.message);
       }
-      for (const checker of steppers) checker.stepped?.(host, event, effects);
+      for (const checker of steppers) check(checker, () => checker.stepped?.(host, event, effects));
     },
     sent(host, message) {
       injector.sent(host, message);
       if (kinds?.has(message.kind) === false) return;
-      for (const checker of listeners) checker.sent?.(host, message);
+      for (const checker of listeners) check(checker, () => checker.sent?.(host, message));
     },
     noticed(host, given) {
       const notice = given as Notice;
@@ -120,8 +141,12 @@ function run(scenario: Scenario, options: RunOptions): RunResult {
       if (ofSage.type === "admitted") admitted.add(contest.nodeOf.get(ofSage.node));
       if (notice.type === "session-started") maps.see(notice.session, notice.clusters);
       // What a dishonest node believes binds no other: it may have kept it to itself.
-      if (notice.type === "block-committed" && context.isHonest(host.index)) log.commit(notice.index, notice.hash);
-      for (const checker of readers) checker.noticed?.(host, notice);
+      if (notice.type === "block-committed" && context.isHonest(host.index)) {
+        if ((log.hashes.get(notice.index) ?? notice.hash) !== notice.hash) context.fork.index ??= notice.index;
+        check({ survivesForks: true }, () => log.commit(notice.index, notice.hash));
+      }
+      hasRecovery ||= notice.type === "recovery";
+      for (const checker of readers) check(checker, () => checker.noticed?.(host, notice));
     },
     crashed: (host) => narrator.crashed(world.now / 1000, host),
   });
@@ -131,18 +156,29 @@ function run(scenario: Scenario, options: RunOptions): RunResult {
     injector.schedule(scenario.faults);
     // The contest opens when all have registered: a node that has not must come back.
     const maySleep = (node: number): boolean => scenario.joining === "given" || admitted.has(node);
-    play(contest, checkers, () => injector.heal(scenario.leftDown.filter(maySleep)), context);
+    play(
+      contest,
+      () => checkers.filter((checker) => !isSplit || checker.survivesForks === true),
+      () => injector.heal(scenario.leftDown.filter(maySleep)),
+      context,
+    );
   } catch (error) {
     failure = { ...explain(error), atMs: Math.round(world.now / 1000) };
-    if (context.contradicted.size > 0 && SPLIT.has(failure.invariant)) {
+    if (
+      !hasLots(scenario) &&
+      context.contradicted.size > 0 &&
+      (SPLIT.has(failure.invariant) || failure.invariant === "machine")
+    ) {
       failure = undefined;
       sometimes.count("safety broken by a node that contradicted itself");
     }
   }
   if (context.contradicted.size > 0) sometimes.count("a node contradicted itself");
+  if (context.fork.index !== null) sometimes.count("the log forked");
   return {
     seed: scenario.seed,
     failure,
+    ...(context.fork.index === null ? {} : { forkedAt: context.fork.index }),
     traceHash: world.trace.digest,
     virtualMs: world.now / 1000,
     events: world.counters.events,
@@ -152,13 +188,18 @@ function run(scenario: Scenario, options: RunOptions): RunResult {
   };
 }
 
-function play(contest: ContestWorld, checkers: readonly Checker[], heal: () => void, context: CheckerContext): void {
+function play(
+  contest: ContestWorld,
+  checkers: () => readonly Checker[],
+  heal: () => void,
+  context: CheckerContext,
+): void {
   const { world, scenario } = contest;
   let slices = 0;
   const slice = (limitMicros: number): void => {
     world.runUntil(Math.min(limitMicros, world.now + SLICE_MICROS));
     slices += 1;
-    if (slices % CHECKPOINT_SLICES === 0) for (const checker of checkers) checker.checkpoint?.();
+    if (slices % CHECKPOINT_SLICES === 0) for (const checker of checkers()) checker.checkpoint?.();
   };
   const safetyEnd = scenario.safetyMs * 1000;
   while (world.now < safetyEnd) slice(safetyEnd);
@@ -169,8 +210,8 @@ function play(contest: ContestWorld, checkers: readonly Checker[], heal: () => v
     slice(livenessEnd);
     calm = unsettled(context) === undefined ? calm + 1 : 0;
   }
-  for (const checker of checkers) checker.checkpoint?.();
-  for (const checker of checkers) checker.settled?.();
+  for (const checker of checkers()) checker.checkpoint?.();
+  for (const checker of checkers()) checker.settled?.();
 }
 
 function explain(error: unknown): { invariant: string; what: string } {

@@ -35,13 +35,14 @@ import {
   type Effect,
   type Event,
   InvariantError,
+  type Manifest,
   restoredFrom,
   type Restoring,
-  type Manifest,
   rosterCertificate,
   type Seats,
   type StepResult,
   type StoredRecord,
+  versionOf,
 } from "../model/index.ts";
 
 /** The command that starts a sage that was attached to a running node. */
@@ -165,6 +166,21 @@ function answered(effects: readonly Effect[]): StepResult {
   return { effects, validity: null };
 }
 
+/** Once the contest runs, only the log can take a node's roles away, so a ban is a disqualification as well. */
+function banFromLog(participant: ParticipantState, event: SageEvent): readonly Effect[] {
+  const { live } = participant;
+  if (event.type !== "command-received" || event.command.type !== "ban") return [];
+  if (live === null || versionOf(live.basis.manifest) < 3) return [];
+  const { node, reason } = event.command;
+  const wish = { type: "disqualify", node, out: true, reason: reason.slice(0, 200).toWellFormed() } as const;
+  const { effects } = handleEvent(participant, {
+    ...event,
+    request: `${event.request}/log`,
+    command: { type: "order", wish },
+  });
+  return effects.filter((effect) => effect.type !== "reply");
+}
+
 function stepBoth(participant: ParticipantState, sage: SageState, event: Event): StepResult {
   const toParticipant = (): StepResult => {
     const { effects, validity } = handleEvent(participant, event as ParticipantEvent);
@@ -191,6 +207,8 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
         const started = withOwnPublications(participant, event, handleSageEvent(sage, { type: "started", at }).effects);
         return answered([...started, { type: "reply", request, body: { type: "done" }, final: true }]);
       }
+      if (event.command.type === "ban")
+        return answered([...banFromLog(participant, event as SageEvent), ...toSage().effects]);
       return SAGE_COMMANDS.has(event.command.type) ? toSage() : toParticipant();
     case "evaluation-finished":
     case "evaluation-progressed":

@@ -110,6 +110,8 @@ const SENTENCES: Readonly<Record<string, string>> = {
   "bad-certificate": "the votes for its leader are invalid",
   "ignores-sealed-head": "its leader left out blocks that its voters held",
   "bad-council": "it sets an invalid council",
+  "council-not-drawn": "it names a council that the lot does not give",
+  "parent-uncommitted": "it changes the council before the previous block is committed",
   "forged-block": "its signature is invalid",
   "duplicate-member": "a council member acknowledges it twice",
   "no-majority": "no majority of the council acknowledged it",

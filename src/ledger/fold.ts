@@ -5,44 +5,42 @@
 import { isOver, isPaused } from "../contest/index.ts";
 import {
   type Block,
+  decodeBody,
   type EntryOf,
   type Instant,
   JURY,
   LANGUAGES,
-  type LeaderCertificate,
   type LogEntry,
   memo,
   sessionOfTerm,
   TRUSTED,
   type Verifier,
+  verifyMessage,
+  versionOf,
 } from "../model/index.ts";
-import { applyDispute, applyJuryVerdict, drawJuries } from "./disputes/fold.ts";
+import { applyDispute, applyJuryVerdict } from "./disputes/fold.ts";
 import { applyTrial, suspendVotes, electorate } from "./disputes/quarantine.ts";
-import { validateClusterCertificate } from "./certificates/leader.ts";
 import { evidenceHolds } from "./certificates/evidence.ts";
 import { validateVerdict } from "./certificates/verdict.ts";
-import {
-  learnCost,
-  markFit,
-  markLed,
-  recordAssigned,
-  recordDone,
-  refillClusters,
-  resetClusters,
-} from "./scheduling/scheduler.ts";
-import { mapOf, participantIn, recordInputs, recordRefill } from "./clusters/history.ts";
+import { learnCost, recordAssigned, recordDone } from "./scheduling/scheduler.ts";
+import { judgesOf, participantIn } from "./clusters/history.ts";
 import { majorityOf } from "./certificates/quorum.ts";
-import { sessionStart } from "./clusters/session-clock.ts";
 import { applyAdmission } from "./administration/late-admission.ts";
 import { applyAuthority } from "./administration/authority.ts";
 import { applyOrder, hiddenFrom } from "./administration/orders.ts";
 import { applyQuestion } from "./administration/questions.ts";
 import { recordRejudged } from "./administration/rejudging.ts";
+import { applyAttested } from "./attestation.ts";
+import { applyAbsence, applyPresence, councilByLot } from "./clusters/attendance.ts";
+import { recordBlock } from "./forks.ts";
 import { countReceipt, limitFault } from "./scheduling/limits.ts";
 import { type LedgerSubmission, rescore, verdictOf } from "./submission.ts";
 
 import { biasedAssignments } from "./scheduling/biased-assignments.ts";
-import { costOf, firstGuess, type Ledger, type LedgerChange } from "./state.ts";
+import { recordWork } from "./scheduling/work.ts";
+import { applyClusterLeader, applyMap, applyRecovery, enterSession, refit } from "./session.ts";
+import { costOf, firstGuess, type Ledger, type LedgerChange, voided } from "./state.ts";
+
 import { isSealedAsRequired, sealIfFrozen } from "./secrecy/freeze.ts";
 import { delegationOf, isReservedCluster, signersOf, validateReservedVerdict } from "./secrecy/route.ts";
 import { recordSolves } from "./secrecy/solvers.ts";
@@ -52,6 +50,11 @@ import { recordSolves } from "./secrecy/solvers.ts";
  */
 export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): readonly LedgerChange[] {
   const changes: LedgerChange[] = [];
+  if (versionOf(ledger.basis.manifest) >= 3) {
+    const { history, basis } = ledger;
+    if (block.index === 0) history.councils.push({ index: -1, at: basis.startsAt, council: councilByLot(ledger) });
+    recordBlock(history, block);
+  }
   if (block.term > ledger.term) {
     const session = sessionOfTerm(block.term);
     if (ledger.term < 0 || session !== sessionOfTerm(ledger.term)) {
@@ -66,7 +69,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
     else changes.push(...applyEntry(ledger, entry, block, verifier));
   }
   if (favours.length > 0) changes.push(...excludeLeader(ledger, block));
-  if (changes.some(({ type }) => type === "excluded" || type === "quarantined" || type === "released")) refit(ledger);
+  if (changes.some(({ type }) => AFFECT_FITNESS.has(type))) refit(ledger);
   recordSolves(ledger, changes, block);
   ledger.blockAt = block.at;
   return changes;
@@ -81,15 +84,10 @@ function excludeLeader(ledger: Ledger, block: Block): readonly LedgerChange[] {
   return [{ type: "excluded", node, offence: "wrong-assignment" }];
 }
 
-function refit(ledger: Ledger): void {
-  const clusters = mapOf(ledger.maps, ledger.scheduler.session)?.map.clusters ?? [];
-  markFit(ledger.scheduler, (index) => {
-    const members = clusters[index] ?? [];
-    return members.filter((node) => !ledger.quarantine.suspended.has(node)).length >= majorityOf(members.length);
-  });
-}
+const AFFECT_FITNESS: ReadonlySet<LedgerChange["type"]> = new Set(["excluded", "quarantined", "released", "ordered"]);
 
 function applyEntry(ledger: Ledger, entry: LogEntry, block: Block, verifier: Verifier): readonly LedgerChange[] {
+  if (entry.type === "recovery") return applyRecovery(ledger, entry, block);
   if (entry.type === "dispute") return applyDispute(ledger, entry, block, verifier);
   if (entry.type === "trial") return applyTrial(ledger, entry, block, verifier);
   if (entry.type === "verdict" && entry.certificate.statement.cluster === JURY) {
@@ -101,7 +99,7 @@ function applyEntry(ledger: Ledger, entry: LogEntry, block: Block, verifier: Ver
 
 function applyPlainEntry(
   ledger: Ledger,
-  entry: Exclude<LogEntry, { readonly type: "dispute" | "trial" }>,
+  entry: Exclude<LogEntry, { readonly type: "dispute" | "trial" | "recovery" }>,
   block: Block,
   verifier: Verifier,
 ): LedgerChange | undefined {
@@ -125,9 +123,13 @@ function applyPlainEntry(
     case "verdict":
       return applyVerdict(ledger, entry, block, verifier);
     case "dead-letter":
-      return applyDeadLetter(ledger, entry);
-    case "recovery":
-      return { type: "recovered", council: entry.recovery.statement.council };
+      return applyDeadLetter(ledger, entry, verifier);
+    case "absence":
+      return isOld(ledger) ? voided(entry.type, "old-protocol") : applyAbsence(ledger, entry, block, verifier);
+    case "presence":
+      return applyPresence(ledger, entry, block, verifier);
+    case "attested":
+      return isOld(ledger) ? voided(entry.type, "old-protocol") : applyAttested(ledger, entry, block, verifier);
     case "evidence":
       return applyEvidence(ledger, entry, block, verifier);
     case "order":
@@ -141,64 +143,14 @@ function applyPlainEntry(
   }
 }
 
-function enterSession(ledger: Ledger, session: number, block: Block): readonly LedgerChange[] {
-  ledger.leaders.clear();
-  resetClusters(ledger.scheduler, session, languagesOfClusters(ledger, session));
-  refit(ledger);
-  return drawJuries(ledger, session, block);
-}
-
-/** For each cluster, the languages that enough of its members have to form a majority. */
-function languagesOfClusters(ledger: Ledger, session: number): readonly ReadonlySet<string>[] {
-  return mapOf(ledger.maps, session)?.languages ?? [];
-}
-
-function applyClusterLeader(ledger: Ledger, certificate: LeaderCertificate, verifier: Verifier): LedgerChange {
-  const fault = validateClusterLeader(ledger, certificate, verifier);
-  if (fault !== undefined) return voided("cluster-leader", fault);
-  ledger.leaders.set(certificate.cluster as number, certificate);
-  markLed(ledger.scheduler, certificate.cluster as number);
-  return { type: "cluster-leader", certificate };
-}
-
-function validateClusterLeader(ledger: Ledger, certificate: LeaderCertificate, verifier: Verifier): string | undefined {
-  if (certificate.cluster === null) return "not-a-cluster";
-  if (certificate.session !== sessionOfTerm(ledger.term)) return "wrong-session";
-  if (ledger.excluded.has(certificate.leader)) return "excluded";
-  const known = ledger.leaders.get(certificate.cluster);
-  if (known !== undefined && known.round >= certificate.round) return "not-newer";
-  const members = mapOf(ledger.maps, certificate.session)?.map.clusters[certificate.cluster];
-  if (members === undefined) return "unknown-cluster";
-  return validateClusterCertificate({ verifier, contest: ledger.basis.contest }, certificate, members);
-}
-
-function applyMap(ledger: Ledger, entry: EntryOf<"map">, block: Block): LedgerChange {
-  const { basis } = ledger;
-  const isRefill = basis.manifest.registration.fillsClusters === true && entry.session === sessionOfTerm(block.term);
-  if (isRefill) return applyRefill(ledger, entry);
-  if (entry.session <= sessionOfTerm(block.term)) return voided("map", "session-begun");
-  if (block.at >= sessionStart(basis, entry.session)) return voided("map", "too-late");
-  // A map for a session in years would be the last one: only later ones replace it.
-  if (block.at < sessionStart(basis, entry.session - 1)) return voided("map", "too-early");
-  const fault = recordInputs(ledger.maps, entry, ledger.council, ledger.excluded);
-  return fault === undefined ? { type: "map", session: entry.session } : voided("map", fault);
-}
-
-/** The session continues with new members in its cluster, which elects its leader again and keeps its tasks. */
-function applyRefill(ledger: Ledger, entry: EntryOf<"map">): LedgerChange {
-  const fault = recordRefill(ledger.maps, entry, ledger.council, ledger.excluded);
-  if (fault !== undefined) return voided("map", fault);
-  ledger.leaders.clear();
-  refillClusters(ledger.scheduler, languagesOfClusters(ledger, entry.session));
-  refit(ledger);
-  return { type: "map", session: entry.session };
-}
-
 /** A receipt is hardly earlier than the block before its own: clocks of two leaders differ a little (§9). */
 const BACKDATED_MAX_MS = 60_000;
+/** Since protocol 3 a receipt is at most this much older than its own block. An earlier time needs an attestation. */
+export const RECEIPT_AGE_MAX_MS = 10_000;
 
 function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: Block): LedgerChange {
   if (entry.at < ledger.blockAt - BACKDATED_MAX_MS) return voided("receipt", "misdated");
+  if (!isOld(ledger) && entry.at < block.at - RECEIPT_AGE_MAX_MS) return voided("receipt", "misdated");
   if (ledger.submissions.has(entry.submission)) return voided("receipt", "duplicate");
   const submitter = participantIn(ledger.maps, entry.submitter);
   if (submitter === undefined) return voided("receipt", "not-in-roster");
@@ -220,6 +172,8 @@ function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: Block): 
     problem: problem.id,
     language: LANGUAGES.find((each) => each === entry.language) ?? entry.language,
     at: entry.at as Instant,
+    loggedAt: block.at as Instant,
+    claimedAt: entry.claimedAt as Instant | undefined,
     index: ledger.receipts,
     block: block.index,
     phase: "accepted",
@@ -232,10 +186,12 @@ function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: Block): 
     rejudging: null,
     dismissed: false,
     noVerdictReason: "",
+    retries: 0,
   };
   sealIfFrozen(ledger, submission, hiddenFrom(ledger, block.at));
   ledger.lastReceipts.set(submission.submitter, ledger.receipts);
   ledger.receipts += 1;
+  if (entry.claimedAt !== undefined) administration.claims.add(submission.id);
   ledger.submissions.set(submission.id, submission);
   ledger.pending.set(submission.id, submission);
   if (submission.practice) administration.waiting.set(submission.id, submission);
@@ -250,12 +206,16 @@ function applyAssignment(ledger: Ledger, entry: EntryOf<"assignment">, block: Bl
   if (entry.session !== sessionOfTerm(block.term)) return voided("assignment", "wrong-session");
   const isKnown = entry.cluster === TRUSTED || ledger.scheduler.clusters[entry.cluster] !== undefined;
   if (!isKnown) return voided("assignment", "unknown-cluster");
+  if (ledger.scheduler.drawn.index === block.index) return voided("assignment", "clusters-changed");
   const revision = ledger.administration.revisions.get(submission.problem)?.length ?? 0;
   if (entry.cluster === TRUSTED) {
     const { session } = entry;
     const assigned = { session, at: block.at as Instant, revision, index: block.index };
     submission.assignments = [...submission.assignments, { ...assigned, ...delegationOf(ledger, submission, session) }];
-  } else submission.assignments = withAssignment(submission.assignments, entry, revision, block);
+  } else {
+    const members = isOld(ledger) ? undefined : judgesOf(ledger.maps, entry);
+    submission.assignments = withAssignment(submission.assignments, entry, { revision, members }, block);
+  }
   submission.phase = "assigned";
   if (ledger.administration.waiting.delete(submission.id)) ledger.administration.inWork.add(submission.id);
   recordAssigned(ledger.scheduler, submission.id, entry.cluster, costOf(ledger, submission));
@@ -270,14 +230,14 @@ const onlyAssignments = memo<EntryOf<"assignment">, Assignments>();
 function withAssignment(
   before: Assignments,
   entry: EntryOf<"assignment">,
-  revision: number,
+  { revision, members }: Pick<Assignments[number], "revision" | "members">,
   { at, index }: Block,
 ): Assignments {
   const [known] = before.length === 0 ? (onlyAssignments.get(entry) ?? []) : [];
-  if (known?.index === index && known.at === at && known.revision === revision)
+  if (known?.index === index && known.at === at && known.revision === revision && known.members === members)
     return onlyAssignments.get(entry) as Assignments;
   const { session, cluster } = entry;
-  const after = [...before, { session, cluster, at: at as Instant, revision, index, jury: null }];
+  const after = [...before, { session, cluster, at: at as Instant, revision, index, jury: null, members }];
   if (before.length === 0) onlyAssignments.set(entry, after);
   return after;
 }
@@ -294,9 +254,7 @@ function applyVerdict(ledger: Ledger, entry: EntryOf<"verdict">, block: Block, v
   if (statement.attempt <= submission.validFrom) return voided("verdict", "judged-before");
   if (!isSealedAsRequired(submission, statement)) return voided("verdict", "wrongly-sealed");
   const isReserved = isReservedCluster(statement.cluster);
-  const cluster = isReserved
-    ? signersOf(ledger, assignment)
-    : mapOf(ledger.maps, statement.session)?.map.clusters[statement.cluster];
+  const cluster = isReserved ? signersOf(ledger, assignment) : judgesOf(ledger.maps, assignment);
   if (cluster === undefined) return voided("verdict", "unknown-cluster");
   const check = { verifier, contest: ledger.basis.contest };
   const electors = electorate(ledger, cluster, submission.submitter, assignment.index);
@@ -305,6 +263,16 @@ function applyVerdict(ledger: Ledger, entry: EntryOf<"verdict">, block: Block, v
     : validateVerdict(check, entry.certificate, cluster, submission.submitter, { electors });
   if (fault !== undefined) return voided("verdict", fault);
   const alone = ledger.scheduler.clusters[statement.cluster]?.tasks === 1;
+  if (!isOld(ledger)) {
+    const voters = entry.certificate.votes.map(({ evaluator }) => ledger.maps.members.get(evaluator)?.id ?? evaluator);
+    recordWork(
+      ledger,
+      submission.submitter,
+      voters,
+      costOf(ledger, submission),
+      alone ? block.at - assignment.at : undefined,
+    );
+  }
   if (alone && statement.session === ledger.scheduler.session) {
     // Without a queue before it the time from assignment to verdict is the work itself.
     learnCost(
@@ -336,7 +304,7 @@ function done({ pending, administration }: Ledger, { id }: LedgerSubmission): vo
   administration.inWork.delete(id);
 }
 
-function applyDeadLetter(ledger: Ledger, entry: EntryOf<"dead-letter">): LedgerChange {
+function applyDeadLetter(ledger: Ledger, entry: EntryOf<"dead-letter">, verifier: Verifier): LedgerChange {
   const submission = ledger.pending.get(entry.submission);
   if (submission === undefined) return voided("dead-letter", "not-pending");
   const tries = submission.assignments.length - submission.triesFrom;
@@ -351,12 +319,20 @@ function applyDeadLetter(ledger: Ledger, entry: EntryOf<"dead-letter">): LedgerC
   submission.phase = "dead-letter";
   submission.noVerdictReason = entry.reason;
   ledger.administration.deadLetters.set(submission.id, submission);
+  if (!isOld(ledger) && submission.retries < RETRIES_MAX && !provesFailure(ledger, submission, entry, verifier)) {
+    ledger.administration.toRetry.add(submission.id);
+  }
   return { type: "dead-letter", submission };
 }
 
 function applyEvidence(ledger: Ledger, entry: EntryOf<"evidence">, block: Block, verifier: Verifier): LedgerChange {
   const { contest, manifest } = ledger.basis;
   if (ledger.excluded.has(entry.accused)) return voided("evidence", "excluded-already");
+  if (isOld(ledger) && (entry.offence === "hidden-block" || entry.offence === "double-ack"))
+    return voided("evidence", "old-protocol");
+  // A sage must be able to vote for a recovery whatever it acknowledged on a branch that it gave up.
+  if (entry.offence === "hidden-block" && ledger.administration.seats.wasSage(entry.accused))
+    return voided("evidence", "a-sage");
   if (!ledger.maps.members.has(entry.accused)) return voided("evidence", "not-in-roster");
   if (!evidenceHolds({ verifier, contest }, manifest.deterministic, entry)) return voided("evidence", "no-proof");
   ledger.excluded.add(entry.accused);
@@ -364,6 +340,30 @@ function applyEvidence(ledger: Ledger, entry: EntryOf<"evidence">, block: Block,
   return { type: "excluded", node: entry.accused, offence: entry.offence };
 }
 
-function voided(entry: LogEntry["type"], fault: string): LedgerChange {
-  return { type: "void", entry, fault };
+/** A submission that fails in this many further sessions has some other problem than load. */
+const RETRIES_MAX = 3;
+
+/** Whether so many of the last evaluators signed that they cannot judge it, even at leisure, that no verdict was possible. */
+function provesFailure(
+  ledger: Ledger,
+  submission: LedgerSubmission,
+  { abstentions = [] }: EntryOf<"dead-letter">,
+  verifier: Verifier,
+): boolean {
+  const last = submission.assignments.at(-1);
+  // The organizer can look at what a trusted judge could not decide.
+  if (isReservedCluster(last?.cluster)) return true;
+  const members = judgesOf(ledger.maps, last) ?? [];
+  const unable = new Set([submission.submitter]);
+  for (const message of abstentions) {
+    const said = message.kind === "abstention" ? decodeBody("abstention", message.body) : undefined;
+    if (said?.submission !== submission.id || said.busy === true) continue;
+    if (verifyMessage(verifier, ledger.basis.contest, message)) unable.add(message.signer);
+  }
+  return unable.size > 1 && members.filter((member) => !unable.has(member)).length < majorityOf(members.length);
+}
+
+/** Whether the contest follows the rules from before protocol 3. */
+function isOld({ basis }: Ledger): boolean {
+  return versionOf(basis.manifest) < 3;
 }

@@ -1,8 +1,9 @@
 /** A log before its first block: what every node begins with, and every auditor. */
-import type { Instant, NodeId, Recovery, Verifier } from "../model/index.ts";
+import { type Instant, type NodeId, type Recovery, type Verifier, versionOf } from "../model/index.ts";
 import { genesisCouncil } from "./clusters/history.ts";
 import { recoveryHolds, type SageSeats } from "./certificates/recovery.ts";
 import { type Chain, newChain } from "./chain.ts";
+import { councilByLot } from "./clusters/attendance.ts";
 import type { LogRules } from "./linked-block.ts";
 import { type Ledger, type LedgerBasis, newLedger } from "./state.ts";
 
@@ -15,9 +16,10 @@ export function genesisOf(
   /** The current ledger, for a reader that replaces the first one. */
   current: () => Ledger = () => ledger,
 ): { readonly ledger: Ledger; readonly chain: Chain; readonly rules: LogRules } {
+  const hasLots = versionOf(basis.manifest) >= 3;
   const chain = newChain({
     head: { index: -1, term: 0, hash: basis.rosterHash },
-    councils: [genesisCouncil(ledger.maps)],
+    councils: [hasLots ? councilByLot(ledger) : genesisCouncil(ledger.maps)],
     term: -1,
     leader: null,
     at: 0 as Instant,
@@ -25,6 +27,12 @@ export function genesisOf(
     recovered: 0,
   });
   const { contest } = basis;
+  const isOfSages = (council: readonly NodeId[]): boolean => {
+    const known = seats() ?? current().administration.seats;
+    return council.every(
+      (sage, index) => (index === 0 || (council[index - 1] as string) < sage) && known.wasSage(sage),
+    );
+  };
   const isRecovery = (found: Recovery): boolean => {
     const known = seats();
     return known !== null && recoveryHolds(verifier, contest, known, found);
@@ -32,7 +40,13 @@ export function genesisOf(
   return {
     ledger,
     chain,
-    rules: { verifier, contest, isCouncil: (council) => isValidCouncil(current(), council), isRecovery },
+    rules: {
+      verifier,
+      contest,
+      isRecovery,
+      isCouncil: (council) => (hasLots && isOfSages(council)) || isValidCouncil(current(), council),
+      ...(hasLots ? { isDrawn: (council) => council.join() === councilByLot(current()).join() } : {}),
+    },
   };
 }
 

@@ -60,6 +60,8 @@ export interface LogRules extends CertificateCheck {
   readonly isCouncil: (council: readonly NodeId[]) => boolean;
   /** Whether a majority of the sages signed it. */
   readonly isRecovery: (recovery: Recovery) => boolean;
+  /** Since protocol 3: whether the lot gives this council, according to the ledger of the committed log. */
+  readonly isDrawn?: (council: readonly NodeId[]) => boolean;
 }
 
 export type LinkError =
@@ -74,6 +76,9 @@ export type LinkError =
   | "bad-certificate"
   | "ignores-sealed-head"
   | "bad-council"
+  | "council-not-drawn"
+  /** The block changes the council, which can be checked only when the block before it is known to be committed. */
+  | "parent-uncommitted"
   | "forged-block";
 
 /** Room for a term's certificates beside the entries. */
@@ -139,6 +144,8 @@ function checkedLink(rules: LogRules, view: LogView, parsed: ParsedBlock): Linke
     : validateSameTerm(view, next, message.signer);
   if (fault !== undefined) return fault;
   if (!councilsSetBy(next).every(rules.isCouncil)) return "bad-council";
+  const undrawn = validateLot(rules, view, next);
+  if (undrawn !== undefined) return undrawn;
   if (!verifyMessage(rules.verifier, rules.contest, message)) return "forged-block";
   return linked(view, parsed);
 }
@@ -259,4 +266,18 @@ function councilsSetBy(next: Block): readonly (readonly NodeId[])[] {
   return next.entries
     .filter((entry): entry is EntryOf<"term"> | EntryOf<"council"> => entry.type === "term" || entry.type === "council")
     .map((entry) => entry.council);
+}
+
+/** A new term keeps the council, and a change within a term must be the one that the lot gives. */
+function validateLot({ isDrawn }: LogRules, view: LogView, next: Block): LinkError | undefined {
+  if (isDrawn === undefined) return undefined;
+  for (const entry of next.entries) {
+    if (entry.type === "term" && entry.council.join() !== councilsBefore(view, next).at(-1)?.join())
+      return "council-not-drawn";
+    if (entry.type !== "council") continue;
+    if (next.term !== view.term) return "council-not-drawn";
+    if (view.base !== view.head.hash) return "parent-uncommitted";
+    if (!isDrawn(entry.council)) return "council-not-drawn";
+  }
+  return undefined;
 }

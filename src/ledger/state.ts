@@ -13,6 +13,7 @@ import {
   type Roster,
   type RosterGuest,
   type SignedMessage,
+  versionOf,
 } from "../model/index.ts";
 import {
   newQuarantineBook,
@@ -32,6 +33,7 @@ import {
   type LoggedQuestion,
   newAdministration,
 } from "./administration/state.ts";
+import { type LogHistory, newLogHistory } from "./forks.ts";
 import { type Limits, newLimits } from "./scheduling/limits.ts";
 import { type LedgerSubmission, type LedgerVerdict } from "./submission.ts";
 import { newSecrecyBook, type SecrecyBook } from "./secrecy/state.ts";
@@ -76,6 +78,30 @@ export interface Ledger {
   readonly quarantine: QuarantineBook;
   /** secrecy/ */
   readonly secrecy: SecrecyBook;
+  /** The next three stay empty in contests before protocol 3. */
+  readonly attendance: Attendance;
+  readonly work: Map<NodeId, Work>;
+  readonly history: LogHistory;
+}
+
+/** See `clusters/attendance.ts`. */
+export interface Attendance {
+  /** Members and sages that no draw includes, each with the block that recorded its absence (−1: the roster). */
+  readonly absent: Map<NodeId, number>;
+  /** The block that recorded each member's last return. */
+  readonly returned: Map<NodeId, number>;
+  /** How many members were present when the current clusters were drawn. */
+  presentAtDraw: number;
+  /** Nodes that are excluded only because they are disqualified. That can be undone; proof of a lie cannot. */
+  readonly barred: Set<NodeId>;
+}
+
+/** See `scheduling/work.ts`. Times are expected judging times. */
+export interface Work {
+  readonly givenMs: number;
+  readonly usedMs: number;
+  /** 100 is as fast as the average. */
+  readonly speedPercent: number;
 }
 
 /**
@@ -124,6 +150,12 @@ export type LedgerChange =
   | { readonly type: "admitted"; readonly member: RosterGuest }
   /** The sages named this council, since a majority of the one before was gone for good. */
   | { readonly type: "recovered"; readonly council: readonly NodeId[] }
+  | { readonly type: "absent"; readonly nodes: readonly NodeId[] }
+  | { readonly type: "present"; readonly node: NodeId }
+  /** The submission counts at this earlier time. */
+  | { readonly type: "retimed"; readonly submission: LedgerSubmission; readonly at: Instant }
+  /** A dead letter that may have been caused by load is in the queue again. */
+  | { readonly type: "retried"; readonly submission: LedgerSubmission }
   | { readonly type: "void"; readonly entry: LogEntry["type"]; readonly fault: string };
 
 export function newLedger(basis: LedgerBasis): Ledger {
@@ -151,6 +183,14 @@ export function newLedger(basis: LedgerBasis): Ledger {
     disputes: newDisputeBook(),
     quarantine: newQuarantineBook(),
     secrecy: newSecrecyBook(),
+    attendance: {
+      absent: new Map(versionOf(basis.manifest) >= 3 ? basis.roster.absent.map((node) => [node, -1]) : []),
+      returned: new Map(),
+      presentAtDraw: 0,
+      barred: new Set(),
+    },
+    work: new Map(),
+    history: newLogHistory(),
   };
 }
 
@@ -178,4 +218,8 @@ export function firstGuess(ledger: Ledger, submission: { readonly problem: strin
 function scoringRules(basis: LedgerBasis): ScoringRules {
   const { rules, durationMs, problems } = basis.manifest;
   return { ...rules, startsAt: basis.startsAt, durationMs, problems };
+}
+
+export function voided(entry: LogEntry["type"], fault: string): LedgerChange {
+  return { type: "void", entry, fault };
 }

@@ -18,7 +18,12 @@ export interface LedgerSubmission {
   readonly submitter: NodeId;
   readonly problem: string;
   readonly language: Language;
-  readonly at: Instant;
+  /** The time that counts: the receipt's, or an earlier one that was attested or accepted. */
+  at: Instant;
+  /** The time of the block that holds its receipt. */
+  readonly loggedAt: Instant;
+  /** The submitter's own time, if that is much earlier than the receipt. */
+  readonly claimedAt: Instant | undefined;
   /** Order of receipts in the log. */
   readonly index: number;
   /** The block that holds its receipt. */
@@ -38,10 +43,12 @@ export interface LedgerSubmission {
     readonly index: number;
     /** In the place of a cluster, where a dispute is heard; null: `cluster` is one of the session's. */
     readonly jury: readonly NodeId[] | null;
+    /** Since protocol 3: the cluster's members at the time, since a session's clusters can be drawn again. */
+    readonly members?: readonly NodeId[] | undefined;
   }[];
   verdict: LedgerVerdict | null;
   /** Received after the end: judged, never counted. */
-  readonly practice: boolean;
+  practice: boolean;
   /** The nodes that surely have its source: the council that acknowledged the receipt. */
   readonly council: readonly NodeId[];
   /** Assignments before this one do not count towards `attemptsMax` (replayed, rejudged). */
@@ -53,6 +60,8 @@ export interface LedgerSubmission {
   dismissed: boolean;
   /** Why a dead letter has no verdict, as far as the leader knew. Empty if it did not know. */
   noVerdictReason: string;
+  /** How often it was retried automatically as a dead letter. */
+  retries: number;
   /** It was received during a freeze at a secret level, so evaluators encrypt its results. */
   sealed?: boolean;
   /** Opens those results. It is logged when the freeze ends. */

@@ -220,6 +220,7 @@ export {
   RECOVERY_VOTE_KIND,
   recoveryStatement,
   type RecoveryStatement,
+  LIVING_MAX,
 } from "./messages/recovery.ts";
 export {
   ADDRESSES_MAX,
@@ -308,5 +309,6 @@ export {
   type Priority,
   priorityOf,
 } from "./messages/table.ts";
+export { type Attestation, ATTESTATIONS_MAX, REPORTED_MAX } from "./messages/attendance.ts";
 export { STORED } from "./stored.ts";
 export * from "../compat/model.ts";

@@ -18,7 +18,12 @@ export type EvaluationOutcome =
   /** `limits` are the problem's, in the units of the result. At a secret level, figures are rounded to tenths of them. */
   | { readonly type: "judged"; readonly result: JudgeResult; readonly limits?: MeterLimits }
   /** This machine could not decide; it is not the contestant's verdict. */
-  | { readonly type: "abstained"; readonly reason: string };
+  | {
+      readonly type: "abstained";
+      readonly reason: string;
+      /** The cause is load, so the same machine may succeed later. */
+      readonly busy?: boolean;
+    };
 
 /** What a person, a command or a test asks of its own node; the machine answers with `reply` effects of the same `request`. */
 export interface Command {

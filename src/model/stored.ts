@@ -35,6 +35,10 @@ export const STORED = {
   clusterVote: "session/vote/cluster",
   recovery: "session/recovery",
   recoveryVote: "session/recovery-vote",
+  /** The highest block that this node acknowledged, if its log no longer reaches that far. */
+  acknowledged: "session/acknowledged",
+  /** Submissions and attestations that this node holds until the log has their time. */
+  attested: "session/attested/",
   /** The parts of each judge profile that this node has run with, by the profile's hash. */
   judge: "judge/",
   /** The sage's. */

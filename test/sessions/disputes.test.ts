@@ -54,6 +54,9 @@ function settled(ledger: Ledger): LedgerSubmission {
     rejudging: null,
     dismissed: false,
     noVerdictReason: "",
+    loggedAt: 0 as Instant,
+    claimedAt: undefined,
+    retries: 0,
   };
   ledger.submissions.set(submission.id, submission);
   return submission;

@@ -39,7 +39,8 @@ function waiting(tasks: readonly string[], served: readonly NodeId[]): Live {
   });
   const behind = queue.filter(([, { lane }]) => lane === "practice").map(([, { task }]) => task.submission);
   const evaluator = { queue: new Map(queue), served: new Set(served) };
-  return { evaluator, ledger: { administration: { inWork: new Set(behind) } } } as unknown as Live;
+  const work = new Map([["cy", { givenMs: 0, usedMs: 1 }]]);
+  return { evaluator, ledger: { work, administration: { inWork: new Set(behind) } } } as unknown as Live;
 }
 
 for (const [what, tasks, served, first] of [
@@ -48,6 +49,8 @@ for (const [what, tasks, served, first] of [
   ["the live contest's before practice", ["ada/practice 1", "bob/live 2"], [BOB], "bob/live 2"],
   ["the live contest's before a jury's", ["ada/jury 1", "bob/live 2"], [ADA, BOB], "bob/live 2"],
   ["practice that has waited for long", ["bob/live 2", "ada/practice -9990"], [BOB], "ada/practice -9990"],
+  ["a contributor before one who has only used", ["cy/live 1", "bob/live 2"], [BOB], "bob/live 2"],
+  ["but not for ever", ["bob/live 2", "cy/live -9990"], [BOB], "cy/live -9990"],
   ["nothing else waits", ["ada/practice 1"], [ADA], "ada/practice 1"],
 ] as const) {
   test(`evaluator: what it begins next: ${what}`, () => {

@@ -5,7 +5,7 @@
  */
 import type { GuestReplyOf } from "../../src/api/operations/guests.ts";
 import { auditCommitted, beginLogAudit, type LogAudit } from "../../src/ledger/audit.ts";
-import { mapOf } from "../../src/ledger/clusters/history.ts";
+import { judgesOf } from "../../src/ledger/clusters/history.ts";
 import { parseBlocks } from "../../src/ledger/linked-block.ts";
 import { decode } from "../../src/model/codec.ts";
 import type { Hash, NodeId } from "../../src/model/ids.ts";
@@ -35,6 +35,8 @@ const STRUCTURAL: ReadonlySet<string> = new Set([
   "authority",
   "admission",
   "evidence",
+  "absence",
+  "presence",
 ]);
 /** Yields to the event loop after this time, so that the page stays responsive. */
 const AT_ONCE_MS = 12;
@@ -74,9 +76,8 @@ export class LogChecker {
     const logged = ledger?.submissions.get(submission);
     const { verdict } = logged ?? {};
     if (ledger === undefined || logged === undefined || verdict == null) return undefined;
-    const { session, cluster, attempt } = verdict.statement;
-    const jury = logged.assignments[attempt - 1]?.jury;
-    const members = jury ?? mapOf(ledger.maps, session)?.map.clusters[cluster] ?? [];
+    const assigned = logged.assignments[verdict.statement.attempt - 1];
+    const members = assigned?.jury ?? judgesOf(ledger.maps, assigned) ?? verdict.voters;
     return { signed: verdict.voters.length, of: members.length, fault: null };
   }
 

@@ -694,6 +694,7 @@ export const en = {
         unfreeze: "Scoreboard unfrozen",
         rejudge: "Rejudging started",
         "rejudge-apply": "Rejudging applied",
+        "accept-time": "Claimed time accepted",
         "rejudge-cancel": "Rejudging cancelled",
         replay: "Judging retried",
         dismiss: "Submission dismissed",

@@ -692,6 +692,7 @@ export const es: Texts = {
         unfreeze: "Clasificación descongelada",
         rejudge: "Reevaluación iniciada",
         "rejudge-apply": "Reevaluación aplicada",
+        "accept-time": "Hora declarada aceptada",
         "rejudge-cancel": "Reevaluación cancelada",
         replay: "Evaluación reintentada",
         dismiss: "Envío descartado",

@@ -79,6 +79,10 @@ async function runTest(options: TestOptions): Promise<number> {
   const progress = new CampaignProgress(options.seeds, options.json === true);
   const report = (answer: WorkerAnswer): void => {
     addResult(tally, answer.result, answer.cpuMs);
+    if (answer.result.failure === undefined && answer.result.forkedAt !== undefined && options.json !== true) {
+      progress.clear();
+      print(`seed ${answer.seed}: the log forked at block ${answer.result.forkedAt}`);
+    }
     if (answer.result.failure !== undefined) {
       progress.clear();
       reportFailure(answer, commit, options);
@@ -117,6 +121,8 @@ async function runTest(options: TestOptions): Promise<number> {
     print(
       `${counted(summary.seeds, "seed")}, ${summary.failed} failed; ${summary.virtualHours} virtual hours at ${summary.compression}× real time on one core`,
     );
+    const forks = summary.sometimes["the log forked"] ?? 0;
+    if (forks > 0) print(`the log forked in ${counted(forks, "run")}; \`dikast sim replay\` says how each one ended`);
     print(`faults injected: ${JSON.stringify(summary.faults)}`);
     print(`states reached: ${JSON.stringify(summary.sometimes)}`);
   }
@@ -171,7 +177,7 @@ async function replay(seed: number, options: ReplayOptions): Promise<boolean> {
     print(JSON.stringify(scenario));
     print(
       result.failure === undefined
-        ? `seed ${seed} passes (${result.traceHash})`
+        ? `seed ${seed} ${outcomeOf(result, scenario)} (${result.traceHash})`
         : `seed ${seed} fails after ${result.failure.atMs} virtual ms: ${result.failure.what}`,
     );
   }
@@ -182,4 +188,10 @@ async function replay(seed: number, options: ReplayOptions): Promise<boolean> {
 function transcriptLine(line: string): object {
   const [, atMs = "0", node = "0", text = line] = /^\s*([\d.]+)\s+n(\d+)\s+(.*)$/su.exec(line) ?? [];
   return { type: "transcript", atMs: Number(atMs), node: Number(node), text };
+}
+
+/** A run with a fork never simply passes, even if the nodes ended on one log. */
+function outcomeOf({ forkedAt }: WorkerAnswer["result"], { protocol = 3 }: { readonly protocol?: number }): string {
+  if (forkedAt === undefined) return "passes";
+  return `forks at block ${forkedAt}, ${protocol < 3 ? `which protocol ${protocol} cannot repair` : "and ends on one log"}`;
 }

@@ -26,6 +26,13 @@ const LIAR_ABOUT: Readonly<Record<Exclude<LiarRole, "copying">, string>> = {
   "double-voting": "vote for everybody who asks",
   forking: "as central leaders propose two blocks for one place",
   stalling: "as central leaders keep their heart beating and log nothing",
+  packing: "as central leaders fill the council with each other and call everybody else dead",
+  slandering: "as central leaders report living members as absent and ignore their objections",
+  grinding: "send each submission under many nonces, looking for a friendly cluster",
+  impersonating: "as central leaders log submissions that their submitters never signed",
+  defying: "as central leaders ignore the organizer's commands",
+  splitting: "as central leaders get two blocks committed for one place",
+  hiding: "vote with an old end of their log",
   stirring: "want elections without end",
   favouring: "as central leaders give tasks to the cluster they like",
 };

@@ -278,6 +278,14 @@ export const CONTEST_SETTINGS = {
     help: "The number of machines that replicate the contest's log. Use an odd number.",
     default: 5,
   },
+  organizerFallback: {
+    keys: ["organizer_fallback"],
+    section: "network",
+    kind: { type: "boolean" },
+    label: "Organizer's machines as a fallback",
+    help: "Whether the organizer's machines order and judge submissions when too few other machines are left.",
+    default: true,
+  },
   keepRegions: {
     keys: ["keep_regions"],
     section: "network",

@@ -18,24 +18,28 @@ import {
   type Hash,
   hashOf,
   type Instant,
-  requestIdOf,
   type NodeId,
+  type Order,
+  order as orderShape,
   ORDER_BYTES_MAX,
   ORDER_KIND,
-  type Order,
+  requestIdOf,
   REVISIONS_MAX,
-  order as orderShape,
   type SignedMessage,
   unreachable,
   type Verifier,
   verifyMessage,
+  versionOf,
 } from "../../model/index.ts";
+import { retime, validateTime } from "../attestation.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
-import { judged } from "../submission.ts";
+import { judged, type LedgerSubmission } from "../submission.ts";
 import { giveBack } from "../scheduling/limits.ts";
 import { rankedOf, takesPart } from "../clusters/history.ts";
+import { mayHaveJury } from "../disputes/jury.ts";
+import { suspendVotes } from "../disputes/quarantine.ts";
 import { mayOrder } from "./authority.ts";
-import { applyRejudging, cancelRejudging, replayable, requeue, startRejudging } from "./rejudging.ts";
+import { applyRejudging, cancelRejudging, replayable, requeue, revive, startRejudging } from "./rejudging.ts";
 import { type LoggedOrder, type OrderError, REQUESTS_MAX, unansweredOf } from "./state.ts";
 import { carryOutSecrecyOrder, validateAgainstSecrecy, validateSecrecyOrder } from "../secrecy/orders.ts";
 
@@ -103,6 +107,10 @@ function validateAction(ledger: Ledger, action: Action, at: number): OrderError 
       return validateRejudging(ledger, action.rejudging, action.type);
     case "replay":
       return replayable(ledger, action.submission).length === 0 ? "no-dead-letter" : undefined;
+    case "accept-time": {
+      const submission = versionOf(ledger.basis.manifest) >= 3 ? ledger.submissions.get(action.submission) : undefined;
+      return submission === undefined ? "unknown-submission" : validateTime(ledger, submission, action.at);
+    }
     case "dismiss":
       return administration.deadLetters.has(action.submission) ? undefined : "no-dead-letter";
     case "replace":
@@ -166,7 +174,11 @@ export function unfinished(ledger: Ledger, at: number): Unfinished {
     rejudgings: [...administration.rejudgings.values()].filter(
       ({ status }) => status === "judging" || status === "judged",
     ).length,
-    disputes: ledger.disputes.open.size,
+    // Since protocol 3 a dispute holds nothing up once the machines that could hear it have left.
+    disputes:
+      versionOf(ledger.basis.manifest) < 3
+        ? ledger.disputes.open.size
+        : [...ledger.disputes.open.values()].filter((hearing) => mayHaveJury(ledger, hearing, "present")).length,
   };
 }
 
@@ -253,13 +265,10 @@ function carryOut(ledger: Ledger, order: LoggedOrder): void {
       cancelRejudging(ledger, action.rejudging);
       return;
     case "replay":
-      for (const submission of replayable(ledger, action.submission)) {
-        administration.deadLetters.delete(submission.id);
-        submission.phase = "accepted";
-        submission.triesFrom = submission.assignments.length;
-        ledger.pending.set(submission.id, submission);
-        administration.waiting.set(submission.id, submission);
-      }
+      for (const submission of replayable(ledger, action.submission)) revive(ledger, submission);
+      return;
+    case "accept-time":
+      retime(ledger, ledger.submissions.get(action.submission) as LedgerSubmission, action.at as Instant);
       return;
     case "dismiss": {
       const submission = administration.deadLetters.get(action.submission);
@@ -279,11 +288,13 @@ function carryOut(ledger: Ledger, order: LoggedOrder): void {
     case "disqualify":
       if (action.out) administration.disqualified.set(action.node, action.reason);
       else administration.disqualified.delete(action.node);
+      if (versionOf(ledger.basis.manifest) >= 3) setBarred(ledger, action.node, action.out);
       setTeams(ledger.standings, teamsOf(ledger));
       return;
     case "finalize": {
       const { type: _type, ...signed } = action;
       administration.finalized = { by, at, ...signed };
+      ledger.disputes.open.clear();
       return;
     }
     default:
@@ -307,4 +318,19 @@ function setTimeline(ledger: Ledger, change: Partial<Ledger["administration"]["t
 /** The ranked teams. */
 export function teamsOf(ledger: Ledger): readonly { readonly id: NodeId; readonly displayName: string }[] {
   return rankedOf(ledger.maps).filter(({ id }) => !ledger.administration.disqualified.has(id));
+}
+
+/** A disqualified node loses every role from the next block on, as a proven liar does. A sage keeps its seat. */
+function setBarred(ledger: Ledger, node: NodeId, isOut: boolean): void {
+  const { attendance, excluded, quarantine } = ledger;
+  if (isOut && !excluded.has(node) && ledger.maps.members.has(node) && !mayOrder(ledger, node)) {
+    attendance.barred.add(node);
+    excluded.add(node);
+    // Its results stop counting even in tasks that are assigned already.
+    suspendVotes(ledger, node, -1);
+    quarantine.suspended.set(node, -1);
+  } else if (!isOut && attendance.barred.delete(node)) {
+    excluded.delete(node);
+    quarantine.suspended.delete(node);
+  }
 }

@@ -145,3 +145,12 @@ export function replayable(ledger: Ledger, submission: Hash | null): readonly Le
   const found = deadLetters.get(submission);
   return found === undefined ? [] : [found];
 }
+
+/** Puts a dead letter back into the queue with a fresh set of attempts. */
+export function revive({ administration, pending }: Ledger, submission: LedgerSubmission): void {
+  administration.deadLetters.delete(submission.id);
+  submission.phase = "accepted";
+  submission.triesFrom = submission.assignments.length;
+  pending.set(submission.id, submission);
+  administration.waiting.set(submission.id, submission);
+}

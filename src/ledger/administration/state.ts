@@ -106,6 +106,10 @@ export interface ContestAdministration {
   readonly questions: Map<Hash, LoggedQuestion>;
   readonly rejudgings: Map<Hash, Rejudging>;
   readonly deadLetters: Map<Hash, LedgerSubmission>;
+  /** Dead letters that load may have caused. They are judged again in the next session. */
+  readonly toRetry: Set<Hash>;
+  /** Submissions whose receipt names an earlier time that the submitter claims. */
+  readonly claims: Set<Hash>;
   readonly disqualified: Map<NodeId, string>;
   /** By problem; the n-th is revision n. */
   readonly revisions: Map<string, Revision[]>;
@@ -130,6 +134,8 @@ export function newAdministration(timeline: Timeline, manifest: Pick<Manifest, "
     questions: new Map(),
     rejudgings: new Map(),
     deadLetters: new Map(),
+    toRetry: new Set(),
+    claims: new Set(),
     disqualified: new Map(),
     revisions: new Map(),
     finalized: null,
@@ -164,6 +170,8 @@ export type OrderError =
   | "unjudged"
   | "unanswered"
   | "other-board"
+  | "unknown-submission"
+  | "not-earlier"
   | "too-many";
 
 export interface LoggedOrder {

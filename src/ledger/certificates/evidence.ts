@@ -4,10 +4,12 @@
  * restarted leader does not lead its old term. Honest nodes therefore cannot be framed (protocol.md §9).
  */
 import {
-  BLOCK_BYTES_MAX,
-  BLOCK_KIND,
+  ack,
+  ACK_KIND,
   block,
   type Block,
+  BLOCK_BYTES_MAX,
+  BLOCK_KIND,
   codec,
   ELECTION_BYTES_MAX,
   equalBytes,
@@ -17,9 +19,10 @@ import {
   RESULT_KIND,
   type SignedMessage,
   statement,
-  VOTE_KIND,
+  termOf,
   verifyMessage,
   vote,
+  VOTE_KIND,
 } from "../../model/index.ts";
 import { type CertificateCheck, votesHold } from "./leader.ts";
 
@@ -44,6 +47,10 @@ function offends(check: CertificateCheck, deterministic: boolean, evidence: Evid
       return isDoubleVote(one, two);
     case "fork":
       return isFork(one, two);
+    case "hidden-block":
+      return hidesBlock(one, two);
+    case "double-ack":
+      return isDoubleAck(one, two);
     // The log's business: a jury's certificate against the accused's (disputes/), a block against the log before it.
     case "wrong-result":
     case "wrong-assignment":
@@ -73,6 +80,19 @@ function isFalseAnnouncement(check: CertificateCheck, message: SignedMessage): b
 
 function isFork(one: SignedMessage, two: SignedMessage): boolean {
   const [a, b] = [one, two].map((message) => opened<Block>(BLOCK_KIND, block, message, 2 * BLOCK_BYTES_MAX));
+  return a !== undefined && b !== undefined && a.index === b.index && a.term === b.term;
+}
+
+function hidesBlock(one: SignedMessage, two: SignedMessage): boolean {
+  const held = opened(ACK_KIND, ack, one, ELECTION_BYTES_MAX);
+  const cast = opened(VOTE_KIND, vote, two, ELECTION_BYTES_MAX);
+  if (held === undefined || cast?.cluster !== null || cast.head === null) return false;
+  const isBelow = (cast.head.term - held.term || cast.head.index - held.index) < 0;
+  return isBelow && termOf(cast.session, cast.round) > held.term;
+}
+
+function isDoubleAck(one: SignedMessage, two: SignedMessage): boolean {
+  const [a, b] = [one, two].map((message) => opened(ACK_KIND, ack, message, ELECTION_BYTES_MAX));
   return a !== undefined && b !== undefined && a.index === b.index && a.term === b.term;
 }
 

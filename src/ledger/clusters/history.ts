@@ -3,6 +3,7 @@ import {
   type EntryOf,
   type Hash,
   hashOf,
+  hashOfText,
   type Manifest,
   type NodeId,
   type Roster,
@@ -159,6 +160,8 @@ export function recordInputs(
   entry: EntryOf<"map">,
   council: readonly NodeId[],
   excluded: ReadonlySet<NodeId>,
+  /** From protocol 3 on the log says who is absent, and the entry must name nobody. */
+  absent?: readonly NodeId[],
 ): string | undefined {
   const newest = history.anchors.at(-1) as Anchor;
   if (entry.session <= newest.session) return "not-newer";
@@ -170,13 +173,13 @@ export function recordInputs(
       return "bad-reveal";
     }
   }
-  const fault = validateDeadList(history, entry.dead, council);
+  if (absent !== undefined && entry.dead.length > 0) return "dead-not-confirmed";
+  const fault = absent === undefined ? validateDeadList(history, entry.dead, council) : undefined;
   if (fault !== undefined) return fault;
   if (!isSortedSet(entry.reveals.map((shown) => shown.sage))) return "unsorted";
   const beacon = nextBeacon(beaconAt(newest, entry.session - 1), entry.reveals);
-  history.anchors.push(
-    anchorOf(entry.session, beacon, history.latecomers, entry.dead, barredFrom(history, entry.dead, excluded)),
-  );
+  const barred = absent === undefined ? barredFrom(history, entry.dead, excluded) : excluded;
+  history.anchors.push(anchorOf(entry.session, beacon, history.latecomers, absent ?? entry.dead, barred));
   if (history.anchors.length > ANCHORS_MAX) history.anchors.shift();
   return undefined;
 }
@@ -313,3 +316,55 @@ function languagesOf(history: MapHistory, cluster: readonly NodeId[]): ReadonlyS
 function isSortedSet(names: readonly string[]): boolean {
   return names.every((name, index) => index === 0 || (names[index - 1] as string) < name);
 }
+
+/** Draws a running session again from those who are present now, and the next one if it is logged. Beacons stay. */
+export function redraw(
+  history: MapHistory,
+  session: number,
+  absent: readonly NodeId[],
+  excluded: ReadonlySet<NodeId>,
+): void {
+  const { anchors, latecomers } = history;
+  const beacon = beaconOf(history, session);
+  if (beacon === undefined) return;
+  const later = anchors.filter((anchor) => anchor.session > session);
+  anchors.length = anchors.findLastIndex((anchor) => anchor.session < session) + 1;
+  for (const each of [{ session, beacon }, ...later])
+    anchors.push(anchorOf(each.session, each.beacon, latecomers, absent, excluded));
+  if (anchors.length > ANCHORS_MAX) anchors.shift();
+}
+
+/** The members of the cluster that got a task. Undefined if that was no cluster, or too long ago. */
+export function judgesOf(
+  history: MapHistory,
+  assigned:
+    | { readonly session: number; readonly cluster: number; readonly members?: readonly NodeId[] | undefined }
+    | undefined,
+): readonly NodeId[] | undefined {
+  return assigned && (assigned.members ?? mapOf(history, assigned.session)?.map.clusters[assigned.cluster]);
+}
+
+const sharedOrders = new Map<string, readonly NodeId[]>();
+
+/**
+ * All members in the order in which a session's council is filled. Members who joined after the draw come last,
+ * because they could have chosen a key that suits the beacon.
+ */
+export function lotOrder(history: MapHistory, session: number): readonly NodeId[] {
+  const anchor = anchorFor(history, session);
+  if (anchor === undefined) return [];
+  const beacon = beaconAt(anchor, session);
+  const late = history.latecomers.map(({ id }) => id);
+  const key = `${beacon}/${anchor.latecomers.length}/${late.join()}`;
+  let order = sharedOrders.get(key);
+  if (order === undefined) {
+    const drawn = [...history.roster.members, ...anchor.latecomers].map(({ id }) => id);
+    order = [...bySortition(hashOfText(`${beacon}/council`), drawn), ...late.slice(anchor.latecomers.length)];
+    if (sharedOrders.size >= ORDERS_MAX) sharedOrders.clear();
+    sharedOrders.set(key, order);
+  }
+  return order;
+}
+
+/** Only the current session's order is needed, and each one is as long as the roster. */
+const ORDERS_MAX = 8;

@@ -5,27 +5,30 @@
 import {
   type Block,
   codec,
+  dispute as disputeShape,
   DISPUTE_BYTES_MAX,
   DISPUTE_KIND,
-  dispute as disputeShape,
   type EntryOf,
   type Hash,
   hashOfText,
   type Instant,
   JURY,
-  requestIdOf,
   type NodeId,
+  requestIdOf,
   RESULT_KIND,
   sessionOfTerm,
   type SignedMessage,
   type Statement,
   statement as statementShape,
+  TRUSTED,
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
 import { sessionAt, sessionStart } from "../clusters/session-clock.ts";
-import { beaconOf, mapOf, takesPart } from "../clusters/history.ts";
+import { beaconOf, judgesOf, mapOf, takesPart } from "../clusters/history.ts";
 import { validateVerdict } from "../certificates/verdict.ts";
+import { hasFallback } from "../clusters/attendance.ts";
+import { CLUSTER_SIZE_MIN } from "../clusters/cluster-map.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { type LedgerSubmission, type LedgerVerdict, rescore, verdictOf } from "../submission.ts";
 import { sameFinding } from "./finding.ts";
@@ -63,6 +66,8 @@ export interface SignedChallenge {
 }
 
 const RESULT_BYTES_MAX = 1024;
+/** A verdict with a single signature deserves a closer look than one of a cluster. */
+const STAND_IN_CHECKS_PERCENT = 20;
 /** Sages show the next session's randomness a few seconds ahead; what is logged so late is heard a session later. */
 const UNKNOWN_LEAD_MS = 30_000;
 
@@ -134,7 +139,7 @@ function validateDissent(
   const assigned = submission.assignments[result.attempt - 1];
   if (assigned?.session !== result.session || assigned.cluster !== result.cluster) return "no-dissent";
   if (assigned.revision !== submission.assignments[statement.attempt - 1]?.revision) return "no-dissent";
-  const members = assigned.jury ?? mapOf(ledger.maps, assigned.session)?.map.clusters[assigned.cluster] ?? [];
+  const members = assigned.jury ?? judgesOf(ledger.maps, assigned) ?? [];
   return members.includes(signer) ? undefined : "no-dissent";
 }
 
@@ -209,10 +214,14 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
   const leadMs = Math.min(UNKNOWN_LEAD_MS, basis.manifest.sessionMs / 2);
   const changes: LedgerChange[] = [];
   let confirmations = 0;
+  const hasJurors = (mapOf(ledger.maps, session)?.map.clusterOf.size ?? 0) > CLUSTER_SIZE_MIN;
   for (const submission of disputes.unchecked) {
     const { verdict, id } = submission;
     // The beacon may have been known when it was signed: the next lot decides.
     if (verdict !== null && verdict.at > sessionStart(basis, session) - leadMs) continue;
+    // Peers check the organizer's machines when they are back.
+    const isStandIn = verdict?.statement.cluster === TRUSTED && !keepsSecrets(ledger);
+    if (isStandIn && !hasJurors) continue;
     disputes.unchecked.delete(submission);
     const isOpen =
       disputes.open.has(id) || submission.rejudging !== null || decisionOn(ledger, submission) !== undefined;
@@ -225,9 +234,10 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
       confirmations += 1;
       continue;
     }
-    if (checksPercent === 0 || changes.length - confirmations >= CHECKS_MAX) continue;
+    const percent = isStandIn ? Math.max(STAND_IN_CHECKS_PERCENT, checksPercent) : checksPercent;
+    if (percent === 0 || changes.length - confirmations >= CHECKS_MAX) continue;
     const lot = hashOfText(`${beacon}/check/${id}`);
-    if (Number.parseInt(lot.slice(0, 8), 16) % 100 >= checksPercent) continue;
+    if (Number.parseInt(lot.slice(0, 8), 16) % 100 >= percent) continue;
     const hearing = newHearing(submission, verdict, at, session);
     if (drawJury(ledger, session, beacon, hearing) === undefined) continue;
     disputes.open.set(id, hearing);
@@ -303,7 +313,10 @@ export function validateJuryVerdict(
   if (isRemoved) return "foreign-evaluator";
   const check = { verifier, contest: ledger.basis.contest };
   const { members, quorum } = jury;
-  return validateVerdict(check, certificate, members, hearing.submission.submitter, { quorum });
+  return validateVerdict(check, certificate, members, hearing.submission.submitter, {
+    quorum,
+    electors: members.filter((member) => !ledger.attendance.barred.has(member)),
+  });
 }
 
 /**
@@ -361,6 +374,8 @@ function exclude(ledger: Ledger, nodes: readonly NodeId[], index: number): reado
       .filter((node) => !ledger.excluded.has(node))
       // Two trusted judges that disagree are for the organizer to sort out.
       .filter((node) => !(keepsSecrets(ledger) && wasTrustedJudge(ledger, node)))
+      // An excluded sage could no longer rescue the contest. Its verdict is replaced all the same.
+      .filter((node) => !(hasFallback(ledger.basis.manifest) && ledger.administration.seats.wasSage(node)))
       .map((node) => {
         ledger.excluded.add(node);
         suspendVotes(ledger, node, index);

@@ -2,8 +2,8 @@
  * The jury of a dispute (protocol.md §7). It is drawn by lot from all nodes that can judge and were not involved in the
  * verdict. It is larger than the cluster, and its beacon was unknown when the dispute was logged.
  */
-import { EVALUATORS_MAX, type Hash, hashOfText, type NodeId } from "../../model/index.ts";
-import { mapOf } from "../clusters/history.ts";
+import { EVALUATORS_MAX, type Hash, hashOfText, type NodeId, versionOf } from "../../model/index.ts";
+import { judgesOf, mapOf } from "../clusters/history.ts";
 import { compareText } from "../clusters/cluster-map.ts";
 import type { Ledger } from "../state.ts";
 import type { Hearing } from "./state.ts";
@@ -20,16 +20,18 @@ export function juryQuorum(size: number, votes: number): number {
 }
 
 /** Whether a future session could have enough jurors. Absent nodes may come back. */
-export function mayHaveJury(ledger: Ledger, doubt: Challenge): boolean {
+export function mayHaveJury(ledger: Ledger, doubt: Challenge, among: "all" | "present" = "all"): boolean {
   if (keepsSecrets(ledger)) return true;
   const { evaluators, judgeProfile } = ledger.basis.manifest;
-  const able = ledger.basis.roster.members.filter(
+  const members =
+    versionOf(ledger.basis.manifest) >= 3 ? [...ledger.maps.members.values()] : ledger.basis.roster.members;
+  const able = members.filter(
     ({ role, capabilities }) =>
       capabilities.judgeProfile === judgeProfile && (evaluators !== "jurors" || role === "juror"),
   );
   const others = withoutInvolved(
     ledger,
-    able.map(({ id }) => id),
+    able.map(({ id }) => id).filter((id) => among === "all" || !ledger.attendance.absent.has(id)),
     doubt,
   );
   return others.length >= juryQuorum(0, doubt.before.voters.length);
@@ -39,7 +41,7 @@ export function mayHaveJury(ledger: Ledger, doubt: Challenge): boolean {
 function withoutInvolved(ledger: Ledger, evaluators: Iterable<NodeId>, doubt: Challenge): readonly NodeId[] {
   const { submission, before, by, dissents } = doubt;
   const { statement, voters } = before;
-  const judged = mapOf(ledger.maps, statement.session)?.map.clusters[statement.cluster] ?? [];
+  const judged = judgesOf(ledger.maps, submission.assignments[statement.attempt - 1]) ?? [];
   const involved = new Set<NodeId>([submission.submitter, ...voters, ...judged, ...dissents.keys()]);
   if (by !== null) involved.add(by);
   return [...evaluators]
@@ -68,7 +70,8 @@ export function drawJury(
   if (keepsSecrets(ledger)) return { members: trustedJudges(ledger), quorum: 1 };
   const { submission, before } = doubt;
   const { statement, voters } = before;
-  const cluster = mapOf(ledger.maps, statement.session)?.map.clusters[statement.cluster]?.length ?? voters.length;
+  const judges = judgesOf(ledger.maps, submission.assignments[statement.attempt - 1])?.length ?? voters.length;
+  const cluster = versionOf(ledger.basis.manifest) >= 3 ? Math.max(JURY_MIN, judges) : judges;
   const evaluators = mapOf(ledger.maps, session)?.map.clusterOf.keys() ?? [];
   const members = withoutInvolved(ledger, evaluators, doubt)
     .map((node) => ({

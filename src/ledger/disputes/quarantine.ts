@@ -19,7 +19,7 @@ import {
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
-import { mapOf } from "../clusters/history.ts";
+import { judgesOf } from "../clusters/history.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import type { LedgerSubmission } from "../submission.ts";
 import { majorityOf } from "../certificates/quorum.ts";
@@ -76,14 +76,14 @@ export function suspendVotes({ quarantine }: Ledger, node: NodeId, index: number
  * earlier. If too few would be left for a majority, all count, because a disputable verdict is better than none.
  */
 export function electorate(
-  { quarantine }: Ledger,
+  { quarantine, attendance }: Ledger,
   members: readonly NodeId[],
   submitter: NodeId,
   index: number,
 ): readonly NodeId[] {
   const others = members.filter((member) => member !== submitter);
   const free = others.filter((member) => !((quarantine.suspended.get(member) ?? Number.POSITIVE_INFINITY) < index));
-  return free.length >= majorityOf(members.length) ? free : others;
+  return free.length >= majorityOf(members.length) ? free : others.filter((member) => !attendance.barred.has(member));
 }
 
 /** The electorate of a task as this node's log knows it; one that is not logged yet is as new as can be. */
@@ -124,7 +124,7 @@ export function validateTrial(ledger: Ledger, { set, result }: Trial): string | 
 
 function validateResult(
   ledger: Ledger,
-  { submitter, verdict }: LedgerSubmission,
+  { submitter, verdict, assignments }: LedgerSubmission,
   {
     node,
     said,
@@ -137,7 +137,7 @@ function validateResult(
     readonly frozen: codec.ShapeOf<typeof commitmentSet>;
   },
 ): string | undefined {
-  const members = mapOf(ledger.maps, said.session)?.map.clusters[said.cluster] ?? [];
+  const members = judgesOf(ledger.maps, assignments[said.attempt - 1]) ?? [];
   if (!members.includes(node) || !members.includes(set.signer) || set.signer === node) return "not-a-member";
   if (node === submitter || verdict === null || verdict.voters.includes(node)) return "not-on-trial";
   if (verdict.statement.attempt !== said.attempt || !sameFinding(verdict.statement, said)) return "other-result";

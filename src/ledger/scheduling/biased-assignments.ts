@@ -2,10 +2,12 @@
  * Checks that each task of a block went to the cluster that the logged loads require (protocol.md §6.3, §9). A leader
  * builds a block only from the log before it, so every node with that log can check.
  */
-import type { Block, EntryOf } from "../../model/index.ts";
+import { type Block, type EntryOf, TRUSTED, versionOf } from "../../model/index.ts";
+import { hasFallback } from "../clusters/attendance.ts";
 import { chooseCluster, recordAssigned, recordDone } from "./scheduler.ts";
 import { costOf, type Ledger } from "../state.ts";
 import { reservedClusterFor } from "../secrecy/route.ts";
+import { placeTask } from "./placement.ts";
 
 type Assignment = EntryOf<"assignment">;
 
@@ -28,10 +30,16 @@ export function biasedAssignments(ledger: Ledger, block: Block): readonly Favour
     const known = pending ?? received.get(entry.submission);
     // Void anyhow.
     if (known === undefined || entry.session !== scheduler.session) continue;
+    // A leader gains nothing by choosing the organizer's machines, so it may do that at any time.
+    if (entry.cluster === TRUSTED && hasFallback(ledger.basis.manifest)) continue;
     const tried = (pending?.assignments ?? [])
       .filter((assignment) => assignment.session === scheduler.session)
       .map((assignment) => assignment.cluster);
-    const wanted = reservedClusterFor(ledger) ?? chooseCluster(scheduler, entry.submission, known.language, tried);
+    const wanted =
+      reservedClusterFor(ledger) ??
+      (versionOf(ledger.basis.manifest) >= 3
+        ? placeTask(ledger, known, block.at)
+        : chooseCluster(scheduler, entry.submission, known.language, tried));
     if (wanted !== entry.cluster) {
       favours.push({ entry, wanted });
       continue;

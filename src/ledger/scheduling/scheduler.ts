@@ -27,6 +27,9 @@ export interface Scheduler {
   readonly ties: Ties;
   session: number;
   clusters: SchedulerCluster[];
+  /** Since protocol 3: the block that drew these clusters, and the running total of their capacities. */
+  drawn: { readonly index: number; readonly at: number };
+  shares: readonly number[];
   /** Expected cost by problem and language: a running mean of what the log shows. */
   readonly expected: Map<string, number>;
   /** Tasks assigned and unsettled in this session: what to take off a cluster's load. */
@@ -43,7 +46,16 @@ const COST_MAX = 1_000_000_000;
 const UNFIT_LOAD = 2 ** 52;
 
 export function newScheduler(ties: Ties = "placed"): Scheduler {
-  return { ties, session: -1, clusters: [], expected: new Map(), assigned: new Map(), byLanguage: new Map() };
+  return {
+    ties,
+    session: -1,
+    clusters: [],
+    drawn: { index: -1, at: 0 },
+    shares: [],
+    expected: new Map(),
+    assigned: new Map(),
+    byLanguage: new Map(),
+  };
 }
 
 /** A new session: other clusters, nothing pending in them. */

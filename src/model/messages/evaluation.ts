@@ -185,7 +185,12 @@ export const COMMITMENT_SET_BYTES_MAX = 96 * 1024;
  * evaluator → cluster leader: this machine could not decide. In the kind `hindrance`, cluster leader → central leader,
  * best effort: why there is no verdict yet.
  */
-export const abstention = struct({ ...task, reason: text(300) });
+export const abstention = struct({
+  ...task,
+  reason: text(300),
+  /** Since protocol 3: the machine is only overloaded, so a later attempt may succeed. */
+  busy: optional(literal(true)),
+});
 /** evaluator → cluster leader and submitter, best effort. */
 export const progress = struct({ ...task, done: integer(0, 100_000), total: integer(0, 100_000) });
 

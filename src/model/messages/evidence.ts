@@ -23,6 +23,10 @@ export const OFFENCES = [
    * it (§6.3).
    */
   "wrong-assignment",
+  /** Since protocol 3: an acknowledgement, and a vote in a later term that reports a log without that block. */
+  "hidden-block",
+  /** Since protocol 3: acknowledgements of two different blocks with the same term and index. */
+  "double-ack",
 ] as const;
 export type Offence = (typeof OFFENCES)[number];
 

@@ -1,13 +1,14 @@
 /** The contest log (protocol.md §5): blocks, their entries, acknowledgements, catch-up. */
 import {
-  bytes,
   boolean,
+  bytes,
   hash,
   integer,
   list,
   literal,
   nodeId,
   oneOf,
+  optional,
   type ShapeOf,
   struct,
   text,
@@ -15,6 +16,7 @@ import {
 } from "../codec.ts";
 import { LANGUAGES } from "../language.ts";
 import { SIGNATURE_BYTES, signedMessage } from "../signing.ts";
+import { ATTESTATIONS_MAX } from "./attendance.ts";
 import { BLOCKS_MAX, leaderCertificate, logHead, TERM_MAX } from "./election.ts";
 import { ATTEMPTS_MAX, SOURCE_BYTES_MAX, TRUSTED, verdictCertificate } from "./evaluation.ts";
 import { OFFENCES } from "./evidence.ts";
@@ -62,6 +64,8 @@ const receiptEntry = struct({
   language: oneOf(LANGUAGES),
   at: integer(0, INSTANT_MAX),
   sourceBytes: integer(0, SOURCE_BYTES_MAX),
+  /** Since protocol 3: the submitter's own time, if that is much earlier. It counts only if an organizer accepts it. */
+  claimedAt: optional(integer(0, INSTANT_MAX)),
 });
 /** In the session of the block's term (§6.3). */
 const assignmentEntry = struct({
@@ -73,7 +77,13 @@ const assignmentEntry = struct({
 });
 const verdictEntry = struct({ type: literal("verdict"), certificate: verdictCertificate });
 /** All attempts failed (§6.8). `reason`: what the leader heard of it last, for people; empty: nothing. */
-const deadLetterEntry = struct({ type: literal("dead-letter"), submission: hash, reason: text(300) });
+const deadLetterEntry = struct({
+  type: literal("dead-letter"),
+  submission: hash,
+  reason: text(300),
+  /** Since protocol 3: the evaluators' signed abstentions. Without enough of them the submission is retried later. */
+  abstentions: optional(list(signedMessage, 255)),
+});
 
 /** A proof against a node (§9): from here on it leads nothing and counts in no quorum. */
 const evidenceEntry = struct({
@@ -105,6 +115,15 @@ const disputeEntry = struct({ type: literal("dispute"), message: signedMessage }
 /** A quarantined evaluator judged a task right (§9). */
 const trialEntry = struct({ type: literal("trial"), set: signedMessage, result: signedMessage });
 
+/** Signed `absence` reports. A member that a majority of the council names is left out of the next draws (§8). */
+const absenceEntry = struct({ type: literal("absence"), messages: list(signedMessage, COUNCIL_MAX, 1) });
+
+/** An absent member is back (§8). */
+const presenceEntry = struct({ type: literal("presence"), message: signedMessage });
+
+/** Attestations of one submission. They move its time to when a sage or a council first had it (§6.2). */
+const attestedEntry = struct({ type: literal("attested"), messages: list(signedMessage, ATTESTATIONS_MAX, 1) });
+
 export const logEntry = union(
   receiptEntry,
   assignmentEntry,
@@ -122,6 +141,9 @@ export const logEntry = union(
   recoveryEntry,
   authorityEntry,
   admissionEntry,
+  absenceEntry,
+  presenceEntry,
+  attestedEntry,
 );
 export type LogEntry = ShapeOf<typeof logEntry>;
 export type EntryOf<T extends LogEntry["type"]> = Extract<LogEntry, { readonly type: T }>;
@@ -176,3 +198,6 @@ export const logRange = struct({
   /** The sender's committed head: how far there is to go. */
   head: logHead,
 });
+
+/** A node that switched branches shows the blocks that it dropped, so that their receipts keep their times (§5). */
+export const droppedBlocks = struct({ committed: list(committed, 4096, 1) });

@@ -1,5 +1,5 @@
 /** Recovery (protocol.md §5): a majority of a council is gone for good, and the sages name another one. */
-import { bytes, integer, list, nodeId, type ShapeOf, struct } from "../codec.ts";
+import { bytes, integer, list, literal, nodeId, optional, type ShapeOf, struct } from "../codec.ts";
 import { SIGNATURE_BYTES } from "../signing.ts";
 import { logHead } from "./election.ts";
 
@@ -7,7 +7,9 @@ export const RECOVERY_VOTE_KIND = "recovery-vote";
 export const RECOVERIES_MAX = 1_000_000;
 const RECOVERY_COUNCIL_MAX = 15;
 const SAGES_MAX = 31;
-export const RECOVERY_BYTES_MAX = 16 * 1024;
+/** Members that one recovery can name as present. Any others report back by themselves. */
+export const LIVING_MAX = 2000;
+export const RECOVERY_BYTES_MAX = 128 * 1024;
 
 /** The statement that a sage signs: from this committed head on, the log continues with this council. */
 export const recoveryStatement = struct({
@@ -16,6 +18,10 @@ export const recoveryStatement = struct({
   base: logHead,
   /** Sorted. */
   council: list(nodeId, RECOVERY_COUNCIL_MAX, 1),
+  /** Since protocol 3: the members and sages that answered the roll call, sorted. Everybody else is absent. */
+  living: optional(list(nodeId, LIVING_MAX)),
+  /** The old council is reachable but does not do its job, so whatever it commits after `base` is discarded. */
+  overrules: optional(literal(true)),
 });
 export type RecoveryStatement = ShapeOf<typeof recoveryStatement>;
 

@@ -40,14 +40,15 @@ import {
   timeRequest,
 } from "./liveness.ts";
 import {
-  BLOCK_BYTES_MAX,
-  LOG_RANGE_BYTES_MAX,
   ack,
   append,
   appendRefused,
   block,
+  BLOCK_BYTES_MAX,
   committed,
   distrust,
+  droppedBlocks,
+  LOG_RANGE_BYTES_MAX,
   logRange,
   logRequest,
 } from "./log.ts";
@@ -78,6 +79,7 @@ import {
   rosterVote,
 } from "./roster.ts";
 import { MESSAGE_BYTES_MAX } from "../signing.ts";
+import { absence, attestation, presence, REPORT_BYTES_MAX, suspects } from "./attendance.ts";
 import { judgeRequest, judgeStatus, keyDelivery, keyRequest } from "./secrecy.ts";
 
 /** Urgent messages keep leaders in office. Bulk messages carry data that a node catches up with. */
@@ -267,6 +269,32 @@ export const MESSAGES = {
   ),
   "log-request": row(logRequest, 256, "normal", "any node", "any node", "asks for blocks that are missing"),
   "log-range": row(logRange, LOG_RANGE_BYTES_MAX, "bulk", "any node", "any node", "answers with them"),
+  "dropped-blocks": row(
+    droppedBlocks,
+    LOG_RANGE_BYTES_MAX,
+    "bulk",
+    "node that switched branches",
+    "sage, council",
+    "blocks whose receipts must keep their times",
+  ),
+  suspects: row(suspects, REPORT_BYTES_MAX, "normal", "central leader", "council", "members that do not answer"),
+  absence: row(
+    absence,
+    REPORT_BYTES_MAX,
+    "normal",
+    "council member",
+    "central leader",
+    "confirms that they do not answer",
+  ),
+  presence: row(presence, 64, "normal", "absent member", "central leader, council, sage", "this member is back"),
+  attestation: row(
+    attestation,
+    256,
+    "normal",
+    "sage, council member",
+    "central leader, submitter",
+    "when the signer first had a submission",
+  ),
   hosting: row(
     hosting,
     HOSTING_BYTES_MAX,

@@ -16,6 +16,8 @@ export interface EvaluatorEvents {
 /** The machine has its own queue; this only catches what overlaps for a moment. */
 export const EVALUATIONS_WAITING_MAX = 1_000;
 const PROGRESS_EVERY_MS = 100;
+/** The sandboxes report a reason only as text. These are the ones that an idle machine would not give. */
+const CAUSED_BY_LOAD = /wall-clock|too busy|no memory left|short of memory/;
 
 export class Evaluator {
   readonly #judge: Judge;
@@ -39,7 +41,11 @@ export class Evaluator {
   start(request: EvaluationRequest): void {
     if (this.#closed || this.#running.has(request.task)) return;
     if (this.#waiting.length >= EVALUATIONS_WAITING_MAX) {
-      this.#events.onFinished(request.task, { type: "abstained", reason: "too many evaluations wait at this node" });
+      this.#events.onFinished(request.task, {
+        type: "abstained",
+        reason: "too many evaluations wait at this node",
+        busy: true,
+      });
       return;
     }
     this.#waiting.push(request);
@@ -88,7 +94,8 @@ export class Evaluator {
     }
     if (!isCurrent()) return; // Cancelled meanwhile: the answer is not needed.
     this.#running.delete(request.task);
-    this.#events.onFinished(request.task, outcome);
+    const busy = outcome.type === "abstained" && CAUSED_BY_LOAD.test(outcome.reason);
+    this.#events.onFinished(request.task, outcome.type === "abstained" && busy ? { ...outcome, busy } : outcome);
     this.#next();
   }
 }

@@ -117,6 +117,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     checksPercent: contest.network.checksPercent ?? DEFAULTS.checksPercent,
     councilSize: contest.network.councilSize ?? DEFAULTS.councilSize,
     keepRegions: contest.network.keepRegions ?? false,
+    ...(contest.settings.organizerFallback ? {} : { fallback: false }),
     evaluators: contest.network.evaluators ?? "all",
     attemptsMax: DEFAULTS.attemptsMax,
     sages: [

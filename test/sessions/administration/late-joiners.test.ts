@@ -107,7 +107,7 @@ for (const fillsClusters of [true, undefined]) {
     ? (["at once", { ...LATE, fillsClusters }] as const)
     : (["with the next session, as before", LATE] as const);
   test(`latecomers: two machines are too few to judge each other; a third one joins their cluster ${when}`, () => {
-    const network = new AdministeredContest(2, { registration, sessionMs: 300_000 }, 1);
+    const network = new AdministeredContest(2, { protocol: 2, registration, sessionMs: 300_000 }, 1);
     const late = network.sage + 1;
     const submissions = [0, 1].map((machine) => network.submit(machine, `of ${machine}`));
     network.wait(60_000);

@@ -173,10 +173,13 @@ test("administration: a rejudging is judged beside the old verdicts, previewed, 
   const [reply] = network.ask(network.sage, { type: "rejudging", rejudging: ordered.id }, 0);
   assert.ok(reply?.type === "rejudging");
   const { status, changes, rows, judged, verdicts } = reply.rejudging;
-  assert.deepEqual(verdicts, [
-    { before: "AC", after: "AC", submissions: 1 },
-    { before: "WA", after: "AC", submissions: 1 },
-  ]);
+  assert.deepEqual(
+    verdicts.toSorted((a, b) => a.before.localeCompare(b.before)),
+    [
+      { before: "AC", after: "AC", submissions: 1 },
+      { before: "WA", after: "AC", submissions: 1 },
+    ],
+  );
   assert.equal(status, "judged");
   assert.equal(judged, 2);
   assert.deepEqual(

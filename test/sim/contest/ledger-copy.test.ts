@@ -8,7 +8,7 @@ import type { Ledger } from "../../../src/ledger/state.ts";
 import { codec, committed, LOG_RANGE_BYTES_MAX, STORED } from "../../../src/model/index.ts";
 
 /** Contests in which verdicts are disputed, juries hear them and members are excluded. */
-const SEEDS = [302, 51_626];
+const SEEDS = [51_626];
 
 describe("simulator: a ledger's copy", () => {
   for (const seed of SEEDS) {

@@ -13,6 +13,7 @@ function worldOf(
 ): { readonly contest: ContestWorld; readonly told: Notice[] } {
   const scenario = plainScenario({
     participants,
+    fallback: false,
     clusterSize: 3,
     councilSize: 3,
     sessionMs: 600_000,
@@ -76,7 +77,12 @@ describe("simulator: too few machines", () => {
         workload: [{ atMs: 80_000, node: SUBMITTER, problem: 0, verdict: "AC", costMs: 200 }],
       }).workload;
       assert.ok(work !== undefined);
-      const { contest } = worldOf(4, { fillsClusters, sessionMs: 60_000, workload: [work] });
+      const { contest } = worldOf(4, {
+        ...(fillsClusters ? {} : { protocol: 2 }),
+        fillsClusters,
+        sessionMs: 60_000,
+        workload: [work],
+      });
       contest.world.runUntil(10 * SECOND);
       contest.world.crash(4);
       // The second session begins without it.

@@ -155,6 +155,10 @@ export const es: SetupTexts = {
         name: "Réplicas del registro",
         more: "Cuántas máquinas replican el registro del concurso. Un número impar.",
       },
+      organizer_fallback: {
+        name: "Máquinas del organizador como respaldo",
+        more: "Ordenan y evalúan los envíos cuando quedan muy pocas máquinas.",
+      },
       keep_regions: { name: "Regiones", more: "Forma los clústeres con máquinas de la misma región." },
       id: { name: "Nombre corto", more: "Se usa en nombres de archivo y URL. Solo letras, cifras y - _ ." },
       formal_name: { name: "Nombre oficial", more: "Se usa en los resultados exportados." },

@@ -1,0 +1,85 @@
+/** What a council member checks from protocol 3 on that the fold cannot: clocks and sources (protocol.md §5). */
+import { compareHeads, type LinkedBlock } from "../../src/ledger/linked-block.ts";
+import { endOf } from "../../src/ledger/chain.ts";
+import {
+  codec,
+  decodeBody,
+  type EntryOf,
+  type LogHead,
+  type SignedMessage,
+  STORED,
+  submissionIdOf,
+  verifyMessage,
+  versionOf,
+} from "../../src/model/index.ts";
+import { logHead } from "../../src/model/messages/election.ts";
+import { store } from "../effects.ts";
+import { rememberingOf } from "../routing.ts";
+import type { Live, Machine } from "../state.ts";
+
+/** How far a new block's time may be from a council member's clock. */
+export const CLOCK_SKEW_MAX_MS = 15_000;
+
+/** Why this node must not hold these blocks. A candidate asks too, or it would carry a liar's block into its own term. */
+export function objectionTo(
+  m: Machine,
+  live: Live,
+  tail: readonly LinkedBlock[],
+  coming: readonly SignedMessage[] = [],
+): string | undefined {
+  if (versionOf(live.basis.manifest) < 3) return undefined;
+  const bodies = new Map(coming.map((message) => [submissionIdOf(message), message]));
+  for (const { block, hash } of tail) {
+    if (live.chain.tail.some((held) => held.hash === hash)) continue;
+    if (block.at > m.now + CLOCK_SKEW_MAX_MS) return "from-the-future";
+    for (const entry of block.entries) {
+      if (entry.type !== "receipt" || live.ledger.submissions.has(entry.submission)) continue;
+      if (isReceiptOf(m, entry, live.bodies.get(entry.submission) ?? bodies.get(entry.submission))) continue;
+      // The id does not cover the signature, so a stored copy may be spoiled. The next append fetches it again.
+      live.bodies.delete(entry.submission);
+      return "false-receipt";
+    }
+  }
+  return undefined;
+}
+
+/** Otherwise a leader could log its own wrong answers in a rival's name. */
+function isReceiptOf(m: Machine, receipt: EntryOf<"receipt">, message: SignedMessage | undefined): boolean {
+  if (message?.kind !== "submission" || message.signer !== receipt.submitter) return false;
+  const body = decodeBody("submission", message.body);
+  if (body?.problem !== receipt.problem || body.language !== receipt.language) return false;
+  return (receipt.claimedAt ?? body.at) === body.at && verifyMessage(rememberingOf(m), m.contest, message);
+}
+
+/** Whether acknowledging this block would contradict an earlier acknowledgement, on a branch that this node has left. */
+export function contradictsAcknowledged({ acknowledged }: Live, head: LogHead): boolean {
+  return acknowledged?.term === head.term && acknowledged.index >= head.index && acknowledged.hash !== head.hash;
+}
+
+/**
+ * Whether this node's log ends below a block that it acknowledged. A vote would then be evidence against it, so it does
+ * not vote until the log has passed that block.
+ */
+export function isBehindAcknowledged({ acknowledged, chain }: Live): boolean {
+  return acknowledged !== null && compareHeads(endOf(chain).head, acknowledged) < 0;
+}
+
+export function noteAcknowledged(live: Live, head: LogHead): void {
+  if (versionOf(live.basis.manifest) < 3) return;
+  if (live.acknowledged === null || compareHeads(head, live.acknowledged) > 0) live.acknowledged = head;
+}
+
+/** Normally the stored log shows what was acknowledged. Call this before blocks are removed from it. */
+export function storeAcknowledged(m: Machine, live: Live): void {
+  if (live.acknowledged !== null)
+    store(m, { key: STORED.acknowledged, value: codec.encode(logHead, live.acknowledged) });
+}
+
+/** Call after the log and its tail are restored. */
+export function restoreAcknowledged(live: Live, value: Uint8Array | undefined): void {
+  const stored = value && codec.decode(logHead, value, 256);
+  noteAcknowledged(live, endOf(live.chain).head);
+  if (stored === undefined) return;
+  noteAcknowledged(live, stored);
+  live.promised = Math.max(live.promised, stored.term);
+}

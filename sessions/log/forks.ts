@@ -1,0 +1,193 @@
+/**
+ * Finds out whether a peer is on another branch of the log, and which branch counts (protocol.md §5, "Forks"). A claim
+ * proves nothing: the peer must show committed blocks, starting from the last block that both logs share.
+ */
+import { type Chain, commit, linkTail, newChain } from "../../src/ledger/chain.ts";
+import { type Branch, forkWindowMs, mustSwitch, newLogHistory, recordBlock } from "../../src/ledger/forks.ts";
+import { parseBlocks, type ParsedBlock } from "../../src/ledger/linked-block.ts";
+import {
+  type BodyOf,
+  type Committed,
+  type Hash,
+  type Instant,
+  type LogHead,
+  type NodeId,
+  versionOf,
+} from "../../src/model/index.ts";
+import { emit, notify, send, setTimer } from "../effects.ts";
+import { greet } from "../liveness/greeting.ts";
+import { ACCEPT, ignore, type Validity } from "../routing.ts";
+import type { ForkProbe, Live, Machine, Rival } from "../state.ts";
+
+export const FORK_TIMER = "fork";
+
+/** Most forks are short, so the search for the common block starts close to the end and then steps back faster. */
+const STEP_BACK = 8;
+/** More of the other branch is not needed to decide. The rest is fetched after the switch. */
+const RIVAL_BYTES_MAX = 16 * 1024 * 1024;
+/** Limits how long one peer can keep this node from looking at another. */
+const REQUESTS_MAX = 64;
+/** A peer is not examined again for this many `deadMs`. */
+const PAUSE = 4;
+const REMEMBERED_MAX = 1000;
+
+function hashAt({ chain, ledger }: Live, index: number): Hash | undefined {
+  const { head } = chain.committed;
+  return index === head.index ? head.hash : ledger.history.previous[index + 1];
+}
+
+/** A peer says that this block is committed. Returns whether this node has committed another one in its place. */
+export function checkHead(
+  m: Machine,
+  live: Live,
+  peer: NodeId,
+  { index, hash }: Pick<LogHead, "index" | "hash">,
+): boolean {
+  const own = hashAt(live, index);
+  return own !== undefined && own !== hash && suspectFork(m, live, peer, index);
+}
+
+/** Something from this peer does not fit the log at this index or before. Returns false in contests without forks. */
+export function suspectFork(m: Machine, live: Live, peer: NodeId, index: number): boolean {
+  const { forks, chain } = live;
+  if (versionOf(live.basis.manifest) < 3) return false;
+  const isPaused = m.now < (forks.pausedUntil.get(peer) ?? 0);
+  if (forks.probe !== null || forks.replay !== null || isPaused || peer === m.self) return true;
+  forks.probe = { peer, from: 0, back: STEP_BACK, requests: 0, rival: null };
+  request(m, forks.probe, Math.min(index, chain.committed.head.index) - STEP_BACK);
+  return true;
+}
+
+function request(m: Machine, probe: ForkProbe, from: number): void {
+  probe.from = Math.max(0, from);
+  probe.requests += 1;
+  send(m, probe.peer, "log-request", { from: probe.from, tail: false });
+  setTimer(m, FORK_TIMER, m.timing.deadMs);
+}
+
+/** Also called when the peer has not answered in time. */
+export function endProbe(m: Machine, { forks }: Live): void {
+  if (forks.probe === null) return;
+  if (forks.pausedUntil.size >= REMEMBERED_MAX) forks.pausedUntil.clear();
+  forks.pausedUntil.set(forks.probe.peer, m.now + PAUSE * m.timing.deadMs);
+  forks.probe = null;
+}
+
+/** Returns whether the answer belongs to the running probe. */
+export function onProbeAnswer(m: Machine, live: Live, range: BodyOf<"log-range">, signer: NodeId): boolean {
+  const { probe } = live.forks;
+  if (probe?.peer !== signer || probe.from !== range.from) return false;
+  const found = readRival(live, probe.rival, range.committed);
+  const mayAsk = probe.requests < REQUESTS_MAX;
+  if (found === "earlier" && probe.from > 0 && mayAsk) {
+    probe.back *= STEP_BACK;
+    request(m, probe, probe.from - probe.back);
+    return true;
+  }
+  if (typeof found !== "string") {
+    probe.rival = found.rival;
+    const hasMore = found.last >= probe.from && found.last < range.head.index;
+    if (hasMore && mayAsk && (found.rival?.bytes ?? 0) < RIVAL_BYTES_MAX) {
+      request(m, probe, found.last + 1);
+      return true;
+    }
+  }
+  endProbe(m, live);
+  if (probe.rival !== null) decide(m, live, probe.rival, signer);
+  return true;
+}
+
+/** Follows a peer's groups of blocks. `rival` stays null while they match this node's log. */
+function readRival(
+  live: Live,
+  before: Rival | null,
+  groups: readonly Committed[],
+): { readonly rival: Rival | null; readonly last: number } | "earlier" | "invalid" {
+  // The lot and the late joiners of the other branch are checked after a switch, when there is a ledger for it.
+  const { verifier, contest, isRecovery } = live.rules;
+  const rules = { verifier, contest, isRecovery, isCouncil: () => true };
+  let rival = before;
+  let last = -1;
+  for (const group of groups) {
+    const blocks = parseBlocks(group.blocks);
+    if (blocks === undefined) return "invalid";
+    last = blocks.at(-1)?.block.index ?? last;
+    const first = rival === null ? blocks.find(({ block, hash }) => hashAt(live, block.index) !== hash) : undefined;
+    if (first !== undefined) {
+      const { index, previous } = first.block;
+      if (hashAt(live, index - 1) !== previous) return "earlier";
+      if (index > live.chain.committed.head.index) return "invalid";
+      rival = { index, chain: chainBefore(live, first, blocks), history: newLogHistory(), groups: [], bytes: 0 };
+    }
+    if (rival === null) continue;
+    const tail = linkTail(rules, rival.chain, blocks);
+    if (tail === "stale") continue;
+    const done = typeof tail === "string" ? tail : commit(rules, rival.chain, tail, group.acks);
+    if (typeof done === "string") return "invalid";
+    for (const { block } of done) recordBlock(rival.history, block);
+    rival.groups.push(group);
+    for (const { body } of group.blocks) rival.bytes += body.length;
+  }
+  return { rival, last };
+}
+
+/** The log up to the last common block. The council's signatures vouch for the term and leader of the next one. */
+function chainBefore(live: Live, { block, message }: ParsedBlock, group: readonly ParsedBlock[]): Chain {
+  const { councils, times } = live.ledger.history;
+  const base = group.flatMap((each) => each.block.entries).find((entry) => entry.type === "recovery")?.recovery
+    .statement.base;
+  return newChain({
+    head: { index: block.index - 1, term: block.term, hash: block.previous },
+    councils: [councils.findLast(({ index }) => index < block.index)?.council ?? []],
+    term: block.entries[0]?.type === "term" ? block.term - 1 : block.term,
+    leader: message.signer,
+    at: (times[block.index - 1] ?? 0) as Instant,
+    base: base !== undefined && hashAt(live, base.index) === base.hash ? base.hash : block.previous,
+    recovered: 0,
+  });
+}
+
+function decide(m: Machine, live: Live, rival: Rival, peer: NodeId): void {
+  const { history } = live.ledger;
+  const ours: Branch = {
+    head: live.chain.committed.head,
+    times: history.times.slice(rival.index),
+    recoveries: history.recoveries.filter(({ index }) => index >= rival.index),
+  };
+  const switches = mustSwitch(live.basis.manifest, ours, { ...rival.history, head: rival.chain.committed.head });
+  report(m, live, rival, switches);
+  if (switches) emit(m, { type: "branch-lost", rival });
+  else {
+    salvage(m, live, rival);
+    greet(m, live, [peer]);
+  }
+}
+
+/** A peer has switched to this node's branch and shows what it dropped. */
+export function onDroppedBlocks(m: Machine, live: Live, { committed }: BodyOf<"dropped-blocks">): Validity {
+  const found = versionOf(live.basis.manifest) < 3 ? "invalid" : readRival(live, null, committed);
+  if (typeof found === "string" || found.rival === null) return ignore("no-fork");
+  report(m, live, found.rival, false);
+  salvage(m, live, found.rival);
+  return ACCEPT;
+}
+
+/** A council of long ago must not be able to invent a branch just to get early times for new submissions. */
+function salvage(m: Machine, live: Live, rival: Rival): void {
+  const { times, recoveries } = live.ledger.history;
+  const forkedAt = times[rival.index] ?? 0;
+  const windowMs = forkWindowMs(live.basis.manifest);
+  const isExplained =
+    rival.history.recoveries.length > 0 ||
+    recoveries.some(({ at }) => at >= forkedAt && at - forkedAt <= m.timing.deadMs);
+  if (isExplained || m.now - forkedAt <= windowMs) emit(m, { type: "blocks-dropped", groups: rival.groups });
+}
+
+function report(m: Machine, live: Live, { index, history }: Rival, switched: boolean): void {
+  const { forks } = live;
+  const isNew = !forks.seen.includes(index);
+  if (isNew && forks.seen.length < REMEMBERED_MAX) forks.seen.push(index);
+  const hasRecovery =
+    history.recoveries.length > 0 || live.ledger.history.recoveries.some((each) => each.index >= index);
+  if (isNew || switched) notify(m, { type: "fork", index, switched, cause: hasRecovery ? "partition" : "lie" });
+}

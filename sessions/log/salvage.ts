@@ -1,0 +1,150 @@
+/** Carries what matters from the losing branch of a fork into the log that counts (protocol.md §5, "Forks"). */
+import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import { ackOf, linked, parseBlocks, type ParsedBlock } from "../../src/ledger/linked-block.ts";
+import {
+  type Committed,
+  decodeBody,
+  decodeMessage,
+  encodeBody,
+  type EntryOf,
+  type Hash,
+  LOG_RANGE_BYTES_MAX,
+  type LogEntry,
+  requestIdOf,
+  type SignedMessage,
+  STORED,
+  type StoredRecord,
+  SUBMISSION_BYTES_MAX,
+  verifyMessage,
+} from "../../src/model/index.ts";
+import { submitRequest } from "../administration/requests.ts";
+import { watchRequest } from "../council/ignored.ts";
+import { forward, setTimer, signed } from "../effects.ts";
+import { accuse, voteMessage } from "../evidence/accusation.ts";
+import type { Live, Machine } from "../state.ts";
+import { hold, isAttestor } from "../submissions/attesting.ts";
+import { keepSubmission } from "../submissions/outbox.ts";
+
+export const DROPPED_TIMER = "dropped";
+const BODY_READ = "salvage/";
+
+function blocksOf(groups: readonly Committed[]): readonly ParsedBlock[] {
+  return groups.flatMap((group) => parseBlocks(group.blocks) ?? []);
+}
+
+function entriesOf(groups: readonly Committed[]): readonly LogEntry[] {
+  return blocksOf(groups).flatMap(({ block }) => block.entries);
+}
+
+/** Sages and council members attest the receipts' times. Whoever has a source, or signed a request, sends it again. */
+export function salvageBlocks(m: Machine, live: Live, groups: readonly Committed[]): void {
+  const { ledger } = live;
+  for (const entry of entriesOf(groups)) {
+    if (entry.type === "receipt") salvageReceipt(m, live, entry);
+    else if (entry.type === "admission") watchRequest(m, live, entry.message);
+    else if (entry.type === "attested" && isAttestor(live, m.self)) {
+      const id = decodeBody("attestation", (entry.messages[0] as SignedMessage).body)?.submission;
+      if (id !== undefined)
+        hold(
+          m,
+          live,
+          id,
+          entry.messages.filter((message) => isGenuine(m, message)),
+        );
+    } else if (entry.type === "order" || entry.type === "question" || entry.type === "dispute") {
+      const isOwn = entry.message.signer === m.self || mayOrder(ledger, m.self);
+      const id = requestIdOf(entry.message);
+      if (isOwn && !m.requests.has(id) && isGenuine(m, entry.message)) submitRequest(m, entry.message);
+    }
+  }
+}
+
+function isGenuine(m: Machine, message: SignedMessage): boolean {
+  return verifyMessage(m.config.verifier, m.contest, message);
+}
+
+function salvageReceipt(m: Machine, live: Live, { submission, at }: EntryOf<"receipt">): void {
+  const logged = live.ledger.submissions.get(submission);
+  if (logged !== undefined && logged.at <= at) return;
+  if (isAttestor(live, m.self)) hold(m, live, submission, [signed(m, "attestation", { submission, at })]);
+  if (logged !== undefined) return;
+  const key = STORED.body + submission;
+  m.effects.push({
+    type: "read",
+    read: BODY_READ + submission,
+    from: key,
+    to: `${key}~`,
+    countMax: 1,
+    bytesMax: SUBMISSION_BYTES_MAX,
+  });
+}
+
+/** Returns whether the read was one of this module. */
+export function onSalvageRead(m: Machine, live: Live, read: string, [record]: readonly StoredRecord[]): boolean {
+  if (!read.startsWith(BODY_READ)) return false;
+  const id = read.slice(BODY_READ.length) as Hash;
+  const message = record && decodeMessage(record.value, SUBMISSION_BYTES_MAX + 1024);
+  const body = message && decodeBody("submission", message.body);
+  if (message === undefined || body === undefined || live.ledger.submissions.has(id)) return true;
+  if (message.signer !== m.self) hold(m, live, id, [message]);
+  else if (!m.outbox.has(id)) keepSubmission(m, id, message, body);
+  return true;
+}
+
+/** The lie is at the start of both branches. */
+const EXAMINED_GROUPS_MAX = 8;
+
+/** Two committed branches without a recovery need a node that signed for both. */
+export function accuseForkers(m: Machine, live: Live, ...branches: readonly (readonly Committed[])[]): void {
+  const groups = branches.flatMap((branch) => branch.slice(0, EXAMINED_GROUPS_MAX));
+  const acks = groups.flatMap(({ blocks, acks: signatures }) => {
+    const body = encodeBody("ack", ackOf(linked(live.chain.committed, parseBlocks(blocks)?.at(-1) as ParsedBlock)));
+    return signatures.map(({ member, signature }) => ({ kind: "ack", signer: member, body, signature }));
+  });
+  const votes = entriesOf(groups).flatMap((entry) =>
+    entry.type === "term" ? entry.certificate.votes.map((cast) => voteMessage(entry.certificate, cast)) : [],
+  );
+  const blocks = groups.flatMap((group) => group.blocks);
+  const pairs = [
+    ["fork", blocks, blocks],
+    ["double-ack", acks, acks],
+    ["double-vote", votes, votes],
+    ["hidden-block", acks, votes],
+  ] as const;
+  for (const [offence, firsts, seconds] of pairs) {
+    for (const one of firsts) {
+      if (live.ledger.administration.seats.wasSage(one.signer)) continue;
+      for (const two of seconds) if (one.signer === two.signer) accuse(m, live, offence, one.signer, [one, two]);
+    }
+  }
+}
+
+/** The dropped blocks are shown this many times, at growing intervals, since the message may be lost. */
+const SHOWINGS_MAX = 4;
+
+/** The sages and the council may never have seen the dropped blocks, and they must attest the receipts in them. */
+export function showDropped(m: Machine, live: Live, groups: readonly Committed[]): void {
+  const isConcerned = entriesOf(groups).some(
+    (entry) => entry.type === "receipt" && (entry.submitter === m.self || live.ledger.maps.guests.has(entry.submitter)),
+  );
+  const wasOnCouncil = groups.some(({ acks }) => acks.some(({ member }) => member === m.self));
+  if (!isConcerned && !wasOnCouncil) return;
+  let bytes = 0;
+  const committed = groups
+    .slice(0, 4096)
+    .filter((group) => (bytes += encodeBody("committed", group).length) < LOG_RANGE_BYTES_MAX - 64);
+  if (committed.length === 0) return;
+  live.forks.dropped = { message: signed(m, "dropped-blocks", { committed }), showings: 0 };
+  onDroppedTimer(m, live);
+}
+
+export function onDroppedTimer(m: Machine, { forks, ledger }: Live): void {
+  const { dropped } = forks;
+  if (dropped === null) return;
+  for (const node of new Set([...ledger.administration.seats.holders(), ...ledger.council])) {
+    if (node !== m.self) forward(m, node, dropped.message);
+  }
+  dropped.showings += 1;
+  if (dropped.showings >= SHOWINGS_MAX) forks.dropped = null;
+  else setTimer(m, DROPPED_TIMER, m.timing.deadMs * 4 ** (dropped.showings - 1));
+}

@@ -1,0 +1,111 @@
+/** When the sages step in, from protocol 3 on, and what they then sign (protocol.md §5, "Recovery"). */
+import { isOver } from "../../src/contest/index.ts";
+import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
+import { COUNCIL_MIN, councilByLot, hasFallback } from "../../src/ledger/clusters/attendance.ts";
+import { sessionStart } from "../../src/ledger/clusters/session-clock.ts";
+import { LIVING_MAX, nextInteger, type NodeId, type RecoveryStatement, sessionOfTerm } from "../../src/model/index.ts";
+import { lastHeardAt } from "../effects.ts";
+import { isHeardWithin } from "../liveness/dead-nodes.ts";
+import { greet } from "../liveness/greeting.ts";
+import type { Live, Machine } from "../state.ts";
+import { awaitingReceipt } from "../submissions/attesting.ts";
+import { councilsInForce } from "./councils.ts";
+
+/** silent: no majority of the council answers. failing: it answers, but the contest does not move as it should. */
+export type Trouble = "silent" | "failing";
+
+const LOOK_MAX_MS = 5000;
+/** Random members greeted at each look. If the log has forked, one of them will say so. */
+const SAMPLED = 4;
+/** A council that misses this many looks was out of reach, which is not its failure. */
+const MISSED_LOOKS = 3;
+
+export function lookMs({ timing }: Machine): number {
+  return Math.min(LOOK_MAX_MS, timing.recoveryMs / 8);
+}
+
+/** One look at the contest. Returns what this sage proposes, once a roll call has confirmed the trouble. */
+export function look(
+  m: Machine,
+  live: Live,
+  sages: readonly NodeId[],
+): Omit<RecoveryStatement, "attempt" | "base"> | undefined {
+  const { recovery, ledger, chain } = live;
+  // A sage that was asleep has heard nothing for its own reasons.
+  if (m.now - recovery.lookedAt > MISSED_LOOKS * lookMs(m)) recovery.watchedSince = m.now;
+  recovery.lookedAt = m.now;
+  if (m.now - councilHeardAt(m, live) > MISSED_LOOKS * lookMs(m)) recovery.unreachableAt = m.now;
+  if (councilByLot(ledger).join() === ledger.council.join()) recovery.lotFollowedAt = m.now;
+  const leader = live.leader === null ? [] : [live.leader.leader];
+  greet(m, live, new Set([...councilsInForce(live).flat(), ...leader, ...sages, ...sample(m, live, SAMPLED)]));
+
+  const trouble = troubleOf(m, live);
+  const { rollCall } = recovery;
+  if (trouble === undefined) recovery.rollCall = null;
+  else if (
+    rollCall === null ||
+    (trouble === "silent" && rollCall.head !== chain.committed.head.hash) ||
+    m.now - rollCall.at > m.timing.recoveryMs / 2
+  ) {
+    recovery.rollCall = { at: m.now, head: chain.committed.head.hash };
+    greet(m, live, sample(m, live, LIVING_MAX));
+  } else if (m.now - rollCall.at >= lookMs(m) * (0.5 + Math.min(2, sages.indexOf(m.self)))) {
+    return statementOf(m, live, sages, trouble, m.now - rollCall.at);
+  }
+  return undefined;
+}
+
+function sample(m: Machine, { ledger }: Live, count: number): readonly NodeId[] {
+  const members = [...ledger.maps.members.keys()];
+  if (members.length <= count) return members;
+  return Array.from({ length: count }, () => members[nextInteger(m.random, members.length)] as NodeId);
+}
+
+/** The last time by which a majority of every council in force had been heard. */
+function councilHeardAt(m: Machine, live: Live): number {
+  const times = councilsInForce(live).map((council) => {
+    const heard = council.map((node) => (node === m.self ? m.now : (lastHeardAt(m, node) ?? 0))).sort((a, b) => b - a);
+    return heard[majorityOf(council.length) - 1] as number;
+  });
+  return Math.min(...times);
+}
+
+export function troubleOf(m: Machine, live: Live): Trouble | undefined {
+  const { recovery, ledger, chain, leader } = live;
+  const isOverdue = (since: number): boolean => m.now - Math.max(since, recovery.watchedSince) >= m.timing.recoveryMs;
+  if (isOverdue(Math.max(councilHeardAt(m, live), chain.committed.at))) return isNeeded(m, live) ? "silent" : undefined;
+  if (!isOverdue(recovery.unreachableAt)) return undefined;
+  const isLeaderless = leader === null || !isHeardWithin(m, leader.leader, m.timing.recoveryMs);
+  const isFailing =
+    isOverdue(sessionStart(live.basis, Math.max(-1, sessionOfTerm(ledger.term)) + 1)) ||
+    isOverdue(recovery.lotFollowedAt) ||
+    (isLeaderless && ledger.pending.size > 0 && isOverdue(chain.committed.at)) ||
+    [...live.watched.values(), ...awaitingReceipt(m, live)].some(({ since }) => isOverdue(since));
+  return isFailing ? "failing" : undefined;
+}
+
+/** A sage that is all alone and has nothing to log is most likely offline, and leaves the contest as it is. */
+function isNeeded(m: Machine, live: Live): boolean {
+  const waiting =
+    live.ledger.pending.size + m.requests.size + m.guests.admissions.size + awaitingReceipt(m, live).length;
+  return waiting > 0 || m.now - live.recovery.greetedAt < m.timing.recoveryMs;
+}
+
+function statementOf(
+  m: Machine,
+  live: Live,
+  sages: readonly NodeId[],
+  trouble: Trouble,
+  sinceMs: number,
+): ReturnType<typeof look> {
+  const { maps, administration } = live.ledger;
+  const answered = (node: NodeId): boolean => isHeardWithin(m, node, sinceMs);
+  const council = sages.filter(answered).sort().slice(0, 15);
+  const members = [...maps.members.keys()].filter(answered);
+  // The organizer can always finalize, even where the sages may not run the contest alone.
+  const mayRun =
+    members.length >= COUNCIL_MIN || hasFallback(live.basis.manifest) || isOver(administration.timeline, m.now);
+  if (!mayRun || m.joining.seats?.areMajority(council) !== true) return undefined;
+  const living = [...new Set([...council, ...members])].slice(0, LIVING_MAX).sort();
+  return { council, living, ...(trouble === "failing" ? { overrules: true } : {}) };
+}

@@ -1,0 +1,47 @@
+/** Whether the contest takes a submission now. The leader, the council and the sages all apply the same rules. */
+import { isOver, isPaused } from "../../src/contest/index.ts";
+import { limitFault } from "../../src/ledger/scheduling/limits.ts";
+import { hasDistinctNames, type NodeId, type Refusal, sourceBytesOf, type Submission } from "../../src/model/index.ts";
+import { SEALED_FILENAME, sentBytesMax } from "../../src/model/secrecy.ts";
+import type { Live, Machine } from "../state.ts";
+
+/** Receipts without a verdict, and submissions waiting for one. Beyond it the answer is to come back later. */
+export const PENDING_MAX = 20_000;
+export const RETRY_OVERLOADED_MS = 2000;
+/** Practice that waits. */
+const PRACTICE_MAX = 2000;
+
+/** `retryMs` is null if waiting will not help. */
+export function validateSubmission(
+  m: Machine,
+  live: Live,
+  body: Submission,
+  submitter: NodeId,
+): { readonly code: Refusal; readonly retryMs: number | null } | undefined {
+  const code = refusalOf(m, live, body, submitter);
+  if (code !== undefined) return { code, retryMs: TEMPORARY.has(code) ? RETRY_OVERLOADED_MS : null };
+  if (isOver(live.ledger.administration.timeline, m.now)) return undefined;
+  const limit = limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem: body.problem, at: m.now });
+  return limit && { code: limit.code, retryMs: limit.waitMs === null ? null : Math.min(3_600_000, limit.waitMs) };
+}
+
+const TEMPORARY: ReadonlySet<Refusal> = new Set(["overloaded", "not-started", "paused"]);
+
+function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId): Refusal | undefined {
+  const { manifest } = live.basis;
+  if (m.now < live.basis.startsAt) return "not-started";
+  const { administration } = live.ledger;
+  if (isPaused(administration.timeline, m.now)) return "paused";
+  if (administration.disqualified.has(signer)) return "disqualified";
+  if (isOver(administration.timeline, m.now) && administration.waiting.size >= PRACTICE_MAX) return "overloaded";
+  const { members, guests } = live.ledger.maps;
+  if (members.get(signer)?.role !== "participant" && !guests.has(signer)) return "not-in-roster";
+  const problem = manifest.problems.find((each) => each.id === body.problem);
+  if (problem === undefined) return "unknown-problem";
+  if (!(problem.languages ?? manifest.languages).includes(body.language)) return "language-not-allowed";
+  if (sourceBytesOf(body) > sentBytesMax(problem)) return "source-too-large";
+  if (problem.sourceKey !== undefined && body.filename !== SEALED_FILENAME) return "malformed";
+  if (!hasDistinctNames(body)) return "malformed";
+  if (live.ledger.pending.size + (live.leading?.queue.length ?? 0) >= PENDING_MAX) return "overloaded";
+  return undefined;
+}

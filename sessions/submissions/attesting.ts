@@ -1,0 +1,192 @@
+/**
+ * Keeps a submission's time through an outage (protocol.md §6.2). A sage or council member that is shown a submission
+ * without a receipt signs the time, stores both, and delivers them itself: the submitter may leave, and cannot take an
+ * attested submission back.
+ */
+import { isOver } from "../../src/contest/index.ts";
+import { attestedTime, validateTime } from "../../src/ledger/attestation.ts";
+import {
+  type Attestation,
+  ATTESTATIONS_MAX,
+  decodeBody,
+  encodeBody,
+  type EntryOf,
+  type Hash,
+  type Instant,
+  later,
+  type NodeId,
+  type SignedMessage,
+  STORED,
+  submissionIdOf,
+  versionOf,
+} from "../../src/model/index.ts";
+import { backOff, forward, notify, setTimer, signed, store } from "../effects.ts";
+import { ACCEPT, ignore, type Validity } from "../routing.ts";
+import type { Attested, Live, Machine } from "../state.ts";
+import { validateSubmission } from "./admissible.ts";
+
+export const ATTESTED_TIMER = "attested";
+
+/** Bounds on what one node holds: in all, in bytes of source, and for each submitter. */
+const HELD_MAX = 20_000;
+const HELD_BYTES_MAX = 128 * 1024 * 1024;
+const HELD_PER_SUBMITTER_MAX = 64;
+/** A smaller gain is not worth a log entry, unless the contest ended in between. */
+const GAIN_MIN_MS = 1000;
+/** A council member's attestation alone proves nothing, so it is offered only a few times after the receipt. */
+const OFFERS_MAX = 4;
+
+export function isAttestor({ ledger, basis, chain }: Live, node: NodeId): boolean {
+  if (versionOf(basis.manifest) < 3) return false;
+  return ledger.administration.seats.isHolder(node) || chain.committed.councils.flat().includes(node);
+}
+
+/** A valid submission has reached this node and is not in the log. */
+export function attest(m: Machine, live: Live, message: SignedMessage): void {
+  const id = submissionIdOf(message);
+  if (!isAttestor(live, m.self) || live.ledger.submissions.has(id)) return;
+  const known = live.attested.get(id);
+  if (known?.submission == null && !hasRoom(live, message)) return;
+  const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at: m.now });
+  if (known?.submission == null || !known.attestations.has(m.self)) hold(m, live, id, [own, message]);
+  forward(m, message.signer, own);
+}
+
+function hasRoom({ attested }: Live, { signer, body }: SignedMessage): boolean {
+  let [bytes, count, own] = [body.length, 0, 0];
+  for (const { submission } of attested.values()) {
+    if (submission === null) continue;
+    bytes += submission.body.length;
+    count += 1;
+    if (submission.signer === signer) own += 1;
+  }
+  return count < HELD_MAX / 2 && bytes <= HELD_BYTES_MAX && own < HELD_PER_SUBMITTER_MAX;
+}
+
+/** Stores attestations of one submission, and perhaps the submission itself, and starts delivering them. */
+export function hold(m: Machine, live: Live, id: Hash, messages: readonly SignedMessage[]): void {
+  const held = merge(m, live, id, messages);
+  const kept = [...held.attestations.values(), ...(held.submission === null ? [] : [held.submission])];
+  store(m, { key: STORED.attested + id, value: encodeBody("submissions", { messages: kept }) });
+  setTimer(m, ATTESTED_TIMER, 0);
+}
+
+function merge(m: Machine, { attested }: Live, id: Hash, messages: readonly SignedMessage[]): Attested {
+  let held = attested.get(id);
+  if (held === undefined) {
+    const spare = attested.size < HELD_MAX ? undefined : [...attested].find(([, each]) => each.submission === null);
+    if (spare !== undefined) drop(m, attested, spare[0]);
+    held = { submission: null, attestations: new Map(), since: m.now, retryAt: m.now, attempts: 0, offers: 0 };
+    attested.set(id, held);
+  }
+  for (const message of messages) {
+    const known = held.attestations.get(message.signer);
+    if (message.kind === "submission") held.submission = message;
+    else if (known === undefined ? held.attestations.size < ATTESTATIONS_MAX : timeOf(message) < timeOf(known)) {
+      held.attestations.set(message.signer, message);
+    }
+  }
+  return held;
+}
+
+function timeOf({ body }: SignedMessage): number {
+  return decodeBody("attestation", body)?.at ?? Number.POSITIVE_INFINITY;
+}
+
+function drop(m: Machine, attested: Live["attested"], id: Hash): void {
+  attested.delete(id);
+  store(m, { key: STORED.attested + id, value: undefined });
+}
+
+export function restoreAttested(m: Machine, live: Live, key: string, value: Uint8Array): void {
+  if (!key.startsWith(STORED.attested)) return;
+  merge(m, live, key.slice(STORED.attested.length) as Hash, decodeBody("submissions", value)?.messages ?? []);
+}
+
+/** At the submitter, a guest's host or the leader. The caller has the leader look at it afterwards. */
+export function onAttestation(m: Machine, live: Live, { submission }: Attestation, message: SignedMessage): Validity {
+  const { ledger, leading } = live;
+  const { signer } = message;
+  const wasOnCouncil = ledger.history.councils.slice(-4).some(({ council }) => council.includes(signer));
+  if (!isAttestor(live, signer) && !wasOnCouncil) return ignore("not-an-attestor");
+  if (!m.outbox.has(submission)) {
+    if (leading === null) return ignore("not-mine");
+    merge(m, live, submission, [message]);
+    setTimer(m, ATTESTED_TIMER, m.timing.retryMinMs);
+    return ACCEPT;
+  }
+  const known = live.attested.get(submission)?.attestations.get(signer);
+  if (known !== undefined && timeOf(known) <= timeOf(message)) return ACCEPT;
+  const before = provenTime(m, live, submission);
+  hold(m, live, submission, [message]);
+  const at = provenTime(m, live, submission);
+  if (before === undefined && at !== undefined) notify(m, { type: "submission-attested", submission, at });
+  return ACCEPT;
+}
+
+/** The time that the attestations at this node prove. */
+export function provenTime(m: Pick<Machine, "now">, { attested, ledger }: Live, id: Hash): Instant | undefined {
+  const held = attested.get(id);
+  return held && (attestedTime(ledger, id, held.attestations.values(), m.now) as Instant | undefined);
+}
+
+function isGain({ ledger }: Live, attestedAt: number, loggedAt: number): boolean {
+  const { timeline } = ledger.administration;
+  return loggedAt - attestedAt >= GAIN_MIN_MS || (isOver(timeline, loggedAt) && !isOver(timeline, attestedAt));
+}
+
+/** The entry that moves a submission from `loggedAt` to its attested time, if there is anything to gain. */
+export function attestedEntry(live: Live, id: Hash, loggedAt: number, now: Instant): EntryOf<"attested"> | undefined {
+  const at = provenTime({ now }, live, id);
+  if (at === undefined || !isGain(live, at, loggedAt)) return undefined;
+  const logged = live.ledger.submissions.get(id);
+  if (logged !== undefined && validateTime(live.ledger, logged, at) !== undefined) return undefined;
+  return { type: "attested", messages: [...(live.attested.get(id)?.attestations.values() ?? [])] };
+}
+
+/** Sends what is due to the leader, and forgets what the log has. `atOnce`: there is a new leader. */
+export function deliverAttested(m: Machine, live: Live, atOnce = false): void {
+  let soonest = Number.POSITIVE_INFINITY;
+  for (const [id, held] of live.attested) {
+    if (isDone(m, live, id, held)) {
+      drop(m, live.attested, id);
+      continue;
+    }
+    if (atOnce) held.attempts = 0;
+    if (atOnce || held.retryAt <= m.now) offer(m, live, id, held);
+    soonest = Math.min(soonest, held.retryAt - m.now);
+  }
+  if (live.attested.size > 0) setTimer(m, ATTESTED_TIMER, Math.max(1, soonest));
+}
+
+function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
+  const isLogged = live.ledger.submissions.has(id);
+  const messages = [...held.attestations.values(), ...(isLogged || held.submission === null ? [] : [held.submission])];
+  if (live.leader !== null) for (const message of messages) forward(m, live.leader.leader, message);
+  held.attempts += 1;
+  if (isLogged || held.submission === null) held.offers += 1;
+  held.retryAt = later(m.now, backOff(m, held.attempts));
+}
+
+function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
+  const logged = live.ledger.submissions.get(id);
+  if (logged === undefined) {
+    const { submission } = held;
+    if (submission === null) return !m.outbox.has(id) && live.ledger.administration.finalized !== null;
+    const body = decodeBody("submission", submission.body);
+    return body === undefined || validateSubmission(m, live, body, submission.signer)?.retryMs === null;
+  }
+  const proven = provenTime(m, live, id);
+  const earliest = proven ?? Math.min(...[...held.attestations.values()].map(timeOf));
+  return !isGain(live, earliest, logged.at) || held.offers >= (proven === undefined ? OFFERS_MAX : 8 * OFFERS_MAX);
+}
+
+/** The submissions that this node holds and that an honest leader would accept now. */
+export function awaitingReceipt(m: Machine, live: Live): readonly Attested[] {
+  return [...live.attested].flatMap(([id, held]) => {
+    const { submission } = held;
+    if (submission === null || live.ledger.submissions.has(id)) return [];
+    const body = decodeBody("submission", submission.body);
+    return body === undefined || validateSubmission(m, live, body, submission.signer) !== undefined ? [] : [held];
+  });
+}

@@ -1,0 +1,144 @@
+/**
+ * Invariant 14: nobody chooses what the lot should give. The checker keeps its own record of who is absent or banned,
+ * and draws each council itself. A submitter's tasks stay within three neighboring clusters, whatever their bytes.
+ * A banned node signs nothing that counts, and no receipt names a submission that its submitter did not make.
+ */
+import { decodeBody, type EntryOf, hashOfText, JURY, type NodeId, sessionOfTerm } from "../../src/model/index.ts";
+import { beaconOf } from "../../src/ledger/clusters/history.ts";
+import { hasLots } from "../contest/scenario.ts";
+import { type CheckerMaker, Violation } from "./checker.ts";
+
+const NAME = "14-lots";
+
+/** A task may go further afield only after a minute. */
+const CANDIDATES = 3;
+const WIDEN_MS = 60_000;
+
+export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
+  if (!hasLots(contest.scenario)) return { name: NAME, kinds: [] };
+  let council: readonly NodeId[] = [];
+  /** Every node that may be left out of a draw, now or earlier: confirmed absent, excluded or banned. */
+  const excusable = new Set<NodeId>();
+  const banned = new Map<NodeId, number>();
+
+  const councils: { readonly index: number; readonly session: number; readonly council: readonly NodeId[] }[] = [];
+  /** The clusters that each submitter's tasks went to at once, since the clusters were last drawn. */
+  const homes = new Map<NodeId, Set<number>>();
+  const reached = new Map<NodeId, Set<number>>();
+  const receipts: EntryOf<"receipt">[] = [];
+  let session = -1;
+  /** A cluster with too many liars is passed over, which moves a submitter's candidates. */
+  let isDisturbed = false;
+
+  const confirm = ({ messages }: EntryOf<"absence">): void => {
+    const reports = new Map(
+      messages
+        .filter(({ signer }) => council.includes(signer))
+        .map(({ signer, body }) => [signer, decodeBody("absence", body)?.nodes ?? []]),
+    );
+    const named = [...reports.values()].flat();
+    for (const node of named)
+      if (2 * named.filter((each) => each === node).length > council.length) excusable.add(node);
+  };
+  const place = (sets: Map<NodeId, Set<number>>, submitter: NodeId, cluster: number, most: number): void => {
+    const set = (sets.get(submitter) ?? new Set<number>()).add(cluster);
+    sets.set(submitter, set);
+    if (set.size > most && !isDisturbed)
+      throw new Violation(
+        NAME,
+        `tasks of node ${contest.nodeOf.get(submitter)} went to clusters ${[...set].join(", ")} of session ${session}`,
+      );
+  };
+
+  return {
+    name: NAME,
+    kinds: [],
+    noticed(host, notice) {
+      if (!isHonest(host.index)) return;
+      if (notice.type === "excluded") excusable.add(notice.node);
+      isDisturbed ||= notice.type === "excluded" || notice.type === "quarantined";
+
+      if (notice.type === "verdict-settled") {
+        const logged = contest.stateOf(host)?.live?.ledger.submissions.get(notice.submission);
+        const index = logged?.verdict?.statement.attempt === notice.attempt ? logged.verdict.block : 0;
+        const counted = notice.voters.filter((voter) => !((banned.get(voter) ?? index) < index));
+        const members = logged?.assignments[notice.attempt - 1]?.members;
+        if (members !== undefined && counted.length < notice.voters.length && 2 * counted.length <= members.length)
+          throw new Violation(NAME, "a verdict rests on a banned node");
+      }
+    },
+    committed({ index, block, message }) {
+      if ((banned.get(message.signer) ?? index) < index - 1 && isHonest(contest.nodeOf.get(message.signer) ?? -1))
+        throw new Violation(NAME, `a banned node leads block ${index}`);
+      if (
+        sessionOfTerm(block.term) !== session ||
+        block.entries.some((entry) => entry.type === "recovery" || (entry.type === "map" && entry.session === session))
+      ) {
+        session = sessionOfTerm(block.term);
+        homes.clear();
+        reached.clear();
+      }
+      const isFair = contest.scenario.liars[contest.nodeOf.get(message.signer) ?? -1] !== "favouring";
+      for (const entry of block.entries) {
+        if (entry.type === "term") council = entry.council;
+        else if (entry.type === "council") {
+          council = entry.council;
+          councils.push({ index, session, council });
+        } else if (entry.type === "absence") confirm(entry);
+        else if (entry.type === "receipt") receipts.push(entry);
+        else if (entry.type === "recovery") {
+          for (const node of contest.nodeOf.keys())
+            if (entry.recovery.statement.living?.includes(node) === false) excusable.add(node);
+        } else if (entry.type === "order") {
+          const action = decodeBody("order", entry.message.body)?.action;
+          if (action?.type !== "disqualify" || banned.has(action.node)) continue;
+          banned.set(action.node, index);
+          excusable.add(action.node);
+          isDisturbed = true;
+        } else if (entry.type === "assignment" && entry.cluster < JURY && isFair) {
+          const task = model.submissions.get(entry.submission);
+          if (task === undefined) continue;
+          if (block.entries.some((each) => each.type === "receipt" && each.submission === task.id))
+            place(homes, task.submitter, entry.cluster, 1);
+          if (block.at - task.at < WIDEN_MS) place(reached, task.submitter, entry.cluster, CANDIDATES);
+        }
+      }
+    },
+    settled() {
+      const ledger = contest.world.hosts
+        .flatMap((host) => (isHonest(host.index) ? (contest.stateOf(host)?.live?.ledger ?? []) : []))
+        .toSorted((a, b) => b.blockAt - a.blockAt)[0];
+      if (ledger === undefined) return;
+      const { roster, manifest } = ledger.basis;
+      for (const node of roster.absent) excusable.add(node);
+      for (const node of [
+        ...ledger.attendance.absent.keys(),
+        ...ledger.attendance.returned.keys(),
+        ...ledger.maps.anchors.flatMap(({ away }) => [...away]),
+      ]) {
+        if (!excusable.has(node))
+          throw new Violation(NAME, `node ${contest.nodeOf.get(node)} was left out without the council's word`);
+      }
+      for (const each of councils) {
+        const beacon = beaconOf(ledger.maps, each.session);
+        if (beacon === undefined || each.council.every((node) => ledger.administration.seats.wasSage(node))) continue;
+        const lot = hashOfText(`${beacon}/council`);
+        const order = roster.members
+          .map(({ id }) => ({ id, rank: hashOfText(`${lot}/${id}`) }))
+          .sort((a, b) => (a.rank < b.rank ? -1 : 1));
+        const isFull = each.council.length >= Math.max(3, manifest.councilSize);
+        const end = isFull ? order.findLastIndex(({ id }) => each.council.includes(id)) : order.length;
+        const skipped = order
+          .slice(0, Math.max(0, end))
+          .find(({ id }) => !each.council.includes(id) && !excusable.has(id));
+        if (skipped !== undefined)
+          throw new Violation(NAME, `the council of block ${each.index} skips node ${contest.nodeOf.get(skipped.id)}`);
+      }
+      for (const { submission, submitter } of receipts) {
+        const node = contest.nodeOf.get(submitter);
+        if (node !== undefined && isHonest(node) && !contest.signed.has(submission))
+          throw new Violation(NAME, `node ${node} has a receipt for what it never submitted`);
+      }
+    },
+  };
+};

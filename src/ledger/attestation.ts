@@ -1,0 +1,101 @@
+/** A submission counts at the time when a sage or a council first attested it (protocol.md §6.2). */
+import { isOver, isPaused } from "../contest/index.ts";
+import {
+  type Block,
+  decodeBody,
+  type EntryOf,
+  type Hash,
+  type Instant,
+  type NodeId,
+  type SignedMessage,
+  type Verifier,
+  verifyMessage,
+} from "../model/index.ts";
+import { majorityOf } from "./certificates/quorum.ts";
+import { countReceipt, limitFault } from "./scheduling/limits.ts";
+import { type Ledger, type LedgerChange, voided } from "./state.ts";
+import { type LedgerSubmission, rescore } from "./submission.ts";
+
+/** The clocks of a council member and of the leader that put it on the council differ a little. */
+const CLOCK_SLACK_MS = 15_000;
+
+/** The earliest time that these attestations prove in a block of time `now`. The caller checks the signatures. */
+export function attestedTime(
+  ledger: Ledger,
+  submission: Hash,
+  messages: Iterable<SignedMessage>,
+  now: number,
+): number | undefined {
+  const times = new Map<NodeId, number>();
+  for (const { kind, signer, body } of messages) {
+    const said = kind === "attestation" ? decodeBody("attestation", body) : undefined;
+    if (said?.submission === submission) times.set(signer, said.at);
+  }
+  const proved = ledger.administration.seats.holders().flatMap((sage) => times.get(sage) ?? []);
+  // Only recent councils count, and only for their own time in office. Otherwise a council that once had a dishonest
+  // majority could backdate submissions for the rest of the contest.
+  const { councils } = ledger.history;
+  for (let position = councils.length - 1; position >= 0; position -= 1) {
+    const { council, at: from } = councils[position] as (typeof councils)[number];
+    const sorted = council.flatMap((member) => times.get(member) ?? []).sort((a, b) => a - b);
+    const at = sorted[majorityOf(council.length) - 1];
+    if (at !== undefined && at >= from - CLOCK_SLACK_MS) proved.push(at);
+    if (from < now - ledger.basis.manifest.sessionMs) break;
+  }
+  return proved.length === 0 ? undefined : Math.min(...proved);
+}
+
+export type RetimeError = "finalized" | "not-earlier" | "not-started" | "paused" | "too-many";
+
+/** Why a submission cannot count at this time. */
+export function validateTime(ledger: Ledger, submission: LedgerSubmission, at: number): RetimeError | undefined {
+  const { administration, basis, limits } = ledger;
+  if (administration.finalized !== null) return "finalized";
+  if (at >= submission.at) return "not-earlier";
+  if (at < basis.startsAt) return "not-started";
+  if (isPaused(administration.timeline, at)) return "paused";
+  const becomesLive = submission.practice && !isOver(administration.timeline, at);
+  return becomesLive && limitFault(limits, basis.manifest, submission)?.code === "too-many" ? "too-many" : undefined;
+}
+
+/** Moves a submission to an earlier time. One that arrived as practice counts if that time is within the contest. */
+export function retime(ledger: Ledger, submission: LedgerSubmission, at: Instant): void {
+  submission.at = at;
+  if (submission.practice && !isOver(ledger.administration.timeline, at)) {
+    submission.practice = false;
+    ledger.administration.waiting.delete(submission.id);
+    countReceipt(ledger.limits, submission);
+  }
+  rescore(ledger.standings, submission);
+}
+
+export function applyAttested(
+  ledger: Ledger,
+  { messages }: EntryOf<"attested">,
+  block: Block,
+  verifier: Verifier,
+): LedgerChange {
+  const id = decodeBody("attestation", (messages[0] as SignedMessage).body)?.submission;
+  const submission = id === undefined ? undefined : ledger.submissions.get(id);
+  if (submission === undefined) return voided("attested", "unknown-submission");
+  const at = attestedTime(ledger, submission.id, messages, block.at);
+  if (at === undefined) return voided("attested", "not-attested");
+  const fault = validateTime(ledger, submission, at);
+  if (fault !== undefined) return voided("attested", fault);
+  if (!messages.every((message) => verifyMessage(verifier, ledger.basis.contest, message)))
+    return voided("attested", "forged");
+  retime(ledger, submission, at as Instant);
+  return { type: "retimed", submission, at: at as Instant };
+}
+
+/** A delay below this is not worth an organizer's attention, unless the contest ended in between. */
+const NOTABLE_DELAY_MS = 60_000;
+
+/** The time that the submitter claims, if nobody attested it and the difference could affect the score. */
+export function unattestedClaim(
+  { administration }: Ledger,
+  { claimedAt, at, practice }: LedgerSubmission,
+): Instant | undefined {
+  if (claimedAt === undefined || isOver(administration.timeline, claimedAt)) return undefined;
+  return practice || at - claimedAt >= NOTABLE_DELAY_MS ? claimedAt : undefined;
+}

@@ -1,0 +1,120 @@
+/**
+ * Who is present, and the draws that follow from it (protocol.md §3, §8). From protocol 3 on a leader cannot leave
+ * anybody out: an absence needs the signatures of a majority of the council, or of the sages, and the member's own
+ * signature ends it.
+ */
+import {
+  type Block,
+  decodeBody,
+  type EntryOf,
+  type Manifest,
+  type NodeId,
+  sessionOfTerm,
+  type SignedMessage,
+  type Verifier,
+  verifyMessage,
+  versionOf,
+} from "../../model/index.ts";
+import { majorityOf } from "../certificates/quorum.ts";
+import type { Ledger, LedgerChange } from "../state.ts";
+import { CLUSTER_SIZE_MIN } from "./cluster-map.ts";
+import { lotOrder } from "./history.ts";
+
+/** Whether the organizer's machines order and judge when too few peers are left. */
+export function hasFallback(manifest: Manifest): boolean {
+  return versionOf(manifest) >= 3 && manifest.fallback !== false;
+}
+
+/** A smaller council would not survive the loss of one member. */
+export const COUNCIL_MIN = 3;
+const COUNCIL_MAX = 15;
+
+/** The only council that a block of this session may name, sorted. */
+export function councilByLot(ledger: Ledger, session = Math.max(0, sessionOfTerm(ledger.term))): readonly NodeId[] {
+  const { attendance, basis, excluded, administration } = ledger;
+  const size = Math.max(COUNCIL_MIN, basis.manifest.councilSize);
+  const council: NodeId[] = [];
+  for (const member of lotOrder(ledger.maps, session)) {
+    if (attendance.absent.has(member) || excluded.has(member)) continue;
+    if (council.push(member) === size) break;
+  }
+  if (council.length >= COUNCIL_MIN || (council.length > 0 && !hasFallback(basis.manifest))) return council.sort();
+  const sages = administration.seats.holders();
+  const present = sages.filter((sage) => !attendance.absent.has(sage));
+  return (present.length > 0 ? present : sages).slice(0, COUNCIL_MAX);
+}
+
+export function presentCount({ maps, attendance }: Ledger): number {
+  let absent = 0;
+  for (const node of attendance.absent.keys()) if (maps.members.has(node)) absent += 1;
+  return maps.members.size - absent;
+}
+
+/** How many more members a council may record as absent: fewer than half in a session, and three always remain. */
+export function absenceAllowance(ledger: Ledger): number {
+  return Math.max(0, presentCount(ledger) - Math.max(CLUSTER_SIZE_MIN, majorityOf(ledger.attendance.presentAtDraw)));
+}
+
+/** The members that these reports would record as absent, sorted. The caller checks the signatures. */
+export function confirmedAbsent(ledger: Ledger, term: number, messages: readonly SignedMessage[]): readonly NodeId[] {
+  const { absent, returned } = ledger.attendance;
+  const witnesses = new Map<NodeId, Set<NodeId>>();
+  for (const { kind, signer, body } of messages) {
+    const report = kind === "absence" && ledger.council.includes(signer) ? decodeBody("absence", body) : undefined;
+    if (report?.term !== term) continue;
+    for (const node of report.nodes) {
+      // A report from before the member's return says nothing about it now.
+      if (!ledger.maps.members.has(node) || absent.has(node) || (returned.get(node) ?? -1) > report.index) continue;
+      witnesses.set(node, (witnesses.get(node) ?? new Set<NodeId>()).add(signer));
+    }
+  }
+  const needed = majorityOf(ledger.council.length);
+  const confirmed = [...witnesses].flatMap(([node, signers]) => (signers.size >= needed ? [node] : []));
+  return confirmed.sort().slice(0, absenceAllowance(ledger));
+}
+
+export function applyAbsence(
+  ledger: Ledger,
+  { messages }: EntryOf<"absence">,
+  block: Block,
+  verifier: Verifier,
+): LedgerChange {
+  const genuine = messages.every((message) => verifyMessage(verifier, ledger.basis.contest, message));
+  const nodes = genuine ? confirmedAbsent(ledger, block.term, messages) : [];
+  if (nodes.length === 0) return { type: "void", entry: "absence", fault: genuine ? "not-confirmed" : "forged" };
+  for (const node of nodes) ledger.attendance.absent.set(node, block.index);
+  return { type: "absent", nodes };
+}
+
+/** Whether this message would end its signer's absence. The caller checks the signature. */
+export function endsAbsence({ attendance }: Ledger, { kind, signer, body }: SignedMessage): boolean {
+  const since = kind === "presence" ? decodeBody("presence", body)?.since : undefined;
+  return since !== undefined && attendance.absent.get(signer) === since;
+}
+
+export function applyPresence(
+  ledger: Ledger,
+  { message }: EntryOf<"presence">,
+  block: Block,
+  verifier: Verifier,
+): LedgerChange {
+  if (!endsAbsence(ledger, message)) return { type: "void", entry: "presence", fault: "not-absent" };
+  if (!verifyMessage(verifier, ledger.basis.contest, message))
+    return { type: "void", entry: "presence", fault: "forged" };
+  ledger.attendance.absent.delete(message.signer);
+  ledger.attendance.returned.set(message.signer, block.index);
+  return { type: "present", node: message.signer };
+}
+
+/** The sages' roll call replaces whatever the log said about who is present. */
+export function applyRollCall(
+  { attendance, maps, administration }: Ledger,
+  living: readonly NodeId[],
+  index: number,
+): void {
+  const present = new Set(living);
+  attendance.absent.clear();
+  for (const node of [...maps.members.keys(), ...administration.seats.holders()]) {
+    if (!present.has(node)) attendance.absent.set(node, index);
+  }
+}

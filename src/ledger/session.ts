@@ -1,0 +1,126 @@
+/** Folds the start of a session and the entries that decide its clusters (protocol.md §3). */
+import {
+  type Block,
+  type EntryOf,
+  type LeaderCertificate,
+  sessionOfTerm,
+  type Verifier,
+  versionOf,
+} from "../model/index.ts";
+import { revive } from "./administration/rejudging.ts";
+import { validateClusterCertificate } from "./certificates/leader.ts";
+import { majorityOf } from "./certificates/quorum.ts";
+import { applyRollCall, presentCount } from "./clusters/attendance.ts";
+import { mapOf, recordInputs, recordRefill, redraw } from "./clusters/history.ts";
+import { sessionStart } from "./clusters/session-clock.ts";
+import { drawJuries } from "./disputes/fold.ts";
+import { sharesOf } from "./scheduling/placement.ts";
+import { markFit, markLed, refillClusters, resetClusters } from "./scheduling/scheduler.ts";
+import { type Ledger, type LedgerChange, voided } from "./state.ts";
+
+export function enterSession(ledger: Ledger, session: number, block: Block): readonly LedgerChange[] {
+  beginClusters(ledger, session, block);
+  return [...retryDeadLetters(ledger), ...drawJuries(ledger, session, block)];
+}
+
+function beginClusters(ledger: Ledger, session: number, { index, at }: Block): void {
+  const drawn = mapOf(ledger.maps, session);
+  ledger.leaders.clear();
+  resetClusters(ledger.scheduler, session, drawn?.languages ?? []);
+  refit(ledger);
+  if (versionOf(ledger.basis.manifest) < 3) return;
+  ledger.scheduler.drawn = { index, at };
+  ledger.scheduler.shares = sharesOf(ledger, drawn?.map.clusters ?? []);
+  ledger.attendance.presentAtDraw = presentCount(ledger);
+}
+
+function retryDeadLetters(ledger: Ledger): readonly LedgerChange[] {
+  const { toRetry, deadLetters, finalized } = ledger.administration;
+  const due = finalized === null ? [...toRetry].flatMap((id) => deadLetters.get(id) ?? []) : [];
+  toRetry.clear();
+  return due.map((submission) => {
+    submission.retries += 1;
+    revive(ledger, submission);
+    return { type: "retried", submission };
+  });
+}
+
+/** Marks the clusters in which too few members' results count. */
+export function refit(ledger: Ledger): void {
+  const clusters = mapOf(ledger.maps, ledger.scheduler.session)?.map.clusters ?? [];
+  markFit(ledger.scheduler, (index) => {
+    const members = clusters[index] ?? [];
+    return members.filter((node) => !ledger.quarantine.suspended.has(node)).length >= majorityOf(members.length);
+  });
+}
+
+export function applyClusterLeader(ledger: Ledger, certificate: LeaderCertificate, verifier: Verifier): LedgerChange {
+  const fault = validateClusterLeader(ledger, certificate, verifier);
+  if (fault !== undefined) return voided("cluster-leader", fault);
+  ledger.leaders.set(certificate.cluster as number, certificate);
+  markLed(ledger.scheduler, certificate.cluster as number);
+  return { type: "cluster-leader", certificate };
+}
+
+function validateClusterLeader(ledger: Ledger, certificate: LeaderCertificate, verifier: Verifier): string | undefined {
+  if (certificate.cluster === null) return "not-a-cluster";
+  if (certificate.session !== sessionOfTerm(ledger.term)) return "wrong-session";
+  if (ledger.excluded.has(certificate.leader)) return "excluded";
+  const known = ledger.leaders.get(certificate.cluster);
+  if (known !== undefined && known.round >= certificate.round) return "not-newer";
+  const members = mapOf(ledger.maps, certificate.session)?.map.clusters[certificate.cluster];
+  if (members === undefined) return "unknown-cluster";
+  return validateClusterCertificate({ verifier, contest: ledger.basis.contest }, certificate, members);
+}
+
+export function applyMap(ledger: Ledger, entry: EntryOf<"map">, block: Block): LedgerChange {
+  const { basis, maps, council, excluded } = ledger;
+  const hasAttendance = versionOf(basis.manifest) >= 3;
+  if (entry.session === sessionOfTerm(block.term)) {
+    // With several clusters, a leader could redraw until it likes the result.
+    if (hasAttendance)
+      return ledger.scheduler.clusters.length > 1 ? voided("map", "session-begun") : drawAgain(ledger, block);
+    if (basis.manifest.registration.fillsClusters === true) return applyRefill(ledger, entry);
+  }
+  if (entry.session <= sessionOfTerm(block.term)) return voided("map", "session-begun");
+  if (block.at >= sessionStart(basis, entry.session)) return voided("map", "too-late");
+  // Only a later map replaces a map, so one for a distant session would be the last.
+  if (block.at < sessionStart(basis, entry.session - 1)) return voided("map", "too-early");
+  const fault = recordInputs(
+    maps,
+    entry,
+    council,
+    excluded,
+    hasAttendance ? [...ledger.attendance.absent.keys()] : undefined,
+  );
+  return fault === undefined ? { type: "map", session: entry.session } : voided("map", fault);
+}
+
+export function applyRecovery(
+  ledger: Ledger,
+  { recovery }: EntryOf<"recovery">,
+  block: Block,
+): readonly LedgerChange[] {
+  const { council, living } = recovery.statement;
+  if (living === undefined || versionOf(ledger.basis.manifest) < 3) return [{ type: "recovered", council }];
+  applyRollCall(ledger, living, block.index);
+  return [{ type: "recovered", council }, drawAgain(ledger, block)];
+}
+
+/** The session continues with new clusters. Results of the old ones still count. */
+function drawAgain(ledger: Ledger, block: Block): LedgerChange {
+  const session = sessionOfTerm(block.term);
+  redraw(ledger.maps, session, [...ledger.attendance.absent.keys()], ledger.excluded);
+  beginClusters(ledger, session, block);
+  return { type: "map", session };
+}
+
+/** Before protocol 3: the only cluster gets more members, keeps its tasks and elects its leader again. */
+function applyRefill(ledger: Ledger, entry: EntryOf<"map">): LedgerChange {
+  const fault = recordRefill(ledger.maps, entry, ledger.council, ledger.excluded);
+  if (fault !== undefined) return voided("map", fault);
+  ledger.leaders.clear();
+  refillClusters(ledger.scheduler, mapOf(ledger.maps, entry.session)?.languages ?? []);
+  refit(ledger);
+  return { type: "map", session: entry.session };
+}
