@@ -84,3 +84,5 @@ export type { PeerView, Phase, Status, SubmissionPhase, SubmissionView } from ".
 export * from "../src/compat/sessions.ts";
 export { holdRootKeys, lockedBundlesOf, type LockedBundleView } from "./secrecy/keyring.ts";
 export { programOf } from "./secrecy/judging.ts";
+export type { SecrecyStatus } from "./secrecy/status.ts";
+export { judgesView, type JudgesView, type JudgeView } from "./secrecy/view.ts";

@@ -147,6 +147,8 @@ export type Notice =
   | { readonly type: "contest-ended" }
   /** This node has been sent keys of secret tests. The driver reads them with `lockedBundlesOf`. */
   | { readonly type: "keys-received" }
+  /** At a sage: a trusted judge was approved before the start, or has begun or ceased to report. */
+  | { readonly type: "judges-changed" }
   | { readonly type: "notice-posted"; readonly id: Hash; readonly problem: string | null; readonly text: string }
   | {
       readonly type: "question-asked";

@@ -23,6 +23,7 @@ import { ownOutbox } from "./submissions/outbox.ts";
 import { submissionView, waitingReason } from "./submissions/view.ts";
 import type { PeerView, Phase, Status, SubmissionView } from "./views.ts";
 import { readableLedger } from "./secrecy/readable.ts";
+import { secrecyStatus } from "./secrecy/view.ts";
 
 const SUBMISSIONS_SHOWN_MAX = 10_000;
 
@@ -31,6 +32,7 @@ export function statusOf(m: Machine): Status {
   const view = live?.sessions[0];
   const waits = waitingReason(m);
   const outbox = ownOutbox(m);
+  const secrecy = secrecyStatus(m);
   return {
     node: m.self,
     role: m.config.role,
@@ -45,6 +47,7 @@ export function statusOf(m: Machine): Status {
     final: (live?.ledger.administration.finalized ?? null) !== null,
     registered: live?.ledger.maps.members.size ?? m.registered,
     ...((live?.ledger.maps.guests.size ?? 0) === 0 ? {} : { guests: live?.ledger.maps.guests.size ?? 0 }),
+    ...(secrecy === undefined ? {} : { secrecy }),
     session: view?.session ?? null,
     sessionEndsAt: live === null || view === undefined ? null : sessionStart(live.basis, view.session + 1),
     cluster:

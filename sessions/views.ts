@@ -1,6 +1,7 @@
 /** Read-only pictures of a node's state for people and tools: plain, JSON-able data. */
 import type { Hash, Instant, Language, NodeId, TestResult, Verdict } from "../src/model/index.ts";
 import type { NodeRole } from "./config.ts";
+import type { SecrecyStatus } from "./secrecy/status.ts";
 
 /** joining: not admitted yet · waiting: admitted, no roster yet or not started · running · ended. */
 export type Phase = "joining" | "waiting" | "running" | "ended";
@@ -27,6 +28,8 @@ export interface Status {
   readonly registered: number;
   /** The number of participants in browsers. Absent if there are none or it is not known yet. */
   readonly guests?: number;
+  /** Absent if the contest keeps nothing secret. */
+  readonly secrecy?: SecrecyStatus;
   readonly session: number | null;
   readonly sessionEndsAt: Instant | null;
   readonly cluster: {

@@ -31,10 +31,12 @@ import {
   styled,
 } from "../support/output.ts";
 import { openSandbox, type SandboxKind, sandboxOption } from "./judging/sandbox-choice.ts";
+import { keysIn } from "../support/key-file.ts";
 
 interface AuditCommandOptions {
   readonly contest?: Hash;
   readonly reexecute?: number | "all";
+  readonly keys?: string;
   readonly sandbox: SandboxKind;
   readonly json?: true;
 }
@@ -46,6 +48,7 @@ export function registerAudit(program: Command): void {
     .argument("<archive>", "a file that `dikast export --archive` wrote")
     .option("--contest <id>", "the expected contest id, from the invite", contestId)
     .option("--reexecute <n>", "judge this many randomly chosen submissions again, or `all`", count)
+    .option("--keys <file>", "the organizer's key file (dikast contest keys), if the keys were not published")
     .addOption(sandboxOption())
     .option("--json", "print JSON Lines")
     .addHelpText(
@@ -75,6 +78,7 @@ async function audit(file: string, options: AuditCommandOptions): Promise<void> 
   const found = await stat(file).catch(() => undefined);
   if (found?.isFile() !== true)
     throw new CommandError("DIKAST_NO_FILE", `${file} does not exist or is not a file`, EXIT_USAGE);
+  const keys = await keysIn(options.keys);
   const { directory, cleanUp } = await auditDirectory();
   const progress = new Progress();
   const startedMs = performance.now();
@@ -83,6 +87,7 @@ async function audit(file: string, options: AuditCommandOptions): Promise<void> 
       verifier: fastVerifier,
       contest: options.contest,
       reexecute: options.reexecute,
+      keys,
       directory,
       onProgress: (offset) => progress.show(`${Math.floor((100 * offset) / found.size)} %`),
     });
@@ -178,7 +183,7 @@ async function executeAgain(audited: AuditedArchive, options: AuditCommandOption
   if (audited.kept.length === 0 || audited.opened === 0) {
     throw new CommandError(
       "DIKAST_ARCHIVE_INCOMPLETE",
-      "nothing can be re-executed: the archive has no sources or no bundles",
+      "nothing can be re-executed: the archive has no sources or no bundles, or their keys are missing (--keys)",
     );
   }
   const sandbox = await openSandbox(options.sandbox);

@@ -6,6 +6,7 @@ import { registerAdministration } from "./contest/administration.ts";
 import { registerNew } from "./contest/new.ts";
 import { registerPack } from "./contest/pack.ts";
 import { registerReplace } from "./contest/replace.ts";
+import { registerKeys } from "./contest/secrecy.ts";
 
 export function registerContest(program: Command): void {
   const contest = program.command("contest").description("make, check and pack a contest; direct the one that runs");
@@ -15,6 +16,7 @@ export function registerContest(program: Command): void {
   registerImport(contest);
   registerAdministration(contest);
   registerReplace(contest);
+  registerKeys(contest);
   contest.addHelpText(
     "after",
     `

@@ -205,7 +205,7 @@ async function byNodeOrStore<T>(
 
 async function withStored<T>(directory: string, work: (source: ArchiveSource) => Promise<T>): Promise<T> {
   const { BundleFiles } = await import("../../src/node/bundles/index.ts");
-  const { appearanceIn } = await import("../../src/node/organizer/index.ts");
+  const { appearanceIn, loadOrganized } = await import("../../src/node/organizer/index.ts");
   const { fastSigner, loadKey } = await import("../../src/node/identity/index.ts");
   const { lockDirectory, openStore, section } = await import("../../src/node/store/index.ts");
   const lock = await lockDirectory(directory);
@@ -213,7 +213,9 @@ async function withStored<T>(directory: string, work: (source: ArchiveSource) =>
     const store = await openStore(path.join(directory, "store"));
     try {
       const key = await loadKey(rootOf(directory));
+      const problemKeys = (await loadOrganized(directory))?.problemKeys ?? [];
       return await work({
+        rootKeys: () => new Map(problemKeys.map(({ problem, key }) => [problem, key])),
         store: section(store, "machine/"),
         files: new BundleFiles(path.join(directory, "bundles")),
         appearance: async () => await appearanceIn(directory),

@@ -17,6 +17,7 @@ import { printGuests } from "../support/guests-address.ts";
 import { NodeConsole } from "../support/window/index.ts";
 import { type DaemonOptions, settingsOf, withDaemonOptions } from "../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, Progress, styled } from "../support/output.ts";
+import { isJudgeToken } from "../../src/model/secrecy.ts";
 
 interface JoinOptions extends DaemonOptions {
   readonly role: string;
@@ -169,6 +170,8 @@ function onReady(
     void reportIfUnanswered(node, (asked) => printJson({ at: Date.now(), type: "unanswered", asked }), sages);
     return;
   }
+  if (isJudgeToken(node.state.config.token))
+    print("this is the judges' invite: this machine judges and does not compete");
   print("your node is running; leave it open, and press Ctrl-C to stop it");
   if (page !== null) print(`open the contest in your browser: ${styled("bold", page)}`);
   if (api !== null) print(`HTTP API: ${api}`);

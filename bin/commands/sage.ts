@@ -34,6 +34,7 @@ import { registerCard } from "./sage/card.ts";
 import { sageFolder } from "./sage/place.ts";
 import { withRequestedAddresses, reportChanges } from "./sage/restart.ts";
 import { registerTransfer } from "./sage/transfer.ts";
+import { describeLevel } from "../../src/contest/index.ts";
 
 const WARNINGS_SHOWN_MAX = 12;
 
@@ -81,7 +82,8 @@ report any changes in its folder. A different folder creates a different contest
 contest that is already in the data directory.
 
 A contest with a start time starts automatically. Otherwise it starts when you run \`dikast open\`, or when --open-at nodes
-have registered. Once the contest is running, you can stop the sage: the participants' machines keep it going.
+have registered. Once the contest is running, you can stop the sage: the participants' machines keep it going. The exception is a
+contest with secret tests, which needs a trusted judge online (dikast judges).
 
 Examples:
   dikast sage --contest spring/ --port 9000
@@ -286,6 +288,7 @@ function onReady(
   }
   print(styled("bold", manifest?.name ?? "contest"));
   for (const problem of manifest?.problems ?? []) print(`  ${problem.label}  ${problem.name}  (${problem.id})`);
+  if (manifest !== undefined) print(`\n${styled("yellow", describeLevel(manifest.evaluators))}`);
   if (invite !== null) {
     print("\nParticipants join with:\n");
     print(`  ${commandLine(["dikast", "join", invite])}\n`);

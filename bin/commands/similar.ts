@@ -9,11 +9,14 @@ import { decodeText, languageOfFile } from "../../src/model/index.ts";
 import { fastVerifier } from "../../src/node/identity/index.ts";
 import { type Comparison, compareSolutions, similarityReport, type Solution } from "../../src/similarity/index.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, Progress } from "../support/output.ts";
+import { keysIn } from "../support/key-file.ts";
+import { isSecretLevel } from "../../src/model/secrecy.ts";
 
 interface SimilarOptions {
   readonly template: readonly string[];
   readonly out?: string;
   readonly least: number;
+  readonly keys?: string;
   readonly json?: true;
 }
 
@@ -29,6 +32,7 @@ export function registerSimilar(program: Command): void {
     .argument("<archive>", "an archive written by `dikast export --archive`, or a folder of solutions")
     .option("--template <file...>", "starter code that everyone was given, which is ignored", [])
     .option("--out <file>", "write an HTML report that works offline")
+    .option("--keys <file>", "the organizer's key file (dikast contest keys), if the keys are not published")
     .option("--least <share>", "the lowest similarity to list, from 0 to 1", share, 0.08)
     .option("--json", "print JSON Lines: every pair in the same language, most similar first")
     .addHelpText(
@@ -47,7 +51,7 @@ Examples:
     .action(async (from: string, options: SimilarOptions) => {
       const found = statSync(from, { throwIfNoEntry: false });
       if (found === undefined) throw new CommandError("DIKAST_NO_FILE", `${from} does not exist`, EXIT_USAGE);
-      const solutions = found.isDirectory() ? solutionsIn(from) : await solutionsOf(from);
+      const solutions = found.isDirectory() ? solutionsIn(from) : await solutionsOf(from, options.keys);
       if (solutions.length > SOLUTIONS_MAX)
         throw new CommandError(
           "DIKAST_TOO_MANY",
@@ -105,7 +109,7 @@ function textOf(bytes: Uint8Array, name: string): string {
 }
 
 /** Each contestant's last accepted solution of each problem. */
-async function solutionsOf(archive: string): Promise<readonly Solution[]> {
+async function solutionsOf(archive: string, keyFile: string | undefined): Promise<readonly Solution[]> {
   const { directory, cleanUp } = await auditDirectory();
   const progress = new Progress();
   progress.show("reading and checking the archive …");
@@ -113,10 +117,16 @@ async function solutionsOf(archive: string): Promise<readonly Solution[]> {
     const result = await auditArchive(createReadStream(archive, { highWaterMark: 1024 * 1024 }), {
       verifier: fastVerifier,
       reexecute: "all",
+      keys: await keysIn(keyFile),
       directory,
     });
     if (!result.ok) throw new CommandError("DIKAST_ARCHIVE_FAULT", `${archive} is invalid: ${result.fault.reason}`);
-    const { kept, log } = result.audited;
+    const { kept, log, manifest, sources } = result.audited;
+    if (kept.length === 0 && sources > 0 && isSecretLevel(manifest) && keyFile === undefined)
+      throw new CommandError(
+        "DIKAST_KEYS_MISSING",
+        "the sources are encrypted; name the organizer's key file with --keys",
+      );
     const last = new Map<string, KeptSubmission>();
     for (const each of kept)
       if (each.submission.statement?.verdict === "AC")

@@ -115,6 +115,7 @@ function statusText(info: NodeInfo, status: Status, people: People): string {
     ],
   ];
   rows.push(["judge profile", profileText(info)], ["clock", clockText(status)]);
+  if (status.secrecy !== undefined) rows.push(["secrecy", secrecyText(status.secrecy)]);
   if (status.waits !== undefined) rows.push(["waiting", styled("yellow", status.waits)]);
   if (info.diskWarning !== null) rows.push(["disk", styled("yellow", printable(info.diskWarning))]);
   if (info.invite !== null) rows.push(["invite", info.invite]);
@@ -148,4 +149,20 @@ function leader(id: Status["node"] | null, status: Status, { byId }: People): st
   if (id === status.node) return "this node";
   const name = byId.get(id) ?? "";
   return name === "" ? shortId(id) : printable(name);
+}
+
+function secrecyText({ level, judge, pretests, keys }: NonNullable<Status["secrecy"]>): string {
+  const roles = {
+    trusted: "this machine is a trusted judge",
+    requested: "this machine will be a trusted judge",
+    no: "",
+  };
+  return [
+    `evaluators: ${level}`,
+    roles[judge],
+    pretests.length === 0 ? "" : `pretests only so far: ${pretests.join(", ")}`,
+    keys === "secret" || level === "all" ? "" : `the keys are ${keys}`,
+  ]
+    .filter((part) => part !== "")
+    .join("; ");
 }

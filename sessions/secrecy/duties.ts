@@ -8,7 +8,7 @@ import { sendAll, setTimer } from "../effects.ts";
 import type { InternalEvent, Live, Machine } from "../state.ts";
 import { requestApproval } from "./approval.ts";
 import { giveAutomaticOrder } from "./automatic-orders.ts";
-import { feedJudges, watchJudges } from "./judge-queue.ts";
+import { expireJudges, feedJudges, watchJudges } from "./judge-queue.ts";
 import { lockedProblems, requestKeys } from "./key-exchange.ts";
 import { coordinatePanel, watchPanels } from "./panels.ts";
 
@@ -28,6 +28,7 @@ function duties(m: Machine, live: Live): readonly boolean[] {
   const hasLocks = basis.manifest.problems.some(({ rootKeyHash }) => rootKeyHash !== undefined);
   const isSage = hasLocks && ledger.administration.seats.isHolder(m.self);
   if (isSage) giveAutomaticOrder(m, live);
+  expireJudges(m, live);
   const isLeading = live.leading !== null && keepsSecrets(ledger);
   return [isSage, isLeading, requestKeys(m, live), reportStatus(m, live), watchJudges(m, live), watchPanels(m, live)];
 }

@@ -4,11 +4,11 @@
  */
 import { type BodyOf, type Instant, JURY, type NodeId, type Task, TRUSTED } from "../../src/model/index.ts";
 import { JUDGE_TASKS_MAX } from "../../src/model/messages/secrecy.ts";
-import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
+import { isTrustedJudge, keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 import { isDecidedAlone, reservedClusterFor } from "../../src/ledger/secrecy/route.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import { enqueue } from "../council/leading.ts";
-import { send } from "../effects.ts";
+import { notify, send } from "../effects.ts";
 import { lookAgainMs } from "../evaluation/shortage.ts";
 import { taskId } from "../evaluation/task.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -122,6 +122,18 @@ function hold({ tasks }: JudgeQueue, id: string, judge: NodeId | null, askedAt: 
   return held;
 }
 
+/** Forgets the judges that have fallen silent. */
+export function expireJudges(m: Machine, live: Live): void {
+  const online = new Map(onlineJudges(m, live));
+  if (online.size === m.secrets.judges.size) return;
+  for (const node of m.secrets.judges.keys()) if (!online.has(node)) m.secrets.judges.delete(node);
+  reportJudges(m, live);
+}
+
+function reportJudges(m: Machine, { ledger }: Live): void {
+  if (keepsSecrets(ledger) && ledger.administration.seats.isHolder(m.self)) notify(m, { type: "judges-changed" });
+}
+
 export function onJudgeStatus(
   m: Machine,
   live: Live,
@@ -129,6 +141,7 @@ export function onJudgeStatus(
   signer: NodeId,
 ): Validity {
   if (!isTrustedJudge(live.ledger, signer)) return ignore("not-a-judge");
+  if (!m.secrets.judges.has(signer)) reportJudges(m, live);
   m.secrets.judges.set(signer, { ...report, at: m.now });
   const queue = queueOf(m, live);
   if (queue === null) return ACCEPT;

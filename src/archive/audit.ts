@@ -54,6 +54,10 @@ import { bundlesIn } from "./collect.ts";
 import { type AuditFault, Fault } from "./fault.ts";
 import { ArchiveError, type ArchiveRecord, readArchive, RECORD, type RecordName } from "./format.ts";
 import { MaterialAudit, type StoredMaterial } from "./materials.ts";
+import { isConcealed } from "../model/sealed-verdict.ts";
+import { isSecretLevel } from "../model/secrecy.ts";
+import type { ProblemKeys } from "../node/packing/index.ts";
+import { ContestSecrets } from "./secrets.ts";
 
 export interface AuditedArchive {
   readonly contest: Hash;
@@ -85,6 +89,8 @@ export interface KeptSubmission {
   readonly files: readonly { readonly name: string; readonly file: string }[];
   /** Folder of the problem's opened package. */
   readonly directory: string;
+  /** At a secret level, certified digests are keyed with it. */
+  readonly sourceKey?: Uint8Array | undefined;
 }
 
 export type AuditResult =
@@ -97,6 +103,8 @@ export interface AuditOptions {
   readonly contest?: Hash | undefined;
   /** How many verdicts to choose at random for re-execution. Their sources and problems go into `directory`. */
   readonly reexecute?: number | "all" | undefined;
+  /** The problems' root keys, if the organizer gave them to this auditor instead of publishing them. */
+  readonly keys?: ProblemKeys | undefined;
   /** Where bundles are opened; emptied by `cleanUp`. */
   readonly directory: string;
   readonly onProgress?: ((offset: number) => void) | undefined;
@@ -159,6 +167,7 @@ class ArchiveAudit {
   #present = 0;
   #bundles: BundleAudit | undefined;
   readonly #materials: MaterialAudit;
+  #secrets: ContestSecrets | undefined;
   readonly #kept: KeptSubmission[] = [];
   readonly #remarks: string[] = [];
 
@@ -293,19 +302,47 @@ class ArchiveAudit {
   #onLogEnd(): void {
     const manifest = this.#manifest;
     if (this.#log === undefined || manifest === undefined) throw new Fault("order", "there is no roster");
+    const secrets = new ContestSecrets(this.#log.ledger, this.#options.keys);
+    if (secrets.wrongKeys.length > 0)
+      throw new Fault("keys", `the given key of ${secrets.wrongKeys.join(", ")} belongs to another contest`);
+    secrets.openFrozenVerdicts();
+    this.#secrets = secrets;
     this.#contents = auditedContest(this.#log);
+    if (isSecretLevel(manifest)) this.#checkSecrets(manifest, this.#contents, secrets);
     this.#bundles = new BundleAudit({
       directory: this.#options.directory,
       manifest,
       contents: this.#contents,
       keys: this.#keys,
+      secrets,
       wanted: bundlesIn(this.#manifestBytes, this.#contents),
       remark: (text) => this.#remarks.push(text),
     });
     this.#wanted = this.#contents.submissions;
     const { reexecute = 0, random = randomInt } = this.#options;
-    const judged = this.#wanted.filter(({ statement }) => statement !== null);
+    const judged = this.#wanted.filter(
+      ({ statement, problem }) => statement !== null && (!secrets.isEncrypted(problem) || secrets.sourceKey(problem)),
+    );
     for (const each of chosenOf(judged, reexecute, random)) this.#chosen.set(each.id, each);
+  }
+
+  /** The fold cannot check a final scoreboard while verdicts are encrypted, so that is done here. */
+  #checkSecrets(
+    manifest: Manifest,
+    { submissions, finalized, boardHash }: AuditedContest,
+    secrets: ContestSecrets,
+  ): void {
+    const locked = manifest.problems.filter(({ id }) => secrets.sourceKey(id) === undefined).map(({ label }) => label);
+    if (locked.length > 0)
+      this.#remarks.push(
+        `the keys of ${locked.join(", ")} are not published: re-executing needs the organizer's key file (--keys)`,
+      );
+    const encrypted = submissions.filter(({ statement }) => statement !== null && isConcealed(statement)).length;
+    if (encrypted > 0) this.#remarks.push(`verdicts that are still encrypted: ${encrypted}`);
+    else if (finalized !== null && finalized.board !== boardHash)
+      throw new Fault("board", "the organizer finalized another scoreboard than the log gives");
+    const alone = submissions.filter(({ voters }) => voters.length === 1).length;
+    if (alone > 0) this.#remarks.push(`verdicts signed by one trusted judge: ${alone} of ${submissions.length}`);
   }
 
   /** In the order of the receipts. */
@@ -346,10 +383,18 @@ class ArchiveAudit {
   }
 
   async #keep(submission: AuditedSubmission, body: Submission, message: SignedMessage): Promise<void> {
+    const program = this.#secrets?.open(message.signer, body);
+    if (program === undefined) {
+      if (submission.statement?.verdict === "CE") return;
+      throw new Fault(
+        "source",
+        `submission ${submission.id} does not decrypt, but its verdict is not a compilation error`,
+      );
+    }
     const directory = path.join(this.#options.directory, "sources");
     await mkdir(directory, { recursive: true });
     const files: { readonly name: string; readonly file: string }[] = [];
-    for (const [index, { filename, source }] of sourceFilesOf(body).entries()) {
+    for (const [index, { filename, source }] of sourceFilesOf(program).entries()) {
       const file = path.join(directory, `${submissionIdOf(message)}.${index}`);
       await writeFile(file, source);
       files.push({ name: filename, file });
@@ -358,6 +403,7 @@ class ArchiveAudit {
       submission,
       files,
       directory: problemDirectory(this.#options.directory, submission.problem, submission.revision),
+      sourceKey: this.#secrets?.sourceKey(submission.problem),
     });
   }
 

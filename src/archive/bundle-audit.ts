@@ -9,6 +9,7 @@ import { chunkLength, openIndex } from "../node/bundles/index.ts";
 import { openSealed } from "../node/packing/index.ts";
 import type { WantedBundle } from "./collect.ts";
 import { Fault } from "./fault.ts";
+import type { ContestSecrets } from "./secrets.ts";
 
 export interface BundleAuditOptions {
   /** Where bundles are opened. */
@@ -16,15 +17,13 @@ export interface BundleAuditOptions {
   readonly manifest: Manifest;
   readonly contents: AuditedContest;
   readonly keys: ReadonlyMap<string, Uint8Array>;
+  readonly secrets: ContestSecrets;
   readonly wanted: readonly WantedBundle[];
   readonly remark: (text: string) => void;
 }
 
-interface OpenBundle {
-  readonly problem: string;
-  readonly revision: number;
+interface OpenBundle extends WantedBundle {
   readonly index: NonNullable<ReturnType<typeof openIndex>>;
-  readonly sealed: boolean;
   /** Its chunks so far. */
   readonly file: string;
   next: number;
@@ -56,8 +55,7 @@ export class BundleAudit {
     const file = path.join(this.#options.directory, "bundle");
     await mkdir(this.#options.directory, { recursive: true });
     await rm(file, { force: true });
-    const { problem, revision, sealed } = wanted;
-    this.#bundle = { problem, revision, sealed, index, file, next: 0 };
+    this.#bundle = { ...wanted, index, file, next: 0 };
   }
 
   async onChunk(payload: Uint8Array): Promise<void> {
@@ -75,16 +73,19 @@ export class BundleAudit {
     if (bundle.sealed) await this.#open(bundle);
   }
 
-  async #open({ problem, revision, file }: OpenBundle): Promise<void> {
+  async #open({ problem, revision, file, locked, isStatementOnly }: OpenBundle): Promise<void> {
     const replaced = this.#options.contents.revisions.get(problem)?.[revision - 1];
-    const key = replaced === undefined ? this.#options.keys.get(problem) : replaced.key;
+    const statementKey = replaced === undefined ? this.#options.keys.get(problem) : replaced.key;
+    const key = locked === undefined ? statementKey : this.#options.secrets.testsKey(problem, locked);
+    if (key === undefined && locked !== undefined) return;
     if (key === undefined || key === null) {
       this.#options.remark(`the key of ${problem} was not released: its bundle stays closed`);
       return;
     }
     const named = this.#options.manifest.problems.find(({ id }) => id === problem)?.package;
-    const content = (replaced === undefined ? named : replaced.package) ?? undefined;
-    const target = problemDirectory(this.#options.directory, problem, revision);
+    const content = locked?.content ?? (replaced === undefined ? named : replaced.package) ?? undefined;
+    const judged = problemDirectory(this.#options.directory, problem, revision);
+    const target = isStatementOnly === true ? `${judged}.statement` : judged;
     await mkdir(path.dirname(target), { recursive: true });
     try {
       await openSealed(createReadStream(file), key, target, content);

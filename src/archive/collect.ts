@@ -1,30 +1,31 @@
 /** From a node's store and bundles to the records of an archive. */
 import type { Appearance } from "../contest/index.ts";
 import {
-  STORED,
   authorities,
   AUTHORITIES_BYTES_MAX,
-  BLOCK_BYTES_MAX,
   block,
+  BLOCK_BYTES_MAX,
   codec,
-  contestIdOf,
-  type Committed,
   committed,
+  type Committed,
+  contestIdOf,
   decodeMessage,
   fromHex,
   type Hash,
   LOG_RANGE_BYTES_MAX,
   type Manifest,
-  type NodeId,
   manifest as manifestShape,
   MANIFEST_BYTES_MAX,
+  type NodeId,
   ROSTER_BYTES_MAX,
   rosterCertificate,
   Seats,
-  submission,
-  SUBMISSION_BYTES_MAX,
   type SourceFile,
   sourceFilesOf,
+  STORED,
+  submission,
+  type Submission,
+  SUBMISSION_BYTES_MAX,
 } from "../model/index.ts";
 import {
   auditCommitted,
@@ -38,6 +39,10 @@ import type { BundleFiles } from "../node/bundles/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 import { KEY_END, type Store } from "../node/store/index.ts";
 import { ArchiveError, type ArchiveRecord } from "./format.ts";
+import type { LockedBundle } from "../model/messages/manifest.ts";
+import { SEALED_FILENAME } from "../model/secrecy.ts";
+import type { ProblemKeys } from "../node/packing/index.ts";
+import { ContestSecrets, type SourceOpener } from "./secrets.ts";
 
 export interface ArchiveParts {
   /** Without the sources, nothing can be re-executed. */
@@ -57,6 +62,8 @@ export interface ArchiveSource {
   readonly onMissing?: (submission: Hash) => void;
   /** Colours, medals and team affiliations from contest.yaml. */
   readonly appearance?: () => Promise<Appearance | null>;
+  /** A sage's root keys, which open encrypted sources and frozen verdicts. They never go into an archive. */
+  readonly rootKeys?: () => ProblemKeys;
 }
 
 type NewRecord = Pick<ArchiveRecord, "name" | "payload">;
@@ -119,10 +126,21 @@ function assertMayExport(audit: LogAudit, { reader, at = Date.now() }: ArchiveSo
 /** What a store's log says. @throws ArchiveError when it is damaged, or not for this reader yet. */
 export async function contestIn(
   source: ArchiveSource,
-): Promise<{ readonly manifest: Manifest; readonly contents: AuditedContest }> {
-  const audit = await logIn(source.store);
+): Promise<{ readonly manifest: Manifest; readonly contents: AuditedContest; readonly open: SourceOpener }> {
+  const { audit, open } = await readableLogIn(source);
   assertMayExport(audit, source, true);
-  return { manifest: audit.ledger.basis.manifest, contents: auditedContest(audit) };
+  return { manifest: audit.ledger.basis.manifest, contents: auditedContest(audit), open };
+}
+
+/** A store's log with the frozen verdicts that its owner can decrypt. @throws ArchiveError when it is damaged. */
+export async function readableLogIn({
+  store,
+  rootKeys,
+}: Pick<ArchiveSource, "store" | "rootKeys">): Promise<{ readonly audit: LogAudit; readonly open: SourceOpener }> {
+  const audit = await logIn(store);
+  const secrets = new ContestSecrets(audit.ledger, rootKeys?.());
+  secrets.openFrozenVerdicts();
+  return { audit, open: secrets.open };
 }
 
 /** A store's log before its first block. @throws ArchiveError when there is none, or it is damaged. */
@@ -141,13 +159,28 @@ export async function logIn(store: Store): Promise<LogAudit> {
   return audit;
 }
 
-/** Undefined if this node does not have it. */
-export async function sourceOf(store: Store, id: Hash): Promise<readonly SourceFile[] | undefined> {
+/** Undefined if this node does not have it, or cannot decrypt it. */
+export async function sourceOf(
+  store: Store,
+  id: Hash,
+  open: SourceOpener = unlessEncrypted,
+): Promise<readonly SourceFile[] | undefined> {
+  const stored = await storedSubmission(store, id);
+  const program = stored && open(stored.submitter, stored.body);
+  return program && sourceFilesOf(program);
+}
+
+export async function storedSubmission(
+  store: Store,
+  id: Hash,
+): Promise<{ readonly submitter: NodeId; readonly body: Submission } | undefined> {
   const encoded = await valueOf(store, BODY_PREFIX + id);
   const message = encoded && decodeMessage(encoded, SUBMISSION_BYTES_MAX + 1024);
   const body = message && codec.decode(submission, message.body, SUBMISSION_BYTES_MAX);
-  return body && sourceFilesOf(body);
+  return message && body && { submitter: message.signer, body };
 }
+
+const unlessEncrypted: SourceOpener = (_submitter, body) => (body.filename === SEALED_FILENAME ? undefined : body);
 
 /** Committed groups, each without blocks that an earlier one holds. */
 async function* logOf(store: Store, audit: LogAudit): AsyncGenerator<Uint8Array> {
@@ -200,6 +233,10 @@ export interface WantedBundle {
   readonly revision: number;
   readonly bundle: Hash;
   readonly sealed: boolean;
+  /** Present if the bundle holds secret tests, which the statement key does not open. */
+  readonly locked?: LockedBundle;
+  /** Whether a locked bundle holds this revision's tests instead. */
+  readonly isStatementOnly?: boolean;
 }
 
 /** In the order of the archive: the manifest's, then the revisions. */
@@ -210,16 +247,28 @@ export function bundlesIn(
   const message = decodeMessage(manifestMessage);
   const value = message && codec.decode(manifestShape, message.body, MANIFEST_BYTES_MAX);
   const problems = value?.problems ?? [];
-  const first = problems.flatMap(({ id, openBundle, sealedBundle }) => [
+  const first = problems.flatMap(({ id, openBundle, ...bundles }) => [
     ...(openBundle === null ? [] : [{ problem: id, revision: 0, bundle: openBundle, sealed: false }]),
-    ...(sealedBundle === null ? [] : [{ problem: id, revision: 0, bundle: sealedBundle, sealed: true }]),
+    ...sealedBundlesOf(id, 0, bundles),
   ]);
   const later = problems.flatMap(({ id }) =>
-    (revisions.get(id) ?? []).flatMap(({ sealedBundle }, index) =>
-      sealedBundle === null ? [] : [{ problem: id, revision: index + 1, bundle: sealedBundle, sealed: true }],
-    ),
+    (revisions.get(id) ?? []).flatMap((bundles, index) => sealedBundlesOf(id, index + 1, bundles)),
   );
   return [...first, ...later];
+}
+
+/** Final tests are in the archive once they have run, as the secret tests of a revision. */
+function sealedBundlesOf(
+  problem: string,
+  revision: number,
+  { sealedBundle, secretTests }: { readonly sealedBundle: Hash | null; readonly secretTests?: LockedBundle },
+): readonly WantedBundle[] {
+  const about = { problem, revision, sealed: true };
+  const statementOnly = secretTests === undefined ? {} : { isStatementOnly: true };
+  return [
+    ...(sealedBundle === null ? [] : [{ ...about, bundle: sealedBundle, ...statementOnly }]),
+    ...(secretTests === undefined ? [] : [{ ...about, bundle: secretTests.bundle, locked: secretTests }]),
+  ];
 }
 
 export async function valueOf(store: Store, key: string): Promise<Uint8Array | undefined> {

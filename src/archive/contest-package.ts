@@ -16,7 +16,7 @@ import {
 import { mayOrder } from "../ledger/administration/authority.ts";
 import type { Hash } from "../model/index.ts";
 import { zipFiles } from "../packages/archive/index.ts";
-import { type ArchiveSource, logIn, sourceOf } from "./collect.ts";
+import { type ArchiveSource, readableLogIn, sourceOf } from "./collect.ts";
 import type { ExportedFeed } from "./feed.ts";
 import { ArchiveError } from "./format.ts";
 
@@ -35,14 +35,16 @@ export interface PackageOptions {
 
 /** `directory` must be new, or empty; it is there whole or not at all. @throws ArchiveError */
 export async function exportContestPackage(
-  { store, reader, at = Date.now(), appearance }: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance">,
+  source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "rootKeys">,
   directory: string,
   { version, programVersion, costPerVirtualMs }: PackageOptions,
 ): Promise<ExportedPackage> {
   const there = await readdir(directory).catch(() => []);
   if (there.length > 0)
     throw new ArchiveError("DIKAST_ARCHIVE_REFUSED", `${directory} is not empty; choose a new folder`, 0);
-  const { ledger } = await logIn(store);
+  const { store, reader, at = Date.now(), appearance } = source;
+  const { audit, open } = await readableLogIn(source);
+  const { ledger } = audit;
   const role = reader === undefined || mayOrder(ledger, reader) ? "admin" : "public";
   const given = { ledger, at: Math.max(at, ledger.blockAt), role, version } as const;
   const partial = `${directory}.partial`;
@@ -51,7 +53,7 @@ export async function exportContestPackage(
     await mkdir(partial, { recursive: true });
     const held = new Set<Hash>();
     for (const submission of role === "admin" ? viewOf(given).submissions : []) {
-      const files = await sourceOf(store, submission.id);
+      const files = await sourceOf(store, submission.id, open);
       if (files === undefined) continue;
       held.add(submission.id);
       const folder = path.join(partial, "submissions", submissionIdOf(submission));

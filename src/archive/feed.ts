@@ -1,8 +1,8 @@
 /** The contest as an event feed of the CLICS Contest API, in one file, for the ICPC resolver and other tools. */
 import { type ApiVersion, type FeedEvent, NO_KNOWLEDGE, resolverFeedOf, viewOf } from "../clics/index.ts";
 import { mayOrder } from "../ledger/administration/authority.ts";
-import { type ArchiveSource, logIn } from "./collect.ts";
 import { writeStream } from "./files.ts";
+import { type ArchiveSource, readableLogIn } from "./collect.ts";
 
 export interface ExportedFeed {
   readonly bytes: number;
@@ -13,11 +13,12 @@ export interface ExportedFeed {
 
 /** Organizers' nodes write the whole truth, participants' what the board shows. @throws ArchiveError when the log is damaged. */
 export async function exportFeed(
-  { store, reader, at = Date.now(), appearance }: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance">,
+  source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "rootKeys">,
   file: string,
   version: ApiVersion,
 ): Promise<ExportedFeed> {
-  const { ledger } = await logIn(store);
+  const { reader, at = Date.now(), appearance } = source;
+  const { ledger } = (await readableLogIn(source)).audit;
   const role = reader === undefined || mayOrder(ledger, reader) ? "admin" : "public";
   const knowledge = { ...NO_KNOWLEDGE, appearance: (await appearance?.()) ?? null };
   // Where this machine's clock is behind, the log knows better.

@@ -21,7 +21,7 @@ export async function exportArchive(source: ArchiveSource, file: string, parts: 
 
 /** All submissions as a zip, with `submissions.csv`; equal stores give equal bytes. @throws as {@link exportArchive} */
 export async function exportSubmissions(source: ArchiveSource, file: string): Promise<number> {
-  const { manifest, contents } = await contestIn(source);
+  const { manifest, contents, open } = await contestIn(source);
   const exported = contents.submissions.map((submission): ExportedSubmission => {
     const { id, submitter, problem, language, at, statement, practice } = submission;
     return {
@@ -39,7 +39,7 @@ export async function exportSubmissions(source: ArchiveSource, file: string): Pr
   // File names are in the sources.
   const named = new Map<Hash, readonly SourceFile[]>();
   for (const { id } of exported) {
-    const files = await sourceOf(source.store, id);
+    const files = await sourceOf(source.store, id, open);
     if (files === undefined) source.onMissing?.(id);
     else named.set(id, files);
   }

@@ -18,7 +18,13 @@ export {
   type KeptSubmission,
 } from "./audit.ts";
 export { problemDirectory } from "./bundle-audit.ts";
-export { type ArchiveParts, type ArchiveSource, recordsOf, sourceOf as storedSource } from "./collect.ts";
+export {
+  type ArchiveParts,
+  type ArchiveSource,
+  recordsOf,
+  sourceOf as storedSource,
+  storedSubmission,
+} from "./collect.ts";
 export { type ExportedPackage, exportContestPackage } from "./contest-package.ts";
 export type { AuditFault } from "./fault.ts";
 export { type ExportedFeed, exportFeed } from "./feed.ts";
@@ -27,3 +33,4 @@ export { ARCHIVE_LINE, ArchiveError, type ArchiveRecord, readArchive, RECORD, wr
 export { MATERIAL_FILE_BYTES_MAX, setMaterials, type StoredMaterial } from "./materials.ts";
 export { pastIn, type PastContest } from "./past.ts";
 export { type Comparison, reexecute, type Reexecuted, type ReexecutionOutcome } from "./reexecution.ts";
+export type { SourceOpener } from "./secrets.ts";

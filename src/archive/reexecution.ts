@@ -8,6 +8,7 @@ import type { JudgeTask, Sandbox } from "../../sandbox/index.ts";
 import type { JudgeResult, Problem, Statement } from "../model/index.ts";
 import { PROBLEM_FILE } from "../node/packing/index.ts";
 import type { KeptSubmission } from "./audit.ts";
+import { keyedDigest } from "../model/sealed-verdict.ts";
 
 export type Comparison = "bits" | "verdicts";
 
@@ -46,7 +47,8 @@ export async function* reexecute(
     if (statement === null) continue;
     const task = await taskOf(each);
     const result = await judge(task);
-    const [certified, found] = [describe(statement), describe(result)];
+    const digest = each.sourceKey ? keyedDigest(each.sourceKey, statement.submission, result.digest) : result.digest;
+    const [certified, found] = [describe(statement), describe({ ...result, digest })];
     let outcome: ReexecutionOutcome = "different";
     if (certified === found) outcome = "equal";
     else if (result.verdict === "JE") outcome = "not-judged";

@@ -35,3 +35,4 @@ export {
 } from "./standings.ts";
 export { elapsedMs, endOf, instantOf, isOver, isPaused, type Pause, type Timeline } from "./timeline.ts";
 export * from "../compat/contest.ts";
+export { coresNeeded, describeCores, describeLevel, type JudgingLoad } from "./secrecy-advice.ts";

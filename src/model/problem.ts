@@ -144,6 +144,8 @@ export interface Problem {
   readonly type: "pass-fail" | "scoring";
   readonly limits: ProblemLimits;
   readonly validator: OutputValidator;
+  /** In the contestants' copy at a secret level: `validator` only stands in for the real checker or interactor. */
+  readonly hasSecretValidator?: true;
   /** Multi-pass problems only: how often a submission runs on one test at most, each time on what the validator wrote. */
   readonly passesMax?: number;
   /** Whether the validator's `score.txt` counts: never, must be there for an accepted test, or counts where it is there. */

@@ -32,6 +32,11 @@ export function isSecretLevel({ evaluators }: { readonly evaluators?: Manifest["
   return evaluators === "organizers" || evaluators === "solvers";
 }
 
+/** Every bundle that the manifest names for a problem. */
+export function bundlesOfProblem({ openBundle, sealedBundle, secretTests, finalTests }: ProblemEntry): readonly Hash[] {
+  return [openBundle, sealedBundle, secretTests?.bundle, finalTests?.bundle].flatMap((bundle) => bundle ?? []);
+}
+
 /** The key has a fixed length and the purpose ends at a NUL, so different arguments never hash the same bytes. */
 export function deriveKey(key: Uint8Array, purpose: string, context = ""): Uint8Array {
   return hashBytesOf(concat(encoder.encode(`dikast/3/${purpose}\0`), key, encoder.encode(context)));

@@ -26,6 +26,8 @@ export interface ContestProblem {
   readonly pointsMicros: number | undefined;
   /** Submissions of one participant; undefined: without a limit. */
   readonly submissionsMax: number | undefined;
+  /** Ids of the groups or tests that run only after the end, such as `secret/final`. Absent if there are none. */
+  readonly finalTests?: readonly string[];
   readonly package: ProblemPackage;
 }
 
@@ -37,7 +39,7 @@ export interface ContestNetwork {
   /** Verdicts of a hundred that a jury runs again. */
   readonly checksPercent: number | undefined;
   readonly councilSize: number | undefined;
-  readonly evaluators: "all" | "jurors" | "jurors-first" | undefined;
+  readonly evaluators: "all" | "jurors" | "jurors-first" | "organizers" | "solvers" | undefined;
   readonly keepRegions: boolean | undefined;
   readonly registration: "open" | "token" | "allow-list" | undefined;
   /** Registration is closed before and after; by the clock, whatever the start. */

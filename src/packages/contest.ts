@@ -21,6 +21,7 @@ import { misnamedSettings } from "./misnamed.ts";
 import type { ProblemPackage } from "./model.ts";
 import { readPackage } from "./package.ts";
 import { compareNames } from "./tree.ts";
+import { withFinalTests } from "./final-tests.ts";
 
 const badValue: Fail = (message, position) => {
   throw new ContestError("DIKAST_CONTEST_BAD_VALUE", message, position);
@@ -79,7 +80,7 @@ export async function readContest(directory: string): Promise<Contest> {
     organizations: yaml.organizations,
     groups: yaml.groups,
     settings: yaml.settings,
-    problems: problems.map((problem) => ({
+    problems: withFinalTests(problems, yaml.finalTests, (index) => entries?.[index]?.finalTests).map((problem) => ({
       ...problem,
       submissionsMax: problem.submissionsMax ?? yaml.submissionsMax,
       package: {

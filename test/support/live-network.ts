@@ -5,13 +5,19 @@ import { pino } from "pino";
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { SubmissionView, Timing } from "../../sessions/index.ts";
 import type { Board } from "../../src/contest/index.ts";
-import type { Hash, Language, NodeId } from "../../src/model/index.ts";
+import type { Hash, Language, NodeId, SignedMessage, StoredRecord } from "../../src/model/index.ts";
 import { BundleFiles } from "../../src/node/bundles/index.ts";
 import { loadSettings } from "../../src/node/config/index.ts";
 import { fastSigner } from "../../src/node/identity/index.ts";
-import { keepOrganized, organize, type OrganizedContest, sageCard } from "../../src/node/organizer/index.ts";
+import {
+  keepOrganized,
+  loadOrganized,
+  organize,
+  type OrganizedContest,
+  sageCard,
+} from "../../src/node/organizer/index.ts";
 import { type NodeNotice, type RunningNode, startNode } from "../../src/node/runtime/index.ts";
-import { openStore, type Store } from "../../src/node/store/index.ts";
+import { KEY_END, openStore, type Store } from "../../src/node/store/index.ts";
 import { readContest } from "../../src/packages/index.ts";
 import { eventually, within } from "./eventually.ts";
 import { secretKeyFor } from "./keys.ts";
@@ -28,6 +34,8 @@ export interface LiveNetworkOptions {
   /** The test opens the contest, so `start` returns once all nodes are registered. */
   readonly isOpenedByHand?: boolean;
   readonly timing?: Partial<Timing>;
+  /** Sees every message that a node receives, directly or by gossip. */
+  readonly onMessage?: (node: string, message: SignedMessage) => void;
   readonly onNotice?: (node: string, notice: NodeNotice) => void;
 }
 
@@ -86,6 +94,24 @@ export class LiveNetwork {
       async (parts) =>
         await startNode({ ...parts, role: "participant", contest: this.node("sage").contest, sages: this.#sages }),
     );
+  }
+
+  /** A node that does not compete: an observer, a judge-only machine, or one with the judges' invite as its token. */
+  async startOther(name: string, role: "observer" | "juror", token: string | null = null): Promise<void> {
+    const { contest } = this.node("sage");
+    await this.#open(name, async (parts) => await startNode({ ...parts, role, token, contest, sages: this.#sages }));
+  }
+
+  /** Starts the sage again after `stop("sage")`. */
+  async restartSage(): Promise<void> {
+    const organized = await loadOrganized(path.join(this.#options.directory, "sage"));
+    if (organized === undefined) throw new RangeError("the sage has never run");
+    await this.#open("sage", async (parts) => await this.#serve(parts, organized));
+  }
+
+  /** Everything in a node's database. */
+  async records(name: string): Promise<readonly StoredRecord[]> {
+    return (await this.#members.get(name)?.store.read({ from: "", to: KEY_END })) ?? [];
   }
 
   async stop(name: string): Promise<void> {
@@ -217,6 +243,7 @@ export class LiveNetwork {
       token: null,
       ...(this.#options.timing === undefined ? {} : { timing: this.#options.timing }),
       sandbox: async () => shared,
+      onMessage: (message) => this.#options.onMessage?.(name, message),
       onFatal: (error) => {
         throw error;
       },

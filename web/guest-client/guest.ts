@@ -28,6 +28,8 @@ import { GuestOutbox } from "./outbox.ts";
 import { registrationOf } from "./messages.ts";
 import { type GuestStorage, GuestStore } from "./store.ts";
 import { CheckedVerdicts } from "./verdicts.ts";
+import { openedFiles, openedView, type SecretContext, withOwnVerdicts } from "./secrets.ts";
+import { isSecretLevel } from "../../src/model/secrecy.ts";
 
 export type { Checked } from "./log-checker.ts";
 export type { HostStatus } from "./hosts.ts";
@@ -97,6 +99,9 @@ class BrowserGuest implements Guest {
   readonly #hosts: Hosts;
   readonly #outbox: GuestOutbox;
   readonly #verdicts: CheckedVerdicts;
+  /** The guest's frozen verdicts, which only this browser can decrypt. */
+  readonly #frozen = new Map<string, SubmissionView>();
+  #secrets: Omit<SecretContext, "key"> | undefined;
   /** The operations that are not simply forwarded to the host. */
   readonly #answers: { readonly [N in Name]?: Answer<N> };
 
@@ -121,7 +126,23 @@ class BrowserGuest implements Guest {
         }, stop),
       submissions: async (request, _onNews, stop) => {
         const reply = (await this.#read("submissions", request, stop)) as ReplyOf<"submissions">;
-        return { type: "submissions", submissions: this.#withUnsent(reply.submissions) };
+        return {
+          type: "submissions",
+          submissions: this.#withUnsent(reply.submissions.map((view) => this.#open(view))),
+        };
+      },
+      submission: async (request, _onNews, stop) => {
+        const reply = (await this.#read("submission", request, stop)) as ReplyOf<"submission">;
+        return { ...reply, submission: this.#open(reply.submission) };
+      },
+      standings: async (request, _onNews, stop) => {
+        const reply = (await this.#read("standings", request, stop)) as ReplyOf<"standings">;
+        const { standings } = reply;
+        if (standings === null || standings.hiddenFrom === null || !isSecretLevel(this.#secrets?.manifest ?? {}))
+          return reply;
+        await this.ask("submissions", { of: this.id }, () => {}, stop);
+        const submissions = withOwnVerdicts(standings.submissions, this.#frozen);
+        return { ...reply, standings: { ...standings, submissions } };
       },
       clarifications: async (request, _onNews, stop) =>
         this.#opened((await this.#read("clarifications", request, stop)) as GuestClarifications),
@@ -154,6 +175,7 @@ class BrowserGuest implements Guest {
   #entered(connection: HostConnection): void {
     const { invitation, contest, name } = connection;
     this.contest.value = contest.manifest.name;
+    this.#secrets = { contest: contest.id, manifest: contest.manifest };
     this.needsToken.value = invitation.needsToken;
     this.closed.value = invitation.closed;
     this.name.value = name;
@@ -198,8 +220,10 @@ class BrowserGuest implements Guest {
 
   async #try(request: RequestOf<"try">, onProgress: OnProgress, stop?: AbortSignal): Promise<unknown> {
     const plain = new TextEncoder().encode(JSON.stringify(request));
-    const run = async (host: HostConnection): Promise<unknown> =>
-      await host.ask("sealed-try", { sealed: host.sealed(plain) }, onProgress, stop);
+    const run = async (host: HostConnection): Promise<unknown> => {
+      await assertMayRunAt(host, stop);
+      return await host.ask("sealed-try", { sealed: host.sealed(plain) }, onProgress, stop);
+    };
     return await this.#hosts.ask(run, stop);
   }
 
@@ -207,7 +231,16 @@ class BrowserGuest implements Guest {
     const { sealed } = await this.#hosts.ask(async (host) => await host.ask("sealed-source", { submission }));
     const plain = openPayload(this.#store.key().box, fromBase64(sealed));
     if (plain === undefined) throw new NodeError("DIKAST_NO_SOURCE", "the source from the host could not be decrypted");
-    return JSON.parse(new TextDecoder().decode(plain)) as unknown;
+    const reply = JSON.parse(new TextDecoder().decode(plain)) as ReplyOf<"source">;
+    if (reply.encrypted === undefined || this.#secrets === undefined) return reply;
+    return { type: "source", files: openedFiles({ ...this.#secrets, key: this.#store.key() }, reply.encrypted) };
+  }
+
+  #open(view: SubmissionView): SubmissionView {
+    if (this.#secrets === undefined) return view;
+    const opened = openedView({ ...this.#secrets, key: this.#store.key() }, view);
+    if (view.sealedVerdict !== undefined) this.#frozen.set(view.submission, opened);
+    return opened;
   }
 
   /** Adds the submissions that only this browser knows. */
@@ -260,7 +293,11 @@ class BrowserGuest implements Guest {
 
   #onEvent(event: PageEvent, host: HostConnection): PageEvent {
     this.#outbox.handle(event, host);
-    if (event.type === "submission") this.#onSubmission(event.submission);
+    if (event.type === "standings") return { ...event, submissions: withOwnVerdicts(event.submissions, this.#frozen) };
+    if (event.type === "submission") {
+      this.#onSubmission(event.submission);
+      return { ...event, submission: this.#open(event.submission) };
+    }
     return event.type === "status" ? { type: "status", status: this.#status(event.status, host) } : event;
   }
 
@@ -287,4 +324,15 @@ class BrowserGuest implements Guest {
   addressAt({ addresses: [address = ""] }: GuestHost): string {
     return `${address}/#guest=${this.#store.key().text}`;
   }
+}
+
+/** A test run shows the program to the host. At a secret level that is allowed only at a trusted judge. */
+async function assertMayRunAt(host: HostConnection, stop?: AbortSignal): Promise<void> {
+  if (!isSecretLevel(host.contest.manifest)) return;
+  const { status } = (await host.read("status", {}, stop)) as ReplyOf<"status">;
+  if (status.secrecy?.judge === "trusted" || status.secrecy?.keys === "published") return;
+  throw new NodeError(
+    "DIKAST_UNTRUSTED_HOST",
+    "a test run would show your code to another contestant's machine; open the page at the organizer's address to run it",
+  );
 }

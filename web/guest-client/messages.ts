@@ -14,6 +14,7 @@ import type { SubmissionView } from "../../sessions/index.ts";
 import { NodeError } from "../transport.ts";
 import { fromBase64 } from "./bytes.ts";
 import { type GuestKey, secretBytes } from "./key.ts";
+import { sealedSubmission } from "./secrets.ts";
 
 const NONCE_BYTES = 16;
 /** Guests do not judge, so they have no judge profile. */
@@ -62,7 +63,7 @@ export function submissionOf(
   const { language, filename, companions = [] } = program;
   const bad = [program, ...companions].find((file) => !FILENAME.test(file.filename));
   if (bad !== undefined) throw new NodeError("DIKAST_BAD_FILENAME", `${bad.filename} is not a valid file name`);
-  const body: Submission = {
+  const plain: Submission = {
     problem:
       manifest.problems.find(({ id, label }) => id === program.problem || label === program.problem)?.id ??
       program.problem,
@@ -73,6 +74,7 @@ export function submissionOf(
     nonce: secretBytes(NONCE_BYTES),
     at,
   };
+  const body = sealedSubmission(context, plain);
   return {
     message: signMessage(
       key.signer,

@@ -54,8 +54,13 @@ export function registerAdministration(contest: Command): void {
     });
   withSharedOptions(contest.command("finalize"))
     .description("declare the results final: refused while anything is unjudged or unanswered; signs the board")
-    .action(async (options: SharedOptions) => {
-      await giveOrder(options, { type: "finalize" }, "the results are final; dikast export --archive FILE keeps them");
+    .option("--withhold-keys", "keep hidden tests and sources secret, for instance to reuse the problems")
+    .action(async (options: SharedOptions & { readonly withholdKeys?: true }) => {
+      await giveOrder(
+        options,
+        { type: "finalize", withholdKeys: options.withholdKeys === true },
+        "the results are final; dikast export --archive FILE keeps them",
+      );
       if (options.json === true) return;
       const { life } = await ask(options, { type: "life" });
       if (life.frozenFrom !== null) print("participants still see the frozen board: dikast contest unfreeze shows it");

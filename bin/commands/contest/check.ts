@@ -1,6 +1,6 @@
 /** `dikast contest check DIR` */
 import { realpath } from "node:fs/promises";
-import type { Command } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
 import { checkContest, type Finding, formatFinding } from "../../../src/packages/check/index.ts";
 import type { ProblemPackage } from "../../../src/packages/index.ts";
 import { counted, EXIT_FAILURE, print, printJson, Progress, printable, styled } from "../../support/output.ts";
@@ -8,9 +8,11 @@ import { withPackageFolder } from "../../support/package-source.ts";
 import { type SandboxKind, sandboxOption, withSandbox } from "../judging/sandbox-choice.ts";
 import { checkRules } from "./rules.ts";
 import { verifyPackage } from "./verification.ts";
+import { secrecyReport } from "./secrecy.ts";
 
 interface Options {
   readonly verify?: true;
+  readonly teams: number;
   readonly json?: true;
   readonly sandbox: SandboxKind;
 }
@@ -28,6 +30,12 @@ validators.`,
     )
     .argument("<dir>", "the folder of a contest or of one problem package, or a .zip of it")
     .option("--verify", "run example submissions and input validators (takes a while)")
+    .option(
+      "--teams <n>",
+      "the expected number of teams, to estimate the cores that trusted judges need",
+      teamCount,
+      100,
+    )
     .addOption(sandboxOption())
     .option("--json", "JSON Lines: one object a finding, a summary last")
     .action(async (directory: string, options: Options) => {
@@ -43,9 +51,13 @@ async function check(directory: string, options: Options): Promise<void> {
   const all = [...findings, ...verified];
   const errors = all.filter((finding) => finding.severity === "error").length;
   const warnings = all.length - errors;
+  // A single package has no contest settings to speak of.
+  const isContest = contest !== undefined && contest.problems[0]?.package.directory !== contest.directory;
+  const secrecy = isContest ? secrecyReport(contest, options.teams) : undefined;
   if (options.json === true)
-    printJson({ type: "summary", contest: contest?.id ?? null, problems: packages.length, errors, warnings });
+    printJson({ type: "summary", contest: contest?.id ?? null, problems: packages.length, errors, warnings, secrecy });
   else {
+    for (const note of secrecy?.notes ?? []) print(`note: ${note}`);
     const name = contest === undefined ? "the contest cannot be read" : counted(packages.length, "problem");
     const text = `${name}: ${counted(errors, "error")}, ${counted(warnings, "warning")}`;
     print(errors > 0 ? styled("red", text) : styled("green", text));
@@ -76,4 +88,9 @@ async function verify(root: string, packages: readonly ProblemPackage[], options
     return 0;
   });
   return findings;
+}
+
+function teamCount(text: string): number {
+  if (!/^[1-9]\d{0,5}$/.test(text)) throw new InvalidArgumentError("expected a number from 1 to 999999");
+  return Number(text);
 }

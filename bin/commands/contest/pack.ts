@@ -18,6 +18,7 @@ import { type SandboxKind, sandboxOption, withSandbox } from "../judging/sandbox
 import { settleContest } from "../judging/verification.ts";
 import { CommandError, counted, print, printJson, Progress } from "../../support/output.ts";
 import { replaceFile } from "../../../src/files/index.ts";
+import { isSecretLevel } from "../../../src/model/secrecy.ts";
 
 interface Options {
   readonly out: string;
@@ -94,7 +95,11 @@ async function pack(contest: Contest, options: Options, signal: AbortSignal): Pr
     );
   if (`${keyFile}/`.startsWith(`${out}/`))
     throw new CommandError("DIKAST_CONTEST_KEYS_INSIDE", "the key file must not lie in the folder that is handed out");
+  const hasSecrets = isSecretLevel(contest.network) || contest.problems.some(({ finalTests }) => finalTests);
+  const until = hasSecrets ? "ends" : "starts";
   const known = await loadKeys(keyFile);
+  if (hasSecrets && known !== undefined)
+    process.stderr.write(`warning: reusing the keys in ${keyFile}; delete it first if a contest has used them\n`);
   const keys = completedKeys(
     contest.problems.map((problem) => problem.id),
     known,
@@ -120,7 +125,7 @@ async function pack(contest: Contest, options: Options, signal: AbortSignal): Pr
     });
   else
     print(
-      `Packed into ${options.out}. The keys are in ${keyFile}: keep that file to yourself until the contest starts.`,
+      `Packed into ${options.out}. The keys are in ${keyFile}: keep that file to yourself until the contest ${until}.`,
     );
 }
 
@@ -142,7 +147,11 @@ async function packProblems(
       progress.show(
         `${problem.label} ${problem.id}: ${Math.floor((100 * doneBytes) / totalBytes)} % of ${(totalBytes / 2 ** 20).toFixed(1)} MiB`,
       );
-    const entry = await packContestProblem(problem, key, files, { signal, onProgress });
+    const entry = await packContestProblem(problem, key, files, {
+      signal,
+      onProgress,
+      evaluators: contest.network.evaluators,
+    });
     progress.clear();
     entries.push(entry);
     if (json === true) printJson({ type: "problem-packed", ...entry });

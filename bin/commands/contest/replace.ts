@@ -28,7 +28,13 @@ Example:
         import("../../../src/node/organizer/index.ts"),
       ]);
       const files = new BundleFiles(path.join(dataDirectory(options), "bundles"));
-      const { wish, label } = await replacementOf(directory, named, options.reason, files).catch((error: unknown) => {
+      const { wish, label } = await replacementOf(
+        directory,
+        named,
+        options.reason,
+        files,
+        dataDirectory(options),
+      ).catch((error: unknown) => {
         if (!(error instanceof OrganizerError)) throw error;
         throw new CommandError(error.code, error.message, MISTAKES.has(error.code) ? EXIT_USAGE : undefined);
       });

@@ -31,7 +31,8 @@ export type ServiceNode = Pick<
   | "organizing"
 > & {
   readonly library: Pick<RunningNode["library"], "openCount">;
-  readonly archived?: Omit<RunningNode["archived"], "appearance"> & Partial<RunningNode["archived"]>;
+  readonly archived?: Omit<RunningNode["archived"], "appearance" | "rootKeys" | "open"> &
+    Partial<RunningNode["archived"]>;
   readonly hearAll?: RunningNode["hearAll"];
   readonly tracing?: Pick<RunningNode["tracing"], "stepsAt">;
 };

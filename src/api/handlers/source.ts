@@ -1,12 +1,15 @@
 /** Reads the files of a submission. */
-import { type Hash, type NodeId, type SourceFile, sourceFilesOf } from "../../model/index.ts";
+import { type Hash, type NodeId, type SourceFile, sourceFilesOf, type Submission, toHex } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
+import { programOf } from "../../../sessions/index.ts";
 
 export interface SourceReply {
   readonly type: "source";
   /** `text` is null if the file is not valid UTF-8. */
   readonly files: readonly { readonly filename: string; readonly text: string | null; readonly bytes: number }[];
+  /** For a guest at a secret level, in place of the files: its submission, in hex. The browser decrypts it. */
+  readonly encrypted?: { readonly problem: string; readonly nonce: string; readonly source: string };
 }
 
 /** Guests and participants can read their own sources, and organizers can read all. @throws ApiError */
@@ -15,6 +18,11 @@ export async function sourceOf(node: ServiceNode, id: Hash, guest: NodeId | null
   if (submitter === undefined) throw new ApiError("DIKAST_UNKNOWN_SUBMISSION", "there is no such submission");
   if (submitter !== (guest ?? node.id) && !(guest === null && node.organizing.isEntitled))
     throw new ApiError("DIKAST_NOT_YOURS", "only the submitter and the organizers can read this source");
+  const body = guest === null ? undefined : await submissionIn(node, id);
+  if (body !== undefined && programOf(node.state, submitter, body) === undefined) {
+    const encrypted = { problem: body.problem, nonce: toHex(body.nonce), source: toHex(body.source) };
+    return { type: "source", files: [], encrypted };
+  }
   const files = await sourceFiles(node, id);
   return {
     type: "source",
@@ -28,12 +36,18 @@ export function submitterOf({ state }: Pick<ServiceNode, "state">, id: Hash): No
 
 /** Does not check who is asking. @throws ApiError if this node does not have the files */
 export async function sourceFiles(node: ServiceNode, id: Hash): Promise<readonly SourceFile[]> {
-  const queued = node.state.outbox.get(id)?.submission;
-  if (queued !== undefined) return sourceFilesOf(queued);
-  const { storedSource } = await import("../../archive/index.ts");
-  const files = node.archived && (await storedSource(node.archived.store, id));
-  if (files !== undefined) return files;
+  const [submitter, body] = [submitterOf(node, id), await submissionIn(node, id)];
+  const program = submitter && body && programOf(node.state, submitter, body);
+  if (program !== undefined) return sourceFilesOf(program);
   throw new ApiError("DIKAST_NO_SOURCE", "this node does not have the source; if it is new, try again in a moment");
+}
+
+/** As it was signed, so at a secret level its files are encrypted. */
+async function submissionIn(node: ServiceNode, id: Hash): Promise<Submission | undefined> {
+  const queued = node.state.outbox.get(id)?.submission;
+  if (queued !== undefined || node.archived === undefined) return queued;
+  const { storedSubmission } = await import("../../archive/index.ts");
+  return (await storedSubmission(node.archived.store, id))?.body;
 }
 
 function textOf(source: Uint8Array): string | null {

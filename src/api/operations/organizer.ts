@@ -1,7 +1,7 @@
 /** Operations that run the contest: registration, admin commands, rejudging and authority. */
 import path from "node:path";
 import * as v from "valibot";
-import { type AdminCommand, ordersOf } from "../../../sessions/index.ts";
+import { type AdminCommand, logOf, ordersOf } from "../../../sessions/index.ts";
 import { rejudgeable } from "../../ledger/administration/rejudging.ts";
 import { action, fromHex, type NodeId } from "../../model/index.ts";
 import { BundleFiles } from "../../node/bundles/index.ts";
@@ -23,10 +23,13 @@ function isAction(command: { readonly type: string; readonly key?: unknown }): b
 }
 
 const adminCommand = v.variant("type", [
-  v.object({ type: v.literal("finalize") }),
+  v.object({ type: v.literal("finalize"), withholdKeys: v.optional(v.boolean(), false) }),
+  v.object({ type: v.literal("publish-keys") }),
   v.object({ type: v.literal("answer"), question: hash, toAll: flag, quote: flag, text: anyText }),
   v.pipe(
-    v.looseObject({ type: v.pipe(v.string(), v.notValues(["finalize", "answer"])) }),
+    v.looseObject({
+      type: v.pipe(v.string(), v.notValues(["finalize", "answer", "publish-keys", "open-verdicts", "final-tests"])),
+    }),
     v.check((command) => isAction(command), "is not a valid admin command, or exceeds a limit"),
   ),
 ]) as unknown as v.GenericSchema<AdminCommand>;
@@ -127,7 +130,10 @@ export const ORGANIZER_OPERATIONS = {
   rejudgeable: operation({
     request: nothing,
     allow: ["organizer"],
-    run: ({ state: { live } }) => ({ type: "rejudgeable", groups: live === null ? [] : rejudgeable(live.ledger) }),
+    run: ({ state }) => {
+      const log = logOf(state);
+      return { type: "rejudgeable", groups: log === null ? [] : rejudgeable(log.ledger) };
+    },
   }),
   /** Replaces a problem's tests, limits and validators with those in a contest folder on this machine. */
   "exchange-tests": operation({
@@ -137,7 +143,13 @@ export const ORGANIZER_OPERATIONS = {
       // The package readers load on first use.
       const { replacementOf } = await import("../../node/organizer/index.ts");
       const files = new BundleFiles(path.join(dataDirectory, "bundles"));
-      const { wish } = await replacementOf(request.folder, problemId(node, request.problem), request.reason, files);
+      const { wish } = await replacementOf(
+        request.folder,
+        problemId(node, request.problem),
+        request.reason,
+        files,
+        dataDirectory,
+      );
       await sendToLog(node, { type: "order", wish });
       return DONE;
     },

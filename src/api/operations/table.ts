@@ -9,6 +9,7 @@ import { NODE_OPERATIONS } from "./node.ts";
 import type { AnyOperation, Role, Trigger } from "./operation.ts";
 import { ORGANIZER_OPERATIONS } from "./organizer.ts";
 import { SUBMISSION_OPERATIONS } from "./submissions.ts";
+import { SECRECY_OPERATIONS } from "./secrecy.ts";
 
 export const OPERATIONS = {
   ...NODE_OPERATIONS,
@@ -16,6 +17,7 @@ export const OPERATIONS = {
   ...SUBMISSION_OPERATIONS,
   ...ORGANIZER_OPERATIONS,
   ...HALL_OPERATIONS,
+  ...SECRECY_OPERATIONS,
 };
 
 export type OperationName = keyof typeof OPERATIONS;

@@ -39,6 +39,7 @@ export type SettingControl =
 export const SECTIONS = {
   basics: "Name and times",
   people: "Registration",
+  secrecy: "Secrecy",
   scoring: "Submissions and scoring",
   network: "Network",
   results: "Results and exports",

@@ -123,6 +123,37 @@ export const CONTEST_SETTINGS = {
     example: "2027-01-16 09:45 Europe/Amsterdam",
   },
 
+  evaluators: {
+    keys: ["evaluators"],
+    section: "secrecy",
+    kind: {
+      type: "choice",
+      choices: {
+        solvers: "a contestant's machine judges only problems that its owner has solved; yours judge the first solves",
+        organizers: "only your machines judge; contestants get statements and samples",
+        all: "every machine judges; anyone who looks can find the tests and other contestants' solutions",
+        "jurors-first": "judge-only machines, and others if there are too few; nothing is secret",
+        jurors: "judge-only machines; nothing is secret",
+      },
+    },
+    label: "Who judges",
+    help:
+      "A machine that judges sees the hidden tests and the source code. solvers and organizers keep them secret, " +
+      "and need a trusted judge, such as your own machine, to stay online.",
+    default: "all",
+    example: "solvers",
+  },
+  finalTests: {
+    keys: ["final_tests"],
+    section: "secrecy",
+    kind: { type: "custom", syntax: "list of folders in `data/secret`" },
+    control: "lines",
+    label: "Final tests",
+    help: "Test groups that stay encrypted until the end and then decide. The other tests serve as pretests.",
+    ifOmitted: "all tests run during the contest",
+    example: "[final]",
+  },
+
   languages: {
     keys: ["languages"],
     section: "scoring",
@@ -220,21 +251,6 @@ export const CONTEST_SETTINGS = {
       "must be running at the start. `dikast sage card` prints these lines on the other machine, which then joins " +
       "with `dikast sage --join INVITE`.",
     example: '\n  - id: 16Uiu2HAm…\n    addresses: [/ip4/192.0.2.8/tcp/9000]\n    beacon: "5f0c…"',
-  },
-  evaluators: {
-    keys: ["evaluators"],
-    section: "network",
-    kind: {
-      type: "choice",
-      choices: {
-        all: "every machine",
-        "jurors-first": "judge-only machines, and others if there are too few",
-        jurors: "judge-only machines",
-      },
-    },
-    label: "Judging machines",
-    help: "A machine that judges a submission receives its source code.",
-    default: "all",
   },
   sessionLength: {
     keys: ["session_length"],
@@ -371,5 +387,6 @@ export const PROBLEM_SETTINGS: readonly Pick<Setting, "keys" | "help" | "example
     help: "What a full solution is worth. The default is the package's maximum, or 100.",
     example: "100",
   },
+  { keys: ["final_tests"], help: "Replaces the contest's final tests. `[]` means that the problem has none." },
   { keys: ["max_submissions"], help: "Replaces the contest's limit on submissions.", example: "20" },
 ];

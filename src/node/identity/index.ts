@@ -5,7 +5,7 @@
  * const signer = fastSigner(await loadOrCreateKey(dataDirectory));
  * ```
  */
-export { fastSigner, fastVerifier, hasNativeCrypto, nativeVerify } from "./fast-crypto.ts";
+export { fastSigner, fastVerifier, hasNativeCrypto, nativeVerify, fastSharedPoint } from "./fast-crypto.ts";
 export { sealedBox } from "./sealed-box.ts";
 export { systemHash } from "./system-hash.ts";
 export { KeyError, loadKey, loadOrCreateKey } from "./key-file.ts";

@@ -58,7 +58,9 @@ function listed(problems: readonly { readonly label: string; readonly id: string
 /** By short name: what contestants and judges get of each package. */
 export async function fingerprintsOf(contest: Contest | PackedContest): Promise<Readonly<Record<string, string>>> {
   const found: Record<string, string> = {};
-  if ("entries" in contest) for (const { id, package: content } of contest.entries) found[id] = content ?? "";
+  if ("entries" in contest)
+    for (const { id, package: content, secretTests, finalTests } of contest.entries)
+      found[id] = (finalTests ?? secretTests)?.content ?? content ?? "";
   else
     for (const { id, package: read } of contest.problems)
       found[id] = (await planPackageBundle(read.directory)).contentHash;

@@ -13,6 +13,7 @@ import type { Contest } from "../../packages/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
 import { loadKeys } from "../packing/key-file.ts";
 import { OrganizerError } from "./errors.ts";
+import { bundlesOfProblem } from "../../model/secrecy.ts";
 
 /** What a manifest takes from a contest, beside its problems. */
 export type ContestPlan = Pick<
@@ -164,8 +165,8 @@ function damaged(file: string, why: string): OrganizerError {
 /** Puts the packed bundles beside the node's own; what is there already is kept. @throws OrganizerError when one is missing or damaged. */
 export async function adoptBundles(contest: PackedContest, directory: string): Promise<void> {
   await mkdir(directory, { recursive: true });
-  const wanted = contest.entries.flatMap(({ id, openBundle, sealedBundle }) =>
-    [openBundle, sealedBundle].flatMap((bundle) => (bundle === null ? [] : [{ id, bundle }])),
+  const wanted = contest.entries.flatMap((entry) =>
+    bundlesOfProblem(entry).map((bundle) => ({ id: entry.id, bundle })),
   );
   const source = new BundleFiles(contest.bundles);
   const files = new Set(await readdir(contest.bundles));

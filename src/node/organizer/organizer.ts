@@ -200,7 +200,7 @@ async function packed({ contest, files, dataDirectory }: OrganizeOptions): Promi
   for (const problem of contest.problems) {
     const key = new Uint8Array(randomBytes(32));
     problemKeys.push({ problem: problem.id, key });
-    problems.push(await packContestProblem(problem, key, files));
+    problems.push(await packContestProblem(problem, key, files, { evaluators: contest.network.evaluators }));
   }
   return { problems, problemKeys };
 }

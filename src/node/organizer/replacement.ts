@@ -2,11 +2,13 @@
 import { randomBytes } from "node:crypto";
 import { stat } from "node:fs/promises";
 import path from "node:path";
-import { fromHex, type Hash, toHex } from "../../model/index.ts";
+import { codec, fromHex, type Hash, manifest, MANIFEST_BYTES_MAX, toHex } from "../../model/index.ts";
 import { type ContestProblem, readContest } from "../../packages/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import { packContestProblem } from "../packing/index.ts";
 import { OrganizerError } from "./errors.ts";
+import type { LockedBundle } from "../../model/messages/manifest.ts";
+import { loadOrganized } from "./organizer.ts";
 
 export interface Replacement {
   readonly label: string;
@@ -17,6 +19,8 @@ export interface Replacement {
     readonly sealedBundle: Hash;
     readonly package: Hash | null;
     readonly key: string;
+    readonly secretTests?: LockedBundle;
+    readonly finalTests?: LockedBundle;
     readonly reason: string;
   };
 }
@@ -27,12 +31,35 @@ export async function replacementOf(
   named: string,
   reason: string,
   files: BundleFiles,
+  /** The sage's data directory. A contest with secret tests needs the root keys that are stored there. */
+  dataDirectory?: string,
 ): Promise<Replacement> {
   const problem = await problemIn(directory, named);
   const key = toHex(new Uint8Array(randomBytes(32)));
-  const { id, sealedBundle, package: content } = await packContestProblem(problem, fromHex(key), files);
+  const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
+  const running = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
+  const hasSecrets = running?.problems.find(({ id }) => id === problem.id)?.rootKeyHash !== undefined;
+  const root = hasSecrets ? organized?.problemKeys.find((each) => each.problem === problem.id)?.key : undefined;
+  if (root === undefined && problem.finalTests !== undefined)
+    throw new OrganizerError(
+      "DIKAST_CONTEST_INVALID",
+      `${problem.label} started without final tests, so it cannot get any now`,
+    );
+  // The level is the running contest's, whatever the folder says now.
+  const options = { evaluators: running?.evaluators, statementKey: fromHex(key) };
+  const packed = await packContestProblem(problem, root ?? fromHex(key), files, options);
+  const { id, sealedBundle, package: content, secretTests, finalTests } = packed;
   if (sealedBundle === null) throw new OrganizerError("DIKAST_FAILURE", "the package could not be sealed");
-  const wish = { type: "replace", problem: id, sealedBundle, package: content, key, reason } as const;
+  const wish = {
+    type: "replace",
+    problem: id,
+    sealedBundle,
+    package: content,
+    key,
+    reason,
+    ...(secretTests && { secretTests }),
+    ...(finalTests && { finalTests }),
+  } as const;
   return { label: problem.label, wish };
 }
 

@@ -1,10 +1,13 @@
 /** One problem of a contest, packed, as the manifest names it. */
-import type { Problem, ProblemEntry } from "../../model/index.ts";
+import type { Manifest, Problem, ProblemEntry } from "../../model/index.ts";
 import { LANGUAGES } from "../../model/language.ts";
 import { testsOf } from "../../model/problem.ts";
 import { NO_WORST_SCORE, PackageError } from "../../packages/bundle/index.ts";
 import type { ContestProblem } from "../../packages/index.ts";
-import { type BundleSink, type PackOptions, packProblem } from "./packing.ts";
+import { type BundleSink, packLocked, type PackOptions, packProblem } from "./packing.ts";
+import { hashOf } from "../../model/hashing.ts";
+import { isSecretLevel, publicIdOf, SEALING_OVERHEAD_BYTES, sourceKeyOf, statementKeyOf } from "../../model/secrecy.ts";
+import { pretestsOf, type ProblemPart, statementPartOf, wholeProblem } from "./secret-parts.ts";
 
 /** The organizer's reading of a package, in every sealed bundle: all nodes judge by the same `Problem`, not by their own reading. */
 export const PROBLEM_FILE = ".dikast/problem.json";
@@ -14,29 +17,44 @@ const PASS_SCORE_MICROS = 1_000_000;
 const SOURCE_BYTES_MAX = 1024 * 1024;
 const EXPECTED_COST_MS_MAX = 3_600_000;
 
-/** Equal packages, settings and keys give equal entries. @throws as `packProblem`. */
+export interface ContestPackOptions extends Pick<PackOptions, "signal" | "onProgress"> {
+  /** Decides whether the hidden tests get a key of their own. The default is `all`. */
+  readonly evaluators?: Manifest["evaluators"] | undefined;
+  /** For replaced tests: a new key for the bundle that everyone opens. */
+  readonly statementKey?: Uint8Array;
+}
+
+/** Equal packages, settings and keys give equal entries. `key` is the problem's root key. @throws as `packProblem`. */
 export async function packContestProblem(
   problem: ContestProblem,
   key: Uint8Array,
   sink: BundleSink,
-  options: Pick<PackOptions, "signal" | "onProgress"> = {},
+  { evaluators, statementKey, ...options }: ContestPackOptions = {},
 ): Promise<ProblemEntry> {
-  const { id, label, package: read } = problem;
+  const { id, label, package: read, finalTests = [] } = problem;
   const { limits, languages } = read.problem;
   const name = problem.name.slice(0, 200);
-  const description = new TextEncoder().encode(JSON.stringify(read.problem));
-  const packed = await packProblem(
-    {
-      ...options,
-      id,
-      name,
-      directory: read.directory,
-      key,
-      extra: { [PROBLEM_FILE]: description },
-      needed: filesOf(read.problem),
-    },
-    sink,
-  );
+  const packing = (part: ProblemPart): PackOptions => ({
+    ...options,
+    id,
+    name,
+    directory: read.directory,
+    key,
+    extra: { [PROBLEM_FILE]: new TextEncoder().encode(JSON.stringify(part.problem)) },
+    needed: filesOf(part.problem),
+    keeps: part.keeps,
+  });
+  const isSecret = isSecretLevel({ evaluators });
+  const judged = pretestsOf(read.problem, finalTests);
+  const sourceKey = sourceKeyOf(key);
+  const secrets = {
+    ...(isSecret || finalTests.length > 0 ? { rootKeyHash: hashOf(key) } : {}),
+    ...(isSecret ? { sourceKey: { id: publicIdOf(sourceKey), hash: hashOf(sourceKey) } } : {}),
+    ...(isSecret ? { secretTests: await packLocked(packing(judged), sink) } : {}),
+    ...(finalTests.length > 0 ? { finalTests: await packLocked(packing(wholeProblem(read.problem)), sink) } : {}),
+  };
+  const shown = packing(isSecret ? statementPartOf(read.problem) : judged);
+  const packed = await packProblem({ ...shown, key: statementKey ?? statementKeyOf(key, secrets) }, sink);
   return {
     id,
     label,
@@ -47,8 +65,9 @@ export async function packContestProblem(
     ...pointsOf(problem),
     ...(languages === undefined ? {} : { languages: LANGUAGES.filter((language) => languages.includes(language)) }),
     submissionsMax: problem.submissionsMax ?? null,
-    sourceBytesMax: Math.min(limits.codeKiB * 1024, SOURCE_BYTES_MAX),
+    sourceBytesMax: Math.min(limits.codeKiB * 1024, SOURCE_BYTES_MAX - (isSecret ? SEALING_OVERHEAD_BYTES : 0)),
     expectedCostMs: Math.max(1, Math.min(EXPECTED_COST_MS_MAX, limits.timeMs)),
+    ...secrets,
   };
 }
 
@@ -74,6 +93,6 @@ function pointsOf({
 /** Every file that judging reads; a test may stand for one that lies elsewhere in the package. */
 function filesOf({ root, validator, includes }: Problem): string[] {
   const program = validator.type === "custom" || validator.type === "interactive" ? validator.program.files : [];
-  const tests = testsOf(root).flatMap((test) => [test.inputFile, test.answerFile]);
+  const tests = testsOf(root).flatMap((test) => [test.inputFile, test.answerFile, ...(test.extraFiles ?? [])]);
   return [...new Set([...tests, ...program, ...(includes ?? []).flatMap((include) => include.files)])];
 }

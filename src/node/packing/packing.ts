@@ -16,6 +16,9 @@ import {
   unpackBundle,
 } from "../../packages/bundle/index.ts";
 import { opening, sealing } from "./sealed-stream.ts";
+import type { LockedBundle } from "../../model/messages/manifest.ts";
+import { hashOf } from "../../model/hashing.ts";
+import { testsKeyOf } from "../../model/secrecy.ts";
 
 /** Takes a stream in and names it by its content: the store of the transfer (`src/node/bundles`). */
 export interface BundleSink {
@@ -33,6 +36,8 @@ export interface PackOptions {
   readonly extra?: ExtraFiles;
   /** Files of the package that must be in it, wherever they lie. */
   readonly needed?: readonly string[];
+  /** Selects among the files that are normally distributed. By default all of them are. */
+  readonly keeps?: (path: string) => boolean;
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: { readonly doneBytes: number; readonly totalBytes: number }) => void;
 }
@@ -54,12 +59,20 @@ export interface PackedProblem {
  */
 export async function packProblem(options: PackOptions, sink: BundleSink): Promise<PackedProblem> {
   const { id, name, key } = options;
-  const plan = await planPackageBundle(options.directory, options.extra, options.needed);
+  const plan = await planPackageBundle(options.directory, options.extra, options.needed, options.keeps);
   const { sealedBundle, sealedBytes } = await sealBundle(plan, key, sink, options);
   const { contentHash } = plan;
   const part = { version: 1 as const, id, name, sealedBundle, sealedBytes, contentHash };
   const openBundle = await sink.add(packBundle(await planOpenBundle(part)));
   return { id, name, openBundle, sealedBundle, sealedBytes, contentHash, files: plan.index.files.length };
+}
+
+/** Packs tests under a key of their own. `options.key` is the problem's root key. @throws as `packProblem`. */
+export async function packLocked(options: PackOptions, sink: BundleSink): Promise<LockedBundle> {
+  const plan = await planPackageBundle(options.directory, options.extra, options.needed, options.keeps);
+  const key = testsKeyOf(options.key, plan.contentHash);
+  const { sealedBundle } = await sealBundle(plan, key, sink, options);
+  return { bundle: sealedBundle, content: plan.contentHash, keyHash: hashOf(key) };
 }
 
 /**

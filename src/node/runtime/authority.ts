@@ -3,7 +3,7 @@
  * what is secret goes over `src/node/sages`.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import type { SageConfig } from "../../../sage/index.ts";
+import type { SageConfig, SageReply } from "../../../sage/index.ts";
 import {
   AUTHORITIES_KIND,
   authorities,
@@ -27,6 +27,7 @@ import {
 import type { Logger } from "./logging.ts";
 import { type NodeMachine, SAGE_STARTED } from "../../core/index.ts";
 import { speaksFor } from "../../ledger/administration/authority.ts";
+import { isSecretLevel } from "../../model/secrecy.ts";
 
 export interface AuthorityOptions {
   readonly contest: ContestId;
@@ -87,6 +88,11 @@ export class Authority implements SageSource {
   /** Signs this node's seats over and waits until the other one serves: then this node may stop. */
   async transferTo(to: NodeId): Promise<AuthorityReply> {
     const { command, host, contest, addressesOf } = this.#options;
+    if (await this.#wouldLeakTo(to)) {
+      const reason =
+        "that node competes, and a sage sees all hidden tests; hand over to a judge-only machine or a sage";
+      return { type: "failed", code: "contestant", reason };
+    }
     const reply = (await command({ type: "transfer", to, addresses: addressesOf(to) } as {
       readonly type: string;
     })) as AuthorityReply;
@@ -104,6 +110,19 @@ export class Authority implements SageSource {
       reason:
         "the authority is signed over, but the other node has not got everything yet; leave this sage running, and say it again to see",
     };
+  }
+
+  async #wouldLeakTo(node: NodeId): Promise<boolean> {
+    const { machine, command } = this.#options;
+    const manifest = machine.manifest();
+    if (manifest === null || !(isSecretLevel(manifest) || manifest.problems.some(({ finalTests }) => finalTests)))
+      return false;
+    const member = machine.participant.live?.ledger.maps.members.get(node);
+    if (member !== undefined) return member.role === "participant";
+    const reply = (await command({ type: "registrations" })) as SageReply;
+    return (
+      reply.type === "registrations" && reply.registrations.some((each) => each.node === node && each.role !== "juror")
+    );
   }
 
   /** Asks the holder of this node's own seat to sign it back; `force`: where it does not, this node takes it by itself. */

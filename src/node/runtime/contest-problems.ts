@@ -1,15 +1,16 @@
 /** The contest's problems at one node: what the manifest and the organizers say of them, carried out on its library. */
 import type { Sandbox } from "../../../sandbox/index.ts";
-import type { Notice } from "../../../sessions/index.ts";
+import { lockedBundlesOf, type Notice } from "../../../sessions/index.ts";
 import { fromHex } from "../../model/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { Store } from "../store/index.ts";
-import { revisionName } from "./judging.ts";
+import { lockedName, revisionName } from "./judging.ts";
 import type { Logger } from "./logging.ts";
 import type { NodeMachine } from "../../core/index.ts";
 import { ValidatorWarmup } from "./validator-warmup.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import type { ProblemView } from "./problem-text.ts";
+import { bundlesOfProblem, isSecretLevel } from "../../model/secrecy.ts";
 
 export type ReplacedNotice = Extract<Notice, { readonly type: "problem-replaced" }>;
 
@@ -86,17 +87,31 @@ export class ContestProblems {
         sealedBundle === null ? [] : [{ problem: id, bundle: sealedBundle, content }],
       ),
     );
+    this.unlock();
+  }
+
+  /** Fetches the locked bundles, and opens those whose key this node has by now. */
+  unlock(): void {
+    const { library, machine } = this.#options;
+    for (const { bundle, content, key } of lockedBundlesOf(machine.participant)) {
+      library.expect([{ problem: lockedName(bundle), bundle, content, isLocked: true }]);
+      if (key !== undefined) library.release(lockedName(bundle), key);
+    }
   }
 
   /** A problem can be read here: what judges it may be compiled. */
   opened(problem: string): void {
-    this.#warmup?.want(problem);
+    const { machine } = this.#options;
+    const isLocked = problem.startsWith("#");
+    // At a secret level the other bundles hold no validator. At `all`, a sage judges only in an emergency.
+    const isJudged = !isSecretLevel(machine.manifest() ?? {}) && machine.participant.config.role !== "sage";
+    if (isLocked || isJudged) this.#warmup?.want(problem);
   }
 
   async hasBundles(): Promise<boolean> {
-    for (const { openBundle, sealedBundle } of this.#entries())
-      for (const bundle of [openBundle, sealedBundle])
-        if (bundle !== null && !(await this.#options.files.isComplete(bundle))) return false;
+    const locked = lockedBundlesOf(this.#options.machine.participant).map(({ bundle }) => bundle);
+    for (const bundle of [...this.#entries().flatMap(bundlesOfProblem), ...locked])
+      if (!(await this.#options.files.isComplete(bundle))) return false;
     return true;
   }
 

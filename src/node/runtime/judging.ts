@@ -1,8 +1,9 @@
 /** Between the machine's evaluation requests and a sandbox. */
-import { type JudgeResult, isLanguage } from "../../model/index.ts";
+import { type Hash, isLanguage, type JudgeResult } from "../../model/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { Judge } from "../driver/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
+import { timeLimitMsFor } from "../../model/problem.ts";
 
 /** How long an evaluation waits for a problem's files; the task moves on to others after it (protocol.md §6.8). */
 const PROBLEM_WAIT_MS = 30_000;
@@ -12,11 +13,17 @@ export function revisionName(problem: string, revision: number): string {
   return revision === 0 ? problem : `${problem}@${revision}`;
 }
 
+/** What the library calls a locked bundle. */
+export function lockedName(bundle: Hash): string {
+  return `#${bundle}`;
+}
+
 export function judgeWith(sandbox: () => Promise<Sandbox>, library: ProblemLibrary): Judge {
   return async (request, { signal, onProgress }) => {
     if (!isLanguage(request.language)) return { type: "abstained", reason: `unknown language ${request.language}` };
     const waiting = AbortSignal.any([signal, AbortSignal.timeout(PROBLEM_WAIT_MS)]);
-    const { problem, directory, release } = await library.use(revisionName(request.problem, request.revision), waiting);
+    const name = request.bundle ? lockedName(request.bundle) : revisionName(request.problem, request.revision);
+    const { problem, directory, release } = await library.use(name, waiting);
     let result: JudgeResult;
     try {
       result = await (await sandbox()).judge(
@@ -35,6 +42,10 @@ export function judgeWith(sandbox: () => Promise<Sandbox>, library: ProblemLibra
     // A judge error is this machine's or the package's, never the contestant's.
     if (result.verdict === "JE")
       return { type: "abstained", reason: result.compileLog || "the judge could not decide" };
-    return { type: "judged", result };
+    const limits = {
+      cost: timeLimitMsFor(problem, request.language) * (await sandbox()).profile.costPerVirtualMs,
+      memoryBytes: problem.limits.memoryMiB * 2 ** 20,
+    };
+    return { type: "judged", result, limits };
   };
 }

@@ -3,16 +3,17 @@ import path from "node:path";
 import type { JudgeProfile, Sandbox } from "../../../sandbox/index.ts";
 import type { TryResult } from "../../api/views/index.ts";
 import type { SageConfig } from "../../../sage/index.ts";
-import type { NodeRole, ParticipantConfig, ParticipantState } from "../../../sessions/index.ts";
+import { type NodeRole, type ParticipantConfig, type ParticipantState, programOf } from "../../../sessions/index.ts";
 import {
   type ContestId,
-  instant,
   type Instant,
+  instant,
   LANGUAGES,
   type Manifest,
   type NodeId,
   type SignedMessage,
   type Signer,
+  type Submission,
 } from "../../model/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
 import { Driver, type DriverCounters } from "../driver/index.ts";
@@ -48,6 +49,8 @@ import {
 } from "../readiness/index.ts";
 import type { Settings } from "../config/index.ts";
 import { Tracing } from "../tracing/index.ts";
+import { isSecretLevel, type Program } from "../../model/secrecy.ts";
+import type { ProblemKeys } from "../packing/index.ts";
 
 export interface NodeOptions {
   readonly settings: Settings;
@@ -66,6 +69,8 @@ export interface NodeOptions {
   /** Other times than the protocol's: measurements let a node live faster. */
   readonly timing?: ParticipantConfig["timing"];
   readonly sandbox: () => Promise<Sandbox>;
+  /** For tests and measurements: sees every message that arrives, directly or by gossip. */
+  readonly onMessage?: (message: SignedMessage) => void;
   /** Our own bug or a broken disk: the process must end. */
   readonly onFatal: (error: unknown) => void;
 }
@@ -94,6 +99,9 @@ export class RunningNode {
     readonly files: BundleFiles;
     readonly reader: NodeId;
     readonly appearance: () => Promise<Appearance | null>;
+    readonly rootKeys: () => ProblemKeys;
+    /** Decrypts a submission, if this node has its key. */
+    readonly open: (submitter: NodeId, submission: Submission) => Program | undefined;
   };
   /** For those who run the contest. */
   readonly organizing: Organizing;
@@ -108,6 +116,7 @@ export class RunningNode {
   readonly #listeners = new Set<NoticeListener>();
   readonly #hearers = new Set<NoticeListener>();
   readonly #logger: Logger;
+  readonly #onArrival: NodeOptions["onMessage"];
   #rejection: string | null = null;
 
   /** Use `startNode`. */
@@ -131,11 +140,14 @@ export class RunningNode {
       files: new BundleFiles(path.join(options.settings.dataDirectory, "bundles")),
       reader: this.id,
       appearance: async () => await appearanceIn(options.settings.dataDirectory),
+      rootKeys: () => machine.participant.secrets.rootKeys,
+      open: (submitter, submission) => programOf(machine.participant, submitter, submission),
     };
     this.#machine = machine;
     this.#network = network;
     this.#sandbox = options.sandbox;
     this.#logger = options.logger;
+    this.#onArrival = options.onMessage;
     this.#problems = new ContestProblems({
       library,
       machine,
@@ -204,6 +216,7 @@ export class RunningNode {
         onAttached: () => {
           void network.serveOthers().catch(() => undefined);
           this.#problems.keepOpenBundles(0);
+          this.#problems.unlock();
         },
       },
       options.organized,
@@ -228,7 +241,10 @@ export class RunningNode {
     this.#disk.start();
     await this.#network.start({
       onMessage: (from, message) => this.#onMessage(from, message),
-      onGossip: (from, message) => this.#driver.onGossip(from, message),
+      onGossip: (from, message) => {
+        this.#onArrival?.(message);
+        return this.#driver.onGossip(from, message);
+      },
       onPeerConnected: (peer) => {
         this.#logger.debug({ peer }, "peer connected");
         this.#driver.onPeerConnected(peer);
@@ -304,7 +320,7 @@ export class RunningNode {
     const expectation = {
       profile: manifest?.judgeProfile ?? null,
       languages: manifest?.languages ?? LANGUAGES,
-      slots: role === "participant" || role === "juror" ? settings.slots : 0,
+      slots: role === "sage" && !isSecretLevel(manifest ?? {}) ? 0 : this.state.config.capabilities.slots,
     };
     return readinessOf([
       runtimeCheck(expectation.slots),
@@ -358,7 +374,7 @@ export class RunningNode {
 
   /** The library's news. */
   problemChanged(status: ProblemStatus): void {
-    this.tell({ type: "problem-changed", ...status });
+    if (!status.problem.startsWith("#")) this.tell({ type: "problem-changed", ...status });
     if (status.state === "open") this.#problems.opened(status.problem);
   }
 
@@ -394,6 +410,7 @@ export class RunningNode {
   }
 
   #onMessage(from: NodeId, message: SignedMessage): void {
+    this.#onArrival?.(message);
     this.#driver.onMessage(from, message);
   }
 
@@ -416,6 +433,7 @@ export class RunningNode {
       this.#problems.keepOpenBundles(OPEN_BUNDLES_MS * (1 + Math.random()));
       this.#problems.release(notice.keys as readonly ReleasedKey[]);
     }
+    if (notice.type === "keys-received" || notice.type === "contest-changed") this.#problems.unlock();
     if (notice.type === "problem-replaced") this.#problems.replace(notice as ReplacedNotice);
     for (const listener of this.#hearers) listener(notice);
     // What the freeze hides is neither logged nor told: the person at this machine could read it.

@@ -28,6 +28,8 @@ export interface LibraryEntry {
   readonly bundle: Hash;
   /** Hash of the unsealed content; null: unchecked. */
   readonly content: Hash | null;
+  /** Secret tests. They are fetched like any bundle, but do not count as a problem of their own. */
+  readonly isLocked?: boolean;
 }
 
 export interface ProblemOnDisk {
@@ -132,7 +134,7 @@ export class ProblemLibrary {
 
   /** Problems whose content is readable here. */
   get openCount(): number {
-    return [...this.#entries.values()].filter(({ state }) => state === "open").length;
+    return [...this.#entries.values()].filter(({ state, isLocked }) => state === "open" && isLocked !== true).length;
   }
 
   /** In the order of the manifest. */

@@ -6,7 +6,7 @@ import type { SageConfig } from "../../../sage/index.ts";
 import type { ParticipantConfig } from "../../../sessions/index.ts";
 import { type Capabilities, type Hash, LANGUAGES, type NodeId } from "../../model/index.ts";
 import { BundleFiles, serveBundles } from "../bundles/index.ts";
-import { fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
+import { fastSharedPoint, fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
 import { createLibp2pNetwork } from "../network/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import { serveSages } from "../sages/index.ts";
@@ -17,6 +17,7 @@ import { nodeRestoring } from "../../core/index.ts";
 import { type NodeOptions, RunningNode } from "./node.ts";
 import { restored } from "./restoring.ts";
 import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
+import { isJudgeToken, keyAgreement } from "../../model/secrecy.ts";
 
 /** Opens everything and starts it. @throws NetworkError, StoreError, SandboxError and others with a `DIKAST_*` code. */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
@@ -40,7 +41,10 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     },
   });
   const signer = fastSigner(secretKey);
-  const evaluates = options.role === "participant" || options.role === "juror";
+  // A machine with the judges' invite does not register: an order of a sage makes it a trusted judge.
+  const isJudge = isJudgeToken(options.token) && options.role !== "sage";
+  const role = isJudge ? "observer" : options.role;
+  const evaluates = isJudge || role !== "observer";
   const slots = evaluates ? settings.slots : 0;
   const capabilities: Capabilities = {
     languages: slots === 0 ? [] : LANGUAGES.filter((language) => sandbox.profile.languages.includes(language)),
@@ -54,7 +58,8 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     letterBox: sealedBox(secretKey),
     seed: randomBytes(8).readBigUInt64BE(),
     secretBytes: (length) => new Uint8Array(randomBytes(length)),
-    role: options.role,
+    keyAgreement: keyAgreement(secretKey, fastSharedPoint),
+    role,
     displayName: settings.name === "" ? `node ${signer.id.slice(-6)}` : settings.name,
     isNameChosen: settings.name !== "",
     token: options.token,

@@ -6,6 +6,7 @@ import type { TriedRun, TryProgress, TryResult } from "../../api/views/index.ts"
 import type { Language, Problem } from "../../model/index.ts";
 import { testsOf } from "../../model/problem.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
+import { COMPARED_WITHOUT_CHECKER, needsSecretValidator, secretInteractorError } from "./secret-validator.ts";
 
 export interface Trial {
   /** Its short name; the problem is open. Null: no problem, default limits. */
@@ -36,6 +37,10 @@ export async function tryProgram(place: TrialPlace, trial: Trial, hooks: TrialHo
   if (trial.problem === null) return await runFreely(sandbox, trial, hooks);
   const { problem, directory, release } = await place.library.use(trial.problem, hooks.signal);
   try {
+    if (needsSecretValidator(problem)) {
+      if (trial.input === null) throw secretInteractorError();
+      return await runFreely(sandbox, trial, hooks);
+    }
     return await runOn(sandbox, { problem, directory }, trial, hooks);
   } finally {
     release();
@@ -64,7 +69,9 @@ async function runOn(
       isTrial: true,
       onProgress: ({ done, total }) => onNews({ type: "try-progress", phase: "running", done, total }),
       onTest: (report) => {
-        const run = triedRun(report, sandbox, input === null, expected);
+        const isUnchecked = problem.hasSecretValidator === true && report.verdict === "WA";
+        const remark = isUnchecked ? COMPARED_WITHOUT_CHECKER : report.remark;
+        const run = triedRun({ ...report, remark }, sandbox, input === null, expected);
         runs.push(run);
         onNews({ type: "try-run", run });
       },

@@ -31,12 +31,13 @@ export async function planPackageBundle(
   directory: string,
   extra: ExtraFiles = {},
   needed: readonly string[] = [],
+  keeps: (path: string) => boolean = () => true,
 ): Promise<BundlePlan> {
   const tree = await scanPackage(directory);
   const missing = needed.find((path) => !tree.has(path));
   if (missing !== undefined)
     throw new BundleError("DIKAST_BUNDLE_CHANGED", `"${missing}" is gone: read the package again`);
-  return await planBundle(tree.directory, [...bundledFiles(tree), ...needed], extra);
+  return await planBundle(tree.directory, [...bundledFiles(tree).filter(keeps), ...needed], extra);
 }
 
 /** A bundle of some files of a folder and of `extra`. */

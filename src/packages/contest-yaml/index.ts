@@ -45,6 +45,7 @@ export interface ContestYaml {
   readonly timeFactors: Problem["timeFactors"];
   /** Names the folder of libraries. */
   readonly libraries: YamlValue | undefined;
+  readonly finalTests?: YamlValue | undefined;
   readonly settings: ContestSettings;
   readonly problems: readonly ProblemEntry[] | undefined;
 }
@@ -77,6 +78,7 @@ export function readContestYaml(text: string, file: string, fail: Fail, warn: Wa
     groups: readGroups(get("groups")),
     timeFactors: readTimeFactors(get("timeFactors"), warn),
     libraries: get("libraries"),
+    finalTests: get("finalTests"),
     settings: withDefaults(stated),
     problems: readEntries(get("problems"), warn),
   };

@@ -24,6 +24,7 @@ export interface ProblemEntry {
   readonly pointsMicros: number | undefined;
   readonly submissionsMax: number | undefined;
   readonly judging: JudgingSettings;
+  readonly finalTests?: YamlValue | undefined;
   readonly position: Position;
 }
 
@@ -92,6 +93,7 @@ export function readProblemEntry(item: YamlValue, warn: Warn): ProblemEntry {
     pointsMicros: points === undefined ? undefined : Math.round(points * 1_000_000),
     submissionsMax: map.get("max_submissions")?.integer({ min: 1, max: SUBMISSIONS_MAX }),
     judging: readJudgingSettings(map, warn),
+    finalTests: map.get("final_tests"),
     position: item.position,
   };
 }

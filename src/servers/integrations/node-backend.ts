@@ -100,7 +100,7 @@ export class NodeBackend implements ToolsBackend {
 
   async sources(submission: Hash): Promise<readonly SourceFile[] | undefined> {
     const { storedSource } = await import("../../archive/index.ts");
-    return await storedSource(this.#node.archived.store, submission);
+    return await storedSource(this.#node.archived.store, submission, this.#node.archived.open);
   }
 
   listen(listener: (notice: NodeNotice) => void): () => void {

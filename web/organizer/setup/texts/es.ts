@@ -82,7 +82,13 @@ export const es: SetupTexts = {
     title: "Ajustes",
     lead: "Los valores predeterminados son los de un concurso tipo ICPC.",
     more: "Más ajustes",
-    groups: { people: "Inscripción", scoring: "Envíos y puntuación", network: "Red", results: "Resultados" },
+    groups: {
+      people: "Inscripción",
+      secrecy: "Confidencialidad",
+      scoring: "Envíos y puntuación",
+      network: "Red",
+      results: "Resultados",
+    },
     hours: "horas",
     minutes: "minutos",
     byHand: "manual",
@@ -132,8 +138,12 @@ export const es: SetupTexts = {
         more: "Espera mínima, por ejemplo 30s. Déjalo vacío para no exigirla.",
       },
       evaluators: {
-        name: "Máquinas evaluadoras",
-        more: "Una máquina evaluadora recibe el código de otros participantes. Las que solo evalúan no compiten.",
+        name: "Quién evalúa",
+        more: "Una máquina que evalúa ve los casos ocultos y el código fuente. Los niveles secretos los protegen, y necesitan que un juez de confianza, como tu propia máquina, siga conectado.",
+      },
+      final_tests: {
+        name: "Pruebas finales",
+        more: "Grupos de casos que siguen cifrados hasta el final y entonces deciden. Los demás sirven de pruebas previas.",
       },
       session_length: {
         name: "Duración de la sesión",
@@ -171,9 +181,12 @@ export const es: SetupTexts = {
       score: "puntos (IOI)",
       max: "el mejor envío",
       max_subtask: "la mejor puntuación de cada subtarea",
-      all: "todas las máquinas",
-      jurors: "las que solo evalúan",
-      "jurors-first": "las que solo evalúan, y otras si son pocas",
+      solvers:
+        "la máquina de un participante solo evalúa problemas que él ya resolvió; las tuyas evalúan las primeras soluciones",
+      organizers: "solo evalúan tus máquinas; los participantes reciben enunciados y ejemplos",
+      all: "evalúan todas las máquinas; quien busque puede encontrar los casos y las soluciones de los demás",
+      jurors: "las que solo evalúan; nada es secreto",
+      "jurors-first": "las que solo evalúan, y otras si son pocas; nada es secreto",
     },
   },
   rehearsal: {

@@ -1,0 +1,76 @@
+/** What `dikast contest check` says about secrecy, and `dikast contest keys`. */
+import type { Command } from "commander";
+import { coresNeeded, describeCores, describeLevel } from "../../../src/contest/index.ts";
+import { fromHex } from "../../../src/model/index.ts";
+import { testsOf } from "../../../src/model/problem.ts";
+import type { Contest, ContestProblem } from "../../../src/packages/index.ts";
+import { withApi } from "../../support/api.ts";
+import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
+import { giveOrder } from "../../support/orders.ts";
+import { CommandError, EXIT_USAGE, print, printJson } from "../../support/output.ts";
+import { CONTEST_SETTINGS } from "../../../src/contest/settings/index.ts";
+
+export interface SecrecyReport {
+  readonly level: NonNullable<Contest["network"]["evaluators"]>;
+  readonly teams: number;
+  /** An estimate for the trusted judges together. */
+  readonly cores: number;
+  readonly notes: readonly string[];
+}
+
+export function secrecyReport({ network, problems, durationMs }: Contest, teams: number): SecrecyReport {
+  const level = network.evaluators ?? CONTEST_SETTINGS.evaluators.default;
+  const sessionMs = network.sessionLengthMs ?? CONTEST_SETTINGS.sessionLength.default;
+  const clusterSize = network.clusterSize ?? CONTEST_SETTINGS.clusterSize.default;
+  const loads = problems.map((each) => {
+    const { root, limits } = each.package.problem;
+    return { tests: testsOf(root).length, timeMs: limits.timeMs, hasPanels: hasPanels(each) };
+  });
+  const cores = coresNeeded({ level, teams, durationMs, sessionMs, clusterSize, problems: loads });
+  const labels = (keep: (problem: ContestProblem) => boolean): string =>
+    problems.flatMap((problem) => (keep(problem) ? [problem.label] : [])).join(", ");
+  const final = labels(({ finalTests }) => finalTests !== undefined);
+  const trustedOnly = level === "solvers" ? labels((problem) => !hasPanels(problem)) : "";
+  const notes = [
+    describeLevel(level),
+    final === "" ? "" : `The final tests of ${final} stay encrypted until the end. A sage must be online then.`,
+    trustedOnly === "" ? "" : `Only trusted judges take ${trustedOnly}, because a full score there is not final.`,
+    cores === 0 ? "" : describeCores(cores, teams),
+  ];
+  return { level, teams, cores, notes: notes.filter((note) => note !== "") };
+}
+
+function hasPanels({ finalTests, package: { problem, scoreRangeMicros, objective } }: ContestProblem): boolean {
+  const hasMaximum = problem.type === "pass-fail" || (objective !== "min" && (scoreRangeMicros.max ?? 0) > 0);
+  return finalTests === undefined && hasMaximum;
+}
+
+export function registerKeys(contest: Command): void {
+  withSharedOptions(contest.command("keys"))
+    .description("save the problems' keys for an auditor, or publish withheld keys")
+    .option("--out <file>", "write the keys to this file, for `dikast audit --keys`")
+    .option("--publish", "publish the keys after `dikast contest finalize --withhold-keys`")
+    .addHelpText(
+      "after",
+      `
+The keys open all hidden tests, sources and frozen verdicts. Give them only to people whom you trust with those.
+
+Example:
+  dikast contest keys --out spring.keys.json && dikast audit spring.dikast-archive --keys spring.keys.json
+`,
+    )
+    .action(async (options: SharedOptions & { readonly out?: string; readonly publish?: true }) => {
+      const { out, publish } = options;
+      if ((out === undefined) === (publish === undefined))
+        throw new CommandError("DIKAST_USAGE", "give either --out FILE or --publish", EXIT_USAGE);
+      if (out === undefined) {
+        await giveOrder(options, { type: "publish-keys" }, "the keys are published; anyone can audit and upsolve");
+        return;
+      }
+      const { keys } = await withApi(options, async (api) => await api.call("root-keys", {}));
+      const { saveKeys } = await import("../../../src/node/packing/index.ts");
+      await saveKeys(out, new Map(Object.entries(keys).map(([problem, key]) => [problem, fromHex(key)])));
+      if (options.json === true) printJson({ type: "keys-saved", out, problems: Object.keys(keys).length });
+      else print(`the keys are in ${out}; they open all hidden tests and sources`);
+    });
+}

@@ -1,0 +1,83 @@
+/** `dikast judges …`: the machines that the organizer trusts with hidden tests and sources. */
+import type { Command } from "commander";
+import type { JudgeView } from "../../sessions/index.ts";
+import { parseNodeId } from "../../src/model/ids.ts";
+import { commandLine } from "../../src/platform/index.ts";
+import { withApi } from "../support/api.ts";
+import { type SharedOptions, withSharedOptions } from "../support/options.ts";
+import { giveOrder } from "../support/orders.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson, shortId, styled, table } from "../support/output.ts";
+
+const STATES: Readonly<Record<JudgeView["state"], string>> = {
+  sage: "sage",
+  trusted: "trusted",
+  planned: "trusted from the start",
+  candidate: "not trusted",
+  removed: "removed",
+};
+
+export function registerJudges(program: Command): void {
+  const judges = program.command("judges").description("list, add and remove trusted judges (organizers)");
+  withSharedOptions(judges.command("list", { isDefault: true }))
+    .description("list the trusted judges, and the judge-only machines that you could approve")
+    .action(async (options: SharedOptions) => {
+      const { invite: _secret, ...view } = await judgesOf(options);
+      if (options.json === true) return printJson(view);
+      const header = ["name", "state", "slots", "id"].map((text) => styled("bold", text));
+      const rows = view.judges.map(({ name, state, slots, node }) => [
+        printable(name),
+        STATES[state],
+        slots === null ? "not reporting" : `${slots}`,
+        node,
+      ]);
+      print(table([header, ...rows]));
+      if (view.solvers.length > 0)
+        print(`solvers: ${view.solvers.map(({ problem, count }) => `${problem} ${count}`).join(", ")}`);
+    });
+  withSharedOptions(judges.command("invite"))
+    .description("print the invite that makes a machine a trusted judge")
+    .addHelpText("after", "\nAnyone who has this invite can read all hidden tests and sources.\n")
+    .action(async (options: SharedOptions) => {
+      const { invite } = await judgesOf(options);
+      if (invite === null)
+        throw new CommandError(
+          "DIKAST_NO_SECRETS",
+          'this contest has no judges\' invite; it needs "evaluators: organizers" or "solvers" in contest.yaml',
+        );
+      if (options.json === true) return printJson({ type: "judge-invite", invite });
+      print(`Keep this secret. On each judging machine, run:\n\n  ${commandLine(["dikast", "join", invite])}\n`);
+      print("Add --slots N to judge N submissions at a time.");
+    });
+  withSharedOptions(judges.command("add"))
+    .description("trust a judge-only machine; it receives all hidden tests and sources")
+    .argument("<machine>", "its name, its node id, or the end of the id")
+    .action(async (named: string, options: SharedOptions) => await setTrust(options, named, true));
+  withSharedOptions(judges.command("remove"))
+    .description("stop trusting a machine; its verdicts no longer count, but it keeps the keys that it has")
+    .argument("<machine>", "its name, its node id, or the end of the id")
+    .action(async (named: string, options: SharedOptions) => await setTrust(options, named, false));
+}
+
+async function judgesOf(options: SharedOptions) {
+  return await withApi(options, async (api) => await api.call("judges", {}));
+}
+
+async function setTrust(options: SharedOptions, named: string, trusted: boolean): Promise<void> {
+  const { judges } = await judgesOf(options);
+  const found = judges.filter(({ node, name }) => name.toLowerCase() === named.toLowerCase() || node.endsWith(named));
+  if (found.length > 1)
+    throw new CommandError("DIKAST_AMBIGUOUS", `${found.length} machines match "${named}"; use the id`, EXIT_USAGE);
+  const [known] = found;
+  const node = known?.node ?? parseNodeId(named);
+  if (node === undefined)
+    throw new CommandError(
+      "DIKAST_NOT_FOUND",
+      `no judge-only machine matches "${named}"; see dikast judges`,
+      EXIT_USAGE,
+    );
+  if (known?.state === "sage")
+    throw new CommandError("DIKAST_USAGE", "a sage is always a trusted judge; see dikast sage transfer", EXIT_USAGE);
+  const name = known?.name ?? `judge ${shortId(node)}`;
+  const done = `${printable(name)} is ${trusted ? "now" : "no longer"} a trusted judge`;
+  await giveOrder(options, { type: "judge", node, trusted, name }, done);
+}

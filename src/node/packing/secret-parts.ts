@@ -1,0 +1,80 @@
+/** Splits a problem into what contestants get at the start, what judges get, and what runs only after the end. */
+import { PASS_FAIL_SCORING, type Problem, type TestGroup, type TestNode, testsOf } from "../../model/problem.ts";
+
+/** The problem as one bundle describes it, and which of the package's files may be in that bundle. */
+export interface ProblemPart {
+  readonly problem: Problem;
+  /** Applies to the files that are normally distributed. Those that `problem` names are always included. */
+  readonly keeps: (path: string) => boolean;
+}
+
+export function wholeProblem(problem: Problem): ProblemPart {
+  return { problem, keeps: () => true };
+}
+
+/** Whether a test or group is one of the named ones, or inside one. */
+function isAmong(names: readonly string[], id: string): boolean {
+  return names.some((name) => id === name || id.startsWith(`${name}/`));
+}
+
+/** Everything except the final tests. */
+export function pretestsOf(problem: Problem, finalTests: readonly string[]): ProblemPart {
+  if (finalTests.length === 0) return wholeProblem(problem);
+  const root = withoutRequirements(pruned(problem.root, finalTests));
+  return { problem: { ...problem, root }, keeps: (path) => !path.startsWith("data/secret/") };
+}
+
+function pruned(group: TestGroup, finalTests: readonly string[]): TestGroup {
+  const children = group.children.flatMap((child): TestNode[] => {
+    if (child.type === "test") return isAmong(finalTests, child.test.id) ? [] : [child];
+    const left = pruned(child.group, finalTests);
+    return left.children.length === 0 ? [] : [{ type: "group", group: left }];
+  });
+  return { ...group, children };
+}
+
+/** A group that is not run cannot be passed, so the groups that require it would never run either. */
+function withoutRequirements(root: TestGroup): TestGroup {
+  const idsIn = (group: TestGroup): string[] => [
+    group.id,
+    ...group.children.flatMap((child) => (child.type === "group" ? idsIn(child.group) : [])),
+  ];
+  const present = new Set(idsIn(root));
+  const fixed = ({ id, scoring, children }: TestGroup): TestGroup => ({
+    id,
+    scoring:
+      scoring.type === "points"
+        ? { ...scoring, requirePass: scoring.requirePass.filter((required) => present.has(required)) }
+        : scoring,
+    children: children.map((child) => (child.type === "group" ? { type: "group", group: fixed(child.group) } : child)),
+  });
+  return fixed(root);
+}
+
+/** A list of what is public, so that a folder added to bundles later stays secret by default. */
+const PUBLIC = /^(?:problem\.(?:yaml|pdf)$|(?:statement|problem_statement|attachments|include|data\/sample)\/)/;
+/** The input of an interactive sample is often the very thing that contestants must guess. */
+const INTERACTOR_INPUT = /^data\/sample\/.*\.(?:in|ans|args|files\/.*)$/;
+
+/** The statement, the limits and the samples. Checkers and interactors stay secret: they often contain a solution. */
+export function statementPartOf({ grader: _grader, ...problem }: Problem): ProblemPart {
+  const { type } = problem.validator;
+  const isCompared = type === "default";
+  const canRun = type !== "interactive" && problem.passesMax === undefined;
+  const samples = testsOf(problem.root)
+    .filter(({ id }) => canRun && id.startsWith("sample/"))
+    .map(({ inputValidatorArgs: _args, ...test }): TestNode => {
+      return { type: "test", test: isCompared ? test : { ...test, validatorArgs: [] } };
+    });
+  const group = { id: "sample", scoring: PASS_FAIL_SCORING, children: samples };
+  return {
+    problem: {
+      ...problem,
+      validator: type === "interactive" ? { type, program: { language: "cpp", files: [] } } : { type: "default" },
+      validatorScore: "never",
+      ...(isCompared ? {} : { hasSecretValidator: true }),
+      root: { id: "", scoring: PASS_FAIL_SCORING, children: [{ type: "group", group }] },
+    },
+    keeps: (path) => PUBLIC.test(path) && !(type === "interactive" && INTERACTOR_INPUT.test(path)),
+  };
+}

@@ -1,0 +1,18 @@
+/** Sample runs of a problem whose checker or interactor only the judges have. */
+import type { Problem } from "../../model/index.ts";
+import { StatementError } from "./problem-text.ts";
+
+export const COMPARED_WITHOUT_CHECKER =
+  "The checker is secret, so your output was compared with the sample answer. A different answer may be accepted too.";
+
+/** Whether the program cannot run at all without the validator. */
+export function needsSecretValidator({ hasSecretValidator, validator, passesMax }: Problem): boolean {
+  return hasSecretValidator === true && (validator.type === "interactive" || passesMax !== undefined);
+}
+
+export function secretInteractorError(): StatementError {
+  return new StatementError(
+    "DIKAST_SECRET_INTERACTOR",
+    "the interactor of this problem is secret, so the samples cannot be run here; use custom input, or submit",
+  );
+}

@@ -1,0 +1,89 @@
+/** At a secret level the host may be a rival's machine, so the browser encrypts and decrypts for the guest. */
+import type { SubmissionView } from "../../sessions/index.ts";
+import { fromHex } from "../../src/model/bytes.ts";
+import type { ContestId } from "../../src/model/ids.ts";
+import { sourceBytesOf, sourceFilesOf, type Submission } from "../../src/model/messages/evaluation.ts";
+import type { Manifest } from "../../src/model/messages/manifest.ts";
+import { openFinding, resultKeyOf } from "../../src/model/sealed-verdict.ts";
+import { channelKeyOf, openDetail, openProgram, sealProgram, sharedSecret } from "../../src/model/secrecy.ts";
+import { NodeError, type ReplyOf } from "../transport.ts";
+import type { GuestKey } from "./key.ts";
+import type { JudgedSubmission } from "../../src/contest/index.ts";
+
+export interface SecretContext {
+  readonly key: GuestKey;
+  readonly contest: ContestId;
+  readonly manifest: Manifest;
+}
+
+/** A key agreement takes a phone tens of milliseconds, and there is one for each problem. */
+const channels = new WeakMap<GuestKey, Map<string, Uint8Array>>();
+
+/** Undefined if the contest does not encrypt sources. */
+function channelOf({ key, contest, manifest }: SecretContext, problem: string): Uint8Array | undefined {
+  const reader = manifest.problems.find(({ id }) => id === problem)?.sourceKey?.id;
+  if (reader === undefined) return undefined;
+  const known = channels.get(key) ?? new Map<string, Uint8Array>();
+  channels.set(key, known);
+  const name = `${contest}/${problem}`;
+  const channel =
+    known.get(name) ?? channelKeyOf(sharedSecret(fromHex(key.text), reader), contest, problem, key.signer.id);
+  known.set(name, channel);
+  return channel;
+}
+
+/** @throws NodeError for what the host would refuse if it could read the submission */
+export function sealedSubmission(context: SecretContext, plain: Submission): Submission {
+  const { problems } = context.manifest;
+  const problem = problems.find(({ id }) => id === plain.problem);
+  if (problem === undefined && problems.some(({ sourceKey }) => sourceKey !== undefined))
+    throw new NodeError("DIKAST_UNKNOWN_PROBLEM", `there is no problem ${plain.problem}`);
+  const channel = channelOf(context, plain.problem);
+  if (problem === undefined || channel === undefined) return plain;
+  if (sourceBytesOf(plain) > problem.sourceBytesMax)
+    throw new NodeError("DIKAST_SOURCE_TOO_LARGE", `at most ${problem.sourceBytesMax} bytes are allowed`);
+  const names = sourceFilesOf(plain).map(({ filename }) => filename);
+  if (new Set(names).size !== names.length) throw new NodeError("DIKAST_BAD_FILENAME", "two files have the same name");
+  return { ...plain, ...sealProgram(channel, plain.nonce, plain) };
+}
+
+/** Fills in the frozen verdict and the sample results, which the host passes on encrypted. */
+export function openedView(context: SecretContext, view: SubmissionView): SubmissionView {
+  const { sealedVerdict, sealedDetail, ...shown } = view;
+  const channel = (sealedVerdict ?? sealedDetail) === undefined ? undefined : channelOf(context, view.problem);
+  if (channel === undefined) return view;
+  const { submission } = view;
+  const finding = sealedVerdict ? openFinding(fromHex(sealedVerdict), resultKeyOf(channel, submission)) : undefined;
+  const detail = sealedDetail && openDetail(channel, submission, fromHex(sealedDetail));
+  return {
+    ...shown,
+    ...finding,
+    ...(detail ? { tests: detail.tests, compileLog: detail.compileLog } : {}),
+  };
+}
+
+/** The host lists the guest's frozen submissions as pending. */
+export function withOwnVerdicts(
+  submissions: readonly JudgedSubmission[],
+  frozen: ReadonlyMap<string, SubmissionView>,
+): readonly JudgedSubmission[] {
+  return submissions.map((each) => {
+    const { verdict = null, scoreMicros = null } = frozen.get(each.id) ?? {};
+    return each.verdict !== undefined || verdict === null ? each : { ...each, verdict, scoreMicros: scoreMicros ?? 0 };
+  });
+}
+
+type Source = ReplyOf<"source">;
+
+/** The guest's own files, from the encrypted submission that the host has stored. @throws NodeError */
+export function openedFiles(context: SecretContext, sealed: NonNullable<Source["encrypted"]>): Source["files"] {
+  const channel = channelOf(context, sealed.problem);
+  const body = { source: fromHex(sealed.source), nonce: fromHex(sealed.nonce) };
+  const program = channel && openProgram(channel, body, Number.POSITIVE_INFINITY);
+  if (program === undefined) throw new NodeError("DIKAST_NO_SOURCE", "the source from the host could not be decrypted");
+  return sourceFilesOf(program).map(({ filename, source }) => ({
+    filename,
+    text: new TextDecoder().decode(source),
+    bytes: source.length,
+  }));
+}
