@@ -25,7 +25,12 @@ export interface DaemonOptions extends SharedOptions {
   readonly port?: string;
   readonly announce?: string;
   readonly name?: string;
+  readonly internet?: true;
+  readonly websocket?: string;
+  readonly websocketUrl?: string;
   readonly relay?: string;
+  readonly relayLimit?: string;
+  readonly stun?: string;
   readonly region?: string;
   readonly logLevel?: string;
   readonly slots?: string;
@@ -62,14 +67,13 @@ export function withDaemonOptions(command: Command): Command {
     .option("--name <name>", "your name on the scoreboard (default: derived from the node id)")
     .option("--listen <multiaddrs>", "comma-separated addresses to listen on, or none (default: /ip4/0.0.0.0/tcp/0)")
     .option("--port <number>", "the port to listen on; short for --listen /ip4/0.0.0.0/tcp/NUMBER")
-    .option(
-      "--announce <multiaddrs>",
-      "public addresses to advertise, if this machine is behind a NAT with a forwarded port",
-    )
-    .option(
-      "--relay <when>",
-      "accept connections through the organizer's relay: auto (if this node is unreachable), always or never",
-    )
+    .option("--announce <addresses>", "the public HOST:PORT (or multiaddrs) of this machine, if it is behind a NAT")
+    .option("--internet", "participants are on other networks: ask the router to forward the port (UPnP or NAT-PMP)")
+    .option("--websocket <address>", "also accept WebSocket connections on PORT or ADDRESS:PORT, usually 443 or 80")
+    .option("--websocket-url <url>", "the public URL of a reverse proxy in front of --websocket")
+    .option("--relay <when>", "accept connections through relays: auto (if this node is unreachable), always or never")
+    .option("--relay-limit <mbit>", "the most to relay for others in Mbit/s, or none (default: 10; none for a sage)")
+    .option("--stun <addresses>", "STUN servers (HOST:PORT) to use besides the contest's own nodes")
     .option("--region <hint>", "this machine's region, used to group nearby machines")
     .option("--slots <n>", "how many submissions to judge at a time; 0 turns judging off (default: 1)")
     .option("--evaluator <socket>", "use a shared evaluator that listens on this socket")
@@ -101,7 +105,10 @@ export async function settingsOf(options: DaemonOptions): Promise<Settings> {
   const api = options.api === true ? "on" : options.api;
   const guests = options.guests === true ? "on" : options.guests;
   const places = { web, nearby, api, guests, tlsCert, tlsKey, keepAwake, directoryUrl };
-  const rest = { announce, name, relay, region, logLevel, slots, sandbox, evaluator, ...places };
+  const { websocket, websocketUrl, relayLimit, stun } = options;
+  const internet = options.internet === true ? "on" : undefined;
+  const network = { announce, internet, websocket, websocketUrl, relay, relayLimit, stun };
+  const rest = { ...network, name, region, logLevel, slots, sandbox, evaluator, ...places };
   const given = Object.entries({ ...rest, dataDirectory: dataDir, listen: listenOf(options) });
   const flags = Object.fromEntries(given.filter(([, value]) => value !== undefined)) as SettingsSources["flags"];
   return await loadSettings({ flags, environment: process.env, workingDirectory: process.cwd() });

@@ -1,14 +1,15 @@
 /**
- * Fetching a bundle from all peers that have any of it: several peers at once, in random order, each chunk verified by itself; what is there is
- * given to others at once. Peers that have only a part are preferred to those that have it all: the latter are needed by everybody.
+ * Downloads a bundle from all peers that have any of it, several at once and in random order. Each chunk is verified on
+ * its own and offered to others at once. Peers that have only a part are preferred, because everybody needs those that
+ * have it all. A chunk is never fetched through a relay that has it, because the relay would carry it twice.
  */
-import type { Connection, Stream } from "@libp2p/interface";
+import type { Stream } from "@libp2p/interface";
 import { setTimeout as delay } from "node:timers/promises";
 import { codec, type Hash, type NodeId } from "../../model/index.ts";
 import { type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS } from "../network/limits.ts";
-import { peerIdOf } from "../network/peer-ids.ts";
+import { bestConnection, routeOf } from "../network/paths.ts";
 import { type BundleFiles, openIndex, type PartialBundle } from "./bundle-files.ts";
 import { answer, ANSWER_BYTES_MAX, BUNDLE_PROTOCOL, CHUNKS_WANTED_MAX, hasBit, question } from "./wire.ts";
 
@@ -28,6 +29,7 @@ const STALLED_MS = 8_000;
 /** A peer that failed is left alone for so long within one try. */
 const FAILED_MS = 3_000;
 const TICK_MS = 100;
+const NOTHING = new Uint8Array();
 
 export interface FetchOptions {
   readonly host: Host;
@@ -61,7 +63,8 @@ async function findIndex(
   id: Hash,
   options: FetchOptions,
 ): Promise<{ readonly encoded: Uint8Array; readonly peer: NodeId } | undefined> {
-  for (const peer of shuffled(options.sources())) {
+  const isRelayed = (peer: NodeId): number => Number(relayTo(options.host, peer) !== undefined);
+  for (const peer of shuffled(options.sources()).sort((a, b) => isRelayed(a) - isRelayed(b))) {
     if (options.signal.aborted) return undefined;
     const source = await Source.open(peer, options).catch(() => undefined);
     try {
@@ -81,6 +84,8 @@ class Fetch {
   readonly #partial: PartialBundle;
   readonly #options: FetchOptions;
   readonly #active = new Map<NodeId, { have: Uint8Array | undefined }>();
+  /** What each peer had when it last answered; empty if it failed. */
+  readonly #lastHave = new Map<NodeId, Uint8Array>();
   readonly #restUntilMs = new Map<NodeId, number>();
   /** Named in a question that is not answered yet, or under way. */
   readonly #asked = new Set<number>();
@@ -100,7 +105,7 @@ class Fetch {
     const working = new Set<Promise<void>>();
     while (!this.#isOver()) {
       const nowMs = Date.now();
-      const free = shuffled(this.#options.sources()).filter(
+      const free = shuffled(this.#sources()).filter(
         (peer) => !this.#active.has(peer) && (this.#restUntilMs.get(peer) ?? 0) <= nowMs,
       );
       if (this.#first !== undefined && free.includes(this.#first)) free.unshift(this.#first);
@@ -120,6 +125,20 @@ class Fetch {
     if (this.#failure !== undefined) throw this.#failure;
   }
 
+  /** Leaves out the peers behind a relay that has the whole bundle, or that has not been asked yet. */
+  #sources(): readonly NodeId[] {
+    return this.#options.sources().filter((peer) => {
+      const atRelay = this.#haveAtRelay(peer);
+      return atRelay !== undefined && !this.#isWhole(atRelay);
+    });
+  }
+
+  /** Empty for a direct peer; undefined if its relay has not been asked yet. */
+  #haveAtRelay(peer: NodeId): Uint8Array | undefined {
+    const relay = relayTo(this.#options.host, peer);
+    return relay === undefined ? NOTHING : this.#lastHave.get(relay);
+  }
+
   /** A few chunks are not worth a stream to everybody. */
   #sourcesMax(): number {
     return Math.min(SOURCES_MAX, this.#partial.missing.size);
@@ -134,9 +153,7 @@ class Fetch {
   /** There are peers that could be asked instead. */
   #othersWait(): boolean {
     const nowMs = Date.now();
-    return this.#options
-      .sources()
-      .some((peer) => !this.#active.has(peer) && (this.#restUntilMs.get(peer) ?? 0) <= nowMs);
+    return this.#sources().some((peer) => !this.#active.has(peer) && (this.#restUntilMs.get(peer) ?? 0) <= nowMs);
   }
 
   /** Everybody has failed just now, or is gone. */
@@ -172,6 +189,7 @@ class Fetch {
       this.#restUntilMs.set(peer, Date.now() + AGAIN_MS);
     } catch (error) {
       if (isDiskError(error)) this.#failure = error;
+      this.#lastHave.set(peer, NOTHING);
       this.#restUntilMs.set(peer, Date.now() + FAILED_MS);
     } finally {
       source?.close();
@@ -183,10 +201,11 @@ class Fetch {
     const wanted = this.#wantedFrom(peer);
     for (const chunk of wanted) this.#asked.add(chunk);
     try {
-      const insist = Date.now() - this.#progressMs > INSIST_MS;
+      const insist = Date.now() - this.#progressMs > INSIST_MS || this.#sources().length === 1;
       const found = await source.ask(this.#partial.index.id, wanted, { index: false, insist });
       if (found === undefined) return this.#rest(peer);
       if (state !== undefined) state.have = found.have;
+      this.#lastHave.set(peer, found.have);
       const coming = new Set(found.chunks);
       if (found.chunks.some((chunk) => !wanted.includes(chunk))) return this.#rest(peer);
       for (const chunk of wanted) if (!coming.has(chunk)) this.#asked.delete(chunk);
@@ -206,6 +225,7 @@ class Fetch {
 
   /** It lies, or has a broken disk: others have it as well. */
   #rest(peer: NodeId): "bad" {
+    this.#lastHave.set(peer, NOTHING);
     this.#restUntilMs.set(peer, Date.now() + STALLED_MS);
     return "bad";
   }
@@ -214,7 +234,11 @@ class Fetch {
   #wantedFrom(peer: NodeId): readonly number[] {
     const have = this.#active.get(peer)?.have;
     if (have === undefined) return [];
-    const free = [...this.#partial.missing].filter((chunk) => !this.#asked.has(chunk) && hasBit(have, chunk));
+    const atRelay = this.#haveAtRelay(peer);
+    if (atRelay === undefined) return [];
+    const free = [...this.#partial.missing].filter(
+      (chunk) => !this.#asked.has(chunk) && hasBit(have, chunk) && !hasBit(atRelay, chunk),
+    );
     if (this.#isWhole(have) && Date.now() - this.#progressMs < AGAIN_MS * 4 && this.#othersCanGive()) return [];
     return shuffled(free).slice(0, Math.min(WANTED_PER_QUESTION, CHUNKS_WANTED_MAX));
   }
@@ -256,7 +280,7 @@ class Source {
   }
 
   static async open(peer: NodeId, { host, signal }: FetchOptions): Promise<Source> {
-    const connection = connectionTo(host, peer);
+    const connection = bestConnection(host, peer);
     if (connection === undefined) throw new Error("not connected");
     const limited = AbortSignal.any([signal, AbortSignal.timeout(BUNDLE_READ_TIMEOUT_MS)]);
     const stream = await connection.newStream(BUNDLE_PROTOCOL, { signal: limited, runOnLimitedConnection: true });
@@ -287,10 +311,10 @@ class Source {
   }
 }
 
-/** Direct ones before those through a relay. */
-function connectionTo(host: Host, peer: NodeId): Connection | undefined {
-  const open = host.getConnections(peerIdOf(peer)).filter(({ status }) => status === "open");
-  return open.find(({ limits }) => limits === undefined) ?? open[0];
+function relayTo(host: Host, peer: NodeId): NodeId | undefined {
+  const connection = bestConnection(host, peer);
+  const route = connection && routeOf(connection);
+  return route?.type === "relayed" ? route.relay : undefined;
 }
 
 function shuffled<T>(values: readonly T[]): T[] {

@@ -4,7 +4,7 @@ import { codec, type Hash, type NodeId } from "../../model/index.ts";
 import { framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_READ_TIMEOUT_MS } from "../network/limits.ts";
-import { peerIdOf } from "../network/peer-ids.ts";
+import { bestConnection } from "../network/paths.ts";
 import { answer, ANSWER_BYTES_MAX, BUNDLE_PROTOCOL, question } from "./wire.ts";
 
 /** Chunks of each bundle, in the order of `bundles`; undefined when the peer does not answer. */
@@ -13,7 +13,7 @@ export async function askForHolding(
   peer: NodeId,
   bundles: readonly Hash[],
 ): Promise<readonly number[] | undefined> {
-  const connection = host.getConnections(peerIdOf(peer)).find(({ status }) => status === "open");
+  const connection = bestConnection(host, peer);
   if (connection === undefined) return undefined;
   let stream: Stream | undefined;
   try {

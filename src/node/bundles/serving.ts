@@ -1,14 +1,16 @@
 /**
- * Giving bundles to peers. Bounded: so many answers at a time, in the order they were asked for, and a peer has one question open a
- * stream. Fair to the swarm: of the wanted chunks those go out that this node gave least often, and a chunk that went out twice lately is
- * left to those who got it, so that a hundred peers cost a sage little more than one.
+ * Uploads bundles to peers, a bounded number of answers at a time and in the order of the requests. Of the chunks that a
+ * peer wants, it gets those that were sent least often. A chunk that was sent recently is left to the peers that got
+ * it, so that a hundred peers cost a sage little more than one.
  */
 import type { Connection, Stream } from "@libp2p/interface";
 import { codec, type Hash } from "../../model/index.ts";
-import { type Frames, framesOf } from "../network/frames.ts";
+import { framePrefix, type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
+import { routeOf } from "../network/paths.ts";
 import type { BundleFiles, Holding } from "./bundle-files.ts";
+import { pacerOf } from "./pacing.ts";
 import { answer, bitsOf, BUNDLE_PROTOCOL, CHUNKS_PER_ANSWER, question, QUESTION_BYTES_MAX } from "./wire.ts";
 
 /** Answers with chunks at the same time: a few MiB in memory, and short waits. */
@@ -29,7 +31,7 @@ export interface BundleCounters {
 }
 
 export async function serveBundles(host: Host, files: BundleFiles): Promise<BundleCounters> {
-  const serving = new Serving(files);
+  const serving = new Serving(host, files);
   await host.handle(BUNDLE_PROTOCOL, (stream, connection) => serving.serve(stream, connection), {
     maxInboundStreams: BUNDLE_STREAMS_PER_PEER_MAX,
     maxOutboundStreams: BUNDLE_STREAMS_PER_PEER_MAX,
@@ -45,24 +47,32 @@ interface Given {
 
 class Serving {
   readonly counters: BundleCounters = { uploadedBytes: 0, uploadedChunks: 0 };
+  readonly #host: Host;
   readonly #files: BundleFiles;
   readonly #given = new Map<Hash, Given>();
   readonly #turns: (() => void)[] = [];
   #uploads = 0;
 
-  constructor(files: BundleFiles) {
+  constructor(host: Host, files: BundleFiles) {
+    this.#host = host;
     this.#files = files;
   }
 
-  async serve(stream: Stream, _connection: Connection): Promise<void> {
+  async serve(stream: Stream, connection: Connection): Promise<void> {
     const frames = framesOf(stream, { maxDataLength: QUESTION_BYTES_MAX });
+    const route = routeOf(connection);
+    const upload = async (chunk: Uint8Array): Promise<void> => {
+      if (route.type === "direct" && route.scope === "local") return await frames.write(chunk, limited());
+      stream.send(framePrefix(chunk.length));
+      await pacerOf(this.#host, connection).write(stream, chunk);
+    };
     try {
       for (;;) {
         const frame = await frames.read({ signal: AbortSignal.timeout(IDLE_MS_MAX) });
         const asked = codec.decode(question, frame.subarray(), QUESTION_BYTES_MAX);
         if (asked === undefined) throw new Error("malformed question");
         const holding = await this.#files.holding(asked.bundle);
-        await this.#answer(frames, asked, holding);
+        await this.#answer(frames, upload, asked, holding);
       }
     } catch (error) {
       // The end of the stream is nothing special.
@@ -70,7 +80,12 @@ class Serving {
     }
   }
 
-  async #answer(frames: Frames, asked: codec.ShapeOf<typeof question>, holding: Holding | undefined): Promise<void> {
+  async #answer(
+    frames: Frames,
+    upload: (chunk: Uint8Array) => Promise<void>,
+    asked: codec.ShapeOf<typeof question>,
+    holding: Holding | undefined,
+  ): Promise<void> {
     if (holding === undefined) {
       const nothing = { index: new Uint8Array(), have: new Uint8Array(), chunks: [] };
       return await frames.write(codec.encode(answer, nothing), limited());
@@ -84,7 +99,7 @@ class Serving {
       await frames.write(codec.encode(answer, { index, have, chunks }), limited());
       for (const chunk of chunks) {
         const bytes = await holding.read(chunk);
-        await frames.write(bytes, limited());
+        await upload(bytes);
         this.counters.uploadedBytes += bytes.length;
         this.counters.uploadedChunks += 1;
       }

@@ -18,20 +18,16 @@ export {
   rootOf,
   saveMembership,
 } from "./contests.ts";
+export { dashed, dataDirectoryOf, loadSettings, LOG_FILE, type SettingsSources } from "./load-settings.ts";
 export { formatInvite, type Invite, parseInvite } from "./invite.ts";
 export {
-  dashed,
-  dataDirectoryOf,
   GUESTS_PORT,
   type GuestsPlace,
-  loadSettings,
-  LOG_FILE,
   LOG_LEVELS,
   type LogLevel,
   type Settings,
   SETTINGS,
   SettingsError,
-  type SettingsSources,
   TOOLS_PORT,
   type ToolsAddress,
   webPort,

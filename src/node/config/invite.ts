@@ -114,7 +114,8 @@ function parsePath(text: string, rest: string): Parts | string {
     while (HOSTS.has(words[at] ?? "")) {
       const from = at;
       at += 2;
-      while (at < words.length && !HOSTS.has(words[at] ?? "") && words[at] !== "sage" && words[at] !== "check") at += 1;
+      while (at < words.length && !HOSTS.has(words[at] ?? "") && words[at] !== "sage" && words[at] !== "check")
+        at += words[at] === "http-path" ? 2 : 1;
       addresses.push(`/${words.slice(from, at).join("/")}`);
     }
     if (id === undefined || addresses.length === 0 || addresses.some((each) => each.length > ADDRESS_CHARACTERS_MAX))

@@ -1,93 +1,94 @@
-/**
- * Configuration: command line over environment (`DIKAST_…`) over file (`dikast.yaml` in the data directory, else in the
- * working directory) over default. One table describes every setting.
- */
-import { readFile, stat } from "node:fs/promises";
+/** The settings of a node. This one table defines how each is read, and docs/configuration.md is generated from it. */
 import { isIP } from "node:net";
-import { homedir } from "node:os";
-import path from "node:path";
 import { expandHome } from "../../platform/index.ts";
+import { hostAddress, websocketAddress } from "../network/addresses.ts";
+import { RELAY_MEGABITS_PER_SECOND } from "../network/limits.ts";
 
+/** `SETTINGS` describes each field. An empty string means that the setting was not given. */
 export interface Settings {
-  /** Absolute; holds key, store, bundles, logs and the socket. */
+  /** An absolute path. It holds the key, the store, bundles, logs and the socket. */
   readonly dataDirectory: string;
   readonly listen: readonly string[];
   readonly announce: readonly string[];
-  /** Shown on the board. */
+  readonly internet: "on" | "off";
+  readonly websocket: HostAndPort | "off";
+  /** As a multiaddr. */
+  readonly websocketUrl: string;
+  readonly relay: "auto" | "always" | "never";
+  /** In Mbit/s; null is the default for the node's role. */
+  readonly relayLimit: number | null;
+  readonly stun: readonly HostAndPort[];
   readonly name: string;
   readonly region: string;
   readonly logLevel: LogLevel;
-  /** Whether this node is reached through a sage's relay: when others cannot dial it, always, or never. */
-  readonly relay: "auto" | "always" | "never";
-  /** Disk for unpacked problems; those used least lately make room. */
   readonly cacheMib: number;
-  /** Evaluations at the same time. */
   readonly slots: number;
   /** The priority of the processes that compile and run submissions. */
   readonly priority: "low" | "normal";
   /** Idle minutes after which compilers are unloaded. `auto` unloads them after two, if memory is short. */
   readonly unloadAfter: number | "auto";
   readonly sandbox: "wasm" | "docker" | "fake";
-  /** The page's port on this machine; 0: any free one. */
   readonly web: number | "off";
-  /** Where other tools may ask this node over HTTP. */
   readonly api: ToolsAddress | "off";
-  /** Where this node serves guests: contestants with a browser and no installation. */
   readonly guests: GuestsPlace | "off";
-  /** PEM files for the guests' server; the key may stand in the certificate's file. Empty: plain HTTP. */
   readonly tlsCert: string;
   readonly tlsKey: string;
-  /** Whether to prevent the machine from sleeping until the contest is over. */
   readonly keepAwake: "on" | "off";
-  /** The URL of a contest directory for the first page. Empty if there is none. */
   readonly directoryUrl: string;
-  /** Whether a sage tells its contest to those who ask on the local network; `auto`: when a person has started it in a terminal. */
   readonly nearby: "auto" | "on" | "off";
-  /** Socket of an evaluator that several nodes of one machine share; empty: an own one. */
   readonly evaluator: string;
+}
+
+interface HostAndPort {
+  readonly host: string;
+  readonly port: number;
 }
 
 export interface ToolsAddress {
   /** An IP address. */
   readonly address: string;
-  /** 0: any free one. */
+  /** 0 takes any free port. */
   readonly port: number;
 }
 
 export interface GuestsPlace {
-  /** An IP address; null: all of this machine. */
+  /** An IP address; null means all addresses of this machine. */
   readonly address: string | null;
-  /** 0: any free one; null: the one of the last time, else {@link GUESTS_PORT}, else any free one. */
+  /** 0 takes any free port. Null takes the last one used, or else {@link GUESTS_PORT}, or else any free one. */
   readonly port: number | null;
 }
 
 export const LOG_LEVELS = ["trace", "debug", "info", "warn", "error", "silent"] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
-/** A setting is wrong; says where it was made and what is expected. */
+/** A setting is invalid. The message says where it was set and what is expected. */
 export class SettingsError extends Error {
   override readonly name = "SettingsError";
   readonly code = "DIKAST_SETTINGS";
 }
 
-interface Setting<T> {
+export interface Setting<T> {
   /** `DIKAST_…` */
   readonly variable: string;
   readonly help: string;
-  /** Undefined when the text is not one. */
+  /** Returns undefined if the text is invalid. */
   readonly read: (text: string) => T | undefined;
   readonly expected: string;
   readonly fallback: T;
+  /** The default in words, where `fallback` does not speak for itself. */
+  readonly fallbackText?: string;
 }
 
 const nonEmptyText = (text: string): string | undefined => (text.trim() === "" ? undefined : text.trim());
-const multiaddrs = (text: string): readonly string[] | undefined => {
-  // A node that cannot be dialled: it dials others, and is reached through a relay.
-  if (text.trim() === "none") return [];
-  const addresses = text
+const listIn = (text: string): readonly string[] =>
+  text
     .split(",")
-    .map((address) => address.trim())
-    .filter((address) => address !== "");
+    .map((entry) => entry.trim())
+    .filter((entry) => entry !== "");
+const multiaddrs = (text: string): readonly string[] | undefined => {
+  // Such a node dials others, and is reached through relays.
+  if (text.trim() === "none") return [];
+  const addresses = listIn(text);
   return addresses.every((address) => /^\/(ip4|ip6|dns|dns4|dns6)\/[^/]+\/tcp\/\d+/.test(address))
     ? addresses
     : undefined;
@@ -100,20 +101,50 @@ const oneOf =
   (text: string): L[number] | undefined =>
     choices.includes(text) ? text : undefined;
 
+/** Reads `example.org:9000`, `192.0.2.7:9000` or `[2001:db8::7]:9000`. */
+function hostAndPort(text: string): HostAndPort | undefined {
+  const [, name, ipv6 = "", port = ""] = /^(?:([a-z\d][a-z\d.-]*)|\[(.+)\]):(\d+)$/i.exec(text) ?? [];
+  const isHost = name === undefined ? isIP(ipv6) === 6 : isIP(name) === 4 || /[a-z]/i.test(name);
+  return isHost && isPort(port) ? { host: name ?? ipv6, port: Number(port) } : undefined;
+}
+
+function announced(text: string): readonly string[] | undefined {
+  const addresses = listIn(text).map((entry) => {
+    const at = hostAndPort(entry);
+    return at === undefined || at.port === 0 ? entry : `${hostAddress(at.host)}/tcp/${at.port}`;
+  });
+  return multiaddrs(addresses.join());
+}
+
+function websocketPlace(text: string): HostAndPort | "off" | undefined {
+  if (text === "off") return "off";
+  const at = isPort(text) ? { host: "0.0.0.0", port: Number(text) } : hostAndPort(text);
+  return at !== undefined && isIP(at.host) !== 0 ? at : undefined;
+}
+
+function stunServers(text: string): readonly HostAndPort[] | undefined {
+  const servers = listIn(text).map((entry) => hostAndPort(entry.replace(/^stun:/, "")));
+  return servers.every((server) => server !== undefined && server.port > 0) ? (servers as HostAndPort[]) : undefined;
+}
+
+function megabits(text: string): number | undefined {
+  if (text === "none") return Number.POSITIVE_INFINITY;
+  return /^\d{1,6}(\.\d{1,3})?$/.test(text) ? Number(text) : undefined;
+}
+
 function isPort(text: string): boolean {
   return /^\d{1,5}$/.test(text) && Number(text) <= 65_535;
 }
 
-/** Undefined when the text is none. */
+/** Returns undefined if the text is neither a port nor `off`. */
 export function webPort(text: string): number | "off" | undefined {
   if (text === "off") return "off";
   return isPort(text) ? Number(text) : undefined;
 }
 
-/** Port of the server for tools where the setting only says on. */
+/** The port of the HTTP API if the setting is just `on`. */
 export const TOOLS_PORT = 9080;
 
-/** `on`, a port, or an address with a port; undefined when the text is none. */
 function toolsAddress(text: string): ToolsAddress | "off" | undefined {
   if (text === "off") return "off";
   if (text === "on") return { address: "127.0.0.1", port: TOOLS_PORT };
@@ -125,71 +156,108 @@ function toolsAddress(text: string): ToolsAddress | "off" | undefined {
 /** Short to type on a phone. */
 export const GUESTS_PORT = 8080;
 
-/** `on`, a port, or an address with a port; undefined when the text is none. */
 function guestsPlace(text: string): GuestsPlace | "off" | undefined {
   if (text === "on") return { address: null, port: null };
   const place = toolsAddress(text);
   return place === undefined || place === "off" || !isPort(text) ? place : { address: null, port: place.port };
 }
 
-type Table = { readonly [K in Exclude<keyof Settings, "dataDirectory">]: Setting<Settings[K]> };
+export type Table = { readonly [K in Exclude<keyof Settings, "dataDirectory">]: Setting<Settings[K]> };
 
-/** Every setting but the data directory, which says where the file is. */
+/** Every setting except the data directory, which says where the settings file is. */
 export const SETTINGS: Table = {
   listen: {
     variable: "DIKAST_LISTEN",
-    help: "where to listen: a port, or multiaddrs separated by commas",
+    help: "where to accept connections from other nodes; 0.0.0.0 includes IPv6, and none accepts no connections",
     read: listenAt,
     expected: "a port such as 9000, or multiaddrs such as /ip4/0.0.0.0/tcp/9000",
     fallback: ["/ip4/0.0.0.0/tcp/0"],
+    fallbackText: "a free port; a sage keeps it",
   },
   announce: {
     variable: "DIKAST_ANNOUNCE",
-    help: "multiaddrs to tell others instead of the own ones, separated by commas",
-    read: multiaddrs,
-    expected: "multiaddrs such as /dns4/example.org/tcp/9000",
+    help: "the addresses to give to other nodes, in place of those that the node finds itself",
+    read: announced,
+    expected: "addresses such as example.org:9000 or /dns4/example.org/tcp/9000",
+    fallback: [],
+  },
+  internet: {
+    variable: "DIKAST_INTERNET",
+    help: "whether participants are on other networks; the router is then asked to forward the port (UPnP, NAT-PMP)",
+    read: oneOf(["on", "off"]),
+    expected: "on or off",
+    fallback: "off",
+  },
+  websocket: {
+    variable: "DIKAST_WEBSOCKET",
+    help: "where to also accept WebSocket connections, for participants whose network allows only web traffic",
+    read: websocketPlace,
+    expected: "off, a port such as 443, or an IP address with a port such as 127.0.0.1:9443",
+    fallback: "off",
+  },
+  websocketUrl: {
+    variable: "DIKAST_WEBSOCKET_URL",
+    help: "the public URL at which a reverse proxy passes WebSocket connections on to this node",
+    read: (text) => (text === "" ? "" : websocketAddress(text)),
+    expected: "a URL such as wss://contest.example.org/nodes",
+    fallback: "",
+  },
+  relay: {
+    variable: "DIKAST_RELAY",
+    help: "when this node announces relays: if others cannot dial it (auto) or always; never uses none at all",
+    read: oneOf(["auto", "always", "never"]),
+    expected: "auto, always or never",
+    fallback: "auto",
+  },
+  relayLimit: {
+    variable: "DIKAST_RELAY_LIMIT",
+    help: "the most that this node relays for others; 0 turns relaying off",
+    read: megabits,
+    expected: "a number of Mbit/s, or none",
+    fallback: null,
+    fallbackText: `${RELAY_MEGABITS_PER_SECOND}; none for a sage`,
+  },
+  stun: {
+    variable: "DIKAST_STUN",
+    help: "STUN servers to use for hole punching, besides the contest's own reachable nodes",
+    read: stunServers,
+    expected: "addresses such as stun.example.org:3478",
     fallback: [],
   },
   name: {
     variable: "DIKAST_NAME",
-    help: "the name on the board",
+    help: "your name on the scoreboard",
     read: (text) => (text.trim().length <= 60 ? nonEmptyText(text) : undefined),
     expected: "1 to 60 characters",
     fallback: "",
+    fallbackText: "derived from the node id",
   },
   region: {
     variable: "DIKAST_REGION",
-    help: "a hint where this machine is, for clusters of near machines",
+    help: "this machine's region, used to group nearby machines",
     read: (text) => (text.length <= 32 ? text.trim() : undefined),
     expected: "at most 32 characters",
     fallback: "",
   },
   logLevel: {
     variable: "DIKAST_LOG_LEVEL",
-    help: `how much is logged: ${LOG_LEVELS.join(", ")}`,
+    help: "how much is written to the log",
     read: oneOf(LOG_LEVELS),
     expected: `one of ${LOG_LEVELS.join(", ")}`,
     fallback: "info",
   },
-  relay: {
-    variable: "DIKAST_RELAY",
-    help: "whether this node is reached through a sage's relay: auto (when others cannot dial it), always, never",
-    read: oneOf(["auto", "always", "never"]),
-    expected: "auto, always or never",
-    fallback: "auto",
-  },
   cacheMib: {
     variable: "DIKAST_CACHE_MIB",
-    help: "disk for unpacked problems in MiB; those used least lately make room",
+    help: "disk space for unpacked problems; the least recently used are removed first",
     read: (text) => (/^\d{1,8}$/.test(text) && Number(text) >= 1 ? Number(text) : undefined),
-    expected: "a number of MiB from 1",
+    expected: "a number of MiB, at least 1",
     fallback: 8192,
   },
   slots: {
     variable: "DIKAST_SLOTS",
-    help: "evaluations at the same time",
+    help: "how many submissions to judge at a time; 0 turns judging off",
     read: (text) => (/^\d{1,4}$/.test(text) && Number(text) <= 1024 ? Number(text) : undefined),
-    expected: "a number from 0 to 1024 (0: this node does not evaluate)",
+    expected: "a number from 0 to 1024",
     fallback: 1,
   },
   priority: {
@@ -208,49 +276,50 @@ export const SETTINGS: Table = {
   },
   sandbox: {
     variable: "DIKAST_SANDBOX",
-    help: "the sandbox: wasm (embedded), docker (containers, for more languages), or fake (for tests of the network only)",
+    help: "the embedded sandbox (wasm), containers for more languages (docker), or a model for network tests (fake)",
     read: oneOf(["wasm", "docker", "fake"]),
     expected: "wasm, docker or fake",
     fallback: "wasm",
   },
   web: {
     variable: "DIKAST_WEB",
-    help: "the page's port on this machine; 0 takes any free one, off serves none",
+    help: "the port of the page on this machine",
     read: webPort,
     expected: "a port from 0 to 65535 or off",
     fallback: 0,
+    fallbackText: "a free port, reused on later starts",
   },
   api: {
     variable: "DIKAST_API",
-    help: `where other tools may ask this node over HTTP: on (127.0.0.1:${TOOLS_PORT}), a port, or an address with a port`,
+    help: `where to serve the HTTP API; on means 127.0.0.1:${TOOLS_PORT}`,
     read: toolsAddress,
     expected: "on, off, a port, or an IP address with a port such as 0.0.0.0:9080",
     fallback: "off",
   },
   guests: {
     variable: "DIKAST_GUESTS",
-    help: `where this node serves guests, who take part with a browser alone: on (port ${GUESTS_PORT} where it is free), a port, or an address with a port`,
+    help: `where to host contestants who only have a browser; on means port ${GUESTS_PORT} if it is free`,
     read: guestsPlace,
     expected: "on, off, a port, or an IP address with a port such as 192.0.2.7:8080",
     fallback: "off",
   },
   tlsCert: {
     variable: "DIKAST_TLS_CERT",
-    help: "certificate of the guests' server, a PEM file: it speaks HTTPS then",
+    help: "a certificate (PEM) with which guests are served over HTTPS",
     read: (text) => expandHome(text),
     expected: "a path",
     fallback: "",
   },
   tlsKey: {
     variable: "DIKAST_TLS_KEY",
-    help: "key of that certificate, where it stands in a file of its own",
+    help: "the certificate's private key, if it is in a separate file",
     read: (text) => expandHome(text),
     expected: "a path",
     fallback: "",
   },
   keepAwake: {
     variable: "DIKAST_KEEP_AWAKE",
-    help: "whether to prevent this machine from sleeping until the contest is over: on or off",
+    help: "whether to prevent this machine from sleeping until the contest is over",
     read: oneOf(["on", "off"]),
     expected: "on or off",
     fallback: "on",
@@ -264,95 +333,16 @@ export const SETTINGS: Table = {
   },
   nearby: {
     variable: "DIKAST_NEARBY",
-    help: "whether a sage tells its contest on the local network (mDNS): auto (when started in a terminal), on, off",
+    help: "whether a sage advertises its contest on the local network (mDNS); auto does if it runs in a terminal",
     read: oneOf(["auto", "on", "off"]),
     expected: "auto, on or off",
     fallback: "auto",
   },
   evaluator: {
     variable: "DIKAST_EVALUATOR",
-    help: "socket of an evaluator that several nodes on this machine share",
+    help: "the socket of an evaluator that several nodes on this machine share",
     read: (text) => expandHome(text),
     expected: "a path",
     fallback: "",
   },
 };
-
-export interface SettingsSources {
-  /** From the command line; only what was given. */
-  readonly flags: Readonly<Partial<Record<keyof Settings, string>>>;
-  readonly environment: Readonly<Record<string, string | undefined>>;
-  readonly workingDirectory: string;
-}
-
-export const SETTINGS_FILE = "dikast.yaml";
-/** In a contest's data directory. */
-export const LOG_FILE = path.join("log", "dikast.log");
-const SETTINGS_FILE_BYTES_MAX = 64 * 1024;
-
-/** `~/.dikast`, or what `--data-dir` or `DIKAST_DATA_DIR` says. */
-export function dataDirectoryOf({ flags, environment, workingDirectory }: SettingsSources): string {
-  const chosen = flags.dataDirectory ?? environment["DIKAST_DATA_DIR"] ?? path.join(homedir(), ".dikast");
-  return path.resolve(workingDirectory, expandHome(chosen));
-}
-
-/** @throws SettingsError naming the setting, where it was made, and what is expected. */
-export async function loadSettings(sources: SettingsSources): Promise<Settings> {
-  const dataDirectory = dataDirectoryOf(sources);
-  const file =
-    (await readSettingsFile(path.join(dataDirectory, SETTINGS_FILE))) ??
-    (await readSettingsFile(path.join(sources.workingDirectory, SETTINGS_FILE)));
-  const chosen: Record<string, unknown> = { dataDirectory };
-  for (const [key, setting] of Object.entries(SETTINGS) as [keyof Table, Setting<unknown>][]) {
-    const [text, where] =
-      sources.flags[key] !== undefined
-        ? [sources.flags[key], `--${dashed(key)}`]
-        : sources.environment[setting.variable] !== undefined
-          ? [sources.environment[setting.variable] as string, setting.variable]
-          : [file?.values.get(dashed(key)), `${dashed(key)} in ${file?.name}`];
-    if (text === undefined) {
-      chosen[key] = setting.fallback;
-      continue;
-    }
-    const value = setting.read(text);
-    if (value === undefined) throw new SettingsError(`${where} is "${text}"; expected is ${setting.expected}`);
-    chosen[key] = value;
-  }
-  return chosen as unknown as Settings;
-}
-
-/** `logLevel` → `log-level`. */
-export function dashed(key: string): string {
-  return key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-}
-
-async function readSettingsFile(
-  name: string,
-): Promise<{ readonly name: string; readonly values: ReadonlyMap<string, string> } | undefined> {
-  const found = await stat(name).catch(() => undefined);
-  if (found === undefined) return undefined;
-  if (found.size > SETTINGS_FILE_BYTES_MAX) throw new SettingsError(`${name} is too large`);
-  // Loaded when there is something to read: most nodes of a demo have no such file.
-  const { parse } = await import("yaml");
-  let content: unknown;
-  try {
-    content = parse(await readFile(name, "utf8"), { maxAliasCount: 0 });
-  } catch (error) {
-    throw new SettingsError(`${name} is not YAML: ${(error as Error).message.split("\n")[0]}`);
-  }
-  if (content === null) return { name, values: new Map() };
-  if (typeof content !== "object" || Array.isArray(content))
-    throw new SettingsError(`${name} is not a list of settings`);
-  const known = new Set(Object.keys(SETTINGS).map(dashed));
-  const values = new Map<string, string>();
-  for (const [key, value] of Object.entries(content)) {
-    if (!known.has(key))
-      throw new SettingsError(`${name}: there is no setting "${key}"; there are: ${[...known].join(", ")}`);
-    const parts: unknown[] = Array.isArray(value) ? value : [value];
-    if (parts.some((part) => typeof part !== "string" && typeof part !== "number")) {
-      throw new SettingsError(`${name}: ${key} is neither text nor a number nor a list of them`);
-    }
-    values.set(key, parts.join(","));
-  }
-  return { name, values };
-}

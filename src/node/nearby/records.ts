@@ -63,10 +63,7 @@ export function answerTo(message: Uint8Array, fromPort: number, told: ToldContes
   const records = recordsOf(told, once);
   const questions = asked.questions ?? [];
   const answers = new Set(questions.flatMap((question) => records.filter((record) => isAskedFor(record, question))));
-  // Who says what it knows already wants to hear only the rest.
-  for (const record of answers)
-    if (record.type === "PTR" && asked.answers?.some((known) => known.type === "PTR" && known.data === record.data))
-      answers.delete(record);
+  for (const record of answers) if (asked.answers?.some((known) => isStillKnown(known, record))) answers.delete(record);
   if (answers.size === 0) return undefined;
   const additionals = records.filter((record) => !answers.has(record) && record.name !== SERVICES);
   const reply: Packet = {
@@ -84,6 +81,13 @@ export function answerTo(message: Uint8Array, fromPort: number, told: ToldContes
       : {}),
   };
   return { message: encode(reply), toAll: !once };
+}
+
+/** A client lists the answers that it has cached. One with less than half of its TTL left is repeated (RFC 6762 §7.1). */
+function isStillKnown(known: Answer, record: Answer): boolean {
+  return (
+    known.type === "PTR" && record.type === "PTR" && known.data === record.data && (known.ttl ?? 0) >= TTL_SECONDS / 2
+  );
 }
 
 /** The contests that an answer to the question `id` tells. */

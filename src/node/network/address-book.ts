@@ -3,7 +3,9 @@
  * the store keeps its entries across restarts.
  */
 import type { NodeId } from "../../model/index.ts";
+import { relayIn, withoutPeer } from "./addresses.ts";
 import { backoffMs } from "./backoff.ts";
+import type { DialFailure } from "./dialer.ts";
 import {
   ADDRESS_CHARACTERS_MAX,
   ADDRESSES_PER_PEER_MAX,
@@ -28,6 +30,14 @@ export interface KnownPeer {
   /** Connections in a row that did not last. */
   visits: number;
   lastSeenMs: number;
+  /** Addresses from the invite or the manifest, which nothing displaces. */
+  pinned: readonly string[];
+  /** Whether it relays for others, as of the last connection. */
+  canRelay: boolean;
+  /** The relay of the last connection; null if that was direct. */
+  lastRelay: NodeId | null;
+  /** Why its direct addresses have failed since the last connection. */
+  dialFailures: readonly DialFailure[];
 }
 
 export class AddressBook {
@@ -68,12 +78,17 @@ export class AddressBook {
         restUntilMs,
         visits: 0,
         lastSeenMs: nowMs,
+        pinned: keep ? usable.slice(0, ADDRESSES_PER_PEER_MAX) : [],
+        canRelay: false,
+        lastRelay: null,
+        dialFailures: [],
       };
       this.#peers.set(id, made);
       return made;
     }
     const added = usable.some((address) => !known.addresses.includes(address));
-    known.addresses = [...new Set([...usable, ...known.addresses])].slice(0, ADDRESSES_PER_PEER_MAX);
+    if (keep) known.pinned = [...new Set([...usable, ...known.pinned])].slice(0, ADDRESSES_PER_PEER_MAX);
+    setAddresses(known, keep ? known.addresses : [...usable, ...known.addresses]);
     known.keep ||= keep;
     // Somewhere new to try: no reason to wait for the old back-off.
     if (added && known.failures > 0) {
@@ -81,6 +96,21 @@ export class AddressBook {
       known.restUntilMs = restUntilMs;
     }
     return known;
+  }
+
+  /** The peer itself has said where it is, so what others said about it is outdated. */
+  replaceAddresses(id: NodeId, addresses: readonly string[]): void {
+    const peer = this.#peers.get(id);
+    if (peer !== undefined)
+      setAddresses(
+        peer,
+        addresses.flatMap((address) => bareAddress(address) ?? []),
+      );
+  }
+
+  /** This node's own network has changed, so earlier failures say nothing. */
+  forgetFailures(nowMs: number): void {
+    for (const peer of this.#peers.values()) Object.assign(peer, { failures: 0, nextDialMs: nowMs });
   }
 
   connected(id: NodeId, nowMs: number): void {
@@ -128,10 +158,15 @@ export class AddressBook {
   }
 }
 
+function setAddresses(peer: KnownPeer, addresses: readonly string[]): void {
+  peer.addresses = [...new Set([...[...new Set(addresses)].slice(0, ADDRESSES_PER_PEER_MAX), ...peer.pinned])];
+}
+
 /** The address without its trailing `/p2p/<id>`, or undefined when it is not one to dial. */
 export function bareAddress(address: string): string | undefined {
   if (address.length > ADDRESS_CHARACTERS_MAX || !address.startsWith("/")) return undefined;
-  const bare = address.replace(/\/p2p\/[^/]+$/, "");
+  const bare = withoutPeer(address);
+  if (relayIn(bare)?.address === "") return bare;
   if (!/^\/(ip4|ip6|dns|dns4|dns6|dnsaddr)\/[^/]+\//.test(bare)) return undefined;
   // "Any address" cannot be dialled.
   return /^\/ip4\/0\.0\.0\.0\/|^\/ip6\/::\//.test(bare) ? undefined : bare;

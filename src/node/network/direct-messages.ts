@@ -2,7 +2,7 @@
  * Direct messages: one outgoing stream per peer, opened on the first message and reused (docs/libp2p.md),
  * length-prefixed. The other direction is the peer's own stream.
  */
-import type { Stream } from "@libp2p/interface";
+import type { Connection, Stream } from "@libp2p/interface";
 import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../model/index.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
@@ -15,6 +15,7 @@ import {
 } from "./limits.ts";
 import { FrameWriter } from "./frame-writer.ts";
 import { Outbox, type Waiting } from "./outbox.ts";
+import { bestConnection } from "./paths.ts";
 import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
 
 export const MESSAGE_PROTOCOL = "/dikast/message/1";
@@ -36,6 +37,8 @@ interface Outgoing {
   readonly outbox: Outbox;
   writing: boolean;
   writer: FrameWriter | undefined;
+  /** The connection that the writer uses. */
+  connection?: Connection;
 }
 
 export class DirectMessages {
@@ -146,17 +149,21 @@ export class DirectMessages {
   }
 
   async #writerTo(peer: NodeId, outgoing: Outgoing): Promise<FrameWriter> {
-    if (outgoing.writer?.isOpen === true) return outgoing.writer;
+    const connection = bestConnection(this.#host, peer);
+    if (outgoing.writer?.isOpen === true) {
+      if (outgoing.connection === connection) return outgoing.writer;
+      // A better path has opened. What was written to the old one still arrives.
+      outgoing.writer.close();
+      outgoing.writer = undefined;
+    }
     this.#breakOff(outgoing, new Error("the stream is closed"));
-    const open = this.#host.getConnections(peerIdOf(peer)).filter(({ status }) => status === "open");
-    // Direct ones before those through a relay.
-    const connection = open.find(({ limits }) => limits === undefined) ?? open[0];
     if (connection === undefined) throw new Error("not connected");
     const stream = await connection.newStream(MESSAGE_PROTOCOL, {
       signal: AbortSignal.timeout(5_000),
       runOnLimitedConnection: true,
     });
     outgoing.writer = new FrameWriter(stream);
+    outgoing.connection = connection;
     return outgoing.writer;
   }
 

@@ -35,6 +35,11 @@ export class FrameWriter {
     if (this.#stream.writeBufferLength === 0) this.#unsent = [];
   }
 
+  /** Ends the stream after everything that was written. */
+  close(): void {
+    this.#stream.close(STALL).catch((error: unknown) => this.#stream.abort(error as Error));
+  }
+
   /** Ends the stream; answers the frames that may not have left this machine, oldest first. */
   abort(reason: Error): readonly Waiting[] {
     this.#stream.abort(reason);
@@ -57,7 +62,7 @@ const STALL = {
 };
 
 /** `Stream.onDrain` answers at once from the second time on, so this listens itself. */
-async function drained(stream: Stream): Promise<void> {
+export async function drained(stream: Stream): Promise<void> {
   const { promise, resolve, reject } = Promise.withResolvers<void>();
   const onClose = (): void => reject(new Error("the stream was closed"));
   const onDrain = (): void => resolve();

@@ -20,6 +20,14 @@ export function framesOf(stream: Stream, limits: FrameLimits): Frames {
   return lpStream(stream, { ...limits, lengthDecoder: decodeLength });
 }
 
+/** What precedes a frame of this length, for writers that send the frame in slices. */
+export function framePrefix(length: number): Uint8Array {
+  const bytes: number[] = [];
+  let rest = length;
+  for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes.push(0x80 | (rest % 0x80));
+  return Uint8Array.of(...bytes, rest);
+}
+
 /** With libp2p's own decoder, a length that never ends is read and kept without bound. */
 function decodeLength(bytes: { readonly byteLength: number; get(index: number): number }): number {
   let length = 0;

@@ -1,9 +1,10 @@
 /** The contest's one gossip topic: messages are validated by the machine before they are forwarded (protocol.md §1). */
 import { TopicValidatorResult } from "@libp2p/gossipsub";
+import type { Connection, PeerId } from "@libp2p/interface";
 import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../model/index.ts";
 import { type Host, messageIdOf } from "./host.ts";
 import type { GossipValidity } from "./network.ts";
-import { nodeIdOf } from "./peer-ids.ts";
+import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
 
 /** Gossipsub penalizes validation that takes longer than 100 ms; by then a catch-up by range is the better way. */
 const VALIDATION_MS_MAX = 5_000;
@@ -11,8 +12,14 @@ const VALIDATION_MS_MAX = 5_000;
 /** The copies that other peers send of the same message have come by then. */
 const FORGET_AFTER_MS = 250;
 
-interface SeenCache {
-  readonly entries: Map<string, unknown>;
+/** Private parts of gossipsub; the tests in `test/node/network/` fail if they move. */
+interface Internals {
+  readonly seenCache?: { readonly entries: Map<string, unknown> };
+  readonly streamsOutbound: Map<string, { close(): Promise<void> }>;
+  addPeer(peer: PeerId, direction: Connection["direction"], address: Connection["remoteAddr"]): void;
+  removePeer(peer: PeerId): void;
+  createOutboundStream(peer: PeerId, connection: Connection): Promise<void>;
+  handlePeerReadStreamError(error: Error, peer: PeerId): void;
 }
 
 export interface GossipEvents {
@@ -24,10 +31,14 @@ export interface GossipEvents {
 export class Gossip {
   readonly #host: Host;
   readonly #topic: string;
+  readonly #internals: Internals;
 
   constructor(host: Host, topic: string) {
     this.#host = host;
     this.#topic = topic;
+    this.#internals = host.services.gossip as unknown as Internals;
+    // Gossipsub forgets a peer when one of its streams breaks, even if another connection to that peer works.
+    this.#internals.handlePeerReadStreamError = () => undefined;
   }
 
   start(events: GossipEvents): void {
@@ -60,14 +71,25 @@ export class Gossip {
    * cache is asked (`test/node/network/gossip.test.ts` notices when it moves).
    */
   #forget(data: Uint8Array): void {
-    const { seenCache } = this.#host.services.gossip as unknown as { readonly seenCache?: SeenCache };
-    seenCache?.entries.delete(Buffer.from(messageIdOf(data)).toString("base64").replace(/=+$/, ""));
+    this.#internals.seenCache?.entries.delete(Buffer.from(messageIdOf(data)).toString("base64").replace(/=+$/, ""));
   }
 
-  /** Peers that this node has an open gossip stream to. */
-  streams(): ReadonlySet<NodeId> {
-    const ids = this.#host.services.gossip.getPeers().map(nodeIdOf);
-    return new Set(ids.filter((id) => id !== undefined));
+  hasStreamTo(peer: NodeId): boolean {
+    return this.#internals.streamsOutbound.has(peer);
+  }
+
+  /** Sends over this connection from now on. Gossipsub itself stays with the first connection to a peer. */
+  moveTo(connection: Connection): void {
+    const { remotePeer, direction, remoteAddr } = connection;
+    const earlier = this.#internals.streamsOutbound.get(remotePeer.toString());
+    this.#internals.streamsOutbound.delete(remotePeer.toString());
+    earlier?.close().catch(() => undefined);
+    this.#internals.addPeer(remotePeer, direction, remoteAddr);
+    void this.#internals.createOutboundStream(remotePeer, connection);
+  }
+
+  onDisconnected(peer: NodeId): void {
+    this.#internals.removePeer(peerIdOf(peer));
   }
 
   subscribers(): number {

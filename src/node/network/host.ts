@@ -5,11 +5,13 @@
 import { hash } from "node:crypto";
 import { type GossipSub, gossipsub } from "@libp2p/gossipsub";
 import { type Identify, identify } from "@libp2p/identify";
-import type { Libp2p, PrivateKey } from "@libp2p/interface";
+import type { Libp2p, PrivateKey, Upgrader } from "@libp2p/interface";
+import type { TransportManager } from "@libp2p/interface-internal";
 import type { kadDHT } from "@libp2p/kad-dht";
 import { noise } from "@libp2p/noise";
 import { type Ping, ping } from "@libp2p/ping";
 import { tcp } from "@libp2p/tcp";
+import { multiaddr } from "@multiformats/multiaddr";
 import { createLibp2p } from "libp2p";
 import {
   CONNECTIONS_MAX,
@@ -27,10 +29,13 @@ export interface HostServices extends Record<string, unknown> {
   readonly identify: Identify;
   readonly ping: Ping;
   readonly gossip: GossipSub;
-  /** What services are made of, for those that are started later (`distributed-table.ts`). */
+  /** libp2p's internals, for services that start later and for the transports in this folder. */
   readonly components: () => HostComponents;
 }
-export type HostComponents = Parameters<ReturnType<typeof kadDHT>>[0];
+export type HostComponents = Parameters<ReturnType<typeof kadDHT>>[0] & {
+  readonly upgrader: Upgrader;
+  readonly transportManager: TransportManager;
+};
 export type Host = Libp2p<HostServices>;
 
 export interface HostOptions {
@@ -38,8 +43,8 @@ export interface HostOptions {
   readonly privateKey: PrivateKey;
   /** Multiaddrs to listen on, e.g. `/ip4/127.0.0.1/tcp/0`. */
   readonly listen: readonly string[];
-  /** Multiaddrs to tell others instead of the observed ones (behind a NAT with a forwarded port). */
-  readonly announce: readonly string[];
+  /** The multiaddrs to announce. libp2p's own choice leaves out public addresses that AutoNAT has not confirmed. */
+  readonly announced?: () => readonly string[];
   /** The one gossip topic of the contest. */
   readonly topic: string;
   readonly connectionsMax?: number;
@@ -50,10 +55,11 @@ export function messageIdOf(data: Uint8Array): Uint8Array {
 }
 
 export async function createHost(options: HostOptions): Promise<Host> {
+  const { announced = () => [] } = options;
   return await createLibp2p<HostServices>({
     start: false,
     privateKey: options.privateKey,
-    addresses: { listen: [...options.listen], announce: [...options.announce] },
+    addresses: { listen: [...options.listen], announceFilter: () => announced().map((each) => multiaddr(each)) },
     transports: [tcp()],
     connectionEncrypters: [noise()],
     streamMuxers: [thriftyYamux()],
@@ -136,17 +142,18 @@ export async function startHost(host: Host, listen: readonly string[]): Promise<
   } catch (error) {
     // `start` leaves what already runs running.
     await Promise.resolve(host.stop()).catch(() => undefined);
-    const reason = listenFailure(error);
-    const wanted = listen.join(", ");
-    if (reason.includes("EADDRINUSE")) {
-      throw new NetworkError(
-        "DIKAST_ADDRESS_IN_USE",
-        `the address ${wanted} is already in use; choose another port, or 0 for any free one`,
-        { cause: error },
-      );
-    }
-    throw new NetworkError("DIKAST_LISTEN_FAILED", `cannot listen on ${wanted}: ${reason}`, { cause: error });
+    throw listenError(listen.join(", "), error);
   }
+}
+
+export function listenError(address: string, cause: unknown): NetworkError {
+  const reason = listenFailure(cause);
+  if (reason.includes("EADDRINUSE")) {
+    const message = `the address ${address} is already in use; choose another port, or 0 for any free one`;
+    return new NetworkError("DIKAST_ADDRESS_IN_USE", message, { cause });
+  }
+  const remedy = reason.includes("EACCES") ? "; ports below 1024 need privileges, see docs/networking.md" : "";
+  return new NetworkError("DIKAST_LISTEN_FAILED", `cannot listen on ${address}: ${reason}${remedy}`, { cause });
 }
 
 function listenFailure(error: unknown): string {

@@ -8,6 +8,7 @@
  * network.send(peer, message);
  * ```
  */
+export type { Connectivity } from "./connectivity.ts";
 export { createLibp2pNetwork, Libp2pNetwork, type Libp2pNetworkOptions } from "./libp2p-network.ts";
 export {
   type GossipValidity,
@@ -15,6 +16,7 @@ export {
   type NetworkCounters,
   NetworkError,
   type NetworkHandlers,
+  type PeerPath,
   type PeerStatus,
 } from "./network.ts";
 export type { ReachStatus, RelayUse } from "./reach.ts";

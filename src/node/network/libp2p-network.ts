@@ -1,11 +1,12 @@
-/** The real network: libp2p host, peer manager, direct messages, gossip. */
+/** The real network: puts the libp2p host, the peer manager, direct messages, gossip and discovery together. */
 import type { PeerId } from "@libp2p/interface";
-import type { ContestId, Hash, NodeId, SignedMessage } from "../../model/index.ts";
 import { peerIdFromPrivateKey } from "@libp2p/peer-id";
+import type { ContestId, Hash, NodeId, SignedMessage } from "../../model/index.ts";
 import { invariant, parseNodeId } from "../../model/index.ts";
 import { AddressBook } from "./address-book.ts";
-import { DistributedTable } from "./distributed-table.ts";
+import type { Connectivity } from "./connectivity.ts";
 import { DirectMessages } from "./direct-messages.ts";
+import { DistributedTable } from "./distributed-table.ts";
 import { Gossip } from "./gossip.ts";
 import { createHost, type Host, startHost } from "./host.ts";
 import {
@@ -13,35 +14,31 @@ import {
   ASK_AGAIN_MS,
   CONNECTIONS_WANTED,
   FIND_EVERY_MS,
+  FULL_MESH_PEERS_MAX,
   SAGE_CONNECTIONS_MAX,
   TABLE_PEERS_MIN,
 } from "./limits.ts";
 import type { Network, NetworkCounters, NetworkHandlers, PeerStatus } from "./network.ts";
 import { answerPeerRequests, askForPeers, type ToldPeers } from "./peer-exchange.ts";
 import { nodeIdOf } from "./peer-ids.ts";
-import { Reach, type ReachStatus, type RelayUse } from "./reach.ts";
-import { answerReachability } from "./reachability.ts";
-import { Relays } from "./relays.ts";
-import { type ClockReading, readClockOf, tellTime } from "./time-exchange.ts";
-import { libp2pPrivateKey } from "./private-key.ts";
 import { PeerManager } from "./peer-manager.ts";
+import { libp2pPrivateKey } from "./private-key.ts";
+import type { ReachStatus } from "./reach.ts";
+import { type ClockReading, readClockOf, tellTime } from "./time-exchange.ts";
+import { Traversal, type TraversalOptions } from "./traversal.ts";
 
-export interface Libp2pNetworkOptions {
+export interface Libp2pNetworkOptions extends TraversalOptions {
   /** 32 bytes. */
   readonly secretKey: Uint8Array;
   readonly contest: ContestId;
-  readonly listen: readonly string[];
-  readonly announce?: readonly string[];
   /** Peers remembered from earlier (`onPeerLearned`), to be dialled at once. */
   readonly remembered?: readonly { readonly id: NodeId; readonly addresses: readonly string[] }[];
   /** Called when a peer's addresses are new or changed, for the store. */
   readonly onPeerLearned?: (id: NodeId, addresses: readonly string[]) => void;
   /** Kinds of direct messages that overtake others. */
   readonly isUrgent?: (kind: string) => boolean;
-  /** A sage: relays for others, and tells them whether they can be dialled. */
+  /** Whether this node is a sage, which takes more connections and relays without a default limit. */
   readonly serves?: boolean;
-  /** Whether this node takes a place at a relay: when others cannot dial it, always, or never. */
-  readonly relay?: RelayUse;
   /** Connections at once. */
   readonly connectionsMax?: number;
   /** When the distributed table starts; the default leaves the first seconds to others. */
@@ -61,8 +58,7 @@ export class Libp2pNetwork implements Network {
   readonly #direct: DirectMessages;
   readonly #gossip: Gossip;
   readonly #table: DistributedTable;
-  readonly #relays: Relays;
-  readonly #reach: Reach;
+  readonly #traversal: Traversal;
   readonly #counters = { sent: 0, received: 0, published: 0, gossiped: 0, dropped: 0, malformed: 0 };
   #handlers: NetworkHandlers | undefined;
   #nextAskMs = 0;
@@ -78,14 +74,15 @@ export class Libp2pNetwork implements Network {
     this.#gossip = new Gossip(host, topic);
     const tablePeersMin = options.tablePeersMin ?? TABLE_PEERS_MIN;
     this.#table = new DistributedTable(host, () => this.#book.all().length >= tablePeersMin, options.tableAfterMs);
-    this.#relays = new Relays(host);
-    const sages = (): ReturnType<AddressBook["all"]> =>
-      this.#book.all().filter(({ id: peer, keep }) => keep && this.#peers.isConnected(peer));
-    // Asking tells where this node is reached: of two relayed nodes the later one hears of the earlier one at once.
-    const tell = (): void => {
-      for (const known of this.#peers.connectedPeers().slice(0, CONNECTIONS_WANTED)) void this.#ask(known);
-    };
-    this.#reach = new Reach(host, this.#relays, options.relay ?? "auto", sages, tell);
+    this.#traversal = new Traversal(host, id, this.#book, options, {
+      connected: () => this.#peers.connectedPeers(),
+      dial: (peer, addresses) => {
+        if (!this.#peers.isConnected(peer)) this.#learn(peer, addresses, false);
+        this.#peers.want(peer);
+      },
+      onPathsChanged: (peer) => this.#peers.onPathsChanged(peer),
+      onAddressesChanged: () => this.#announce(),
+    });
     this.#direct = new DirectMessages(host, {
       onMessage: (from, message) => {
         this.#counters.received += 1;
@@ -97,33 +94,30 @@ export class Libp2pNetwork implements Network {
       isUrgent: options.isUrgent ?? (() => false),
     });
     this.#peers = new PeerManager(host, id, this.#book, {
-      gossipStreams: () => this.#gossip.streams(),
+      gossip: this.#gossip,
       wanted: () => this.#direct.wanted(),
       onTick: (nowMs) => this.#onTick(nowMs),
-      onRelayed: () => this.#relays.ready(),
-      relayed: () => this.#relays.relayedPeers(),
+      dial: async (peer) => await this.#traversal.connectTo(peer),
+      relayed: () => this.#traversal.relayPartners(),
     });
   }
 
   addresses(): readonly string[] {
-    return this.host.getMultiaddrs().map(String);
+    return this.#traversal.addresses();
   }
 
   async start(handlers: NetworkHandlers): Promise<void> {
     this.#handlers = handlers;
     this.host.addEventListener("peer:connect", ({ detail }) => this.#onConnect(detail));
     this.host.addEventListener("peer:disconnect", ({ detail }) => this.#onDisconnect(detail));
-    this.host.addEventListener("peer:identify", ({ detail }) => {
-      const id = nodeIdOf(detail.peerId);
-      if (id !== undefined) this.#learn(id, detail.listenAddrs.map(String), false);
-    });
     await this.#direct.start();
     await answerPeerRequests(
       this.host,
-      (asker, addresses) => this.#learn(asker, addresses, false),
+      (peer, addresses) => this.#learn(peer, addresses, false, "itself"),
       () => this.#peersToTell(),
     );
     await tellTime(this.host);
+    await this.#traversal.handleProtocols();
     await startHost(this.host, this.#options.listen);
     this.#gossip.start({
       onGossip: (from, message) => {
@@ -133,6 +127,7 @@ export class Libp2pNetwork implements Network {
       onFault: (from) => this.#onFault(from, false),
       onDropped: (count) => this.#onDropped(count),
     });
+    await this.#traversal.start();
     for (const { id, addresses } of this.#options.remembered ?? []) this.#peers.remember(id, addresses, false);
     this.#peers.start();
     this.#table.start();
@@ -155,13 +150,7 @@ export class Libp2pNetwork implements Network {
   }
 
   peers(): readonly PeerStatus[] {
-    return this.#book.all().map(({ id, addresses, failures }) => ({
-      id,
-      connected: this.#peers.isConnected(id),
-      addresses,
-      roundTripMs: this.#peers.roundTripMs(id),
-      failures,
-    }));
+    return this.#book.all().map((peer) => this.#traversal.statusOf(peer, this.#peers.isConnected(peer.id)));
   }
 
   /** What the clocks of some connected peers say, sages first. */
@@ -204,17 +193,20 @@ export class Libp2pNetwork implements Network {
 
   /** What is known of whether others can dial this node. */
   reach(): ReachStatus {
-    return this.#reach.status();
+    return this.#traversal.reach();
   }
 
-  /** As a sage does: relays for others, and tells them whether they can be dialled. */
+  /** How this node is connected and what stands in its way, for diagnostics. */
+  connectivity(): Connectivity {
+    return this.#traversal.connectivity();
+  }
+
+  /** From now on this node serves as a sage. */
   async serveOthers(): Promise<void> {
     this.host.services
       .components()
       .connectionManager.setMaxConnections(this.#options.connectionsMax ?? SAGE_CONNECTIONS_MAX);
-    this.#reach.serves();
-    await answerReachability(this.host);
-    await this.#relays.serve();
+    await this.#traversal.serveAsSage();
   }
 
   counters(): NetworkCounters {
@@ -226,18 +218,18 @@ export class Libp2pNetwork implements Network {
     this.#peers.stop();
     this.#direct.stop();
     await this.#table.stop();
-    await this.#relays.stop();
     await this.host.stop();
+    await this.#traversal.stop();
   }
 
   #onConnect(peer: PeerId): void {
     const id = nodeIdOf(peer);
+    // It is entered before it says where it listens, so that it shows among the peers.
+    if (id !== undefined) this.#book.remember(id, [], Date.now(), Date.now());
     if (id === undefined || !this.#peers.onConnected(id)) {
       void this.host.hangUp(peer).catch(() => undefined);
       return;
     }
-    // Known even before it says where it listens, so that it shows among the peers.
-    this.#book.remember(id, [], Date.now(), Date.now());
     this.#handlers?.onPeerConnected(id);
     this.#direct.flush(id);
     void this.#ask(id);
@@ -247,20 +239,32 @@ export class Libp2pNetwork implements Network {
     const id = nodeIdOf(peer);
     if (id === undefined || !this.#peers.isConnected(id)) return;
     this.#peers.onDisconnected(id);
+    this.#gossip.onDisconnected(id);
     this.#direct.disconnected(id);
     this.#handlers?.onPeerDisconnected(id);
   }
 
   async #ask(id: NodeId): Promise<void> {
     const told = await askForPeers(this.host, id, this.addresses());
-    for (const { id: toldId, addresses } of told) this.#learn(toldId, addresses, false);
+    for (const peer of told) {
+      // A connected peer announces its own addresses, and hearsay about it may be outdated.
+      if (!this.#peers.isConnected(peer.id)) this.#learn(peer.id, peer.addresses, false);
+    }
+  }
+
+  /** A request for peers carries this node's addresses. The sages hear them first, because everybody asks a sage. */
+  #announce(): void {
+    const isSage = (id: NodeId): number => Number(this.#book.get(id)?.keep === true);
+    const peers = this.#peers.connectedPeers().toSorted((a, b) => isSage(b) - isSage(a));
+    for (const id of peers.slice(0, peers.length <= FULL_MESH_PEERS_MAX ? undefined : CONNECTIONS_WANTED))
+      void this.#ask(id);
   }
 
   /** A loss-tolerant second chance for whatever the first exchange missed. */
   #onTick(nowMs: number): void {
     this.#direct.expire(nowMs);
     this.#findWanted(nowMs);
-    this.#reach.onTick(nowMs);
+    this.#traversal.onTick(nowMs);
     if (nowMs < this.#nextAskMs) return;
     this.#nextAskMs = nowMs + ASK_AGAIN_MS;
     const connected = this.#peers.connectedPeers();
@@ -277,10 +281,11 @@ export class Libp2pNetwork implements Network {
     void this.#table.addressesOf(unknown).then((addresses) => this.#learn(unknown, addresses, false));
   }
 
-  #learn(id: NodeId, addresses: readonly string[], keep: boolean): void {
+  #learn(id: NodeId, addresses: readonly string[], keep: boolean, source: "itself" | "others" = "others"): void {
     if (id === this.id || addresses.length === 0) return;
     const before = this.#book.get(id)?.addresses ?? [];
     this.#peers.remember(id, addresses, keep);
+    if (source === "itself") this.#book.replaceAddresses(id, addresses);
     const after = this.#book.get(id)?.addresses ?? [];
     if (after.length > 0 && after.join() !== before.join()) this.#options.onPeerLearned?.(id, after);
   }
@@ -311,12 +316,14 @@ export async function createLibp2pNetwork(options: Libp2pNetworkOptions): Promis
   const id = parseNodeId(peerIdFromPrivateKey(privateKey).toString());
   invariant(id !== undefined, "a secp256k1 key makes a node id");
   const topic = `/dikast/1/${options.contest}`;
+  let network: Libp2pNetwork | undefined;
   const host = await createHost({
     privateKey,
     listen: options.listen,
-    announce: options.announce ?? [],
+    announced: () => network?.addresses() ?? [],
     topic,
     ...(options.connectionsMax === undefined ? {} : { connectionsMax: options.connectionsMax }),
   });
-  return new Libp2pNetwork(host, id, topic, options);
+  network = new Libp2pNetwork(host, id, topic, options);
+  return network;
 }

@@ -84,12 +84,15 @@ export const DIAL_PACE_MS = 1_500;
 
 /** How often the peer manager looks at its peers. */
 export const PEER_CHECK_MS = 250;
-/** A connected peer without a gossip stream for so long is disconnected and dialled again (docs/libp2p.md). */
-export const GOSSIP_STREAM_GRACE_MS = 8_000;
-/** Own liveness check of idle connections; so many failures in a row close the connection. */
+/** A missing gossip stream is opened again after this time. */
+export const GOSSIP_STREAM_REPAIR_MS = 3_000;
+/** A connected peer that has had no gossip stream for this long is disconnected and dialled again (docs/libp2p.md). */
+export const GOSSIP_STREAM_GRACE_MS = 15_000;
+/** How often the round trip of a connection is measured. `liveness.ts` has the deadlines. */
 export const PING_EVERY_MS = 15_000;
-export const PING_TIMEOUT_MS = 10_000;
-export const PING_FAILURES_MAX = 3;
+
+/** What a node other than a sage relays for others by default: a part of a home's uplink. */
+export const RELAY_MEGABITS_PER_SECOND = 10;
 
 /** A bundle's chunk. Small enough to verify and resume often, large enough to keep the overhead of a frame small. */
 export const BUNDLE_CHUNK_BYTES = 256 * 1024;

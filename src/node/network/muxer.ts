@@ -31,9 +31,28 @@ export function thriftyYamux(): () => StreamMuxerFactory {
     const factory = make();
     const createMuxer = factory.createStreamMuxer.bind(factory);
     factory.createStreamMuxer = (connection: MessageStream) =>
-      withQuietEnd(withThrift(createMuxer(withQuietReads(connection))));
+      withHearing(withQuietEnd(withThrift(createMuxer(withQuietReads(connection)))), connection);
     return factory;
   };
+}
+
+const heard = new WeakMap<object, { atMs: number }>();
+
+function withHearing(muxer: Muxer, connection: MessageStream): Muxer {
+  const last = { atMs: Date.now() };
+  heard.set(muxer, last);
+  connection.addEventListener("message", () => (last.atMs = Date.now()));
+  return muxer;
+}
+
+/** When the last bytes arrived on the connection. */
+export function lastHeardMs(connection: Connection): number {
+  return heard.get(muxerOf(connection) ?? connection)?.atMs ?? Date.now();
+}
+
+/** libp2p does not expose it; `test/node/network/muxer.test.ts` fails if it moves. */
+function muxerOf(connection: Connection): Partial<Muxer> | undefined {
+  return (connection as unknown as { readonly muxer?: Partial<Muxer> }).muxer;
 }
 
 interface NoiseDecoder {
@@ -115,12 +134,11 @@ function isEstablished({ state }: { readonly state: number }): boolean {
 
 /** The round trip in milliseconds; by libp2p's own ping where the muxer has none. @throws when there is no answer in time */
 export async function pingOver(connection: Connection, timeoutMs: number, byStream: Ping): Promise<number> {
-  // libp2p keeps it to itself (`test/node/network/muxer.test.ts` notices when it moves).
-  const { muxer } = connection as unknown as { readonly muxer?: Partial<Muxer> };
+  const muxer = muxerOf(connection);
   if (muxer?.ping === undefined)
     return await byStream.ping(connection.remotePeer, { signal: AbortSignal.timeout(timeoutMs) });
   const late = Promise.withResolvers<never>();
-  const timer = setTimeout(() => late.reject(new Error("no answer")), timeoutMs);
+  const timer = setTimeout(() => late.reject(new Error("no answer")), timeoutMs).unref();
   try {
     // Without a signal: js-yamux would forget that it asked, and close a connection whose answer comes late.
     return await Promise.race([muxer.ping(), late.promise]);

@@ -18,10 +18,22 @@ export interface NetworkHandlers {
   onPeerDisconnected(peer: NodeId): void;
 }
 
+export type PeerPath =
+  | {
+      readonly type: "direct";
+      /** `webrtc` is a hole that was punched through the routers. */
+      readonly transport: "tcp" | "websocket" | "webrtc";
+      /** The other end, such as `192.0.2.7:9000`. */
+      readonly address: string;
+    }
+  | { readonly type: "relayed"; readonly relay: NodeId };
+
 export interface PeerStatus {
   readonly id: NodeId;
   readonly connected: boolean;
-  /** Known multiaddrs, the last used one first. */
+  /** The path in use; absent while the peer is not connected. */
+  readonly path?: PeerPath;
+  /** The known multiaddrs, the one in use first. */
   readonly addresses: readonly string[];
   /** Round trip of the last ping in milliseconds; undefined before the first. */
   readonly roundTripMs: number | undefined;

@@ -8,7 +8,8 @@ import { codec, type NodeId } from "../../model/index.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import { ADDRESS_CHARACTERS_MAX, ADDRESSES_PER_PEER_MAX, PEERS_TOLD_MAX } from "./limits.ts";
-import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
+import { bestConnection } from "./paths.ts";
+import { nodeIdOf } from "./peer-ids.ts";
 
 export const PEERS_PROTOCOL = "/dikast/peers/1";
 
@@ -50,7 +51,7 @@ export async function answerPeerRequests(
 /** Whom the peer knows; an empty list when it does not answer properly. `own`: where this node listens. */
 export async function askForPeers(host: Host, peer: NodeId, own: readonly string[]): Promise<ToldPeers> {
   const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
-  const connection = host.getConnections(peerIdOf(peer)).find(({ status }) => status === "open");
+  const connection = bestConnection(host, peer);
   if (connection === undefined) return [];
   let stream: Stream | undefined;
   try {

@@ -1,11 +1,12 @@
 /**
- * Keeps the node connected: dials sages always, everybody in a small network, a bounded number in a large one, and
- * peers that a message waits for; redials with bounded back-off for as long as it takes (protocol.md §8); closes
- * connections that are dead or have lost their gossip stream (docs/libp2p.md), so that they are opened anew.
+ * Keeps the node connected. It dials the sages, peers that a message waits for, and everybody in a small network or a
+ * bounded number in a large one. It redials with a bounded back-off for as long as it takes (protocol.md §8), and keeps
+ * each peer's gossip stream on the best connection (docs/libp2p.md).
  */
-import { multiaddr } from "@multiformats/multiaddr";
+import type { Connection } from "@libp2p/interface";
 import type { NodeId } from "../../model/index.ts";
 import type { AddressBook, KnownPeer } from "./address-book.ts";
+import type { Gossip } from "./gossip.ts";
 import type { Host } from "./host.ts";
 import {
   CONNECTION_STAY_MS,
@@ -14,41 +15,34 @@ import {
   CONNECTIONS_WANTED,
   DIAL_COURTESY_MS,
   DIAL_PACE_MS,
-  DIAL_TIMEOUT_MS,
   DIALS_MAX,
   FULL_MESH_PEERS_MAX,
   GOSSIP_STREAM_GRACE_MS,
+  GOSSIP_STREAM_REPAIR_MS,
   PEER_BAN_MS,
   PEER_CHECK_MS,
-  PING_EVERY_MS,
-  PING_FAILURES_MAX,
-  PING_TIMEOUT_MS,
   SAGE_REDIAL_MS,
 } from "./limits.ts";
-import { pingOver } from "./muxer.ts";
+import { bestConnection, isSilent, routeOf } from "./paths.ts";
 import { peerIdOf } from "./peer-ids.ts";
-import { isRelayed } from "./relays.ts";
 
 export interface PeerManagerView {
-  /** Peers that this node has a gossip stream to. */
-  gossipStreams(): ReadonlySet<NodeId>;
+  readonly gossip: Pick<Gossip, "hasStreamTo" | "moveTo">;
   /** Peers that messages wait for. */
   wanted(): readonly NodeId[];
-  /** Regular housekeeping of the owner. */
+  /** The owner's regular housekeeping. */
   onTick(nowMs: number): void;
-  /** Before an address through a relay is dialled. */
-  onRelayed(): Promise<void>;
-  /** Peers that this node relays for. */
+  /** Resolves to whether a connection was opened. */
+  dial(peer: KnownPeer): Promise<boolean>;
+  /** Peers that need their connection to this node for a relay, as its users or as its own relays. */
   relayed(): readonly NodeId[];
 }
 
 interface Connected {
   readonly sinceMs: number;
+  best: Connection | undefined;
   gossipSeenMs: number;
-  nextPingMs: number;
-  pingFailures: number;
-  roundTripMs: number | undefined;
-  pinging: boolean;
+  nextRepairMs: number;
 }
 
 export class PeerManager {
@@ -101,8 +95,16 @@ export class PeerManager {
     return [...this.#connected.keys()];
   }
 
-  roundTripMs(id: NodeId): number | undefined {
-    return this.#connected.get(id)?.roundTripMs;
+  /** A connection to the peer has opened, closed, fallen silent or answered again. */
+  onPathsChanged(id: NodeId): void {
+    const [peer, known, best] = [this.#connected.get(id), this.#book.get(id), bestConnection(this.#host, id)];
+    if (peer === undefined || best === undefined || best === peer.best) return;
+    if (peer.best !== undefined) this.#view.gossip.moveTo(best);
+    peer.best = best;
+    peer.gossipSeenMs = Date.now();
+    peer.nextRepairMs = Date.now() + GOSSIP_STREAM_REPAIR_MS;
+    const route = routeOf(best);
+    if (known !== undefined) known.lastRelay = route.type === "relayed" ? route.relay : null;
   }
 
   /** False for a peer that is banned: the caller closes the connection. */
@@ -110,14 +112,8 @@ export class PeerManager {
     const nowMs = Date.now();
     if ((this.#bannedUntilMs.get(id) ?? 0) > nowMs) return false;
     this.#book.connected(id, nowMs);
-    this.#connected.set(id, {
-      sinceMs: nowMs,
-      gossipSeenMs: nowMs,
-      nextPingMs: nowMs + 1_000 + Math.random() * PING_EVERY_MS,
-      pingFailures: 0,
-      roundTripMs: undefined,
-      pinging: false,
-    });
+    this.#connected.set(id, { sinceMs: nowMs, best: undefined, gossipSeenMs: nowMs, nextRepairMs: nowMs });
+    this.onPathsChanged(id);
     return true;
   }
 
@@ -178,7 +174,7 @@ export class PeerManager {
     due.sort((a, b) => Number(b.keep) - Number(a.keep) || a.failures - b.failures || a.nextDialMs - b.nextDialMs);
     for (const peer of due) {
       if (this.#dialling.size >= DIALS_MAX) return;
-      if (!peer.keep && !wanted.has(peer.id)) {
+      if (!peer.keep && !wanted.has(peer.id) && !this.#connected.has(peer.id)) {
         if ((!smallNetwork && room <= 0) || nowMs < this.#nextUnneededMs) continue;
         this.#nextUnneededMs = nowMs + DIAL_PACE_MS * (0.5 + Math.random());
         room -= 1;
@@ -192,51 +188,37 @@ export class PeerManager {
       peer.addresses.length > 0 &&
       peer.nextDialMs <= nowMs &&
       (isWanted || peer.restUntilMs <= nowMs) &&
-      !this.#connected.has(peer.id) &&
+      !this.#answers(peer.id) &&
       !this.#dialling.has(peer.id) &&
       !this.#bannedUntilMs.has(peer.id)
     );
   }
 
+  /** A peer whose connections are all silent is dialled as if it had none. */
+  #answers(id: NodeId): boolean {
+    const peer = this.#connected.get(id);
+    return peer !== undefined && (peer.best === undefined || !isSilent(peer.best));
+  }
+
   async #dial(peer: KnownPeer): Promise<void> {
     this.#dialling.add(peer.id);
-    try {
-      if (peer.addresses.some(isRelayed)) await this.#view.onRelayed();
-      const addresses = peer.addresses.map((address) => multiaddr(`${address}/p2p/${peer.id}`));
-      await this.#host.dial(addresses, { signal: AbortSignal.timeout(DIAL_TIMEOUT_MS) });
-    } catch {
-      if (!this.#connected.has(peer.id)) this.#book.failed(peer.id, Date.now(), Math.random());
-    } finally {
-      this.#dialling.delete(peer.id);
-    }
+    await this.#view.dial(peer).catch(() => false);
+    this.#dialling.delete(peer.id);
+    if (!this.#answers(peer.id)) this.#book.failed(peer.id, Date.now(), Math.random());
   }
 
+  /** Without a gossip stream a peer is mute. The stream is opened again, and if that fails, the whole connection. */
   #watch(nowMs: number): void {
-    const gossiping = this.#view.gossipStreams();
     for (const [id, peer] of this.#connected) {
-      if (gossiping.has(id)) peer.gossipSeenMs = nowMs;
-      else if (nowMs - peer.gossipSeenMs > GOSSIP_STREAM_GRACE_MS) {
+      if (this.#view.gossip.hasStreamTo(id)) {
+        peer.gossipSeenMs = nowMs;
+      } else if (nowMs - peer.gossipSeenMs > GOSSIP_STREAM_GRACE_MS) {
         peer.gossipSeenMs = nowMs;
         this.hangUp(id);
-        continue;
+      } else if (nowMs >= peer.nextRepairMs && peer.best !== undefined) {
+        peer.nextRepairMs = nowMs + GOSSIP_STREAM_REPAIR_MS;
+        this.#view.gossip.moveTo(peer.best);
       }
-      if (!peer.pinging && nowMs >= peer.nextPingMs) void this.#ping(id, peer);
-    }
-  }
-
-  async #ping(id: NodeId, peer: Connected): Promise<void> {
-    peer.pinging = true;
-    try {
-      const connection = this.#host.getConnections(peerIdOf(id)).find(({ status }) => status === "open");
-      if (connection === undefined) throw new Error("not connected");
-      peer.roundTripMs = await pingOver(connection, PING_TIMEOUT_MS, this.#host.services.ping);
-      peer.pingFailures = 0;
-    } catch {
-      peer.pingFailures += 1;
-      if (peer.pingFailures >= PING_FAILURES_MAX) this.hangUp(id);
-    } finally {
-      peer.pinging = false;
-      peer.nextPingMs = Date.now() + PING_EVERY_MS;
     }
   }
 }

@@ -1,29 +1,31 @@
 /**
- * Whether others can dial this node (`/dikast/reach/1`): a sage tries, over a connection of its own. libp2p's AutoNAT asks only for public
- * addresses and only across several networks; contests are held in lecture halls too. A sage dials the asker only: the address must
- * be the one that the question came from.
+ * Asks a peer whether it can dial this node (`/dikast/reach/1`). libp2p's AutoNAT checks only public addresses and needs
+ * peers in several networks, but contests are held in lecture halls too. A peer dials only the IP address that the
+ * question came from, so it cannot be aimed at anyone else.
  */
 import type { Connection, Stream } from "@libp2p/interface";
-import { multiaddr } from "@multiformats/multiaddr";
 import { codec, type NodeId } from "../../model/index.ts";
+import { endpointOf, hostAddress } from "./addresses.ts";
+import { directSteps, race } from "./dialer.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
-import { peerIdOf } from "./peer-ids.ts";
+import { directConnection } from "./paths.ts";
+import { nodeIdOf } from "./peer-ids.ts";
 
 export const REACH_PROTOCOL = "/dikast/reach/1";
 const PORTS_MAX = 4;
-const DIAL_TIMEOUT_MS = 2_000;
+const DIAL_TIMEOUT_MS = 2_500;
 const TIMEOUT_MS = 10_000;
 const BYTES_MAX = 512;
 /** A peer that asks more often is not answered. */
 const ASK_EVERY_MS = 1_000;
-const ASKERS_MAX = 2_000;
+const CLIENTS_MAX = 2_000;
 
 const question = codec.list(codec.integer(1, 65_535), PORTS_MAX);
 const answer = codec.struct({
-  /** The address that the asker has for the sage. */
-  observed: codec.text(100),
-  /** Ports that could be dialled there. */
+  /** The IP address that the question came from. */
+  observed: codec.text(100, /^\/(ip4\/[\d.]+|ip6\/[\da-f:.]+)$/),
+  /** The ports that could be dialled there. */
   open: codec.list(codec.integer(1, 65_535), PORTS_MAX),
 });
 export type Reachability = codec.ShapeOf<typeof answer>;
@@ -35,14 +37,14 @@ export async function answerReachability(host: Host): Promise<void> {
       const signal = AbortSignal.timeout(TIMEOUT_MS);
       const frames = framesOf(stream, { maxDataLength: BYTES_MAX });
       const ports = codec.decode(question, (await frames.read({ signal })).subarray(), BYTES_MAX);
-      const asker = connection.remotePeer.toString();
+      const client = nodeIdOf(connection.remotePeer);
       const ip = ipOf(connection.remoteAddr.toString());
-      if (ports === undefined || ip === undefined) throw new Error("malformed question");
-      if (Date.now() - (lastMs.get(asker) ?? 0) < ASK_EVERY_MS) throw new Error("asked too often");
-      if (lastMs.size >= ASKERS_MAX) lastMs.clear();
-      lastMs.set(asker, Date.now());
-      const open: number[] = [];
-      for (const port of ports) if (await canDial(host, `${ip}/tcp/${port}/p2p/${asker}`)) open.push(port);
+      if (ports === undefined || ip === undefined || client === undefined) throw new Error("malformed question");
+      if (Date.now() - (lastMs.get(client) ?? 0) < ASK_EVERY_MS) throw new Error("asked too often");
+      if (lastMs.size >= CLIENTS_MAX) lastMs.clear();
+      lastMs.set(client, Date.now());
+      const reached = await Promise.all(ports.map(async (port) => await canDial(host, client, `${ip}/tcp/${port}`)));
+      const open = ports.filter((_, at) => reached[at]);
       await frames.write(codec.encode(answer, { observed: ip, open }), { signal });
       await stream.close({ signal });
     } catch (error) {
@@ -52,32 +54,26 @@ export async function answerReachability(host: Host): Promise<void> {
   await host.handle(REACH_PROTOCOL, reply, { maxInboundStreams: 2, maxOutboundStreams: 2 });
 }
 
-/** `/ip4/192.0.2.7` of a direct connection's address. */
+/** The `/ip4/192.0.2.7` of a TCP connection. Behind a reverse proxy, a WebSocket's address is the proxy's. */
 function ipOf(address: string): string | undefined {
-  return /^(\/ip[46]\/[^/]+)\/tcp\/\d+(?:\/p2p\/[^/]+)?$/.exec(address)?.[1];
+  const endpoint = endpointOf(address);
+  return endpoint?.transport === "tcp" && address.startsWith("/ip") ? hostAddress(endpoint.host) : undefined;
 }
 
-async function canDial(host: Host, address: string): Promise<boolean> {
-  try {
-    const signal = AbortSignal.timeout(DIAL_TIMEOUT_MS);
-    // A connection of its own: the one that is there proves nothing.
-    const connection = await host.dial(multiaddr(address), { signal, force: true });
-    await connection.close({ signal }).catch(() => connection.abort(new Error("done")));
-    return true;
-  } catch {
-    return false;
-  }
+/** Opens a new connection, because the existing one proves nothing. */
+async function canDial(host: Host, peer: NodeId, address: string): Promise<boolean> {
+  const connection = await race(host, directSteps(host, peer, [address]), DIAL_TIMEOUT_MS);
+  await connection?.close({ signal: AbortSignal.timeout(DIAL_TIMEOUT_MS) }).catch((error) => connection.abort(error));
+  return connection !== undefined;
 }
 
-/** Undefined when the peer does not answer. `ports`: where this node listens. */
+/** Returns undefined if the peer does not answer. `ports` are those on which this node listens. */
 export async function askReachability(
   host: Host,
-  sage: NodeId,
+  peer: NodeId,
   ports: readonly number[],
 ): Promise<Reachability | undefined> {
-  const connection = host
-    .getConnections(peerIdOf(sage))
-    .find(({ status, limits }) => status === "open" && limits === undefined);
+  const connection = directConnection(host, peer);
   if (connection === undefined) return undefined;
   let stream: Stream | undefined;
   try {
@@ -93,10 +89,7 @@ export async function askReachability(
   }
 }
 
-/** The ports in addresses such as `/ip4/10.0.0.7/tcp/9000/…`. */
+/** The ports of the direct TCP addresses. */
 export function portsOf(addresses: readonly string[]): readonly number[] {
-  return addresses.flatMap((address) => {
-    const port = /^\/(?:ip4|ip6|dns|dns4|dns6)\/[^/]+\/tcp\/(\d+)(?:\/p2p\/[^/]+)?$/.exec(address)?.[1];
-    return port === undefined ? [] : [Number(port)];
-  });
+  return addresses.map(endpointOf).flatMap((endpoint) => (endpoint?.transport === "tcp" ? [endpoint.port] : []));
 }

@@ -1,134 +1,175 @@
 /**
- * Circuit relays (libp2p circuit-relay-v2): sages relay for nodes that others cannot dial, with limits raised from "enough to punch a hole" to
- * "enough to take part"; such nodes reserve a place at a sage, and try to punch holes (DCUtR). Loaded when first needed: most nodes never do.
+ * Relays: a node joins two peers that it is directly connected to. They run their own handshake through it, so it can
+ * neither read nor change what they say. Unlike libp2p's circuit relay, this needs no reservation, so a node behind a
+ * router can introduce its neighbours when no reachable node is left, and it limits the rate and not the total.
+ *
+ * `/dikast/relay/1` asks a relay for a peer by id; `/dikast/relayed/1` tells that peer the id of the caller.
  */
-import { start, stop } from "@libp2p/interface";
-import type { TransportManager } from "@libp2p/interface-internal";
-import type { CircuitRelayService } from "@libp2p/circuit-relay-v2";
-import { multiaddr } from "@multiformats/multiaddr";
-import type { NodeId } from "../../model/index.ts";
+import type { Connection, Stream } from "@libp2p/interface";
+import { type NodeId, parseNodeId } from "../../model/index.ts";
+import type { DialOptions } from "./dialer.ts";
+import { drained } from "./frame-writer.ts";
+import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
+import { directConnection } from "./paths.ts";
 import { nodeIdOf } from "./peer-ids.ts";
+import { RateLimiter } from "./rate-limiter.ts";
+import { WireConnection } from "./wire-connection.ts";
 
-/** Nodes that one sage relays for; libp2p's default is 15. */
-const RESERVATIONS_MAX = 1_000;
-/** Limits of one relayed connection: a day, and bundles through it; libp2p's default is 2 minutes and 128 KiB. */
-const RELAYED_MS_MAX = 24 * 3_600_000;
-const RELAYED_BYTES_MAX = 16n * 1024n * 1024n * 1024n;
-/** Relayed connections at once, through a sage and at a relayed node. */
-const RELAYED_CONNECTIONS_MAX = 4_096;
-const RELAYED_STREAMS_PER_PEER_MAX = 300;
-const RESERVE_TIMEOUT_MS = 10_000;
+export const RELAY_PROTOCOL = "/dikast/relay/1";
+const RELAYED_PROTOCOL = "/dikast/relayed/1";
+
+/** A sage may be the only relay of a lecture hall. */
+const CIRCUITS_MAX = { sage: 8_192, other: 512 };
+const CIRCUITS_PER_PEER_MAX = 300;
+const STREAMS = { maxInboundStreams: CIRCUITS_PER_PEER_MAX, maxOutboundStreams: CIRCUITS_PER_PEER_MAX };
+const OPEN_TIMEOUT_MS = 3_000;
+const HEADER = { maxDataLength: 64 };
+const ACCEPTED = new Uint8Array([1]);
+/** Circuits take turns after each slice, so a download delays the heartbeats of other circuits by one slice at most. */
+const SLICE_BYTES = 8 * 1024;
+/** Above this the sender's window is no longer renewed. */
+const QUEUED_BYTES_MAX = 64 * 1024;
+/** libp2p takes a connection with limits for a relayed one, even if it names none. */
+const RELAYED = { limits: {} };
 
 export class Relays {
   readonly #host: Host;
-  readonly #services: unknown[] = [];
-  #transport: Promise<void> | undefined;
-  #server: CircuitRelayService | undefined;
-  #serving = false;
-  #stopped = false;
+  readonly #circuits = new Set<readonly [NodeId, NodeId]>();
+  #limiter = new RateLimiter(Number.POSITIVE_INFINITY);
+  #circuitsMax = CIRCUITS_MAX.other;
+  #relayedBytes = 0;
 
   constructor(host: Host) {
     this.#host = host;
   }
 
-  /** From now on this node relays for others. */
-  async serve(): Promise<void> {
-    if (this.#serving || this.#stopped) return;
-    this.#serving = true;
-    const { circuitRelayServer } = await import("@libp2p/circuit-relay-v2");
-    this.#server = circuitRelayServer({
-      maxInboundHopStreams: RELAYED_CONNECTIONS_MAX,
-      maxOutboundHopStreams: RELAYED_CONNECTIONS_MAX,
-      maxOutboundStopStreams: RELAYED_CONNECTIONS_MAX,
-      reservations: {
-        maxReservations: RESERVATIONS_MAX,
-        applyDefaultLimit: true,
-        defaultDurationLimit: RELAYED_MS_MAX,
-        defaultDataLimit: RELAYED_BYTES_MAX,
-      },
-    })(this.#components());
-    await this.#run(this.#server);
+  /** Lets peers connect to this node through a relay. */
+  async accept(): Promise<void> {
+    await this.#host.handle(RELAYED_PROTOCOL, (stream, connection) => this.#onRelayed(stream, connection), STREAMS);
   }
 
-  /** Others reach these through this node only. */
+  /** Relays for others from now on, unless the limit is 0. A later call changes the limit. */
+  async serve(megabitsPerSecond: number, role: keyof typeof CIRCUITS_MAX): Promise<void> {
+    if (megabitsPerSecond === 0) return;
+    this.#limiter = new RateLimiter(megabitsPerSecond);
+    this.#circuitsMax = CIRCUITS_MAX[role];
+    await this.#host.handle(RELAY_PROTOCOL, (stream, connection) => this.#onRequest(stream, connection), {
+      ...STREAMS,
+      force: true,
+    });
+  }
+
+  /** The peers at both ends of the circuits that pass through this node. */
   relayedPeers(): readonly NodeId[] {
-    const peers = [...(this.#server?.reservations.keys() ?? [])];
-    return peers.map(nodeIdOf).filter((id) => id !== undefined);
+    return [...new Set([...this.#circuits].flat())];
   }
 
-  /** Waits until addresses with `/p2p-circuit` can be dialled. */
-  async ready(): Promise<void> {
-    this.#transport ??= this.#openTransport();
-    await this.#transport;
+  get relayedBytes(): number {
+    return this.#relayedBytes;
   }
 
-  /** Asks a relay for a place; its address is among the host's from then on. `relay`: with `/p2p/<id>`. False when it refused. */
-  async reserve(relay: string): Promise<boolean> {
+  /** @throws if this node has no direct connection to the relay, or the relay has none to the peer. */
+  async dial(relay: NodeId, peer: NodeId, { signal, upgrader }: DialOptions): Promise<Connection> {
+    const stream = await this.#open(relay, RELAY_PROTOCOL, peer, signal);
     try {
-      await this.ready();
-      if (this.#stopped) return false;
-      const manager = this.#components().transportManager;
-      const listening = manager.listen([multiaddr(`${relay}/p2p-circuit`)]);
-      await Promise.race([listening, elapsed(RESERVE_TIMEOUT_MS)]);
-      return this.addresses().length > 0;
-    } catch {
-      return false;
+      return await upgrader.upgradeOutbound(this.#wrap(stream, relay, peer), { signal, ...RELAYED });
+    } catch (error) {
+      stream.abort(error as Error);
+      throw error;
     }
   }
 
-  /** Own addresses through relays. */
-  addresses(): readonly string[] {
-    return this.#host
-      .getMultiaddrs()
-      .map(String)
-      .filter((address) => isRelayed(address));
+  async #open(to: NodeId, protocol: string, id: NodeId, cancel?: AbortSignal): Promise<Stream> {
+    const connection = directConnection(this.#host, to);
+    if (connection === undefined) throw new Error("no direct connection");
+    const timeout = AbortSignal.timeout(OPEN_TIMEOUT_MS);
+    const signal = cancel === undefined ? timeout : AbortSignal.any([cancel, timeout]);
+    const stream = await connection.newStream(protocol, { signal });
+    try {
+      const frames = framesOf(stream, HEADER);
+      await frames.write(new TextEncoder().encode(id), { signal });
+      await frames.read({ signal });
+      return frames.unwrap();
+    } catch (error) {
+      stream.abort(error as Error);
+      throw error;
+    }
   }
 
-  async stop(): Promise<void> {
-    this.#stopped = true;
-    await stop(...this.#services.toReversed()).catch(() => undefined);
+  async #onRequest(stream: Stream, connection: Connection): Promise<void> {
+    let onward: Stream | undefined;
+    let circuit: readonly [NodeId, NodeId] | undefined;
+    try {
+      const { frames, id: peer, from } = await readHeader(stream, connection);
+      if (this.#circuits.size >= this.#circuitsMax) throw new Error("too many circuits");
+      circuit = [from, peer];
+      this.#circuits.add(circuit);
+      onward = await this.#open(peer, RELAYED_PROTOCOL, from);
+      await frames.write(ACCEPTED);
+      frames.unwrap();
+      await Promise.race([this.#forward(stream, onward), this.#forward(onward, stream)]);
+    } catch {
+      // Either end has gone, or the request was refused. Both ends learn it from the reset below.
+    } finally {
+      if (circuit !== undefined) this.#circuits.delete(circuit);
+      for (const each of [stream, onward]) each?.abort(new Error("the circuit is closed"));
+    }
   }
 
-  async #openTransport(): Promise<void> {
-    const [{ circuitRelayTransport }, { dcutr }] = await Promise.all([
-      import("@libp2p/circuit-relay-v2"),
-      import("@libp2p/dcutr"),
-    ]);
-    const transport = circuitRelayTransport({
-      maxInboundStopStreams: RELAYED_STREAMS_PER_PEER_MAX,
-      maxOutboundStopStreams: RELAYED_STREAMS_PER_PEER_MAX,
-      reservationConcurrency: 2,
-    })(this.#components());
-    this.#components().transportManager.add(transport);
-    await this.#run(transport);
-    await this.#run(dcutr()(this.#components()));
+  async #forward(from: Stream, to: Stream): Promise<void> {
+    let queuedBytes = 0;
+    const onMessage = ({ data }: { readonly data: { readonly byteLength: number } }): void => {
+      queuedBytes += data.byteLength;
+      if (queuedBytes > QUEUED_BYTES_MAX && from.readStatus === "readable") from.pause();
+    };
+    from.addEventListener("message", onMessage);
+    for await (const data of from) {
+      const bytes = data.subarray();
+      for (let at = 0; at < bytes.length; at += SLICE_BYTES) {
+        const slice = bytes.subarray(at, at + SLICE_BYTES);
+        await this.#limiter.take(slice.length);
+        to.send(slice);
+        this.#relayedBytes += slice.length;
+        while (to.writeBufferLength > QUEUED_BYTES_MAX) await drained(to);
+      }
+      queuedBytes -= bytes.length;
+      if (queuedBytes <= QUEUED_BYTES_MAX && from.readStatus === "paused") from.resume();
+    }
   }
 
-  async #run(service: unknown): Promise<void> {
-    if (this.#stopped) return;
-    this.#services.push(service);
-    await start(service);
+  async #onRelayed(stream: Stream, connection: Connection): Promise<void> {
+    try {
+      const { frames, id: caller, from: relay } = await readHeader(stream, connection);
+      await frames.write(ACCEPTED);
+      const { upgrader } = this.#host.services.components();
+      const raw = this.#wrap(frames.unwrap(), relay, caller);
+      await upgrader.upgradeInbound(raw, { signal: new AbortController().signal, ...RELAYED });
+    } catch (error) {
+      stream.abort(error as Error);
+    }
   }
 
-  /** Services are made of everything that the host consists of (`host.ts`). */
-  #components(): RelayComponents {
-    return this.#host.services.components() as unknown as RelayComponents;
+  /** The handshake checks the peer's id at the end of the address, so a relay cannot pass off one node as another. */
+  #wrap(stream: Stream, relay: NodeId, peer: NodeId): WireConnection {
+    const connection = new WireConnection(
+      { write: (bytes) => stream.send(bytes), close: () => stream.abort(new Error("the connection is closed")) },
+      { remoteAddress: `/p2p/${relay}/p2p-circuit/p2p/${peer}`, direction: stream.direction, log: stream.log },
+    );
+    stream.addEventListener("message", ({ data }) => connection.onData(data));
+    stream.addEventListener("drain", () => connection.onMuxerDrain());
+    stream.addEventListener("close", () => connection.onTransportClosed());
+    return connection;
   }
 }
 
-type RelayComponents = Parameters<ReturnType<typeof import("@libp2p/circuit-relay-v2").circuitRelayTransport>>[0] &
-  Parameters<ReturnType<typeof import("@libp2p/circuit-relay-v2").circuitRelayServer>>[0] &
-  Parameters<ReturnType<typeof import("@libp2p/dcutr").dcutr>>[0] & {
-    readonly transportManager: TransportManager & { add(transport: unknown): void };
-  };
-
-export function isRelayed(address: string): boolean {
-  return address.includes("/p2p-circuit");
-}
-
-async function elapsed(ms: number): Promise<void> {
-  const { promise, resolve } = Promise.withResolvers<void>();
-  setTimeout(resolve, ms).unref();
-  await promise;
+async function readHeader(
+  stream: Stream,
+  connection: Connection,
+): Promise<{ readonly frames: ReturnType<typeof framesOf>; readonly id: NodeId; readonly from: NodeId }> {
+  const frames = framesOf(stream, HEADER);
+  const header = await frames.read({ signal: AbortSignal.timeout(OPEN_TIMEOUT_MS) });
+  const [id, from] = [parseNodeId(new TextDecoder().decode(header.subarray())), nodeIdOf(connection.remotePeer)];
+  if (id === undefined || from === undefined || id === from) throw new Error("malformed request");
+  return { frames, id, from };
 }

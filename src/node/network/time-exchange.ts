@@ -3,7 +3,7 @@ import type { Stream } from "@libp2p/interface";
 import type { NodeId } from "../../model/index.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
-import { peerIdOf } from "./peer-ids.ts";
+import { bestConnection } from "./paths.ts";
 
 export const TIME_PROTOCOL = "/dikast/time/1";
 const TIMEOUT_MS = 3_000;
@@ -40,7 +40,7 @@ export interface ClockReading {
 
 /** Undefined when the peer does not answer. */
 export async function readClockOf(host: Host, peer: NodeId): Promise<ClockReading | undefined> {
-  const connection = host.getConnections(peerIdOf(peer)).find(({ status }) => status === "open");
+  const connection = bestConnection(host, peer);
   if (connection === undefined) return undefined;
   let stream: Stream | undefined;
   try {

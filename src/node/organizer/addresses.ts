@@ -1,9 +1,9 @@
-/** Where a sage listens and what it tells others: fixed once, because the manifest and the invites name it. */
+/** Where a sage listens, and the addresses that the manifest and the invites name. */
 import { createServer } from "node:net";
-import { networkInterfaces } from "node:os";
 import { multiaddr } from "@multiformats/multiaddr";
+import { byScope, endpointOf, expandWildcard, isPublic, scopeOf, withoutPeer } from "../network/addresses.ts";
 
-/** Port 0 becomes a port that is free now: the manifest names it, so it must outlive a restart. */
+/** Replaces port 0 by a port that is free now. The manifest names the port, so it must survive a restart. */
 export async function withFixedPort(address: string): Promise<string> {
   const match = /^\/(ip4|ip6)\/([^/]+)\/tcp\/0$/.exec(address);
   if (match === null) return address;
@@ -18,15 +18,16 @@ export async function withFixedPort(address: string): Promise<string> {
   return `/${match[1]}/${match[2]}/tcp/${port}`;
 }
 
-/** "Any address" stands for the addresses of all interfaces. */
+/** The addresses at which a listener can be dialled. The IPv4 wildcard includes IPv6 (`network/listeners.ts`). */
 export function reachableFrom(address: string): readonly string[] {
-  const match = /^\/(ip4\/0\.0\.0\.0|ip6\/::)\/(.*)$/.exec(address);
-  if (match === null) return [multiaddr(address).toString()];
-  const family = match[1]?.startsWith("ip4") === true ? "IPv4" : "IPv6";
-  const found = Object.values(networkInterfaces())
-    .flat()
-    .filter((own) => own?.family === family && !own.address.startsWith("fe80:"))
-    .map((own) => `/${family === "IPv4" ? "ip4" : "ip6"}/${own?.address}/${match[2]}`);
-  // Others first: loopback helps only on this machine.
-  return found.toSorted((a, b) => Number(a.includes("/127.")) - Number(b.includes("/127.")));
+  const own = expandWildcard(multiaddr(address).toString());
+  if (!address.startsWith("/ip4/0.0.0.0/")) return byScope(own);
+  const ipv6 = expandWildcard(address.replace("/ip4/0.0.0.0/", "/ip6/::/"));
+  return byScope([...own, ...ipv6.filter((each) => scopeOf(endpointOf(each)?.host ?? "") !== "local")]);
+}
+
+/** Adds what the running sage has found since the manifest was signed: a public address, and WebSocket. */
+export function inviteAddresses(signed: readonly string[], announced: readonly string[]): readonly string[] {
+  const found = announced.filter((each) => isPublic(each) || endpointOf(each)?.transport === "websocket");
+  return [...new Set([...signed, ...found].map(withoutPeer))];
 }

@@ -30,7 +30,7 @@ export function readinessOf(checks: readonly Check[]): Readiness {
   return { ready: healthy && checks.every(({ state }) => state !== "wait"), healthy, checks };
 }
 
-function check(id: Check["id"], state: Check["state"], text: string, fix = ""): Check {
+export function check(id: Check["id"], state: Check["state"], text: string, fix = ""): Check {
   return { id, state, text, fix };
 }
 

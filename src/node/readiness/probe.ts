@@ -1,71 +1,65 @@
-/** The way to a contest's sages, tried from a machine that has not joined yet. */
+/** Tries to reach a contest's sages from a machine that has not joined yet. */
 import { randomBytes } from "node:crypto";
-import { multiaddr } from "@multiformats/multiaddr";
-import type { NodeId } from "../../model/index.ts";
+import { counted, type NodeId } from "../../model/index.ts";
 import type { Invite } from "../config/index.ts";
+import { whySageIsUnreachable } from "../network/connectivity.ts";
+import { type DialFailure, directSteps, race } from "../network/dialer.ts";
 import { createHost, type Host, startHost } from "../network/host.ts";
-import { askReachability, portsOf } from "../network/reachability.ts";
+import { directConnection, routeOf } from "../network/paths.ts";
 import { libp2pPrivateKey } from "../network/private-key.ts";
+import { askReachability, portsOf } from "../network/reachability.ts";
+import { askStun } from "../network/stun.ts";
 import { readClockOf } from "../network/time-exchange.ts";
-import { type Check, clockCheck } from "./checks.ts";
+import { type Check, check, clockCheck } from "./checks.ts";
 
 const DIAL_TIMEOUT_MS = 5_000;
 
-/** Under a key of its own: the asker stays unknown. */
+/** Uses a throwaway key, so the sages do not learn who asked. */
 export async function probe(invite: Invite, listen: readonly string[]): Promise<readonly Check[]> {
-  const topic = `/dikast/1/${invite.contest}`;
-  const host = await createHost({
-    privateKey: libp2pPrivateKey(new Uint8Array(randomBytes(32))),
-    listen,
-    announce: [],
-    topic,
-  });
-  const checks: Check[] = [];
+  const privateKey = libp2pPrivateKey(new Uint8Array(randomBytes(32)));
+  const host = await createHost({ privateKey, listen, topic: `/dikast/1/${invite.contest}` });
   try {
     await startHost(host, listen);
-    const connected: NodeId[] = [];
-    for (const { id, addresses } of invite.sages) if (await canReach(host, id, addresses)) connected.push(id);
-    const [sage] = connected;
-    const count = `${connected.length} of the invite's ${invite.sages.length} ${invite.sages.length === 1 ? "sage" : "sages"} can be reached`;
-    if (sage === undefined) {
-      const fix = "is the sage running, is this the right network, does a firewall or VPN block it?";
-      return [{ id: "network", state: "fail", text: count, fix }];
-    }
-    checks.push({ id: "network", state: "ok", text: count, fix: "" });
-    const clocks = await Promise.all(connected.map(async (id) => await readClockOf(host, id)));
-    checks.push(clockCheck(clocks.filter((reading) => reading !== undefined)));
-    const reach = await askReachability(host, sage, portsOf(host.getMultiaddrs().map(String)));
-    if (reach !== undefined) {
-      const open = reach.open.length > 0;
-      const seen = reach.observed.split("/").at(-1) ?? "";
-      const text = open
-        ? `others can dial this machine (seen as ${seen})`
-        : `others cannot dial this machine (seen as ${seen}): a sage will relay`;
-      checks.push({ id: "reachable", state: "ok", text, fix: "" });
-    }
-    return checks;
+    return await probeFrom(host, invite);
   } catch (error) {
-    checks.push({
-      id: "network",
-      state: "fail",
-      text: (error as Error).message,
-      fix: "choose another address with --listen",
-    });
-    return checks;
+    return [check("network", "fail", (error as Error).message, "choose another address with --listen")];
   } finally {
     await Promise.resolve(host.stop()).catch(() => undefined);
   }
 }
 
-async function canReach(host: Host, id: NodeId, addresses: readonly string[]): Promise<boolean> {
-  try {
-    const signal = AbortSignal.timeout(DIAL_TIMEOUT_MS);
-    await host.dial(
-      addresses.map((address) => multiaddr(`${address}/p2p/${id}`)),
-      { signal },
-    );
-    return true;
-  } catch {
-    return false;
-  }
+async function probeFrom(host: Host, { sages }: Invite): Promise<readonly Check[]> {
+  const failures: DialFailure[] = [];
+  const dialled = sages.map(async ({ id, addresses }) => {
+    const steps = directSteps(host, id, addresses, (failure) => failures.push(failure));
+    return (await race(host, steps, DIAL_TIMEOUT_MS)) === undefined ? [] : [id];
+  });
+  const connected = (await Promise.all(dialled)).flat();
+  const count = `${connected.length} of the invite's ${counted(sages.length, "sage")} can be reached`;
+  if (connected[0] === undefined) return [check("network", "fail", count, whySageIsUnreachable(failures))];
+  const clocks = await Promise.all(connected.map(async (id) => await readClockOf(host, id)));
+  return [
+    check("network", "ok", count),
+    clockCheck(clocks.filter((reading) => reading !== undefined)),
+    ...(await reachabilityAt(host, connected[0])),
+  ];
+}
+
+async function reachabilityAt(host: Host, sage: NodeId): Promise<readonly Check[]> {
+  const connection = directConnection(host, sage);
+  const route = connection && routeOf(connection);
+  if (route?.type !== "direct") return [];
+  const relayOnly = "this machine will depend on a relay";
+  if (route.transport === "websocket")
+    return [check("reachable", "warn", `only WebSocket gets through: ${relayOnly}`, "use another network if you can")];
+  const listening = host.services.components().transportManager.getAddrs().map(String);
+  const reach = await askReachability(host, sage, portsOf(listening));
+  if (reach === undefined) return [];
+  const seen = `(seen as ${reach.observed.split("/").at(-1)})`;
+  if (reach.open.length > 0) return [check("reachable", "ok", `others can dial this machine ${seen}`)];
+  const text = `others cannot dial this machine ${seen}`;
+  if (route.scope === "local" || route.host.includes(":") || (await askStun([route])).length > 0)
+    return [check("reachable", "ok", `${text}; it will use hole punching, or else a relay`)];
+  const fix = `allow outgoing UDP here; the organizer must open UDP port ${route.port} at the sage`;
+  return [check("reachable", "warn", `${text}, and UDP does not reach the sage: ${relayOnly}`, fix)];
 }

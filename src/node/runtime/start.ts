@@ -33,7 +33,12 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     announce: settings.announce,
     remembered,
     serves: organized !== undefined,
+    mapsPort: settings.internet === "on" && settings.announce.length === 0,
+    websocket: settings.websocket === "off" ? undefined : settings.websocket,
+    websocketAddress: settings.websocketUrl || undefined,
     relay: settings.relay,
+    relayLimit: settings.relayLimit ?? undefined,
+    stun: settings.stun,
     isUrgent: (kind) => laneOf(kind) === "urgent",
     onPeerLearned: (id, addresses) => {
       const value = new TextEncoder().encode(JSON.stringify(addresses));

@@ -14,7 +14,8 @@ import {
 import { type Desk, DESK_BYTES_MAX, type DeskEntry, deskShape } from "../desk/desk.ts";
 import { framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
-import { nodeIdOf, peerIdOf } from "../network/peer-ids.ts";
+import { bestConnection } from "../network/paths.ts";
+import { nodeIdOf } from "../network/peer-ids.ts";
 
 export const SAGE_PROTOCOL = "/dikast/sage/1";
 const TIMEOUT_MS = 5_000;
@@ -164,7 +165,7 @@ async function ask<T>(
   shape: codec.Shape<T>,
   bytesMax = ANSWER_BYTES_MAX,
 ): Promise<T | undefined> {
-  const connection = host.getConnections(peerIdOf(peer)).find(({ status: state }) => state === "open");
+  const connection = bestConnection(host, peer);
   if (connection === undefined) return undefined;
   let stream: Stream | undefined;
   try {

@@ -1,7 +1,7 @@
 /** A sage's first start beside others: it has its key and the invite, and asks for the rest. */
 import { setTimeout as delay } from "node:timers/promises";
-import { multiaddr } from "@multiformats/multiaddr";
 import type { ContestId, NodeId } from "../../model/index.ts";
+import { directSteps, race } from "../network/dialer.ts";
 import { createHost } from "../network/host.ts";
 import { libp2pPrivateKey } from "../network/private-key.ts";
 import { askForCredentials, type Credentials } from "./exchange.ts";
@@ -25,16 +25,13 @@ export async function askAsNewcomer(options: NewcomerOptions): Promise<Credentia
   const host = await createHost({
     privateKey: libp2pPrivateKey(secretKey),
     listen: [],
-    announce: [],
     topic: `/dikast/1/${contest}`,
   });
   await host.start();
   try {
     for (;;) {
       for (const { id, addresses } of sages) {
-        const dialled = addresses.map((address) => multiaddr(`${address.replace(/\/p2p\/[^/]+$/, "")}/p2p/${id}`));
-        const timeout = AbortSignal.any([signal, AbortSignal.timeout(DIAL_TIMEOUT_MS)]);
-        const connection = await host.dial(dialled, { signal: timeout }).catch(() => undefined);
+        const connection = await race(host, directSteps(host, id, addresses), DIAL_TIMEOUT_MS);
         if (connection === undefined) continue;
         const found = await askForCredentials(host, contest, id);
         // One that answers and has nothing for this node will not have it later: the manifest is signed.

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
-import { mkdir, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
+import { configurationReference, REFERENCE_FILE } from "../../../scripts/configuration-reference.ts";
 import { fc } from "../../support/properties.ts";
 import { type ContestId, hashOf, nobleSigner, PROTOCOL } from "../../../src/model/index.ts";
 import { formatInvite, loadSettings, parseInvite, SETTINGS } from "../../../src/node/config/index.ts";
@@ -14,7 +15,7 @@ test("invite: of a contest that follows the present protocol: told apart; of one
   const later = parseInvite(text.replace(`/v${PROTOCOL}/`, `/v${PROTOCOL + 1}/`));
   assert.equal(
     later,
-    "this invite is of version 3 of the protocol, this dikast speaks 2; install the version that the organizer uses",
+    `this invite is of version ${PROTOCOL + 1} of the protocol, this dikast speaks ${PROTOCOL}; install the version that the organizer uses`,
   );
 });
 
@@ -62,11 +63,11 @@ test("settings: where guests are served: off, on, a port of all addresses, or on
 });
 
 const WRONG: readonly (readonly [string, string, RegExp])[] = [
-  ["a value that is none", "slots: many\n", /slots in .*dikast\.yaml is "many"; expected is a number from 0 to 1024/],
-  ["an unknown setting", "slotz: 1\n", /there is no setting "slotz"; there are: listen, /],
-  ["a list instead of settings", "- 1\n", /is not a list of settings/],
-  ["no YAML", "a: [\n", /is not YAML/],
-  ["a map as value", "name: {a: 1}\n", /name is neither text nor a number/],
+  ["a value that is none", "slots: many\n", /slots in .*dikast\.yaml is "many"; expected a number from 0 to 1024/],
+  ["an unknown setting", "slotz: 1\n", /unknown setting "slotz"; the settings are listen, /],
+  ["a list instead of settings", "- 1\n", /must contain lines such as/],
+  ["no YAML", "a: [\n", /dikast\.yaml:\d: not valid YAML/],
+  ["a map as value", "name: {a: 1}\n", /name must be text, a number/],
 ];
 for (const [what, content, message] of WRONG) {
   test(`settings: ${what}: one sentence that names place and remedy`, async (context) => {
@@ -78,6 +79,46 @@ for (const [what, content, message] of WRONG) {
     });
   });
 }
+
+test("settings: the file as Windows saves it, with true for on", async (context) => {
+  const workingDirectory = await temporaryDirectory(context);
+  const text = "\uFEFFname: Zoë\r\ninternet: true\r\n";
+  for (const encoding of ["utf8", "utf16le"] as const) {
+    await writeFile(path.join(workingDirectory, "dikast.yaml"), text, encoding);
+    const { name, internet } = await loadSettings({ flags: { dataDirectory: "x" }, environment: {}, workingDirectory });
+    assert.deepEqual([name, internet], ["Zoë", "on"], encoding);
+  }
+});
+
+async function read(flags: Record<string, string>) {
+  return await loadSettings({ flags, environment: {}, workingDirectory: "/nowhere" });
+}
+
+test("settings: network addresses: are read as people write them", async () => {
+  const settings = await read({
+    announce: "example.org:9000, 192.0.2.7:9001,[2001:db8::7]:9002,/dns4/example.org/tcp/1",
+    websocket: "443",
+    websocketUrl: "https://contest.example.org/round/1",
+    stun: "stun:stun.example.org:3478",
+    relayLimit: "0.5",
+  });
+  assert.deepEqual(settings.announce, [
+    "/dns/example.org/tcp/9000",
+    "/ip4/192.0.2.7/tcp/9001",
+    "/ip6/2001:db8::7/tcp/9002",
+    "/dns4/example.org/tcp/1",
+  ]);
+  assert.deepEqual(settings.websocket, { host: "0.0.0.0", port: 443 });
+  assert.equal(settings.websocketUrl, "/dns/contest.example.org/tcp/443/tls/ws/http-path/round%2F1");
+  assert.deepEqual([settings.stun, settings.relayLimit], [[{ host: "stun.example.org", port: 3478 }], 0.5]);
+  for (const flags of [{ announce: "example.org" }, { announce: "1.2.3:4" }, { websocket: "host:1" }, { stun: "a:0" }])
+    await assert.rejects(read(flags), { code: "DIKAST_SETTINGS" }, JSON.stringify(flags));
+  await assert.rejects(read({ websocketUrl: "wss://example.org" }), /needs --websocket/);
+});
+
+test("settings: docs/configuration.md: is what scripts/configuration-reference.ts writes", async () => {
+  assert.equal(await readFile(REFERENCE_FILE, "utf8"), configurationReference());
+});
 
 test("settings: a wrong flag and a wrong variable: each named as it was given", async () => {
   const sources = { flags: {}, environment: {}, workingDirectory: "/nowhere" };
@@ -97,6 +138,7 @@ const address = fc.oneof(
   port.map((number) => `/ip6/2001:db8::1/tcp/${number}`),
   port.map((number) => `/dns4/sage.example.org/tcp/${number}`),
   port.map((number) => `/dns4/sage/tcp/${number}/ws`),
+  port.map((number) => `/dns/example.org/tcp/${number}/tls/ws/http-path/sage`),
 );
 const invites = fc
   .tuple(

@@ -74,6 +74,8 @@ test("nearby: browsers of services: answered to all, with what one needs to conn
   );
   assert.partialDeepStrictEqual(additionals[2], { type: "A", data: "10.1.2.3" });
   assert.equal(ask({ questions: [{ type: "PTR", name: SERVICE }], answers }), undefined);
+  const ageing = answers.map((answer) => ({ ...answer, ttl: 59 }));
+  assert.notEqual(ask({ questions: [{ type: "PTR", name: SERVICE }], answers: ageing }), undefined);
   const kinds = ask({ questions: [{ type: "PTR", name: "_services._dns-sd._udp.local" }] });
   assert.partialDeepStrictEqual(decode(Buffer.from(kinds?.message ?? [])).answers, [{ data: SERVICE }]);
   assert.equal(ask({ questions: [{ type: "PTR", name: "_ipp._tcp.local" }] }), undefined);

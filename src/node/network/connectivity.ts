@@ -1,0 +1,116 @@
+/** How a node is connected, and why it cannot reach a peer, in words that name the cause and the remedy. */
+import { counted, type NodeId } from "../../model/index.ts";
+import type { KnownPeer } from "./address-book.ts";
+import { endpointOf, hostAndPort, type Interface, isOnOwnSubnet, ownInterfaces, scopeOf } from "./addresses.ts";
+import type { DialFailure } from "./dialer.ts";
+import type { PunchObstacle } from "./hole-punching.ts";
+import type { PortMapping } from "./port-mapping/index.ts";
+
+export interface Connectivity {
+  /** The multiaddrs that this node announces. */
+  readonly addresses: readonly string[];
+  /** Whether a node on the internet has dialled this one. */
+  readonly reachable: boolean;
+  readonly directPeers: number;
+  readonly relayedPeers: number;
+  /** The relays that this node announces. */
+  readonly relays: readonly NodeId[];
+  /** Nodes whose only direct connection is to this one. They are cut off if it stops. */
+  readonly dependents: readonly NodeId[];
+  /** What this node has relayed for others since it started. */
+  readonly relayedBytes: number;
+  /** Why relayed peers stay relayed, if the cause is on this side. */
+  readonly punchObstacle: PunchObstacle | "isolation" | null;
+  /** Null unless the router was asked to forward the port. */
+  readonly portMapping: PortMapping | null;
+  /** Why machines are out of reach, if the network is the cause. */
+  readonly trouble: string | null;
+}
+
+type Peer = Pick<KnownPeer, "id" | "keep" | "lastRelay" | "dialFailures">;
+
+const ISOLATION_REMEDY =
+  "use a cable or a phone's hotspot, or run the sage on a machine outside this network, such as a cloud VM";
+
+export function troubleOf(
+  peers: readonly Peer[],
+  isConnected: (peer: NodeId) => boolean,
+  isIsolated: (peer: NodeId) => boolean,
+): string | null {
+  const lost = peers.filter(({ id, lastRelay }) => !isConnected(id) && lastRelay !== null && !isConnected(lastRelay));
+  if (lost.length > 0) {
+    const relay = peers.some(({ id, keep }) => keep && id === lost[0]?.lastRelay) ? "the sage" : "another node";
+    const cause = lost.some(({ id }) => isIsolated(id))
+      ? "this network isolates its clients from each other"
+      : "there is no direct path";
+    return (
+      `the relay is gone: ${relay} connected this machine to ${counted(lost.length, "other")}, and ${cause}; ` +
+      "start it again, or let a machine with a public address join"
+    );
+  }
+  if (peers.some(({ id }) => isConnected(id))) return null;
+  const failures = peers.filter(({ keep }) => keep).flatMap(({ dialFailures }) => dialFailures);
+  return failures.length === 0 ? null : whySageIsUnreachable(failures);
+}
+
+/** The most likely cause, from how each address of the sages has failed. */
+export function whySageIsUnreachable(
+  all: readonly DialFailure[],
+  interfaces: readonly Interface[] = ownInterfaces(),
+): string {
+  const described = all.flatMap((failure) => {
+    const endpoint = endpointOf(failure.address);
+    return endpoint === undefined ? [] : [{ ...failure, ...endpoint, scope: scopeOf(endpoint.host) }];
+  });
+  const isHere = ({ host, scope }: (typeof described)[number]): boolean =>
+    scope === "local" || interfaces.some(({ address }) => address === host);
+  const outside = described.filter(({ scope }) => scope === "public");
+  const elsewhere = described.filter((failure) => !isHere(failure));
+  const failures = outside.length > 0 ? outside : elsewhere.length > 0 ? elsewhere : described;
+  const failure = failures.toSorted((a, b) => ORDER.indexOf(a.reason) - ORDER.indexOf(b.reason))[0];
+  if (failure === undefined) return "the sage cannot be reached";
+  if (interfaces.every(({ address }) => scopeOf(address) === "local") && !isHere(failure))
+    return "this machine is not connected to any network";
+  const at = hostAndPort(failure);
+  const elsewhereHint = "if the sage is on another network, the organizer must start it with --internet or --announce";
+  switch (failure.reason) {
+    case "other":
+      return `cannot connect to the sage at ${at}: ${failure.message.slice(0, 200)}`;
+    case "other-node":
+    case "refused":
+      return `the sage is not running at ${at}; ${failure.scope === "public" ? "if it has moved, ask for a new invite" : elsewhereHint}`;
+    case "unknown-name":
+      return `the sage's name ${failure.host} cannot be resolved; check the network and its DNS, or set HTTPS_PROXY`;
+    case "no-route":
+    case "silent":
+      break;
+  }
+  if (failure.scope !== "public" && isOnOwnSubnet(failure.host, interfaces)) {
+    return (
+      `the sage's machine (${at}) does not answer. If it is running on this network, either its firewall blocks the ` +
+      `port or the network isolates its clients, as campus and hotel Wi-Fi do: ${ISOLATION_REMEDY}. I${elsewhereHint.slice(1)}`
+    );
+  }
+  if (failure.scope !== "public") {
+    return (
+      `the invite holds only private addresses (${at}), and this machine is on another network; ` +
+      "the organizer must start the sage with --internet or --announce and send the new invite"
+    );
+  }
+  if (failure.reason === "no-route" && failure.host.includes(":"))
+    return `the sage has only an IPv6 address (${at}), and this machine has no IPv6`;
+  const remedy = failures.some(({ transport }) => transport === "websocket")
+    ? "if this network has a web proxy, set HTTPS_PROXY"
+    : "if this network allows only web traffic, the organizer must start the sage with --websocket 443";
+  return `the sage at ${at} does not answer: it is switched off, or a firewall blocks the port; ${remedy}`;
+}
+
+/** An answer says more than silence. */
+const ORDER: readonly DialFailure["reason"][] = [
+  "other",
+  "other-node",
+  "refused",
+  "silent",
+  "unknown-name",
+  "no-route",
+];

@@ -1,0 +1,125 @@
+/** The sockets of a node beyond the TCP addresses that it was given: IPv6, WebSocket, STUN and a forwarded port. */
+import type { Socket } from "node:dgram";
+import { multiaddr } from "@multiformats/multiaddr";
+import { type Endpoint, endpointOf, expandWildcard, ownInterfaces, scopeOf } from "./addresses.ts";
+import { type Host, listenError } from "./host.ts";
+import type { PortMapper, PortMapping } from "./port-mapping/index.ts";
+import { serveStun } from "./stun.ts";
+import type { WebSocketListener } from "./websocket.ts";
+
+export interface ListenerOptions {
+  /** TCP multiaddrs. An IPv4 wildcard also stands for IPv6. */
+  readonly listen: readonly string[];
+  /** Where to accept WebSocket connections. */
+  readonly websocket?: Pick<Endpoint, "host" | "port"> | undefined;
+  /** Whether to ask the router to forward the TCP port. */
+  readonly mapsPort?: boolean | undefined;
+}
+
+const ANY_IPV4 = "0.0.0.0";
+
+export class Listeners {
+  readonly #host: Host;
+  readonly #options: ListenerOptions;
+  #tcp: readonly string[] = [];
+  readonly #websockets: WebSocketListener[] = [];
+  #stun: Promise<Socket | undefined> | undefined;
+  #mapper: PortMapper | undefined;
+  #hasTriedIpv6 = false;
+
+  constructor(host: Host, options: ListenerOptions) {
+    this.#host = host;
+    this.#options = options;
+  }
+
+  /** Called after the host has started. @throws NetworkError if the WebSocket port cannot be opened. */
+  async start(): Promise<void> {
+    await this.onInterfacesChanged();
+    await this.#listenOnWebSocket();
+    const port = this.#ipv4()?.port;
+    const isBehindRouter = !ownInterfaces().some(
+      ({ address }) => !address.includes(":") && scopeOf(address) === "public",
+    );
+    if (this.#options.mapsPort !== true || port === undefined || !isBehindRouter) return;
+    this.#mapper = new (await import("./port-mapping/index.ts")).PortMapper(port);
+    await this.#mapper.start();
+  }
+
+  async onInterfacesChanged(): Promise<void> {
+    this.#readTcpAddresses();
+    await this.#listenOnIpv6();
+    this.#readTcpAddresses();
+  }
+
+  #readTcpAddresses(): void {
+    const found = this.#host.services.components().transportManager.getAddrs().map(String);
+    this.#tcp = found.filter((address) => !address.startsWith("/ip6/fe80:"));
+  }
+
+  /** Once the machine has an IPv6 address, "all addresses" includes it, with the same port. */
+  async #listenOnIpv6(): Promise<void> {
+    const wildcard = this.#options.listen.find((address) => address.startsWith(`/ip4/${ANY_IPV4}/`));
+    const port = this.#ipv4()?.port;
+    if (this.#hasTriedIpv6 || wildcard === undefined || port === undefined || !hasIpv6()) return;
+    this.#hasTriedIpv6 = true;
+    if (this.#options.listen.some((address) => address.startsWith("/ip6/"))) return;
+    const { transportManager } = this.#host.services.components();
+    // If the port is taken there, the node stays reachable over IPv4.
+    await transportManager.listen([multiaddr(`/ip6/::/tcp/${port}`)]).catch(() => undefined);
+  }
+
+  serveStun(): void {
+    const at = this.#ipv4();
+    if (at === undefined || scopeOf(at.host) === "local") return;
+    const isWildcard = this.#options.listen.some((address) => address.startsWith(`/ip4/${ANY_IPV4}/`));
+    this.#stun ??= serveStun({ host: isWildcard ? ANY_IPV4 : at.host, port: at.port });
+  }
+
+  /** Null unless the router was asked. */
+  get portMapping(): PortMapping | null {
+    return this.#mapper?.mapping ?? null;
+  }
+
+  /** The TCP addresses of the current interfaces. */
+  tcpAddresses(): readonly string[] {
+    return this.#tcp;
+  }
+
+  websocketAddresses(): readonly string[] {
+    return this.#websockets.flatMap(({ address }) => expandWildcard(address));
+  }
+
+  async stop(): Promise<void> {
+    for (const listener of this.#websockets.splice(0)) listener.close();
+    const stun = this.#stun;
+    this.#stun = Promise.resolve(undefined);
+    (await stun)?.close();
+    await this.#mapper?.stop();
+  }
+
+  async #listenOnWebSocket(): Promise<void> {
+    const at = this.#options.websocket;
+    if (at === undefined) return;
+    const { listenWebSocket } = await import("./websocket.ts");
+    const listener = await listenWebSocket(this.#host, at).catch((error: unknown) => {
+      throw listenError(`${at.host}:${at.port} (WebSocket)`, error);
+    });
+    this.#websockets.push(listener);
+    if (at.host !== ANY_IPV4 || !hasIpv6()) return;
+    const port = endpointOf(listener.address)?.port ?? at.port;
+    await listenWebSocket(this.#host, { host: "::", port }).then(
+      (second) => this.#websockets.push(second),
+      () => undefined,
+    );
+  }
+
+  /** The first IPv4 listener, at an address other than loopback if it has one. */
+  #ipv4(): Endpoint | undefined {
+    const endpoints = this.tcpAddresses().flatMap((each) => (each.startsWith("/ip4/") ? (endpointOf(each) ?? []) : []));
+    return endpoints.find(({ host }) => scopeOf(host) !== "local") ?? endpoints[0];
+  }
+}
+
+function hasIpv6(): boolean {
+  return ownInterfaces().some(({ address }) => address.includes(":") && scopeOf(address) !== "local");
+}

@@ -1,0 +1,87 @@
+/** Connects to a peer: at its own addresses if they work, and otherwise through a relay. */
+import { setTimeout as delay } from "node:timers/promises";
+import type { Connection } from "@libp2p/interface";
+import type { NodeId } from "../../model/index.ts";
+import type { KnownPeer } from "./address-book.ts";
+import { relayIn } from "./addresses.ts";
+import { type DialFailure, type DialOptions, directSteps, race } from "./dialer.ts";
+import type { Host } from "./host.ts";
+import { DIAL_TIMEOUT_MS } from "./limits.ts";
+import { bestConnection, isSilent } from "./paths.ts";
+import type { Neighbour } from "./reach.ts";
+import type { Relays } from "./relays.ts";
+
+/** The head start of the direct addresses. A peer that names relays has found out that it cannot be dialled. */
+const RELAY_AFTER_MS = { named: 200, unnamed: 1_500 };
+/** Neighbours that are asked for a peer in one round, apart from the relays that it names. */
+const NEIGHBOURS_ASKED = 3;
+/** Relays come and go while a dial waits for addresses that never answer. */
+const ROUND_PAUSES_MS = [0, 1_000, 2_000, 3_000];
+
+export interface RoutingOptions {
+  readonly host: Host;
+  /** Undefined if this node must not use relays. */
+  readonly relays: Relays | undefined;
+  readonly neighbours: () => readonly Neighbour[];
+  /** Starts to dial a relay that a peer names. Its address may be empty. */
+  readonly dialRelay: (relay: NodeId, address: string) => void;
+}
+
+/** Resolves to false if the peer was not reached; `peer.dialFailures` then says why. */
+export async function connectTo(peer: KnownPeer, options: RoutingOptions): Promise<boolean> {
+  const { host, relays } = options;
+  const failures: DialFailure[] = [];
+  const steps = directSteps(host, peer.id, peer.addresses, (failure) => {
+    failures.push(failure);
+    peer.dialFailures = [...peer.dialFailures.filter(({ address }) => address !== failure.address), failure].filter(
+      ({ address }) => peer.addresses.includes(address),
+    );
+  });
+  const directCount = steps.length;
+  const namesRelays = peer.addresses.some((address) => relayIn(address) !== undefined);
+  if (relays !== undefined) {
+    // A peer whose addresses all refuse at once has probably stopped, and one round is enough to find out.
+    const keepsTrying = (): boolean => namesRelays || failures.length < directCount;
+    steps.push({
+      afterMs: RELAY_AFTER_MS[namesRelays ? "named" : "unnamed"],
+      dial: async (dial) => await throughRelay(peer, relays, options, dial, keepsTrying),
+    });
+  }
+  const isConnected = (await race(host, steps, DIAL_TIMEOUT_MS)) !== undefined;
+  if (isConnected) peer.dialFailures = [];
+  return isConnected;
+}
+
+async function throughRelay(
+  peer: KnownPeer,
+  relays: Relays,
+  options: RoutingOptions,
+  dial: DialOptions,
+  keepsTrying: () => boolean,
+): Promise<Connection> {
+  for (const pauseMs of ROUND_PAUSES_MS) {
+    if (pauseMs > 0 && !keepsTrying()) break;
+    if (pauseMs > 0) await delay(pauseMs, undefined, { signal: dial.signal, ref: false });
+    for (const relay of candidates(peer, options)) {
+      dial.signal.throwIfAborted();
+      // The peer may have connected to this node in the meantime.
+      const existing = bestConnection(options.host, peer.id);
+      if (existing !== undefined && !isSilent(existing)) return existing;
+      const connection = await relays.dial(relay, peer.id, dial).catch(() => undefined);
+      if (connection !== undefined) return connection;
+    }
+  }
+  throw new Error("no relay reaches the peer");
+}
+
+/** The relays that the peer names, then the best of this node's neighbours, then some others at random. */
+function candidates(peer: KnownPeer, { neighbours, dialRelay }: RoutingOptions): ReadonlySet<NodeId> {
+  const able = neighbours().flatMap(({ id, canRelay }) => (canRelay && id !== peer.id ? [id] : []));
+  const named = peer.addresses.flatMap((address) => relayIn(address) ?? []);
+  for (const { id, address } of named) if (!able.includes(id)) dialRelay(id, address);
+  const others = able.filter((id) => !named.some((relay) => relay.id === id));
+  const chosen = others.splice(0, 1);
+  while (chosen.length < NEIGHBOURS_ASKED && others.length > 0)
+    chosen.push(...others.splice(Math.floor(Math.random() * others.length), 1));
+  return new Set([...named.map(({ id }) => id).filter((id) => able.includes(id)), ...chosen]);
+}

@@ -1,0 +1,113 @@
+/**
+ * STUN binding requests (RFC 8489), with which a node learns the public address and port of its UDP socket. Reachable
+ * nodes answer them on the UDP port with the number of their TCP port. IPv6 has no NAT and needs no STUN.
+ */
+import { randomBytes } from "node:crypto";
+import { createSocket, type Socket } from "node:dgram";
+import { once } from "node:events";
+import type { Endpoint } from "./addresses.ts";
+
+export type StunServer = Pick<Endpoint, "host" | "port">;
+
+const BINDING_REQUEST = 0x0001;
+const BINDING_SUCCESS = 0x0101;
+const MAGIC_COOKIE = 0x2112_a442;
+const XOR_MAPPED_ADDRESS = 0x0020;
+const HEADER_BYTES = 20;
+/** An answer is only 12 bytes longer than its request, but a forged sender should not get a flood of them. */
+const ANSWERS_PER_SECOND_MAX = 2_000;
+const RESEND_MS = 250;
+const ASK_TIMEOUT_MS = 1_500;
+
+/** Returns undefined if the port is taken; peers then ask another node. */
+export async function serveStun({ host, port }: StunServer): Promise<Socket | undefined> {
+  const socket = createSocket("udp4");
+  let [second, answers] = [0, 0];
+  socket.on("message", (request, from) => {
+    if (!isMessage(request, BINDING_REQUEST) || from.port === 0) return;
+    const now = Math.floor(performance.now() / 1_000);
+    [second, answers] = [now, now === second ? answers + 1 : 1];
+    if (answers <= ANSWERS_PER_SECOND_MAX) socket.send(answerTo(request, from), from.port, from.address, ignore);
+  });
+  try {
+    await once(socket.bind(port, host), "listening");
+    return socket.on("error", ignore).unref();
+  } catch {
+    socket.close();
+    return undefined;
+  }
+}
+
+export interface StunAnswer {
+  /** With its IP address, even if it was asked by name. */
+  readonly server: StunServer;
+  /** The address and port from which the server saw the request come. */
+  readonly mapped: StunServer;
+}
+
+/** Asks all servers from one socket; the answers are in order of arrival. After the first, the rest get little time. */
+export async function askStun(servers: readonly StunServer[]): Promise<readonly StunAnswer[]> {
+  if (servers.length === 0) return [];
+  const socket = createSocket("udp4").on("error", ignore).unref();
+  const open = new Map(servers.map((server) => [randomBytes(12).toString("hex"), server]));
+  const answers: StunAnswer[] = [];
+  const { promise, resolve } = Promise.withResolvers<void>();
+  socket.on("message", (message, from) => {
+    const mapped = isMessage(message, BINDING_SUCCESS) ? mappedIn(message) : undefined;
+    if (mapped === undefined || !open.delete(message.toString("hex", 8, HEADER_BYTES))) return;
+    answers.push({ server: { host: from.address, port: from.port }, mapped });
+    if (open.size === 0) resolve();
+  });
+  // Counted in rounds and not by the clock, so that a pause of this process is not taken for silence.
+  let rounds = ASK_TIMEOUT_MS / RESEND_MS;
+  const send = (): void => {
+    rounds -= 1;
+    if (rounds < 0 || answers.length > 0) return resolve();
+    for (const [id, { host, port }] of open)
+      socket.send(header(BINDING_REQUEST, 0, Buffer.from(id, "hex")), port, host, ignore);
+  };
+  const timer = setInterval(send, RESEND_MS);
+  try {
+    send();
+    await promise;
+  } finally {
+    clearInterval(timer);
+    socket.close();
+  }
+  return answers;
+}
+
+function ignore(): void {}
+
+function isMessage(bytes: Buffer, type: number): boolean {
+  return bytes.length >= HEADER_BYTES && bytes.readUInt16BE(0) === type && bytes.readUInt32BE(4) === MAGIC_COOKIE;
+}
+
+function header(type: number, length: number, transaction: Buffer): Buffer {
+  const bytes = Buffer.alloc(HEADER_BYTES + length);
+  bytes.writeUInt16BE(type, 0);
+  bytes.writeUInt16BE(length, 2);
+  bytes.writeUInt32BE(MAGIC_COOKIE, 4);
+  transaction.copy(bytes, 8);
+  return bytes;
+}
+
+function answerTo(request: Buffer, { address, port }: { readonly address: string; readonly port: number }): Buffer {
+  const answer = header(BINDING_SUCCESS, 12, request.subarray(8, HEADER_BYTES));
+  answer.writeUInt16BE(XOR_MAPPED_ADDRESS, 20);
+  answer.writeUInt16BE(8, 22);
+  answer.writeUInt16BE(1, 24);
+  answer.writeUInt16BE(port ^ (MAGIC_COOKIE >>> 16), 26);
+  answer.writeInt32BE(Buffer.from(address.split(".").map(Number)).readInt32BE() ^ MAGIC_COOKIE, 28);
+  return answer;
+}
+
+function mappedIn(message: Buffer): StunServer | undefined {
+  for (let at = HEADER_BYTES; at + 12 <= message.length; at += 4 + 4 * Math.ceil(message.readUInt16BE(at + 2) / 4)) {
+    if (message.readUInt16BE(at) !== XOR_MAPPED_ADDRESS || message[at + 5] !== 1) continue;
+    const address = Buffer.alloc(4);
+    address.writeInt32BE(message.readInt32BE(at + 8) ^ MAGIC_COOKIE);
+    return { host: address.join("."), port: message.readUInt16BE(at + 6) ^ (MAGIC_COOKIE >>> 16) };
+  }
+  return undefined;
+}

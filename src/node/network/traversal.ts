@@ -1,0 +1,219 @@
+/** Everything that gets a node through routers and firewalls, behind one interface (docs/networking.md). */
+import type { Connection } from "@libp2p/interface";
+import type { NodeId } from "../../model/index.ts";
+import type { AddressBook, KnownPeer } from "./address-book.ts";
+import { hostAndPort, relayIn, withoutPeer } from "./addresses.ts";
+import { type Connectivity, troubleOf } from "./connectivity.ts";
+import { DirectPaths } from "./direct-paths.ts";
+import { HolePunching } from "./hole-punching.ts";
+import type { Host } from "./host.ts";
+import { RELAY_MEGABITS_PER_SECOND } from "./limits.ts";
+import { type ListenerOptions, Listeners } from "./listeners.ts";
+import { Liveness } from "./liveness.ts";
+import type { PeerPath, PeerStatus } from "./network.ts";
+import { bestConnection, isSilent, routeOf } from "./paths.ts";
+import { nodeIdOf } from "./peer-ids.ts";
+import { Reach, type ReachStatus, type RelayUse } from "./reach.ts";
+import { answerReachability } from "./reachability.ts";
+import { RELAY_PROTOCOL, Relays } from "./relays.ts";
+import { connectTo } from "./routing.ts";
+import type { StunServer } from "./stun.ts";
+
+export interface TraversalOptions extends ListenerOptions {
+  /** Multiaddrs to announce in place of the TCP addresses that the node finds itself. */
+  readonly announce?: readonly string[];
+  /** The multiaddr at which a reverse proxy passes WebSocket connections on to this node. */
+  readonly websocketAddress?: string | undefined;
+  /** When this node announces relays: if others cannot dial it, or always. With `never` it uses none at all. */
+  readonly relay?: RelayUse;
+  /** What this node relays for others at most, in Mbit/s; 0 turns relaying off. */
+  readonly relayLimit?: number | undefined;
+  /** STUN servers to ask besides the contest's own nodes. */
+  readonly stun?: readonly StunServer[];
+}
+
+export interface TraversalView {
+  connected(): readonly NodeId[];
+  dial(peer: NodeId, addresses: readonly string[]): void;
+  onPathsChanged(peer: NodeId): void;
+  onAddressesChanged(): void;
+}
+
+export class Traversal {
+  readonly #host: Host;
+  readonly #self: NodeId;
+  readonly #book: AddressBook;
+  readonly #options: TraversalOptions;
+  readonly #view: TraversalView;
+  readonly #listeners: Listeners;
+  readonly #relays: Relays;
+  readonly #reach: Reach;
+  readonly #punching: HolePunching;
+  readonly #directPaths: DirectPaths;
+  readonly #liveness: Liveness;
+
+  constructor(host: Host, self: NodeId, book: AddressBook, options: TraversalOptions, view: TraversalView) {
+    this.#host = host;
+    this.#self = self;
+    this.#book = book;
+    this.#options = options;
+    this.#view = view;
+    this.#listeners = new Listeners(host, options);
+    this.#relays = new Relays(host);
+    this.#reach = new Reach({
+      host,
+      book,
+      listeners: this.#listeners,
+      use: options.relay ?? "auto",
+      announce: options.announce ?? [],
+      websocketAddress: options.websocketAddress,
+      connected: () => view.connected(),
+      dial: (peer) => view.dial(peer, []),
+      onAddressesChanged: () => view.onAddressesChanged(),
+      onMoved: () => this.#onMoved(),
+    });
+    this.#punching = new HolePunching(host, () => [...(options.stun ?? []), ...this.#reach.stunServers()]);
+    this.#directPaths = new DirectPaths(host, self, this.#punching, {
+      addressesOf: (peer) => book.get(peer)?.addresses ?? [],
+      isReachable: () => this.#reach.isReachable,
+    });
+    this.#liveness = new Liveness(host, (connection) => this.#onPathsChanged(connection));
+  }
+
+  /** Called before the host starts, so that the first peer already learns what this node speaks. */
+  async handleProtocols(): Promise<void> {
+    this.#host.addEventListener("connection:open", ({ detail }) => this.#onOpened(detail));
+    // libp2p's own listener, which updates the list of connections, runs later.
+    this.#host.addEventListener("connection:close", ({ detail }) => queueMicrotask(() => this.#onPathsChanged(detail)));
+    this.#host.addEventListener("peer:identify", ({ detail }) => {
+      const id = nodeIdOf(detail.peerId);
+      const peer = id && this.#book.get(id);
+      if (peer !== undefined) peer.canRelay = detail.protocols.includes(RELAY_PROTOCOL);
+    });
+    await answerReachability(this.#host);
+    await this.#relays.serve(this.#options.relayLimit ?? RELAY_MEGABITS_PER_SECOND, "other");
+    if (this.#options.relay === "never") return;
+    await this.#relays.accept();
+    await this.#punching.start();
+  }
+
+  /** Called after the host has started. @throws NetworkError */
+  async start(): Promise<void> {
+    await this.#listeners.start();
+    this.#reach.refresh();
+  }
+
+  async serveAsSage(): Promise<void> {
+    this.#reach.serveAsSage();
+    await this.#relays.serve(this.#options.relayLimit ?? Number.POSITIVE_INFINITY, "sage");
+  }
+
+  async stop(): Promise<void> {
+    this.#punching.stop();
+    await this.#listeners.stop();
+  }
+
+  onTick(nowMs: number): void {
+    this.#liveness.onTick(nowMs);
+    this.#reach.onTick(nowMs);
+    this.#directPaths.onTick(nowMs);
+  }
+
+  async connectTo(peer: KnownPeer): Promise<boolean> {
+    return await connectTo(peer, {
+      host: this.#host,
+      relays: this.#options.relay === "never" ? undefined : this.#relays,
+      neighbours: () => this.#reach.neighbours(),
+      dialRelay: (relay, address) => this.#view.dial(relay, address === "" ? [] : [address]),
+    });
+  }
+
+  addresses(): readonly string[] {
+    return this.#reach.addresses();
+  }
+
+  reach(): ReachStatus {
+    return this.#reach.status();
+  }
+
+  /** The peers that this node relays for or is named by as a relay, and its own relays. */
+  relayPartners(): readonly NodeId[] {
+    const named = this.#view.connected().filter((id) => this.#relaysOf(id).includes(this.#self));
+    return [...this.#relays.relayedPeers(), ...named, ...relaysIn(this.addresses())];
+  }
+
+  statusOf({ id, addresses, failures }: KnownPeer, connected: boolean): PeerStatus {
+    const connection = connected ? bestConnection(this.#host, id) : undefined;
+    if (connection === undefined) return { id, connected, addresses, roundTripMs: undefined, failures };
+    const inUse = withoutPeer(connection.remoteAddr.toString());
+    return {
+      id,
+      connected,
+      path: pathOf(connection),
+      addresses: addresses.includes(inUse) ? [...new Set([inUse, ...addresses])] : addresses,
+      roundTripMs: this.#liveness.roundTripMs(connection),
+      failures,
+    };
+  }
+
+  connectivity(): Connectivity {
+    const answering = new Map<NodeId, Connection>();
+    for (const id of this.#view.connected()) {
+      const connection = bestConnection(this.#host, id);
+      if (connection !== undefined && !isSilent(connection)) answering.set(id, connection);
+    }
+    const relayed = [...answering].flatMap(([id, { limits }]) => (limits === undefined ? [] : [id]));
+    const isIsolated = (id: NodeId): boolean => this.#punching.isIsolatedFrom(id);
+    return {
+      addresses: this.addresses().map(withoutPeer),
+      reachable: this.#reach.isReachable,
+      directPeers: answering.size - relayed.length,
+      relayedPeers: relayed.length,
+      relays: relaysIn(this.addresses()),
+      // A node names two relays as soon as it has a second direct connection.
+      dependents: [...answering.keys()].filter((id) => this.#relaysOf(id).join() === this.#self),
+      relayedBytes: this.#relays.relayedBytes,
+      punchObstacle: relayed.some(isIsolated) ? "isolation" : this.#punching.obstacle,
+      portMapping: this.#listeners.portMapping,
+      trouble: troubleOf(this.#book.all(), (id) => answering.has(id), isIsolated),
+    };
+  }
+
+  #relaysOf(peer: NodeId): readonly NodeId[] {
+    return relaysIn(this.#book.get(peer)?.addresses ?? []);
+  }
+
+  #onOpened(connection: Connection): void {
+    const id = nodeIdOf(connection.remotePeer);
+    if (id === undefined) return;
+    this.#liveness.watch(connection);
+    const route = routeOf(connection);
+    if (route.type === "relayed") this.#directPaths.onRelayedConnection(id, connection);
+    else if (route.scope === "public" && route.transport === "tcp") {
+      const isFirst = this.#host.getConnections(connection.remotePeer).every((each) => each === connection);
+      if (connection.direction === "outbound" && isFirst && this.#book.get(id)?.keep === true) this.#reach.checkSoon();
+      else this.#reach.onOutsidePeer();
+    }
+    queueMicrotask(() => this.#onPathsChanged(connection));
+  }
+
+  #onPathsChanged(connection: Connection): void {
+    const id = nodeIdOf(connection.remotePeer);
+    if (id !== undefined) this.#view.onPathsChanged(id);
+  }
+
+  #onMoved(): void {
+    this.#liveness.doubtAll();
+    this.#book.forgetFailures(Date.now());
+    this.#directPaths.retrySoon();
+  }
+}
+
+function relaysIn(addresses: readonly string[]): readonly NodeId[] {
+  return addresses.flatMap((address) => relayIn(address)?.id ?? []);
+}
+
+function pathOf(connection: Connection): PeerPath {
+  const route = routeOf(connection);
+  return route.type === "relayed" ? route : { type: "direct", transport: route.transport, address: hostAndPort(route) };
+}

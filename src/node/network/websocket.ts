@@ -1,0 +1,106 @@
+/**
+ * libp2p's WebSocket transport, for networks that let only web traffic out. `@libp2p/websockets` speaks the same
+ * protocol but cannot use a proxy. Noise encrypts the connection, so TLS is optional and left to a reverse proxy.
+ */
+import { once } from "node:events";
+import { createServer, type Server } from "node:http";
+import { type AddressInfo, isIP } from "node:net";
+import { connect as connectTls } from "node:tls";
+import type { Connection, Upgrader } from "@libp2p/interface";
+import { WebSocket, WebSocketServer } from "ws";
+import { type Endpoint, endpointOf, hostAddress, hostAndPort, websocketUrl } from "./addresses.ts";
+import type { Host } from "./host.ts";
+import { proxyFor, tunnel } from "./http-proxy.ts";
+import { DIAL_TIMEOUT_MS } from "./limits.ts";
+import { WIRE_MESSAGE_BYTES_MAX, WireConnection, type WireOptions } from "./wire-connection.ts";
+
+const BUFFERED_BYTES_MAX = 256 * 1024;
+/** Encrypted data does not compress. */
+const SOCKET_OPTIONS = { perMessageDeflate: false, maxPayload: 2 * WIRE_MESSAGE_BYTES_MAX };
+
+/** `address` ends with the peer's id, which the handshake checks. */
+export async function dialWebSocket(
+  host: Host,
+  address: string,
+  { signal, upgrader }: { readonly signal: AbortSignal; readonly upgrader: Pick<Upgrader, "upgradeOutbound"> },
+): Promise<Connection> {
+  const [url, endpoint] = [websocketUrl(address), endpointOf(address)];
+  if (url === undefined || endpoint === undefined) throw new Error(`${address} is not a WebSocket address`);
+  const socket = new WebSocket(url, { ...SOCKET_OPTIONS, ...(await throughProxy(url, endpoint, signal)) });
+  const log = host.logger.forComponent("dikast:websocket");
+  try {
+    const connection = wrap(socket, { remoteAddress: address, direction: "outbound", log });
+    await once(socket, "open", { signal });
+    return await upgrader.upgradeOutbound(connection, { signal });
+  } catch (error) {
+    socket.terminate();
+    throw error;
+  }
+}
+
+async function throughProxy(url: URL, endpoint: Endpoint, signal: AbortSignal): Promise<object> {
+  const proxy = proxyFor(endpoint.host);
+  if (proxy === undefined) return {};
+  const socket = (await tunnel(proxy, hostAndPort(endpoint), signal)).setNoDelay();
+  const name = isIP(endpoint.host) === 0 ? { servername: endpoint.host } : { host: endpoint.host };
+  return { createConnection: () => (url.protocol === "wss:" ? connectTls({ socket, ...name }) : socket) };
+}
+
+export interface WebSocketListener {
+  /** The listening address, with the port that was chosen for port 0. */
+  readonly address: string;
+  close(): void;
+}
+
+/** Accepts connections under every path, so that a reverse proxy need not rewrite it. */
+export async function listenWebSocket(host: Host, at: Pick<Endpoint, "host" | "port">): Promise<WebSocketListener> {
+  const { upgrader } = host.services.components();
+  const log = host.logger.forComponent("dikast:websocket");
+  const stopped = new AbortController();
+  const sockets = new WebSocketServer({ ...SOCKET_OPTIONS, noServer: true, clientTracking: false });
+  const server: Server = createServer({ headersTimeout: DIAL_TIMEOUT_MS }, (_request, response) => {
+    response.writeHead(426, { "content-type": "text/plain", upgrade: "websocket", connection: "close" });
+    response.end("This address is for dikast nodes. Join with the contest's invite: dikast join INVITE\n");
+  });
+  server.on("upgrade", (request, raw, head) =>
+    sockets.handleUpgrade(request, raw, head, (socket) => {
+      const from = (request.socket.remoteAddress ?? "0.0.0.0").replace(/^::ffff:|%.*$/g, "");
+      const remoteAddress = `${hostAddress(from)}/tcp/${request.socket.remotePort ?? 0}/ws`;
+      const connection = wrap(socket, { remoteAddress, direction: "inbound", log });
+      upgrader.upgradeInbound(connection, { signal: stopped.signal }).catch(() => socket.terminate());
+    }),
+  );
+  await once(server.listen({ ...at, ipv6Only: at.host.includes(":") }), "listening");
+  // A failed accept, for example without free file descriptors, must not end the node.
+  server.on("error", () => undefined);
+  return {
+    address: `${hostAddress(at.host)}/tcp/${(server.address() as AddressInfo).port}/ws`,
+    close: () => {
+      stopped.abort();
+      server.close();
+      server.closeAllConnections();
+    },
+  };
+}
+
+function wrap(socket: WebSocket, options: WireOptions): WireConnection {
+  const onWritten = (): void => {
+    if (connection.writableNeedsDrain && socket.bufferedAmount < BUFFERED_BYTES_MAX) connection.onMuxerDrain();
+  };
+  const connection = new WireConnection(
+    {
+      write: (bytes) => {
+        socket.send(bytes, onWritten);
+        return socket.bufferedAmount < BUFFERED_BYTES_MAX;
+      },
+      close: () => socket.terminate(),
+      pause: () => socket.pause(),
+      resume: () => socket.resume(),
+    },
+    options,
+  );
+  socket.on("message", (data: Buffer) => connection.onData(data));
+  socket.on("error", (error) => connection.abort(error));
+  socket.on("close", () => connection.onTransportClosed());
+  return connection;
+}

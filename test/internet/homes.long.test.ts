@@ -1,0 +1,86 @@
+/** Machines behind home routers. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { all, Contest, missing, type Node, until } from "./contest.ts";
+
+const skip = missing();
+
+async function directShare(nodes: readonly Node[]): Promise<number> {
+  const paths = (await Promise.all(nodes.map(async (node) => await node.pathsTo(nodes)))).flat();
+  return paths.filter((path) => path?.type === "direct").length / paths.length;
+}
+
+test("internet: nine homes: connect directly, and carry on for two sessions after the sage dies", {
+  skip,
+}, async (t) => {
+  const contest = new Contest(t);
+  const { internet } = contest;
+  const sage = await contest.sage(internet.public("sage"), ["--session-length", "15"]);
+  const homes = Array.from({ length: 9 }, (_, at) => internet.home(`h${at}`));
+  // Two homes meet only after the sage has gone, so their neighbours must introduce them, without any STUN server.
+  internet.filter(homes[0]!, `ip daddr ${homes[1]!.ip} drop`, `ip saddr ${homes[1]!.ip} drop`);
+  const nodes = await contest.join(homes);
+  const tookMs = await until("90 % of all pairs are direct", async () => (await directShare(nodes)) >= 0.9, 30_000);
+  t.diagnostic(`90 % direct ${tookMs} ms after the last node started`);
+  await contest.open(sage, nodes);
+  await nodes[0]!.getsAccepted();
+  assert.deepEqual(await nodes[0]!.pathsTo([nodes[1]!]), [{ type: "relayed", relay: sage.id }]);
+
+  await sage.kill();
+  internet.filter(homes[0]!);
+  const last = (await nodes[0]!.status()).session ?? 0;
+  for (const later of [1, 2]) {
+    await until(`session ${last + later}`, async () => ((await nodes[later]!.status()).session ?? 0) >= last + later);
+    await nodes[later]!.getsAccepted();
+  }
+  await until("the two are direct as well", async () => (await directShare(nodes)) === 1);
+});
+
+test("internet: a symmetric NAT: holds two relays, and gets verdicts after the sage dies", { skip }, async (t) => {
+  const contest = new Contest(t);
+  const { internet } = contest;
+  const sage = await contest.sage(internet.public("sage"));
+  const machines = [
+    internet.home("sym", "symmetric"),
+    internet.public("pub"),
+    internet.home("h1"),
+    internet.home("h2"),
+  ];
+  const nodes = await contest.join(machines);
+  const [symmetric, reachable, ...homes] = nodes as [Node, Node, ...Node[]];
+  await contest.open(sage, nodes);
+  await symmetric.getsAccepted();
+  await until("it is direct to the reachable one", async () => await symmetric.isDirectTo([reachable]));
+
+  await sage.kill();
+  await symmetric.getsAccepted();
+  const through = { type: "relayed", relay: reachable.id };
+  await until("it reaches the homes", async () => (await symmetric.pathsTo(homes)).every(Boolean));
+  assert.deepEqual(await symmetric.pathsTo(homes), [through, through]);
+});
+
+test("internet: an address changes during the contest: the node is back within 15 s", { skip }, async (t) => {
+  const contest = new Contest(t);
+  const { internet } = contest;
+  const sage = await contest.sage(internet.public("sage"));
+  const nodes = await contest.join(["a", "b", "c"].map((name) => internet.home(name)));
+  const [moved, ...others] = nodes as [Node, ...Node[]];
+  await contest.open(sage, nodes);
+  const changes = {
+    "the router's": () => internet.renumber(moved.machine),
+    "the machine's": () => internet.move(moved.machine, "192.168.1.77"),
+  };
+  for (const [whose, change] of Object.entries(changes)) {
+    await until("all are direct", async () => await all(nodes, async (node) => await node.isDirectTo(nodes)));
+    const startedMs = Date.now();
+    change();
+    await moved.getsAccepted();
+    await others[0]!.getsAccepted();
+    const tookMs = Date.now() - startedMs;
+    t.diagnostic(`two verdicts ${tookMs} ms after ${whose} address changed`);
+    assert.ok(tookMs <= 15_000, `${whose} address: ${tookMs} ms`);
+  }
+  const isAtNewAddress = async (node: Node): Promise<boolean> =>
+    JSON.stringify(await node.pathsTo([moved])).includes(`"${moved.machine.ip}:`);
+  await until("the others are direct to the new address", async () => await all(others, isAtNewAddress));
+});
