@@ -10,6 +10,7 @@ import {
   readinessOf,
   runtimeCheck,
   sandboxCheck,
+  transportsCheck,
 } from "../../src/node/readiness/index.ts";
 import { openSandbox } from "../../src/node/runtime/index.ts";
 import { LANGUAGES } from "../../src/model/index.ts";
@@ -18,20 +19,21 @@ import { inviteText, openInvite } from "../support/invites.ts";
 import { type DaemonOptions, settingsOf, withSharedOptions } from "../support/options.ts";
 import { EXIT_FAILURE, printJson } from "../support/output.ts";
 import { printReadiness } from "../support/readiness.ts";
+import { buildCommit, version } from "../support/version.ts";
 
 export function registerDoctor(program: Command): void {
   withSharedOptions(program.command("doctor"))
     .description("check whether this machine is ready: disk, memory, clock, network, reachability, sandbox, problems")
-    .argument("[invite]", "before joining: also try the sages of this invite")
+    .argument("[invite]", "before joining: also try to reach this invite's sages")
     .option("--listen <multiaddrs>", "before joining: where the node would listen")
-    .option("--slots <n>", "before joining: evaluations at the same time")
-    .option("--sandbox <kind>", "before joining: wasm, docker, or fake for tests of the network only")
+    .option("--slots <n>", "before joining: how many submissions to judge at a time")
+    .option("--sandbox <kind>", "before joining: wasm, docker, or fake for network tests")
     .addHelpText(
       "after",
       `
-While a node runs with this data directory, the node itself is examined. Otherwise this machine is: with an invite also the
-way to the contest's sages, their clocks against this one, and whether they can dial this machine.
-Exit code 0: ready; 1: something fails, or is still being waited for.
+If a node is running with this data directory, that node is checked. Otherwise this machine is checked. With an invite,
+that includes the path to the contest's sages, this machine's clock, and whether others can dial it.
+The exit code is 0 if everything is ready, and 1 if a check fails or is still pending.
 
 Examples:
   dikast doctor
@@ -40,11 +42,18 @@ Examples:
 `,
     )
     .action(async (text: string | undefined, options: DaemonOptions) => {
-      const readiness = (await ofRunningNode(options)) ?? (await ofMachine(text, await settingsOf(options)));
-      if (options.json === true) printJson({ type: "readiness", ...readiness });
+      const { checks } = (await ofRunningNode(options)) ?? (await ofMachine(text, await settingsOf(options)));
+      const commit = buildCommit();
+      const build = `dikast ${version()}, ${commit === null ? "commit unknown" : `commit ${commit}`}`;
+      const readiness = readinessOf([
+        ...checks,
+        await transportsCheck(),
+        { id: "version", state: "ok", text: build, fix: "" },
+      ]);
+      if (options.json === true) printJson({ type: "readiness", ...readiness, commit });
       else printReadiness(readiness);
       if (!readiness.ready) process.exitCode = EXIT_FAILURE;
-      // Handles of the sandbox and the network must not keep the process.
+      // Handles of the sandbox and the network must not keep the process alive.
       setImmediate(() => process.exit());
     });
 }
@@ -65,7 +74,7 @@ async function ofMachine(text: string | undefined, settings: Settings): Promise<
   if (invite !== undefined) {
     checks.push(...(await probeContest(invite, settings.listen)));
   }
-  // The contest's own judge is known once this node has joined.
+  // The contest's judge profile is known only after joining.
   const expectation = { profile: null, languages: LANGUAGES, slots: settings.slots };
   checks.push(await sandboxCheck(async () => await openSandbox(settings), expectation));
   return readinessOf(checks);

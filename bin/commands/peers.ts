@@ -1,44 +1,53 @@
-/** `dikast peers`: who takes part, and to whom this node is connected. */
+/** `dikast peers`: the participants, and the path from this node to each of them. */
 import type { Command } from "commander";
 import type { PeerView } from "../../sessions/index.ts";
+import type { NodeId } from "../../src/model/index.ts";
 import type { PeerStatus } from "../../src/node/network/index.ts";
 import { withApi } from "../support/api.ts";
+import { dependentsWarning, pathText } from "../support/network.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { print, printable, printJson, styled, table } from "../support/output.ts";
+import { print, printable, printJson, shortId, styled, table } from "../support/output.ts";
 
 export function registerPeers(program: Command): void {
   withSharedOptions(program.command("peers"))
-    .description("show who takes part, who leads, and to whom your node is connected")
+    .description("list the participants, their leaders, and whether your node reaches each directly or through a relay")
     .addHelpText("after", "\nExample:\n  dikast peers --json\n")
     .action(async (options: SharedOptions) => {
-      const { peers, connections } = await withApi(options, async (api) => ({
-        peers: (await api.request({ type: "peers" })).peers,
-        connections: (await api.request({ type: "connections" })).peers,
-      }));
-      if (options.json === true) printJson({ type: "peers", peers, connections });
-      else print(peersText(peers, connections));
+      const [{ peers }, { peers: connections, network }] = await withApi(
+        options,
+        async (api) => await Promise.all([api.request({ type: "peers" }), api.call("connections", {})]),
+      );
+      if (options.json === true) return printJson({ type: "peers", peers, connections, network });
+      print(peersText(peers, connections));
+      for (const note of network == null ? [] : [network.trouble, dependentsWarning(network)])
+        if (note !== null) print(styled("yellow", printable(note)));
     });
 }
 
 function peersText(peers: readonly PeerView[], connections: readonly PeerStatus[]): string {
   const byId = new Map(connections.map((connection) => [connection.id, connection]));
-  const header = ["name", "role", "cluster", "leads", "connected", "round trip", "address"].map((text) =>
-    styled("bold", text),
-  );
-  const rows = peers.map((peer) => {
-    const connection = byId.get(peer.peer);
-    const leads = [peer.isCentralLeader ? "contest" : "", peer.isClusterLeader ? "cluster" : ""].filter(
-      (text) => text !== "",
-    );
+  const names = new Map(peers.map(({ peer, displayName }) => [peer, printable(displayName)]));
+  const nameOf = (node: NodeId): string => names.get(node) || shortId(node);
+  const connectionCells = (node: NodeId): readonly string[] => {
+    const { connected = false, path, roundTripMs } = byId.get(node) ?? {};
     return [
-      printable(peer.displayName),
-      peer.role,
-      peer.cluster === null ? "-" : `${peer.cluster}`,
-      peer.standing === "good" ? leads.join(", ") || "-" : styled("red", peer.standing),
-      connection?.connected === true ? "yes" : "no",
-      connection?.roundTripMs === undefined ? "-" : `${connection.roundTripMs} ms`,
-      connection?.addresses[0] ?? "-",
+      connected ? "yes" : "no",
+      path === undefined ? "-" : pathText(path, nameOf),
+      roundTripMs === undefined ? "-" : `${roundTripMs} ms`,
+      path?.type === "direct" ? printable(path.address) : "-",
     ];
+  };
+  const rows = peers.map((peer) => {
+    const leads = [peer.isCentralLeader && "contest", peer.isClusterLeader && "cluster"].filter(Boolean).join(", ");
+    const standing = peer.standing === "good" ? leads || "-" : styled("red", peer.standing);
+    return [nameOf(peer.peer), peer.role, `${peer.cluster ?? "-"}`, standing, ...connectionCells(peer.peer)];
   });
-  return table([header, ...rows]);
+  // Sages and observers are not on the roster, and before the start nobody is.
+  const others = connections.filter(({ id, connected }) => connected && !names.has(id));
+  const header = ["name", "role", "cluster", "leads", "connected", "path", "round trip", "address"];
+  return table([
+    header.map((text) => styled("bold", text)),
+    ...rows,
+    ...others.map(({ id }) => [shortId(id), "-", "-", "-", ...connectionCells(id)]),
+  ]);
 }

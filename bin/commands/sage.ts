@@ -271,6 +271,7 @@ function onReady(
 ): void {
   const manifest = node.organized && openManifest(fastVerifier, node.contest, node.organized.manifest);
   const invite = inviteOf(node);
+  const reachability = node.reachability();
   if (json) {
     printJson({
       type: "ready",
@@ -279,6 +280,7 @@ function onReady(
       name: manifest?.name,
       invite,
       addresses: node.addresses(),
+      reachability,
       page,
       api,
       guests,
@@ -292,6 +294,8 @@ function onReady(
   if (invite !== null) {
     print("\nParticipants join with:\n");
     print(`  ${commandLine(["dikast", "join", invite])}\n`);
+    const { state, text, fix } = reachability;
+    print(`${styled(state === "fail" ? "red" : "dim", printable(`Note: ${text}${fix === "" ? "" : `; ${fix}`}.`))}\n`);
   }
   if (page !== null) print(`Open the contest in your browser: ${styled("bold", page)}\n`);
   if (api !== null) print(`HTTP API: ${api}\n`);

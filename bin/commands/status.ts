@@ -5,7 +5,9 @@ import type { Status } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { upgradedFrom } from "../../src/model/judge-profile.ts";
+import type { Connectivity } from "../../src/node/network/index.ts";
 import { withApi } from "../support/api.ts";
+import { dependentsWarning } from "../support/network.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printable, printJson, shortId, styled, table, widthOf } from "../support/output.ts";
 
@@ -17,10 +19,11 @@ export function registerStatus(program: Command): void {
       await withApi(options, async (api) => {
         const info = await api.request({ type: "node" });
         const { status } = await api.request({ type: "status" });
-        if (options.json === true) return printJson({ type: "status", status, node: info });
+        const { network } = await api.request({ type: "connections" });
+        if (options.json === true) return printJson({ type: "status", status, node: info, network });
         const reply = status.paused ? await api.request({ type: "life" }) : undefined;
         const pausedFor = reply?.type === "life" ? reply.life.pausedFor : "";
-        print(statusText(info, status, await peopleOf(api, status, pausedFor)));
+        print(statusText(info, status, await peopleOf(api, status, pausedFor), network));
       });
     });
 }
@@ -88,7 +91,7 @@ function startText({ startsAt, phase }: Status): string {
     : time(startsAt);
 }
 
-function statusText(info: NodeInfo, status: Status, people: People): string {
+function statusText(info: NodeInfo, status: Status, people: People, network: Connectivity | null): string {
   const { cluster, central } = status;
   const rows: string[][] = [
     ["contest", printable(status.name ?? "not known yet")],
@@ -116,6 +119,7 @@ function statusText(info: NodeInfo, status: Status, people: People): string {
   ];
   rows.push(["judge profile", profileText(info)], ["clock", clockText(status)]);
   if (status.secrecy !== undefined) rows.push(["secrecy", secrecyText(status.secrecy)]);
+  if (network != null) rows.push(["network", networkText(network)]);
   if (status.waits !== undefined) rows.push(["waiting", styled("yellow", status.waits)]);
   if (info.diskWarning !== null) rows.push(["disk", styled("yellow", printable(info.diskWarning))]);
   if (info.invite !== null) rows.push(["invite", info.invite]);
@@ -132,6 +136,13 @@ function profileText({ judge }: NodeInfo): string {
       ? `not the contest's (${contestProfile}): this node evaluates nothing; install the version the organizer uses`
       : `newer than the contest's (release ${release}): every node must be upgraded to this version`;
   return `${sandbox} ${profile}, ${styled("yellow", other)}`;
+}
+
+function networkText(network: Connectivity): string {
+  const notes = [dependentsWarning(network), network.trouble].flatMap((note) =>
+    note === null ? [] : [styled("yellow", printable(note))],
+  );
+  return [`${network.directPeers} direct, ${network.relayedPeers} relayed`, ...notes].join("; ");
 }
 
 function clockText({ clock }: Status): string {

@@ -1,6 +1,8 @@
 /** `dikast stop`: shuts down the running node. */
+import process from "node:process";
 import type { Command } from "commander";
 import { ask } from "../support/api.ts";
+import { dependentsWarning } from "../support/network.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { print, printJson } from "../support/output.ts";
 
@@ -9,8 +11,23 @@ export function registerStop(program: Command): void {
     .description("stop the running node; it resumes where it left off when you start it again")
     .addHelpText("after", "\nExample:\n  dikast stop --data-dir ~/contest\n")
     .action(async (options: SharedOptions) => {
+      const { network } = await ask(options, { type: "connections" });
+      const warning = network == null ? null : dependentsWarning(network);
+      if (warning !== null && options.json !== true && !(await confirm(warning)))
+        return print("the node keeps running");
       const reply = await ask(options, { type: "stop" });
       if (options.json === true) printJson(reply);
       else print("the node is stopping");
     });
+}
+
+/** Only a person at a terminal is asked. A script gets the warning and goes ahead. */
+async function confirm(warning: string): Promise<boolean> {
+  process.stderr.write(`${warning}\n`);
+  if (!process.stdin.isTTY || !process.stderr.isTTY) return true;
+  const { createInterface } = await import("node:readline/promises");
+  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  const answer = await terminal.question("Stop it anyway? [y/N] ").catch(() => "");
+  terminal.close();
+  return /^y/i.test(answer.trim());
 }

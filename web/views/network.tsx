@@ -1,6 +1,7 @@
 /** `/network` shows the current clusters, and `/network/SUBMISSION` the proof of a verdict. */
 import { useEffect, useMemo } from "preact/hooks";
 import type { Hash } from "../../src/model/index.ts";
+import { Connections } from "../network/connections.tsx";
 import { Picture } from "../network/picture.tsx";
 import { ProofOf } from "../network/proof.tsx";
 import { groups, moves, watch } from "../network/state.ts";
@@ -11,6 +12,7 @@ import { onEvent } from "../events.ts";
 import { resource } from "../resource.ts";
 import { route } from "../router.ts";
 import { labelOf, status, submissions } from "../state/contest.ts";
+import { guest } from "../state/guest.ts";
 import { now } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 
@@ -84,6 +86,7 @@ function Overview() {
             ))}
           </ul>
         </section>
+        {guest.value == null && <Connections />}
       </div>
     </div>
   );

@@ -27,7 +27,7 @@ export async function withRequestedAddresses(
   if (wanted === undefined && announced === undefined) return organized;
   const moved = await moveSage(dataDirectory, organized, { listen: wanted, announce: announced });
   process.stderr.write(
-    `this sage's address is now ${(moved.addresses ?? []).join(", ")}. Give new participants the new invite; registered nodes learn the address when the sage connects to them\n`,
+    `this sage is now at ${(moved.addresses ?? []).join(", ")}. Give everyone the new invite: a registered node finds the sage automatically only if the sage can dial it or one of its peers\n`,
   );
   return moved;
 }

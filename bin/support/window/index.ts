@@ -1,8 +1,9 @@
 /** The console output of a running node: event lines and, on a terminal, the time left below them. */
 import { formatDuration } from "../../../src/model/format.ts";
-import type { NodeNotice } from "../../../src/node/runtime/index.ts";
+import type { NetworkChanged, NodeNotice } from "../../../src/node/runtime/index.ts";
+import { dependentsWarning } from "../network.ts";
 import { noticeLine } from "../notices.ts";
-import { print, Progress } from "../output.ts";
+import { print, printable, Progress, styled } from "../output.ts";
 import { type ClockReading, milestones } from "./milestones.ts";
 import { NodeNames, type ConsoleNode } from "./names.ts";
 import { personalLine } from "./people.ts";
@@ -26,6 +27,8 @@ export class NodeConsole {
   readonly progress = new Progress();
   readonly #options: NodeConsoleOptions;
   readonly #names: NodeNames;
+  #network: NetworkChanged | undefined;
+  readonly #offline = new Set<unknown>();
   #last: ClockReading | undefined;
   /** Keeps lines in the order of their notices, although some need a request to the node. */
   #queue: Promise<void> = Promise.resolve();
@@ -46,6 +49,8 @@ export class NodeConsole {
     const { node, verbose, line, isSilent } = this.#options;
     this.#names.onNotice(notice);
     if (isSilent?.(notice) === true) return;
+    if (notice.type === "network-changed") return this.#onNetworkChanged(notice as NetworkChanged);
+    if (this.#isFalseAlarm(notice)) return;
     const own = line?.(notice);
     if (own !== undefined) return this.say(own);
     this.#queue = this.#queue.then(async () => {
@@ -54,6 +59,21 @@ export class NodeConsole {
         personal ?? (verbose ? noticeLine(notice as Parameters<typeof noticeLine>[0], this.#names) : undefined);
       if (text !== undefined) this.say(text);
     });
+  }
+
+  #onNetworkChanged(now: NetworkChanged): void {
+    const before = this.#network;
+    this.#network = now;
+    if (now.trouble !== null && now.trouble !== before?.trouble) this.say(styled("yellow", printable(now.trouble)));
+    if (now.dependents === (before?.dependents ?? 0)) return;
+    const warning = dependentsWarning({ dependents: { length: now.dependents } });
+    this.say(warning === null ? "no node depends on this machine any more" : styled("yellow", warning));
+  }
+
+  /** One lost packet makes a peer a suspect for a moment. People hear only of a peer that is declared offline. */
+  #isFalseAlarm({ type, peer }: NodeNotice & { readonly peer?: unknown }): boolean {
+    if (type === "died") this.#offline.add(peer);
+    return type === "suspected" || (type === "returned" && !this.#offline.delete(peer));
   }
 
   #checkClock(): void {

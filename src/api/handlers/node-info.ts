@@ -33,6 +33,7 @@ export type ServiceNode = Pick<
   readonly library: Pick<RunningNode["library"], "openCount">;
   readonly archived?: Omit<RunningNode["archived"], "appearance" | "rootKeys" | "open"> &
     Partial<RunningNode["archived"]>;
+  readonly connectivity?: RunningNode["connectivity"];
   readonly hearAll?: RunningNode["hearAll"];
   readonly tracing?: Pick<RunningNode["tracing"], "stepsAt">;
 };

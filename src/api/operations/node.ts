@@ -24,10 +24,12 @@ export const NODE_OPERATIONS = {
       return { ...shared, ...hidden, node: context.guest, role: "participant" };
     },
   }),
+  /** The path to each peer, and what depends on this node. */
   connections: operation({
     request: nothing,
-    allow: ["socket"],
-    run: ({ node }) => ({ type: "connections", peers: node.peers() }),
+    allow: ["owner", "socket"],
+    invalidatedBy: ["network-changed"],
+    run: ({ node }) => ({ type: "connections", peers: node.peers(), network: node.connectivity?.() ?? null }),
   }),
   /** Checks whether this node is ready to take part. */
   readiness: operation({

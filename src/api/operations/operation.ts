@@ -25,6 +25,7 @@ export type Trigger =
   | SageNotice["type"]
   | "problem-changed"
   | "disk-changed"
+  | "network-changed"
   | "desk-changed"
   | "freeze-changed"
   | "phase-changed"

@@ -22,6 +22,7 @@ const INTERNAL: ReadonlySet<string> = new Set<Trigger>([
   "refused",
   "problem-changed",
   "disk-changed",
+  "network-changed",
   "desk-changed",
 ]);
 

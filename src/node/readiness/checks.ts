@@ -9,7 +9,17 @@ import type { ClockReading } from "../network/time-exchange.ts";
 import type { ReachStatus } from "../network/index.ts";
 
 export interface Check {
-  readonly id: "runtime" | "disk" | "clock" | "network" | "reachable" | "registered" | "bundles" | "sandbox";
+  readonly id:
+    | "runtime"
+    | "disk"
+    | "clock"
+    | "network"
+    | "reachable"
+    | "registered"
+    | "bundles"
+    | "sandbox"
+    | "transports"
+    | "version";
   /** wait: not settled yet, it may become ok by itself. */
   readonly state: "ok" | "warn" | "fail" | "wait";
   readonly text: string;
@@ -123,18 +133,6 @@ function duration(ms: number): string {
   return ms < 10_000 ? `${ms} ms` : ms < 120_000 ? `${Math.round(ms / 1000)} s` : `${Math.round(ms / 60_000)} min`;
 }
 
-export function peersCheck(peers: number, sages: number): Check {
-  if (peers === 0)
-    return check(
-      "network",
-      "wait",
-      "connected to no other node",
-      "is the network up, and may this program use it (firewall, VPN)?",
-    );
-  const text = `connected to ${peers} ${peers === 1 ? "peer" : "peers"}, ${sages === 0 ? "none of them a sage" : `${sages} of them ${sages === 1 ? "a sage" : "sages"}`}`;
-  return check("network", "ok", text);
-}
-
 /** In one word, for the organizers; null: not known yet. */
 export function reachOf({ direct, relayed }: ReachStatus, isSage: boolean): "direct" | "relayed" | "none" | null {
   if (isSage || direct === true) return "direct";
@@ -142,20 +140,21 @@ export function reachOf({ direct, relayed }: ReachStatus, isSage: boolean): "dir
   return direct === null ? null : "none";
 }
 
-/** `isSage`: sages must be reachable by themselves. */
+/** A running sage uses `inviteCheck` instead, which knows its addresses. */
 export function reachCheck({ direct, observed, relayed }: ReachStatus, isSage: boolean): Check {
   const from = observed === null ? "" : ` (seen as ${observed.split("/").at(-1)})`;
-  if (isSage) return check("reachable", "ok", "a sage: others were given its address");
+  if (isSage) return check("reachable", "ok", "this node is a sage, and its address is in the invite");
   if (direct === true) return check("reachable", "ok", `others can dial this node${from}`);
+  const text = `others cannot dial this node${from}`;
   if (relayed.length > 0)
-    return check("reachable", "ok", `others cannot dial this node${from}; it is reached through a sage's relay`);
+    return check(
+      "reachable",
+      "ok",
+      `${text}; they reach it through ${counted(relayed.length, "relay")} and hole punching`,
+    );
   if (direct === null) return check("reachable", "wait", "no other node has tried to dial this one yet");
-  return check(
-    "reachable",
-    "warn",
-    `others cannot dial this node${from}, and no relay has taken it in yet`,
-    "open the port in the firewall, or forward it and name it with --announce",
-  );
+  const fix = "open the port in the firewall, or forward it and give the address with --announce";
+  return check("reachable", "warn", `${text}, and it has no relay`, fix);
 }
 
 export interface Registration {

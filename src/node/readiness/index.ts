@@ -14,7 +14,6 @@ export {
   type Check,
   clockCheck,
   diskCheck,
-  peersCheck,
   reachCheck,
   reachOf,
   type Readiness,
@@ -30,4 +29,6 @@ export async function probeContest(invite: Invite, listen: readonly string[]): P
   const { probe } = await import("./probe.ts");
   return await probe(invite, listen);
 }
+export { inviteCheck, pathsCheck, transportsCheck } from "./network-checks.ts";
+export * from "../../compat/node-readiness.ts";
 export { sandboxCheck } from "./sandbox-check.ts";

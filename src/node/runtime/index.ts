@@ -22,3 +22,4 @@ export type { ProblemStatus } from "./problem-library.ts";
 export type { Trial, TrialHooks } from "./trying.ts";
 export type { AuthorityReply } from "./authority.ts";
 export { openSandbox } from "./sandboxes.ts";
+export type { NetworkChanged } from "./network-watch.ts";

@@ -17,12 +17,14 @@ import {
 } from "../../model/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
 import { Driver, type DriverCounters } from "../driver/index.ts";
-import type { Libp2pNetwork, NetworkCounters, PeerStatus, ReachStatus } from "../network/index.ts";
+import type { Connectivity, Libp2pNetwork, NetworkCounters, PeerStatus, ReachStatus } from "../network/index.ts";
 import { section, type Store } from "../store/index.ts";
 import { laneOf } from "./message-priority.ts";
 import type { Logger } from "./logging.ts";
 import { judgeWith } from "./judging.ts";
 import { Authority, type AuthorityReply, speaksForContest } from "./authority.ts";
+import { NetworkWatch } from "./network-watch.ts";
+import { inviteAddresses } from "../organizer/addresses.ts";
 import { Organizing } from "./organizing.ts";
 import { type NodeMachine } from "../../core/index.ts";
 import type { Appearance } from "../../contest/index.ts";
@@ -38,7 +40,9 @@ import {
   clockCheck,
   diskCheck,
   DiskWatch,
-  peersCheck,
+  type Check,
+  inviteCheck,
+  pathsCheck,
   reachCheck,
   reachOf,
   type Readiness,
@@ -108,6 +112,7 @@ export class RunningNode {
   readonly tracing: Tracing;
   readonly #authority: Authority;
   readonly #disk: DiskWatch;
+  readonly #networkWatch = new NetworkWatch(() => this.connectivity());
   readonly #machine: NodeMachine;
   readonly #driver: Driver;
   readonly #network: Libp2pNetwork;
@@ -239,6 +244,7 @@ export class RunningNode {
     await this.organizing.start();
     this.#driver.start();
     this.#disk.start();
+    this.#networkWatch.start((notice) => this.tell(notice));
     await this.#network.start({
       onMessage: (from, message) => this.#onMessage(from, message),
       onGossip: (from, message) => {
@@ -276,7 +282,7 @@ export class RunningNode {
       // Where this sage was moved to, the manifest cannot say.
       const moved = id === this.id ? this.organized?.addresses : undefined;
       const own = moved ?? (id === this.id && told.length === 0 ? this.addresses() : told);
-      return { id, addresses: own.map((address) => address.replace(/\/p2p\/[^/]+$/, "")) };
+      return { id, addresses: inviteAddresses(own, id === this.id ? this.addresses() : []) };
     });
   }
 
@@ -291,11 +297,11 @@ export class RunningNode {
 
   /** @see Driver.command */
   command(body: { readonly type: string }, onReply: (body: unknown, final: boolean) => void): (() => void) | undefined {
-    return this.#driver.command(body, onReply);
+    return this.#driver.command(body, (reply, final) => onReply(this.#networkWatch.explain(reply), final));
   }
 
   status(): ReturnType<NodeMachine["status"]> {
-    return this.#machine.status();
+    return this.#networkWatch.explain(this.#machine.status());
   }
 
   /** Read-only, for views that are newer than any reply: what happens is told right after it is durable. */
@@ -325,9 +331,9 @@ export class RunningNode {
     return readinessOf([
       runtimeCheck(expectation.slots),
       await diskCheck(settings.dataDirectory, toFetch * BUNDLE_CHUNK_BYTES),
-      peersCheck(connected.length, connected.filter(({ id }) => sages.has(id)).length),
+      pathsCheck(this.connectivity(), connected.filter(({ id }) => sages.has(id)).length),
       clockCheck(await this.#network.clocks()),
-      reachCheck(this.#network.reach(), this.#machine.sage()?.holdsSeat === true),
+      this.reachability(),
       registrationCheck(role, phase, { ...this.#machine.registration(), rejection: this.#rejection }),
       bundlesCheck(problems),
       await sandboxCheck(this.#sandbox, expectation),
@@ -393,6 +399,17 @@ export class RunningNode {
     return this.#network.reach();
   }
 
+  connectivity(): Connectivity {
+    return this.#network.connectivity();
+  }
+
+  /** Whether others can reach this node. For a sage that depends on the addresses in its invite. */
+  reachability(): Check {
+    const own = this.sages().find(({ id }) => id === this.id);
+    if (own === undefined) return reachCheck(this.reach(), false);
+    return inviteCheck(own.addresses, this.connectivity(), this.settings.internet === "on");
+  }
+
   counters(): NodeCounters {
     return { network: this.#network.counters(), driver: this.#driver.counters() };
   }
@@ -403,6 +420,7 @@ export class RunningNode {
     this.#authority.stop();
     this.organizing.stop();
     this.#disk.stop();
+    this.#networkWatch.stop();
     this.library.close();
     await this.#driver.stop();
     await this.#network.stop();
@@ -439,7 +457,8 @@ export class RunningNode {
     // What the freeze hides is neither logged nor told: the person at this machine could read it.
     if (!this.#machine.mayRead(notice)) return;
     this.#logger[QUIET.has(notice.type) ? "debug" : "info"](notice, notice.type);
-    for (const listener of this.#listeners) listener(notice);
+    for (const listener of this.#listeners)
+      listener(notice.type === "submission-waits" ? this.#networkWatch.explain(notice) : notice);
   }
 
   /** News of the node itself, beside the machines' notices. */
@@ -452,7 +471,7 @@ export class RunningNode {
 const OPEN_BUNDLES_MS = 20_000;
 
 /** Too frequent for the log at its usual level. */
-const QUIET: ReadonlySet<string> = new Set(["progress", "block-committed", "board-changed", "refused"]);
+const QUIET: ReadonlySet<string> = new Set(["progress", "block-committed", "board-changed", "refused", "suspected"]);
 
 /** The machine's clock: real time that never runs backwards. */
 function clock(): () => Instant {

@@ -73,3 +73,37 @@ test("relay: two nodes that nobody can dial: find it out, and reach each other t
     return x.heard.gossip.length > 0 && y.heard.gossip.length > 0;
   });
 });
+
+async function relayedPair(t: TestContext, relayLimit: number) {
+  const relay = await peer(t, "limit relay", { relayLimit });
+  const x = await peer(t, "limit x", { listen: [] }, relay.network);
+  const y = await peer(t, "limit y", { listen: [] }, relay.network);
+  await eventually("both are connected to the relay", () => relay.heard.connected.size === 2);
+  return { relay, x, y };
+}
+
+test("relay: a node that is not a sage: relays within its limit, and knows who depends on it", async (t) => {
+  const { relay, x, y } = await relayedPair(t, 4);
+  await eventually("they are connected", () => x.heard.connected.has(y.network.id), 45_000);
+  const path = x.network.peers().find(({ id }) => id === y.network.id)?.path;
+  assert.deepEqual(path, { type: "relayed", relay: relay.network.id });
+  await eventually("both name it as their only relay", () => relay.network.connectivity().dependents.length === 2);
+
+  const signer = fastSigner(secretKeyFor("limit x"));
+  const startedMs = performance.now();
+  for (let at = 0; at < 6; at += 1)
+    x.network.send(y.network.id, signMessage(signer, contest, "test", new Uint8Array(100_000).fill(at)));
+  await eventually("all arrive", () => y.heard.messages.length === 6);
+  // 4.8 Mbit at 4 Mbit/s, less the burst. A slow machine only makes it longer.
+  assert.ok(performance.now() - startedMs >= 1_000);
+
+  await relay.network.stop();
+  await eventually("the cause is named", () => /^the relay is gone/.test(x.network.connectivity().trouble ?? ""));
+});
+
+test("relay: a limit of 0: the node is not used as a relay", async (t) => {
+  const { x } = await relayedPair(t, 0);
+  await eventually("it knows that it cannot be dialled", () => x.network.reach().direct === false);
+  const [connection] = x.network.host.getConnections();
+  await assert.rejects(connection!.newStream("/dikast/relay/1"), { name: "UnsupportedProtocolError" });
+});

@@ -1,5 +1,6 @@
 /** The dashboard's first tab: pending requests, warnings and the state of the contest. */
 import type { ComponentChildren } from "preact";
+import { connectionWords } from "../../network/texts.ts";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { Icon } from "../../parts/icon.tsx";
 import { milliseconds } from "../../parts/quantity.ts";
@@ -160,6 +161,8 @@ function textOf(each: Warning): string {
       return words.fullDisks(listed(each.names));
     case "other-judge":
       return words.otherJudge(listed(each.names));
+    case "dependents":
+      return connectionWords().dependents(each.count);
     case "unreached":
       return words.unreached(listed(each.names));
     case "liar":

@@ -5,6 +5,7 @@ import { type JudgedSubmission, decodePrintRequest } from "../../../src/contest/
 import type { Hash, NodeId } from "../../../src/model/index.ts";
 import type { QuestionView } from "../../../sessions/index.ts";
 import { connection } from "../../events.ts";
+import { connectionsReply } from "../../network/connections.tsx";
 import { resource } from "../../resource.ts";
 import { clarifications, life, status } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";
@@ -103,5 +104,13 @@ export const warnings = computed(() => {
   const state = status.value;
   if (state === null || machinesReply.value === null) return [];
   const { machines: all, diskWarning } = machinesReply.value;
-  return warningsOf({ machines: all, diskWarning, status: state, waitingSince: waitingSince.value, now: Date.now() });
+  const dependents = connectionsReply.value?.network?.dependents.length ?? 0;
+  return warningsOf({
+    machines: all,
+    diskWarning,
+    dependents,
+    status: state,
+    waitingSince: waitingSince.value,
+    now: Date.now(),
+  });
 });

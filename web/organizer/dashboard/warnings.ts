@@ -16,12 +16,15 @@ export type Warning =
   | { readonly type: "other-judge"; readonly names: readonly string[] }
   /** These machines are reachable neither directly nor through a relay. */
   | { readonly type: "unreached"; readonly names: readonly string[] }
+  /** These nodes are cut off if this machine stops. */
+  | { readonly type: "dependents"; readonly count: number }
   | { readonly type: "liar"; readonly name: string; readonly isExcluded: boolean }
   | { readonly type: "away"; readonly names: readonly string[] };
 
 interface Seen {
   readonly machines: readonly MachineView[];
   readonly diskWarning: string | null;
+  readonly dependents?: number;
   readonly status: Pick<Status, "phase" | "central">;
   /** When the oldest submission without a verdict was received. */
   readonly waitingSince: number | null;
@@ -33,7 +36,14 @@ const CLOCK_OFF_MS = 1_000;
 /** Longer than a verdict takes even under load. */
 const SLOW_MS = 120_000;
 
-export function warningsOf({ machines, diskWarning, status, waitingSince, now }: Seen): readonly Warning[] {
+export function warningsOf({
+  machines,
+  diskWarning,
+  status,
+  waitingSince,
+  now,
+  dependents = 0,
+}: Seen): readonly Warning[] {
   const found: Warning[] = [];
   const present = machines.filter(({ removed, role }) => removed === null && role !== "guest");
   const isRunning = status.phase === "running";
@@ -56,6 +66,7 @@ export function warningsOf({ machines, diskWarning, status, waitingSince, now }:
   if (others.length > 0) found.push({ type: "other-judge", names: others });
   const unreached = present.filter(({ connected, reach }) => connected && reach === "none");
   if (unreached.length > 0) found.push({ type: "unreached", names: unreached.map(({ displayName }) => displayName) });
+  if (isRunning && dependents > 0) found.push({ type: "dependents", count: dependents });
   const away = present.filter(({ connected }) => !connected).map(({ displayName }) => displayName);
   if (away.length > 0) found.push({ type: "away", names: away });
   return found;

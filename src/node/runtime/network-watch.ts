@@ -1,0 +1,56 @@
+/** Reports changes in how the node is connected, and puts the network's own cause into "too few machines". */
+import type { Connectivity } from "../network/index.ts";
+
+const LOOK_MS = 2_000;
+const SHORTAGE = "too few machines";
+
+export interface NetworkChanged {
+  readonly type: "network-changed";
+  readonly directPeers: number;
+  readonly relayedPeers: number;
+  /** How many nodes are cut off if this one stops. */
+  readonly dependents: number;
+  readonly trouble: string | null;
+}
+
+export class NetworkWatch {
+  readonly #connectivity: () => Connectivity;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(connectivity: () => Connectivity) {
+    this.#connectivity = connectivity;
+  }
+
+  start(onChanged: (notice: NetworkChanged) => void): void {
+    let last = "";
+    const look = (): void => {
+      const { directPeers, relayedPeers, dependents, trouble } = this.#connectivity();
+      const state = { directPeers, relayedPeers, dependents: dependents.length, trouble };
+      if (JSON.stringify(state) !== last) onChanged({ type: "network-changed", ...state });
+      last = JSON.stringify(state);
+    };
+    this.#timer = setInterval(look, LOOK_MS).unref();
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+  }
+
+  /** The state machines see only that peers are missing. This rewrites a status, a submission, or a reply with them. */
+  explain<T>(value: T): T {
+    if (typeof value !== "object" || value === null) return value;
+    const { waits, reason, status, submission, submissions } = value as Record<string, unknown>;
+    if (typeof waits === "string") return { ...value, waits: this.#causeOf(waits) };
+    if (typeof reason === "string" && reason.startsWith(SHORTAGE)) return { ...value, reason: this.#causeOf(reason) };
+    if (typeof status === "object") return { ...value, status: this.explain(status) };
+    if (typeof submission === "object") return { ...value, submission: this.explain(submission) };
+    if (Array.isArray(submissions)) return { ...value, submissions: submissions.map((each) => this.explain(each)) };
+    return value;
+  }
+
+  /** The first clause is the cause. The rest says what happens to the submission, and stays. */
+  #causeOf(text: string): string {
+    const trouble = text.startsWith(SHORTAGE) ? this.#connectivity().trouble : null;
+    return trouble === null ? text : [trouble, ...text.split("; ").slice(2)].join("; ");
+  }
+}
