@@ -9,13 +9,13 @@ export function accessOf({
   knowledge,
 }: Pick<ContestView, "ledger" | "role" | "version" | "knowledge">): ApiObject {
   const isIcpc = ledger.basis.manifest.rules.type === "icpc";
-  /** Some belong to one kind of rules, one version or one role. */
+  /** Some properties belong to one kind of rules, one version or one role. */
   const icpc = (names: string): string => (isIcpc ? names : "");
   const points = (names: string): string => (isIcpc ? "" : names);
   const first = (names: string): string => (version === "2023-06" ? names : "");
   const later = (names: string): string => (version === "2023-06" ? "" : names);
   const admin = (names: string): string => (role === "admin" ? names : "");
-  // Only a sage's node knows what contest.yaml says of looks.
+  // Only a sage knows the appearance settings of contest.yaml.
   const sages = (names: string): string => (knowledge?.appearance ? names : "");
   const properties: Readonly<Record<keyof ContestEndpoints | "event-feed", string>> = {
     contest: `id name ${sages("formal_name")} start_time duration scoreboard_freeze_duration scoreboard_type ${icpc("penalty_time")} ${later("main_scoreboard_group_id")}`,
@@ -32,7 +32,7 @@ export function accessOf({
     clarifications: `id from_team_id ${first("to_team_id")} ${later("to_team_ids to_group_ids")} reply_to_id problem_id text time contest_time`,
     awards: "id citation team_ids",
     scoreboard: "time contest_time state rows",
-    // Its lines are not objects of a type of their own.
+    // The feed's lines have no object type of their own.
     "event-feed": "type id data token",
   };
   const endpoints = Object.entries(properties).map(([type, names]) => ({

@@ -1,14 +1,14 @@
-/** What a reader of the event feed has to hear who knows an earlier state of the contest. */
+/** Computes what a feed client that knows an earlier state has to receive. */
 import type { FeedEvent } from "./feed.ts";
 
-/** An object is no more. */
+/** The object no longer exists. */
 export interface Deletion {
   readonly type: string;
   readonly id: string;
   readonly data: null;
 }
 
-/** Each object as the reader knows it, by type and id. */
+/** Each object as the client knows it, by type and id. */
 export type Known = Map<string, string>;
 
 function keyOf({ type, id }: Pick<FeedEvent, "type" | "id">): string {
@@ -16,8 +16,8 @@ function keyOf({ type, id }: Pick<FeedEvent, "type" | "id">): string {
 }
 
 /**
- * Deletions first, in the reverse order of what refers to what, then new and changed objects in the feed's own order, so that the state comes
- * last. `known` is brought up to date.
+ * Returns deletions first, referring objects before those that they refer to. New and changed objects follow in the
+ * feed's order, so the state comes last. Updates `known`.
  */
 export function changesSince(known: Known, events: Iterable<FeedEvent>): readonly (FeedEvent | Deletion)[] {
   const changed: FeedEvent[] = [];
@@ -30,7 +30,7 @@ export function changesSince(known: Known, events: Iterable<FeedEvent>): readonl
     known.set(key, text);
     changed.push(event);
   }
-  // Nothing has gone where all that is known is there.
+  // If every known object still exists, there are no deletions.
   if (known.size === there.size) return changed;
   const gone: Deletion[] = [];
   for (const key of known.keys()) {

@@ -1,11 +1,14 @@
-/** What is settled before the start, by the manifest and the roster: contest, judgement types, languages, problems, groups, teams. */
+/**
+ * The configuration endpoints, from the manifest and the roster: contest, judgement types, languages, problems, groups
+ * and teams.
+ */
 import { elapsedMs, isAmongTeams } from "../contest/index.ts";
 import { UNKNOWN_START } from "../ledger/planned.ts";
 import { type Language, type Verdict, VERDICTS } from "../model/index.ts";
 import { type ApiObject, type ContestView, freezeOf } from "./view.ts";
 import { durationOf, hashIdOf, idOf, minutesOf, pointsOf, teamIdOf, timeOf } from "./values.ts";
 
-/** Since 2026-01 who is not ranked stands outside this group; before, teams were `hidden`. */
+/** In 2026-01, unranked teams are outside this group. In 2023-06 they are `hidden`. */
 const RANKED = "participants";
 
 export function contestOf(view: ContestView): ApiObject {
@@ -26,7 +29,7 @@ export function contestOf(view: ContestView): ApiObject {
   };
 }
 
-/** Readers find out by it which submissions were made in the freeze: one by order counts from the order. */
+/** Clients use this to find the submissions of the freeze. A manual freeze counts from its admin command. */
 function freezeDurationOf(view: ContestView): number | null {
   const { timeline, freeze } = view.ledger.administration;
   const frozen = freezeOf(view);
@@ -51,7 +54,7 @@ export function judgementTypeOf(verdict: Verdict): string {
   return TYPES[verdict].id;
 }
 
-/** Where no try costs a penalty, some readers want to hear it all the same. */
+/** Some clients require `penalty` even in a contest without penalties. */
 export function judgementTypesOf({ ledger }: ContestView): readonly ApiObject[] {
   const { type, compileErrorPenalty } = ledger.basis.manifest.rules;
   const costs = (verdict: Verdict): boolean =>
@@ -79,12 +82,12 @@ export function languagesOf({ ledger }: ContestView): readonly ApiObject[] {
   return ledger.basis.manifest.languages.map((id) => ({ id, ...LANGUAGE_NAMES[id], entry_point_required: false }));
 }
 
-/** The public sees none before the start. */
+/** The public sees no problems before the start. */
 export function problemsOf(view: ContestView): readonly ApiObject[] {
   const { ledger, at, role, submissions, hiddenFrom } = view;
   const { problems, rules } = ledger.basis.manifest;
   if (role === "public" && at < ledger.administration.timeline.startsAt) return [];
-  // The manifest does not tell how many tests there are; a judging that found no fault ran them all.
+  // The manifest does not say how many tests there are, but an accepted submission ran all of them.
   const tests = new Map<string, number>();
   for (const { problem, verdict, at: received } of submissions) {
     if (hiddenFrom !== null && received >= hiddenFrom) continue;
@@ -105,7 +108,7 @@ export function problemsOf(view: ContestView): readonly ApiObject[] {
 function looksOf({ knowledge }: ContestView, problem: string): ApiObject {
   const looks = knowledge?.appearance?.problems[problem];
   if (looks === undefined) return {};
-  // In both versions a uuid is a uuid, whatever a package writes.
+  // Both versions require a well-formed UUID, whatever the package contains.
   const uuid = /^[\da-f]{8}-(?:[\da-f]{4}-){3}[\da-f]{12}$/i.test(looks.uuid ?? "") ? looks.uuid : null;
   return Object.fromEntries(Object.entries({ ...looks, uuid }).filter(([, value]) => value !== null));
 }
@@ -120,7 +123,7 @@ function limitsOf({ knowledge, version }: ContestView, problem: string): ApiObje
     : { ...time, memory_limit: memoryMiB, output_limit: outputMiB, code_limit: codeKiB };
 }
 
-/** Groups of the contest's own file; since 2026-01 one more holds all who are ranked. */
+/** The groups of contest.yaml. 2026-01 adds one that holds all ranked teams. */
 export function groupsOf({ version, knowledge }: ContestView): readonly ApiObject[] {
   const own = (knowledge?.appearance?.groups ?? []).filter(({ id }) => id !== RANKED);
   const ranked = version === "2023-06" ? [] : [{ id: RANKED, name: "Participants" }];
@@ -149,7 +152,7 @@ export function teamsOf({ ledger, teams, version, knowledge }: ContestView): rea
       ...(organization === undefined ? {} : { organization_id: organization.id }),
     };
     const ranked = version === "2023-06" || isOut ? [] : [RANKED];
-    // Since 2026-01 the group says it; the ICPC's resolver reads `hidden` in both.
+    // In 2026-01 the group implies `hidden`, but the ICPC resolver reads the property in both versions.
     return { ...team, group_ids: [...ranked, ...own.map((group) => group.id)], hidden: isOut };
   });
 }

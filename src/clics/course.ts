@@ -1,4 +1,4 @@
-/** What happens while the contest runs: its state, submissions, judgements, clarifications. */
+/** The live endpoints: state, submissions, judgements, runs and clarifications. */
 import { cellOf, elapsedMs, endOf } from "../contest/index.ts";
 import type { Instant } from "../model/index.ts";
 import { judged, type LedgerSubmission } from "../ledger/submission.ts";
@@ -9,7 +9,7 @@ import { type ApiObject, type ContestView, freezeOf, type Knowledge } from "./vi
 /** All files of a submission in one archive. */
 export const SOURCES_FILE = "files.zip";
 
-/** An object, and when it came to be as it is: the feed's order. */
+/** An object with the time of its last change, which orders the feed. */
 export interface Dated {
   readonly at: number;
   readonly data: ApiObject & { readonly id: string };
@@ -31,7 +31,7 @@ export function stateOf(view: ContestView): ApiObject {
   };
 }
 
-/** Receipts are numbered in the log: the same at every node. */
+/** The receipt's position in the log, which is the same on every node. */
 export function submissionIdOf({ index }: LedgerSubmission): string {
   return String(index + 1);
 }
@@ -54,7 +54,7 @@ export function submissionsOf(view: ContestView): readonly Dated[] {
       team_id: teamIdOf(submission.submitter),
       time: timeOf(submission.at),
       contest_time: durationOf(elapsedMs(ledger.administration.timeline, submission.at)),
-      // The schemas refuse C++ and Java without it.
+      // The schemas require this property for C++ and Java.
       entry_point: null,
       files: filesOf(view, submission),
     },
@@ -65,7 +65,7 @@ function judgementIdOf(submission: LedgerSubmission, attempt: number): string {
   return `${submissionIdOf(submission)}.${attempt}`;
 }
 
-/** The verdict in force of each submission, or the attempt that is to bring one. */
+/** Each submission's current judgement, finished or not, and in 2026-01 also those that it replaced. */
 export function judgementsOf(view: ContestView): readonly Dated[] {
   const { submissions, hiddenFrom } = view;
   return submissions.flatMap((submission) =>
@@ -107,7 +107,7 @@ function timeOfRun(knowledge: Knowledge | undefined, name: "max_run_time" | "run
   return costPerVirtualMs === null ? {} : { [name]: Math.round(cost / costPerVirtualMs) / 1000 };
 }
 
-/** Each test, where this node knows them. */
+/** The results of single tests, if this node knows them. */
 export function runsOf(view: ContestView): readonly Dated[] {
   const { ledger, submissions, hiddenFrom, knowledge } = view;
   if (knowledge === undefined) return [];
@@ -130,13 +130,13 @@ export function runsOf(view: ContestView): readonly Dated[] {
   });
 }
 
-/** What the board would give for this submission alone. */
+/** The points that this submission alone would earn. */
 function scoreOf({ standings: { rules } }: ContestView["ledger"], submission: LedgerSubmission): number {
   const problem = rules.problems.find(({ id }) => id === submission.problem);
   return problem === undefined ? 0 : pointsOf(cellOf(rules, problem, [judged(submission)], null).pointsMicros);
 }
 
-/** Notices, and answers to all; questions and answers to one are sealed in the log. */
+/** Announcements and public answers. Questions and private answers are encrypted in the log. */
 export function clarificationsOf({ ledger, version }: ContestView): readonly Dated[] {
   const { notices, questions, timeline } = ledger.administration;
   const said = [
@@ -162,7 +162,7 @@ export function clarificationsOf({ ledger, version }: ContestView): readonly Dat
   }));
 }
 
-/** Quoted as in a letter: who asked stays unknown, so that the question is no object of its own. */
+/** The question is quoted in the answer. It is not an object of its own, because its team stays anonymous. */
 function withQuestion(asked: string | null, answer: string): string {
   return asked === null ? answer : `${asked.replaceAll(/^/gm, "> ")}\n\n${answer}`;
 }

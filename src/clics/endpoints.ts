@@ -29,7 +29,7 @@ export interface ContestEndpoints {
   readonly scoreboard: ApiObject;
 }
 
-/** What the base URL answers about the API itself. */
+/** The response of the base URL. */
 export function informationOf(version: ApiVersion, programVersion: string): ApiObject {
   const provider = { name: "dikast", version: programVersion };
   return { version, version_url: `https://ccs-specs.icpc.io/${version}/contest_api`, provider };

@@ -1,4 +1,4 @@
-/** The event feed: what is referred to comes before what refers to it, the state last. */
+/** The event feed. An object comes before those that refer to it, and the state comes last. */
 import {
   contestOf,
   groupsOf,
@@ -14,7 +14,7 @@ import type { ApiObject, ContestView } from "./view.ts";
 
 export interface FeedEvent {
   readonly type: string;
-  /** Null: there is only one of its type. */
+  /** Null for a singleton. */
   readonly id: string | null;
   readonly data: ApiObject;
 }
@@ -27,9 +27,9 @@ export function* feedOf(view: ContestView): Generator<FeedEvent> {
 }
 
 /**
- * A finished file for the ICPC resolver. It gives its own medals where the feed names no award: this one names them where the contest does. It refuses a feed without
- * `end_of_updates`: this one has it as soon as the contest is finalized and no verdict is hidden, since lifting the freeze is what
- * the resolver is for.
+ * A complete file for the ICPC resolver. The resolver assigns its own medals if the feed has no awards, so awards are
+ * included only if the contest defines medals. It refuses a feed without `end_of_updates`, so that is set as soon as
+ * the contest is finalized and no verdict is hidden, even before the freeze is lifted.
  */
 export function* resolverFeedOf(view: ContestView): Generator<FeedEvent> {
   yield* objectsOf(view);
@@ -53,7 +53,7 @@ function* objectsOf(view: ContestView): Generator<FeedEvent> {
     ...datedEvents("runs", runsOf(view)),
     ...datedEvents("clarifications", clarificationsOf(view)),
   ];
-  // Stable: a submission stands before its judgement, and that before its runs, of the same instant.
+  // The sort is stable, so at equal times a submission precedes its judgement, which precedes its runs.
   dated.sort((a, b) => a.at - b.at);
   for (const { event } of dated) yield event;
 }

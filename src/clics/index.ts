@@ -1,5 +1,5 @@
 /**
- * A contest in the words of the CLICS Contest API, folded from its log: every object of every endpoint, and the event feed.
+ * The objects and the event feed of the CLICS Contest API, computed from the ledger. Pure.
  *
  * ```ts
  * const view = viewOf({ ledger, at, role: "public", version: "2023-06" });

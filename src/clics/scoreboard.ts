@@ -1,4 +1,4 @@
-/** The board, and the awards that follow from it. */
+/** The scoreboard, and the awards that follow from it. */
 import {
   awardsOf as honoursOf,
   type Board,
@@ -35,7 +35,7 @@ function scoreOf(view: ContestView, row: BoardRow): ApiObject {
   const last = row.cells.reduce<number | null>((latest, { minutes }) => {
     return minutes === null ? latest : Math.max(latest ?? 0, minutes);
   }, null);
-  // 2026-01 wants the last improvement's time in every row, 2023-06 only where there is one.
+  // 2026-01 requires the last improvement's time in every row, 2023-06 only if there is one.
   const time = last !== null ? { time: minutesOf(version, last) } : version === "2023-06" ? {} : { time: null };
   return isIcpc(view)
     ? { num_solved: row.solved, total_time: minutesOf(version, row.penaltyMinutes), ...time }
@@ -53,7 +53,7 @@ function problemOf(view: ContestView, cell: BoardCell): ApiObject {
   };
 }
 
-/** As they would be if the contest ended now, by the board that the role sees. */
+/** The awards if the contest ended now, by the scoreboard that the role sees. */
 export function awardsOf(view: ContestView): readonly ApiObject[] {
   const board = boardOf(view.ledger.standings, view.hiddenFrom);
   const { rows, problems } = board;

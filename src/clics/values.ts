@@ -1,11 +1,11 @@
-/** The API's types of values: identifiers, times, scores. */
+/** The API's value types: identifiers, times and scores. */
 import { hashOf, type Hash, type NodeId } from "../model/index.ts";
 
 const ID_CHARACTERS_MAX = 36;
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 
-/** As it is where the API takes it; else shortened, with a digest that keeps it apart from others. */
+/** Keeps a valid identifier. Shortens any other name and appends a digest to keep it unique. */
 export function idOf(name: string): string {
   if (name.length <= ID_CHARACTERS_MAX && !name.endsWith(".")) return name;
   const digest = hashOf(new TextEncoder().encode(name)).slice(0, 8);
@@ -16,7 +16,7 @@ export function hashIdOf(hash: Hash): string {
   return hash.slice(0, 32);
 }
 
-/** Peer ids begin alike, with what kind of key they are: the end tells them apart. */
+/** All peer ids start with the same key type, so the end is used. */
 export function teamIdOf(node: NodeId): string {
   return node.slice(-20);
 }
@@ -43,7 +43,7 @@ export function durationOf(ms: number): string {
   return `${ms <= -1 ? "-" : ""}${Math.floor(whole / HOUR_MS)}:${minutes}:${seconds}.${rest}`;
 }
 
-/** Penalties and times on the board: whole minutes in 2023-06, RELTIME since. */
+/** Penalties and solve times are whole minutes in 2023-06 and RELTIME in 2026-01. */
 export function minutesOf(version: "2023-06" | "2026-01", minutes: number): number | string {
   return version === "2023-06" ? minutes : durationOf(minutes * MINUTE_MS);
 }

@@ -1,4 +1,4 @@
-/** Whose eyes see the contest, when, and in which version of the API; what all objects share follows from it. */
+/** A view of the contest: for which role, at what time, and in which version of the API. */
 import { type Appearance, endOf, isOver } from "../contest/index.ts";
 import { hiddenFrom } from "../ledger/administration/orders.ts";
 import { rankedOf } from "../ledger/clusters/history.ts";
@@ -9,7 +9,7 @@ import type { ApiVersion } from "./versions/index.ts";
 
 export { API_VERSIONS, type ApiVersion } from "./versions/index.ts";
 
-/** public: what the frozen board shows · admin: the whole truth. */
+/** `public` sees what the frozen scoreboard shows, and `admin` sees everything. */
 export type Role = "public" | "admin";
 
 /** One object of an endpoint; singletons have no `id` of their own in the feed. */
@@ -17,21 +17,21 @@ export type ApiObject = Readonly<Record<string, unknown>>;
 
 /** What a node knows beyond the log. */
 export interface Knowledge {
-  /** Limits of problems that are open there. */
+  /** The limits of the problems that are open on this node. */
   readonly limits: ReadonlyMap<string, ProblemLimits>;
-  /** The cost of a virtual millisecond in the contest's judge profile; null: it is not at hand. */
+  /** The cost of a virtual millisecond in the contest's judge profile, if it is known. */
   readonly costPerVirtualMs: number | null;
-  /** Evaluators tell the submitter alone; null: not this node. */
+  /** Evaluators send test results only to the submitter, so this is null on other nodes. */
   readonly testsOf: (submission: Hash) => readonly TestResult[] | null;
-  /** Whether it hands out the files of this submission to organizers. */
+  /** True if this node can give the submission's files to organizers. */
   readonly hasSource: (submission: Hash) => boolean;
-  /** Whether the files of this submission are on their way to this organizers' node. */
+  /** True if the submission's files are still on their way to this organizer's node. */
   readonly isComing: (submission: Hash) => boolean;
-  /** Known at sages' nodes; null at others. */
+  /** Null unless the node is a sage. */
   readonly appearance: Appearance | null;
 }
 
-/** The log is all there is. */
+/** For a view that has only the log. */
 export const NO_KNOWLEDGE: Knowledge = {
   limits: new Map(),
   costPerVirtualMs: null,
@@ -47,19 +47,19 @@ export interface ContestView {
   readonly at: number;
   readonly role: Role;
   readonly version: ApiVersion;
-  /** Verdicts of submissions received from here on are hidden; null: none. */
+  /** Verdicts of submissions received at or after this time are hidden. Null hides none. */
   readonly hiddenFrom: Instant | null;
-  /** In the order of their admission; disqualified ones too. */
+  /** In order of admission, including disqualified teams. */
   readonly teams: readonly RosterGuest[];
-  /** That count, or may count once they are judged, by their receipts. */
+  /** The submissions that count or may count, in order of receipt. */
   readonly submissions: readonly LedgerSubmission[];
-  /** Absent: the log is all there is. */
+  /** Absent if there is only the log. */
   readonly knowledge?: Knowledge;
 }
 
 /**
- * DOMjudge takes the files of a submission only when it hears of it first: organizers' readers hear of it with them, a second or two late.
- * Files that are lost keep it back no longer than this.
+ * DOMjudge fetches a submission's files only when it first sees the submission. Admin clients therefore get it together
+ * with its files, a second or two late. Lost files delay it by at most this long.
  */
 const FILES_MS_MAX = 30_000;
 
@@ -76,7 +76,7 @@ export function viewOf(
     ...given,
     hiddenFrom: role === "public" && freeze !== null && freeze.thawed === null ? freeze.from : null,
     teams,
-    // Consumers wait for a verdict of whatever they see, and count it: practice and dismissed dead letters are none of their business.
+    // Clients wait for a verdict of every submission and count it, so practice and dismissed submissions are left out.
     submissions: [...ledger.submissions.values()].filter(
       (submission) =>
         !submission.practice && !submission.dismissed && known.has(submission.submitter) && !isHeldBack(submission),
@@ -84,7 +84,7 @@ export function viewOf(
   };
 }
 
-/** The freeze as it was in the end, whether it was lifted since; null: the contest's last part was never hidden. */
+/** The freeze at the end of the contest, even if it has been lifted since. Null if there was none. */
 export function freezeOf({
   ledger,
   at,
@@ -92,7 +92,7 @@ export function freezeOf({
   const { freeze, timeline } = ledger.administration;
   const end = endOf(timeline);
   if (freeze.type === "off") {
-    // Lifted while the contest went on: as if it had never been.
+    // A freeze that was lifted while the contest was running does not count.
     return isOver(timeline, freeze.at) ? { from: freeze.from, thawed: freeze.at } : null;
   }
   const from = hiddenFrom(ledger, at);

@@ -1,29 +1,29 @@
 /**
- * Making a contest in the browser, before there is a network: a folder on this machine with `contest.yaml` and packages, which the commands
- * read as well. Only a node without a contest answers these ({@link FirstPageOperations}).
+ * Contest setup in the browser, before there is a network. It edits a folder with `contest.yaml` and packages, which
+ * the commands can read as well. Only a node without a contest offers these operations.
  */
 import type { ProblemPage } from "../views/index.ts";
 
-/** How a finding can be mended here. */
+/** How a finding can be fixed on the page. */
 export type Mend =
-  /** By the node alone. */
+  /** The node can fix it without any input. */
   | { readonly type: "button" }
-  /** `from`: what may be chosen. */
+  /** The user picks one of `from`. */
   | { readonly type: "choice"; readonly from: readonly string[] }
   | { readonly type: "text" }
-  /** A file is missing: a solution, a statement. `endings`: as in `.cpp`. */
+  /** A file is missing, such as a solution or a statement. `endings` lists the allowed extensions, like `.cpp`. */
   | { readonly type: "file"; readonly endings: readonly string[] };
 
-/** What `dikast contest check --verify` says. */
+/** A finding of `dikast contest check --verify`. */
 export interface MakingFinding {
   readonly severity: "error" | "warning";
   readonly rule: string;
   /** One sentence, without a full stop. */
   readonly message: string;
-  /** Below the contest's folder. */
+  /** Relative to the contest's folder. */
   readonly file: string;
   readonly line: number | null;
-  /** Null: by hand, as `advice` says. */
+  /** Null if it has to be fixed by hand, as `advice` explains. */
   readonly mend: Mend | null;
   readonly advice: string | null;
 }
@@ -32,18 +32,18 @@ export interface MakingProblem {
   /** The package's folder. */
   readonly id: string;
   readonly label: string;
-  /** Whether contest.yaml says the label; else it follows from the order. */
+  /** True if contest.yaml sets the label. Otherwise it follows from the order. */
   readonly isLabelled: boolean;
   readonly name: string;
   /** `#rrggbb` */
   readonly rgb: string | null;
-  /** What contest.yaml says of a full solution's points, and of how often one contestant may submit; null: nothing. */
+  /** The points for a full solution and the submission limit. Each is null unless contest.yaml sets it. */
   readonly points: number | null;
   readonly submissionsMax: number | null;
-  /** Null: the package cannot be read; findings say why. */
+  /** Null if the package cannot be read; the findings say why. */
   readonly package: {
     readonly timeMs: number;
-    /** `none`: none is stated. */
+    /** Where the time limit is set, if anywhere. */
     readonly timeFrom: "contest" | "package" | "none";
     readonly memoryMiB: number;
     readonly tests: number;
@@ -53,19 +53,19 @@ export interface MakingProblem {
     readonly scoring: boolean;
   } | null;
   readonly findings: readonly MakingFinding[];
-  /** Judging the package's own solutions. */
+  /** The progress of judging the reference solutions. */
   readonly judging: {
     readonly state: "waiting" | "running" | "done" | "failed";
-    /** What it is at, or why it failed. */
+    /** The current step, or why it failed. */
     readonly text: string;
-    /** From the jury's solutions; null: none can be measured. */
+    /** A time limit based on the reference solutions. Null if none can be measured. */
     readonly proposal: { readonly timeMs: number; readonly slowestMs: number } | null;
   };
 }
 
 export interface Rehearsal {
   readonly state: "running" | "good" | "bad" | "stopped";
-  /** The last things that happened, newest last. */
+  /** Recent events, newest last. */
   readonly news: readonly string[];
   readonly participants: number;
   readonly submissions: number;
@@ -76,11 +76,11 @@ export interface Making {
   /** Absolute. */
   readonly folder: string;
   readonly name: string;
-  /** As contest.yaml has them, by the first spelling of their key; those that it does not say are absent. */
+  /** The settings in contest.yaml, each under its main key. Omitted settings are absent. */
   readonly settings: Readonly<Record<string, string | readonly string[]>>;
-  /** Settings that are moments, in milliseconds since 1970. */
+  /** Settings that are times, in milliseconds since 1970. */
   readonly moments: Readonly<Record<string, number>>;
-  /** Settings that are durations, in milliseconds; with the defaults that hold. */
+  /** Settings that are durations, in milliseconds, including defaults. */
   readonly durations: Readonly<Record<string, number>>;
   readonly problems: readonly MakingProblem[];
   /** Packages in the folder that the contest leaves out. */
@@ -90,17 +90,17 @@ export interface Making {
   /** Something is being read or judged. */
   readonly isBusy: boolean;
   readonly rehearsal: Rehearsal | null;
-  /** The contest that this data directory opened from the folder before, by name. */
+  /** The name of the contest that this data directory opened from the folder earlier. */
   readonly served: string | null;
 }
 
-/** What was dropped and what came of it. */
+/** The result of an upload. */
 export interface Taken {
   /** Packages that are in the contest now. */
   readonly added: readonly string[];
   /** One sentence each: what was changed or left out. */
   readonly remarks: readonly string[];
-  /** Packages of these names are there already: nothing was taken yet. Say it again with `replace`. */
+  /** Packages of these names already exist, so nothing was added. Repeat the request with `replace`. */
   readonly present: readonly string[];
 }
 
@@ -108,7 +108,7 @@ export interface Taken {
 export interface UploadPiece {
   /** Relative, with `/`. */
   readonly path: string;
-  /** Where in the file it stands; pieces of a file come in their order. */
+  /** The offset in the file. The pieces of a file arrive in order. */
   readonly at: number;
   /** In base64. */
   readonly bytes: string;
@@ -119,18 +119,18 @@ export type ProblemChange =
   | { readonly type: "label"; readonly label: string }
   | { readonly type: "color"; readonly rgb: string }
   | { readonly type: "name"; readonly name: string }
-  /** Null: as the package says. */
+  /** Null uses the package's value. */
   | { readonly type: "time"; readonly timeMs: number | null }
-  /** Null: as the package, or the contest, says. */
+  /** Null uses the value of the package or the contest. */
   | { readonly type: "points" | "submissions"; readonly count: number | null }
-  /** Its folder stays. */
+  /** Its folder is not deleted. */
   | { readonly type: "leave-out" }
   | { readonly type: "take-in" };
 
 type Done = { readonly type: "done" };
 
 export interface MakingOperations {
-  /** Contests that were made in this data directory, newest first. */
+  /** Contests that were created in this data directory, newest first. */
   readonly drafts: {
     readonly request: object;
     readonly reply: {
@@ -138,18 +138,18 @@ export interface MakingOperations {
       readonly drafts: readonly { readonly folder: string; readonly name: string; readonly changedAt: number }[];
     };
   };
-  /** A new contest of that name, or a folder of this machine: a contest's, or an empty one. */
+  /** Creates a contest of that name, or opens a local folder that is empty or holds a contest. */
   readonly make: {
     readonly request: { readonly name: string } | { readonly folder: string };
     readonly reply: Done;
   };
-  /** The contest that is being made; null: none has been opened. */
+  /** The contest that is being set up, or null. */
   readonly making: {
-    /** `fresh`: the folder may have changed by other hands. */
+    /** `fresh` reads the folder again, because another program may have changed it. */
     readonly request: { readonly fresh?: boolean };
     readonly reply: { readonly type: "making"; readonly making: Making | null };
   };
-  /** Says what will come; the answer's bounds hold. A new one takes the place of an unfinished one. */
+  /** Announces an upload's size. A new upload replaces an unfinished one. */
   readonly "upload-begin": {
     readonly request: { readonly files: number; readonly bytes: number };
     readonly reply: { readonly type: "upload"; readonly upload: string };
@@ -162,7 +162,7 @@ export interface MakingOperations {
     readonly request: { readonly upload: string; readonly replace: boolean };
     readonly reply: { readonly type: "taken" } & Taken;
   };
-  /** Null: back to the default. */
+  /** Null restores the default. */
   readonly "set-setting": {
     readonly request: { readonly key: string; readonly value: string | readonly string[] | null };
     readonly reply: Done;
@@ -171,7 +171,10 @@ export interface MakingOperations {
     readonly request: { readonly problem: string; readonly change: ProblemChange };
     readonly reply: Done;
   };
-  /** Every finding of a rule; `problem` null: of the contest; `rule` null: all that needs no answer, everywhere. */
+  /**
+   * Fixes every finding of a rule. A null `problem` means the contest itself. A null `rule` applies all automatic fixes
+   * everywhere.
+   */
   readonly mend: {
     readonly request: {
       readonly problem: string | null;
@@ -182,16 +185,17 @@ export interface MakingOperations {
     };
     readonly reply: Done;
   };
-  /** As contestants will read it. */
+  /** The problem as contestants will read it. */
   readonly preview: {
     readonly request: { readonly problem: string };
     readonly reply: { readonly type: "preview"; readonly page: ProblemPage };
   };
-  /** A whole network on this machine hands in the packages' own solutions; `participants` null stops it. */
+  /** Starts a network on this machine that submits the reference solutions. Null `participants` stops it. */
   readonly rehearse: { readonly request: { readonly participants: number | null }; readonly reply: Done };
   /**
-   * This node becomes the contest's sage. `port` 0: any free one; `announce`: where participants from elsewhere reach this machine, as
-   * `contest.example.org:9000`, or nothing. `isNew`: another contest, though one was opened from this folder before.
+   * Makes this node the contest's sage. Port 0 picks a free port. `announce` is a public address such as
+   * `contest.example.org:9000`, or empty. `isNew` starts another contest even if one was opened from this folder
+   * before.
    */
   readonly "open-registration": {
     readonly request: { readonly port: number; readonly announce: string; readonly isNew: boolean };

@@ -1,6 +1,6 @@
 /**
- * What the organizers' machines remember together beside the contest's log: balloons that were brought, their colours, who sits where. A
- * map in which the last writer wins, so that machines that were apart come to the same again. Nothing that counts is kept here.
+ * A last-writer-wins map that the organizers' machines share beside the log: delivered balloons, their colours, and
+ * seats. Machines converge after a partition. Nothing that affects results is stored here.
  */
 import { codec, type Hash, hashOf } from "../../model/index.ts";
 import { KEY_END, type Store } from "../store/index.ts";
@@ -14,9 +14,9 @@ const AT_MAX = 8_640_000_000_000_000;
 const entryShape = codec.struct({
   key: codec.text(KEY_CHARACTERS_MAX, /\S/),
   value: codec.text(VALUE_CHARACTERS_MAX),
-  /** Milliseconds since 1970 by the writer's clock, and later than what it replaces. */
+  /** Milliseconds since 1970 by the writer's clock, and always later than the entry that it replaces. */
   at: codec.integer(0, AT_MAX),
-  /** Who wrote it, in words. */
+  /** The writer's name. */
   by: codec.text(DESK_NAME_CHARACTERS_MAX),
 });
 export type DeskEntry = codec.ShapeOf<typeof entryShape>;
@@ -37,7 +37,7 @@ export class Desk {
     this.#now = now;
   }
 
-  /** Once, before anything else. */
+  /** Call this once, before any other method. */
   async load(): Promise<void> {
     for (const { value } of await this.#store.read({ from: "", to: KEY_END })) {
       const entry = codec.decode(entryShape, value, ENTRY_BYTES_MAX);
@@ -53,7 +53,7 @@ export class Desk {
     return [...this.#entries.values()];
   }
 
-  /** Equal on two machines where they remember the same. */
+  /** Equal on two machines if their entries are equal. */
   digest(): Hash {
     this.#digest ??= hashOf(
       codec.encode(
@@ -64,17 +64,17 @@ export class Desk {
     return this.#digest;
   }
 
-  /** Durable when it resolves. @throws RangeError when there is no room, or the entry is out of bounds. */
+  /** The entry is durable when this resolves. @throws RangeError if the map is full or the entry is too large */
   async write(key: string, value: string, by: string): Promise<void> {
     const before = this.#entries.get(key);
-    if (before === undefined && this.#entries.size >= DESK_ENTRIES_MAX) throw new RangeError("the desk is full");
+    if (before === undefined && this.#entries.size >= DESK_ENTRIES_MAX) throw new RangeError("the organizers' shared map is full");
     const at = Math.max(this.#now(), (before?.at ?? 0) + 1);
     const entry = { key, value, at, by: by.slice(0, DESK_NAME_CHARACTERS_MAX).toWellFormed() };
-    if (!entryShape.accepts(entry)) throw new RangeError("this is too long for the desk");
+    if (!entryShape.accepts(entry)) throw new RangeError("the entry is too long for the organizers' shared map");
     await this.#take([entry]);
   }
 
-  /** What another organizer's machine remembers. */
+  /** Merges the entries of another organizer's machine. */
   async merge(entries: readonly DeskEntry[]): Promise<void> {
     await this.#take(entries.filter((entry) => wins(entry, this.#entries.get(entry.key))));
   }
@@ -89,7 +89,7 @@ export class Desk {
   }
 }
 
-/** The same on every machine, also for two of the same moment. */
+/** Every machine picks the same winner, even for equal times. */
 function wins(entry: DeskEntry, before: DeskEntry | undefined): boolean {
   if (before === undefined || entry.at !== before.at) return entry.at > (before?.at ?? -1);
   return `${entry.value}\0${entry.by}` > `${before.value}\0${before.by}`;

@@ -1,5 +1,5 @@
 /**
- * The organizers' desk: what their machines remember together beside the contest's log, shared over `../sages`.
+ * The organizers' desk: a map that their machines share beside the log, through `../sages`.
  *
  * ```ts
  * await desk.write("balloon/16Uiu…/sum", "brought", "Laura");

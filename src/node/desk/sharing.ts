@@ -1,29 +1,29 @@
-/** Keeps the desks of the organizers' machines alike: each asks the others whether they remember the same, and takes what is newer. */
+/** Synchronizes the organizers' shared map: each machine compares digests with the others and fetches newer entries. */
 import type { ContestId, Hash, NodeId } from "../../model/index.ts";
 import type { Host } from "../network/host.ts";
 import { askForDesk, askForDeskDigest } from "../sages/index.ts";
 import type { Desk } from "./desk.ts";
 
-/** While somebody looks: what one organizer does the others see within a second. */
-const LOOKED_AT_MS = 300;
-/** Otherwise only so that nothing is lost with a machine. */
-const UNSEEN_MS = 10_000;
-/** One that has never answered is an earlier version, or has no authority that it knows of. */
+/** While a page is open, one organizer's change reaches the others within a second. */
+const WATCHED_INTERVAL_MS = 300;
+/** Without an open page, synchronizing only guards against losing a machine. */
+const IDLE_INTERVAL_MS = 10_000;
+/** A machine that has never answered runs an older version, or does not know of its authority. */
 const SILENT_MS = 15_000;
 
 export interface DeskSharingOptions {
   readonly desk: Desk;
   readonly host: Host;
   readonly contest: ContestId;
-  /** The other organizers' machines; none where this one is no organizer's. */
+  /** The other organizers' machines. Empty if this node is not an organizer's. */
   readonly others: () => readonly NodeId[];
 }
 
 export class DeskSharing {
   readonly #options: DeskSharingOptions;
-  /** Those that did not answer, and until when they are left alone. */
+  /** Machines that did not answer, and when to try them again. */
   readonly #silent = new Map<NodeId, number>();
-  /** What was taken from each one last: asked for once, though it may never be the own one (a full desk). */
+  /** The digest last fetched from each machine. A full map may never match it, so it is fetched only once. */
   readonly #taken = new Map<NodeId, Hash>();
   readonly #answered = new Set<NodeId>();
   #watchers = 0;
@@ -35,7 +35,7 @@ export class DeskSharing {
   }
 
   start(): void {
-    this.#plan();
+    this.#schedule();
   }
 
   stop(): void {
@@ -43,16 +43,16 @@ export class DeskSharing {
     clearTimeout(this.#timer);
   }
 
-  /** Somebody looks, until the returned function is called. */
+  /** Synchronizes quickly until the returned function is called. */
   watch(): () => void {
     this.#watchers += 1;
-    if (this.#watchers === 1) this.#plan(0);
+    if (this.#watchers === 1) this.#schedule(0);
     return () => {
       this.#watchers -= 1;
     };
   }
 
-  #plan(inMs = this.#watchers > 0 ? LOOKED_AT_MS : UNSEEN_MS): void {
+  #schedule(inMs = this.#watchers > 0 ? WATCHED_INTERVAL_MS : IDLE_INTERVAL_MS): void {
     clearTimeout(this.#timer);
     if (this.#isStopped) return;
     this.#timer = setTimeout(() => void this.#round(), inMs);
@@ -62,9 +62,9 @@ export class DeskSharing {
   async #round(): Promise<void> {
     const nowMs = performance.now();
     const asked = this.#options.others().filter((id) => (this.#silent.get(id) ?? 0) <= nowMs);
-    // A machine that cannot be asked is no reason to leave the others.
+    // One unreachable machine does not stop the others from being asked.
     await Promise.allSettled(asked.map(async (id) => await this.#ask(id)));
-    this.#plan();
+    this.#schedule();
   }
 
   async #ask(id: NodeId): Promise<void> {

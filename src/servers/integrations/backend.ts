@@ -1,4 +1,4 @@
-/** What the server for tools needs to know: of a running node, or of a contest that a test makes up. */
+/** What the integrations server needs from a running node, or from a contest that a test has generated. */
 import type { Status } from "../../../sessions/index.ts";
 import type { NodeService } from "../../api/service/index.ts";
 import type { Knowledge } from "../../clics/index.ts";
@@ -8,27 +8,27 @@ import type { NodeCounters, NodeNotice } from "../../node/runtime/index.ts";
 
 export interface ContestNow {
   readonly ledger: Ledger;
-  /** By the contest's clock. */
+  /** The current time by the contest's clock. */
   readonly at: number;
-  /** Committed, and all in `ledger`. */
+  /** The number of committed blocks, all of which are in `ledger`. */
   readonly blocks: number;
-  /** Hash of the last block: the same log has the same one at every node. */
+  /** The hash of the last block, which is equal on nodes with the same log. */
   readonly head: Hash;
 }
 
 export interface NodeReadings {
   readonly status: Status;
-  /** In the log. */
+  /** The number of submissions in the log. */
   readonly receipts: number;
-  /** Waiting time of the oldest submission without a verdict; 0: none waits. */
+  /** How long the oldest submission without a verdict has waited, or 0. */
   readonly oldestWaitingMs: number;
   readonly deadLetters: number;
   readonly peers: { readonly connected: number; readonly known: number };
-  /** How many are in each state. */
+  /** The number of problems in each state. */
   readonly problems: Readonly<Record<string, number>>;
-  /** Null: the file system does not tell. */
+  /** Null if the file system does not report it. */
   readonly diskFreeBytes: number | null;
-  /** Null: there is room. */
+  /** Null unless disk space is low. */
   readonly diskWarning: string | null;
   readonly counters: NodeCounters;
 }
@@ -37,17 +37,17 @@ export interface ToolsBackend {
   readonly version: string;
   /** Null until the contest's manifest is known. */
   contest(): ContestNow | null;
-  /** As it was after so many blocks, from this node's log; undefined: it has fewer. */
+  /** The contest after that many blocks of this node's log. Undefined if the log is shorter. */
   past(blocks: number): Promise<ContestNow | undefined>;
-  /** Whether the people at this node may see what the freeze hides, and others' sources. */
+  /** True if this node's owner may see through the freeze and read others' sources. */
   isOrganizers(): boolean;
   knowledge(): Knowledge;
-  /** Undefined: not at this node. */
+  /** Undefined if this node does not have the files. */
   sources(submission: Hash): Promise<readonly SourceFile[] | undefined>;
-  /** Hears that something may have changed, until the returned function is called. */
+  /** Calls the listener when something may have changed, until the returned function is called. */
   listen(listener: (notice: NodeNotice) => void): () => void;
-  /** One look at the node, for metrics and health. */
+  /** The node's current state, for metrics and health. */
   readings(): Promise<NodeReadings>;
-  /** What the person at this node can do. */
+  /** The operation table, with the rights of the node's owner. */
   readonly service: Pick<NodeService, "ask">;
 }

@@ -1,9 +1,10 @@
 /**
- * What a node tells other tools, over HTTP: the CLICS Contest API (`/api/`, `/api/2026-01/`), REST for scripts (`/rest/`), metrics and health.
+ * The HTTP server for other tools: the CLICS Contest API (`/api/`), REST (`/rest/`), metrics and health.
  *
  * ```ts
  * const backend = new NodeBackend({ node, service, version });
- * const server = await serveTools({ address: "127.0.0.1", port: 9080, backend, tokens: new TokenBook(root), onFailure });
+ * const tokens = new TokenBook(root);
+ * const server = await serveTools({ address: "127.0.0.1", port: 9080, backend, tokens, onFailure });
  * server.url; // http://127.0.0.1:9080/
  * ```
  */

@@ -1,4 +1,4 @@
-/** A running node, as the server for tools sees it. */
+/** A running node as the integrations server sees it. */
 import { statfs } from "node:fs/promises";
 import { isCollected, logOf, testsOf } from "../../../sessions/index.ts";
 import type { NodeService } from "../../api/service/index.ts";
@@ -46,7 +46,7 @@ export class NodeBackend implements ToolsBackend {
   readonly #node: ToolsNode;
   readonly #limits = new Map<string, ProblemLimits>();
   readonly #asked = new Set<string>();
-  /** Until the roster is known. */
+  /** A stand-in ledger until the roster is known. */
   #planned: { readonly manifest: object; readonly ledger: Ledger } | undefined;
   #registered: readonly RosterMember[] = [];
   #appearance: Appearance | null = null;
@@ -73,7 +73,7 @@ export class NodeBackend implements ToolsBackend {
   }
 
   async past(blocks: number): Promise<ContestNow | undefined> {
-    // Loaded when a reader comes back, as for exports.
+    // The archive code loads when the first client resumes.
     const { pastIn } = await import("../../archive/index.ts");
     const past = await pastIn(this.#node.archived.store, blocks);
     return past && { ...past, at: past.ledger.blockAt, blocks };
@@ -136,7 +136,7 @@ export class NodeBackend implements ToolsBackend {
     return this.#planned.ledger;
   }
 
-  /** Only a sage knows them before the roster is signed. */
+  /** Only a sage knows the participants before the roster is signed. */
   #readRegistered(): void {
     if (this.#node.organized === undefined || logOf(this.#node.state) !== null) return;
     this.#node.command({ type: "registrations" }, (body) => {
@@ -146,7 +146,7 @@ export class NodeBackend implements ToolsBackend {
     });
   }
 
-  /** A sage that starts again reads the contest's folder anew, a moment later. */
+  /** A restarted sage reads the contest's folder again shortly after it starts. */
   #readAppearance(): void {
     const nowMs = performance.now();
     if (nowMs - this.#appearanceAtMs < APPEARANCE_MS) return;
@@ -159,7 +159,7 @@ export class NodeBackend implements ToolsBackend {
     this.#asked.add(problem);
     this.#node.statement(problem).then(
       ({ limits }) => void this.#limits.set(problem, limits),
-      // It may open again.
+      // The next request retries.
       () => void this.#asked.delete(problem),
     );
   }

@@ -26,6 +26,15 @@ test("metrics: figures of the moment, and what happened since the start", async 
   const { id: submission } = first;
   const tell = async (notice: Partial<Notice>): Promise<void> =>
     await backend.happen(() => undefined, notice as Notice);
+  // Without a series at 0, Prometheus's `increase` would miss the first burst.
+  const initial = await figuresAt(server.url);
+  for (const series of [
+    'dikast_evaluations_total{outcome="abstained"}',
+    'dikast_elections_total{of="contest",outcome="timeout"}',
+    'dikast_elections_total{of="contest",outcome="leader-silent"}',
+    'dikast_verdict_seconds_count{stage="whole"}',
+  ])
+    assert.equal(initial.get(series), 0, series);
   await tell({ type: "leader-elected", scope: "central" });
   await tell({ type: "re-election", scope: 3, reason: "leader-silent" });
   await tell({ type: "evaluation-started", submission, attempt: 1 });

@@ -19,10 +19,13 @@ test("traces: the collector is the one that OpenTelemetry's variables name", () 
     collectorIn({ OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: `${endpoint}/own`, OTEL_SERVICE_NAME: "spring" }),
     { ...collector, url: `${endpoint}/own`, serviceName: "spring" },
   );
-  assert.equal(collectorIn({ OTEL_EXPORTER_OTLP_ENDPOINT: endpoint, OTEL_SDK_DISABLED: "true" }), undefined);
+  for (const disabled of ["true", "TRUE", " True "])
+    assert.equal(collectorIn({ OTEL_EXPORTER_OTLP_ENDPOINT: endpoint, OTEL_SDK_DISABLED: disabled }), undefined);
+  const empty = { OTEL_EXPORTER_OTLP_TRACES_HEADERS: "", OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: "", OTEL_SERVICE_NAME: "" };
+  assert.deepEqual(collectorIn({ ...empty, OTEL_EXPORTER_OTLP_ENDPOINT: endpoint, OTEL_EXPORTER_OTLP_HEADERS: "a=b" }), { ...collector, headers: { a: "b" } });
   // As it is written for gRPC.
   const fault = collectorIn({ OTEL_EXPORTER_OTLP_ENDPOINT: "localhost:4317" });
-  assert.ok(typeof fault === "string" && fault.includes("expected is http"));
+  assert.ok(typeof fault === "string" && fault.includes("expected a URL"));
 });
 
 test("traces: a collector that fails is told of once, and others' submissions are none of a participant's", async (t) => {

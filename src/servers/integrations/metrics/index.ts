@@ -1,6 +1,6 @@
 /**
- * `/metrics` for Prometheus. Figures are read when somebody asks; what happens between two looks (elections, evaluations, how long verdicts
- * take) is counted as it happens.
+ * `/metrics` for Prometheus. Gauges are read at each scrape. Elections, evaluations and verdict latencies are counted
+ * as they happen.
  */
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 import type { Notice } from "../../../../sessions/index.ts";
@@ -9,9 +9,9 @@ import type { ToolsBackend } from "../backend.ts";
 import { type Figure, FIGURES } from "./readings.ts";
 
 const PREFIX = "dikast_";
-/** From a verdict that was only waiting for three machines to agree, to a contest that is far too slow. */
+/** The buckets range from an immediate verdict to a contest that is far too slow. */
 const SECONDS = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 20, 40, 60, 120, 300];
-/** Evaluations that this node has begun; it judges a few at a time. */
+/** Bounds the evaluations in progress; a node runs only a few at a time. */
 const BEGUN_MAX = 1_000;
 
 export class Metrics {
@@ -22,13 +22,13 @@ export class Metrics {
   readonly #elections: Counter<"of" | "outcome">;
   readonly #evaluations: Counter<"outcome">;
   readonly #begun = new Map<string, number>();
-  readonly #leave: () => void;
+  readonly #unsubscribe: () => void;
 
   constructor(backend: ToolsBackend) {
     this.#backend = backend;
     const registers = [this.#registry];
     collectDefaultMetrics({ register: this.#registry });
-    new Gauge({ name: `${PREFIX}info`, help: "This program", labelNames: ["version"], registers }).set(
+    new Gauge({ name: `${PREFIX}info`, help: "The version of dikast", labelNames: ["version"], registers }).set(
       { version: backend.version },
       1,
     );
@@ -39,24 +39,29 @@ export class Metrics {
     });
     this.#stages = new Histogram({
       name: `${PREFIX}verdict_seconds`,
-      help: "How long verdicts take: assign (from the receipt to a cluster), judge (from there to the verdict), whole; evaluate: at this node",
+      help: "Verdict latency by stage: assign (receipt to assignment), judge (assignment to verdict), whole (both), evaluate (one run on this node)",
       labelNames: ["stage"],
       buckets: SECONDS,
       registers,
     });
     this.#elections = new Counter({
       name: `${PREFIX}elections_total`,
-      help: "Elections that this node saw, of the contest's leader and of its cluster's, by outcome",
+      help: "Elections of the central leader and of this node's cluster leader, by outcome",
       labelNames: ["of", "outcome"],
       registers,
     });
     this.#evaluations = new Counter({
       name: `${PREFIX}evaluations_total`,
-      help: "Evaluations that this node has ended; abstained: it could not judge",
+      help: "Evaluations that this node has finished; abstained means that it could not judge",
       labelNames: ["outcome"],
       registers,
     });
-    this.#leave = backend.listen((notice) => this.#hear(notice as Notice));
+    // Prometheus's `increase` ignores a series' first value, so every series has to start at 0.
+    for (const of of ["contest", "cluster"])
+      for (const outcome of ["elected", "timeout", "leader-silent"]) this.#elections.inc({ of, outcome }, 0);
+    for (const outcome of ["judged", "abstained"]) this.#evaluations.inc({ outcome }, 0);
+    for (const stage of ["assign", "judge", "whole", "evaluate"]) this.#stages.zero({ stage });
+    this.#unsubscribe = backend.listen((notice) => this.#onNotice(notice as Notice));
   }
 
   get contentType(): string {
@@ -76,11 +81,11 @@ export class Metrics {
   }
 
   close(): void {
-    this.#leave();
+    this.#unsubscribe();
     this.#registry.clear();
   }
 
-  #hear(notice: Notice): void {
+  #onNotice(notice: Notice): void {
     if (notice.type === "leader-elected" || notice.type === "re-election") {
       const of = notice.scope === "central" ? "contest" : "cluster";
       this.#elections.inc({ of, outcome: notice.type === "leader-elected" ? "elected" : notice.reason });
@@ -98,7 +103,7 @@ export class Metrics {
     const submission = this.#backend.contest()?.ledger.submissions.get(id);
     const assigned = submission?.assignments[attempt - 1];
     const settledAt = submission?.verdict?.at;
-    // One that was judged again, or given up and taken up, says nothing of how fast the contest is.
+    // A rejudged or replayed submission says nothing about the contest's speed.
     if (submission === undefined || assigned === undefined || settledAt === undefined || submission.triesFrom > 0)
       return;
     this.#observe("assign", assigned.at - submission.at);

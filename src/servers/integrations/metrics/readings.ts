@@ -1,14 +1,14 @@
-/** What one look at a node says, as figures: each with its name, its meaning and where it comes from. */
+/** The metrics that are read from a node's state at each scrape. */
 import type { NodeReadings } from "../backend.ts";
 
 export interface Figure {
   /** Without `dikast_`. */
   readonly name: string;
   readonly help: string;
-  /** counter: only grows, but for a restart. */
+  /** A counter only grows, except at a restart. */
   readonly type: "gauge" | "counter";
   readonly label?: string;
-  /** One value, or one for each of the label's values; null: there is none now. */
+  /** Returns one value, a value for each label, or null if there is none now. */
   readonly of: (readings: NodeReadings) => number | null | Readonly<Record<string, number>>;
 }
 
@@ -25,32 +25,32 @@ export const FIGURES: readonly Figure[] = [
   { name: "contest_paused", help: "1 during a pause", type: "gauge", of: ({ status }) => flag(status.paused) },
   {
     name: "contest_frozen",
-    help: "1 while the board is frozen",
+    help: "1 while the scoreboard is frozen",
     type: "gauge",
     of: ({ status }) => flag(status.frozen),
   },
   {
     name: "contest_end_timestamp_seconds",
-    help: "When the contest ends, by what is known now",
+    help: "When the contest is currently due to end",
     type: "gauge",
     of: ({ status }) => (status.endsAt === null ? null : seconds(status.endsAt)),
   },
-  { name: "members", help: "Nodes that are registered", type: "gauge", of: ({ status }) => status.registered },
+  { name: "members", help: "Registered nodes", type: "gauge", of: ({ status }) => status.registered },
   {
     name: "submissions_waiting",
-    help: "Submissions that were received and have no verdict yet, in the whole contest",
+    help: "Submissions in the whole contest that have no verdict yet",
     type: "gauge",
     of: ({ status }) => status.pending,
   },
   {
     name: "submissions_waiting_seconds",
-    help: "How long the oldest of them has waited; 0 without any",
+    help: "How long the oldest submission without a verdict has waited, or 0",
     type: "gauge",
     of: ({ oldestWaitingMs }) => seconds(oldestWaitingMs),
   },
   {
     name: "dead_letters",
-    help: "Submissions that no cluster could judge and that an organizer has to look at",
+    help: "Submissions that no cluster could judge and that need an organizer",
     type: "gauge",
     of: ({ deadLetters }) => deadLetters,
   },
@@ -58,20 +58,20 @@ export const FIGURES: readonly Figure[] = [
   { name: "verdicts_total", help: "Submissions judged", type: "counter", of: ({ status }) => status.judged },
   {
     name: "outbox_submissions",
-    help: "Submissions of this node's own that wait for their verdict",
+    help: "This node's own submissions that have no verdict yet",
     type: "gauge",
     of: ({ status }) => status.outbox,
   },
   {
     name: "evaluations",
-    help: "What this node judges for others, by state",
+    help: "Evaluations on this node, by state",
     type: "gauge",
     label: "state",
     of: ({ status }) => ({ running: status.evaluating, queued: status.queued }),
   },
   {
     name: "leader_known",
-    help: "1 while this node knows the leader: of the contest, and of its own cluster",
+    help: "1 while this node knows the leader of the contest, or of its cluster",
     type: "gauge",
     label: "of",
     of: ({ status }) => ({
@@ -81,27 +81,27 @@ export const FIGURES: readonly Figure[] = [
   },
   {
     name: "leading",
-    help: "1 while this node is the leader: of the contest, of its cluster",
+    help: "1 while this node leads the contest, or its cluster",
     type: "gauge",
     label: "of",
     of: ({ status }) => ({ contest: flag(status.isCentralLeader), cluster: flag(status.isClusterLeader) }),
   },
   {
     name: "peers",
-    help: "Other nodes: those connected, and all that are known",
+    help: "Other nodes, connected and known",
     type: "gauge",
     label: "state",
     of: ({ peers }) => ({ ...peers }),
   },
   {
     name: "log_blocks",
-    help: "Blocks of the contest's log at this node",
+    help: "Blocks in this node's copy of the log",
     type: "gauge",
     of: ({ status }) => status.blocks,
   },
   {
     name: "problems",
-    help: "The contest's problems, by how far this node is with them",
+    help: "The contest's problems, by download state on this node",
     type: "gauge",
     label: "state",
     of: ({ problems }) => problems,
@@ -114,13 +114,13 @@ export const FIGURES: readonly Figure[] = [
   },
   {
     name: "disk_free_bytes",
-    help: "Room left where the node keeps its data",
+    help: "Free space on the data directory's disk",
     type: "gauge",
     of: ({ diskFreeBytes }) => diskFreeBytes,
   },
   {
     name: "messages_total",
-    help: "Messages from other nodes, by what this one did with them",
+    help: "Messages from other nodes, by outcome",
     type: "counter",
     label: "outcome",
     of: ({ counters: { driver } }) => ({
@@ -132,7 +132,7 @@ export const FIGURES: readonly Figure[] = [
   },
   {
     name: "network_messages_total",
-    help: "Messages on the network, by their way",
+    help: "Network messages, by route",
     type: "counter",
     label: "way",
     of: ({ counters: { network } }) => ({ ...network }),

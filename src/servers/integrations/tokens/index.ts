@@ -1,6 +1,6 @@
 /**
- * Who may ask this node more than everybody: tokens with scopes, kept in the data directory as hashes. A server reads them anew when the
- * file has changed, so that a revoked one is refused at once.
+ * API tokens with scopes. The data directory stores their hashes. A server reads the file again when it changes, so a
+ * revoked token is refused at once.
  */
 import { createHash, randomBytes } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
@@ -8,23 +8,25 @@ import path from "node:path";
 import { writeAtomic } from "../../../files/index.ts";
 
 /**
- * read: what the person at this node sees · submit: hand in, and ask the organizers · contest: the Contest API as organizers see it, at
- * their nodes · metrics: figures for Prometheus, from other machines.
+ * - `read`: what the node's owner sees.
+ * - `submit`: submit solutions and ask questions.
+ * - `contest`: what organizers see, on an organizer's node.
+ * - `metrics`: Prometheus metrics, from other machines.
  */
 export const SCOPES = ["read", "submit", "contest", "metrics"] as const;
 export type Scope = (typeof SCOPES)[number];
 
 export interface AccessToken {
-  /** Given by its owner; unique. */
+  /** Chosen by the owner, and unique. */
   readonly name: string;
   readonly scopes: readonly Scope[];
   readonly madeAt: number;
-  /** Null: never. */
+  /** Null if it never expires. */
   readonly expiresAt: number | null;
 }
 
-interface KeptToken extends AccessToken {
-  /** SHA-256, hex. The token itself has 256 random bits: it needs no slow hash. */
+interface StoredToken extends AccessToken {
+  /** SHA-256 in hex. A token has 256 random bits, so it needs no slow hash. */
   readonly hash: string;
 }
 
@@ -45,51 +47,51 @@ export async function tokensIn(directory: string): Promise<readonly AccessToken[
   return (await read(directory)).map(({ hash: _hash, ...token }) => token);
 }
 
-/** The token: it is shown only once. @throws TokenError */
+/** Returns the token, which cannot be shown again. @throws TokenError */
 export async function newToken(directory: string, given: Omit<AccessToken, "madeAt">, nowMs: number): Promise<string> {
-  const kept = (await read(directory)).filter(({ expiresAt }) => expiresAt === null || expiresAt > nowMs);
+  const stored = (await read(directory)).filter(({ expiresAt }) => expiresAt === null || expiresAt > nowMs);
   if (!NAME.test(given.name))
-    throw new TokenError("DIKAST_TOKEN_NAME", "a token's name has letters, digits, spaces, . _ and -, at most 60");
-  if (kept.some(({ name }) => name === given.name))
+    throw new TokenError("DIKAST_TOKEN_NAME", "a token's name may have up to 60 letters, digits, spaces, dots, underscores and hyphens");
+  if (stored.some(({ name }) => name === given.name))
     throw new TokenError(
       "DIKAST_TOKEN_TAKEN",
-      `there is a token "${given.name}" already; revoke it, or choose another name`,
+      `a token named "${given.name}" already exists; revoke it or choose another name`,
     );
-  if (kept.length >= TOKENS_MAX)
+  if (stored.length >= TOKENS_MAX)
     throw new TokenError("DIKAST_TOKENS_FULL", `there are ${TOKENS_MAX} tokens; revoke some`);
   const token = randomBytes(32).toString("base64url");
-  await write(directory, [...kept, { ...given, madeAt: nowMs, hash: hashOf(token) }]);
+  await write(directory, [...stored, { ...given, madeAt: nowMs, hash: hashOf(token) }]);
   return token;
 }
 
-/** False: there is none of that name. */
+/** Returns false if there is no token of that name. */
 export async function revokeToken(directory: string, name: string): Promise<boolean> {
-  const kept = await read(directory);
-  const left = kept.filter((token) => token.name !== name);
-  if (left.length === kept.length) return false;
+  const stored = await read(directory);
+  const left = stored.filter((token) => token.name !== name);
+  if (left.length === stored.length) return false;
   await write(directory, left);
   return true;
 }
 
-/** Tells whose token it is. */
+/** Looks up tokens. */
 export class TokenBook {
   readonly #directory: string;
   #stamp = "";
-  #byHash: ReadonlyMap<string, KeptToken> = new Map();
+  #byHash: ReadonlyMap<string, StoredToken> = new Map();
 
   constructor(directory: string) {
     this.#directory = directory;
   }
 
-  /** Undefined: unknown, revoked or expired. */
+  /** Returns undefined if the token is unknown, revoked or expired. */
   async find(token: string, nowMs: number): Promise<AccessToken | undefined> {
     const file = await stat(path.join(this.#directory, TOKENS_FILE), { bigint: true }).catch(() => undefined);
     const stamp = `${file?.ino} ${file?.mtimeNs} ${file?.size}`;
     if (stamp !== this.#stamp) {
-      this.#byHash = new Map((await read(this.#directory)).map((kept) => [kept.hash, kept]));
+      this.#byHash = new Map((await read(this.#directory)).map((stored) => [stored.hash, stored]));
       this.#stamp = stamp;
     }
-    // By its hash: how long that takes tells nothing of the token.
+    // A lookup by hash leaks nothing about the token through its timing.
     const found = this.#byHash.get(hashOf(token));
     return found === undefined || (found.expiresAt !== null && found.expiresAt <= nowMs) ? undefined : found;
   }
@@ -99,25 +101,25 @@ function hashOf(token: string): string {
   return createHash("sha256").update(token).digest("hex");
 }
 
-async function read(directory: string): Promise<readonly KeptToken[]> {
+async function read(directory: string): Promise<readonly StoredToken[]> {
   const file = path.join(directory, TOKENS_FILE);
   const text = await readFile(file, "utf8").catch(() => undefined);
   if (text === undefined) return [];
   try {
-    const { tokens } = JSON.parse(text) as { readonly tokens: readonly KeptToken[] };
+    const { tokens } = JSON.parse(text) as { readonly tokens: readonly StoredToken[] };
     if (tokens.every(isToken)) return tokens;
   } catch {
-    // As below.
+    // The error below covers this too.
   }
-  throw new TokenError("DIKAST_TOKENS_DAMAGED", `${file} is damaged; remove it and make new tokens`);
+  throw new TokenError("DIKAST_TOKENS_DAMAGED", `${file} is damaged; delete it and create new tokens`);
 }
 
-function isToken({ name, hash, scopes, madeAt }: KeptToken): boolean {
+function isToken({ name, hash, scopes, madeAt }: StoredToken): boolean {
   return typeof name === "string" && typeof hash === "string" && Array.isArray(scopes) && typeof madeAt === "number";
 }
 
-async function write(directory: string, tokens: readonly KeptToken[]): Promise<void> {
+async function write(directory: string, tokens: readonly StoredToken[]): Promise<void> {
   if (!(await stat(directory).catch(() => undefined))?.isDirectory())
-    throw new TokenError("DIKAST_NO_DIRECTORY", `there is no ${directory} yet: start a node there, or \`dikast init\``);
+    throw new TokenError("DIKAST_NO_DIRECTORY", `${directory} does not exist; start a node there or run \`dikast init\``);
   await writeAtomic(path.join(directory, TOKENS_FILE), `${JSON.stringify({ tokens }, null, 2)}\n`, { mode: 0o600 });
 }

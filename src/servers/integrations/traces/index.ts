@@ -1,6 +1,6 @@
 /**
- * Sends the way of each judged submission to an OpenTelemetry collector, where the environment names one (`OTEL_EXPORTER_OTLP_ENDPOINT`):
- * an organizers' node of all submissions, a participant's of its own.
+ * Sends the trace of each judged submission to the OpenTelemetry collector that `OTEL_EXPORTER_OTLP_ENDPOINT` names. An
+ * organizer's node sends all traces, and a participant's node sends its own.
  */
 import type { Notice } from "../../../../sessions/index.ts";
 import type { NodeService } from "../../../api/service/index.ts";
@@ -15,24 +15,27 @@ export interface Collector extends Omit<OtlpIdentity, "version"> {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** By OpenTelemetry's own variables; undefined: none is named; a text: why it cannot be used. */
+/**
+ * Reads OpenTelemetry's standard variables. Returns undefined if they name no collector, or a message if they are
+ * invalid.
+ */
 export function collectorIn(environment: Environment): Collector | string | undefined {
-  const [base, whole] = ["OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"].map(
-    (name) => environment[name]?.trim() || undefined,
-  );
+  // The specification treats an empty variable as unset, and accepts booleans in any letter case.
+  const read = (name: string): string | undefined => environment[`OTEL_${name}`]?.trim() || undefined;
+  const [base, whole] = [read("EXPORTER_OTLP_ENDPOINT"), read("EXPORTER_OTLP_TRACES_ENDPOINT")];
   const text = whole ?? (base && `${base.replace(/\/+$/, "")}/v1/traces`);
-  if (text === undefined || environment["OTEL_SDK_DISABLED"] === "true") return undefined;
+  if (text === undefined || read("SDK_DISABLED")?.toLowerCase() === "true") return undefined;
   const url = URL.parse(text);
   if (url === null || !/^https?:$/.test(url.protocol))
-    return `OTEL_EXPORTER_OTLP_ENDPOINT is "${base ?? whole}"; expected is http://HOST:4318`;
-  const pairs = (environment["OTEL_EXPORTER_OTLP_TRACES_HEADERS"] ?? environment["OTEL_EXPORTER_OTLP_HEADERS"] ?? "")
+    return `OTEL_EXPORTER_OTLP_${whole === undefined ? "" : "TRACES_"}ENDPOINT is "${whole ?? base}"; expected a URL like http://HOST:4318`;
+  const pairs = (read("EXPORTER_OTLP_TRACES_HEADERS") ?? read("EXPORTER_OTLP_HEADERS") ?? "")
     .split(",")
     .filter((pair) => pair.includes("="))
     .map((pair) => [pair.slice(0, pair.indexOf("=")).trim(), decoded(pair.slice(pair.indexOf("=") + 1).trim())]);
   return {
     url: url.href,
     headers: Object.fromEntries(pairs) as Readonly<Record<string, string>>,
-    serviceName: environment["OTEL_SERVICE_NAME"] || "dikast",
+    serviceName: read("SERVICE_NAME") ?? "dikast",
   };
 }
 
@@ -53,52 +56,52 @@ export interface TraceExportOptions {
   readonly service: Pick<NodeService, "ask">;
   readonly collector: Collector;
   readonly version: string;
-  /** Told once until it works again. */
+  /** Called once for each outage. */
   readonly onFailure: (reason: string) => void;
-  /** Until all boards have the verdict. */
+  /** How long to wait for all scoreboards to have the verdict. */
   readonly restMs?: number;
 }
 
 const REST_MS = 2_000;
-const ANSWER_MS = 10_000;
-/** Under more pressure some submissions have no trace: the contest comes first. */
+const TIMEOUT_MS = 10_000;
+/** Under heavier load some traces are dropped, because the contest comes first. */
 const WAITING_MAX = 1_000;
 
-/** Returns what ends it. */
+/** Returns a function that stops the export. */
 export function exportTraces(options: TraceExportOptions): () => void {
   const { node, restMs = REST_MS } = options;
   const waiting = new Set<Hash>();
-  const leaving = new AbortController();
+  const stopped = new AbortController();
   let isBroken = false;
   let last: Promise<void> = Promise.resolve();
   const send = async (submission: Hash): Promise<void> => {
     waiting.delete(submission);
-    if (leaving.signal.aborted) return;
-    const reason = await sendOne(options, submission, leaving.signal);
-    if (reason !== undefined && !isBroken && !leaving.signal.aborted) options.onFailure(reason);
+    if (stopped.signal.aborted) return;
+    const reason = await sendOne(options, submission, stopped.signal);
+    if (reason !== undefined && !isBroken && !stopped.signal.aborted) options.onFailure(reason);
     isBroken = reason !== undefined;
   };
-  const leave = node.subscribe((notice) => {
+  const unsubscribe = node.subscribe((notice) => {
     const { type, submission, submitter } = notice as Extract<Notice, { readonly type: "verdict-settled" }>;
     if (type !== "verdict-settled" || (submitter !== node.id && !node.organizing.isEntitled)) return;
     if (waiting.size >= WAITING_MAX || waiting.has(submission)) return;
     waiting.add(submission);
-    // One after the other: each asks some nodes.
+    // Traces are built one at a time, because each queries several nodes.
     setTimeout(() => {
       last = last.then(async () => await send(submission));
     }, restMs).unref();
   });
   return () => {
-    leave();
-    leaving.abort();
+    unsubscribe();
+    stopped.abort();
   };
 }
 
-/** Why it could not be sent. */
+/** Returns the reason if the trace could not be sent. */
 async function sendOne(
   { service, collector, version }: TraceExportOptions,
   submission: Hash,
-  leaving: AbortSignal,
+  stopped: AbortSignal,
 ): Promise<string | undefined> {
   const { url, headers, serviceName } = collector;
   try {
@@ -109,7 +112,7 @@ async function sendOne(
       headers: { ...headers, "content-type": "application/json" },
       body: JSON.stringify(otlpOf(trace, { serviceName, version })),
       redirect: "error",
-      signal: AbortSignal.any([leaving, AbortSignal.timeout(ANSWER_MS)]),
+      signal: AbortSignal.any([stopped, AbortSignal.timeout(TIMEOUT_MS)]),
     });
     await response.body?.cancel();
     return response.ok ? undefined : `it answered ${response.status}`;

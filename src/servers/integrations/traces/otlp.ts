@@ -1,4 +1,7 @@
-/** A submission's way as OpenTelemetry's JSON (OTLP/HTTP): one trace a submission, one resource a node. Ids follow from the submission. */
+/**
+ * Converts a submission's timeline to OTLP/HTTP JSON: one trace for each submission and one resource for each node. The
+ * ids derive from the submission's id.
+ */
 import { createHash } from "node:crypto";
 import type { Trace, TraceSpan } from "../../../api/operations/index.ts";
 
@@ -65,7 +68,7 @@ function timesOf(from: number, to: number): object {
   return { kind: INTERNAL, startTimeUnixNano: `${Math.round(from)}000000`, endTimeUnixNano: `${Math.round(to)}000000` };
 }
 
-/** Null: left out. 64-bit numbers are text in this format. */
+/** Null values are left out. This format writes 64-bit numbers as strings. */
 function attributesOf(values: Readonly<Record<string, string | number | null>>): readonly Attribute[] {
   return Object.entries(values).flatMap(([key, value]) => {
     if (value === null) return [];
