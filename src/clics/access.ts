@@ -2,12 +2,10 @@
 import type { ContestEndpoints } from "./endpoints.ts";
 import type { ApiObject, ContestView } from "./view.ts";
 
-export function accessOf({
-  ledger,
-  role,
-  version,
-  knowledge,
-}: Pick<ContestView, "ledger" | "role" | "version" | "knowledge">): ApiObject {
+export function accessOf(
+  { ledger, role, version, knowledge }: Pick<ContestView, "ledger" | "role" | "version" | "knowledge">,
+  capabilities: readonly string[] = [],
+): ApiObject {
   const isIcpc = ledger.basis.manifest.rules.type === "icpc";
   /** Some properties belong to one kind of rules, one version or one role. */
   const icpc = (names: string): string => (isIcpc ? names : "");
@@ -18,7 +16,7 @@ export function accessOf({
   // Only a sage knows the appearance settings of contest.yaml.
   const sages = (names: string): string => (knowledge?.appearance ? names : "");
   const properties: Readonly<Record<keyof ContestEndpoints | "event-feed", string>> = {
-    contest: `id name ${sages("formal_name")} start_time duration scoreboard_freeze_duration scoreboard_type ${icpc("penalty_time")} ${later("main_scoreboard_group_id")}`,
+    contest: `id name shortname ${sages("formal_name")} start_time duration scoreboard_freeze_duration scoreboard_type ${icpc("penalty_time")} ${later("main_scoreboard_group_id")}`,
     "judgement-types": "id name penalty solved",
     languages: "id name entry_point_required extensions",
     problems: `id label name ordinal ${sages("uuid rgb color")} time_limit ${later("memory_limit output_limit code_limit")} test_data_count ${points("max_score")}`,
@@ -39,5 +37,5 @@ export function accessOf({
     type,
     properties: names.split(" ").filter((name) => name !== ""),
   }));
-  return { capabilities: [], endpoints };
+  return { capabilities, endpoints };
 }

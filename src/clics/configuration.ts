@@ -3,9 +3,10 @@
  * and teams.
  */
 import { elapsedMs, isAmongTeams } from "../contest/index.ts";
+import { fileNameOf } from "../contest/export/index.ts";
 import { UNKNOWN_START } from "../ledger/planned.ts";
 import { type Language, type Verdict, VERDICTS } from "../model/index.ts";
-import { type ApiObject, type ContestView, freezeOf } from "./view.ts";
+import { type ApiObject, type ContestView, freezeOf, showsProblems } from "./view.ts";
 import { durationOf, hashIdOf, idOf, minutesOf, pointsOf, teamIdOf, timeOf } from "./values.ts";
 
 /** In 2026-01, unranked teams are outside this group. In 2023-06 they are `hidden`. */
@@ -19,6 +20,8 @@ export function contestOf(view: ContestView): ApiObject {
   return {
     id: hashIdOf(contest),
     name: manifest.name,
+    // This is DOMjudge's extension. Its submit client ignores contests without it.
+    shortname: fileNameOf(manifest.name),
     ...(view.knowledge?.appearance?.formalName ? { formal_name: view.knowledge.appearance.formalName } : {}),
     start_time: timeline.startsAt === UNKNOWN_START ? null : timeOf(timeline.startsAt),
     duration: durationOf(timeline.durationMs),
@@ -79,14 +82,15 @@ const LANGUAGE_NAMES: Readonly<Record<Language, { readonly name: string; readonl
 };
 
 export function languagesOf({ ledger }: ContestView): readonly ApiObject[] {
-  return ledger.basis.manifest.languages.map((id) => ({ id, ...LANGUAGE_NAMES[id], entry_point_required: false }));
+  // DOMjudge's client compares extensions in lower case and takes the first match, so C has to precede C++'s ".C".
+  const languages = ledger.basis.manifest.languages.toSorted((a, b) => Number(b === "c") - Number(a === "c"));
+  return languages.map((id) => ({ id, ...LANGUAGE_NAMES[id], entry_point_required: false }));
 }
 
-/** The public sees no problems before the start. */
 export function problemsOf(view: ContestView): readonly ApiObject[] {
-  const { ledger, at, role, submissions, hiddenFrom } = view;
+  const { ledger, submissions, hiddenFrom } = view;
   const { problems, rules } = ledger.basis.manifest;
-  if (role === "public" && at < ledger.administration.timeline.startsAt) return [];
+  if (!showsProblems(view)) return [];
   // The manifest does not say how many tests there are, but an accepted submission ran all of them.
   const tests = new Map<string, number>();
   for (const { problem, verdict, at: received } of submissions) {

@@ -1,10 +1,10 @@
 /** The live endpoints: state, submissions, judgements, runs and clarifications. */
 import { cellOf, elapsedMs, endOf } from "../contest/index.ts";
-import type { Instant } from "../model/index.ts";
-import { judged, type LedgerSubmission } from "../ledger/submission.ts";
+import type { Hash, Instant } from "../model/index.ts";
+import { judged, type LedgerSubmission, type LedgerVerdict } from "../ledger/submission.ts";
 import { judgementTypeOf } from "./configuration.ts";
 import { durationOf, hashIdOf, idOf, pointsOf, teamIdOf, timeOf, timeOrNull } from "./values.ts";
-import { type ApiObject, type ContestView, freezeOf, type Knowledge } from "./view.ts";
+import { type ApiObject, type ContestView, freezeOf, type Knowledge, showsProblems } from "./view.ts";
 
 /** All files of a submission in one archive. */
 export const SOURCES_FILE = "files.zip";
@@ -20,15 +20,22 @@ export function stateOf(view: ContestView): ApiObject {
   const { timeline, finalized } = ledger.administration;
   const end = endOf(timeline);
   const freeze = freezeOf(view);
-  const isSettled = finalized !== null && (freeze === null || freeze.thawed !== null);
   return {
     started: at >= timeline.startsAt ? timeOf(timeline.startsAt) : null,
     frozen: timeOrNull(freeze?.from ?? null),
     ended: end !== null && at >= end ? timeOf(end) : null,
     thawed: timeOrNull(freeze?.thawed ?? null),
     finalized: timeOrNull(finalized?.at ?? null),
-    end_of_updates: isSettled ? timeOf(Math.max(finalized.at, freeze?.thawed ?? 0)) : null,
+    end_of_updates: timeOrNull(endOfUpdates(view)),
   };
+}
+
+/** The specification requires this to be later than every other state, and the last change of all. */
+function endOfUpdates(view: ContestView): number | null {
+  const { finalized } = view.ledger.administration;
+  const freeze = freezeOf(view);
+  if (finalized === null || freeze?.thawed === null) return null;
+  return Math.max(finalized.at, freeze?.thawed ?? 0) + 1;
 }
 
 /** The receipt's position in the log, which is the same on every node. */
@@ -44,21 +51,21 @@ function filesOf({ ledger, role, knowledge }: ContestView, submission: LedgerSub
 }
 
 export function submissionsOf(view: ContestView): readonly Dated[] {
-  const { ledger, submissions } = view;
-  return submissions.map((submission) => ({
-    at: submission.at,
-    data: {
-      id: submissionIdOf(submission),
-      language_id: submission.language,
-      problem_id: idOf(submission.problem),
-      team_id: teamIdOf(submission.submitter),
-      time: timeOf(submission.at),
-      contest_time: durationOf(elapsedMs(ledger.administration.timeline, submission.at)),
-      // The schemas require this property for C++ and Java.
-      entry_point: null,
-      files: filesOf(view, submission),
-    },
-  }));
+  return view.submissions.map((submission) => ({ at: submission.at, data: submissionObjectOf(view, submission) }));
+}
+
+export function submissionObjectOf(view: ContestView, submission: LedgerSubmission): Dated["data"] {
+  return {
+    id: submissionIdOf(submission),
+    language_id: submission.language,
+    problem_id: idOf(submission.problem),
+    team_id: teamIdOf(submission.submitter),
+    time: timeOf(submission.at),
+    contest_time: durationOf(elapsedMs(view.ledger.administration.timeline, submission.at)),
+    // The schemas require this property for C++ and Java.
+    entry_point: null,
+    files: filesOf(view, submission),
+  };
 }
 
 function judgementIdOf(submission: LedgerSubmission, attempt: number): string {
@@ -68,12 +75,36 @@ function judgementIdOf(submission: LedgerSubmission, attempt: number): string {
 /** Each submission's current judgement, finished or not, and in 2026-01 also those that it replaced. */
 export function judgementsOf(view: ContestView): readonly Dated[] {
   const { submissions, hiddenFrom } = view;
-  return submissions.flatMap((submission) =>
-    hiddenFrom !== null && submission.at >= hiddenFrom ? [] : judgementOf(view, submission),
-  );
+  // 2023-06 cannot mark a judgement as replaced, so there it is deleted.
+  const replaced = view.version === "2023-06" ? undefined : replacedVerdicts(view);
+  return submissions.flatMap((submission) => {
+    if (hiddenFrom !== null && submission.at >= hiddenFrom) return [];
+    const earlier = [...(replaced?.get(submission.id) ?? [])].filter(
+      ([attempt]) => attempt !== submission.verdict?.statement.attempt,
+    );
+    return [
+      ...earlier.flatMap(([, verdict]) => judgementOf(view, { ...submission, verdict }, false)),
+      ...judgementOf(view, submission, true),
+    ];
+  });
 }
 
-function judgementOf(view: ContestView, submission: LedgerSubmission): readonly Dated[] {
+/** The verdicts that a rejudging or a dispute has replaced, by submission and attempt. */
+function replacedVerdicts({ ledger }: ContestView): ReadonlyMap<Hash, ReadonlyMap<number, LedgerVerdict>> {
+  const applied = [...ledger.administration.rejudgings.values()].filter(({ status }) => status === "applied");
+  const overturned = ledger.disputes.heard.filter(({ outcome }) => outcome === "overturned");
+  const replaced = new Map<Hash, Map<number, LedgerVerdict>>();
+  for (const verdict of [
+    ...applied.flatMap(({ before }) => [...before.values()]),
+    ...overturned.map(({ before }) => before),
+  ]) {
+    const { submission, attempt } = verdict.statement;
+    replaced.set(submission, (replaced.get(submission) ?? new Map<number, LedgerVerdict>()).set(attempt, verdict));
+  }
+  return replaced;
+}
+
+function judgementOf(view: ContestView, submission: LedgerSubmission, current: boolean): readonly Dated[] {
   const { ledger, version, knowledge } = view;
   const { verdict, assignments, phase } = submission;
   const attempt = verdict?.statement.attempt ?? assignments.length;
@@ -96,7 +127,7 @@ function judgementOf(view: ContestView, submission: LedgerSubmission): readonly 
     end_contest_time: contestTime(verdict.at),
     ...timeOfRun(knowledge, "max_run_time", verdict.statement.costMax),
     ...(ledger.basis.manifest.rules.type === "ioi" ? { score: scoreOf(ledger, submission) } : {}),
-    ...(version === "2023-06" ? {} : { current: true }),
+    ...(version === "2023-06" ? {} : { current }),
   };
   return [{ at: verdict.at, data }];
 }
@@ -137,9 +168,11 @@ function scoreOf({ standings: { rules } }: ContestView["ledger"], submission: Le
 }
 
 /** Announcements and public answers. Questions and private answers are encrypted in the log. */
-export function clarificationsOf({ ledger, version }: ContestView): readonly Dated[] {
+export function clarificationsOf(view: ContestView): readonly Dated[] {
+  const { ledger, version } = view;
+  const end = endOfUpdates(view) ?? Infinity;
   const { notices, questions, timeline } = ledger.administration;
-  const said = [
+  const published = [
     ...notices,
     ...[...questions.values()].flatMap(({ problem, answers }) =>
       answers.flatMap(({ id, at, toAll, asked, content }) =>
@@ -147,19 +180,21 @@ export function clarificationsOf({ ledger, version }: ContestView): readonly Dat
       ),
     ),
   ];
-  return said.map(({ id, at, problem, text }) => ({
-    at,
-    data: {
-      id: hashIdOf(id),
-      from_team_id: null,
-      ...(version === "2023-06" ? { to_team_id: null } : { to_team_ids: null, to_group_ids: null }),
-      reply_to_id: null,
-      problem_id: problem === null ? null : idOf(problem),
-      text,
-      time: timeOf(at),
-      contest_time: durationOf(elapsedMs(timeline, at)),
-    },
-  }));
+  return published
+    .filter(({ at }) => at < end)
+    .map(({ id, at, problem, text }) => ({
+      at,
+      data: {
+        id: hashIdOf(id),
+        from_team_id: null,
+        ...(version === "2023-06" ? { to_team_id: null } : { to_team_ids: null, to_group_ids: null }),
+        reply_to_id: null,
+        problem_id: problem === null || !showsProblems(view) ? null : idOf(problem),
+        text,
+        time: timeOf(at),
+        contest_time: durationOf(elapsedMs(timeline, at)),
+      },
+    }));
 }
 
 /** The question is quoted in the answer. It is not an object of its own, because its team stays anonymous. */

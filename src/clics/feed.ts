@@ -32,7 +32,8 @@ export function* feedOf(view: ContestView): Generator<FeedEvent> {
  * the contest is finalized and no verdict is hidden, even before the freeze is lifted.
  */
 export function* resolverFeedOf(view: ContestView): Generator<FeedEvent> {
-  yield* objectsOf(view);
+  // A complete file has no need for replaced judgements, which older resolvers would count.
+  for (const event of objectsOf(view)) if (event.data["current"] !== false) yield event;
   if (view.knowledge?.appearance?.medals && view.hiddenFrom === null) yield* eventsOf("awards", awardsOf(view));
   const state = stateOf(view);
   const end = state["end_of_updates"] ?? (view.hiddenFrom === null ? state["finalized"] : null);

@@ -9,7 +9,7 @@
  */
 export { accessOf } from "./access.ts";
 export { changesSince, type Deletion, type Known } from "./changes.ts";
-export { SOURCES_FILE, submissionIdOf } from "./course.ts";
+export { SOURCES_FILE, submissionIdOf, submissionObjectOf } from "./course.ts";
 export { type ContestEndpoints, endpointsOf, informationOf } from "./endpoints.ts";
 export { type FeedEvent, feedOf, resolverFeedOf } from "./feed.ts";
 export { hashIdOf, idOf, teamIdOf } from "./values.ts";

@@ -9,7 +9,7 @@ import {
 } from "../contest/index.ts";
 import { stateOf } from "./course.ts";
 import { durationOf, idOf, minutesOf, pointsOf, teamIdOf, timeOf } from "./values.ts";
-import type { ApiObject, ContestView } from "./view.ts";
+import { type ApiObject, type ContestView, showsProblems } from "./view.ts";
 
 export function scoreboardOf(view: ContestView): ApiObject {
   const { ledger, at } = view;
@@ -21,7 +21,7 @@ export function scoreboardOf(view: ContestView): ApiObject {
       rank: row.rank,
       team_id: teamIdOf(row.team),
       score: scoreOf(view, row),
-      problems: row.cells.map((cell) => problemOf(view, cell)),
+      problems: showsProblems(view) ? row.cells.map((cell) => problemOf(view, cell)) : [],
     })),
   };
 }
@@ -56,7 +56,8 @@ function problemOf(view: ContestView, cell: BoardCell): ApiObject {
 /** The awards if the contest ended now, by the scoreboard that the role sees. */
 export function awardsOf(view: ContestView): readonly ApiObject[] {
   const board = boardOf(view.ledger.standings, view.hiddenFrom);
-  const { rows, problems } = board;
+  const { rows } = board;
+  const problems = showsProblems(view) ? board.problems : [];
   const leaders = rows.filter(({ rank, solved, pointsMicros }) => rank === 1 && solved + pointsMicros > 0);
   return [
     { id: "winner", citation: "Contest winner", team_ids: leaders.map(({ team }) => teamIdOf(team)) },

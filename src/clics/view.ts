@@ -1,6 +1,7 @@
 /** A view of the contest: for which role, at what time, and in which version of the API. */
 import { type Appearance, endOf, isOver } from "../contest/index.ts";
 import { hiddenFrom } from "../ledger/administration/orders.ts";
+import type { Freeze } from "../ledger/administration/state.ts";
 import { rankedOf } from "../ledger/clusters/history.ts";
 import type { Ledger } from "../ledger/state.ts";
 import type { LedgerSubmission } from "../ledger/submission.ts";
@@ -89,12 +90,36 @@ export function freezeOf({
   ledger,
   at,
 }: Pick<ContestView, "ledger" | "at">): { readonly from: Instant; readonly thawed: Instant | null } | null {
-  const { freeze, timeline } = ledger.administration;
+  const { timeline } = ledger.administration;
   const end = endOf(timeline);
+  const freeze = lastEffectiveFreeze(ledger);
   if (freeze.type === "off") {
     // A freeze that was lifted while the contest was running does not count.
     return isOver(timeline, freeze.at) ? { from: freeze.from, thawed: freeze.at } : null;
   }
-  const from = hiddenFrom(ledger, at);
+  const from = hiddenFrom(withFreeze(ledger, freeze), at);
   return from === null || (end !== null && from >= end) ? null : { from, thawed: null };
+}
+
+/** A freeze that starts after the end hides nothing that counts, and must not take back `end_of_updates`. */
+function lastEffectiveFreeze(ledger: Ledger): Freeze {
+  const { orders, timeline, freeze: current } = ledger.administration;
+  const late = orders.findIndex(({ action, at }) => action.type === "freeze" && isOver(timeline, at));
+  if (late < 0) return current;
+  let freeze: Freeze = { type: "auto" };
+  for (const { action, at } of orders.slice(0, late)) {
+    if (action.type === "freeze") freeze = { type: "on", from: at };
+    if (action.type === "unfreeze")
+      freeze = { type: "off", from: hiddenFrom(withFreeze(ledger, freeze), at) ?? at, at };
+  }
+  return freeze;
+}
+
+function withFreeze(ledger: Ledger, freeze: Freeze): Ledger {
+  return { ...ledger, administration: { ...ledger.administration, freeze } };
+}
+
+/** The public sees no problem before the start, so nothing else may refer to one either. */
+export function showsProblems({ ledger, at, role }: ContestView): boolean {
+  return role === "admin" || at >= ledger.administration.timeline.startsAt;
 }

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   accessOf,
+  changesSince,
   API_VERSIONS,
   type ApiObject,
   type ApiVersion,
@@ -14,8 +15,8 @@ import {
   viewOf,
 } from "../../src/clics/index.ts";
 import { LANGUAGES, languageOfFile } from "../../src/model/index.ts";
-import { nameOf, schemaChecker, skipWithoutSchemas as skip } from "../support/clics.ts";
-import { type ContestMaker, MADE_STARTS_AT } from "../support/contest-maker.ts";
+import { nameOf, schemaChecker } from "../support/clics.ts";
+import { ContestMaker, MADE_STARTS_AT } from "../support/contest-maker.ts";
 import { eventful, HOUR_MS } from "../support/eventful-contest.ts";
 import { madeKnowledge } from "../support/made-backend.ts";
 
@@ -24,7 +25,7 @@ function seen(maker: ContestMaker, role: ContestView["role"], version: ApiVersio
 }
 
 for (const version of API_VERSIONS) {
-  test(`contest api ${version}: each object of each endpoint holds against the schemas`, { skip }, () => {
+  test(`contest api ${version}: each object of each endpoint holds against the schemas`, () => {
     const fault = schemaChecker(version);
     for (const type of ["icpc", "ioi"] as const) {
       for (const until of ["frozen", "thawed"] as const) {
@@ -119,9 +120,46 @@ test("contest api: states follow each other as the specification says; a lifted 
     String(state[key]),
   );
   assert.deepEqual(times, [...times].sort());
-  assert.equal(new Set(times.slice(0, 5)).size, 5);
+  assert.equal(new Set(times).size, 6);
   assert.equal(contest["scoreboard_freeze_duration"], "1:00:00.000");
   assert.equal(contest["start_time"], state["started"]);
+});
+
+test("contest api: before the start, nothing that the public sees names a problem", () => {
+  const maker = new ContestMaker({ participants: 3, submissions: 0, perBlock: 1 });
+  const names = new RegExp(maker.audit.ledger.basis.manifest.problems.map(({ id }) => `${id}"`).join("|"));
+  const text = (role: ContestView["role"]): string =>
+    JSON.stringify(endpointsOf(viewOf({ ...seen(maker, role), at: MADE_STARTS_AT - 60_000 })));
+  assert.doesNotMatch(text("public"), names);
+  assert.match(text("admin"), names);
+});
+
+test("contest api: nothing changes after end_of_updates, whatever the organizers do", () => {
+  const maker = eventful("icpc");
+  const known = new Map<string, string>();
+  changesSince(known, feedOf(seen(maker, "public")));
+  for (const action of [
+    { type: "notice", problem: null, text: "Thanks!" },
+    { type: "freeze" },
+    { type: "unfreeze" },
+  ] as const) {
+    maker.pass(HOUR_MS);
+    maker.order(action);
+    assert.deepEqual(changesSince(known, feedOf(seen(maker, "public"))), [], action.type);
+  }
+});
+
+test("contest api 2026-01: a rejudged submission keeps its old judgement, which is no longer current", () => {
+  const view = seen(eventful("icpc"), "admin", "2026-01");
+  const third = endpointsOf(view).judgements.filter((judgement) => judgement["submission_id"] === "3");
+  assert.deepEqual(
+    third.map(({ id, judgement_type_id, current }) => [id, judgement_type_id, current]),
+    [
+      ["3.1", "RTE", false],
+      ["3.2", "AC", true],
+    ],
+  );
+  assert.ok([...resolverFeedOf(view)].every(({ id }) => id !== "3.1"));
 });
 
 test("contest api: verdicts in force, with the API's names; who is disqualified is not ranked", () => {

@@ -8,7 +8,7 @@ import { type ApiObject, endpointsOf, type FeedEvent, viewOf } from "../../src/c
 import type { NodeId, RosterMember } from "../../src/model/index.ts";
 import { readZip, SUBMISSION_ZIP } from "../../src/packages/archive/index.ts";
 import { BundleFiles } from "../../src/node/bundles/index.ts";
-import { nameOf, schemaChecker, skipWithoutSchemas as skip } from "../support/clics.ts";
+import { nameOf, schemaChecker } from "../support/clics.ts";
 import { dikast } from "../support/dikast.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventful } from "../support/eventful-contest.ts";
@@ -70,7 +70,6 @@ test("export --feed: from the data directory of a stopped node of a released ver
     events.filter(({ type }) => type === "judgements").map(({ data }) => data["judgement_type_id"]),
     ["AC", "WA", "AC", "AC"],
   );
-  if (skip !== false) return;
   const fault = schemaChecker("2026-01");
   for (const event of events) assert.equal(fault(nameOf(event.type), event.data), undefined);
 });
@@ -107,7 +106,6 @@ test("export --contest-package: every endpoint, the feed, and a sage's sources i
   assert.equal(eventsIn(await readFile(path.join(whole, "event-feed.ndjson"), "utf8")).at(-1)?.type, "state");
   const open = await packed((roster.members[0] as RosterMember).id);
   assert.equal((JSON.parse(await readFile(path.join(open, "judgements.json"), "utf8")) as unknown[]).length, 9);
-  if (skip !== false) return;
   const fault = schemaChecker("2023-06");
   assert.equal(fault("api_information", await read("api.json")), undefined);
   for (const endpoint of Object.keys(

@@ -67,7 +67,8 @@ export class Desk {
   /** The entry is durable when this resolves. @throws RangeError if the map is full or the entry is too large */
   async write(key: string, value: string, by: string): Promise<void> {
     const before = this.#entries.get(key);
-    if (before === undefined && this.#entries.size >= DESK_ENTRIES_MAX) throw new RangeError("the organizers' shared map is full");
+    if (before === undefined && this.#entries.size >= DESK_ENTRIES_MAX)
+      throw new RangeError("the organizers' shared map is full");
     const at = Math.max(this.#now(), (before?.at ?? 0) + 1);
     const entry = { key, value, at, by: by.slice(0, DESK_NAME_CHARACTERS_MAX).toWellFormed() };
     if (!entryShape.accepts(entry)) throw new RangeError("the entry is too long for the organizers' shared map");

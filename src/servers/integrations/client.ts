@@ -1,5 +1,6 @@
 /** Identifies the client of a request: the holder of a token, or the public. */
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { foreignOrigin } from "../http/guard.ts";
 import { httpError } from "../http/responses.ts";
 import type { Scope, TokenBook } from "./tokens/index.ts";
 
@@ -23,8 +24,15 @@ const TOKEN_CHARACTERS_MAX = 200;
 const CHALLENGE = { "www-authenticate": 'Basic realm="dikast", charset="UTF-8"' } as const;
 
 /** Accepts `Bearer TOKEN`, or `Basic` with any user name and the token as password. @throws ApiError */
-export async function authenticate({ headers }: IncomingMessage, book: TokenBook, nowMs: number): Promise<Client> {
+export async function authenticate(
+  { headers, method }: IncomingMessage,
+  book: TokenBook,
+  nowMs: number,
+): Promise<Client> {
   if (headers.authorization === undefined) return PUBLIC;
+  // A browser that remembers a Basic password would also send it with another site's form.
+  if (method === "POST" && headers.origin !== undefined && /^basic/i.test(headers.authorization))
+    throw foreignOrigin("a web page must send the token as `Bearer`");
   const token = tokenIn(headers.authorization);
   const found = token === undefined ? undefined : await book.find(token, nowMs);
   if (found === undefined)

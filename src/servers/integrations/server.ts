@@ -101,6 +101,8 @@ export class ToolsServer {
     }
     if (request.method !== "GET" && request.method !== "HEAD") throw methodNotAllowed("GET, HEAD");
     if (first === undefined) return sendData(response, 200, this.#contents());
+    if (first === "team" && rest[0] === "submission")
+      return this.#contestApi.result(rest[1] ?? "", { ...call, path: rest });
     if (first === "health" && rest.length === 0) return sendHealth(response, await backend.readings());
     if (first !== "metrics" || rest.length > 0) throw notFound();
     if (!isLoopback) requireScope(client, "metrics");

@@ -5,7 +5,7 @@ import { API_VERSIONS, type ApiObject, type ApiVersion } from "../../../src/clic
 import { readZip, SUBMISSION_ZIP } from "../../../src/packages/archive/index.ts";
 import type { ToolsServer } from "../../../src/servers/integrations/index.ts";
 import { checkToolsBackend } from "../../compliance/tools-backend.ts";
-import { nameOf, schemaChecker, skipWithoutSchemas as skip } from "../../support/clics.ts";
+import { nameOf, schemaChecker } from "../../support/clics.ts";
 import type { ContestMaker } from "../../support/contest-maker.ts";
 import { eventful } from "../../support/eventful-contest.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -32,7 +32,7 @@ test("the contract of what the server knows holds for made-up contests", async (
 });
 
 for (const version of API_VERSIONS) {
-  test(`contest api over http ${version}: each endpoint that access names answers, and holds`, { skip }, async (t) => {
+  test(`contest api over http ${version}: each endpoint that access names answers, and holds`, async (t) => {
     const fault = schemaChecker(version);
     const { server, tokenFor } = await served(t, eventful("icpc", "frozen"), "admin");
     const base = baseOf(version);
@@ -99,7 +99,7 @@ test("contest api over http: collections by any id, the board by group", async (
   assert.deepEqual(general, []);
   const rows = async (group: string): Promise<number> =>
     ((await get(server, `${contest}/scoreboard?group_id=${group}`)).body as { readonly rows: unknown[] }).rows.length;
-  assert.deepEqual([await rows("participants"), await rows("nobody")], [6, 0]);
+  assert.equal(await rows("participants"), 6);
 });
 
 test("contest api over http: faults are JSON with their status and a sentence", async (t) => {
@@ -124,6 +124,7 @@ test("contest api over http: faults are JSON with their status and a sentence", 
     assert.deepEqual([answer.status, code, typeof message], [status, status, "string"], path);
     assert.equal(answer.headers.get("www-authenticate") !== null, status === 401);
   }
+  assert.equal((await get(server, `${contest}/scoreboard?group_id=none`)).status, 404);
   const written = await fetch(`${server.url}${contest}/teams`, { method: "POST", body: "{}" });
   assert.equal(written.status, 405);
 });

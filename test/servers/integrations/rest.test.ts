@@ -239,7 +239,10 @@ test("dikast token: what it makes lets in at once, until it is revoked or over",
   assert.equal(await status(token), 200);
   const scopes = ["read"] as const;
   assert.equal(await status(await newToken(directory, { name: "short", scopes, expiresAt: 1 }, 0)), 401);
-  await assert.rejects(newToken(directory, { name: "my editor", scopes, expiresAt: null }, 1), /"my editor" already exists/);
+  await assert.rejects(
+    newToken(directory, { name: "my editor", scopes, expiresAt: null }, 1),
+    /"my editor" already exists/,
+  );
   const kept = readFileSync(path.join(directory, "tokens.json"), "utf8");
   assert.ok(kept.includes("my editor") && !kept.includes(token));
   await assert.rejects(

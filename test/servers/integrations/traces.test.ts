@@ -21,8 +21,15 @@ test("traces: the collector is the one that OpenTelemetry's variables name", () 
   );
   for (const disabled of ["true", "TRUE", " True "])
     assert.equal(collectorIn({ OTEL_EXPORTER_OTLP_ENDPOINT: endpoint, OTEL_SDK_DISABLED: disabled }), undefined);
-  const empty = { OTEL_EXPORTER_OTLP_TRACES_HEADERS: "", OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: "", OTEL_SERVICE_NAME: "" };
-  assert.deepEqual(collectorIn({ ...empty, OTEL_EXPORTER_OTLP_ENDPOINT: endpoint, OTEL_EXPORTER_OTLP_HEADERS: "a=b" }), { ...collector, headers: { a: "b" } });
+  const empty = {
+    OTEL_EXPORTER_OTLP_TRACES_HEADERS: "",
+    OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: "",
+    OTEL_SERVICE_NAME: "",
+  };
+  assert.deepEqual(
+    collectorIn({ ...empty, OTEL_EXPORTER_OTLP_ENDPOINT: endpoint, OTEL_EXPORTER_OTLP_HEADERS: "a=b" }),
+    { ...collector, headers: { a: "b" } },
+  );
   // As it is written for gRPC.
   const fault = collectorIn({ OTEL_EXPORTER_OTLP_ENDPOINT: "localhost:4317" });
   assert.ok(typeof fault === "string" && fault.includes("expected a URL"));

@@ -2,6 +2,7 @@
 import type { ServerResponse } from "node:http";
 import {
   accessOf,
+  API_VERSIONS,
   type ApiObject,
   type ApiVersion,
   type ContestEndpoints,
@@ -17,7 +18,8 @@ import { zipFiles } from "../../../packages/archive/index.ts";
 import { DATA_HEADERS } from "../../http/headers.ts";
 import { httpError, methodNotAllowed, notFound, send } from "../../http/responses.ts";
 import type { Call, Client } from "../client.ts";
-import { sendData } from "../responses.ts";
+import { postPrint, postSubmission, sendResult } from "./team.ts";
+import { rethrowWithStatus, sendData } from "../responses.ts";
 import type { ToolsBackend } from "../backend.ts";
 import type { ContestFeeds } from "./feeds.ts";
 
@@ -31,15 +33,9 @@ export class ContestApi {
   }
 
   /** @throws ApiError */
-  async answer({
-    version,
-    path,
-    query,
-    client,
-    request,
-    response,
-  }: Call & { readonly version: ApiVersion }): Promise<void> {
-    if (request.method !== "GET" && request.method !== "HEAD") throw methodNotAllowed("GET, HEAD");
+  async answer(call: Call & { readonly version: ApiVersion }): Promise<void> {
+    const { version, path, query, client, request, response } = call;
+    if (request.method !== "GET" && request.method !== "HEAD") return await this.#write(call).catch(rethrowWithStatus);
     const headers = this.#headers(client);
     const [collection, contest, endpoint, id, property, ...more] = path;
     if (collection === undefined)
@@ -59,7 +55,27 @@ export class ContestApi {
     if (endpoint === "submissions" && id !== undefined && property === "files")
       return await this.#sources(view, id, response, headers);
     if (property !== undefined) throw notFound();
+    if (endpoint === "access" && id === undefined)
+      return sendData(response, 200, accessOf(view, client.scopes.has("submit") ? ["team_submit"] : []), headers);
     sendData(response, 200, objectsAt(view, endpoint, id, query), headers);
+  }
+
+  /** `GET /team/submission/ID`. */
+  result(id: string, call: Call): void {
+    sendResult(this.#view(API_VERSIONS[0], { name: null, scopes: new Set() }), id, call);
+  }
+
+  async #write(call: Call & { readonly version: ApiVersion }): Promise<void> {
+    const [first, contest, endpoint, ...more] = call.path;
+    const isPrint = call.path.join("/") === "printing/team";
+    const isSubmission = first === "contests" && endpoint === "submissions" && more.length === 0;
+    if (call.request.method !== "POST" || !(isPrint || isSubmission))
+      throw methodNotAllowed(isSubmission ? "GET, HEAD, POST" : "GET, HEAD");
+    if (isPrint) return await postPrint(this.#backend, call);
+    const view = this.#view(call.version, call.client);
+    if (view === null || contest !== hashIdOf(view.ledger.basis.contest))
+      throw notFound(`there is no contest "${contest}" here`);
+    await postSubmission(this.#backend, view, call);
   }
 
   /** An organizer's node shows everything to a token with the scope `contest`. */
@@ -111,13 +127,12 @@ function objectsAt(
 ): ApiObject | Collection {
   const endpoints = endpointsOf(view);
   if (endpoint === undefined) return endpoints.contest;
-  if (endpoint === "access" && id === undefined) return accessOf(view);
   if (!Object.hasOwn(endpoints, endpoint) || endpoint === "contest")
     throw notFound(`there is no endpoint "${endpoint}"`);
   const found = endpoints[endpoint as keyof ContestEndpoints];
   if (!isCollection(found)) {
     if (id !== undefined) throw notFound();
-    return endpoint === "scoreboard" ? ofGroup(found, endpoints.teams, query.get("group_id")) : found;
+    return endpoint === "scoreboard" ? ofGroup(found, endpoints, query.get("group_id")) : found;
   }
   if (id === undefined) return found.filter((object) => isWanted(object, query));
   const object = found.find((each) => each["id"] === id);
@@ -140,8 +155,9 @@ function isWanted(object: ApiObject, query: URLSearchParams): boolean {
 }
 
 /** The teams of one group, ranked among themselves. */
-function ofGroup(scoreboard: ApiObject, teams: Collection, group: string | null): ApiObject {
+function ofGroup(scoreboard: ApiObject, { teams, groups }: ContestEndpoints, group: string | null): ApiObject {
   if (group === null) return scoreboard;
+  if (!groups.some(({ id }) => id === group)) throw notFound(`there is no group "${group}"`);
   const members = new Set(
     teams.flatMap(({ id, group_ids }) => (((group_ids ?? []) as readonly string[]).includes(group) ? [id] : [])),
   );

@@ -57,8 +57,8 @@ export class Metrics {
       registers,
     });
     // Prometheus's `increase` ignores a series' first value, so every series has to start at 0.
-    for (const of of ["contest", "cluster"])
-      for (const outcome of ["elected", "timeout", "leader-silent"]) this.#elections.inc({ of, outcome }, 0);
+    for (const scope of ["contest", "cluster"])
+      for (const outcome of ["elected", "timeout", "leader-silent"]) this.#elections.inc({ of: scope, outcome }, 0);
     for (const outcome of ["judged", "abstained"]) this.#evaluations.inc({ outcome }, 0);
     for (const stage of ["assign", "judge", "whole", "evaluate"]) this.#stages.zero({ stage });
     this.#unsubscribe = backend.listen((notice) => this.#onNotice(notice as Notice));

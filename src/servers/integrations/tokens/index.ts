@@ -51,7 +51,10 @@ export async function tokensIn(directory: string): Promise<readonly AccessToken[
 export async function newToken(directory: string, given: Omit<AccessToken, "madeAt">, nowMs: number): Promise<string> {
   const stored = (await read(directory)).filter(({ expiresAt }) => expiresAt === null || expiresAt > nowMs);
   if (!NAME.test(given.name))
-    throw new TokenError("DIKAST_TOKEN_NAME", "a token's name may have up to 60 letters, digits, spaces, dots, underscores and hyphens");
+    throw new TokenError(
+      "DIKAST_TOKEN_NAME",
+      "a token's name may have up to 60 letters, digits, spaces, dots, underscores and hyphens",
+    );
   if (stored.some(({ name }) => name === given.name))
     throw new TokenError(
       "DIKAST_TOKEN_TAKEN",
@@ -120,6 +123,9 @@ function isToken({ name, hash, scopes, madeAt }: StoredToken): boolean {
 
 async function write(directory: string, tokens: readonly StoredToken[]): Promise<void> {
   if (!(await stat(directory).catch(() => undefined))?.isDirectory())
-    throw new TokenError("DIKAST_NO_DIRECTORY", `${directory} does not exist; start a node there or run \`dikast init\``);
+    throw new TokenError(
+      "DIKAST_NO_DIRECTORY",
+      `${directory} does not exist; start a node there or run \`dikast init\``,
+    );
   await writeAtomic(path.join(directory, TOKENS_FILE), `${JSON.stringify({ tokens }, null, 2)}\n`, { mode: 0o600 });
 }
