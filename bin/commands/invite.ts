@@ -17,9 +17,9 @@ interface InviteOptions extends SharedOptions {
 
 export function registerInvite(program: Command): void {
   withSharedOptions(program.command("invite"))
-    .description("show the invite of the contest that this sage serves: as text, as a QR code, or as a file")
-    .option("--qr", "as a QR code on the terminal")
-    .option("--out <file>", "into a file, which `dikast join FILE` takes")
+    .description("show this contest's invite as text or as a QR code, or write it to a file")
+    .option("--qr", "show it as a QR code")
+    .option("--out <file>", "write it to a file for `dikast join FILE`")
     .option(
       "--valid <duration>",
       "an invite that expires, such as 2h or 30m (with `registration: token`)",
@@ -33,12 +33,12 @@ export function registerInvite(program: Command): void {
       const untilMs = options.valid === undefined ? null : Date.now() + options.valid;
       const { invite, expires } = await ask(options, { type: "invite", untilMs });
       if (invite === null) {
-        throw new CommandError("DIKAST_NO_SAGE", "this node is no sage: ask the organizer for the invite");
+        throw new CommandError("DIKAST_NO_SAGE", "this node is not a sage; ask the organizer for the invite");
       }
       if (untilMs !== null && !expires) {
         throw new CommandError(
           "DIKAST_NO_TOKEN",
-          "the invite of a contest without token cannot expire: set `registration: token` or `registration_closes` in contest.yaml",
+          "the invite of a contest without a token cannot expire: set `registration: token` or `registration_closes` in contest.yaml",
         );
       }
       if (options.out !== undefined) {

@@ -42,7 +42,7 @@ function peersText(peers: readonly PeerView[], connections: readonly PeerStatus[
     const standing = peer.standing === "good" ? leads || "-" : styled("red", peer.standing);
     return [nameOf(peer.peer), peer.role, `${peer.cluster ?? "-"}`, standing, ...connectionCells(peer.peer)];
   });
-  // Sages and observers are not on the roster, and before the start nobody is.
+  // Sages and observers are not on the roster, and before the start there is no roster.
   const others = connections.filter(({ id, connected }) => connected && !names.has(id));
   const header = ["name", "role", "cluster", "leads", "connected", "path", "round trip", "address"];
   return table([

@@ -1,4 +1,4 @@
-/** `dikast status`: where the contest and the own node are. */
+/** `dikast status`: the state of the contest and of this node. */
 import type { Command } from "commander";
 import { formatDuration } from "../../src/model/format.ts";
 import type { Status } from "../../sessions/index.ts";
@@ -13,7 +13,7 @@ import { counted, print, printable, printJson, shortId, styled, table, widthOf }
 
 export function registerStatus(program: Command): void {
   withSharedOptions(program.command("status"))
-    .description("show where the contest and your node are")
+    .description("show the state of the contest and of your node")
     .addHelpText("after", "\nExample:\n  dikast status --json | jq .status.phase\n")
     .action(async (options: SharedOptions) => {
       await withApi(options, async (api) => {
@@ -69,17 +69,17 @@ function registeredText({ registered: nodes, guests = 0, role, phase }: Status, 
 
 function phaseText(status: Status, { pausedFor }: People): string {
   const { phase, paused, frozen, final, session } = status;
-  if (paused) return styled("yellow", `paused${pausedFor === "" ? "" : `: ${printable(pausedFor)}`}; its clock stands`);
+  if (paused) return styled("yellow", `paused${pausedFor === "" ? "" : `: ${printable(pausedFor)}`}; the clock is stopped`);
   const notes = [
     session === null ? "" : `session ${session}`,
-    frozen ? "board frozen" : "",
+    frozen ? "scoreboard frozen" : "",
     final ? "results final" : "",
   ];
   return [phase, ...notes.filter((note) => note !== "")].join(", ");
 }
 
 function endText({ phase, endsAt, durationMs, paused }: Status): string {
-  if (paused) return "moves along with the pause";
+  if (paused) return "postponed by the length of the pause";
   if (endsAt === null) return durationMs === null ? "not set" : `${formatDuration(durationMs)} after the start`;
   return phase === "running" ? `${time(endsAt)} (${formatDuration(endsAt - Date.now())} left)` : time(endsAt);
 }

@@ -15,7 +15,7 @@ import { hostsMissing } from "../support/test-hosts.ts";
 import { PACKAGE, type Tree, writeTree } from "../support/trees.ts";
 import { Internet, type Machine } from "./internet.ts";
 
-const PATIENCE_MS = 90_000;
+const TIMEOUT_MS = 90_000;
 
 /** The reason to skip a test that needs namespaces and these programs; false if it can run. */
 export function missing(...programs: readonly string[]): string | false {
@@ -30,7 +30,7 @@ export function missing(...programs: readonly string[]): string | false {
 }
 
 /** Like `eventually`, but it looks only twice a second, because each look costs the nodes processor time. */
-export async function until(what: string, holds: () => boolean | Promise<boolean>, ms = PATIENCE_MS): Promise<number> {
+export async function until(what: string, holds: () => boolean | Promise<boolean>, ms = TIMEOUT_MS): Promise<number> {
   const startedMs = Date.now();
   while (!(await holds())) {
     assert.ok(Date.now() - startedMs < ms, `not within ${ms} ms: ${what}`);
@@ -83,13 +83,13 @@ export class Node {
     const watched = withApi({ dataDir: this.dataDir }, async (api) => {
       for await (const update of api.stream({ type: "watch", submission })) last = update;
     });
-    await within(`${this.machine.name} gets a verdict`, watched, PATIENCE_MS, () => JSON.stringify(last));
+    await within(`${this.machine.name} gets a verdict`, watched, TIMEOUT_MS, () => JSON.stringify(last));
     assert.match(JSON.stringify(last), /"verdict":"AC"/);
   }
 
   /** Runs a command such as `peers` against this node. */
   async command(...args: readonly string[]): Promise<Ran> {
-    return await start([...args, "--data-dir", this.dataDir], {}, PATIENCE_MS, this.machine.through).ended;
+    return await start([...args, "--data-dir", this.dataDir], {}, TIMEOUT_MS, this.machine.through).ended;
   }
 
   notices(type: string): readonly Readonly<Record<string, unknown>>[] {
@@ -152,16 +152,16 @@ export class Contest {
 
   /** Runs a command on a machine that has not joined. */
   async command(machine: Machine, ...args: readonly string[]): Promise<Ran> {
-    return await start(args, this.#environment(machine), PATIENCE_MS, machine.through).ended;
+    return await start(args, this.#environment(machine), TIMEOUT_MS, machine.through).ended;
   }
 
   async #start(machine: Machine, args: readonly string[], environment = {}): Promise<Node> {
     const variables = { ...this.#environment(machine), ...environment };
-    const running = start([...args, "--json", "--stop-with-input"], variables, 10 * PATIENCE_MS, machine.through);
+    const running = start([...args, "--json", "--stop-with-input"], variables, 10 * TIMEOUT_MS, machine.through);
     const node = new Node(machine, variables.DIKAST_DATA_DIR, running);
     this.#nodes.push(node);
     const failed = running.ended.then(({ stdout, stderr }) => assert.fail(`${machine.name} ended: ${stdout}${stderr}`));
-    node.id = (await Promise.race([lineOf(running, "ready", PATIENCE_MS), failed]))["node"] as string;
+    node.id = (await Promise.race([lineOf(running, "ready", TIMEOUT_MS), failed]))["node"] as string;
     return node;
   }
 

@@ -1,6 +1,9 @@
 /** Machines behind home routers. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { ask } from "../../bin/support/api.ts";
+import { start } from "../support/command.ts";
+import { within } from "../support/eventually.ts";
 import { all, Contest, missing, type Node, until } from "./contest.ts";
 
 const skip = missing();
@@ -36,27 +39,32 @@ test("internet: nine homes: connect directly, and carry on for two sessions afte
   await until("the two are direct as well", async () => (await directShare(nodes)) === 1);
 });
 
-test("internet: a symmetric NAT: holds two relays, and gets verdicts after the sage dies", { skip }, async (t) => {
+/** Makes the native library fail to load, as it does on a platform without a prebuilt one. */
+const WITHOUT_LIBRARY = `--import data:text/javascript,${encodeURIComponent(
+  `process.getBuiltinModule("node:module").registerHooks({ resolve: (name, context, next) =>
+    next(name === "node-datachannel" ? "not-installed" : name, context) });`,
+)}`;
+
+test("internet: a symmetric NAT, and a node that cannot punch: get verdicts after the sage dies", { skip }, async (t) => {
   const contest = new Contest(t);
   const { internet } = contest;
   const sage = await contest.sage(internet.public("sage"));
-  const machines = [
-    internet.home("sym", "symmetric"),
-    internet.public("pub"),
-    internet.home("h1"),
-    internet.home("h2"),
-  ];
-  const nodes = await contest.join(machines);
-  const [symmetric, reachable, ...homes] = nodes as [Node, Node, ...Node[]];
-  await contest.open(sage, nodes);
+  const nodes = await contest.join([internet.home("sym", "symmetric"), internet.public("pub"), internet.home("h1")]);
+  const [plain] = (await contest.join([internet.home("h2")], [], { NODE_OPTIONS: WITHOUT_LIBRARY })) as [Node];
+  const [symmetric, reachable, home] = nodes as [Node, Node, Node];
+  await contest.open(sage, [...nodes, plain]);
   await symmetric.getsAccepted();
-  await until("it is direct to the reachable one", async () => await symmetric.isDirectTo([reachable]));
+  const holdsBoth = async (): Promise<boolean> =>
+    (await ask({ dataDir: symmetric.dataDir }, { type: "connections" })).network?.relays.join() === `${sage.id},${reachable.id}`;
+  await until("it holds both relays", holdsBoth);
+  const doctor = start(["doctor", "--data-dir", plain.dataDir], { NODE_OPTIONS: WITHOUT_LIBRARY });
+  assert.match((await doctor.ended).stdout, /transports +hole punching is not available/);
 
   await sage.kill();
-  await symmetric.getsAccepted();
+  await Promise.all([symmetric.getsAccepted(), plain.getsAccepted()]);
   const through = { type: "relayed", relay: reachable.id };
-  await until("it reaches the homes", async () => (await symmetric.pathsTo(homes)).every(Boolean));
-  assert.deepEqual(await symmetric.pathsTo(homes), [through, through]);
+  await until("it reaches the homes", async () => (await symmetric.pathsTo([home, plain])).every(Boolean));
+  assert.deepEqual(await symmetric.pathsTo([home, plain]), [through, through]);
 });
 
 test("internet: an address changes during the contest: the node is back within 15 s", { skip }, async (t) => {
@@ -83,4 +91,8 @@ test("internet: an address changes during the contest: the node is back within 1
   const isAtNewAddress = async (node: Node): Promise<boolean> =>
     JSON.stringify(await node.pathsTo([moved])).includes(`"${moved.machine.ip}:`);
   await until("the others are direct to the new address", async () => await all(others, isAtNewAddress));
+
+  // The native library's threads must not keep a stopped node alive.
+  await moved.command("stop");
+  assert.equal((await within("the node exits", moved.running.ended, 20_000)).code, 0);
 });

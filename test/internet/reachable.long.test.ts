@@ -17,7 +17,7 @@ for (const [setup, machine] of Object.entries(SETUPS)) {
   }, async (t) => {
     const contest = new Contest(t);
     const host = machine(contest.internet, "sage");
-    // Before anybody has connected, nobody can tell a sage behind 1:1 NAT what its address is.
+    // A sage behind 1:1 NAT cannot learn its address before a peer has connected.
     const sage = await contest.sage(
       host,
       setup.includes("NAT") ? ["--port", "9000", "--announce", `${host.ip}:9000`] : [],

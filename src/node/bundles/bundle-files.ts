@@ -1,6 +1,6 @@
 /**
- * Bundles on disk. A bundle is named by the hash of its index, the index holds the hash of every chunk: so each chunk is
- * verified by itself, whatever peer it came from, and a broken-off fetch goes on where it stopped.
+ * Bundles on disk. A bundle is named by the hash of its index, and the index holds the hash of every chunk. Each chunk
+ * can therefore be verified on its own, whichever peer sent it, and an interrupted download resumes.
  */
 import { hash as digest, randomUUID } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
@@ -50,7 +50,7 @@ export class BundleFiles {
     this.#directory = directory;
   }
 
-  /** What this node can give of a bundle, complete or not; undefined: nothing. */
+  /** The chunks of a complete or partial bundle that this node can upload; undefined if it has none. */
   async holding(id: Hash): Promise<Holding | undefined> {
     const partial = this.#partials.get(id);
     if (partial !== undefined) return partial;
@@ -160,7 +160,7 @@ export class BundleFiles {
     }
   }
 
-  /** Begins or goes on with a fetch: which chunks are missing, and where to put them. */
+  /** Starts or resumes a download. The result lists the missing chunks and stores them. */
   async resume(id: Hash, encodedIndex: Uint8Array): Promise<PartialBundle | undefined> {
     const index = openIndex(id, encodedIndex);
     if (index === undefined) return undefined;
@@ -214,7 +214,7 @@ export class BundleFiles {
   }
 }
 
-/** What a node can give of a bundle. */
+/** The chunks of a bundle that a node can upload. */
 export interface Holding {
   readonly index: BundleIndex;
   readonly encodedIndex: Uint8Array;

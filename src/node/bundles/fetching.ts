@@ -19,14 +19,16 @@ const SOURCES_MAX = 6;
 const WANTED_PER_QUESTION = 24;
 /** A peer with nothing new is asked again after this. */
 const AGAIN_MS = 120;
-/** … and makes room for another one after so many fruitless questions; sooner where few are asked at a time. */
+/**
+ * After this many requests without a chunk, a peer is replaced by another; sooner if only a few are asked at a time.
+ */
 const FRUITLESS_MAX = 12;
 const FRUITLESS_OF_FEW_MAX = 3;
-/** No peer gave anything for so long: the peers that have it all are asked for what they would leave to others. */
+/** After this long without a chunk, peers are also asked for the chunks that they would leave to others. */
 const INSIST_MS = 1_500;
-/** Nothing came from anybody for so long: this try is over. */
+/** After this long without a chunk, the attempt ends. */
 const STALLED_MS = 8_000;
-/** A peer that failed is left alone for so long within one try. */
+/** A peer that failed is not asked again for this long. */
 const FAILED_MS = 3_000;
 const TICK_MS = 100;
 const NOTHING = new Uint8Array();

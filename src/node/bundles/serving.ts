@@ -15,14 +15,14 @@ import { answer, bitsOf, BUNDLE_PROTOCOL, CHUNKS_PER_ANSWER, question, QUESTION_
 
 /** Answers with chunks at the same time: a few MiB in memory, and short waits. */
 const UPLOADS_MAX = 6;
-/** Waiting for their turn; more are told to come back. */
+/** Requests that may wait for their turn. Further ones get no chunks and are repeated. */
 const UPLOADS_WAITING_MAX = 256;
-/** A chunk leaves this node so often in `GIVEN_WINDOW_MS`; other peers then ask those that have got it. */
+/** How often a chunk is uploaded in `GIVEN_WINDOW_MS`. Further peers must ask those that have received it. */
 const GIVEN_MAX = 2;
 const GIVEN_WINDOW_MS = 60_000;
 /** Bundles whose chunks are counted; the counts of others are forgotten. */
 const COUNTED_BUNDLES_MAX = 128;
-/** A stream that asks nothing for so long is closed. */
+/** A stream without a request for this long is closed. */
 const IDLE_MS_MAX = 30_000;
 
 export interface BundleCounters {
@@ -142,7 +142,7 @@ class Serving {
     return made;
   }
 
-  /** Undefined: too many wait; the peer gets what this node has to tell, and asks again. */
+  /** Returns undefined if too many are waiting. The peer then gets an answer without chunks, and asks again. */
   async #turn(): Promise<(() => void) | undefined> {
     if (this.#uploads >= UPLOADS_MAX) {
       if (this.#turns.length >= UPLOADS_WAITING_MAX) return undefined;

@@ -1,6 +1,6 @@
 /**
- * `/dikast/bundle/2`: on one stream a peer asks about one bundle as often as it likes. The first answer carries the index; each answer tells
- * what the peer has, and which of the wanted chunks follow, one frame each.
+ * `/dikast/bundle/2`: a peer sends any number of requests on one stream. The first answer carries the index. Each
+ * answer lists the chunks that the sender has, and the wanted chunks that follow, one per frame.
  */
 import { codec } from "../../model/index.ts";
 import { BUNDLE_CHUNKS_MAX } from "../network/limits.ts";

@@ -1,6 +1,6 @@
 /**
- * The contests of a data directory. Its first one lies in the directory itself, as it always did; each further one has a place of its own
- * below `contests/`, with its own store, problems, log and socket. The key is the directory's: one identity for all of them.
+ * The contests of a data directory. The first is stored in the directory itself. Each further one has a folder below
+ * `contests/` with its own store, problems, log and socket. All of them share the directory's key.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
@@ -16,7 +16,7 @@ const FOLDER_DIGITS = 12;
 const PREFIX_DIGITS_MIN = 4;
 const ROLES = ["participant", "juror", "observer", "sage"] as const;
 
-/** What a node takes part in; kept, so that it starts again without the invite. */
+/** The contest that a node takes part in. It is saved so that the node can restart without the invite. */
 export interface Membership {
   readonly role: (typeof ROLES)[number];
   readonly contest: ContestId;
@@ -43,7 +43,7 @@ export async function saveMembership(directory: string, membership: Membership):
   await writeAtomic(path.join(directory, MEMBERSHIP_FILE), text, { mode: 0o600 });
 }
 
-/** What one place took part in last; undefined: nothing, or its file is damaged. */
+/** The last membership of a contest folder; undefined if there is none or its file is damaged. */
 export function membershipIn(directory: string): Membership | undefined {
   try {
     const text = readFileSync(path.join(directory, MEMBERSHIP_FILE), "utf8");
@@ -116,7 +116,7 @@ export function contestsNamed(root: string, text: string): readonly KnownContest
   return wanted.length < PREFIX_DIGITS_MIN ? [] : all.filter(({ contest }) => (contest as string).startsWith(wanted));
 }
 
-/** Where this contest lies, or will. */
+/** The folder in which this contest is or will be stored. */
 export function placeOfContest(root: string, contest: string): string {
   return (
     contestsIn(root).find((known) => known.contest === contest)?.directory ??
@@ -139,7 +139,7 @@ export function freePlace(root: string, name: string): string {
   }
 }
 
-/** The data directory of a place, should somebody name the place itself. */
+/** The data directory of a contest folder, in case the user named the folder itself. */
 export function rootOf(directory: string): string {
   const above = path.dirname(directory);
   const root = path.dirname(above);

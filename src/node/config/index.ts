@@ -1,6 +1,5 @@
 /**
- * What a node is told from outside: settings from command line, environment and file, and invites. Light: small commands
- * import this without the node itself.
+ * A node's settings and invites. Small commands import this without loading the node.
  *
  * ```ts
  * const settings = await loadSettings({ flags, environment: process.env, workingDirectory: process.cwd() });

@@ -1,7 +1,7 @@
 /**
- * Invites: `dikast://<contest id>/v2/token/<token>/sage/<node id>/<multiaddr>/<multiaddr>…/sage/…/check/<checksum>`. Short enough to be
- * mailed; all else comes from the sage, signed. Letters, digits and `:/.-_` only: no shell of any system does anything with them, so an
- * invite needs no quotes. The checksum tells a typing error before anything is asked or kept.
+ * Invites: `dikast://<contest id>/v2/token/<token>/sage/<node id>/<multiaddr>…/sage/…/check/<checksum>`. An invite is
+ * short enough to mail; everything else comes from the sage, signed. It needs no quotes in any shell. The checksum
+ * catches a typing error before anything is requested or stored.
  *
  * The older form `dikast://<contest id>?v=1&sage=<multiaddr>/p2p/<node id>&token=…` is read as well.
  */

@@ -1,6 +1,6 @@
 /**
- * Contests on the local network, by DNS-SD over mDNS (`_dikast._tcp.local`): a sage answers who asks; a first page asks when
- * somebody presses its button.
+ * Finds contests on the local network by DNS-SD over mDNS (`_dikast._tcp.local`). A sage answers queries, and the first
+ * page sends one when the user presses its button.
  *
  * ```ts
  * const telling = new Telling({ listen, contest: () => ({ contest, name, sage, isOpen }), onFault });

@@ -1,4 +1,4 @@
-/** Asks this machine's local networks for contests, once, when somebody wants to know. */
+/** Searches this machine's local networks for contests, once per request. */
 import { randomInt } from "node:crypto";
 import { createSocket, type Socket } from "node:dgram";
 import { networkInterfaces } from "node:os";
@@ -17,7 +17,7 @@ const CONTESTS_FROM_ONE_MAX = 3;
 
 let ongoing: Promise<readonly NearbyContest[]> | undefined;
 
-/** Who asks meanwhile gets the same answer. */
+/** Concurrent callers share one search. */
 export async function lookNearby(): Promise<readonly NearbyContest[]> {
   ongoing ??= look().finally(() => (ongoing = undefined));
   return await ongoing;
@@ -41,7 +41,7 @@ async function look(): Promise<readonly NearbyContest[]> {
 class Found {
   readonly #id: number;
   readonly #contests = new Map<string, NearbyContest>();
-  /** Who told which. */
+  /** The contests that each address has advertised. */
   readonly #from = new Map<string, Set<string>>();
   #messages = 0;
 
@@ -80,7 +80,7 @@ async function openSocket({ address, isNear }: Place, found: Found): Promise<Soc
   socket.on("message", (message, from) => {
     if (from.port === MDNS_PORT && isNear(from.address)) found.hear(message, from.address);
   });
-  // An own port: answers come to it alone, and no other program's is needed.
+  // A private port receives only the answers to this query, and conflicts with no other program.
   socket.bind({ port: 0, address }, () => {
     isBound = true;
     try {

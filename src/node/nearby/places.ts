@@ -1,9 +1,9 @@
-/** Where this machine meets others on a local network. */
+/** This machine's interfaces on local networks. */
 import { BlockList } from "node:net";
 import type { NetworkInterfaceInfo } from "node:os";
 
 export interface Place {
-  /** IPv4, of an own interface. */
+  /** The interface's IPv4 address. */
   readonly address: string;
   /** Whether an address is on the interface's network: only neighbours are talked to. */
   readonly isNear: (address: string) => boolean;

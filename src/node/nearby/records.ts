@@ -1,6 +1,6 @@
 /**
- * A contest as DNS-SD records (RFC 6763) in mDNS messages (RFC 6762), from and to bytes; pure. What arrives is from strangers: it is bounded
- * before it is parsed, and what is malformed counts as not said.
+ * Encodes and decodes a contest as DNS-SD records (RFC 6763) in mDNS messages (RFC 6762). Messages come from strangers,
+ * so their size is checked before parsing, and malformed ones are ignored.
  */
 import { type Answer, AUTHORITATIVE_ANSWER, decode, encode, type Packet, type Question } from "dns-packet";
 import { type ContestId, type NodeId, parseHash } from "../../model/index.ts";
@@ -15,7 +15,7 @@ export interface ToldContest {
   /** IPv4, of the interface that the question came through. */
   readonly address: string;
   readonly port: number;
-  /** Whether everybody may register: only then is the invite told. */
+  /** Whether everybody may register. Only then is the invite advertised. */
   readonly isOpen: boolean;
   /** Version of the protocol that it follows; absent: 1. */
   readonly protocol?: number;
@@ -40,7 +40,7 @@ const SERVICES = "_services._dns-sd._udp.local";
 const MESSAGE_BYTES_MAX = 1_500;
 const HEADER_BYTES = 12;
 const RECORDS_MAX = 64;
-/** A sage tells one; more in one message are somebody's invention. */
+/** A sage advertises one contest, so a message with many is forged. */
 const CONTESTS_MAX = 4;
 const NAME_CHARACTERS_MAX = 200;
 /** A string of a TXT record has at most 255, with `name=`. */
@@ -55,7 +55,7 @@ export function questionFor(id: number): Uint8Array {
   return encode({ type: "query", id, questions: [{ type: "PTR", name: SERVICE }] });
 }
 
-/** What a sage says to a message; undefined: nothing. */
+/** A sage's reply to a message; undefined if there is none. */
 export function answerTo(message: Uint8Array, fromPort: number, told: ToldContest): Reply | undefined {
   const asked = decoded(message);
   if (asked?.type !== "query") return undefined;
@@ -90,7 +90,7 @@ function isStillKnown(known: Answer, record: Answer): boolean {
   );
 }
 
-/** The contests that an answer to the question `id` tells. */
+/** The contests in an answer to the query `id`. */
 export function contestsIn(message: Uint8Array, id: number): readonly NearbyContest[] {
   const told = decoded(message);
   if (told?.type !== "response" || told.id !== id) return [];
@@ -117,7 +117,7 @@ function contestOf(strings: readonly (string | Uint8Array)[]): NearbyContest | u
   if (text === undefined) return { contest, name, invite: null };
   const invite = parseInvite(text);
   if (typeof invite === "string" || invite.contest !== contest || invite.token !== null) return undefined;
-  // Written anew: nothing but the invite goes on.
+  // The invite is formatted again, so that no other text from the sender is passed on.
   return { contest, name, invite: formatInvite(invite) };
 }
 

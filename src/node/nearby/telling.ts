@@ -1,4 +1,4 @@
-/** A sage answers who asks on its local networks for contests. By itself it sends nothing. */
+/** A sage answers queries for contests on its local networks. It never sends unasked. */
 import { createSocket, type RemoteInfo, type Socket } from "node:dgram";
 import { networkInterfaces } from "node:os";
 import { type ListeningPlace, listeningPlaces } from "./places.ts";
@@ -11,9 +11,9 @@ export const MDNS_HOPS = 255;
 export interface TellingOptions {
   /** Multiaddrs with their ports. */
   readonly listen: readonly string[];
-  /** Undefined: there is nothing to tell now. */
+  /** Returns undefined if there is nothing to advertise now. */
   readonly contest: () => Omit<ToldContest, "address" | "port"> | undefined;
-  /** The network is not told: another program keeps the port for itself, … Said once until it works again. */
+  /** Advertising failed, for example because another program holds the port. Each failure is reported once. */
   readonly onFault: (error: Error) => void;
   /** How often it looks for networks that have come or gone. */
   readonly everyMs?: number;
@@ -27,7 +27,7 @@ const MESSAGES_PER_SECOND_MAX = 50;
 export class Telling {
   readonly #options: TellingOptions;
   readonly #sockets = new Map<string, Socket>();
-  /** What was said last of each address. */
+  /** The last error reported for each address. */
   readonly #faults = new Map<string, string>();
   readonly #timer: NodeJS.Timeout;
 

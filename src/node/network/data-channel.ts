@@ -75,7 +75,7 @@ export class Channel {
     this.#channel = this.#peer.createDataChannel("dikast", { negotiated: true, id: 0 });
     this.#channel.setBufferedAmountLowThreshold(BUFFERED_BYTES_MAX / 2);
     this.#channel.onOpen(() => this.#connect());
-    // The first message may be delivered before the news that the channel is open.
+    // The first message may be delivered before the event that the channel is open.
     this.#channel.onMessage((data) => typeof data !== "string" && this.#connect()?.onData(Buffer.from(data as Buffer)));
     this.#channel.onBufferedAmountLow(() => this.#connection?.onMuxerDrain());
     this.#channel.onClosed(() => this.close());

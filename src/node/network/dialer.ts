@@ -10,10 +10,10 @@ import { endpointOf, isOnOwnSubnet, scopeOf, withoutPeer } from "./addresses.ts"
 import type { Host } from "./host.ts";
 
 const NEXT_ADDRESS_MS = 100;
-/** WebSocket is the fallback, so TCP gets a head start. */
+/** WebSocket is the fallback, so TCP is tried first. */
 const WEBSOCKET_AFTER_MS = 700;
 /** A captive portal accepts every connection and then says nothing. */
-const HANDSHAKE_PATIENCE_MS = 4_000;
+const HANDSHAKE_WAIT_MS = 4_000;
 
 export interface DialOptions {
   readonly signal: AbortSignal;
@@ -73,7 +73,7 @@ export async function race(host: Host, steps: readonly DialStep[], timeoutMs: nu
         abortAllBut(controller);
         return connection;
       });
-      handshakes = handshakes.then(async () => await settledOrAfter(upgrade, HANDSHAKE_PATIENCE_MS));
+      handshakes = handshakes.then(async () => await settledOrAfter(upgrade, HANDSHAKE_WAIT_MS));
       return await upgrade;
     },
   });

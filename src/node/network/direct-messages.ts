@@ -22,7 +22,7 @@ export const MESSAGE_PROTOCOL = "/dikast/message/1";
 
 export interface DirectMessageEvents {
   onMessage(from: NodeId, message: SignedMessage): void;
-  /** The peer broke a bound or sent what does not parse; `fatal` when it did so too often. */
+  /** The peer exceeded a limit or sent a malformed frame. `fatal` is true if it has done so too often. */
   onFault(from: NodeId, fatal: boolean): void;
   onDropped(count: number): void;
   /** A message waits for a peer that is not connected. */
@@ -94,7 +94,7 @@ export class DirectMessages {
     void this.#write(peer, outgoing);
   }
 
-  /** What waits for a peer that disconnected, or was not yet sent, is kept for `OUTBOX_AGE_MS_MAX`. */
+  /** Unsent messages for a disconnected peer are kept for `OUTBOX_AGE_MS_MAX`. */
   disconnected(peer: NodeId): void {
     const outgoing = this.#outgoing.get(peer);
     if (outgoing !== undefined && !outgoing.writing) this.#breakOff(outgoing, new Error("disconnected"));
@@ -141,7 +141,7 @@ export class DirectMessages {
     if (outbox.size > 0 && !this.#stopped) setTimeout(() => this.flush(peer), 50).unref();
   }
 
-  /** What the stream may not have sent waits for the next one; frames that arrive twice are the same message twice. */
+  /** Frames that may not have been sent are queued for the next stream. Receivers tolerate duplicates. */
   #breakOff(outgoing: Outgoing, reason: Error): void {
     const unsent = outgoing.writer?.abort(reason) ?? [];
     outgoing.writer = undefined;

@@ -1,7 +1,7 @@
 /**
- * Writes frames on one stream for as long as it lives. libp2p's `lpStream` adds listeners to the stream when it is made, so there is one
- * for each stream. A stream says `drain` when its muxer takes more, though megabytes may still wait in its own buffer, and is aborted when
- * that overflows: so this waits until there is room.
+ * Writes frames to one stream. There is one writer per stream, because `lpStream` adds listeners when it is created. A
+ * stream emits `drain` while megabytes may still be in its own buffer, and is aborted when that overflows, so the
+ * writer waits for room.
  */
 import type { Stream } from "@libp2p/interface";
 import { type Frames, framesOf } from "./frames.ts";

@@ -5,7 +5,7 @@ import { InvalidDataLengthLengthError, type LengthPrefixedStream, lpStream } fro
 export type Frames = LengthPrefixedStream<Stream>;
 
 export interface FrameLimits {
-  /** Of one frame, in bytes. */
+  /** The largest frame in bytes. */
   readonly maxDataLength: number;
   /** Bytes that may wait unread. */
   readonly maxBufferSize?: number;

@@ -61,7 +61,7 @@ export class Gossip {
 
   publish(message: SignedMessage, onDropped: (count: number) => void): void {
     const data = encodeMessage(message);
-    // Said again by the protocol because somebody has not heard it.
+    // The protocol repeats a message because a peer has missed it.
     this.#forget(data);
     this.#host.services.gossip.publish(this.#topic, data).catch(() => onDropped(1));
   }

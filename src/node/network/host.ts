@@ -89,7 +89,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
         runOnLimitedConnection: true,
         fallbackToFloodsub: false,
         allowedTopics: [options.topic],
-        // What gossip misses is fetched from the log: fewer copies, and less talk of them.
+        // A node fetches missed gossip from the log, so fewer copies and announcements are enough.
         Dhi: 8,
         Dlazy: 3,
         gossipFactor: 0.1,

@@ -6,7 +6,7 @@ import { invariant, parseNodeId } from "../../model/index.ts";
 import { AddressBook } from "./address-book.ts";
 import type { Connectivity } from "./connectivity.ts";
 import { DirectMessages } from "./direct-messages.ts";
-import { DistributedTable } from "./distributed-table.ts";
+import { Dht } from "./dht.ts";
 import { Gossip } from "./gossip.ts";
 import { createHost, type Host, startHost } from "./host.ts";
 import {
@@ -41,7 +41,7 @@ export interface Libp2pNetworkOptions extends TraversalOptions {
   readonly serves?: boolean;
   /** Connections at once. */
   readonly connectionsMax?: number;
-  /** When the distributed table starts; the default leaves the first seconds to others. */
+  /** When the DHT starts. The default leaves the first seconds to more urgent work. */
   readonly tableAfterMs?: number;
   /** With fewer known peers it does not. */
   readonly tablePeersMin?: number;
@@ -57,7 +57,7 @@ export class Libp2pNetwork implements Network {
   readonly #peers: PeerManager;
   readonly #direct: DirectMessages;
   readonly #gossip: Gossip;
-  readonly #table: DistributedTable;
+  readonly #table: Dht;
   readonly #traversal: Traversal;
   readonly #counters = { sent: 0, received: 0, published: 0, gossiped: 0, dropped: 0, malformed: 0 };
   #handlers: NetworkHandlers | undefined;
@@ -73,7 +73,7 @@ export class Libp2pNetwork implements Network {
     this.#book = new AddressBook(id);
     this.#gossip = new Gossip(host, topic);
     const tablePeersMin = options.tablePeersMin ?? TABLE_PEERS_MIN;
-    this.#table = new DistributedTable(host, () => this.#book.all().length >= tablePeersMin, options.tableAfterMs);
+    this.#table = new Dht(host, () => this.#book.all().length >= tablePeersMin, options.tableAfterMs);
     this.#traversal = new Traversal(host, id, this.#book, options, {
       connected: () => this.#peers.connectedPeers(),
       dial: (peer, addresses) => {
@@ -153,7 +153,7 @@ export class Libp2pNetwork implements Network {
     return this.#book.all().map((peer) => this.#traversal.statusOf(peer, this.#peers.isConnected(peer.id)));
   }
 
-  /** What the clocks of some connected peers say, sages first. */
+  /** Reads the clocks of a few connected peers, sages first. */
   async clocks(): Promise<readonly ClockReading[]> {
     const connected = this.#book.all().filter(({ id }) => this.#peers.isConnected(id));
     const asked = connected.toSorted((a, b) => Number(b.keep) - Number(a.keep)).slice(0, CLOCKS_ASKED_MAX);
@@ -191,7 +191,7 @@ export class Libp2pNetwork implements Network {
     if (chosen !== undefined) this.#peers.want(chosen.id);
   }
 
-  /** What is known of whether others can dial this node. */
+  /** Whether others can dial this node. */
   reach(): ReachStatus {
     return this.#traversal.reach();
   }

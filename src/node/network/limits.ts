@@ -4,16 +4,16 @@ import { MESSAGE_BYTES_MAX } from "../../model/index.ts";
 /** One frame of a direct stream or of gossip: a signed message and its envelope. */
 export const FRAME_BYTES_MAX = MESSAGE_BYTES_MAX + 64 * 1024;
 
-/** What a muxed stream buffers unread: two of the largest frames, so that a reader that keeps up never overflows it. */
+/** The unread bytes of a stream. With two of the largest frames, a reader that keeps up never overflows it. */
 export const STREAM_READ_BUFFER_BYTES_MAX = 2 * FRAME_BYTES_MAX;
 
-/** What waits to be written on one stream; Yamux itself has no limit. A peer that reads nothing costs no more than this. */
+/** The unwritten bytes of a stream. Yamux has no limit, so this bounds the cost of a peer that reads nothing. */
 export const STREAM_WRITE_BUFFER_BYTES_MAX = 2 * FRAME_BYTES_MAX;
 
-/** A peer that takes nothing of what is written to it for so long has its stream ended. */
+/** A stream is reset if its peer reads nothing for this long. */
 export const WRITE_STALL_MS_MAX = 20_000;
 
-/** Waiting for one peer in the outbox; what does not fit is dropped, the protocol asks again. */
+/** The outbox for one peer. Messages that do not fit are dropped, and the protocol repeats them. */
 export const OUTBOX_MESSAGES_MAX = 2_000;
 export const OUTBOX_BYTES_MAX = 4 * MESSAGE_BYTES_MAX;
 
@@ -25,7 +25,7 @@ export const OUTBOX_PEERS_MAX = 2_000;
 
 /** Frames of one peer that do not parse or break a bound before its connection is closed. */
 export const PEER_FAULTS_MAX = 10;
-/** How long a peer that was closed for faults may not come back. */
+/** How long a peer is refused after it was disconnected for faults. */
 export const PEER_BAN_MS = 60_000;
 
 /** Connections in all. */
@@ -38,7 +38,9 @@ export const CONNECTIONS_TAKEN_SHARE = 0.9;
 export const CONNECTION_STAY_MS = 3_000;
 /** A connection to a sage that ended before was a visit. */
 export const CONNECTION_LASTS_MS = 60_000;
-/** A node with so many other connections leaves a sage that hung up alone for a while, unless a message waits for it. */
+/**
+ * A node with this many other connections waits before it redials a sage that hung up, unless it has a message for it.
+ */
 export const CONNECTIONS_ENOUGH = 8;
 export const SAGE_REDIAL_MS = 60_000;
 
@@ -48,27 +50,27 @@ export const INBOUND_CONNECTIONS_PENDING_MAX = 100;
 
 /** With so few known peers everybody is connected to everybody (one hop for every vote). */
 export const FULL_MESH_PEERS_MAX = 24;
-/** Connections that a node of a larger network keeps open by itself; gossip needs about a dozen. */
+/** The connections that a node keeps open in a large network. Gossip needs about a dozen. */
 export const CONNECTIONS_WANTED = 12;
 
 /** Remembered peers, in memory and in the store. */
 export const PEERS_KNOWN_MAX = 10_000;
 export const ADDRESSES_PER_PEER_MAX = 8;
 export const ADDRESS_CHARACTERS_MAX = 200;
-/** Peers told to another peer in one answer. */
+/** The peers listed in one answer. */
 export const PEERS_TOLD_MAX = 128;
-/** One answer tells everybody in a smaller network: the distributed table would find nobody else. */
+/** In a smaller network one answer lists every peer, so the DHT would find no more. */
 export const TABLE_PEERS_MIN = PEERS_TOLD_MAX;
 
 /** How often a random connected peer is asked whom it knows. */
 export const ASK_AGAIN_MS = 20_000;
 
-/** At most one look-up in the distributed table in this time. */
+/** At most one DHT look-up starts in this time. */
 export const FIND_EVERY_MS = 1_000;
 
 /** Dials at the same time. */
 export const DIALS_MAX = 8;
-/** Where every machine is busy, a handshake takes seconds; given up half way, it is begun anew. */
+/** On busy machines a handshake takes seconds, and abandoning it only adds work. */
 export const DIAL_TIMEOUT_MS = 10_000;
 /** The first redial comes soon (a restarted process), then ever more rarely, but it never stops (protocol.md §8). */
 export const REDIAL_FIRST_MS = 250;
@@ -99,7 +101,7 @@ export const BUNDLE_CHUNK_BYTES = 256 * 1024;
 /** One problem package, packed. */
 export const BUNDLE_BYTES_MAX = 1024 * 1024 * 1024;
 export const BUNDLE_CHUNKS_MAX = BUNDLE_BYTES_MAX / BUNDLE_CHUNK_BYTES;
-/** A peer that sends nothing for so long is given up for this fetch. */
+/** A download gives up on a peer that sends nothing for this long. */
 export const BUNDLE_READ_TIMEOUT_MS = 10_000;
 /** Bundle streams that one peer may have open to this node. */
 export const BUNDLE_STREAMS_PER_PEER_MAX = 4;

@@ -60,8 +60,8 @@ interface NoiseDecoder {
 }
 
 /**
- * Noise finds the end of each read by an error with a stack trace: a twentieth of what a node does. A length that has not come yet is
- * told as 0 here, and the decoder waits for its two bytes all the same.
+ * Noise detects the end of each read by throwing an error with a stack trace, which costs a twentieth of a node's time.
+ * This decoder returns 0 for an incomplete length, and Noise still waits for its two bytes.
  */
 function withQuietReads(connection: MessageStream): MessageStream {
   // Noise keeps it to itself (`test/node/network/muxer.test.ts` notices when it moves).
@@ -79,8 +79,8 @@ function withThrift(muxer: Muxer): Muxer {
 }
 
 /**
- * A write to a dead connection throws. js-yamux makes two where nobody catches that, which ends the process: it opens a stream in a
- * microtask, and says goodbye in a listener.
+ * A write to a dead connection throws. js-yamux makes two such writes outside any `try`, which would end the process:
+ * it opens a stream in a microtask, and sends its goodbye in a listener.
  */
 function withQuietEnd(muxer: Muxer): Muxer {
   const create = muxer.onCreateStream.bind(muxer);
@@ -119,7 +119,7 @@ function renewingLate(stream: MuxedStream): MuxedStream {
     // Before that it also opens the stream, or accepts it.
     if (isEstablished(stream) && unrenewedBytes < RENEWED_BYTES) return;
     renew();
-    // A stream that is paused renews nothing until it goes on.
+    // A paused stream does not renew its window until it resumes.
     if (isEstablished(stream)) unrenewedBytes = 0;
   };
   return stream;

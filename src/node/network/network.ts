@@ -1,5 +1,5 @@
 /**
- * What the driver asks of a network and hears from it. The real one is `libp2p-network.ts`; tests use an in-memory one
+ * The interface between the driver and a network. `libp2p-network.ts` is the real one; tests also use an in-memory one
  * that passes the same compliance suite (`test/compliance/network.ts`).
  */
 import type { NodeId, SignedMessage } from "../../model/index.ts";

@@ -1,7 +1,7 @@
 /**
- * Asks a peer whom it knows (`/dikast/peers/1`) and tells it where the asker listens: of two nodes that ask the same sage,
- * the later one hears of the earlier one, so a small network is fully connected within one round. Answers are hints;
- * the node that is dialled proves its identity.
+ * Asks a peer for the peers that it knows (`/dikast/peers/1`), and gives it this node's addresses. Of two nodes that
+ * ask the same sage, the later one learns of the earlier one, so a small network connects within one round. Answers are
+ * only hints, because a dialled node proves its identity.
  */
 import type { Connection, Stream } from "@libp2p/interface";
 import { codec, type NodeId } from "../../model/index.ts";
@@ -21,10 +21,10 @@ const ANSWER_BYTES_MAX = PEERS_TOLD_MAX * (100 + ADDRESSES_PER_PEER_MAX * (ADDRE
 const ASK_BYTES_MAX = 16 + ADDRESSES_PER_PEER_MAX * (ADDRESS_CHARACTERS_MAX + 4);
 const ASK_TIMEOUT_MS = 5_000;
 
-/** `learn` hears where the asker listens, before `tell` is asked for the answer. */
+/** `learn` gets the client's addresses before `tell` is called for the answer. */
 export async function answerPeerRequests(
   host: Host,
-  learn: (asker: NodeId, addresses: readonly string[]) => void,
+  learn: (client: NodeId, addresses: readonly string[]) => void,
   tell: () => ToldPeers,
 ): Promise<void> {
   const answer = async (stream: Stream, connection: Connection): Promise<void> => {
@@ -32,9 +32,9 @@ export async function answerPeerRequests(
       const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
       const frames = framesOf(stream, { maxDataLength: ASK_BYTES_MAX });
       const question = codec.decode(addressList, (await frames.read({ signal })).subarray(), ASK_BYTES_MAX);
-      const asker = nodeIdOf(connection.remotePeer);
-      if (asker === undefined || question === undefined) throw new Error("malformed question");
-      learn(asker, question);
+      const client = nodeIdOf(connection.remotePeer);
+      if (client === undefined || question === undefined) throw new Error("malformed question");
+      learn(client, question);
       await frames.write(codec.encode(peerList, tell().slice(0, PEERS_TOLD_MAX)), { signal });
       await stream.close({ signal });
     } catch (error) {
@@ -48,7 +48,7 @@ export async function answerPeerRequests(
   });
 }
 
-/** Whom the peer knows; an empty list when it does not answer properly. `own`: where this node listens. */
+/** Returns an empty list if the peer does not answer properly. `own` lists this node's addresses. */
 export async function askForPeers(host: Host, peer: NodeId, own: readonly string[]): Promise<ToldPeers> {
   const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
   const connection = bestConnection(host, peer);

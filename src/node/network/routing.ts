@@ -11,7 +11,7 @@ import { bestConnection, isSilent } from "./paths.ts";
 import type { Neighbour } from "./reach.ts";
 import type { Relays } from "./relays.ts";
 
-/** The head start of the direct addresses. A peer that names relays has found out that it cannot be dialled. */
+/** How long the direct addresses are tried alone. A peer that names relays has found out that it cannot be dialled. */
 const RELAY_AFTER_MS = { named: 200, unnamed: 1_500 };
 /** Neighbours that are asked for a peer in one round, apart from the relays that it names. */
 const NEIGHBOURS_ASKED = 3;

@@ -1,4 +1,7 @@
-/** What time is it at a peer (`/dikast/time/1`): for telling people that their clock is off. The answer is eight bytes, milliseconds since 1970. */
+/**
+ * Reads a peer's clock (`/dikast/time/1`), to warn people whose clock is wrong. The answer is eight bytes of
+ * milliseconds since 1970.
+ */
 import type { Stream } from "@libp2p/interface";
 import type { NodeId } from "../../model/index.ts";
 import { framesOf } from "./frames.ts";

@@ -20,7 +20,7 @@ export interface Check {
     | "sandbox"
     | "transports"
     | "version";
-  /** wait: not settled yet, it may become ok by itself. */
+  /** wait: not settled yet, but it may still become ok. */
   readonly state: "ok" | "warn" | "fail" | "wait";
   readonly text: string;
   /** What to do about it; empty where nothing is to be done. */
@@ -86,8 +86,8 @@ export async function diskCheck(directory: string, neededBytes: number): Promise
     const { code } = error as { readonly code?: string };
     const isFull = code === "ENOSPC" || code === "EDQUOT";
     const fix = isFull
-      ? "make room, or choose another disk with --data-dir"
-      : "choose a folder of yours with --data-dir";
+      ? "free some space, or choose another disk with --data-dir"
+      : "choose a writable folder with --data-dir";
     return check(
       "disk",
       "fail",
@@ -104,10 +104,10 @@ export async function diskCheck(directory: string, neededBytes: number): Promise
       "disk",
       "fail",
       `only ${text}, ${formatBytes(wanted)} are needed`,
-      "make room, or choose another disk with --data-dir",
+      "free some space, or choose another disk with --data-dir",
     );
   if (freeBytes < DISK_WARN_BYTES + 2 * neededBytes)
-    return check("disk", "warn", `only ${text}`, "make room before the contest");
+    return check("disk", "warn", `only ${text}`, "free some space before the contest");
   return check("disk", "ok", text);
 }
 
@@ -119,11 +119,11 @@ const CLOCK_FAIL_MS = 60_000;
 export function clockCheck(readings: readonly ClockReading[]): Check {
   const sorted = readings.toSorted((a, b) => a.offsetMs - b.offsetMs);
   const median = sorted[Math.floor((sorted.length - 1) / 2)];
-  if (median === undefined) return check("clock", "wait", "no other node has been asked for the time yet");
+  if (median === undefined) return check("clock", "wait", "the clock has not been compared with another node yet");
   const offMs = Math.abs(median.offsetMs);
   const aheadOrBehind = median.offsetMs > 0 ? "behind" : "ahead";
   const text = `the clock is ${duration(offMs)} ${aheadOrBehind} (±${median.errorMs} ms)`;
-  const fix = "set the clock, best by network time (timedatectl set-ntp true)";
+  const fix = "set the clock, preferably from the network (timedatectl set-ntp true)";
   if (offMs - median.errorMs > CLOCK_FAIL_MS) return check("clock", "fail", text, fix);
   if (offMs - median.errorMs > CLOCK_WARN_MS) return check("clock", "warn", text, fix);
   return check("clock", "ok", `the clock is right (${offMs} ms off, ±${median.errorMs} ms)`);
@@ -178,10 +178,10 @@ export function registrationCheck(
       "registered",
       "fail",
       "this node has withdrawn and only watches",
-      "to take part after all, join with another data directory (--data-dir)",
+      "to take part again, join with another data directory (--data-dir)",
     );
   if (rejection !== null) return check("registered", "fail", `not registered: ${rejection}`);
-  return check("registered", "wait", "no sage has answered yet", "is a sage of the invite running?");
+  return check("registered", "wait", "no sage has answered yet", "check that the organizer's node is running");
 }
 
 export interface BundleProgress {
@@ -196,7 +196,7 @@ export function bundlesCheck(problems: readonly BundleProgress[]): Check {
   if (problems.length === 0) return check("bundles", "wait", "the contest's problems are not known yet");
   const failed = problems.find(({ state }) => state === "failed");
   if (failed !== undefined)
-    return check("bundles", "fail", `problem ${failed.label}: ${failed.fault ?? "cannot be kept"}`);
+    return check("bundles", "fail", `problem ${failed.label}: ${failed.fault ?? "cannot be stored"}`);
   const here = problems.filter(({ state }) => state === "sealed" || state === "open");
   const open = problems.filter(({ state }) => state === "open").length;
   const text = `${here.length} of ${counted(problems.length, "problem")} ${problems.length === 1 ? "is" : "are"} here${open === 0 ? ", sealed" : `, ${open} open`}`;

@@ -1,7 +1,7 @@
 /**
- * How ready other machines are, as far as one can tell from outside: how wrong their clocks are, and how much of the problems they have.
- * Asked over what every version answers (`/dikast/time/1`, `/dikast/bundle/2`), a few at a time, and only while somebody wants to know.
- * What only the machine itself can see it tells its organizers (`/dikast/sage/1`).
+ * The readiness of other machines: their clock error and their share of the problems. A few are asked at a time, and
+ * only while an organizer is watching, over protocols that every version speaks (`/dikast/time/1`, `/dikast/bundle/2`).
+ * A machine reports the rest itself (`/dikast/sage/1`).
  */
 import type { ContestId, Hash, NodeId } from "../../model/index.ts";
 import { askForHolding } from "../bundles/index.ts";
@@ -14,7 +14,7 @@ export interface OtherMachine {
   readonly clockOffMs: number | null;
   /** Parts of the contest's problems that it has, from 0 to 1; null: it has not answered. */
   readonly problems: number | null;
-  /** As the machine itself tells it; null: it has not, or is an earlier version. */
+  /** The machine's own report; null if it has sent none or runs an earlier version. */
   readonly condition: MachineCondition | null;
 }
 
@@ -23,7 +23,7 @@ export interface OthersOptions {
   readonly host: Host;
   /** Connected ones. */
   readonly peers: () => readonly NodeId[];
-  /** What everybody needs, and how many chunks each has. */
+  /** The bundles that every machine needs, and the number of chunks of each. */
   readonly bundles: () => Promise<readonly { readonly id: Hash; readonly chunks: number }[]>;
 }
 
@@ -43,7 +43,7 @@ export class OtherMachines {
     this.#options = options;
   }
 
-  /** What is known now; asking goes on behind it, so that the next look knows more. */
+  /** Returns the current results, and refreshes them in the background for the next call. */
   look(): ReadonlyMap<NodeId, OtherMachine> {
     if (!this.#isAsking) {
       this.#isAsking = true;
@@ -70,7 +70,7 @@ export class OtherMachines {
     const problems = before.problems === 1 ? 1 : await partOf(host, id, bundles);
     const condition = (await askForCondition(host, contest, id)) ?? null;
     const machine = { clockOffMs: reading === undefined ? before.clockOffMs : offBeyond(reading), problems, condition };
-    // Earlier versions tell no condition, and never will.
+    // Earlier versions never report a condition.
     const isSettled = machine.clockOffMs !== null && problems === 1 && (condition === null || isReached(condition));
     this.#known.set(id, { machine, untilMs: performance.now() + (isSettled ? SETTLED_MS : AGAIN_MS) });
   }

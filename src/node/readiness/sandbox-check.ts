@@ -28,7 +28,7 @@ export async function sandboxCheck(
   open: () => Promise<Sandbox>,
   { profile, languages, slots }: SandboxExpectation,
 ): Promise<Check> {
-  if (slots === 0) return result("ok", "this node does not evaluate (--slots 0)");
+  if (slots === 0) return result("ok", "this node does not judge (--slots 0)");
   const signal = AbortSignal.timeout(TEST_MS_MAX);
   try {
     const sandbox = await open();
@@ -71,22 +71,22 @@ export async function sandboxCheck(
     if (kind !== "fake" && new TextDecoder().decode(first.stdout) !== EXPECTED)
       return result(
         "fail",
-        `the sandbox (${name}) computes wrongly in ${language}`,
-        "reinstall dikast; if it stays, report it",
+        `the sandbox (${name}) gives a wrong result in ${language}`,
+        "reinstall dikast, and report a bug if that does not help",
       );
     // Containers measure instead of counting.
     if (kind !== "docker" && first.cost !== second.cost)
       return result(
         "fail",
-        `the sandbox (${name}) counts differently each time`,
-        "reinstall dikast; if it stays, report it",
+        `the sandbox (${name}) is not deterministic`,
+        "reinstall dikast, and report a bug if that does not help",
       );
     return result("ok", `the sandbox judges (${name}, ${language} twice in ${tookMs} ms)`);
   } catch (error) {
     return result(
       "fail",
       `the sandbox does not work: ${(error as Error).message}`,
-      "see node.log in the data directory",
+      "see log/dikast.log in the data directory",
     );
   }
 }

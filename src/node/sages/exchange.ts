@@ -1,4 +1,7 @@
-/** `/dikast/sage/1`: one question and one answer a stream. Noise proves who asks; only holders of a seat are told secrets. */
+/**
+ * `/dikast/sage/1`: one request and one answer per stream. Noise authenticates the client, and only holders of a seat
+ * get secrets.
+ */
 import type { Connection, Stream } from "@libp2p/interface";
 import {
   AUTHORITIES_MAX,
@@ -35,7 +38,7 @@ const credentials = codec.struct({
   chain: codec.list(signedMessage, AUTHORITIES_MAX),
   keys: codec.list(codec.struct({ problem: codec.text(60, SHORT_NAME), key: codec.bytes(32, 32) }), PROBLEMS_MAX),
   token: codec.nullable(codec.text(200)),
-  /** Secret of the hash chain that belongs to the seat; null: the asker has its own. */
+  /** The secret of the seat's hash chain; null if the client has its own. */
   secret: codec.nullable(codec.struct({ seat: codec.nodeId, bytes: codec.bytes(32, 32) })),
 });
 export type Credentials = codec.ShapeOf<typeof credentials>;
@@ -54,20 +57,20 @@ const condition = codec.struct({
   /** Whether others can dial it; null: no sage has tried yet. */
   reach: codec.nullable(codec.oneOf(["direct", "relayed", "none"])),
 });
-/** What only the machine itself can see, and its organizers should. */
+/** A machine's report to the organizers. */
 export type MachineCondition = codec.ShapeOf<typeof condition>;
 
-/** What a node has to answer with. */
+/** The data from which a node answers. */
 export interface SageSource {
-  /** Null unless the asker holds a seat and this node has the secrets. */
-  credentialsFor(asker: NodeId): Credentials | null;
-  /** Signs the asker's own seat back to it, if this node holds it; the transfers so far, or null. */
-  giveBackTo(asker: NodeId): Promise<readonly SignedMessage[] | null>;
+  /** Null unless the client holds a seat and this node has the secrets. */
+  credentialsFor(client: NodeId): Credentials | null;
+  /** Signs the client's seat back to it, if this node holds the seat. Returns all transfers so far, or null. */
+  giveBackTo(client: NodeId): Promise<readonly SignedMessage[] | null>;
   status(): Promise<SageStatus>;
-  /** Null unless the asker speaks for the contest. */
-  deskFor(asker: NodeId): Desk | null;
-  /** Null unless the asker speaks for the contest. */
-  conditionFor(asker: NodeId): MachineCondition | null;
+  /** Null unless the client speaks for the contest. */
+  deskFor(client: NodeId): Desk | null;
+  /** Null unless the client speaks for the contest. */
+  conditionFor(client: NodeId): MachineCondition | null;
 }
 
 const chainAnswer = codec.list(signedMessage, AUTHORITIES_MAX);
@@ -78,10 +81,10 @@ export async function serveSages(host: Host, contest: ContestId, source: SageSou
       const signal = AbortSignal.timeout(TIMEOUT_MS);
       const frames = framesOf(stream, { maxDataLength: QUESTION_BYTES_MAX });
       const asked = codec.decode(question, (await frames.read({ signal })).subarray(), QUESTION_BYTES_MAX);
-      const asker = nodeIdOf(connection.remotePeer);
-      if (asked?.contest !== contest || asker === undefined) throw new Error("malformed question");
-      const body = await answerTo(asked.ask, asker, source);
-      // Nothing to say: the asker finds the stream's end.
+      const client = nodeIdOf(connection.remotePeer);
+      if (asked?.contest !== contest || client === undefined) throw new Error("malformed question");
+      const body = await answerTo(asked.ask, client, source);
+      // If there is no answer, the client just sees the stream end.
       if (body !== undefined) await frames.write(body, { signal });
       await stream.close({ signal });
     } catch (error) {
@@ -95,22 +98,22 @@ export async function serveSages(host: Host, contest: ContestId, source: SageSou
   });
 }
 
-async function answerTo(ask: Ask, asker: NodeId, source: SageSource): Promise<Uint8Array | undefined> {
+async function answerTo(ask: Ask, client: NodeId, source: SageSource): Promise<Uint8Array | undefined> {
   if (ask === "status") return codec.encode(status, await source.status());
   if (ask === "give-back") {
-    const chain = await source.giveBackTo(asker);
+    const chain = await source.giveBackTo(client);
     return chain === null ? undefined : codec.encode(chainAnswer, chain);
   }
   if (ask === "desk" || ask === "desk-digest") {
-    const desk = source.deskFor(asker);
+    const desk = source.deskFor(client);
     if (desk === null) return undefined;
     return ask === "desk" ? codec.encode(deskShape, desk.entries()) : codec.encode(codec.hash, desk.digest());
   }
   if (ask === "condition") {
-    const told = source.conditionFor(asker);
+    const told = source.conditionFor(client);
     return told === null ? undefined : codec.encode(condition, told);
   }
-  const found = source.credentialsFor(asker);
+  const found = source.credentialsFor(client);
   return found === null ? undefined : codec.encode(credentials, found);
 }
 

@@ -1,6 +1,6 @@
 /**
- * What sages tell each other beside the protocol's messages, over encrypted streams that only holders of a seat get an answer on: the
- * secrets of the contest for a new sage, the state of a hand-over, what organizers remember together (`../desk`), and how a machine is.
+ * Requests between sages, outside the protocol's messages: the contest's secrets for a new sage, the state of a
+ * hand-over, the organizers' shared notes (`../desk`), and a machine's condition. Only holders of a seat get an answer.
  *
  * ```ts
  * await serveSages(host, contest, source);

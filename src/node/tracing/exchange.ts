@@ -25,16 +25,16 @@ const answerShape = codec.list(
 export async function tellSteps(
   host: Host,
   contest: ContestId,
-  stepsFor: (asker: NodeId, submission: Hash) => readonly Step[] | undefined,
+  stepsFor: (client: NodeId, submission: Hash) => readonly Step[] | undefined,
 ): Promise<void> {
   const answer = async (stream: Stream, connection: Connection): Promise<void> => {
     try {
       const signal = AbortSignal.timeout(TIMEOUT_MS);
       const frames = framesOf(stream, { maxDataLength: QUESTION_BYTES_MAX });
       const asked = codec.decode(question, (await frames.read({ signal })).subarray(), QUESTION_BYTES_MAX);
-      const asker = nodeIdOf(connection.remotePeer);
-      if (asked?.contest !== contest || asker === undefined) throw new Error("malformed question");
-      const steps = stepsFor(asker, asked.submission);
+      const client = nodeIdOf(connection.remotePeer);
+      if (asked?.contest !== contest || client === undefined) throw new Error("malformed question");
+      const steps = stepsFor(client, asked.submission);
       if (steps !== undefined) await frames.write(codec.encode(answerShape, steps), { signal });
       await stream.close({ signal });
     } catch (error) {
@@ -48,7 +48,7 @@ export async function tellSteps(
   });
 }
 
-/** Undefined when the peer cannot be reached, is of an earlier version, or does not tell this node. */
+/** Returns undefined if the peer is unreachable, runs an earlier version, or refuses this node. */
 export async function askForSteps(
   host: Host,
   contest: ContestId,

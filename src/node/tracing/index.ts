@@ -1,5 +1,6 @@
 /**
- * A submission's way through the contest, node by node: each one remembers when it came by, and tells its submitter and the organizers.
+ * Traces a submission through the contest. Each node records when it handled the submission, and shows that to the
+ * submitter and the organizers.
  *
  * ```ts
  * await tracing.stepsAt(evaluator, submission); // [{ what: "began", attempt: 1, at: … }, { what: "ended", … }]
@@ -30,7 +31,7 @@ export class Tracing {
     this.#options = options;
   }
 
-  /** Before anybody is told of it: what the freeze hides is remembered as well, without verdicts. */
+  /** Gets every notice, including those that the freeze hides. Verdicts are not recorded. */
   hear(notice: { readonly type: string }): void {
     const { participant } = this.#options.machine;
     const sentAt = (id: Hash): number | null => submissionOf(participant, id)?.sentAt ?? null;
@@ -39,13 +40,13 @@ export class Tracing {
 
   async serve(): Promise<void> {
     const { network, contest, machine, isOrganizer } = this.#options;
-    await tellSteps(network.host, contest, (asker, id) => {
+    await tellSteps(network.host, contest, (client, id) => {
       const submitter = submissionOf(machine.participant, id)?.submitter;
-      return asker === submitter || isOrganizer(asker) ? this.#own(id) : undefined;
+      return client === submitter || isOrganizer(client) ? this.#own(id) : undefined;
     });
   }
 
-  /** By the contest's clock. Undefined: the node does not answer, or does not tell this one. */
+  /** Times are by the contest's clock. Returns undefined if the node does not answer or refuses. */
   async stepsAt(node: NodeId, submission: Hash): Promise<readonly Step[] | undefined> {
     const { network, contest } = this.#options;
     if (node === network.id) return this.#own(submission);
@@ -54,7 +55,7 @@ export class Tracing {
 
   #own(submission: Hash): readonly Step[] {
     const { offsetMs } = this.#options.machine.status().clock;
-    // What the submitter has signed is in the contest's time already.
+    // The time that the submitter signed is already by the contest's clock.
     return this.#book.of(submission).map((step) => (step.what === "sent" ? step : { ...step, at: step.at + offsetMs }));
   }
 }

@@ -1,4 +1,4 @@
-/** When a submission came by this node: kept in memory for those that came last, so that its way can be told afterwards. */
+/** Records in memory when this node handled each of the most recent submissions. */
 import type { Notice } from "../../../sessions/index.ts";
 import type { Hash } from "../../model/index.ts";
 
@@ -35,7 +35,7 @@ export const STEPS_MAX = 64;
 export class StepBook {
   readonly #steps = new Map<Hash, Step[]>();
 
-  /** `sentAt`: of an own submission. */
+  /** `sentAt` is given for this node's own submissions. */
   hear(notice: Notice, at: number, sentAt: (submission: Hash) => number | null): void {
     if (notice.type === "submission-accepted") {
       const sent = sentAt(notice.submission);

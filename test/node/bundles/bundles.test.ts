@@ -116,7 +116,7 @@ test("bundles: a peer whose chunk is damaged: the chunk is refused and comes fro
   assert.deepEqual(await contentOf(fetcher.files, id), Buffer.from(content));
 });
 
-test("bundles: broken off in the middle: goes on with the chunks that are missing", async (context) => {
+test("bundles: interrupted: resumes with the chunks that are missing", async (context) => {
   const [a, b] = (await peers(context, 2)) as [Peer, Peer];
   const content = new Uint8Array(randomBytes(10 * CHUNK));
   const id = await a.files.add(streamOf(content));

@@ -24,7 +24,7 @@ function contest(name: string, usedAt: number): Membership {
 
 const [SPRING, AUTUMN, WINTER] = [contest("Spring", 1), contest("Autumn", 3), contest("Winter", 2)];
 
-test("contests: the first lies in the directory itself, each further one has its own place; the last used comes first", async (t) => {
+test("contests: the first is in the directory itself, each further one has its own place; the last used comes first", async (t) => {
   const root = await temporaryDirectory(t);
   assert.equal(placeOfContest(root, SPRING.contest), root);
   for (const each of [SPRING, AUTUMN, WINTER]) {
@@ -47,7 +47,7 @@ test("contests: the first lies in the directory itself, each further one has its
   assert.deepEqual(named("autumn"), ["Autumn"]);
   assert.deepEqual(named((WINTER.contest as string).slice(0, 8)), ["Winter"]);
   assert.deepEqual([named("Summer"), named((WINTER.contest as string).slice(0, 2))], [[], []]);
-  // Whoever names a place means its directory, which has the key.
+  // a user who names a place means its directory, which has the key.
   await writeFile(path.join(root, "key"), "");
   assert.equal(rootOf(found[0]?.directory ?? ""), root);
   assert.equal(rootOf(root), root);

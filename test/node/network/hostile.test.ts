@@ -116,7 +116,7 @@ test("network: a peer that reads nothing: what waits for it is bounded, others a
   assert.ok(sender.network.counters().dropped >= 30, `dropped ${sender.network.counters().dropped}`);
 });
 
-test("network: a peer's process ends and comes back under the same address: reconnected by itself", async (context) => {
+test("network: a peer's process ends and comes back under the same address: reconnects automatically", async (context) => {
   const stays = await started(context, "stays");
   const first = await started(context, "comes back");
   stays.network.remember(first.network.id, first.network.addresses());
@@ -155,7 +155,7 @@ test("network: a taken port: a NetworkError with code and address", async (conte
 });
 
 test("network: a malformed list of peers: ignored", async (context) => {
-  const asker = await started(context, "asker");
+  const client = await started(context, "client");
   const liar = await started(context, "liar");
   await liar.network.host.unhandle("/dikast/peers/1");
   let asked = 0;
@@ -168,7 +168,7 @@ test("network: a malformed list of peers: ignored", async (context) => {
     );
     await stream.close();
   });
-  asker.network.remember(liar.network.id, liar.network.addresses());
+  client.network.remember(liar.network.id, liar.network.addresses());
   await eventually("asked", () => asked > 0);
-  assert.ok(asker.network.peers().every(({ addresses }) => addresses.every((address) => address.length <= 200)));
+  assert.ok(client.network.peers().every(({ addresses }) => addresses.every((address) => address.length <= 200)));
 });

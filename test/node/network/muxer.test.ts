@@ -70,7 +70,7 @@ test("muxer: the connection died before it began: its streams end, not the proce
   assert.equal(stream.status, "aborted");
 });
 
-test("muxer: the last words of a dead peer ask for an answer: the muxer ends, not the process", async (t) => {
+test("muxer: the final frames of a dead peer ask for an answer: the muxer ends, not the process", async (t) => {
   const [near, far] = multiaddrConnectionPair();
   t.after(() => far.abort(new Error("done")));
   // It pings at once.

@@ -8,7 +8,7 @@ import { secretKeyFor } from "../../support/keys.ts";
 
 const contest = hashOf(new TextEncoder().encode("table")) as ContestId;
 
-test("distributed table: a bundle that somebody announced: others find who has it, and where", async (t) => {
+test("DHT: an announced bundle: others find who has it, and where", async (t) => {
   const made: Libp2pNetwork[] = [];
   for (let index = 0; index < 4; index += 1) {
     const options = { contest, listen: ["/ip4/127.0.0.1/tcp/0"], tableAfterMs: 500, tablePeersMin: 1 };
@@ -25,7 +25,7 @@ test("distributed table: a bundle that somebody announced: others find who has i
   await eventually("it is found", async () => (await seeker.findBundle(bundle)).includes(holder.id), 45_000);
   assert.ok(seeker.peers().some(({ id, addresses }) => id === holder.id && addresses.length > 0));
   assert.deepEqual(await seeker.findBundle(hashOf(new TextEncoder().encode("another"))), []);
-  // libp2p would dial those that hang up at once, by itself.
+  // libp2p would automatically redial those that hang up.
   const tags = async (): Promise<readonly string[]> =>
     (await seeker.host.peerStore.all()).flatMap((peer) => [...peer.tags.keys()]);
   await eventually("the table marks its closest peers", async () => (await tags()).includes("kad-close"));

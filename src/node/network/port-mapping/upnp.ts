@@ -65,7 +65,7 @@ function search(version: number): Buffer {
   return Buffer.from(`${lines.join("\r\n")}\r\nST: ${target}\r\n\r\n`);
 }
 
-/** A device may only point to itself, so that nobody on the network can send this node to another server. */
+/** A device may only point to itself, so that it cannot send this node to another server. */
 function locationIn(answer: Buffer, from: { readonly address: string }): URL | undefined {
   const text = answer.toString("latin1");
   const url = URL.parse(/^location: *(\S+)/im.exec(text)?.[1] ?? "");

@@ -1,7 +1,7 @@
 /**
  * The distributed hash table (Kademlia): finds peers of a large contest that no neighbour knows, and who has a bundle. Started a while
  * after the node, because the first seconds belong to the sages and the cluster, and loading it costs as much as a connection; and only
- * where it is needed, because keeping it is a third of what an idle node does.
+ * where it is needed, because keeping it takes a third of an idle node's processor time.
  */
 import { KEEP_ALIVE, type PeerId, type PeerUpdate } from "@libp2p/interface";
 import type { KadDHT } from "@libp2p/kad-dht";
@@ -33,19 +33,19 @@ export interface Provider {
   readonly addresses: readonly string[];
 }
 
-/** What kad-dht's own types leave out (`test/node/network/table.test.ts` notices when it changes). */
+/** Parts that kad-dht's types leave out; `test/node/network/table.test.ts` fails if they change. */
 interface Table extends KadDHT {
   readonly routingTable: { readonly size: number; readonly add: (peer: PeerId) => Promise<void> };
 }
 
-export class DistributedTable {
+export class Dht {
   readonly #host: Host;
   readonly #isNeeded: () => boolean;
   readonly #afterMs: number;
   #timer: NodeJS.Timeout | undefined;
   #dht: Table | undefined;
   #stopped = false;
-  /** What this node has, with when it is to be announced next. */
+  /** The bundles that this node has, and when each is announced next. */
   readonly #held = new Map<Hash, number>();
   #announcing: NodeJS.Timeout | undefined;
 
@@ -73,7 +73,7 @@ export class DistributedTable {
     if (this.#held.size < ANNOUNCED_MAX && !this.#held.has(bundle)) this.#held.set(bundle, 0);
   }
 
-  /** Who announced a bundle; none when no peer did, or the table is not running yet. */
+  /** The peers that announced a bundle; empty if the DHT is not running yet. */
   async providersOf(bundle: Hash): Promise<readonly Provider[]> {
     if (this.#dht === undefined) return [];
     const found = new Map<NodeId, Provider>();
@@ -97,7 +97,7 @@ export class DistributedTable {
   #announceNext(): void {
     const nowMs = Date.now();
     const due = [...this.#held].find(([, atMs]) => atMs <= nowMs)?.[0];
-    // With nobody in the table it would count as announced, and nobody would know.
+    // With an empty routing table, the announcement would succeed without reaching anyone.
     if (due !== undefined && this.#dht !== undefined && this.#dht.routingTable.size > 0) {
       this.#held.set(due, nowMs + ANNOUNCE_AGAIN_MS);
       void provide(this.#dht, due).catch(() => this.#held.set(due, nowMs + ANNOUNCE_TIMEOUT_MS));
@@ -155,7 +155,9 @@ export class DistributedTable {
     void this.#dht?.routingTable.add(peer.id).catch(() => undefined);
   };
 
-  /** Peers told each other what they speak when they connected, before the table began. A stream tells both sides. */
+  /**
+   * Peers exchanged their protocols when they connected, before the DHT started. Opening a stream updates both sides.
+   */
   async #greet(): Promise<void> {
     const signal = AbortSignal.timeout(FIND_TIMEOUT_MS);
     for (const connection of this.#host.getConnections().slice(0, GREETED_MAX)) {
@@ -170,8 +172,8 @@ export class DistributedTable {
 }
 
 /**
- * The table marks its closest peers, which libp2p then dials at once by itself whenever they hang up, also a sage that makes room for
- * others. Whom to dial is the peer manager's business.
+ * The DHT tags its closest peers, and libp2p then redials them as soon as they hang up, even a sage that is making
+ * room. Only the peer manager should decide whom to dial.
  */
 function withoutRedialling(components: HostComponents): HostComponents {
   const { peerStore } = components;
