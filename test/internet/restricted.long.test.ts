@@ -80,10 +80,10 @@ for (const protocol of ["UPnP", "NAT-PMP"]) {
       }`,
     );
     const isUpnp = protocol === "UPnP";
-    const settings = `ext_ifname=eth0\nlistening_ip=lan\nenable_upnp=${isUpnp ? "yes" : "no"}\nenable_pcp_pmp=${isUpnp ? "no" : "yes"}\nuuid=00000000-0000-4000-8000-000000000000\n`;
+    const settings = `ext_ifname=eth0\nlistening_ip=lan\nenable_upnp=${isUpnp ? "yes" : "no"}\nenable_natpmp=${isUpnp ? "no" : "yes"}\nuuid=00000000-0000-4000-8000-000000000000\n`;
     const pid = path.join(contest.directory, "miniupnpd.pid");
     internet.serve("sage-r", ["miniupnpd", "-d", "-P", pid, "-f", file(contest, "miniupnpd.conf", settings)]);
-    await until("the router listens", () => internet.isListening("sage-r", isUpnp ? 1900 : 5351));
+    await until("the router listens", () => internet.isListening("sage-r", isUpnp ? 1900 : 5351), 20_000);
     const sage = await contest.sage(home, ["--internet"]);
     assert.match(JSON.stringify(sage.notices("ready")), new RegExp(`forwards ${home.ip}:\\d+ .*${protocol}`));
     // They can punch a hole only if the STUN port is forwarded as well.

@@ -9,6 +9,7 @@ const en = {
   dependents: (count: number) =>
     `${count === 1 ? "1 node depends" : `${count} nodes depend`} on this machine and will be cut off if it stops.`,
   trouble: (cause: string) => `Network problem: ${cause}`,
+  invite: (fact: string, remedy: string) => `Note: ${fact}; ${remedy}.`,
 };
 
 const es: typeof en = {
@@ -21,6 +22,7 @@ const es: typeof en = {
       ? "1 nodo depende de esta máquina y se desconectará si se detiene."
       : `${count} nodos dependen de esta máquina y se desconectarán si se detiene.`,
   trouble: (cause) => `Problema de red: ${cause}`,
+  invite: (fact, remedy) => `Nota: ${fact}; ${remedy}.`,
 };
 
 export function connectionWords(): typeof en {

@@ -34,6 +34,7 @@ export type ServiceNode = Pick<
   readonly archived?: Omit<RunningNode["archived"], "appearance" | "rootKeys" | "open"> &
     Partial<RunningNode["archived"]>;
   readonly connectivity?: RunningNode["connectivity"];
+  readonly reachability?: RunningNode["reachability"];
   readonly hearAll?: RunningNode["hearAll"];
   readonly tracing?: Pick<RunningNode["tracing"], "stepsAt">;
 };

@@ -56,6 +56,7 @@ export const ORGANIZER_OPERATIONS = {
       type: "invitation",
       invite: inviteOf(node, validMs === null ? null : Date.now() + validMs),
       canExpire: node.organized?.token != null,
+      reachability: node.reachability?.() ?? null,
     }),
   }),
   "invite-until": operation({

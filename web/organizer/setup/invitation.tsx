@@ -3,6 +3,7 @@ import { signal } from "@preact/signals";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { Icon } from "../../parts/icon.tsx";
 import { QrCode } from "../../parts/qr-code.tsx";
+import { connectionWords } from "../../network/texts.ts";
 import { resource } from "../../resource.ts";
 import { status } from "../../state/contest.ts";
 import { stored } from "../../state/settings.ts";
@@ -49,6 +50,9 @@ export function Invitation() {
         <section class="card padded setup-invite">
           <div class="setup-section">
             <p class="muted">{text.lead}</p>
+            {reply?.reachability != null && reply.reachability.state !== "ok" && (
+              <p class="muted small">{connectionWords().invite(reply.reachability.text, reply.reachability.fix)}</p>
+            )}
             <label class="field">
               {text.text}
               <textarea
