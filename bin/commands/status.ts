@@ -69,7 +69,8 @@ function registeredText({ registered: nodes, guests = 0, role, phase }: Status, 
 
 function phaseText(status: Status, { pausedFor }: People): string {
   const { phase, paused, frozen, final, session } = status;
-  if (paused) return styled("yellow", `paused${pausedFor === "" ? "" : `: ${printable(pausedFor)}`}; the clock is stopped`);
+  if (paused)
+    return styled("yellow", `paused${pausedFor === "" ? "" : `: ${printable(pausedFor)}`}; the clock is stopped`);
   const notes = [
     session === null ? "" : `session ${session}`,
     frozen ? "scoreboard frozen" : "",

@@ -45,7 +45,9 @@ const WITHOUT_LIBRARY = `--import data:text/javascript,${encodeURIComponent(
     next(name === "node-datachannel" ? "not-installed" : name, context) });`,
 )}`;
 
-test("internet: a symmetric NAT, and a node that cannot punch: get verdicts after the sage dies", { skip }, async (t) => {
+test("internet: a symmetric NAT, and a node that cannot punch: get verdicts after the sage dies", {
+  skip,
+}, async (t) => {
   const contest = new Contest(t);
   const { internet } = contest;
   const sage = await contest.sage(internet.public("sage"));
@@ -55,7 +57,8 @@ test("internet: a symmetric NAT, and a node that cannot punch: get verdicts afte
   await contest.open(sage, [...nodes, plain]);
   await symmetric.getsAccepted();
   const holdsBoth = async (): Promise<boolean> =>
-    (await ask({ dataDir: symmetric.dataDir }, { type: "connections" })).network?.relays.join() === `${sage.id},${reachable.id}`;
+    (await ask({ dataDir: symmetric.dataDir }, { type: "connections" })).network?.relays.join() ===
+    `${sage.id},${reachable.id}`;
   await until("it holds both relays", holdsBoth);
   const doctor = start(["doctor", "--data-dir", plain.dataDir], { NODE_OPTIONS: WITHOUT_LIBRARY });
   assert.match((await doctor.ended).stdout, /transports +hole punching is not available/);

@@ -107,7 +107,9 @@ test("internet: a campus with the sage inside: client isolation is named", { ski
   const [host, laptop] = contest.internet.campus(["sage", "a"]);
   await contest.sage(host!);
   const [node] = await contest.join([laptop!]);
-  await until("it is said", () => /isolates its clients.*hotspot/.test(JSON.stringify(node!.notices("network-changed"))));
+  await until("it is said", () =>
+    /isolates its clients.*hotspot/.test(JSON.stringify(node!.notices("network-changed"))),
+  );
 });
 
 test("internet: a campus with the sage outside: relayed, and honest about it", { skip: missing() }, async (t) => {
@@ -129,12 +131,17 @@ test("internet: a campus with the sage outside: relayed, and honest about it", {
   assert.match((await node.status()).waits ?? "", /^the relay is gone: .* isolates its clients/);
 });
 
-test("internet: a sage at home gets a new address: all find it through a reachable node", { skip: missing() }, async (t) => {
+test("internet: a sage at home gets a new address: all find it through a reachable node", {
+  skip: missing(),
+}, async (t) => {
   const contest = new Contest(t);
   const { internet } = contest;
   const home = internet.home("sage");
   const forward = "iifname eth0 th dport 9000 dnat to 192.168.1.10";
-  internet.rules("sage", `table ip open { chain in { type nat hook prerouting priority dstnat; meta l4proto { tcp, udp } ${forward}; }; }`);
+  internet.rules(
+    "sage",
+    `table ip open { chain in { type nat hook prerouting priority dstnat; meta l4proto { tcp, udp } ${forward}; }; }`,
+  );
   const sage = await contest.sage(home, ["--port", "9000", "--announce", `${home.ip}:9000`]);
   const nodes = await contest.join([internet.public("pub"), internet.home("a")]);
   await until("all are direct", async () => await nodes[1]!.isDirectTo([sage, ...nodes]));
