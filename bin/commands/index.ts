@@ -39,6 +39,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     judges: ["list, add or remove trusted judges", async () => (await import("./judges.ts")).registerJudges],
     open: ["start the contest", async () => (await import("./open.ts")).registerOpen],
     notice: ["post an announcement", async () => (await import("./notice.ts")).registerNotice],
+    jury: ["show all submissions with sources and tests", async () => (await import("./jury.ts")).registerJury],
     rejudge: ["rejudge submissions", async () => (await import("./rejudge.ts")).registerRejudge],
     "dead-letters": ["manage submissions that could not be judged", async () => (await import("./dead-letters.ts")).registerDeadLetters],
     export: ["export results, submissions or an archive", async () => (await import("./export.ts")).registerExport],

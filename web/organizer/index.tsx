@@ -10,6 +10,8 @@ import { lazy } from "../parts/lazy.tsx";
 export const ORGANIZER_VIEWS = {
   dashboard: lazy(async () => (await import("./dashboard/view.tsx")).DashboardView),
   make: lazy(async () => (await import("./setup/view.tsx")).SetupView),
+  jury: lazy(async () => (await import("./jury/view.tsx")).JuryView),
+  submissions: lazy(async () => (await import("./jury/view.tsx")).OrganizerSubmissions),
   rejudging: lazy(async () => (await import("./rejudging/view.tsx")).RejudgingView),
   results: lazy(async () => (await import("./end/results.tsx")).ResultsView),
   ceremony: lazy(async () => (await import("./end/ceremony.tsx")).CeremonyView),

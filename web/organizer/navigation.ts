@@ -4,6 +4,7 @@ import type { IconName } from "../parts/icon.tsx";
 export const ORGANIZER_NAVIGATION = [
   "dashboard",
   "problems",
+  "submissions",
   "board",
   "rejudging",
   "results",

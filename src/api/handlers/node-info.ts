@@ -35,6 +35,7 @@ export type ServiceNode = Pick<
     Partial<RunningNode["archived"]>;
   readonly connectivity?: RunningNode["connectivity"];
   readonly reachability?: RunningNode["reachability"];
+  readonly withTests?: RunningNode["withTests"];
   readonly hearAll?: RunningNode["hearAll"];
   readonly tracing?: Pick<RunningNode["tracing"], "stepsAt">;
 };

@@ -43,6 +43,7 @@ export const CONTEST_OPERATIONS = {
     allow: ["owner", "guest"],
     invalidatedBy: [
       "caught-up",
+      "log-replaced",
       "contest-changed",
       "question-asked",
       "question-answered",
@@ -116,7 +117,15 @@ export const CONTEST_OPERATIONS = {
   standings: operation({
     request: v.object({ packed: flag }),
     allow: ["owner", "guest"],
-    invalidatedBy: ["roster", "latecomer", "caught-up", "contest-changed", "freeze-changed", "phase-changed"],
+    invalidatedBy: [
+      "roster",
+      "latecomer",
+      "caught-up",
+      "log-replaced",
+      "contest-changed",
+      "freeze-changed",
+      "phase-changed",
+    ],
     run: ({ state }, request): StandingsReply => {
       const standings = standingsView(state);
       if (!request.packed) return { type: "standings", standings };
@@ -158,6 +167,7 @@ export const CONTEST_OPERATIONS = {
     // After `authority-passed`, open questions are encrypted again for the new organizer.
     invalidatedBy: [
       "caught-up",
+      "log-replaced",
       "contest-changed",
       "notice-posted",
       "question-asked",

@@ -5,6 +5,7 @@
  */
 import { CONTEST_OPERATIONS } from "./contest.ts";
 import { HALL_OPERATIONS } from "./hall.ts";
+import { JURY_OPERATIONS } from "./jury.ts";
 import { NODE_OPERATIONS } from "./node.ts";
 import type { AnyOperation, Role, Trigger } from "./operation.ts";
 import { ORGANIZER_OPERATIONS } from "./organizer.ts";
@@ -12,6 +13,7 @@ import { SUBMISSION_OPERATIONS } from "./submissions.ts";
 import { SECRECY_OPERATIONS } from "./secrecy.ts";
 
 export const OPERATIONS = {
+  ...JURY_OPERATIONS,
   ...NODE_OPERATIONS,
   ...CONTEST_OPERATIONS,
   ...SUBMISSION_OPERATIONS,

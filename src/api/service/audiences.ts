@@ -45,8 +45,8 @@ export function ownerAudience({ node, version }: ServiceOptions): Audience {
     volatile: { clock: null },
     isStatusThrottled: false,
     recipientOf: ({ type }) => (INTERNAL.has(type) ? undefined : ANYONE),
-    // A rejudging reports each of its many submissions.
-    staleDelayMs: (trigger) => (trigger === "rejudged" ? 500 : 0),
+    // These happen for each of many submissions.
+    staleDelayMs: (trigger) => (trigger === "rejudged" || trigger === "standings-changed" ? 300 : 0),
   };
 }
 

@@ -6,6 +6,7 @@ import type { SageConfig } from "../../../sage/index.ts";
 import { type NodeRole, type ParticipantConfig, type ParticipantState, programOf } from "../../../sessions/index.ts";
 import {
   type ContestId,
+  type Hash,
   type Instant,
   instant,
   LANGUAGES,
@@ -21,7 +22,7 @@ import type { Connectivity, Libp2pNetwork, NetworkCounters, PeerStatus, ReachSta
 import { section, type Store } from "../store/index.ts";
 import { laneOf } from "./message-priority.ts";
 import type { Logger } from "./logging.ts";
-import { judgeWith } from "./judging.ts";
+import { judgeWith, lockedName, revisionName } from "./judging.ts";
 import { Authority, type AuthorityReply, speaksForContest } from "./authority.ts";
 import { NetworkWatch } from "./network-watch.ts";
 import { inviteAddresses } from "../organizer/addresses.ts";
@@ -33,7 +34,7 @@ import type { OrganizedContest } from "../organizer/index.ts";
 import { openProblem, type ProblemText, type ProblemView, readProblemText } from "./problem-text.ts";
 import { type Trial, type TrialHooks, tryProgram } from "./trying.ts";
 import { ContestProblems, type ReleasedKey, type ReplacedNotice } from "./contest-problems.ts";
-import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
+import { type ProblemInUse, ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
 import { BUNDLE_CHUNK_BYTES } from "../network/limits.ts";
 import {
   bundlesCheck,
@@ -349,6 +350,25 @@ export class RunningNode {
   async statement(text: string): Promise<ProblemText> {
     const problem = this.problemNamed(text);
     return await readProblemText(this.library, this.problems(), problem ?? text);
+  }
+
+  /** Lends the sandbox and one revision of a problem's tests. `bundle` names them if they are secret. */
+  async withTests<T>(
+    {
+      problem,
+      revision,
+      bundle,
+    }: { readonly problem: string; readonly revision: number; readonly bundle: Hash | undefined },
+    signal: AbortSignal,
+    work: (sandbox: Sandbox, problem: ProblemInUse) => Promise<T>,
+  ): Promise<T> {
+    const name = bundle === undefined ? revisionName(problem, revision) : lockedName(bundle);
+    const inUse = await this.library.use(name, signal);
+    try {
+      return await work(await this.#sandbox(), inUse);
+    } finally {
+      inUse.release();
+    }
   }
 
   /** Nothing is submitted. @throws StatementError, SandboxError, or the signal's reason */

@@ -102,7 +102,8 @@ test("rest: the OpenAPI file and the server agree on every request, answer and f
     Object.entries(methods).map(([method, { security }]) => `${method.toUpperCase()} ${path} ${security[0]?.token[0]}`),
   );
   assert.deepEqual(served_.toSorted(), described.toSorted());
-  for (const { method, path } of ROUTES) {
+  // The jury's routes need a real node: test/api/jury.test.ts.
+  for (const { method, path } of ROUTES.filter(({ scope }) => scope !== "jury")) {
     const operation = `${method} ${path}`;
     const seen = new Set<string>();
     const usual = CASES[operation]?.[0]?.[1] ?? {};

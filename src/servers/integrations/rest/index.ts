@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { parseRequest } from "../../../api/operations/schemas.ts";
 import { DATA_HEADERS } from "../../http/headers.ts";
-import { methodNotAllowed, notFound, send, tooManyRequests } from "../../http/responses.ts";
+import { httpError, methodNotAllowed, notFound, send, tooManyRequests } from "../../http/responses.ts";
 import type { ToolsBackend } from "../backend.ts";
 import { type Call, requireScope } from "../client.ts";
 import { rethrowWithStatus, sendData } from "../responses.ts";
@@ -47,7 +47,10 @@ export class Rest {
     const backend = this.#backend;
     const fields = route.method === "GET" ? queryFields(route, query) : await bodyOf(request);
     const parsed = parseRequest(route.request, { ...fields, ...pathFields(route, path) });
-    const reply = await route.answer({ backend, ask: backend.service.ask.bind(backend.service), response }, parsed);
+    const closed = new AbortController();
+    response.on("close", () => closed.abort(httpError(400, "the client disconnected")));
+    const ask = backend.service.ask.bind(backend.service);
+    const reply = await route.answer({ backend, ask, response, signal: closed.signal }, parsed);
     if (route.isStream !== true) sendData(response, route.method === "GET" ? 200 : 201, reply);
   }
 }

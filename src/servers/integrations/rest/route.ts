@@ -9,6 +9,8 @@ export interface RouteContext {
   /** Calls an operation of the table as the node's owner. */
   readonly ask: ToolsBackend["service"]["ask"];
   readonly response: ServerResponse;
+  /** Aborted when the client disconnects. */
+  readonly signal: AbortSignal;
 }
 
 export interface Route<

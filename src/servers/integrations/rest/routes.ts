@@ -4,6 +4,7 @@ import type { ApiError } from "../../../api/client/index.ts";
 import { integer, nothing } from "../../../api/operations/schemas.ts";
 import { OPERATIONS } from "../../../api/operations/table.ts";
 import { notFound, tooManyRequests } from "../../http/responses.ts";
+import { JURY_ROUTES } from "./jury.ts";
 import { type Route, route } from "./route.ts";
 import * as schemas from "./schemas.ts";
 import { fileOf, streamSubmission, submissionObject, submit, timeOf } from "./submissions.ts";
@@ -196,4 +197,5 @@ export const ROUTES: readonly Route[] = [
       return { id: (await promise).id };
     },
   }),
+  ...JURY_ROUTES,
 ];

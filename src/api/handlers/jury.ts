@@ -1,0 +1,166 @@
+/** The jury's view of submissions. Nodes store no outputs, so tests are shown by running the program again. */
+import { submissionOf, type SubmissionView } from "../../../sessions/index.ts";
+import { displayNameOf } from "../../ledger/clusters/history.ts";
+import { currentRevision, judgedRevision, testsAt } from "../../ledger/secrecy/tests.ts";
+import { isSealed, type LedgerSubmission } from "../../ledger/submission.ts";
+import type { Hash, Language, Verdict } from "../../model/index.ts";
+import { inspectTest, type TestDetail } from "../../node/practice/index.ts";
+import { ApiError } from "../client/errors.ts";
+import type { ServiceNode } from "./node-info.ts";
+import { sourceFiles, sourceOf, type SourceReply } from "./source.ts";
+
+export interface JurySubmission extends SubmissionView {
+  readonly displayName: string;
+}
+
+export interface JuryFilter {
+  /** A node id, or part of a team's name in any letter case. */
+  readonly team?: string | undefined;
+  readonly problem?: string | undefined;
+  readonly language?: Language | undefined;
+  readonly verdict?: Verdict | "pending" | undefined;
+  /** The start of a submission's id. */
+  readonly id?: string | undefined;
+  readonly offset: number;
+  readonly limit: number;
+}
+
+/** Returns one page of the matching submissions, newest first, and how many match in all. */
+export function listSubmissions(
+  node: ServiceNode,
+  filter: JuryFilter,
+): { total: number; submissions: readonly JurySubmission[] } {
+  const { team, problem, language, verdict, id = "", offset, limit } = filter;
+  const verdictOf = (each: LedgerSubmission): string =>
+    (isSealed(each) ? submissionOf(node.state, each.id)?.verdict : each.verdict?.statement.verdict) ??
+    (each.phase === "dead-letter" ? "JE" : "pending");
+  const matching = [...(node.state.live?.ledger.submissions.values() ?? [])].filter(
+    (each) =>
+      each.id.startsWith(id) &&
+      (problem === undefined || each.problem === problem) &&
+      (language === undefined || each.language === language) &&
+      (team === undefined ||
+        each.submitter === team ||
+        nameOf(node, each).toLowerCase().includes(team.toLowerCase())) &&
+      (verdict === undefined || verdictOf(each) === verdict),
+  );
+  const page = matching.reverse().slice(offset, offset + limit);
+  return { total: matching.length, submissions: page.map((each) => viewOf(node, each)) };
+}
+
+export interface JuryDetails {
+  readonly submission: JurySubmission;
+  /** Empty until the source has reached this node. */
+  readonly files: SourceReply["files"];
+  /** The same team's previous attempt at the same problem. */
+  readonly previous: JurySubmission | null;
+  /** A unified diff from that attempt. Null if a source is missing, or the two have almost nothing in common. */
+  readonly diff: string | null;
+}
+
+/** Comparing takes time quadratic in the number of changed lines. */
+const CHANGED_LINES_MAX = 1_000;
+
+/** @throws ApiError */
+export async function detailsOf(node: ServiceNode, id: Hash): Promise<JuryDetails> {
+  const found = logged(node, id);
+  const before = [...(node.state.live?.ledger.submissions.values() ?? [])].findLast(
+    ({ submitter, problem, index }) =>
+      submitter === found.submitter && problem === found.problem && index < found.index,
+  );
+  const filesOf = async (each: Hash): Promise<SourceReply["files"]> =>
+    (await sourceOf(node, each, null).catch(() => undefined))?.files ?? [];
+  const [files, earlier] = [await filesOf(id), before === undefined ? [] : await filesOf(before.id)];
+  const diff = files.length === 0 || earlier.length === 0 ? null : await diffOf(earlier, files);
+  return { submission: viewOf(node, found), files, previous: before === undefined ? null : viewOf(node, before), diff };
+}
+
+async function diffOf(earlier: SourceReply["files"], files: SourceReply["files"]): Promise<string | null> {
+  const { createTwoFilesPatch } = await import("diff");
+  const options = { maxEditLength: CHANGED_LINES_MAX, stripTrailingCr: true };
+  return createTwoFilesPatch("previous", "this", joined(earlier), joined(files), "", "", options) ?? null;
+}
+
+function joined(files: SourceReply["files"]): string {
+  return files.map(({ filename, text }) => `${files.length > 1 ? `// ${filename}\n` : ""}${text ?? ""}`).join("\n");
+}
+
+export interface Rerun {
+  readonly verdict: Verdict;
+  readonly compileLog: string;
+  /** The tests that judging runs. A pass-fail problem stops at the first failure. */
+  readonly tests: readonly {
+    readonly test: string;
+    readonly verdict: Verdict;
+    readonly virtualMs: number;
+    readonly memoryBytes: number;
+  }[];
+}
+
+/** Judges the submission again on this node, without changing its verdict. @throws ApiError, SandboxError */
+export async function rerun(node: ServiceNode, id: Hash, signal: AbortSignal): Promise<Rerun> {
+  return await withProgram(node, id, signal, async (sandbox, { problem, directory }, program) => {
+    const task = { ...program, problem, packageDirectory: directory, tests: "all" } as const;
+    const { verdict, compileLog, tests } = await sandbox.judge(task, { signal, isTrial: true });
+    const { costPerVirtualMs } = sandbox.profile;
+    return {
+      verdict,
+      compileLog,
+      tests: tests.map((each) => ({
+        test: each.id,
+        verdict: each.verdict,
+        virtualMs: each.cost / costPerVirtualMs,
+        memoryBytes: each.memoryBytes,
+      })),
+    };
+  });
+}
+
+/** @throws ApiError, SandboxError */
+export async function testOf(node: ServiceNode, id: Hash, test: string, signal: AbortSignal): Promise<TestDetail> {
+  const detail = await withProgram(node, id, signal, async (...given) => await inspectTest(...given, test, signal));
+  if (detail === undefined)
+    throw new ApiError("DIKAST_NOT_FOUND", "there is no such test, or the submission does not compile");
+  return detail;
+}
+
+type Inspection = Parameters<typeof inspectTest>;
+
+/** Uses the tests that produced the verdict, even if they have been replaced since. */
+async function withProgram<T>(
+  node: ServiceNode,
+  id: Hash,
+  signal: AbortSignal,
+  work: (sandbox: Inspection[0], problem: Inspection[1], program: Inspection[2]) => Promise<T>,
+): Promise<T> {
+  const found = logged(node, id);
+  const ledger = node.state.live?.ledger;
+  if (ledger === undefined || node.withTests === undefined)
+    throw new ApiError("DIKAST_FAILURE", "this node cannot run programs");
+  const sources = (await sourceFiles(node, id)).map(({ filename, source }) => ({ name: filename, bytes: source }));
+  const revision = judgedRevision(found) ?? currentRevision(ledger, found.problem);
+  const tests = {
+    problem: found.problem,
+    revision,
+    bundle: testsAt(ledger, found.problem, revision).secretTests?.bundle,
+  };
+  return await node.withTests(
+    tests,
+    signal,
+    async (sandbox, problem) => await work(sandbox, problem, { language: found.language, sources }),
+  );
+}
+
+function logged({ state }: ServiceNode, id: Hash): LedgerSubmission {
+  const found = state.live?.ledger.submissions.get(id);
+  if (found === undefined) throw new ApiError("DIKAST_UNKNOWN_SUBMISSION", "there is no such submission");
+  return found;
+}
+
+function nameOf({ state: { live } }: ServiceNode, { submitter }: LedgerSubmission): string {
+  return (live && displayNameOf(live.ledger.maps, submitter)) ?? "";
+}
+
+function viewOf(node: ServiceNode, submission: LedgerSubmission): JurySubmission {
+  return { ...(submissionOf(node.state, submission.id) as SubmissionView), displayName: nameOf(node, submission) };
+}

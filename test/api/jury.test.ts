@@ -1,0 +1,142 @@
+/** The jury's view of submissions on a real network, through the table, REST and the command line. */
+import assert from "node:assert/strict";
+import path from "node:path";
+import { after, before, describe, test } from "node:test";
+import { FakeSandbox } from "../../sandbox/index.ts";
+import { NodeService } from "../../src/api/service/index.ts";
+import { NodeBackend, serveTools, TokenBook } from "../../src/servers/integrations/index.ts";
+import { newToken } from "../../src/servers/integrations/tokens/index.ts";
+import { type ApiServer, serveApi } from "../../src/servers/socket/index.ts";
+import { get, onFailure } from "../servers/integrations/rig.ts";
+import { dikast } from "../support/dikast.ts";
+import { eventually } from "../support/eventually.ts";
+import { type TemporaryFolder, writeFolder } from "../support/folders.ts";
+import { LiveNetwork } from "../support/live-network.ts";
+
+describe("jury", () => {
+  let folder: TemporaryFolder;
+  let network: LiveNetwork;
+  let socket: ApiServer;
+  let sage: NodeService;
+  const ids: string[] = [];
+  const run = async (...args: string[]) => await dikast(["jury", ...args, "--data-dir", folder.directory]);
+  const serviceOf = (name: string) => new NodeService({ node: network.node(name), dataDirectory: "", version: "1" });
+
+  before(async () => {
+    folder = await writeFolder({
+      "contest/sum/problem.yaml": "name: Sum\nlimits:\n  time_limit: 1\n",
+      "contest/sum/problem_statement/problem.en.tex": "\\problemname{Sum}\nAdd.\n",
+      "contest/sum/data/sample/1.in": "1 2\n",
+      "contest/sum/data/sample/1.ans": "3\n",
+      "contest/sum/data/secret/1.in": "20 22\n",
+      "contest/sum/data/secret/1.ans": "42\n",
+    });
+    const { directory } = folder;
+    const contest = path.join(directory, "contest");
+    network = await LiveNetwork.start({
+      directory,
+      contest,
+      participants: 3,
+      clusterSize: 3,
+      sandbox: new FakeSandbox(),
+    });
+    socket = await serveApi({ node: network.node("sage"), dataDirectory: directory, version: "1", onStop: () => {} });
+    sage = socket.service;
+    for (const [name, text] of [
+      ["p1", "print 4"],
+      ["p1", "print 3"],
+      ["p2", "sum"],
+    ] as const) {
+      const source = Buffer.from(`# @FAKE@ ${text}\n`).toString("base64");
+      const { submission } = await serviceOf(name).ask("submit", {
+        problem: "A",
+        language: "python3",
+        filename: "a.py",
+        source,
+      });
+      ids.push(submission);
+      await eventually("the sage has its verdict and source", async () => {
+        const reply = await sage.ask("jury-submission", { submission }).catch(() => undefined);
+        return reply?.submission.verdict != null && reply.files.length > 0;
+      });
+    }
+  });
+
+  after(async () => {
+    await socket?.close();
+    await network?.stopAll();
+    await folder?.[Symbol.asyncDispose]();
+  });
+
+  test("the list: each filter selects its submissions, newest first", async () => {
+    for (const [filter, expected] of [
+      [{}, [2, 1, 0]],
+      [{ team: "P1" }, [1, 0]],
+      [{ verdict: "AC", problem: "A" }, [2]],
+      [{ verdict: "pending" }, []],
+      [{ language: "cpp" }, []],
+      [{ offset: 1, limit: 1 }, [1]],
+    ] as const) {
+      const { submissions } = await sage.ask("jury-submissions", filter);
+      assert.deepEqual(
+        submissions.map(({ submission }) => ids.indexOf(submission)),
+        expected,
+        JSON.stringify(filter),
+      );
+    }
+  });
+
+  test("a contestant's node: every jury operation is refused", async () => {
+    for (const name of ["jury-submissions", "jury-submission", "jury-tests", "jury-test"])
+      await assert.rejects(serviceOf("p1").call(name, { submission: ids[0], test: "secret/1" }), {
+        code: "DIKAST_NOT_AN_ORGANIZER",
+      });
+  });
+
+  test("the command: it shows the failed test with its difference, and the changes since the last attempt", async () => {
+    const [listed, shown, diff] = [
+      await run("--verdict", "ac"),
+      await run(ids[1]?.slice(0, 8) ?? ""),
+      await run(ids[1] ?? "", "--diff"),
+    ];
+    assert.match(listed.stdout, /^[0-9a-f]{8} +[\d:]+ +p2 +sum +python3 +AC\n$/, listed.stderr);
+    assert.match(
+      shown.stdout,
+      /sample\/1 +AC.*\nsecret\/1 +WA[^]*input of secret\/1\n20 22\n[^]*line 1\n- 42\n\+ 3\n/,
+      shown.stderr,
+    );
+    assert.match(diff.stdout, /\n-# @FAKE@ print 4\n\+# @FAKE@ print 3\n/);
+  });
+
+  test("REST: a token with the scope jury reads a test and starts a rejudging", async (t) => {
+    const backend = new NodeBackend({ node: network.node("sage"), service: sage, version: "1" });
+    const server = await serveTools({
+      address: "127.0.0.1",
+      port: 0,
+      backend,
+      tokens: new TokenBook(folder.directory),
+      onFailure,
+    });
+    t.after(async () => await server.close());
+    const token = await newToken(folder.directory, { name: "jury", scopes: ["jury"], expiresAt: null }, Date.now());
+    const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+    const read = async (rest: string) => (await get(server, `rest/jury/submissions${rest}`, headers)).body;
+    assert.partialDeepStrictEqual(await read("?team=p1&limit=1"), {
+      total: 2,
+      submissions: [{ id: ids[1], team: "p1" }],
+    });
+    assert.partialDeepStrictEqual(await read(`/${ids[1]}`), { previous: ids[0], files: [{ filename: "a.py" }] });
+    assert.partialDeepStrictEqual(await read(`/${ids[1]}/tests`), { verdict: "WA", tests: [{ test: "secret/1" }] });
+    assert.partialDeepStrictEqual(await read(`/${ids[1]}/tests/secret%2F1`), {
+      input: "20 22\n",
+      output: "3\n",
+      expected: "42\n",
+    });
+    assert.partialDeepStrictEqual(await read(`/${ids[1]}/tests/none`), { code: 404 });
+    const started = await fetch(`${server.url}rest/jury/submissions/${ids[1]}/rejudgings`, { method: "POST", headers });
+    assert.equal(started.status, 201);
+    assert.partialDeepStrictEqual((await sage.ask("rejudgings", {})).rejudgings, [
+      { submissions: 1, selection: { submission: ids[1] } },
+    ]);
+  });
+});
