@@ -384,6 +384,8 @@ export interface CatchUp {
   /** Committed messages that came before the ones they follow. */
   readonly early: Map<number, SignedMessage>;
   startedFrom: number;
+  /** The last node that spoke of blocks that this one lacks. */
+  claimant: NodeId | null;
   attempts: number;
 }
 

@@ -177,6 +177,8 @@ export function enqueue(m: Machine, live: Live, proposal: Proposal): void {
 export function pump(m: Machine, live: Live): void {
   const { leading } = live;
   if (leading?.status !== "active" || leading.inFlight !== null || leading.queue.length === 0) return;
+  // It stands down before this step ends.
+  if (live.ledger.attendance.barred.has(m.self)) return;
   // An idle leader cuts at once; a busy one collects for a moment: signatures are per block.
   const waitMs = leading.cutAt + batchMs(m, live) - m.now;
   if (waitMs > 0 && leading.queue.length < BATCH_MAX) {

@@ -89,6 +89,7 @@ export function newLive(
       awaited: -1,
       early: new Map(),
       startedFrom: -1,
+      claimant: null,
       attempts: 0,
     },
     recent: { groups: [], bytes: 0 },

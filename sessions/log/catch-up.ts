@@ -43,6 +43,7 @@ export function logKey(index: number): string {
 export function expectHead(m: Machine, live: Live, from: NodeId, index: number): void {
   const missing = index - live.chain.committed.head.index;
   if (missing <= 0 || from === m.self) return;
+  live.catchUp.claimant = from;
   const { asked, askedAt } = live.catchUp;
   const isUnanswered = asked !== null && m.now - askedAt > TIMEOUT_PERIODS * m.timing.catchUpMs;
   if (missing > COMING_MAX || isUnanswered) noteHead(m, live, from, index);
@@ -103,7 +104,9 @@ export function onCatchUpTimer(m: Machine, live: Live): void {
   }
   catchUp.attempts += 1;
   const peers = sourcesOf(m, live);
-  const peer = peers[nextInteger(m.random, Math.max(1, peers.length))];
+  // After a fork none of the usual sources has the blocks, but the node that spoke of them does.
+  const claimant = peers.length === 0 || catchUp.attempts % 2 === 0 ? catchUp.claimant : null;
+  const peer = claimant ?? peers[nextInteger(m.random, Math.max(1, peers.length))];
   if (peer === undefined) return;
   // A head that no peer can show is forgotten at last: the one that claimed it may have lied.
   if (catchUp.attempts > CLAIM_ATTEMPTS_MAX) {

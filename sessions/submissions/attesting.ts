@@ -4,7 +4,7 @@
  * attested submission back.
  */
 import { isOver } from "../../src/contest/index.ts";
-import { attestedTime, validateTime } from "../../src/ledger/attestation.ts";
+import { attestedTime, recentCouncils, validateTime } from "../../src/ledger/attestation.ts";
 import {
   type Attestation,
   ATTESTATIONS_MAX,
@@ -107,7 +107,7 @@ export function restoreAttested(m: Machine, live: Live, key: string, value: Uint
 export function onAttestation(m: Machine, live: Live, { submission }: Attestation, message: SignedMessage): Validity {
   const { ledger, leading } = live;
   const { signer } = message;
-  const wasOnCouncil = ledger.history.councils.slice(-4).some(({ council }) => council.includes(signer));
+  const wasOnCouncil = recentCouncils(ledger, m.now).some(({ council }) => council.includes(signer));
   if (!isAttestor(live, signer) && !wasOnCouncil) return ignore("not-an-attestor");
   if (!m.outbox.has(submission)) {
     if (leading === null) return ignore("not-mine");

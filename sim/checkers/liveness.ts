@@ -33,6 +33,8 @@ export function unsettled({ contest, isHonest }: CheckerContext, isTimeUp = fals
   const watched = contest.world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
   const split = divergence(contest, watched);
   if (split !== undefined) return split;
+  const heads = new Set(watched.map((host) => contest.stateOf(host)?.live?.chain.committed.head.index));
+  if (heads.size > 1 && !isTimeUp) return "some nodes are still catching up";
   for (const host of watched) {
     const missing = unsettledAt(host, contest, isTimeUp);
     if (missing !== undefined) return `node ${host.index}: ${missing}`;

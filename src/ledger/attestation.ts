@@ -12,6 +12,7 @@ import {
   verifyMessage,
 } from "../model/index.ts";
 import { majorityOf } from "./certificates/quorum.ts";
+import { councilByLot } from "./clusters/attendance.ts";
 import { countReceipt, limitFault } from "./scheduling/limits.ts";
 import { type Ledger, type LedgerChange, voided } from "./state.ts";
 import { type LedgerSubmission, rescore } from "./submission.ts";
@@ -32,17 +33,29 @@ export function attestedTime(
     if (said?.submission === submission) times.set(signer, said.at);
   }
   const proved = ledger.administration.seats.holders().flatMap((sage) => times.get(sage) ?? []);
-  // Only recent councils count, and only for their own time in office. Otherwise a council that once had a dishonest
-  // majority could backdate submissions for the rest of the contest.
-  const { councils } = ledger.history;
-  for (let position = councils.length - 1; position >= 0; position -= 1) {
-    const { council, at: from } = councils[position] as (typeof councils)[number];
+  for (const { council, at: from } of recentCouncils(ledger, now)) {
     const sorted = council.flatMap((member) => times.get(member) ?? []).sort((a, b) => a - b);
     const at = sorted[majorityOf(council.length) - 1];
     if (at !== undefined && at >= from - CLOCK_SLACK_MS) proved.push(at);
-    if (from < now - ledger.basis.manifest.sessionMs) break;
   }
   return proved.length === 0 ? undefined : Math.min(...proved);
+}
+
+const COUNCIL_SERVES_MS = 600_000;
+
+/**
+ * The councils that were in force in the last ten minutes. Only they can attest, and only for their time in office.
+ * Otherwise a council that once had a dishonest majority could backdate submissions for the rest of the contest.
+ */
+export function recentCouncils(ledger: Ledger, now: number): Ledger["history"]["councils"] {
+  const { councils } = ledger.history;
+  if (councils.length === 0) return [{ index: -1, at: ledger.basis.startsAt, council: councilByLot(ledger) }];
+  return councils.slice(
+    Math.max(
+      0,
+      councils.findLastIndex(({ at }) => at < now - COUNCIL_SERVES_MS),
+    ),
+  );
 }
 
 export type RetimeError = "finalized" | "not-earlier" | "not-started" | "paused" | "too-many";

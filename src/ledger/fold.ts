@@ -12,6 +12,7 @@ import {
   LANGUAGES,
   type LogEntry,
   memo,
+  type NodeId,
   sessionOfTerm,
   TRUSTED,
   type Verifier,
@@ -55,6 +56,8 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
     if (block.index === 0) history.councils.push({ index: -1, at: basis.startsAt, council: councilByLot(ledger) });
     recordBlock(history, block);
   }
+  // The council refuses the blocks of a banned leader, but it may learn of the ban a moment too late.
+  const isBanned = block.term === ledger.term && ledger.attendance.barred.has(ledger.central?.leader as NodeId);
   if (block.term > ledger.term) {
     const session = sessionOfTerm(block.term);
     if (ledger.term < 0 || session !== sessionOfTerm(ledger.term)) {
@@ -66,6 +69,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   const favoured = new Set<LogEntry>(favours.map(({ entry }) => entry));
   for (const entry of block.entries) {
     if (favoured.has(entry)) changes.push(voided("assignment", "not-least-loaded"));
+    else if (isBanned && entry.type !== "council") changes.push(voided(entry.type, "banned-leader"));
     else changes.push(...applyEntry(ledger, entry, block, verifier));
   }
   if (favours.length > 0) changes.push(...excludeLeader(ledger, block));

@@ -42,7 +42,7 @@ export function registerAdministration(contest: Command): void {
     "the board shows everything",
   );
   withSharedOptions(contest.command("disqualify"))
-    .description("take a participant off the board and refuse its submissions")
+    .description("remove a participant or judge-only machine from the scoreboard, from judging and from leading")
     .argument("<participant>", "its name on the board, or the beginning or end of its id")
     .option("--reason <text>", "for the log", "")
     .option("--undo", "take it back")
@@ -51,6 +51,17 @@ export function registerAdministration(contest: Command): void {
       const out = options.undo !== true;
       const done = `${printable(displayName)} is ${out ? "disqualified" : "ranked again"}`;
       await giveOrder(options, { type: "disqualify", node, out, reason: options.reason }, done);
+    });
+  withSharedOptions(contest.command("accept-time"))
+    .description("count a delayed submission at the time that its submitter claims; without an id, list them")
+    .argument("[submission]", "the beginning of its id")
+    .option("--reason <text>", "for the log", "")
+    .action(async (named: string | undefined, options: SharedOptions & { readonly reason: string }) => {
+      const { delayed = [] } = (await ask(options, { type: "life" })).life;
+      if (named === undefined) return listDelayed(delayed, options);
+      const { submission, claimedAt } = byPrefix(delayed, (each) => each.submission, named, "delayed submission");
+      const done = `submission ${submission.slice(0, 8)} now counts at ${new Date(claimedAt).toISOString()}`;
+      await giveOrder(options, { type: "accept-time", submission, at: claimedAt, reason: options.reason }, done);
     });
   withSharedOptions(contest.command("finalize"))
     .description("declare the results final: refused while anything is unjudged or unanswered; signs the board")
@@ -84,7 +95,7 @@ async function participant(
     // Guests are no peers; organizers' nodes know them by name all the same.
     const { machines } = await api.call("machines", {}).catch(() => ({ machines: [] }));
     const members = [
-      ...peers.filter(({ role }) => role === "participant"),
+      ...peers.filter(({ role }) => role === "participant" || role === "juror"),
       ...machines.flatMap(({ node, displayName, role }) => (role === "guest" ? [{ peer: node, displayName }] : [])),
     ];
     const exact = members.filter(({ displayName, peer }) => displayName === named || peer.endsWith(named));
@@ -124,4 +135,15 @@ function stateText(life: AdministrationView): string {
 
 function clock(at: number): string {
   return new Date(at).toLocaleString();
+}
+
+function listDelayed(delayed: NonNullable<AdministrationView["delayed"]>, { json }: SharedOptions): void {
+  if (json === true) return printJson({ type: "delayed", delayed });
+  if (delayed.length === 0) print("no submission claims an earlier time");
+  for (const { submission, displayName, problem, claimedAt, receivedAt, practice } of delayed) {
+    const [claimed, received] = [claimedAt, receivedAt].map((at) => new Date(at).toISOString());
+    print(
+      `${submission.slice(0, 8)}  ${printable(displayName)}  ${problem}  claims ${claimed}, received ${received}${practice ? " (after the end)" : ""}`,
+    );
+  }
 }

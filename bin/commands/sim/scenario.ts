@@ -37,12 +37,19 @@ export function registerScenario(sim: Command): void {
     .argument("<file>", "the scenario")
     .option("--json", "print JSON Lines")
     .action(async (file: string, options: Options) => {
-      const { pointCount, runCount } = await import("../../../sim/laboratory/index.ts");
+      const { pointCount, roundTripsOf, runCount } = await import("../../../sim/laboratory/index.ts");
       const inputs = await inputsIn(file, options);
       if (inputs === undefined) return;
       const { study } = inputs;
       const [points, runs] = [pointCount(study), runCount(study)];
-      if (options.json === true) printJson({ type: "scenario", file, points, runs, ...study });
+      const roundTrips = roundTripsOf(inputs);
+      for (const { file: matrix, unit, medianMs, isPlausible } of options.json === true ? [] : roundTrips) {
+        const warning = isPlausible ? "" : "; warning: that is implausible, so check `unit` (us, ms or s)";
+        print(
+          `${printable(matrix)}: the median round trip is ${Number(medianMs.toPrecision(3))} ms with unit ${unit}${warning}`,
+        );
+      }
+      if (options.json === true) printJson({ type: "scenario", file, points, runs, roundTrips, ...study });
       else
         print(
           `${file}: ${counted(runs, "run")}: ${counted(points, "combination")} of values, ${counted(study.seeds, "seed")}`,

@@ -1,7 +1,7 @@
 /** Many runs: their inputs, the folder of their results, and what made them. */
 export { codeHash } from "./code-hash.ts";
 export { csvLine } from "./csv.ts";
-export { InputError, type Inputs, keptScenario, loadInputs, surroundingsOf } from "./inputs.ts";
+export { InputError, type Inputs, keptScenario, loadInputs, roundTripsOf, surroundingsOf } from "./inputs.ts";
 export { performRun, recordRun } from "./record.ts";
 export {
   type Column,

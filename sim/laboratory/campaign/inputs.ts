@@ -7,7 +7,7 @@ import { decodeText } from "../../../src/model/text.ts";
 import type { Extension, OwnMeasure, OwnRole, Surroundings } from "../run/index.ts";
 import { NO_EXTENSION } from "../run/index.ts";
 import { KEY_OF, KEYS, MEASURE_OF, type OwnNames, type Problem, readStudy, type Study } from "../scenario/index.ts";
-import { readAvailability, readMatrix } from "../worlds/index.ts";
+import { medianRoundTripMs, readAvailability, readMatrix } from "../worlds/index.ts";
 
 /** A file beside the scenario is missing or wrong. */
 export class InputError extends Error {
@@ -147,14 +147,39 @@ export function identityOf({ study, extension, files, folder }: Inputs): string 
 /** What a point needs of the files. Reading a matrix takes a moment: it is kept. */
 export function surroundingsOf({ extension, files }: Inputs): (point: Study["fixed"]) => Surroundings {
   const read = new Map<string, unknown>();
-  const get = <T>(name: unknown, parse: (text: string) => T): T | undefined => {
+  const get = <T>(name: unknown, parse: (text: string) => T, unit = ""): T | undefined => {
     if (typeof name !== "string" || name === "none") return undefined;
-    if (!read.has(name)) read.set(name, parse(files.get(name) ?? ""));
-    return read.get(name) as T;
+    const key = `${unit}/${name}`;
+    if (!read.has(key)) read.set(key, parse(files.get(name) ?? ""));
+    return read.get(key) as T;
   };
   return (point) => ({
     extension,
-    matrix: get(point["matrix"], readMatrix),
+    matrix: get(point["matrix"], (text) => readMatrix(text, String(point["unit"])), String(point["unit"])),
     availability: get(point["availability"], readAvailability),
+  });
+}
+
+/** Between real places a round trip takes from a millisecond to a few seconds. Anything else suggests a wrong unit. */
+const PLAUSIBLE_MS = [1, 3000] as const;
+
+/** The median round trip of each latency matrix, in each unit that the scenario gives. */
+export function roundTripsOf({
+  study,
+  files,
+}: Inputs): readonly {
+  readonly file: string;
+  readonly unit: string;
+  readonly medianMs: number;
+  readonly isPlausible: boolean;
+}[] {
+  const settings = [study.fixed, ...study.axes.flatMap((axis) => axis.settings)];
+  const valuesOf = (key: string): string[] => [...new Set(settings.flatMap((each) => each[key] ?? []).map(String))];
+  return valuesOf("matrix").flatMap((file) => {
+    const text = files.get(file);
+    return (text === undefined ? [] : valuesOf("unit")).map((unit) => {
+      const medianMs = medianRoundTripMs(readMatrix(text ?? "", unit));
+      return { file, unit, medianMs, isPlausible: medianMs >= PLAUSIBLE_MS[0] && medianMs <= PLAUSIBLE_MS[1] };
+    });
   });
 }

@@ -11,6 +11,7 @@ import type { Extension, RunView, SubmissionRecord } from "./extension.ts";
 import { formulas } from "./formulas.ts";
 import type { Gauge, Watched } from "./gauge.ts";
 import { messageCost } from "./message-cost.ts";
+import { presenceGauge, scheduleDeparture } from "./presence.ts";
 import { castOf, measuredTime, number, scenarioOf } from "./scenario.ts";
 import { submissionGauge } from "./submissions.ts";
 import { type NodeTraffic, trafficGauge } from "./traffic.ts";
@@ -67,6 +68,7 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
   const gauges: readonly Gauge[] = [
     submissionGauge(watched, submissions),
     electionGauge(watched),
+    presenceGauge(watched),
     failOverGauge(watched, crashPlan(point)),
     freeRideGauge(cast),
     traffic,
@@ -82,6 +84,7 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     },
   });
   if (availability !== undefined) live(contest, availability, watched);
+  scheduleDeparture(watched, number(point, "departure"), number(point, "departureAfter"));
   listeners.prepared?.(contest, cast);
   contest.begin();
   world.runUntil(watched.toMs * 1000);

@@ -70,6 +70,7 @@ export function scenarioOf(
     joining: "given",
     sages: number(point, "sages"),
     participants: number(point, "nodes"),
+    jurors: number(point, "jurors"),
     clusterSize: number(point, "clusterSize"),
     councilSize: number(point, "councilSize"),
     redundancy: point["redundancy"] === "none" ? null : number(point, "redundancy"),
@@ -116,7 +117,7 @@ function timingOf(point: Point): Partial<Timing> {
 function latencyOf(point: Point, seed: number, matrix: LatencyMatrix | undefined): LatencyModel {
   const [far, sigma] = [number(point, "latency") * 1000, number(point, "jitter")];
   if (matrix !== undefined) {
-    const nodes = number(point, "sages") + number(point, "nodes");
+    const nodes = number(point, "sages") + number(point, "nodes") + number(point, "jurors");
     const random = new Randomness(seed).stream(-1, "laboratory/places");
     // More nodes than places: some share one.
     const order = random.shuffle(Array.from({ length: matrix.micros.length }, (_, place) => place));

@@ -33,6 +33,8 @@ export const MEASURES: readonly Measure[] = [
     unit: "share",
     about: "results of guessing, copying and lazy nodes that agree with the verdict",
   },
+  { name: "online", unit: "share", about: "machines that are up, mean over time; sages do not count" },
+  { name: "leaderless", unit: "share", about: "time in which no central leader has a majority of its council up" },
   { name: "elections", unit: "count", about: "elections of cluster leaders" },
   { name: "lostRounds", unit: "share", about: "elections without a leader after the first round" },
   ...spread("electionTime", "from a session's start to its clusters' leaders"),

@@ -13,13 +13,14 @@ const PLACES_MAX = 5000;
 const SAME_PLACE_MICROS = 250;
 
 /** @throws RangeError with a sentence that says what is wrong */
-export function readMatrix(text: string): LatencyMatrix {
+export function readMatrix(text: string, unit = "us"): LatencyMatrix {
   const lines = text
     .split("\n")
     .map((line) => line.trim())
     .filter((line) => line !== "" && !line.startsWith("#"));
   const hasPairs = lines.some((line) => /^\d+,\d+\s/.test(line));
-  const trips = hasPairs ? fromPairs(lines) : fromRows(lines);
+  const factor = unit === "s" ? 1_000_000 : unit === "ms" ? 1000 : 1;
+  const trips = (hasPairs ? fromPairs(lines) : fromRows(lines)).map((row) => row.map((trip) => trip * factor));
   const measured = trips
     .flatMap((row, from) => row.filter((trip, to) => from !== to && trip > 0))
     .sort((a, b) => a - b);
@@ -60,4 +61,10 @@ function fromPairs(lines: readonly string[]): number[][] {
 function checkSize(places: number): void {
   if (places < 2 || places > PLACES_MAX)
     throw new RangeError(`it has ${places} places; from 2 to ${PLACES_MAX} can be read`);
+}
+
+/** The median round trip between two different places. */
+export function medianRoundTripMs({ micros }: LatencyMatrix): number {
+  const trips = micros.flatMap((row, from) => row.filter((_, to) => from !== to)).sort((a, b) => a - b);
+  return (2 * (trips[trips.length >> 1] ?? 0)) / 1000;
 }

@@ -1,0 +1,57 @@
+/** Protocol 3 through outages and attacks. `bench/simulator/outages.ts` runs the same cases larger and more often. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { measure } from "../../../bench/simulator/outages.ts";
+import { plainScenario, runScenario } from "../../../sim/index.ts";
+
+const work = (atMs: number, node: number, costMs = 50) => ({ atMs, node, problem: 0, verdict: "AC", costMs }) as const;
+
+for (const name of ["most-leave", "all-leave"] as const) {
+  test(`outages: ${name}: attested within 2 s, judged within recoveryMs and 30 s`, () => {
+    const { failure, attestedMs, verdictMs, lostMs, deadLetters } = measure(name, 15, 1);
+    assert.equal(failure, undefined);
+    assert.ok(attestedMs <= 2000 && lostMs <= 2000, `attested after ${attestedMs} ms, lost ${lostMs} ms`);
+    assert.ok(verdictMs <= 150_000, `${verdictMs} ms`);
+    assert.equal(deadLetters, 0);
+  });
+}
+
+test("outages: the sage is cut off with three contestants: one log afterwards, and nobody loses time", () => {
+  const { failure, forked, lostMs } = measure("sage-cut-off", 15, 1);
+  assert.deepEqual({ failure, forked }, { failure: undefined, forked: true });
+  assert.ok(lostMs <= 2000, `${lostMs} ms`);
+});
+
+test("outages: a leader commits two blocks for one place: it is excluded, and the nodes end on one log", () => {
+  const runs = [1, 2, 3, 4, 5].map((liar) =>
+    runScenario(
+      plainScenario({
+        participants: 5,
+        clusterSize: 5,
+        liars: { [liar]: "splitting" },
+        workload: [work(5000, (liar % 5) + 1)],
+      }),
+    ),
+  );
+  assert.deepEqual(
+    runs.flatMap(({ failure }) => failure ?? []),
+    [],
+  );
+  const forked = runs.find(({ forkedAt }) => forkedAt !== undefined);
+  assert.ok(forked?.sometimes["excluded for fork"] !== undefined, JSON.stringify(forked?.sometimes));
+});
+
+test("outages: evaluators that need ten times the timeout: a late verdict, and no dead letter", () => {
+  const timing = { assignmentMs: 4000, evaluationSilentMs: 2000 };
+  const scenario = plainScenario({
+    participants: 6,
+    fallback: false,
+    sessionMs: 10_000,
+    timing,
+    workload: [work(5000, 1, 40_000)],
+    livenessMs: 200_000,
+  });
+  const { failure, sometimes } = runScenario(scenario);
+  assert.equal(failure, undefined);
+  assert.deepEqual([sometimes["dead-letter"], sometimes["log: settled"]], [undefined, 1]);
+});

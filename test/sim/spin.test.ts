@@ -1,0 +1,41 @@
+/** Model-checks the log's design with Spin, and checks that the model notices when a rule is taken out. */
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { test } from "node:test";
+
+const MODEL = new URL("../../sim/spin/log.pml", import.meta.url);
+const isInstalled = spawnSync("spin", ["-V"]).status === 0 && spawnSync("gcc", ["--version"]).status === 0;
+const skip = isInstalled ? false : "Spin or gcc is not installed";
+
+function check(defines: readonly string[]): string {
+  const cwd = mkdtempSync(path.join(tmpdir(), "dikast-spin-"));
+  try {
+    copyFileSync(MODEL, path.join(cwd, "log.pml"));
+    execFileSync("spin", [...defines.map((name) => `-D${name}`), "-a", "log.pml"], { cwd });
+    execFileSync("gcc", ["-DSAFETY", "-w", "-o", "pan", "pan.c"], { cwd });
+    return spawnSync(path.join(cwd, "pan"), ["-w22"], { cwd, encoding: "utf8" }).stdout;
+  } finally {
+    rmSync(cwd, { recursive: true, force: true });
+  }
+}
+
+for (const [what, defines] of [
+  ["nobody lies", []],
+  ["the member of both councils lies", ["LIAR=2"]],
+  ["a member of the old council lies", ["LIAR=0"]],
+] as const) {
+  test(`spin: ${what}: one log, no lost receipt, and evidence against the liar only`, { skip }, () => {
+    const report = check(defines);
+    assert.match(report, /errors: 0/, report);
+    assert.doesNotMatch(report, /Search not completed|max search depth too small/);
+  });
+}
+
+for (const broken of ["NO_JOINT", "NO_ORDER", "NO_SALVAGE"]) {
+  test(`spin: the broken variant ${broken} fails`, { skip }, () => {
+    assert.match(check([broken]), /assertion violated/);
+  });
+}
