@@ -12,6 +12,6 @@ declare module "*.svg" {
   // eslint-disable-next-line import/no-default-export -- esbuild's way
   export default address;
 }
-declare module "pdfjs-dist/build/pdf.worker.min.mjs" {
+declare module "pdfjs-dist/legacy/build/pdf.worker.min.mjs" {
   export const WorkerMessageHandler: unknown;
 }

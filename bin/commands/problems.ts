@@ -4,6 +4,7 @@ import path from "node:path";
 import type { Command } from "commander";
 import type { ProblemText, ProblemView } from "../../src/node/runtime/index.ts";
 import type { Sample } from "../../src/api/operations/index.ts";
+import { statementFiles } from "../../src/model/statement-files.ts";
 import { ask, checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, counted, print, printable, printJson, styled, table } from "../support/output.ts";
@@ -121,13 +122,8 @@ function show(statement: SerializedStatement, samples: readonly Sample[], langua
     print(`\n${counted(attachments.length, "attachment")}: dikast statement ${label} --out DIR`);
 }
 
-const STATEMENT = /^(?:problem_)?statement\/problem(?:\.([a-z]{2,3}(?:-[A-Z]{2})?))?\.(tex|md|pdf)$/;
-
 function textOf({ label, files }: SerializedStatement, language: string | undefined): string {
-  const found = files.flatMap(({ path: file, bytes }) => {
-    const match = STATEMENT.exec(file);
-    return match === null ? [] : [{ language: match[1] ?? "en", type: match[2] ?? "", bytes }];
-  });
+  const found = statementFiles(files.map((file) => file.path));
   const languages = [...new Set(found.map((each) => each.language))];
   const wanted = language ?? (languages.includes("en") ? "en" : languages[0]);
   const inLanguage = found.filter((each) => each.language === wanted);
@@ -137,7 +133,7 @@ function textOf({ label, files }: SerializedStatement, language: string | undefi
       `there is no statement in "${language}"; available languages: ${languages.join(", ")}`,
     );
   const readable = inLanguage.find(({ type }) => type !== "pdf");
-  if (readable !== undefined) return plainStatement(decoded(readable.bytes), readable.type === "tex" ? "tex" : "md");
+  if (readable !== undefined) return plainStatement(decoded(files.find((file) => file.path === readable.path)?.bytes ?? ""), readable.type);
   if (inLanguage.length > 0) return `The statement is a PDF: dikast statement ${label} --out DIR`;
   return "The package has no statement.";
 }

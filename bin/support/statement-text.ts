@@ -1,7 +1,9 @@
 /** Statements for a terminal: the commands that problem statements use, turned into plain text; formulas stay as they are. */
 
-export function plainStatement(text: string, type: "tex" | "md"): string {
-  const lines = (type === "tex" ? fromTex(text) : text).replaceAll("\r\n", "\n");
+import type { StatementType } from "../../src/model/statement-files.ts";
+
+export function plainStatement(text: string, type: StatementType): string {
+  const lines = (type === "tex" ? fromTex(text) : type === "html" ? fromHtml(text) : text).replaceAll("\r\n", "\n");
   return lines.replaceAll(/\n{3,}/g, "\n\n").trim();
 }
 
@@ -25,4 +27,17 @@ const RULES: readonly (readonly [RegExp, string])[] = [
 
 function fromTex(text: string): string {
   return RULES.reduce((done, [pattern, replacement]) => done.replaceAll(pattern, replacement), text);
+}
+
+const MARKS = new Map(Object.entries({ sup: "^", sub: "_", img: "[image]" }));
+const ENTITIES = new Map(Object.entries({ lt: "<", gt: ">", amp: "&", quot: '"', nbsp: " ", le: "≤", ge: "≥", times: "×" }));
+
+function fromHtml(html: string): string {
+  return html
+    .replaceAll(/<(style|script|title)\b[^<>]*>[^<]*/gi, "")
+    .replaceAll(/<\/?([a-z][a-z0-9]*)\b[^<>]*>|<![^<>]*>/gi, (tag, name: string | undefined = "") => {
+      if (/^(?:p|div|br|tr|li|pre|h\d)$/i.test(name)) return "\n";
+      return /^<(?:sup|sub|img|t[dh])\b/i.test(tag) ? (MARKS.get(name.toLowerCase()) ?? "\t") : "";
+    })
+    .replaceAll(/&(\w{1,8});/g, (entity, name: string) => ENTITIES.get(name) ?? entity);
 }

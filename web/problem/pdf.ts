@@ -1,20 +1,24 @@
-/** What a package has as a PDF only, drawn in the page itself: phones have no viewer for it, and it reads as the other statements do. */
-import { getDocument, type PDFDocumentProxy, type PDFPageProxy, TextLayer } from "pdfjs-dist";
-import { WorkerMessageHandler } from "pdfjs-dist/build/pdf.worker.min.mjs";
+/** Draws PDF statements and figures in the page itself, because phones have no viewer that a page can embed. */
+// The legacy build also runs in browsers from before 2026.
+import { getDocument, type PDFDocumentProxy, type PDFPageProxy, TextLayer, version } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { WorkerMessageHandler } from "pdfjs-dist/legacy/build/pdf.worker.min.mjs";
 
-// Statements and drawings are small: the page draws them itself, without a worker of its own.
+// Statements and figures are small enough to be drawn without a worker.
 Object.assign(globalThis, { pdfjsWorker: { WorkerMessageHandler } });
 
-/** A PDF's units are 1/72 inch, a page's 1/96. */
+/** Without these files, scans and text in CJK fonts that are not embedded would be blank. */
+const ASSETS = `/assets/pdfjs-${version}/`;
+/** A PDF unit is 1/72 inch, and a CSS pixel 1/96. */
 const CSS_UNITS = 96 / 72;
-/** Sharp when it is enlarged to the statement's width. */
+/** Keeps a figure sharp when it is enlarged to the statement's width. */
 const SHARP = 3;
 const PIXELS_MAX = 16_000_000;
-/** Shown pages of a statement; the link leads to the others. */
+/** Each drawn page takes about 15 MB. */
 const PAGES_MAX = 30;
 
 async function opened<T>(url: string, work: (pdf: PDFDocumentProxy) => Promise<T>): Promise<T> {
-  const task = getDocument({ url, useWasm: false });
+  // The page's security policy forbids WebAssembly, so the decoders run as scripts.
+  const task = getDocument({ url, useWasm: false, wasmUrl: ASSETS, cMapUrl: ASSETS, standardFontDataUrl: ASSETS });
   try {
     return await work(await task.promise);
   } finally {
@@ -34,7 +38,7 @@ async function drawn(page: PDFPageProxy, sharp: number): Promise<HTMLCanvasEleme
   return canvas;
 }
 
-/** LaTeX's authors have drawings so: the first page becomes a picture. */
+/** Replaces the link to a PDF figure with its first page. */
 export async function drawPdf(place: HTMLElement): Promise<void> {
   const address = place.dataset["pdf"];
   if (address === undefined) return;
@@ -48,7 +52,10 @@ export async function drawPdf(place: HTMLElement): Promise<void> {
   }
 }
 
-/** A whole statement: pages one below the other, with their text over them, to be selected and read aloud. @throws when it is no PDF. */
+/**
+ * Draws the pages one below the other, under a layer of text that can be selected and read aloud.
+ * @throws if the file is not a PDF, or after the last drawn page if there are more.
+ */
 export async function drawStatement(place: HTMLElement, address: string, signal: AbortSignal): Promise<void> {
   await opened(address, async (pdf) => {
     for (let number = 1; number <= Math.min(pdf.numPages, PAGES_MAX) && !signal.aborted; number += 1) {
@@ -70,5 +77,6 @@ export async function drawStatement(place: HTMLElement, address: string, signal:
       observer.observe(sheet);
       signal.addEventListener("abort", () => observer.disconnect());
     }
+    if (pdf.numPages > PAGES_MAX) throw new RangeError(`only ${PAGES_MAX} pages are drawn`);
   });
 }

@@ -8,7 +8,7 @@ import { type ExportedStandings, lastScoreMinutes, oneLine, triesOf } from "./mo
 const FORMULA = /^\s*[=+\-@\uff1d\uff0b\uff0d\uff20|%]/u;
 
 /** One line that every spreadsheet takes for text. */
-export function plainText(value: string): string {
+function plainText(value: string): string {
   const line = oneLine(value);
   return FORMULA.test(line) ? `'${line}` : line;
 }
@@ -21,6 +21,11 @@ export function csvCell(value: string | number): string {
 
 export function csv(rows: readonly (readonly (string | number)[])[]): string {
   return rows.map((row) => `${row.map(csvCell).join(",")}\r\n`).join("");
+}
+
+/** Without the byte order mark, Excel reads the file in the system's code page and garbles every name beyond ASCII. */
+export function csvFile(rows: readonly (readonly (string | number)[])[]): string {
+  return `\uFEFF${csv(rows)}`;
 }
 
 export function standingsCsv({ board }: ExportedStandings): string {
@@ -40,5 +45,5 @@ export function standingsCsv({ board }: ExportedStandings): string {
       icpc ? (cell.solved ? (cell.minutes ?? "") : "") : formatExactPoints(cell.pointsMicros),
     ]),
   ]);
-  return csv([[...head, ...problems], ...rows]);
+  return csvFile([[...head, ...problems], ...rows]);
 }

@@ -1,6 +1,7 @@
 /** How all submissions of a contest lie in one archive. */
 import type { Hash, NodeId } from "../../model/index.ts";
-import { csv } from "./csv.ts";
+import { csvFile } from "./csv.ts";
+import { pathPartOf } from "./names.ts";
 
 export interface ExportedSubmission {
   readonly id: Hash;
@@ -26,8 +27,6 @@ export interface SubmissionPlace {
   readonly path: string;
 }
 
-const NAME_CHARACTERS_MAX = 40;
-
 /** By problem, team and time; equal submissions give equal paths, in whatever order they come. */
 export function submissionPlaces(submissions: readonly ExportedSubmission[]): readonly SubmissionPlace[] {
   const places = submissions.map((submission) => ({ submission, path: pathOf(submission) }));
@@ -50,25 +49,13 @@ export function submissionsCsv(places: readonly SubmissionPlace[]): string {
       verdict ?? "pending",
     ];
   });
-  return csv([head, ...rows]);
+  return csvFile([head, ...rows]);
 }
 
 function pathOf({ id, submitter, displayName, label, minutes, verdict, filename }: ExportedSubmission): string {
   // The end of the id tells apart teams of one name.
-  const team = `${plain(displayName, "team")}-${submitter.slice(-6)}`;
+  const team = `${pathPartOf(displayName, "team")}-${submitter.slice(-6)}`;
   const time = `${String(Math.max(0, Math.floor(minutes))).padStart(4, "0")}m`;
   // Teams of one file name and minute differ by the submission's id.
-  return `${plain(label, "problem")}/${team}/${time}-${plain(verdict ?? "pending", "pending")}-${id.slice(0, 8)}-${plain(filename, "source")}`;
-}
-
-/** Letters of ASCII, digits, `-`, `_`, `.`; no device name, no dot at either end. */
-function plain(text: string, otherwise: string): string {
-  const ascii = text
-    .normalize("NFKD")
-    .replaceAll(/[^A-Za-z0-9._-]+/g, "_")
-    .replaceAll(/^[._-]+|[._-]+$/g, "")
-    .replaceAll(/\.{2,}/g, ".");
-  const cut = ascii.length <= NAME_CHARACTERS_MAX ? ascii : ascii.slice(-NAME_CHARACTERS_MAX).replace(/^[._-]+/, "");
-  const name = cut === "" ? otherwise : cut;
-  return /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i.test(name) ? `${name.slice(0, 3)}_${name.slice(3)}` : name;
+  return `${pathPartOf(label, "problem")}/${team}/${time}-${pathPartOf(verdict ?? "pending", "pending")}-${id.slice(0, 8)}-${pathPartOf(filename, "source")}`;
 }

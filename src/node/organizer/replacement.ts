@@ -34,10 +34,11 @@ export async function replacementOf(
   /** The sage's data directory. A contest with secret tests needs the root keys that are stored there. */
   dataDirectory?: string,
 ): Promise<Replacement> {
-  const problem = await problemIn(directory, named);
+  const found = await problemIn(directory, named);
   const key = toHex(new Uint8Array(randomBytes(32)));
   const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
   const running = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
+  const problem = withTimeLimit(found, running?.problems.find(({ id }) => id === found.id)?.expectedCostMs);
   const hasSecrets = running?.problems.find(({ id }) => id === problem.id)?.rootKeyHash !== undefined;
   const root = hasSecrets ? organized?.problemKeys.find((each) => each.problem === problem.id)?.key : undefined;
   if (root === undefined && problem.finalTests !== undefined)
@@ -69,12 +70,21 @@ async function problemIn(directory: string, named: string): Promise<ContestProbl
   const { problems } = await readContest(path.resolve(directory));
   const found = problems.find(({ id, label }) => id === named || label.toLowerCase() === named.toLowerCase());
   if (found === undefined) throw new OrganizerError("DIKAST_NOT_FOUND", `there is no problem ${named} in ${directory}`);
-  if (found.package.timeLimitSource !== "package") {
-    // A measured one would differ from the first measurement.
+  return found;
+}
+
+/**
+ * A package without a time limit keeps the one that was measured for the contest, which the manifest records as the
+ * expected cost. Measuring again could change it.
+ */
+function withTimeLimit(found: ContestProblem, measuredMs: number | undefined): ContestProblem {
+  const { problem, timeLimitSource } = found.package;
+  if (timeLimitSource === "package") return found;
+  if (measuredMs === undefined)
     throw new OrganizerError(
       "DIKAST_NO_TIME_LIMIT",
-      `state the time limit in problem.yaml (limits: time_limit), as the contest had it`,
+      "this machine does not know the measured time limit; state it in problem.yaml (limits: time_limit)",
     );
-  }
-  return found;
+  const limited = { ...problem, limits: { ...problem.limits, timeMs: measuredMs } };
+  return { ...found, package: { ...found.package, timeLimitSource: "package", problem: limited } };
 }

@@ -40,7 +40,7 @@ export async function packContestProblem(
     name,
     directory: read.directory,
     key,
-    extra: { [PROBLEM_FILE]: new TextEncoder().encode(JSON.stringify(part.problem)) },
+    extra: { [PROBLEM_FILE]: new TextEncoder().encode(describe(part.problem)) },
     needed: filesOf(part.problem),
     keeps: part.keeps,
   });
@@ -95,4 +95,10 @@ function filesOf({ root, validator, includes }: Problem): string[] {
   const program = validator.type === "custom" || validator.type === "interactive" ? validator.program.files : [];
   const tests = testsOf(root).flatMap((test) => [test.inputFile, test.answerFile, ...(test.extraFiles ?? [])]);
   return [...new Set([...tests, ...program, ...(includes ?? []).flatMap((include) => include.files)])];
+}
+
+/** Names the files as the bundle does: with composed accents, whatever the disk has. */
+function describe(problem: Problem): string {
+  const files = new Set<unknown>(filesOf(problem));
+  return JSON.stringify(problem, (_, value: unknown) => (files.has(value) ? (value as string).normalize("NFC") : value));
 }

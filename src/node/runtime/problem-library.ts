@@ -137,6 +137,12 @@ export class ProblemLibrary {
     return [...this.#entries.values()].filter(({ state, isLocked }) => state === "open" && isLocked !== true).length;
   }
 
+  /** The name of the problem's newest revision that is open here. Contestants read and test against that one. */
+  latest(problem: string): string {
+    const revisions = [...this.#entries.values()].filter((each) => each.problem.startsWith(`${problem}@`));
+    return revisions.findLast(({ state }) => state === "open")?.problem ?? problem;
+  }
+
   /** In the order of the manifest. */
   status(): readonly ProblemStatus[] {
     return [...this.#entries.values()].map(statusOf);

@@ -23,7 +23,7 @@ export interface TrialHooks {
 }
 
 export interface TrialPlace {
-  readonly library: Pick<ProblemLibrary, "use">;
+  readonly library: Pick<ProblemLibrary, "use" | "latest">;
   readonly sandbox: () => Promise<Sandbox>;
 }
 
@@ -35,7 +35,7 @@ const EXPECTED_BYTES_MAX = 64 * 1024;
 export async function tryProgram(place: TrialPlace, trial: Trial, hooks: TrialHooks): Promise<TryResult> {
   const sandbox = await place.sandbox();
   if (trial.problem === null) return await runFreely(sandbox, trial, hooks);
-  const { problem, directory, release } = await place.library.use(trial.problem, hooks.signal);
+  const { problem, directory, release } = await place.library.use(place.library.latest(trial.problem), hooks.signal);
   try {
     if (needsSecretValidator(problem)) {
       if (trial.input === null) throw secretInteractorError();

@@ -46,10 +46,12 @@ export async function planBundle(
   files: readonly string[],
   extra: ExtraFiles = {},
 ): Promise<BundlePlan> {
-  const paths = [...new Set([...files, ...Object.keys(extra)])].sort();
+  // macOS may store accented letters decomposed. A bundle has one spelling on every system.
+  const onDisk = new Map(files.map((file) => [file.normalize("NFC"), file]));
+  const paths = [...new Set([...onDisk.keys(), ...Object.keys(extra)])].sort();
   const open = (path: string): AsyncIterable<Uint8Array> => {
     const made = Object.hasOwn(extra, path) ? extra[path] : undefined;
-    return made === undefined ? createReadStream(join(directory, path)) : oneOf(made);
+    return made === undefined ? createReadStream(join(directory, onDisk.get(path) ?? path)) : oneOf(made);
   };
   const entries: BundleEntry[] = [];
   for (const path of paths) entries.push({ path, ...(await measure(open(path))) });

@@ -22,9 +22,15 @@ export async function sendDownload(
     "content-type": TYPE,
     "content-length": found.size,
     // The node chooses the names, and they need no escaping.
-    "content-disposition": `attachment; filename="${path.basename(file)}"`,
+    "content-disposition": dispositionOf(path.basename(file)),
     "cache-control": "no-store",
   });
   if (method === "HEAD") return void response.end();
   await pipeline(createReadStream(file, { end: Math.max(0, found.size - 1) }), response);
+}
+
+/** A header holds only ASCII, so any other name is percent-encoded (RFC 6266). */
+function dispositionOf(name: string): string {
+  const encoded = encodeURIComponent(name);
+  return encoded === name ? `attachment; filename="${name}"` : `attachment; filename*=UTF-8''${encoded}`;
 }

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { fc } from "../../support/properties.ts";
 import {
   csvCell,
+  fileNameOf,
   type ExportedSubmission,
   escapeHtml,
   standingsCsv,
@@ -13,6 +14,7 @@ import {
   submissionsCsv,
 } from "../../../src/contest/export/index.ts";
 import type { Board, BoardCell } from "../../../src/contest/index.ts";
+import { validatePath } from "../../../src/packages/index.ts";
 import type { Hash, NodeId } from "../../../src/model/index.ts";
 
 const team = (end: string): NodeId => `16Uiu2HAm${end.padStart(44, "x")}` as NodeId;
@@ -82,7 +84,8 @@ const standings = (name: string, rules?: Board["rules"]) => ({
 /** A reader of CSV of its own (RFC 4180). */
 function parsedCsv(text: string): string[][] {
   const rows: string[][] = [];
-  for (const line of text.split("\r\n").slice(0, -1)) {
+  assert.ok(text.startsWith("\uFEFF"), "Excel needs the byte order mark");
+  for (const line of text.slice(1).split("\r\n").slice(0, -1)) {
     const cells: string[] = [];
     let rest = line;
     for (;;) {
@@ -130,7 +133,7 @@ test("export: CSV: no name becomes a formula, every name comes back", () => {
   ]) {
     const cell = csvCell(evil).replace(/^"/, "");
     assert.ok(cell.startsWith("'"), `${evil} → ${cell}`);
-    assert.match(standingsTsv(standings(evil)), /^'/m);
+    assert.ok(standingsTsv(standings(evil)).includes(`\n${evil.trim()}\t`), "TSV keeps the name");
   }
   fc.assert(
     fc.property(fc.string({ unit: "binary" }), (name) => {
@@ -210,11 +213,18 @@ test("export: submissions: paths that are unique and file names everywhere, what
       assert.deepEqual(submissionPlaces([...list].reverse()), places);
       assert.equal(new Set(places.map(({ path }) => path.toLowerCase())).size, list.length);
       for (const { path } of places) {
-        assert.match(path, /^[AB]\/[A-Za-z0-9._-]+\/[A-Za-z0-9._-]+$/);
-        assert.ok(path.length < 180, path);
+        assert.match(path, /^[AB](?:\/[\p{L}\p{M}\p{N}._-]+){2}$/u);
+        assert.equal(validatePath(path), undefined, path);
         for (const part of path.split("/")) assert.doesNotMatch(part, /^\.|\.$|^(?:con|nul|aux|prn)(?:\.|$)/i);
       }
       assert.equal(parsedCsv(submissionsCsv(places)).length, list.length + 1);
     }),
   );
+});
+
+test("export: file names keep every script", () => {
+  assert.deepEqual(["Кубок 2026", "春の大会!", "Cafe\u0301 / हिन्दी", "nul", "?"].map(fileNameOf), ["кубок-2026", "春の大会", "café-हिन्दी", "contest-nul", "contest"]);
+  const submission = { id: "0".repeat(64) as Hash, submitter: team("one"), label: "A", problem: "sum", language: "python3", minutes: 1, verdict: "AC" };
+  const [place] = submissionPlaces([{ ...submission, displayName: "李 Zoë", filename: "решение.py" }]);
+  assert.match(place?.path ?? "", /^A\/李_Zoë-\w+\/0001m-AC-0{8}-решение\.py$/);
 });

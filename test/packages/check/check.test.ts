@@ -3,6 +3,7 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test, type TestContext } from "node:test";
 import { nobleSigner } from "../../../src/model/index.ts";
+import { planPackageBundle } from "../../../src/packages/bundle/index.ts";
 import { checkContest, formatFinding } from "../../../src/packages/check/index.ts";
 import { readContest } from "../../../src/packages/index.ts";
 import { contestYaml, createContest } from "../../../src/packages/template/index.ts";
@@ -274,4 +275,12 @@ test("check: a fault in a thousand files: told a few times, then counted", async
 
 test("check: no such folder: one finding", async () => {
   assert.deepEqual(await linesOf("/nowhere/at/all"), ["/nowhere/at/all: error: there is no such folder [missing]"]);
+});
+
+test("check: accented file names from a Mac are accepted, and distributed with composed letters", async (t) => {
+  const directory = await newContest(t);
+  await writeTree(directory, { "sum/attachments/solucio\u0301n.py": "print()\n" });
+  assert.deepEqual(await linesOf(directory), []);
+  const { index } = await planPackageBundle(path.join(directory, "sum"));
+  assert.equal(index.files.find((file) => file.path === "attachments/soluci\u00F3n.py")?.size, 8);
 });

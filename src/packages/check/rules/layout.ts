@@ -84,7 +84,7 @@ export function checkLayout({ tree, package: read }: PackageSubject, report: Rep
   const sizes = new Map(tree.below("").map((entry) => [entry.path, entry.sizeBytes]));
   for (const path of bundledFiles(tree)) {
     bytes += sizes.get(path) ?? 0;
-    const fault = validatePath(path) ?? taken.add(path);
+    const fault = validatePath(path.normalize("NFC")) ?? taken.add(path.normalize("NFC"));
     if (fault !== undefined)
       report("error", "unportable-name", { file: path }, `cannot be distributed: its name ${fault}`);
   }
