@@ -31,7 +31,7 @@ A contest is a folder: contest.yaml, and a folder for each problem package.
 The organizer's orders to a running contest go through the sage's node:
 
   dikast contest state               where it stands, what is open
-  dikast contest replace C spring/   mended test data
+  dikast contest replace C spring/   replace a problem with a fixed package
   dikast contest extend 10m          also pause, resume, freeze, unfreeze, disqualify
   dikast contest finalize            when everything is judged and answered`,
   );

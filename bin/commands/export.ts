@@ -40,7 +40,7 @@ export function registerExport(program: Command): void {
   withSharedOptions(program.command("export"))
     .description("write the standings, all submissions, or the whole contest as one file that anyone can audit")
     .addOption(
-      new Option("-f, --format <format>", "the format (default: by the ending of --out, else tsv)").choices(NAMES),
+      new Option("-f, --format <format>", "the format (default: from the extension of --out, otherwise tsv)").choices(NAMES),
     )
     .option("-o, --out <file>", "the file, which is replaced (default: standard output)")
     .option("--submissions <file>", "all submissions as a zip, with submissions.csv")
@@ -62,7 +62,7 @@ export function registerExport(program: Command): void {
       `
 Standings are folded from this node's own committed log. Submissions and the archive with sources come from a sage's node
 (--data-dir), which gathers every source; it may run, or have been stopped. While the contest runs, participants' nodes refuse
-both; a source that is nowhere to be had is listed as missing. During a freeze the event feed has the hidden verdicts on a sage's
+both; a source that cannot be found is listed as missing. During a freeze the event feed has the hidden verdicts on a sage's
 node only; the resolver takes it once the contest is finalized.
 
   tsv   as the ICPC's tools read it (scoreboard.tsv)
@@ -149,7 +149,7 @@ async function exportPackage(options: ExportOptions, directory: string): Promise
 
 function tellState(frozen: boolean, finalized: boolean): void {
   if (frozen)
-    print(styled("yellow", "the board is frozen: the verdicts that it hides are in a sage's export only (--data-dir)"));
+    print(styled("yellow", "the scoreboard is frozen: only a sage's export has the hidden verdicts (--data-dir)"));
   else if (!finalized)
     print(styled("yellow", "the contest is not finalized: the resolver takes this with --test only"));
 }
@@ -237,7 +237,7 @@ function formatOf({ format, out }: ExportOptions): Format {
   if (found !== undefined) return found;
   throw new CommandError(
     "DIKAST_USAGE",
-    `the ending of "${out}" names no format; choose one with --format: ${NAMES.join(", ")}`,
+    `the extension of "${out}" is not a known format; choose one with --format: ${NAMES.join(", ")}`,
     2,
   );
 }
@@ -245,7 +245,7 @@ function formatOf({ format, out }: ExportOptions): Format {
 async function standings(options: ExportOptions): Promise<ExportedStandings> {
   return await withApi(options, async (api) => {
     const { board } = checked(await api.request({ type: "board" }));
-    if (board === null) throw new CommandError("DIKAST_NO_BOARD", "the contest has no board yet");
+    if (board === null) throw new CommandError("DIKAST_NO_BOARD", "the contest has no scoreboard yet");
     const { status } = checked(await api.request({ type: "status" }));
     return { contestName: status.name ?? "Contest", board };
   });

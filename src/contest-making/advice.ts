@@ -1,15 +1,15 @@
-/** For each rule of the check: what mends it here, or what its maker has to do. */
-import type { Mend } from "../api/operations/index.ts";
+/** For each rule of the check: how the page can fix it, or what the organizer has to do. */
+import type { Mend as Fix } from "../api/operations/index.ts";
 import type { Finding } from "../packages/check/index.ts";
 
-const BUTTON: Mend = { type: "button" };
-const TEXT: Mend = { type: "text" };
-const SOLUTION: Mend = { type: "file", endings: [".cpp", ".c", ".py", ".js", ".ts", ".java", ".kt", ".go", ".rs"] };
+const BUTTON: Fix = { type: "button" };
+const TEXT: Fix = { type: "text" };
+const SOLUTION: Fix = { type: "file", endings: [".cpp", ".c", ".py", ".js", ".ts", ".java", ".kt", ".go", ".rs"] };
 
 export const LICENSES = ["cc by-sa", "cc by", "cc0", "public domain", "educational", "permission"];
 
-/** Mended by `mends.ts` and `contest-mends.ts` under the same names. */
-export const MENDS: Readonly<Record<string, Mend>> = {
+/** `fixes.ts` and `settings.ts` implement these under the same names. */
+export const FIXES: Readonly<Record<string, Fix>> = {
   "time-limit-missing": BUTTON,
   "line-ends": BUTTON,
   "last-line": BUTTON,
@@ -40,7 +40,7 @@ export const MENDS: Readonly<Record<string, Mend>> = {
   "statement-missing": { type: "file", endings: [".md", ".tex", ".pdf", ".html"] },
 };
 
-const AGAIN = "mend it in the package, and drop the package again";
+const AGAIN = "fix it in the package, then upload the package again";
 
 const ADVICE: Readonly<Record<string, string>> = {
   "no-problems": "drop problem packages above",
@@ -49,28 +49,28 @@ const ADVICE: Readonly<Record<string, string>> = {
   "unknown-key": "correct the key in the file, or delete its line",
   "package-large": "allow participants some minutes before the start, or make the tests smaller",
   "judging-long": "merge tests, or lower the time limit",
-  "time-limit-long": "state a shorter time limit, if the jury's solutions allow it",
-  "input-validator-missing": "nothing must be done; a validator (input_validators/) would find broken tests",
+  "time-limit-long": "set a shorter time limit if the reference solutions allow it",
+  "input-validator-missing": "no action needed; a validator in input_validators/ would find broken tests",
   "sample-missing": "put a small test into data/sample",
   "secret-missing": "put the tests into data/secret; Polygon: get the full package",
   "verify-unexpected": "the solution is in the wrong folder, or a test or limit is wrong",
-  "verify-skipped": "nothing must be done; this program is not used as evidence",
+  "verify-skipped": "no action needed; this program is skipped",
   "input-refused": "correct the test, or the validator that refuses it",
   "time-limit-multiplier": "take the proposed time limit",
   "validator-language": "every participant needs Docker, or the validator must be rewritten in C++ or Python",
   "validator-missing": "put the validator's source into output_validators/, or use the default one",
-  "submission-language": "nothing must be done; this solution is not used as evidence",
+  "submission-language": "no action needed; this solution is skipped",
   "language-unsolved": "allow another language, or add a solution in one of these",
-  "unknown-entry": "nothing must be done; it stays on this machine",
+  "unknown-entry": "no action needed; it is not distributed",
   "stray-file": "delete the file if contestants' machines do not need it",
   "test-twice": "delete one of the two tests",
   "image-missing": "put the image beside the statement, and drop the package again",
 };
 
-export function mendOf(rule: string): Mend | null {
-  return MENDS[rule] ?? null;
+export function fixOf(rule: string): Fix | null {
+  return FIXES[rule] ?? null;
 }
 
 export function adviceFor({ rule, severity }: Pick<Finding, "rule" | "severity">): string | null {
-  return MENDS[rule] === undefined ? (ADVICE[rule] ?? (severity === "error" ? AGAIN : null)) : null;
+  return FIXES[rule] === undefined ? (ADVICE[rule] ?? (severity === "error" ? AGAIN : null)) : null;
 }

@@ -1,4 +1,4 @@
-/** What the maker of a contest can mend: one sentence. */
+/** An error that the organizer can fix. Its message is one sentence. */
 export class MakingError extends Error {
   override readonly name = "MakingError";
   readonly code: string;

@@ -87,7 +87,7 @@ export async function existingFolder(home: string, given: string): Promise<strin
   if (folder === undefined || !(await stat(folder)).isDirectory())
     throw new MakingError(
       "DIKAST_MAKING_FOLDER",
-      `there is no folder ${wanted.slice(0, 200)} on this machine; give its whole path`,
+      `the folder ${wanted.slice(0, 200)} does not exist on this machine; enter its full path`,
     );
   const entries = (await readdir(folder, { withFileTypes: true })).filter(({ name }) => !name.startsWith("."));
   if (entries.some(({ name }) => name === "problem.yaml"))
@@ -102,7 +102,7 @@ export async function existingFolder(home: string, given: string): Promise<strin
       entries.map(({ name }) => name),
     ))
   )
-    throw new MakingError("DIKAST_MAKING_FOLDER", "this folder holds neither a contest.yaml nor problem packages");
+    throw new MakingError("DIKAST_MAKING_FOLDER", "this folder contains neither a contest.yaml nor problem packages");
   await remember(home, folder);
   return folder;
 }

@@ -1,6 +1,6 @@
 /**
  * Makes a contest's folder for people who would rather click than edit files: takes packages, changes `contest.yaml` and keeps its comments,
- * says what is wrong and mends it, has the jury's solutions judged, rehearses.
+ * reports and fixes mistakes, judges the reference solutions, and rehearses.
  *
  * ```ts
  * const maker = new ContestMaker(tools);

@@ -12,15 +12,15 @@ import type { ProblemPackage } from "../packages/index.ts";
 import { shownFiles } from "../packages/shown/index.ts";
 import { renderProblem } from "../statements/index.ts";
 import { announced, checkedPort } from "./addresses.ts";
-import { MENDS } from "./advice.ts";
+import { FIXES } from "./advice.ts";
 import { MakingError } from "./errors.ts";
 import { draftsIn, existingFolder, newFolder } from "./folders.ts";
 import { Jury } from "./jury.ts";
-import { PACKAGE_MENDS, type Remedy } from "./mends.ts";
+import { PACKAGE_FIXES, type FixInput } from "./fixes.ts";
 import { namedProblems, type ProblemList, withProblems } from "./problem-list.ts";
 import { FolderReader, type Reading } from "./reading.ts";
 import { RehearsalRun } from "./rehearsal.ts";
-import { CONTEST_MENDS, editSettings, withSetting } from "./settings.ts";
+import { CONTEST_FIXES, editSettings, withSetting } from "./settings.ts";
 import { adoptSettings, findPackages, placePackages } from "./taking.ts";
 import type { MakingTools } from "./tools.ts";
 import { removeLeftUploads, Upload } from "./uploads.ts";
@@ -141,14 +141,14 @@ export class ContestMaker {
     );
   }
 
-  async mend(problem: string | null, rule: string | null, remedy: Remedy): Promise<void> {
+  async fix(problem: string | null, rule: string | null, input: FixInput): Promise<void> {
     await this.#change(async (open) => {
-      if (rule !== null) return await this.#mendOne(open, problem, rule, remedy);
+      if (rule !== null) return await this.#fixOne(open, problem, rule, input);
       const { problems, findings } = viewOf({ ...open, jury: this.#jury, rehearsal: null, served: null });
       const all = [{ id: null, findings }, ...problems];
       for (const { id, findings: own } of all) {
         const rules = new Set(own.flatMap((finding) => (finding.mend?.type === "button" ? [finding.rule] : [])));
-        for (const each of rules) await this.#mendOne(open, id, each, remedy);
+        for (const each of rules) await this.#fixOne(open, id, each, input);
       }
     });
   }
@@ -184,7 +184,7 @@ export class ContestMaker {
     if (participants === null) return await this.#rehearsal.stop();
     const { folder, reading } = this.#opened();
     if (reading.contest === undefined)
-      throw new MakingError("DIKAST_REHEARSAL", "the contest cannot be read yet: mend its errors first");
+      throw new MakingError("DIKAST_REHEARSAL", "the contest cannot be read yet: fix its errors first");
     this.#rehearsal.start(folder, Math.max(participants, reading.contest.network.clusterSize ?? 0));
   }
 
@@ -192,7 +192,7 @@ export class ContestMaker {
     const given = { port: checkedPort(port), announce: announced(announce, port) };
     const { folder, reading } = await this.#change(async (open) => open);
     if (reading.contest === undefined) {
-      const reason = reading.findings.find(({ severity }) => severity === "error")?.message ?? "mend its errors first";
+      const reason = reading.findings.find(({ severity }) => severity === "error")?.message ?? "fix its errors first";
       throw new MakingError("DIKAST_MAKING_UNREADY", `the contest cannot be read: ${reason}`);
     }
     await this.close();
@@ -205,25 +205,25 @@ export class ContestMaker {
     clearTimeout(this.#telling);
   }
 
-  async #mendOne({ folder, reading }: Open, problem: string | null, rule: string, remedy: Remedy): Promise<void> {
-    const ofContest = CONTEST_MENDS[rule];
-    const ofPackage = PACKAGE_MENDS[rule];
-    if (!Object.hasOwn(MENDS, rule)) throw new MakingError("DIKAST_MEND", "this cannot be mended here");
+  async #fixOne({ folder, reading }: Open, problem: string | null, rule: string, input: FixInput): Promise<void> {
+    const ofContest = CONTEST_FIXES[rule];
+    const ofPackage = PACKAGE_FIXES[rule];
+    if (!Object.hasOwn(FIXES, rule)) throw new MakingError("DIKAST_MEND", "this cannot be fixed from the page");
     if (rule === "package-unused") {
       const beside = reading.findings.filter((finding) => finding.rule === rule).map(({ file }) => file);
       await this.#editList(folder, idsOf(reading), (list) => beside.forEach((id) => list.add(id)));
     } else if (rule === "color-twice") await this.#editList(folder, idsOf(reading), (list) => list.tellApart());
     else if (ofContest !== undefined) await editSettings(folder, (text) => ofContest(text, reading.findings));
-    else if (problem === null) throw new MakingError("DIKAST_MEND", "which problem is meant?");
-    else if (ofPackage !== undefined) await ofPackage(this.#packageOf(problem), remedy);
+    else if (problem === null) throw new MakingError("DIKAST_MEND", "choose a problem to fix");
+    else if (ofPackage !== undefined) await ofPackage(this.#packageOf(problem), input);
     else
       await this.#editList(folder, idsOf(reading), (list) =>
-        list.change(problem, this.#changeFor(rule, problem, remedy)),
+        list.change(problem, this.#changeFor(rule, problem, input)),
       );
   }
 
-  /** Those that contest.yaml mends. */
-  #changeFor(rule: string, id: string, { value = "" }: Remedy): ProblemChange {
+  /** Fixes that change contest.yaml. */
+  #changeFor(rule: string, id: string, { value = "" }: FixInput): ProblemChange {
     switch (rule) {
       case "time-limit-missing": {
         const read = this.#packageOf(id);
@@ -243,7 +243,7 @@ export class ContestMaker {
     await editSettings(folder, (text) => withProblems(text, known, edit));
   }
 
-  /** An order, and the folder read anew behind it, whether it went well or not. */
+  /** Makes a change and then reads the folder again, even if the change failed. */
   async #change<T>(work: (open: Open) => Promise<T>): Promise<T> {
     return await this.#inTurn(async () => {
       const { folder } = this.#opened();

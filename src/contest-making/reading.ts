@@ -27,7 +27,7 @@ export class FolderReader {
     this.#rules = rules;
   }
 
-  /** @throws ContestError where contest.yaml is no text; errors of the disk. */
+  /** @throws ContestError if contest.yaml is not text. Disk errors pass through. */
   async read(directory: string): Promise<Reading> {
     const fingerprints = new Map<string, string>();
     const before = this.#known;

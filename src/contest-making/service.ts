@@ -59,7 +59,7 @@ const ANSWERS: Answers = {
   },
   mend: async (maker, request) => {
     const value = request["value"] === undefined ? undefined : textIn(request, "value");
-    await maker.mend(nullableIn(request, "problem"), nullableIn(request, "rule"), { value, file: fileIn(request) });
+    await maker.fix(nullableIn(request, "problem"), nullableIn(request, "rule"), { value, file: fileIn(request) });
     return DONE;
   },
   preview: async (maker, request) => ({ type: "preview", page: await maker.preview(textIn(request, "problem")) }),
@@ -134,7 +134,7 @@ function changeIn(request: Fields): ProblemChange {
     case "time": {
       const timeMs = change["timeMs"] === null ? null : numberIn(change, "timeMs");
       if (timeMs !== null && (timeMs <= 0 || timeMs > TIME_MS_MAX))
-        throw new MakingError("DIKAST_API_MALFORMED", `a time limit lies between 1 ms and ${TIME_MS_MAX / 1000} s`);
+        throw new MakingError("DIKAST_API_MALFORMED", `the time limit must be between 1 ms and ${TIME_MS_MAX / 1000} s`);
       return { type: "time", timeMs };
     }
     case "points":

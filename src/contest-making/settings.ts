@@ -22,7 +22,7 @@ type Value = string | readonly string[] | null;
 function keysOf(key: string): Keys {
   const keys = Object.values(CONTEST_KEYS).find(([first]) => first === key);
   if (keys === undefined || keys === CONTEST_KEYS.problems || keys === CONTEST_KEYS.sages)
-    throw new MakingError("DIKAST_SETTING", `"${key}" is no setting that can be changed here`);
+    throw new MakingError("DIKAST_SETTING", `"${key}" is not a setting that the page can change`);
   return keys;
 }
 
@@ -78,8 +78,8 @@ export async function editSettings(folder: string, edit: (text: string) => strin
   await writeAtomic(path.join(folder, file), after);
 }
 
-/** What mends findings about the contest itself. */
-export const CONTEST_MENDS: Readonly<Record<string, (text: string, findings: readonly Finding[]) => string>> = {
+/** Fixes for findings about the contest itself. */
+export const CONTEST_FIXES: Readonly<Record<string, (text: string, findings: readonly Finding[]) => string>> = {
   "cluster-even": (text) => withValue(text, CONTEST_KEYS.clusterSize, null),
   "cluster-small": (text) => withValue(text, CONTEST_KEYS.clusterSize, null),
   "session-long": (text) => withValue(text, CONTEST_KEYS.sessionLength, null),

@@ -44,7 +44,7 @@ export class Upload {
   /** @throws MakingError unless all that was promised is there. */
   finish(): void {
     if (this.#sizes.size !== this.#files || this.#got !== this.#bytes)
-      throw refused("the files did not arrive whole; add them again");
+      throw refused("the upload is incomplete; add the files again");
   }
 
   async remove(): Promise<void> {

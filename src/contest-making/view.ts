@@ -1,4 +1,4 @@
-/** A reading of the folder as the page shows it: what belongs to a problem stands there, each finding with what mends it. */
+/** The folder as the page shows it: each problem with its findings and their fixes. */
 import path from "node:path";
 import type { Making, MakingFinding, MakingProblem, Rehearsal } from "../api/operations/index.ts";
 import { counted } from "../model/words.ts";
@@ -6,7 +6,7 @@ import { testsOf } from "../model/problem.ts";
 import type { Finding } from "../packages/check/index.ts";
 import { CONTEST_DURATION_DEFAULT_MS, CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
 import { type ContestProblem, parseInstantMs, type ProblemPackage } from "../packages/index.ts";
-import { adviceFor, mendOf } from "./advice.ts";
+import { adviceFor, fixOf } from "./advice.ts";
 import type { Judged, Jury } from "./jury.ts";
 import { type NamedProblem, namedProblems } from "./problem-list.ts";
 import type { Reading } from "./reading.ts";
@@ -130,11 +130,11 @@ function shown({ severity, rule, message, file, line }: Finding, proposal: Judge
     rule,
     // There is a better number than the default; commands are of no use here.
     message: isMissingLimit
-      ? `no time limit is stated; the jury's slowest solution takes ${counted(Math.round(proposal.slowestMs), "millisecond")}, which makes ${proposal.timeMs / 1000} s`
+      ? `no time limit is stated; the slowest reference solution takes ${counted(Math.round(proposal.slowestMs), "millisecond")}, so the proposed limit is ${proposal.timeMs / 1000} s`
       : message.replace(/; "dikast [^;]*$/, ""),
     file,
     line: line ?? null,
-    mend: mendOf(rule),
+    mend: fixOf(rule),
     advice: adviceFor({ rule, severity }),
   };
 }

@@ -5,7 +5,7 @@ const BUSY: ReadonlySet<string | undefined> = new Set(["EPERM", "EACCES", "EBUSY
 const TRIES = 10;
 const FIRST_PAUSE_MS = 10;
 
-/** Puts `from` in the place of `to`, with patience for scanners that hold one of them open on Windows. */
+/** Replaces `to` with `from`. It retries, because virus scanners on Windows keep files open. */
 export function replaceFileSync(from: string, to: string, platform: string = process.platform): void {
   for (let tries = 1; ; tries += 1) {
     try {

@@ -1,4 +1,4 @@
-/** The settings that lie beside a contest's packages, under the names that people and their systems give them. */
+/** Finds a contest's settings files under the names that people and their systems give them. */
 import { readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { decodeText, plainText } from "../model/text.ts";
@@ -26,7 +26,7 @@ export async function readContestFile(
     beside.find((each) => each === file) ?? beside.find((each) => each.toLowerCase() === file);
   const [file, ...others] = ENDINGS[name].flatMap((ending) => named(name + ending) ?? []);
   for (const other of others) warn({ file: other, message: `is not read: "${file}" is` });
-  // Windows hides the last ending.
+  // Windows hides the last extension.
   const hidden = named(`${name}.yaml.txt`);
   if (file === undefined && hidden !== undefined)
     throw new ContestError("DIKAST_CONTEST_BAD_VALUE", `is not read under this name: rename it to ${name}.yaml`, {
@@ -38,7 +38,7 @@ export async function readContestFile(
 async function readText(root: string, file: string): Promise<string> {
   const info = await stat(join(root, file)).catch(() => undefined);
   if (info?.isFile() !== true || info.size > YAML_BYTES_MAX)
-    throw new ContestError("DIKAST_CONTEST_BAD_VALUE", `is no file of at most ${YAML_BYTES_MAX} bytes`, { file });
+    throw new ContestError("DIKAST_CONTEST_BAD_VALUE", `must be a file of at most ${YAML_BYTES_MAX} bytes`, { file });
   const decoded = decodeText(new Uint8Array(await readFile(join(root, file))));
   if (decoded.type === "text") return plainText(decoded.text);
   throw new ContestError("DIKAST_CONTEST_BAD_VALUE", decoded.reason, { file, line: decoded.line });

@@ -114,7 +114,7 @@ async function readEntries(
     const entries = readProblemset(list.text, list.file, badValue, warn);
     if (entries === undefined) continue;
     if (found !== undefined && idsOf(found) !== idsOf(entries))
-      warn({ file: list.file, message: "is not read: another file names the problems already, and names others" });
+      warn({ file: list.file, message: "is not read: another file already lists the problems, and the lists differ" });
     found ??= entries;
   }
   return found;

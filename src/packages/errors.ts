@@ -2,7 +2,7 @@
 
 /** About a package with `objective: min`: the check says it, and packing says it again. */
 export const NO_WORST_SCORE =
-  'fewer points are better here, so a board needs the best and the worst score: give both with "range"';
+  'fewer points are better here, so the scoreboard needs the best and the worst score: give both with "range"';
 
 export interface Position {
   /** Relative to the folder that was read. */

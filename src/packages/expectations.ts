@@ -9,8 +9,8 @@ import type { Expectation } from "./model.ts";
 const REJECTED: readonly Verdict[] = ["WA", "TLE", "MLE", "OLE", "RE", "CE"];
 
 /**
- * Final verdicts by folder. The formats know no MLE: a program that dies of its memory limit has crashed, so it may lie
- * under `run_time_error`.
+ * Final verdicts by folder. The formats have no MLE, so a program that exceeds the memory limit belongs in
+ * `run_time_error`.
  */
 const FOLDERS: Readonly<Record<string, readonly Verdict[]>> = {
   accepted: ["AC"],

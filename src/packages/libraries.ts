@@ -15,7 +15,7 @@ const NOT_LIBRARY = /^(?:tests?|docs?|document_\w+|examples?|tools)\/|(?:^|\/)__
 /** `setting` is the value of `libraries` in contest.yaml; errors point to it. */
 export async function readLibraries(root: string, setting: YamlValue): Promise<readonly LibraryFile[]> {
   const name = setting.string().replaceAll("\\", "/");
-  const folder = await realpath(join(root, name)).catch(() => setting.fail(`there is no folder "${name}"`));
+  const folder = await realpath(join(root, name)).catch(() => setting.fail(`the folder "${name}" does not exist`));
   if (!folder.startsWith(root + sep)) setting.expected("a folder inside the contest's folder");
   try {
     const tree = await scanPackage(folder);

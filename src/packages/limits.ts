@@ -49,7 +49,7 @@ export function readLimits(
     if (value === undefined || stated === undefined || stated <= max) return stated;
     warn({
       ...value.position,
-      message: `"${value.path}" is lowered from ${stated} to ${max}, the most that there is here`,
+      message: `"${value.path}" is lowered from ${stated} to ${max}, the maximum that dikast supports`,
     });
     return max;
   };

@@ -1,5 +1,5 @@
 /**
- * Files whose names somebody's system changed: `problem.YAML`, `1.IN`, `1.ans.txt`. Every node reads the format's own names, so that such a
+ * Files whose names a system has changed: `problem.YAML`, `1.IN`, `1.ans.txt`. Every node reads the format's own names, so that such a
  * file would be missing without a word; here it is told, with the name that it needs.
  */
 import type { Fail, Warning } from "./errors.ts";
@@ -73,7 +73,7 @@ function statementName(name: string): string | undefined {
   return `problem${spelt === "" ? "" : `.${spelt}`}.${type.toLowerCase()}`;
 }
 
-/** Windows hides the last ending, and people write `.yml`. */
+/** Windows hides the last extension, and people write `.yml`. */
 function plain(name: string): string {
   return name
     .toLowerCase()

@@ -66,7 +66,7 @@ export interface Expectation {
   readonly verdicts: readonly Verdict[];
   /** Where the rule comes from, for people: `folder accepted`, `tag @EXPECTED_RESULTS@`, `submissions.yaml`. */
   readonly source: string;
-  /** The score lies in this range, in millionths (scoring problems). */
+  /** The score is in this range, in millionths (scoring problems). */
   readonly scoreMicros?: { readonly min: number; readonly max: number };
   /** Instead of the final verdict: what the tests must get, every one of which is run. Absent where the verdict says it all. */
   readonly tests?: readonly TestRule[];
@@ -81,7 +81,7 @@ export interface PackageSubmission {
   readonly path: string;
   /** Relative to the package; the first one is the main file. */
   readonly files: readonly string[];
-  /** Undefined where the endings name no language that dikast knows, or several. */
+  /** Undefined if the extensions indicate no supported language, or several. */
   readonly language: Language | undefined;
   /** Undefined where neither folder nor tag says anything (`mixed/` without a tag). */
   readonly expectation: Expectation | undefined;

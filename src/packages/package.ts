@@ -43,7 +43,7 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
   if (!tree.has("problem.yaml")) {
     throw new PackageError(
       "DIKAST_PACKAGE_NO_PROBLEM_YAML",
-      `"${basename(directory)}" is no problem package: it has no problem.yaml; name the folder of a package`,
+      `"${basename(directory)}" is not a problem package: it has no problem.yaml`,
       {
         file: "problem.yaml",
       },
@@ -68,7 +68,7 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
   if (yaml.format === "2025-09" && yaml.read.timeMs !== undefined && yaml.read.timeMs % resolutionMs !== 0)
     warn({
       file: "problem.yaml",
-      message: `the time limit of ${yaml.read.timeMs / 1000} s is no multiple of the time_resolution, ${resolutionMs / 1000} s`,
+      message: `the time limit of ${yaml.read.timeMs / 1000} s is not a multiple of the time_resolution, ${resolutionMs / 1000} s`,
     });
   const includes = readIncludes(tree, yaml.submissionNames, warn);
   const submissions = await readSubmissions(tree, yaml.format === "legacy", badValue, warn);
@@ -122,7 +122,7 @@ async function tellLineEnds(tree: PackageTree, warn: (warning: Warning) => void)
     warn({
       file: sample.path,
       message:
-        "has Windows line ends (CR LF), which programs that read lines fail on; where Git made them, say `* -text` in .gitattributes and check the tests out again",
+        "has Windows line ends (CR LF), which break programs that read lines; if Git added them, put `* -text` in .gitattributes and check out the tests again",
     });
 }
 
@@ -174,7 +174,7 @@ async function readTimeLimitFile(
     if (text.trim() !== "" && seconds > 0 && seconds * 1000 <= TIME_LIMIT_MS_MAX) return secondsToMs(seconds);
     warn({
       file,
-      message: `is no time limit in seconds (more than 0, at most ${TIME_LIMIT_MS_MAX / 1000}); it is ignored`,
+      message: `is not a time limit in seconds (more than 0, at most ${TIME_LIMIT_MS_MAX / 1000}); it is ignored`,
     });
     return undefined;
   };

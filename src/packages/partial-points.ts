@@ -17,7 +17,7 @@ export function rootWithPoints(
   warn({
     file: `submissions/${says.path}`,
     message:
-      "expects points though it fails tests, as in DOMjudge: so submissions here keep the points of the groups that they pass (accept_if_any_accepted)",
+      "expects points although it fails tests, as in DOMjudge, so submissions keep the points of the groups that they pass (accept_if_any_accepted)",
   });
   return counting(root);
 }

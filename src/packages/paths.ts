@@ -9,7 +9,7 @@ export const PATH_CHARACTERS_MAX = 200;
 /** Most file systems stop at 255 bytes; UTF-8 needs up to three for one UTF-16 unit. */
 const NAME_BYTES_MAX = 255;
 
-/** Device names of Windows, with or without an ending. */
+/** Device names of Windows, with or without an extension. */
 const RESERVED = /^(?:con|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹²³])(?:\.|$)/i;
 /** Control and format characters (line breaks, right-to-left overrides, zero-width joiners), private use, unassigned, lone surrogates. */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Co}\p{Cn}\p{Cs}\p{Zl}\p{Zp}]/u;
@@ -21,17 +21,17 @@ const UNPORTABLE = /[<>:"|?*\\]/;
  */
 export function validatePath(path: string): string | undefined {
   if (path === "") return "is an empty name";
-  if (!path.isWellFormed() || INVISIBLE.test(path)) return "holds control or invisible characters";
+  if (!path.isWellFormed() || INVISIBLE.test(path)) return "contains control or invisible characters";
   if (path.startsWith("/") || path.startsWith("\\") || /^[A-Za-z]:/.test(path)) return "is an absolute path";
   if (path.length > PATH_CHARACTERS_MAX) return `is longer than ${PATH_CHARACTERS_MAX} characters`;
   if (path.split(/[/\\]/).includes("..")) return "leads out of the folder";
-  if (UNPORTABLE.test(path)) return 'holds one of \\ < > : " | ? *';
+  if (UNPORTABLE.test(path)) return 'contains one of \\ < > : " | ? *';
   // Two spellings of one name that look alike: one of them may overwrite the other.
   if (path !== path.normalize("NFC")) return "is not in Unicode normal form C";
   const names = path.split("/");
   if (names.length > PACKAGE_DEPTH_MAX) return `is more than ${PACKAGE_DEPTH_MAX} folders deep`;
   for (const name of names) {
-    if (name === "" || name === ".") return "holds an empty folder name";
+    if (name === "" || name === ".") return "contains an empty folder name";
     if (/[. ]$/.test(name) || name.startsWith(" "))
       return "has a name that begins or ends with a space, or ends with a dot";
     if (RESERVED.test(name)) return `uses the reserved name "${name}"`;
@@ -58,10 +58,10 @@ export class PathSet {
     for (let length = 1; length < names.length; length += 1) {
       const folder = names.slice(0, length).join("/");
       const foldedFolder = fold(folder);
-      if (this.#files.has(foldedFolder)) return `lies below "${folder}", which is a file`;
+      if (this.#files.has(foldedFolder)) return `is inside "${folder}", which is a file`;
       const known = this.#folders.get(foldedFolder);
       if (known !== undefined && known !== folder)
-        return `lies in a folder that differs from "${known}" only in letter case`;
+        return `is in a folder that differs from "${known}" only in letter case`;
       this.#folders.set(foldedFolder, folder);
     }
     this.#files.set(folded, path);

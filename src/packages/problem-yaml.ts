@@ -89,7 +89,7 @@ const KEYS: Readonly<Record<PackageFormat, readonly string[]>> = {
 
 export function readProblemYaml(text: string, fail: Fail, warn: Warn): ProblemYaml & Extensions {
   const map = parseYaml(text, "problem.yaml", fail, warn);
-  if (text.trim() === "") warn({ file: "problem.yaml", message: "is empty: was it saved? Everything has its default" });
+  if (text.trim() === "") warn({ file: "problem.yaml", message: "is empty, so every setting has its default; was it saved?" });
   const format = formatOf(map);
   const legacy = format === "legacy";
   for (const unknown of map.unknown([...KEYS[format], ...JUDGING_KEYS, "submission_names"])) {
@@ -220,7 +220,7 @@ function readConstants(value: YamlValue | undefined): Constants {
   if (value === undefined) return {};
   const constants: Record<string, string> = {};
   for (const { name, value: given } of value.map().entries()) {
-    if (!CONSTANT_NAME.test(name)) given.fail(`"${name}" is no name of a constant: letters, digits, _`);
+    if (!CONSTANT_NAME.test(name)) given.fail(`"${name}" is not a valid name for a constant: use letters, digits and _`);
     const plain = given.isMap ? given.map().get("value") : given;
     constants[name] = plain === undefined || plain.isNull ? given.expected("a number or a string") : plain.string();
     if (!given.isMap) continue;
@@ -260,7 +260,7 @@ function namesOf(value: YamlValue): ReadonlyMap<string, string> {
   );
 }
 
-/** Skeletons of packages leave `name` and `url` empty: that is no source. */
+/** Package skeletons leave `name` and `url` empty, which does not count as a source. */
 function readSources(value: YamlValue | undefined): { name: string; url?: string }[] {
   if (value === undefined) return [];
   return listed(value).flatMap((item) => {

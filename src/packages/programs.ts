@@ -7,11 +7,11 @@ export interface FoundProgram {
   readonly path: string;
   /** The main file first. */
   readonly files: readonly string[];
-  /** Undefined where the endings name no known language, or several. */
+  /** Undefined if the extensions indicate no supported language, or several. */
   readonly language: Language | undefined;
 }
 
-/** Endings of files that come along without deciding the language. */
+/** Extensions of files that do not decide the language. */
 const COMPANIONS = /\.(?:h|hh|hpp|hxx|h\+\+|inc|txt|md|json|in|ans|sh)$|^(?:Makefile|README|build|run|LICENSE)$/;
 
 /** What editors, compilers and interpreters leave behind. */

@@ -234,7 +234,7 @@ export function readTestConfig(map: YamlMap, kind: "group" | "test", warn: (warn
 
 export type PointsRole = "sample" | "secret" | "group";
 
-/** Defaults by role: format 2025-09, "Test data configuration". `map` is undefined where there is no file. */
+/** Defaults by role: format 2025-09, "Test data configuration". `map` is undefined if the file is missing. */
 export function readPoints(map: YamlMap | undefined, role: PointsRole): PointsScoring {
   for (const key of role === "sample" ? ["max_score", "score_aggregation", "require_pass"] : []) {
     map?.get(key)?.fail(`"${key}" is not allowed in sample`);

@@ -139,7 +139,7 @@ class ShellState {
 function readRun(text: string, built: ReadonlyMap<string, Built>, names: readonly string[]): ScriptedProgram {
   if (/^#!.*python/.test(text)) throw new ScriptFault("run", 1, "a Python program needs a name that ends with .py");
   if (!/^[\t\n\r -~\u0080-\uFFFC]*$/.test(text.slice(0, 4096)))
-    throw new ScriptFault("run", undefined, "a compiled program cannot be used here, only its source");
+    throw new ScriptFault("run", undefined, "a compiled program cannot be used; provide its source");
   const state = new ShellState();
   let program: ScriptedProgram | undefined;
   for (const command of readCommands("run", text)) {

@@ -265,7 +265,7 @@ export function brokenTestRule(
   return undefined;
 }
 
-/** `*` within one name, `{a,b}` alternatives; a pattern that matches a parent folder matches what lies in it. */
+/** `*` within one name, `{a,b}` alternatives; a pattern that matches a parent folder matches its contents. */
 export function globMatches(pattern: string, path: string): boolean {
   const source = expandBraces(pattern)
     .map((choice) => choice.split("*").map(escapeRegExp).join("[^/]*"))

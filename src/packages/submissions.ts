@@ -30,7 +30,7 @@ export async function readSubmissions(
     if (folder.type !== "directory") continue;
     for (const program of programsIn(tree, folder.path)) {
       if (submissions.length >= SUBMISSIONS_MAX) {
-        throw new PackageError("DIKAST_PACKAGE_TOO_LARGE", `holds more than ${SUBMISSIONS_MAX} submissions`, {
+        throw new PackageError("DIKAST_PACKAGE_TOO_LARGE", `contains more than ${SUBMISSIONS_MAX} submissions`, {
           file: ROOT,
         });
       }
@@ -80,7 +80,7 @@ async function readSubmission(
   if (contradiction)
     warn({ file: program.path, message: "its tag @EXPECTED_RESULTS@ contradicts its folder; the tag is taken" });
   if (expectation === undefined)
-    warn({ file: program.path, message: "neither its folder nor a tag says what it must get" });
+    warn({ file: program.path, message: "neither its folder nor a tag states its expected verdict" });
   const named = rules.findLast((rule) => rule.language !== undefined)?.language ?? program.language;
   const isOld = named === "python3" && (await isPython2(tree, program.files[0], isLegacy));
   // Shown as a language that cannot be told, which `skipped` explains.

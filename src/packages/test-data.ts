@@ -76,7 +76,7 @@ export async function readLegacyTestData(
     context.warn({
       file: "data/testdata.yaml",
       message:
-        "ignores the samples but stops at the first that fails: then nothing else is judged; say on_reject: continue",
+        "ignores the samples but stops at the first that fails: nothing else is judged then; set on_reject: continue",
     });
   return { root: checked(context, group), rangeMicros: config.rangeMicros };
 
@@ -138,7 +138,7 @@ async function configOfAll(context: TestDataContext, validatorFlags: readonly st
   if (map === undefined) return byDefault;
   for (const key of POINTS_KEYS)
     if (map.get(key) !== undefined)
-      context.warn({ file, message: `"${key}" is not read here: it belongs into data/secret or a test group` });
+      context.warn({ file, message: `"${key}" is ignored in this file; it belongs in data/secret or a test group` });
   return merged(readTestConfig(map, "group", context.warn), byDefault);
 }
 
@@ -160,9 +160,9 @@ async function modernChildren(
     else if (groups.length > 0) children.push(...(await modernGroup(context, item.path, config)));
     else children.push(...(await testsBelow(context, item.path, config)));
     if (groups.length > 0 && !groups.includes(item))
-      warn({ file: item.path, message: "lies beside test groups without being one, which the format does not allow" });
+      warn({ file: item.path, message: "is beside test groups but is not one, which the format does not allow" });
     if (role === "sample" && item.type === "group")
-      warn({ file: item.path, message: "sample must not hold test groups; its tests are taken as samples" });
+      warn({ file: item.path, message: "sample must not contain test groups; its tests are used as samples" });
   }
   return children;
 }
@@ -185,7 +185,7 @@ async function testsBelow(context: TestDataContext, directory: string, config: T
     }
     const inner = `${item.path}/test_group.yaml`;
     if (context.tree.has(inner))
-      context.warn({ file: inner, message: "is not read: a test group holds no further groups" });
+      context.warn({ file: inner, message: "is not read: test groups cannot be nested" });
     tests.push(...(await testsBelow(context, item.path, config)));
   }
   return tests;
@@ -240,7 +240,7 @@ function merged(own: TestConfig, parent: TestConfig): TestConfig {
   };
 }
 
-/** format 2025-09, "Input": what lies in `.files` is put beside the submission. */
+/** format 2025-09, "Input": the files in `.files` are put beside the submission. */
 function testFiles(tree: PackageTree, path: string): Pick<TestCase, "inputFile" | "answerFile" | "extraFiles"> {
   const extraFiles = tree.below(`${path}.files`).map((entry) => entry.path);
   return {
@@ -255,7 +255,7 @@ function answerOf(tree: PackageTree, stem: string): string | undefined {
   return [`${stem}.ans`, `${stem}.out`].find((file) => tree.has(file));
 }
 
-/** Names (without ending) of a folder's tests: an `.in` with an `.ans`. */
+/** The names of a folder's tests, without extensions. A test is an `.in` file with an answer file. */
 function testNames(context: TestDataContext, directory: string): string[] {
   const { tree } = context;
   const names: string[] = [];
@@ -298,11 +298,11 @@ function checked(context: TestDataContext, root: TestGroup): TestGroup {
   if (tests === 0)
     throw new PackageError(
       "DIKAST_PACKAGE_NO_TESTS",
-      `holds no test (an .in file with its .ans file)${howToGenerate(context.tree)}`,
+      `contains no test (an .in file with its .ans file)${howToGenerate(context.tree)}`,
       { file: "data" },
     );
   if (tests > TESTS_MAX)
-    throw new PackageError("DIKAST_PACKAGE_TOO_LARGE", `holds more than ${TESTS_MAX} tests`, { file: "data" });
+    throw new PackageError("DIKAST_PACKAGE_TOO_LARGE", `contains more than ${TESTS_MAX} tests`, { file: "data" });
   checkRequirements(context, root);
   return root;
 }

@@ -43,7 +43,7 @@ export class PackageTree {
     this.ignored = ignored;
   }
 
-  /** What lies in a directory, in bytewise order of names; empty if there is none. `""` is the package itself. */
+  /** The entries of a directory, in bytewise order of names; empty if there is none. `""` is the package itself. */
   list(directory: string): readonly TreeEntry[] {
     return this.#directories.get(directory) ?? [];
   }
@@ -62,8 +62,8 @@ export class PackageTree {
   }
 
   /**
-   * Finds test files that were links once: where Git cannot make links (and in some archives) it writes the target's name into a
-   * plain file. Such a file names another one of the package, with the same ending, and has no line end.
+   * Finds test files that used to be links. Where Git cannot make links, it writes the target's name into a plain file.
+   * Such a file names another file of the package with the same extension, and has no line end.
    */
   async findPlaceholders(directory: string): Promise<void> {
     for (const entry of this.below(directory)) {
@@ -228,7 +228,7 @@ async function mayLeadOut(
     if (/(?:^|\/)\./.test(file)) continue;
     ignored.push({
       file: child,
-      message: `is a link to "${file}" outside of the package, which is handed out with it`,
+      message: `is a link to "${file}" outside of the package, which is distributed with it`,
     });
     return true;
   }

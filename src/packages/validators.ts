@@ -33,7 +33,7 @@ export async function findValidator(
       program: scriptedProgram(tree, found, scripted.program),
     };
   if (found.language === undefined) {
-    const reason = `the output validator "${found.path}" is in no language that can be built here`;
+    const reason = `the output validator "${found.path}" is not in a supported language`;
     warn({ file: found.path, message: reason });
     return { type: "missing", reason };
   }
@@ -57,7 +57,7 @@ export async function findGrader(
   const reason = scripted?.type === "refused" ? `: ${scripted.reason}` : "";
   warn({
     file: first?.path ?? "graders",
-    message: `test groups name a custom grader, but there is none that can be built here${reason}`,
+    message: `test groups name a custom grader, but there is none in a supported language${reason}`,
   });
   return undefined;
 }
@@ -71,7 +71,7 @@ function withoutProgram(tree: PackageTree, yaml: ProblemYaml, warn: (warning: Wa
   if (yaml.customValidation === true) {
     warn({
       file: "problem.yaml",
-      message: 'names custom validation but "output_validators" holds no program; the default validator is used',
+      message: 'names custom validation but "output_validators" contains no program; the default validator is used',
     });
   } else if (yaml.customValidation === false && tree.hasDirectory("output_validators")) {
     warn({ file: "output_validators", message: "is not used: problem.yaml names the default validator" });

@@ -80,7 +80,7 @@ test("contest: check, import, verify: a file that is not an archive, or half of 
   const files = {
     "page.zip": [Buffer.from("<html>"), /page\.zip"? is (?:neither a folder nor|a web page, not) a zip archive/],
     "empty.zip": [Buffer.alloc(0), /empty\.zip"? is (?:neither a folder nor a zip archive|empty)/],
-    "cut.zip": [whole.subarray(0, -30), /cut\.zip is no zip archive, or was cut off; get the file again/],
+    "cut.zip": [whole.subarray(0, -30), /cut\.zip is not a zip archive, or is incomplete; download/],
   } as const;
   for (const [name, [bytes, says]] of Object.entries(files)) {
     await writeFile(path.join(directory, name), bytes);

@@ -22,7 +22,7 @@ function zipped(files: Files): Uint8Array {
 const REFUSED: readonly (readonly [what: string, files: Files, says: RegExp])[] = [
   ["a RAR archive", { "sum.rar": "Rar!\u001A\u0007" }, /^"sum\.rar" is a RAR archive: unpack it/],
   ["a page to log in", { "sum.zip": "<!DOCTYPE html><title>Log in</title>" }, /"sum\.zip".*web page.*log in/],
-  ["half a zip", { "sum.zip": zipped(SUM).subarray(0, 200) }, /^sum\.zip is no zip archive, or was cut off/],
+  ["half a zip", { "sum.zip": zipped(SUM).subarray(0, 200) }, /^sum\.zip is not a zip archive, or is incomplete/],
   ["no file name's end is seen", below("sum", { "problem.yaml.txt": "name: Sum" }), /must be named problem\.yaml/],
   ["a password", { "x.zip": zipOf([{ name: "problem.yaml", flags: 0x801 }]) }, /encrypted; pack it without a password/],
   ["solutions only", { "sum.cpp": "int main() {}" }, /no problem was found: expected tests such as 1\.in/],

@@ -55,8 +55,8 @@ test("making: problems: moved, renamed, limited: each entry keeps what else stan
 const REFUSED: readonly (readonly [key: string, value: string, says: RegExp])[] = [
   ["duration", "0:00:00", /"duration" must be between/],
   ["start_time", "tomorrow", /must be a time with its zone/],
-  ["problems", "x", /no setting that can be changed here/],
-  ["__proto__", "x", /no setting that can be changed here/],
+  ["problems", "x", /not a setting that the page can change/],
+  ["__proto__", "x", /not a setting that the page can change/],
 ];
 for (const [key, value, says] of REFUSED) {
   test(`making: settings: ${key}: ${value}: refused, the file stays`, async (t) => {
@@ -78,7 +78,7 @@ test("making: settings: a contest shorter than its freeze hides its last fifth",
   assert.deepEqual(durations, { duration: 3_600_000, scoreboard_freeze_duration: 720_000 });
 });
 
-test("making: mending: everything that needs no answer at once, the time limit from the authors' solutions", async (t) => {
+test("making: fixing all findings that need no input takes the time limit from the reference solutions", async (t) => {
   const proposal = { timeMs: 3_000, slowestMs: 900 };
   const { ask, drop, making } = await makingRig(t, { measure: async () => await Promise.resolve(proposal) });
   const files = packageFiles("name: Sum\nlicense: cc by-sa\n", { "data/secret/1.in": "1\r\n" });

@@ -55,7 +55,7 @@ for (const [text, replaced] of TEXTS)
     assert.equal(Buffer.from(bytes).toString(), `\uFEFF${replaced}ü`);
   });
 
-test("packages: constants: a file that is no text stays as it is", () => {
+test("packages: constants: a binary file stays as it is", () => {
   const bytes = Uint8Array.from([0x7b, 0x7b, 0x4e, 0x7d, 0x7d, 0xff]);
   assert.deepEqual(constantsInFile(bytes, { N: "7" }), bytes);
 });

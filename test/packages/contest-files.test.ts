@@ -67,7 +67,7 @@ test("contest files: problems.yaml: by ordinal; empty as BAPCtools makes it: eve
     ["reserve"],
   );
   assert.deepEqual(messagesOf(twice), [
-    "problems.yaml: is not read: another file names the problems already, and names others",
+    "problems.yaml: is not read: another file already lists the problems, and the lists differ",
   ]);
 });
 
@@ -211,7 +211,7 @@ test("contest files: links: shared headers are followed, secrets are not, parts 
     warnings.filter(({ message }) => message.includes("link")).map(({ file, message }) => `${file}: ${message}`),
     [
       "orchard/generators/old: ignored: a link that leads nowhere",
-      'orchard/output_validators/v/validation.h: is a link to "headers/validation.h" outside of the package, which is handed out with it',
+      'orchard/output_validators/v/validation.h: is a link to "headers/validation.h" outside of the package, which is distributed with it',
     ],
   );
   await writeFile(join(made.directory, "../diary.txt"), "mine\n");

@@ -188,7 +188,7 @@ test("packages: BAPCtools' arguments for all tests, in data/test_group.yaml: hol
   );
   assert.deepEqual(
     found.warnings.map(({ file, message }) => `${file}: ${message}`),
-    ['data/test_group.yaml: "max_score" is not read here: it belongs into data/secret or a test group'],
+    ['data/test_group.yaml: "max_score" is ignored in this file; it belongs in data/secret or a test group'],
   );
 });
 

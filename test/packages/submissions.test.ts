@@ -173,7 +173,7 @@ for (const [results, broken] of [
   [["AC", "WA", "AC", "WA"], "WA on secret/a1 is not permitted"],
   [["AC", "AC", "AC", "AC"], "no test got WA"],
   [["WA", "AC", "AC", "AC"], 'no test of "secret/b" got WA'],
-  // Of tests that did not run nothing is said.
+  // Tests that did not run are not reported.
   [["WA", "AC"], undefined],
 ] as const) {
   test(`packages: submissions.yaml: ${results.join(" ")}: ${broken ?? "as permitted and required"}`, () => {

@@ -1,4 +1,4 @@
-/** Statements come from whoever writes problems: nothing of them may act in a contestant's page, hang the node or fill its memory. */
+/** Statements are untrusted: they must not run code in a contestant's page, hang the node or fill its memory. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { render, statement } from "./render.ts";

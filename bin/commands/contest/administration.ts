@@ -9,7 +9,7 @@ import { counted, print, printable, printJson, shortId, styled, table } from "..
 
 export function registerAdministration(contest: Command): void {
   withSharedOptions(contest.command("state"))
-    .description("where the contest stands, and what keeps it from being final")
+    .description("show the contest's state, and what prevents finalizing it")
     .action(async (options: SharedOptions) => {
       const { life } = await ask(options, { type: "life" });
       if (options.json === true) printJson({ type: "life", life });
@@ -33,17 +33,17 @@ export function registerAdministration(contest: Command): void {
     .action(async (options: SharedOptions & { readonly reason: string }) => {
       await giveOrder(options, { type: "pause", reason: options.reason }, "the contest is paused");
     });
-  simple(contest, "resume", "let a paused contest go on", "the contest goes on");
-  simple(contest, "freeze", "freeze the public board from now on", "the board is frozen");
+  simple(contest, "resume", "resume a paused contest", "the contest is resumed");
+  simple(contest, "freeze", "freeze the public scoreboard now", "the scoreboard is frozen");
   simple(
     contest,
     "unfreeze",
-    "show the whole board; after the end, or after a freeze by order",
-    "the board shows everything",
+    "reveal the scoreboard, after the end or after a manual freeze",
+    "the scoreboard shows all results",
   );
   withSharedOptions(contest.command("disqualify"))
     .description("remove a participant or judge-only machine from the scoreboard, from judging and from leading")
-    .argument("<participant>", "its name on the board, or the beginning or end of its id")
+    .argument("<participant>", "their name on the scoreboard, or the beginning or end of their ID")
     .option("--reason <text>", "for the log", "")
     .option("--undo", "take it back")
     .action(async (named: string, options: SharedOptions & { readonly reason: string; readonly undo?: true }) => {
@@ -64,7 +64,7 @@ export function registerAdministration(contest: Command): void {
       await giveOrder(options, { type: "accept-time", submission, at: claimedAt, reason: options.reason }, done);
     });
   withSharedOptions(contest.command("finalize"))
-    .description("declare the results final: refused while anything is unjudged or unanswered; signs the board")
+    .description("declare the results final and sign the scoreboard; everything must be judged and answered")
     .option("--withhold-keys", "keep hidden tests and sources secret, for instance to reuse the problems")
     .action(async (options: SharedOptions & { readonly withholdKeys?: true }) => {
       await giveOrder(
@@ -74,7 +74,7 @@ export function registerAdministration(contest: Command): void {
       );
       if (options.json === true) return;
       const { life } = await ask(options, { type: "life" });
-      if (life.frozenFrom !== null) print("participants still see the frozen board: dikast contest unfreeze shows it");
+      if (life.frozenFrom !== null) print("participants still see the frozen scoreboard; reveal it with: dikast contest unfreeze");
     });
 }
 

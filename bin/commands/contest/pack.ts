@@ -66,7 +66,7 @@ async function checked(directory: string, options: Options): Promise<Contest> {
   if (errors.length > 0 && options.force !== true) {
     throw new CommandError(
       "DIKAST_CONTEST_INVALID",
-      `${counted(errors.length, "error")}: mend ${errors.length === 1 ? "it" : "them"} (dikast contest check ${directory}), or pack all the same with --force`,
+      `${counted(errors.length, "error")}: fix ${errors.length === 1 ? "it" : "them"} (dikast contest check ${directory}), or pack anyway with --force`,
     );
   }
   return contest ?? (await readContest(directory));
@@ -94,7 +94,7 @@ async function pack(contest: Contest, options: Options, signal: AbortSignal): Pr
       `"${options.out}" exists already; name another, or remove it`,
     );
   if (`${keyFile}/`.startsWith(`${out}/`))
-    throw new CommandError("DIKAST_CONTEST_KEYS_INSIDE", "the key file must not lie in the folder that is handed out");
+    throw new CommandError("DIKAST_CONTEST_KEYS_INSIDE", "the key file must not be inside the folder that you distribute");
   const hasSecrets = isSecretLevel(contest.network) || contest.problems.some(({ finalTests }) => finalTests);
   const until = hasSecrets ? "ends" : "starts";
   const known = await loadKeys(keyFile);

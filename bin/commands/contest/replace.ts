@@ -7,9 +7,9 @@ import { CommandError, EXIT_USAGE } from "../../support/output.ts";
 
 export function registerReplace(contest: Command): void {
   withSharedOptions(contest.command("replace"))
-    .description("exchange a problem's tests, limits and validators for mended ones; then `dikast rejudge --problem …`")
+    .description("replace a problem's statement, tests, limits and validators; then run `dikast rejudge --problem …`")
     .argument("<problem>", "its short name or its letter")
-    .argument("<dir>", "the folder of the contest with the mended package in it")
+    .argument("<dir>", "the contest's folder, containing the fixed package")
     .option("--reason <text>", "for the log", "")
     .addHelpText(
       "after",

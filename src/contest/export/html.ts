@@ -45,7 +45,7 @@ export function standingsHtml({ contestName, board }: ExportedStandings): string
     return `<tr><td>${row.rank}</td><th scope="row" title="${escapeHtml(row.team)}">${escapeHtml(row.displayName)}</th>${figures}${cells.join("")}</tr>`;
   });
   const state = board.frozen
-    ? "The board is frozen: results of the last minutes are not shown."
+    ? "The scoreboard is frozen: the latest results are not shown."
     : counted(board.rows.length, "team");
   return `<!doctype html>
 <html lang="en">

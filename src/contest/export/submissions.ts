@@ -1,4 +1,4 @@
-/** How all submissions of a contest lie in one archive. */
+/** The layout of the archive with all submissions. */
 import type { Hash, NodeId } from "../../model/index.ts";
 import { csvFile } from "./csv.ts";
 import { pathPartOf } from "./names.ts";
@@ -17,7 +17,7 @@ export interface ExportedSubmission {
   readonly minutes: number;
   /** Undefined while it is not settled. */
   readonly verdict: string | undefined;
-  /** Its source is nowhere to be had: it is listed, and no file lies beside the list. */
+  /** Its source could not be found, so it is listed without a file. */
   readonly missing?: boolean;
 }
 
@@ -33,7 +33,7 @@ export function submissionPlaces(submissions: readonly ExportedSubmission[]): re
   return places.sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0));
 }
 
-/** `submissions.csv`, to lie beside them. */
+/** The archive's `submissions.csv`. */
 export function submissionsCsv(places: readonly SubmissionPlace[]): string {
   const head = ["path", "id", "team", "team id", "problem", "language", "minute", "verdict"];
   const rows = places.map(({ path, submission }) => {

@@ -87,7 +87,7 @@ export async function unpackPackageZip(file: string, parent: string): Promise<st
 function naming(file: string, { code, message, cause }: ZipError): ZipError {
   const named = /^(?:is|holds|would) /.test(message) ? `${file} ${message}` : `${file}: ${message}`;
   const isBroken = code === "DIKAST_ZIP_NO_ARCHIVE" || code === "DIKAST_ZIP_DAMAGED";
-  return new ZipError(code, isBroken ? `${named}; get the file again, or make it anew` : named, { cause });
+  return new ZipError(code, isBroken ? `${named}; download or create the file again` : named, { cause });
 }
 
 /** A folder's name that may stand for a problem's short name. */

@@ -62,7 +62,7 @@ async function openZip(source: string | Uint8Array): Promise<ZipFile> {
       : await fromBufferPromise(Buffer.from(source.buffer, source.byteOffset, source.length), options);
   } catch (error) {
     if (typeof source === "string" && (error as NodeJS.ErrnoException).code !== undefined) throw error;
-    throw new ZipError("DIKAST_ZIP_NO_ARCHIVE", "is no zip archive, or was cut off", { cause: error });
+    throw new ZipError("DIKAST_ZIP_NO_ARCHIVE", "is not a zip archive, or is incomplete", { cause: error });
   }
 }
 
@@ -88,7 +88,7 @@ async function checkedEntries(zip: ZipFile, bounds: ZipBounds): Promise<readonly
 }
 
 function tooMany(bounds: ZipBounds): ZipError {
-  return new ZipError("DIKAST_ZIP_TOO_LARGE", `holds more than ${bounds.files} files`);
+  return new ZipError("DIKAST_ZIP_TOO_LARGE", `contains more than ${bounds.files} files`);
 }
 
 /** Undefined for folders and litter. */
@@ -144,7 +144,7 @@ function shown(raw: Entry): string {
 
 function checkSizes(entries: readonly ZipEntry[], bounds: ZipBounds): void {
   const bytes = entries.reduce((sum, entry) => sum + entry.sizeBytes, 0);
-  if (bytes > bounds.bytes) throw new ZipError("DIKAST_ZIP_TOO_LARGE", `holds more than ${bounds.bytes} bytes`);
+  if (bytes > bounds.bytes) throw new ZipError("DIKAST_ZIP_TOO_LARGE", `contains more than ${bounds.bytes} bytes`);
   const packed = entries.reduce((sum, entry) => sum + entry.raw.compressedSize, 0);
   if (bytes > RATIO_FREE_BYTES && bytes > packed * RATIO_MAX) {
     throw new ZipError("DIKAST_ZIP_BOMB", `would grow from ${packed} to ${bytes} bytes: it looks like a bomb`);

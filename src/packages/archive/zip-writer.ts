@@ -10,8 +10,8 @@ export interface ZipInput {
 }
 
 /**
- * The archive as a stream, in the order of `files`; all of them are held in memory, compressed as they are written.
- * @throws ZipError when a path is no name on every system, or is there twice.
+ * Streams the archive in the order of `files`, which are all held in memory.
+ * @throws ZipError if a path is invalid on some system, or appears twice.
  */
 export async function* zipFiles(files: Iterable<ZipInput> | AsyncIterable<ZipInput>): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile();

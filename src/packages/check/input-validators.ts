@@ -59,7 +59,7 @@ export function inputValidatorArgs(test: TestCase, validator: Pick<InputValidato
   return [...(own?.args ?? []), ...(test.args ?? [])];
 }
 
-/** What lies beside a test's standard input, by its name in the working directory. */
+/** A test's extra files, by their names in the working directory. */
 export async function readExtraFiles(
   directory: string,
   { id, extraFiles = [] }: TestCase,

@@ -21,7 +21,7 @@ export interface CheckOptions {
   readonly acceptsValidatorArgs?: (args: readonly string[]) => boolean;
   /** Languages that the embedded sandbox builds; the others need a Docker sandbox. */
   readonly embeddedLanguages?: readonly string[];
-  /** For "the start lies in the past". */
+  /** The current time, to warn about a contest that would already be over. */
   readonly nowMs?: number;
 }
 

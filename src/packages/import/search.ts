@@ -51,7 +51,7 @@ export class ImportError extends Error {
  */
 export async function findProblems(source: string, work: string, name = basename(source)): Promise<Found> {
   const info = await stat(source).catch(() => undefined);
-  if (info === undefined) throw new ImportError("DIKAST_PACKAGE_MISSING", `there is no folder or file ${source}`);
+  if (info === undefined) throw new ImportError("DIKAST_PACKAGE_MISSING", `${source} does not exist`);
   const search = new Search(work);
   await (info.isDirectory() ? search.folder(source, 0, name) : search.file(source, 0));
   if (search.problems.length > 0) return search;

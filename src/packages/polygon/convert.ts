@@ -58,7 +58,7 @@ const HEAD_BYTES = 64 * 1024;
 export async function importPolygon(source: string, parent: string): Promise<ImportedProblem> {
   const tree = await scanPackage(source);
   if (!tree.has("problem.xml")) {
-    throw new PolygonError("DIKAST_POLYGON_NO_PROBLEM_XML", "is no Polygon package: it has no problem.xml", {
+    throw new PolygonError("DIKAST_POLYGON_NO_PROBLEM_XML", "is not a Polygon package: it has no problem.xml", {
       file: basename(source),
     });
   }
@@ -322,7 +322,7 @@ class Conversion {
           place === undefined
             ? `its tag "${tag}" is not known`
             : this.#tree.has(path)
-              ? "its language is not known here"
+              ? "its language is not supported"
               : "it is not in the package";
         this.#warn(`the solution "${path}" is left out: ${reason}`);
         continue;

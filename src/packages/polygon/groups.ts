@@ -5,7 +5,7 @@ import type { PolygonGroup, PolygonProblem, PolygonTest } from "./problem-xml.ts
 
 export interface TestPlace {
   readonly test: PolygonTest;
-  /** Below `data/`, without ending. */
+  /** Relative to `data/`, without an extension. */
   readonly stem: string;
 }
 
@@ -114,7 +114,7 @@ function scoringLayout(problem: PolygonProblem, sampleTests: readonly TestPlace[
   return { scoring: true, places, settings, warnings };
 }
 
-/** A group whose every test is a sample without points lies in `sample` alone. */
+/** A group whose every test is a sample without points is stored only in `sample`. */
 function sampleIf(sampleTests: readonly TestPlace[], group: string): string[] {
   return sampleTests.some(({ test }) => test.group === group) ? ["sample"] : [];
 }
@@ -154,7 +154,7 @@ function foldersOf(
   const each = new Set(tests.map((test) => test.points ?? 0));
   if (each.size <= 1) return [{ group: name, tests, points, aggregation: "sum" }];
   if (group !== undefined)
-    warnings.push(`tests of group "${name}" are worth different points: each has a group of its own here`);
+    warnings.push(`tests of group "${name}" are worth different points: each becomes its own group`);
   return tests.map((test) => ({ group: name, tests: [test], points: test.points ?? 0, aggregation: "sum" }));
 }
 

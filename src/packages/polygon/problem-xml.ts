@@ -55,7 +55,7 @@ const TIME_MS_MAX = 600_000;
 /** @throws PolygonError with file and line. */
 export function readProblemXml(text: string): PolygonProblem {
   const root = parseXml(text, FILE);
-  if (root.name !== "problem") fail("is no problem of Polygon", root);
+  if (root.name !== "problem") fail("does not describe a Polygon problem", root);
   const judging = child(root, "judging");
   const testset = chosenTestset(judging) ?? fail('has no "testset"', root);
   const named = (key: string): string | undefined => judging?.attributes[key];
@@ -153,7 +153,7 @@ function number(element: XmlElement | undefined, parent: XmlElement, min: number
 
 function finite(text: string, at: XmlElement): number {
   const value = text.trim() === "" ? Number.NaN : Number(text);
-  return Number.isFinite(value) ? value : fail(`"${text.slice(0, 40)}" is no number`, at);
+  return Number.isFinite(value) ? value : fail(`"${text.slice(0, 40)}" is not a number`, at);
 }
 
 function fail(message: string, { line }: XmlElement): never {

@@ -23,7 +23,7 @@ export async function createContest(directory: string): Promise<readonly string[
     if (error.code === "ENOENT") return [];
     throw new ContestError(
       "DIKAST_CONTEST_NOT_A_FOLDER",
-      "is no folder that can be written to",
+      "is not a folder that can be written to",
       { file: directory },
       { cause: error },
     );

@@ -59,7 +59,7 @@ export class Macros {
     this.#macros.set(name, { parameters: Math.min(parameters, PARAMETERS_MAX), preset, body });
   }
 
-  /** Reads the definition that follows `\command`; false if it is no defining command. */
+  /** Reads the definition that follows `\command`. Returns false if the command does not define anything. */
   define(command: string, reader: Reader): boolean {
     switch (command) {
       case "newcommand":

@@ -100,7 +100,7 @@ test("contest source: what cannot be used: one sentence with the way out, nothin
   await fails("page.zip", "DIKAST_NO_CONTEST", /if it was downloaded, get it again/);
   const whole = await zipped([{ path: "contest.yaml", bytes: Buffer.alloc(9_000, "a") }]);
   await writeFile(path.join(root, "cut.zip"), whole.subarray(0, whole.length - 30));
-  await fails("cut.zip", "DIKAST_ZIP_NO_ARCHIVE", /cut\.zip is no zip archive, or was cut off; get the file again/);
+  await fails("cut.zip", "DIKAST_ZIP_NO_ARCHIVE", /cut\.zip is not a zip archive, or is incomplete; download/);
   await fails("packed", "DIKAST_CONTEST_KEYS_MISSING", /name the file .* with --keys/, path.join(root, "none.json"));
   const bundles = path.join(root, "packed", "bundles");
   const [name] = (await readdir(bundles)).filter((file) => file.endsWith(".bundle")).toSorted();

@@ -71,7 +71,7 @@ const REFUSED: readonly (readonly [string, readonly TestEntry[], string, RegExp]
     "sizes that add up beyond the bounds",
     Array.from({ length: 3 }, (_, at) => ({ name: `f${at}`, claimedBytes: 500 * 2 ** 20 })),
     "DIKAST_ZIP_TOO_LARGE",
-    /holds more than/,
+    /contains more than/,
   ],
   ["a bomb by ratio", [{ name: "a", content: zeros(65) }], "DIKAST_ZIP_BOMB", /looks like a bomb/],
   [

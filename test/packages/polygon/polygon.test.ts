@@ -61,7 +61,7 @@ test("polygon: a batch problem: a package without faults", async (t) => {
   assert.equal(tree["input_validators/validator/main.cpp"]?.includes('#include "validator.h"'), true);
   assert.deepEqual(warnings, [
     "2 test files had Windows line ends; they are ordinary ones now",
-    'the solution "solutions/old.pas" is left out: its language is not known here',
+    'the solution "solutions/old.pas" is left out: its language is not supported',
   ]);
   const { findings } = await checkContest(directory);
   assert.deepEqual(
@@ -110,7 +110,7 @@ function groupArgs(name: string): string {
   return `output_validator_args:\n${args}input_validator_args:\n${args}`;
 }
 
-test("polygon: programs that ask for the test's group: told by group, tests outside of their group's folder by themselves", async (t) => {
+test("polygon: programs that ask for the test's group: they get it from the group, or from the test if it is outside the group's folder", async (t) => {
   const asking = {
     "files/check.cpp": "// checker . group()\n",
     "files/val.cpp": "// validator.group()\n",
@@ -170,7 +170,7 @@ const BAD: readonly (readonly [string, (xml: string) => string, string, RegExp])
     /document types are not accepted/,
   ],
   ["nested without end", () => "<a>".repeat(100), "DIKAST_POLYGON_BAD_XML", /deeply nested/],
-  ["another root", () => "<contest/>", "DIKAST_POLYGON_BAD_VALUE", /is no problem of Polygon/],
+  ["another root", () => "<contest/>", "DIKAST_POLYGON_BAD_VALUE", /does not describe a Polygon problem/],
   [
     "a short name that leads out",
     (xml) => xml.replace('short-name="divisor"', 'short-name="../x"'),
@@ -202,10 +202,10 @@ const BAD: readonly (readonly [string, (xml: string) => string, string, RegExp])
     /only C\+\+/,
   ],
   [
-    "a time limit that is no number",
+    "a time limit that is not a number",
     (xml) => xml.replace("<time-limit>1500", "<time-limit>fast"),
     "DIKAST_POLYGON_BAD_VALUE",
-    /^problem.xml:\d+: "fast" is no number/,
+    /^problem.xml:\d+: "fast" is not a number/,
   ],
   [
     "a problem that runs twice",

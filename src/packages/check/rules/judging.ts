@@ -82,7 +82,7 @@ export function checkValidators(subject: PackageSubject, report: Report): void {
       "warning",
       "input-validator-missing",
       { file: "input_validators" },
-      "no input validator: nobody has checked that the tests keep what the statement promises",
+      "there is no input validator, so the tests are not checked against the statement's limits",
     );
   }
 }

@@ -75,7 +75,7 @@ export function checkLayout({ tree, package: read }: PackageSubject, report: Rep
           "warning",
           "stray-file",
           { file: entry.path },
-          "is no test file (.in, .ans); it is distributed all the same",
+          "is not a test file (.in, .ans), but it is still distributed",
         );
     }
   }

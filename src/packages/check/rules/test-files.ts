@@ -68,7 +68,7 @@ function checkContent(file: string, facts: FileFacts, report: Report): void {
       "has Windows line ends (CR LF): programs that read lines fail on it",
     );
   if (facts.nulLine !== undefined)
-    report("warning", "nul-byte", at(facts.nulLine), "holds a NUL byte: is it a text file?");
+    report("warning", "nul-byte", at(facts.nulLine), "contains a NUL byte: is it a text file?");
   else if (facts.foreign !== undefined)
     report("warning", "test-encoding", at(facts.foreign.line), facts.foreign.reason);
   if (facts.hasByteOrderMark)
@@ -76,7 +76,7 @@ function checkContent(file: string, facts: FileFacts, report: Report): void {
       "warning",
       "byte-order-mark",
       at(1),
-      "begins with a byte order mark: it is taken off here, but other judges hand it to the programs",
+      "begins with a byte order mark: dikast removes it, but other judges pass it to the programs",
     );
   if (facts.bytes > 0 && !facts.endsWithNewline)
     report("warning", "last-line", { file }, "its last line does not end: some programs miss it");
@@ -89,7 +89,7 @@ function checkAnswerSize({ package: read }: PackageSubject, test: TestCase, answ
     "error",
     "output-limit-small",
     { file: test.answerFile },
-    `is longer than the output limit of ${limit} MiB: nobody can pass`,
+    `is longer than the output limit of ${limit} MiB, so no solution can pass`,
   );
 }
 

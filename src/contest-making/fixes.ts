@@ -1,4 +1,4 @@
-/** Mends what the check finds in a package: the same faults everywhere in it at once. */
+/** Fixes the check's findings in a package. One fix covers every occurrence of a rule. */
 import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rename, stat, writeFile } from "node:fs/promises";
@@ -20,7 +20,7 @@ import { LICENSES } from "./advice.ts";
 import { MakingError } from "./errors.ts";
 import { editedYaml, withValue } from "./yaml-edit.ts";
 
-export interface Remedy {
+export interface FixInput {
   /** What was chosen or typed. */
   readonly value: string | undefined;
   readonly file: { readonly name: string; readonly bytes: Uint8Array } | undefined;
@@ -32,9 +32,9 @@ const VALUE_CHARACTERS_MAX = 200;
 const MEMORY_MIB = 4_096;
 const LICENSED_WITHOUT_OWNER = new Set(["public domain"]);
 
-type Edit = (read: ProblemPackage, remedy: Remedy) => Promise<void>;
+type Edit = (read: ProblemPackage, input: FixInput) => Promise<void>;
 
-export const PACKAGE_MENDS: Readonly<Record<string, Edit>> = {
+export const PACKAGE_FIXES: Readonly<Record<string, Edit>> = {
   "line-ends": async (read) =>
     await changeTests(read, (bytes) => Buffer.from(bytes.toString("latin1").replaceAll("\r\n", "\n"), "latin1")),
   "last-line": async (read) =>
@@ -50,7 +50,7 @@ export const PACKAGE_MENDS: Readonly<Record<string, Edit>> = {
   "uuid-twice": newUuid,
   "license-missing": setLicense,
   "license-unknown": setLicense,
-  "rights-owner-missing": async (read, remedy) => await setYaml(read, "rights_owner", valueOf(remedy)),
+  "rights-owner-missing": async (read, input) => await setYaml(read, "rights_owner", valueOf(input)),
   "output-limit-small": async (read) => {
     const sizes = testsOf(read.problem.root).map(async ({ answerFile }) => (await stat(at(read, answerFile))).size);
     await setLimit(read, "output", Math.ceil(Math.max(...(await Promise.all(sizes))) / 2 ** 20) + 1);
@@ -63,9 +63,9 @@ export const PACKAGE_MENDS: Readonly<Record<string, Edit>> = {
     await setLimit(read, "code", Math.ceil(Math.max(...(await Promise.all(sizes))) / 1024));
   },
   "memory-limit-large": async (read) => await setLimit(read, "memory", MEMORY_MIB),
-  "accepted-missing": async (read, remedy) => await addFile(read, "submissions/accepted", remedy),
-  "wrong-answer-missing": async (read, remedy) => await addFile(read, "submissions/wrong_answer", remedy),
-  "too-slow-missing": async (read, remedy) => await addFile(read, "submissions/time_limit_exceeded", remedy),
+  "accepted-missing": async (read, input) => await addFile(read, "submissions/accepted", input),
+  "wrong-answer-missing": async (read, input) => await addFile(read, "submissions/wrong_answer", input),
+  "too-slow-missing": async (read, input) => await addFile(read, "submissions/time_limit_exceeded", input),
   "statement-misplaced": async (read) => {
     const tree = await scanPackage(read.directory);
     const folder = statementFolderOf(read);
@@ -75,12 +75,12 @@ export const PACKAGE_MENDS: Readonly<Record<string, Edit>> = {
     await move(read, [stray, ...images.map(({ name, path: from }) => ({ from, to: `${folder}/${name}` }))]);
   },
   "solution-misplaced": async (read) => await move(read, straySolutions(await scanPackage(read.directory))),
-  "statement-missing": async (read, { file, ...remedy }) => {
+  "statement-missing": async (read, { file, ...input }) => {
     const ending = /\.(?:md|tex|pdf|html)$/i.exec(file?.name ?? "")?.[0].toLowerCase();
     if (file === undefined || ending === undefined)
       throw refused("a statement must be a .md, .tex, .pdf or .html file");
     await addFile(read, statementFolderOf(read), {
-      ...remedy,
+      ...input,
       file: { name: `problem.en${ending}`, bytes: file.bytes },
     });
   },
@@ -117,9 +117,9 @@ async function newUuid(read: ProblemPackage): Promise<void> {
   await setYaml(read, "uuid", randomUUID());
 }
 
-async function setLicense(read: ProblemPackage, remedy: Remedy): Promise<void> {
-  const license = valueOf(remedy);
-  if (!LICENSES.includes(license)) throw refused(`"${license}" is no license of the format`);
+async function setLicense(read: ProblemPackage, input: FixInput): Promise<void> {
+  const license = valueOf(input);
+  if (!LICENSES.includes(license)) throw refused(`"${license}" is not one of the allowed licenses`);
   await setYaml(read, "license", license);
   // An owner would contradict it.
   if (LICENSED_WITHOUT_OWNER.has(license)) await setYaml(read, "rights_owner", null);
@@ -146,20 +146,20 @@ async function editPackageYaml(read: ProblemPackage, edit: (text: string) => str
   });
 }
 
-async function addFile(read: ProblemPackage, folder: string, { file }: Remedy): Promise<void> {
+async function addFile(read: ProblemPackage, folder: string, { file }: FixInput): Promise<void> {
   if (file === undefined) throw refused("a file is needed");
-  const fault = file.name.includes("/") ? "is no plain name" : validatePath(file.name);
+  const fault = file.name.includes("/") ? "must be a file name without a folder" : validatePath(file.name);
   if (fault !== undefined) throw refused(`"${file.name}" ${fault}`);
   if (file.bytes.length > FILE_BYTES_MAX * (folder.startsWith("submissions") ? 1 : 8))
     throw refused(`"${file.name}" is too large`);
   await mkdir(at(read, folder), { recursive: true });
   await writeFile(path.join(at(read, folder), file.name), file.bytes, { flag: "wx" }).catch((error: unknown) => {
     if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
-    throw refused(`there is a "${file.name}" already; rename the new one`);
+    throw refused(`"${file.name}" already exists; rename the new file`);
   });
 }
 
-export function valueOf({ value }: Remedy): string {
+export function valueOf({ value }: FixInput): string {
   const text = value?.trim() ?? "";
   if (text === "" || text.length > VALUE_CHARACTERS_MAX || !text.isWellFormed())
     throw refused(`1 to ${VALUE_CHARACTERS_MAX} characters are needed`);
