@@ -40,7 +40,9 @@ export function registerExport(program: Command): void {
   withSharedOptions(program.command("export"))
     .description("write the standings, all submissions, or the whole contest as one file that anyone can audit")
     .addOption(
-      new Option("-f, --format <format>", "the format (default: from the extension of --out, otherwise tsv)").choices(NAMES),
+      new Option("-f, --format <format>", "the format (default: from the extension of --out, otherwise tsv)").choices(
+        NAMES,
+      ),
     )
     .option("-o, --out <file>", "the file, which is replaced (default: standard output)")
     .option("--submissions <file>", "all submissions as a zip, with submissions.csv")

@@ -133,7 +133,8 @@ function textOf({ label, files }: SerializedStatement, language: string | undefi
       `there is no statement in "${language}"; available languages: ${languages.join(", ")}`,
     );
   const readable = inLanguage.find(({ type }) => type !== "pdf");
-  if (readable !== undefined) return plainStatement(decoded(files.find((file) => file.path === readable.path)?.bytes ?? ""), readable.type);
+  if (readable !== undefined)
+    return plainStatement(decoded(files.find((file) => file.path === readable.path)?.bytes ?? ""), readable.type);
   if (inLanguage.length > 0) return `The statement is a PDF: dikast statement ${label} --out DIR`;
   return "The package has no statement.";
 }

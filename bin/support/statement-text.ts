@@ -30,7 +30,9 @@ function fromTex(text: string): string {
 }
 
 const MARKS = new Map(Object.entries({ sup: "^", sub: "_", img: "[image]" }));
-const ENTITIES = new Map(Object.entries({ lt: "<", gt: ">", amp: "&", quot: '"', nbsp: " ", le: "≤", ge: "≥", times: "×" }));
+const ENTITIES = new Map(
+  Object.entries({ lt: "<", gt: ">", amp: "&", quot: '"', nbsp: " ", le: "≤", ge: "≥", times: "×" }),
+);
 
 function fromHtml(html: string): string {
   return html

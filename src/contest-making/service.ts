@@ -134,7 +134,10 @@ function changeIn(request: Fields): ProblemChange {
     case "time": {
       const timeMs = change["timeMs"] === null ? null : numberIn(change, "timeMs");
       if (timeMs !== null && (timeMs <= 0 || timeMs > TIME_MS_MAX))
-        throw new MakingError("DIKAST_API_MALFORMED", `the time limit must be between 1 ms and ${TIME_MS_MAX / 1000} s`);
+        throw new MakingError(
+          "DIKAST_API_MALFORMED",
+          `the time limit must be between 1 ms and ${TIME_MS_MAX / 1000} s`,
+        );
       return { type: "time", timeMs };
     }
     case "points":

@@ -89,7 +89,8 @@ const KEYS: Readonly<Record<PackageFormat, readonly string[]>> = {
 
 export function readProblemYaml(text: string, fail: Fail, warn: Warn): ProblemYaml & Extensions {
   const map = parseYaml(text, "problem.yaml", fail, warn);
-  if (text.trim() === "") warn({ file: "problem.yaml", message: "is empty, so every setting has its default; was it saved?" });
+  if (text.trim() === "")
+    warn({ file: "problem.yaml", message: "is empty, so every setting has its default; was it saved?" });
   const format = formatOf(map);
   const legacy = format === "legacy";
   for (const unknown of map.unknown([...KEYS[format], ...JUDGING_KEYS, "submission_names"])) {
@@ -220,7 +221,8 @@ function readConstants(value: YamlValue | undefined): Constants {
   if (value === undefined) return {};
   const constants: Record<string, string> = {};
   for (const { name, value: given } of value.map().entries()) {
-    if (!CONSTANT_NAME.test(name)) given.fail(`"${name}" is not a valid name for a constant: use letters, digits and _`);
+    if (!CONSTANT_NAME.test(name))
+      given.fail(`"${name}" is not a valid name for a constant: use letters, digits and _`);
     const plain = given.isMap ? given.map().get("value") : given;
     constants[name] = plain === undefined || plain.isNull ? given.expected("a number or a string") : plain.string();
     if (!given.isMap) continue;

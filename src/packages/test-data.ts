@@ -184,8 +184,7 @@ async function testsBelow(context: TestDataContext, directory: string, config: T
       continue;
     }
     const inner = `${item.path}/test_group.yaml`;
-    if (context.tree.has(inner))
-      context.warn({ file: inner, message: "is not read: test groups cannot be nested" });
+    if (context.tree.has(inner)) context.warn({ file: inner, message: "is not read: test groups cannot be nested" });
     tests.push(...(await testsBelow(context, item.path, config)));
   }
   return tests;

@@ -84,7 +84,10 @@ test("contest orders: pause, resume, extend, freeze, finalize: done, or one sent
   assert.equal(frozen.exitCode, 0, frozen.stderr);
   const final = await sage("contest", "finalize");
   assert.equal(final.exitCode, 0);
-  assert.match(final.stdout, /^participants still see the frozen scoreboard; reveal it with: dikast contest unfreeze$/m);
+  assert.match(
+    final.stdout,
+    /^participants still see the frozen scoreboard; reveal it with: dikast contest unfreeze$/m,
+  );
   assert.notEqual(network.administration(2).finalized, null);
 });
 

@@ -1,6 +1,12 @@
 /** Draws PDF statements and figures in the page itself, because phones have no viewer that a page can embed. */
 // The legacy build also runs in browsers from before 2026.
-import { getDocument, type PDFDocumentProxy, type PDFPageProxy, TextLayer, version } from "pdfjs-dist/legacy/build/pdf.mjs";
+import {
+  getDocument,
+  type PDFDocumentProxy,
+  type PDFPageProxy,
+  TextLayer,
+  version,
+} from "pdfjs-dist/legacy/build/pdf.mjs";
 import { WorkerMessageHandler } from "pdfjs-dist/legacy/build/pdf.worker.min.mjs";
 
 // Statements and figures are small enough to be drawn without a worker.

@@ -74,7 +74,8 @@ export function registerAdministration(contest: Command): void {
       );
       if (options.json === true) return;
       const { life } = await ask(options, { type: "life" });
-      if (life.frozenFrom !== null) print("participants still see the frozen scoreboard; reveal it with: dikast contest unfreeze");
+      if (life.frozenFrom !== null)
+        print("participants still see the frozen scoreboard; reveal it with: dikast contest unfreeze");
     });
 }
 

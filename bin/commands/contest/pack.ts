@@ -94,7 +94,10 @@ async function pack(contest: Contest, options: Options, signal: AbortSignal): Pr
       `"${options.out}" exists already; name another, or remove it`,
     );
   if (`${keyFile}/`.startsWith(`${out}/`))
-    throw new CommandError("DIKAST_CONTEST_KEYS_INSIDE", "the key file must not be inside the folder that you distribute");
+    throw new CommandError(
+      "DIKAST_CONTEST_KEYS_INSIDE",
+      "the key file must not be inside the folder that you distribute",
+    );
   const hasSecrets = isSecretLevel(contest.network) || contest.problems.some(({ finalTests }) => finalTests);
   const until = hasSecrets ? "ends" : "starts";
   const known = await loadKeys(keyFile);

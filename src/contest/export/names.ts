@@ -8,8 +8,14 @@ const RESERVED = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
 
 /** `Spring Cup 2026` becomes `spring-cup-2026`, and `Кубок 2026` becomes `кубок-2026`. */
 export function fileNameOf(contest: string): string {
-  const words = contest.normalize("NFKC").toLowerCase().replaceAll(/[^\p{L}\p{M}\p{N}]+/gu, "-");
-  const name = words.slice(0, CONTEST_LENGTH_MAX).toWellFormed().replaceAll(/^-+|[-\uFFFD]+$/g, "");
+  const words = contest
+    .normalize("NFKC")
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{M}\p{N}]+/gu, "-");
+  const name = words
+    .slice(0, CONTEST_LENGTH_MAX)
+    .toWellFormed()
+    .replaceAll(/^-+|[-\uFFFD]+$/g, "");
   return name === "" || RESERVED.test(name) ? `contest-${name}`.replace(/-$/, "") : name;
 }
 
@@ -24,6 +30,10 @@ export function pathPartOf(text: string, otherwise: string): string {
     .normalize("NFKC")
     .replaceAll(/[^\p{L}\p{M}\p{N}._-]+/gu, "_")
     .replaceAll(/\.{2,}/g, ".");
-  const name = plain.slice(-PART_LENGTH_MAX).toWellFormed().replaceAll(/^[\p{M}\uFFFD._-]+|[._-]+$/gu, "") || otherwise;
+  const name =
+    plain
+      .slice(-PART_LENGTH_MAX)
+      .toWellFormed()
+      .replaceAll(/^[\p{M}\uFFFD._-]+|[._-]+$/gu, "") || otherwise;
   return RESERVED.test(name) ? `${name.slice(0, 3)}_${name.slice(3)}` : name;
 }

@@ -100,5 +100,7 @@ function filesOf({ root, validator, includes }: Problem): string[] {
 /** Names the files as the bundle does: with composed accents, whatever the disk has. */
 function describe(problem: Problem): string {
   const files = new Set<unknown>(filesOf(problem));
-  return JSON.stringify(problem, (_, value: unknown) => (files.has(value) ? (value as string).normalize("NFC") : value));
+  return JSON.stringify(problem, (_, value: unknown) =>
+    files.has(value) ? (value as string).normalize("NFC") : value,
+  );
 }

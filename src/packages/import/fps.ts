@@ -49,7 +49,8 @@ function readItem(item: XmlElement, id: string, position: string): Draft {
   if (memory > 0) draft.memoryMiB = unitOf("memory_limit") === "kb" ? memory / 1024 : memory;
   if (textOf("interactor") !== "") unsupported(`"${title}" is interactive, which is not supported in FPS`, position);
   for (const { text, attributes } of [...children(item, "prepend"), ...children(item, "append")])
-    if (text !== "") draft.warn(`the code around ${attributes["language"]} submissions is left out; they must be whole programs`);
+    if (text !== "")
+      draft.warn(`the code around ${attributes["language"]} submissions is left out; they must be whole programs`);
   const samples = testsOf(item, "sample").filter(({ input, answer }) => input !== "" || answer !== "");
   const tests = testsOf(item, "test");
   if (samples.length + tests.length === 0) unsupported(`"${title}" has no tests`, position);

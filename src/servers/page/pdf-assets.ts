@@ -13,7 +13,9 @@ const FILES = [
 /** Returns the files' names below `directory`. They contain the version, because assets are cached forever. */
 export function copyPdfAssets(root: string, directory: string): string[] {
   const source = path.join(root, "node_modules", "pdfjs-dist");
-  const { version } = JSON.parse(readFileSync(path.join(source, "package.json"), "utf8")) as { readonly version: string };
+  const { version } = JSON.parse(readFileSync(path.join(source, "package.json"), "utf8")) as {
+    readonly version: string;
+  };
   return globSync(FILES, { cwd: source }).map((file) => {
     const name = `pdfjs-${version}/${path.basename(file)}`;
     cpSync(path.join(source, file), path.join(directory, name));

@@ -223,8 +223,22 @@ test("export: submissions: paths that are unique and file names everywhere, what
 });
 
 test("export: file names keep every script", () => {
-  assert.deepEqual(["Кубок 2026", "春の大会!", "Cafe\u0301 / हिन्दी", "nul", "?"].map(fileNameOf), ["кубок-2026", "春の大会", "café-हिन्दी", "contest-nul", "contest"]);
-  const submission = { id: "0".repeat(64) as Hash, submitter: team("one"), label: "A", problem: "sum", language: "python3", minutes: 1, verdict: "AC" };
+  assert.deepEqual(["Кубок 2026", "春の大会!", "Cafe\u0301 / हिन्दी", "nul", "?"].map(fileNameOf), [
+    "кубок-2026",
+    "春の大会",
+    "café-हिन्दी",
+    "contest-nul",
+    "contest",
+  ]);
+  const submission = {
+    id: "0".repeat(64) as Hash,
+    submitter: team("one"),
+    label: "A",
+    problem: "sum",
+    language: "python3",
+    minutes: 1,
+    verdict: "AC",
+  };
   const [place] = submissionPlaces([{ ...submission, displayName: "李 Zoë", filename: "решение.py" }]);
   assert.match(place?.path ?? "", /^A\/李_Zoë-\w+\/0001m-AC-0{8}-решение\.py$/);
 });
