@@ -132,10 +132,10 @@ export type Notice =
   | { readonly type: "fork"; readonly index: number; readonly switched: boolean; readonly cause: "partition" | "lie" }
   /** The blocks from this index on were replaced. Anything derived from the log must be built again. */
   | { readonly type: "log-replaced"; readonly from: number }
-  /** An own submission has no receipt yet, but its time is safe. */
+  /** One of this node's submissions has no receipt yet, but its time is safe. */
   | { readonly type: "submission-attested"; readonly submission: Hash; readonly at: Instant }
   | { readonly type: "submission-retimed"; readonly submission: Hash; readonly at: Instant }
-  /** At the submitter and the organizers: it counts at `at`, since nobody attested the earlier time that it claims. */
+  /** At the submitter and the organizers: it counts at `at`, since no one attested the earlier time that it claims. */
   | {
       readonly type: "submission-delayed";
       readonly submission: Hash;

@@ -87,7 +87,7 @@ export interface SubmissionView {
   readonly receivedAt: Instant | null;
   /** There is no receipt yet, but a sage or the council has attested this time, and it will count. */
   readonly attestedAt?: Instant;
-  /** The submitter's own, much earlier time. Nobody attested it, so it counts only if an organizer accepts it. */
+  /** The submitter's own, much earlier time. No one attested it, so it counts only if an organizer accepts it. */
   readonly claimedAt?: Instant;
   readonly settledAt: Instant | null;
   /** Received after the end: judged, never counted. */

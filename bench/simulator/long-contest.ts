@@ -89,7 +89,7 @@ export function longScenario({ nodes, hours, submissions, seed, faults }: LongCo
   });
 }
 
-/** Every half hour somebody dies for a while, now and then a leader; all at once after a third and after two thirds. */
+/** Every half hour someone dies for a while, now and then a leader; all at once after a third and after two thirds. */
 function drawFaults(nodes: number, untilMs: number, random: { integer(bound: number): number }): Fault[] {
   const faults: Fault[] = [];
   const EVERY_MS = 1_800_000;

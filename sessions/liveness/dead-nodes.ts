@@ -36,7 +36,7 @@ export function isHeardWithin(m: Machine, node: NodeId, ms: number): boolean {
 /** A cluster has this many `deadMs` to elect a leader. Its leader answers a heartbeat at least twice in each. */
 const LOST_AFTER = 3;
 
-/** At the central leader: the cluster has had no leader for a while, so nobody reports on its members. */
+/** At the central leader: the cluster has had no leader for a while, so no one reports on its members. */
 export function isClusterLost(m: Machine, { ledger, leading, clusterTold }: Live, cluster: number): boolean {
   const leader = ledger.leaders.get(cluster)?.leader;
   if (leading === null || leader === m.self) return false;

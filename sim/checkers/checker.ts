@@ -27,7 +27,7 @@ export interface Checker {
    * neither handles nor sends one of them nor tells anything: most steps are heartbeats.
    */
   readonly kinds?: readonly string[];
-  /** It does not assume a single log, so it goes on after a fork. All others stop there. */
+  /** It does not assume a single log, so it continues after a fork. All others stop there. */
   readonly survivesForks?: boolean;
   /** After every step of every node, before its effects are carried out. */
   readonly stepped?: (host: Host, event: Event, effects: readonly Effect[]) => void;

@@ -1,5 +1,5 @@
 /**
- * Invariant 14: nobody chooses what the lot should give. The checker keeps its own record of who is absent or banned,
+ * Invariant 14: no one chooses what the lot should give. The checker keeps its own record of who is absent or banned,
  * and draws each council itself. A submitter's tasks stay within three neighboring clusters, whatever their bytes.
  * A banned node signs nothing that counts, and no receipt names a submission that its submitter did not make.
  */

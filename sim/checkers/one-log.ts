@@ -1,5 +1,5 @@
 /**
- * Invariant 13: whatever forked on the way, all honest nodes end on one log, and somebody was told of the fork. Every
+ * Invariant 13: whatever forked on the way, all honest nodes end on one log, and someone was told of the fork. Every
  * submission that had a receipt or an attestation on any branch is in that log, and counts no later than it did then.
  */
 import type { Hash } from "../../src/model/index.ts";
@@ -43,7 +43,7 @@ export const oneLog: CheckerMaker = ({ contest, isHonest, fork }) => {
         contest.scenario.faults.some(({ type }) => type.startsWith("crash") || type === "churn") ||
         contest.scenario.leftDown.length > 0;
       if (fork.index !== null && !isReported && !mayBeForgotten)
-        throw new Violation(NAME, `nobody was told of the fork at block ${fork.index}`);
+        throw new Violation(NAME, `no one was told of the fork at block ${fork.index}`);
       for (const [id, at] of promised) {
         const logged = ledger.submissions.get(id);
         const node = contest.plannedOf.get(id)?.node;

@@ -67,7 +67,7 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   one(
     "ban-ignored",
-    "a banned node goes on judging and leading",
+    "a banned node continues judging and leading",
     "src/ledger/administration/orders.ts",
     "setBarred(ledger, action.node, action.out);",
     "{}",
@@ -96,7 +96,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...SECRECY_MUTANTS.map((mutant) => one(...mutant)),
   one(
     "reserve-never-stands",
-    "where none of the clusters that stand first has a leader, nobody stands",
+    "where none of the clusters that stand first has a leader, no one stands",
     "sessions/election/intervals.ts",
     "return m.timing.centralOpenMs + randomWait(",
     "return 1e12 + randomWait(",

@@ -104,7 +104,7 @@ export function applyAttested(
 /** A delay below this is not worth an organizer's attention, unless the contest ended in between. */
 const NOTABLE_DELAY_MS = 60_000;
 
-/** The time that the submitter claims, if nobody attested it and the difference could affect the score. */
+/** The time that the submitter claims, if no one attested it and the difference could affect the score. */
 export function unattestedClaim(
   { administration }: Ledger,
   { claimedAt, at, practice }: LedgerSubmission,

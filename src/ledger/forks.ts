@@ -61,7 +61,7 @@ export function mustSwitch(manifest: Manifest, ours: Branch, theirs: Branch): bo
   }
   if (ourLast !== undefined && theirLast === undefined) return outlives(theirs, ours, windowMs);
   if (ourLast === undefined && theirLast !== undefined) return !outlives(ours, theirs, windowMs);
-  // Somebody lied. A branch that has grown for a while is never given up, or an old council could rewrite history.
+  // Someone lied. A branch that has grown for a while is never given up, or an old council could rewrite history.
   if ((ours.times.at(-1) as number) - (ours.times[0] as number) > windowMs) return false;
   if ((theirs.times.at(-1) as number) - (theirs.times[0] as number) > windowMs) return true;
   const order = compareHeads(theirs.head, ours.head);

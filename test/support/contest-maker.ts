@@ -2,7 +2,7 @@
  * A whole contest as its log would be, made without machines: real keys, real signatures, real certificates. For audits:
  * thousands of submissions in seconds.
  */
-import { chooseCluster, recordAssigned, recordDone } from "../../src/ledger/scheduling/scheduler.ts";
+import { recordAssigned, recordDone } from "../../src/ledger/scheduling/scheduler.ts";
 import { mapOf } from "../../src/ledger/clusters/history.ts";
 import { auditCommitted, beginLogAudit, type LogAudit } from "../../sessions/index.ts";
 import { boardHashOf } from "../../src/ledger/administration/orders.ts";
@@ -54,6 +54,7 @@ import {
   vote,
 } from "../../src/model/index.ts";
 import { plainManifest, plainProblem } from "../../sim/contest/plain-manifest.ts";
+import { placeTask } from "../../src/ledger/scheduling/placement.ts";
 import { fastSigner } from "../../src/node/identity/index.ts";
 import { secretKeyFor } from "./keys.ts";
 
@@ -218,9 +219,8 @@ export class ContestMaker {
     const waiting = [...ledger.pending.values()];
     const undo: (() => void)[] = [];
     const entries = waiting.map((submission): LogEntry => {
-      const { id, language, assignments } = submission;
-      const tried = assignments.map(({ cluster }) => cluster);
-      const cluster = chooseCluster(ledger.scheduler, id, language, tried) ?? 0;
+      const { id, assignments } = submission;
+      const cluster = placeTask(ledger, submission, this.#at) ?? 0;
       recordAssigned(ledger.scheduler, id, cluster, costOf(ledger, submission));
       undo.push(() => recordDone(ledger.scheduler, id));
       return { type: "assignment", submission: id, attempt: assignments.length + 1, session: 0, cluster };
@@ -282,7 +282,7 @@ export class ContestMaker {
         at: this.#options.receiptAt?.(this.#at) ?? this.#at,
         sourceBytes: source.length,
       });
-      const wanted = chooseCluster(scheduler, id, language, []);
+      const wanted = placeTask(ledger, { submitter: message.signer, language }, this.#at);
       if (wanted === undefined) throw new Error("no cluster");
       const cluster = this.#options.cluster?.(wanted) ?? wanted;
       recordAssigned(scheduler, id, cluster, costOf(ledger, { problem, language }));

@@ -160,7 +160,7 @@ export function recordInputs(
   entry: EntryOf<"map">,
   council: readonly NodeId[],
   excluded: ReadonlySet<NodeId>,
-  /** From protocol 3 on the log says who is absent, and the entry must name nobody. */
+  /** From protocol 3 on the log says who is absent, and the entry must name no one. */
   absent?: readonly NodeId[],
 ): string | undefined {
   const newest = history.anchors.at(-1) as Anchor;
