@@ -3,6 +3,7 @@
  * prepares a program once and runs it many times, each run in a fresh instance.
  */
 import type { Language } from "../src/model/language.ts";
+import type { FileIo } from "../src/model/problem.ts";
 import type { SourceFile } from "./sandbox.ts";
 
 /** A compiled submission, validator or interactor; plain data, so that it can cross a process border and be cached by hash. */
@@ -65,9 +66,13 @@ export interface RunOutcome {
   readonly memoryBytes: number;
   readonly stdout: Uint8Array;
   readonly stderr: Uint8Array;
+  /** The program tried to open a file in its working directory and failed. Not every runner can tell. */
+  readonly missedFile?: true;
 }
 
 export interface RunInput {
+  /** The files that hold a submission's input and output, if the problem names them. */
+  readonly fileIo?: FileIo;
   /** Arguments after the program's own name. */
   readonly args: readonly string[];
   readonly stdin: Uint8Array;

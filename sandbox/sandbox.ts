@@ -3,7 +3,7 @@
  * One compliance suite (`test/compliance/sandbox`) runs against each. Contract: sandbox.md.
  */
 import type { Language } from "../src/model/language.ts";
-import type { Problem } from "../src/model/problem.ts";
+import type { LibraryFile, Problem } from "../src/model/problem.ts";
 import type { JudgeResult, Verdict } from "../src/model/verdict.ts";
 
 export interface SourceFile {
@@ -74,6 +74,8 @@ export interface JudgeOptions {
 export interface RunTask {
   readonly language: Language;
   readonly sources: readonly SourceFile[];
+  /** Headers and modules that the program may use; none if absent. */
+  readonly libraries?: readonly LibraryFile[];
   /** None if absent. */
   readonly args?: readonly string[];
   /** In the program's working directory, by name; none if absent. */

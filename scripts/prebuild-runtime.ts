@@ -1,12 +1,14 @@
 /**
- * Makes what the repository ships of the C++ compiler's own parts (`sandbox/wasm/clang/prebuilt`): the runtime's objects, and where the
- * compiler is counted and paused. To be run after every change of `sandbox/wasm/clang/{include,runtime}`, of the compiler's flags or its version.
- * Takes about a minute.
+ * Builds the files in `sandbox/wasm/clang/prebuilt`: the runtime's objects, their fixed prices, and the places where the
+ * compiler is counted and paused. Run it after every change to `sandbox/wasm/clang/{include,runtime}`, to the compiler's
+ * flags or to its version. It takes about a minute, or less with `--cache DIRECTORY`, which keeps unchanged parts.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { isMainThread, Worker } from "node:worker_threads";
+import { parseArgs } from "node:util";
+import { isMainThread, Worker, workerData } from "node:worker_threads";
+import { pricesOf, writeFixedPrices } from "../sandbox/wasm/clang/fixed-prices.ts";
 import { buildRuntime, shipSites } from "../sandbox/wasm/clang/toolchain.ts";
 import { PREBUILT_PATH, packRuntime } from "../sandbox/wasm/clang/prebuilt.ts";
 
@@ -14,21 +16,27 @@ import { PREBUILT_PATH, packRuntime } from "../sandbox/wasm/clang/prebuilt.ts";
 const STACK_MIB = 256;
 
 if (isMainThread) {
-  const worker = new Worker(new URL(import.meta.url), { resourceLimits: { stackSizeMb: STACK_MIB } });
+  const { values } = parseArgs({ options: { cache: { type: "string" } } });
+  const worker = new Worker(new URL(import.meta.url), {
+    workerData: values.cache,
+    resourceLimits: { stackSizeMb: STACK_MIB },
+  });
   worker.on("error", (error) => {
     console.error(error);
     process.exitCode = 1;
   });
 } else {
-  const cacheDirectory = mkdtempSync(path.join(tmpdir(), "dikast-prebuild-"));
+  const kept = workerData as string | undefined;
+  const cacheDirectory = kept ?? mkdtempSync(path.join(tmpdir(), "dikast-prebuild-"));
   try {
     const { profile, objects, calls } = buildRuntime(cacheDirectory);
     const packed = packRuntime(profile, objects);
     mkdirSync(path.dirname(PREBUILT_PATH), { recursive: true });
     writeFileSync(PREBUILT_PATH, packed);
+    writeFixedPrices(pricesOf(objects));
     shipSites(cacheDirectory, calls);
     console.log(`${path.relative(process.cwd(), PREBUILT_PATH)}: ${objects.size} objects, ${packed.length} bytes`);
   } finally {
-    rmSync(cacheDirectory, { recursive: true, force: true });
+    if (kept === undefined) rmSync(cacheDirectory, { recursive: true, force: true });
   }
 }

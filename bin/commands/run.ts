@@ -7,7 +7,8 @@ import { formatBytes, formatMs } from "../../src/model/format.ts";
 import type { RunResult } from "../../sandbox/index.ts";
 import { ApiError } from "../../src/api/client/index.ts";
 import type { Language } from "../../src/model/language.ts";
-import { EXIT_NOT_ACCEPTED, printJson } from "../support/output.ts";
+import type { LibraryFile } from "../../src/model/problem.ts";
+import { CommandError, EXIT_NOT_ACCEPTED, EXIT_USAGE, printJson } from "../support/output.ts";
 import {
   languageOption,
   positiveNumber,
@@ -27,6 +28,7 @@ interface RunOptions extends SharedOptions {
   readonly memory: number;
   readonly output: number;
   readonly language?: Language;
+  readonly library?: string;
   readonly sandbox: SandboxKind;
 }
 
@@ -45,6 +47,7 @@ The exit code is 0 if the program exited with 0 within its limits, and 3 if not.
     .option("--time-limit <seconds>", "time limit, in virtual seconds", positiveNumber, 10)
     .option("--memory <MiB>", "memory limit", positiveNumber, 2048)
     .option("--output <MiB>", "output limit", positiveNumber, 8)
+    .option("--library <folder>", "headers and Python modules that the program may use, as a contest would offer them")
     .addOption(languageOption())
     .addOption(sandboxOption())
     .addHelpText(
@@ -69,8 +72,9 @@ Examples:
         const stdin = await readStdin(options.stdin, signal);
         const startMs = performance.now();
         const result =
-          (hasDefaultLimits ? await runInNode(program, stdin, options, signal) : undefined) ??
-          (await runInSandbox(program, stdin, options, signal));
+          (hasDefaultLimits && options.library === undefined
+            ? await runInNode(program, stdin, options, signal)
+            : undefined) ?? (await runInSandbox(program, stdin, options, signal));
         report(file, program.language, result, performance.now() - startMs, options);
       });
     });
@@ -128,6 +132,7 @@ async function runInSandbox(
 ): Promise<RunResult> {
   const task = {
     ...program,
+    ...(options.library === undefined ? {} : { libraries: await readLibrary(options.library) }),
     stdin,
     timeLimitMs: Math.ceil(options.timeLimit * 1000),
     memoryLimitMiB: Math.ceil(options.memory),
@@ -138,6 +143,13 @@ async function runInSandbox(
     program.language,
     async (sandbox) => await sandbox.run(task, { signal }),
   );
+}
+
+async function readLibrary(folder: string): Promise<readonly LibraryFile[]> {
+  const { readLibraryFolder } = await import("../../src/packages/index.ts");
+  return await readLibraryFolder({ folder, name: folder }, (reason) => {
+    throw new CommandError("DIKAST_BAD_LIBRARY", reason, EXIT_USAGE);
+  });
 }
 
 function report(file: string, language: Language, result: RunResult, wallMs: number, options: RunOptions): void {

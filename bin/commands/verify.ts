@@ -27,6 +27,7 @@ import {
   timeLimitComplaints,
   verifySubmission,
 } from "./judging/verification.ts";
+import { proposeTimeFactors } from "./judging/time-factors.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import { expandPatterns } from "../../src/platform/index.ts";
 
@@ -188,7 +189,10 @@ async function verifyPackage(
   await Promise.all(Array.from({ length: Math.max(1, Math.min(64, Math.floor(options.jobs))) }, worker));
   const judged = outcomes.filter((outcome) => outcome !== undefined);
   status.show(`${found.problem.id}: checking the time limit …`);
-  const complaints = await timeLimitComplaints(settled, judged, sandbox, signal);
+  const complaints = [
+    ...(await timeLimitComplaints(settled, judged, sandbox, signal)),
+    ...(await proposeTimeFactors(settled.package, judged, sandbox, signal)),
+  ];
   status.clear();
   for (const message of complaints) {
     if (json) printJson({ type: "time-limit", package: found.problem.id, message });

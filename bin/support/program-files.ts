@@ -2,6 +2,7 @@
 import { readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import { type GivenFile, type Language, readProgram } from "../../src/model/index.ts";
+import { substitutionNote } from "../../src/model/language-table.ts";
 import { expandPatterns } from "../../src/platform/index.ts";
 import { CommandError } from "./output.ts";
 
@@ -15,6 +16,8 @@ export async function readProgramFiles(
   named: string | undefined,
   bytesMax: number,
 ): Promise<{ readonly language: Language; readonly files: readonly [GivenFile, ...GivenFile[]] }> {
+  const note = substitutionNote(named ?? "");
+  if (note !== undefined) process.stderr.write(`note: ${note}\n`);
   const given: GivenFile[] = [];
   for (const file of expandPatterns(files))
     given.push({ filename: path.basename(file), source: await readInput(file, bytesMax) });

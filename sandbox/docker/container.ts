@@ -104,8 +104,7 @@ export class Container {
     const created = await answered((patience) => docker.createContainer({ ...wanted, ...patience }), patienceMs);
     let stream: Duplex | undefined;
     try {
-      const streams = { stream: true, hijack: true, stdin: true, stdout: true, stderr: true };
-      stream = (await answered((patience) => created.attach({ ...streams, ...patience }), patienceMs)) as Duplex;
+      stream = await answered((patience) => attach(docker, created.id, patience), patienceMs);
       const container = new Container(created, stream, patienceMs);
       container.#listen();
       await answered((patience) => created.start(patience), patienceMs);
@@ -197,4 +196,26 @@ export class Container {
     })();
     await this.#removed;
   }
+}
+
+/**
+ * dockerode's own `attach` also sends its options as the request's body. Docker discards that body, but Podman passes it
+ * to the container's standard input. This request has an empty body, like the one of Docker's own client.
+ */
+async function attach(docker: Docker, id: string, { abortSignal }: Patience): Promise<Duplex> {
+  const request = {
+    path: `/containers/${id}/attach?`,
+    method: "POST",
+    options: { stream: true, stdin: true, stdout: true, stderr: true },
+    file: Buffer.alloc(0),
+    headers: { "Content-Type": "text/plain" },
+    isStream: true,
+    hijack: true,
+    openStdin: true,
+    statusCodes: { 200: true, 404: "no such container", 500: "server error" },
+    abortSignal,
+  };
+  return await new Promise((resolve, reject) => {
+    docker.modem.dial(request, (error, stream) => (error ? reject(error) : resolve(stream as Duplex)));
+  });
 }

@@ -1,5 +1,6 @@
 /** How each language is compiled and run in the image; versions are the image's. */
 import type { Language } from "../../src/model/language.ts";
+import { shell } from "./commands.ts";
 
 export interface NativeLanguage {
   /** The command that compiles, given the names of all files, the main one first; in the folder that holds them. */
@@ -10,13 +11,6 @@ export interface NativeLanguage {
 }
 
 const PROGRAM = "program";
-const shell = (script: string, ...args: readonly string[]): readonly string[] => [
-  "/bin/sh",
-  "-c",
-  script,
-  "sh",
-  ...args,
-];
 const stem = (file: string): string => file.replace(/\.[^.]*$/, "");
 const ofKind =
   (ending: RegExp) =>

@@ -14,6 +14,15 @@ import type {
 } from "../engine.ts";
 import type { SourceFile } from "../sandbox.ts";
 import { SandboxError } from "../sandbox.ts";
+import { includedByOthers, isLibraryFile } from "../judging/index.ts";
+import {
+  compilingWithLibrary,
+  LIBRARY_TAR,
+  LIBRARY_ZIP,
+  runningWithFileIo,
+  runningWithLibrary,
+  tarOf,
+} from "./commands.ts";
 import type { Container } from "./container.ts";
 import { NATIVE_LANGUAGES } from "./languages.ts";
 import type { Part } from "./messages.ts";
@@ -45,9 +54,14 @@ export class Session implements Runner {
   /** @throws SandboxError when the container fails: the judge abstains. */
   async compile(language: Language, sources: readonly SourceFile[], limits: CompileLimits): Promise<CompileOutcome> {
     const { compile, isArtifact } = NATIVE_LANGUAGES[language];
-    const names = sources.map((source) => source.name);
+    const library = sources.filter(isLibraryFile);
+    const own = sources.filter((source) => !isLibraryFile(source));
+    const names = own.map((source) => source.name);
     const bad = names.find((name) => !/^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,99}$/.test(name));
     if (bad !== undefined) return { type: "rejected", log: `file name not allowed: ${JSON.stringify(bad)}` };
+    const included = language === "c" || language === "cpp" ? includedByOthers(own) : new Set();
+    const command = compile(names.filter((name) => !included.has(name)));
+    const given = library.length === 0 ? own : [...own, { name: LIBRARY_TAR, bytes: tarOf(library) }];
     const container = await this.#take(limits.memoryMiB);
     try {
       const costMax = limits.timeMs * COST_PER_VIRTUAL_MS;
@@ -61,8 +75,8 @@ export class Session implements Runner {
             stdoutBytesMax: LOG_BYTES_MAX,
             stderrBytesMax: LOG_BYTES_MAX,
           },
-          command: compile(names),
-          files: Object.fromEntries(sources.map(({ name, bytes }) => [`/build/${name}`, bytes])),
+          command: library.length === 0 ? command : compilingWithLibrary(command, language === "python3"),
+          files: Object.fromEntries(given.map(({ name, bytes }) => [`/build/${name}`, bytes])),
           filesMax: ARTIFACT_BYTES_MAX,
           stdin: new Uint8Array(0),
         }),
@@ -203,7 +217,10 @@ function specification({ uid, limits, command, files, filesMax, stdin }: Specifi
 /** A program that is given files is the package's own: another user, so that a submission beside it sees none of them. */
 function programSpecification(program: NativeProgram, input: RunInput, limits: RunLimits): readonly Part[] {
   const validator = input.files !== undefined || input.writableDirectory !== undefined;
-  const command = NATIVE_LANGUAGES[program.language].run(program.main, Math.ceil(limits.memoryBytesMax / MIB));
+  let command = NATIVE_LANGUAGES[program.language].run(program.main, Math.ceil(limits.memoryBytesMax / MIB));
+  if (program.files.some(({ name }) => name === LIBRARY_ZIP)) command = runningWithLibrary(command);
+  // The runner empties /build after each run.
+  if (input.fileIo !== undefined) command = runningWithFileIo(command, input.fileIo, "/build");
   return specification({
     uid: validator ? VALIDATOR : SUBMISSION,
     limits,

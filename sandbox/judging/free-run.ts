@@ -2,6 +2,8 @@
 import type { CompileLimits } from "../engine.ts";
 import type { RunResult, RunTask } from "../sandbox.ts";
 import type { JudgeEngine } from "./engine.ts";
+import { explainMissingLibrary, missedFileHint } from "./hints.ts";
+import { withLibrary } from "./libraries.ts";
 import { statusVerdict, WORKING_DIRECTORIES } from "./validation.ts";
 
 const MIB = 1024 * 1024;
@@ -16,8 +18,9 @@ export async function runFreely(
 ): Promise<RunResult> {
   const nothing = new Uint8Array(0);
   const empty = { exitCode: undefined, cost: 0, virtualMs: 0, memoryBytes: 0, stdout: nothing, stderr: nothing };
-  const compiled = await engine.compile(task.language, task.sources, FREE_RUN_COMPILE_LIMITS);
-  if (compiled.type === "rejected") return { ...empty, verdict: "CE", compileLog: compiled.log };
+  const sources = withLibrary(task.language, task.sources, task.libraries);
+  const compiled = await engine.compile(task.language, sources, FREE_RUN_COMPILE_LIMITS);
+  if (compiled.type === "rejected") return { ...empty, verdict: "CE", compileLog: explainMissingLibrary(compiled.log) };
   const directory = WORKING_DIRECTORIES[compiled.program.type] ?? "/";
   const files = Object.fromEntries(Object.entries(task.files ?? {}).map(([name, bytes]) => [directory + name, bytes]));
   const outputBytesMax = task.outputLimitMiB * MIB;
@@ -42,6 +45,6 @@ export async function runFreely(
     memoryBytes,
     stdout,
     stderr,
-    compileLog: compiled.log,
+    compileLog: outcome.missedFile === true ? `${missedFileHint()}\n${compiled.log}` : compiled.log,
   };
 }

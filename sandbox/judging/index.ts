@@ -15,3 +15,5 @@ export type { TestOutcome } from "./report.ts";
 export { statusVerdict } from "./validation.ts";
 export { MEASURING_LIMIT_MS, measuringTask, slowestAcceptedMs, virtualMsMax } from "./slowest.ts";
 export * from "../../src/compat/sandbox-judging.ts";
+export { includedByOthers, isLibraryFile, LIBRARY_FOLDER } from "./libraries.ts";
+export { WORKING_DIRECTORIES } from "./validation.ts";

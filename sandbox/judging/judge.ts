@@ -1,6 +1,4 @@
 /** Judges one submission: compile, run the tests that the rules need, grade, digest. */
-import { constantsInFile } from "../../src/model/constants.ts";
-import type { Language } from "../../src/model/language.ts";
 import {
   type Problem,
   type TestCase,
@@ -8,16 +6,19 @@ import {
   groupOf,
   PASS_FAIL_SCORING,
   testsOf,
+  timeLimitMsFor,
 } from "../../src/model/problem.ts";
 import { COMPILE_LOG_BYTES_MAX, type JudgeResult, type TestResult } from "../../src/model/verdict.ts";
 import type { CompileOutcome, Program, RunLimits } from "../engine.ts";
-import type { JudgeOptions, JudgeTask, SourceFile } from "../sandbox.ts";
+import type { JudgeOptions, JudgeTask } from "../sandbox.ts";
 import { customGrader } from "./custom-grader.ts";
 import { resultDigest } from "./digest.ts";
 import type { JudgeEngine } from "./engine.ts";
 import { addedGroups, scoresUnaccepted } from "./grading.ts";
-import { readPackageFile } from "./files.ts";
 import { GroupWalk } from "./group-walk.ts";
+import { explainMissingLibrary, missedFileHint } from "./hints.ts";
+import { withIncludes } from "./includes.ts";
+import { withLibrary } from "./libraries.ts";
 import { TestRecorder, type TestOutcome } from "./report.ts";
 import { prepareValidator, runTest } from "./validation.ts";
 
@@ -59,7 +60,9 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
   const { problem } = task;
   const compiled = await compileSubmission(task, engine, options.signal);
   options.signal?.throwIfAborted();
-  if (compiled.type === "rejected") return finished(engine, { verdict: "CE", scoreMicros: 0 }, [], compiled.log);
+  if (compiled.type === "rejected")
+    return finished(engine, { verdict: "CE", scoreMicros: 0 }, [], explainMissingLibrary(compiled.log));
+  let { log } = compiled;
   const validator = await prepareValidator(problem, task.packageDirectory, engine, options.signal);
   const root = rootOf(task);
   const total = testsOf(root).length;
@@ -81,12 +84,15 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
           packageDirectory: task.packageDirectory,
           passesMax: problem.passesMax ?? 1,
           fileWriting: problem.fileWriting === true,
+          fileIo: problem.fileIo,
           recorder,
           ownInput: task.ownInput,
         },
         validator,
         engine,
       );
+      // Only the first test counts, so that the hint reveals as little as possible about the secret ones.
+      if (outcome.missedFile === true && results.length === 0) log = `${missedFileHint(problem.fileIo)}\n${log}`;
       if (recorder !== undefined) {
         const report = recorder.reportOf(test, outcome, validator.type === "interactive");
         options.onTest?.(task.verifies === true ? { ...report, judgeMessage: outcome.message } : report);
@@ -103,18 +109,18 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
   const scoring = problem.type === "scoring" && isJudged(task);
   if (!scoring) {
     const scoreMicros = graded.verdict === "AC" ? 1_000_000 : 0;
-    return finished(engine, { verdict: graded.verdict, scoreMicros }, results, compiled.log);
+    return finished(engine, { verdict: graded.verdict, scoreMicros }, results, log);
   }
   const { verdict } = graded;
   const scoreMicros = verdict === "AC" || scoresUnaccepted(root) ? graded.scoreMicros : 0;
   const groupScoresMicros = addedGroups(root, walk.points, scoreMicros);
-  return finished(engine, { verdict, scoreMicros, groupScoresMicros }, results, compiled.log);
+  return finished(engine, { verdict, scoreMicros, groupScoresMicros }, results, log);
 }
 
 function runLimits({ problem, language }: JudgeTask, engine: JudgeEngine): RunLimits {
   const outputBytesMax = problem.limits.outputMiB * 1024 * 1024;
   return {
-    costMax: engine.costMaxFor(language, problem.limits.timeMs),
+    costMax: engine.costMaxFor(language, timeLimitMsFor(problem, language)),
     memoryBytesMax: problem.limits.memoryMiB * 1024 * 1024,
     stdoutBytesMax: outputBytesMax,
     stderrBytesMax: outputBytesMax,
@@ -133,37 +139,9 @@ async function compileSubmission(
   if (sizeBytes > problem.limits.codeKiB * 1024) {
     return { type: "rejected", log: `the source is longer than ${problem.limits.codeKiB} KiB` };
   }
-  const sources = await withIncludes(task);
+  const sources = withLibrary(language, await withIncludes(task), problem.libraries);
   const limits = { timeMs: problem.limits.compilationTimeMs, memoryMiB: problem.limits.compilationMemoryMiB };
   return await engine.compile(task.language, sources, limits, signal);
-}
-
-/** Included files of these names are drivers: they are run, and call the submission (the format's languages table). */
-const DRIVERS: Readonly<Partial<Record<Language, string>>> = {
-  python3: "__main__.py",
-  javascript: "main.js",
-  typescript: "main.ts",
-  java: "Main.java",
-};
-
-/** Files of `include/` replace the submission's of the same name; those of the language win over `default`. */
-async function withIncludes(task: JudgeTask): Promise<readonly SourceFile[]> {
-  const sets = task.problem.includes ?? [];
-  const chosen = [
-    ...sets.filter((set) => set.language === "default"),
-    ...sets.filter((set) => set.language === task.language),
-  ];
-  const sources = new Map(task.sources.map((source) => [source.name, source]));
-  const included = new Set<string>();
-  for (const file of chosen.flatMap((set) => set.files)) {
-    const name = file.slice(file.lastIndexOf("/") + 1);
-    const bytes = await readPackageFile(task.packageDirectory, file);
-    sources.set(name, { name, bytes: constantsInFile(bytes, task.problem.constants) });
-    included.add(name);
-  }
-  const files = [...sources.values()];
-  const driver = files.find(({ name }) => name === DRIVERS[task.language] && included.has(name));
-  return driver === undefined ? files : [driver, ...files.filter((file) => file !== driver)];
 }
 
 /** A submission of the contest; nothing but its result leaves the judge. */

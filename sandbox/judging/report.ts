@@ -56,13 +56,15 @@ export class TestRecorder {
 }
 
 const NOTHING = new Uint8Array(0);
-/** A submission's run on one test, after validation. */
 
+/** A submission's run on one test, after validation. */
 export interface TestOutcome {
   readonly verdict: Verdict;
   readonly cost: number;
   readonly memoryBytes: number;
   readonly score: TestScore;
+  /** The program could not open a file, which may explain its result. */
+  readonly missedFile?: true;
   /** For judges: what was wrong. Never part of a digest. */
   readonly message: string;
   /** For contestants: what the package's validator tells the team, or how the program ended. */

@@ -13,12 +13,15 @@ export function virtualMsMax(result: Pick<JudgeResult, "tests">, costPerVirtualM
 /** A task without a time limit worth the name, for measuring. */
 export function measuringTask(task: JudgeTask): JudgeTask {
   const { problem } = task;
-  return { ...task, problem: { ...problem, limits: { ...problem.limits, timeMs: MEASURING_LIMIT_MS } } };
+  return {
+    ...task,
+    problem: { ...problem, timeFactors: {}, limits: { ...problem.limits, timeMs: MEASURING_LIMIT_MS } },
+  };
 }
 
 /**
  * Judges each task without a time limit and returns the slowest test of those that were accepted, in virtual milliseconds;
- * undefined if none was.
+ * undefined if none was. Each time is divided by the time factor of its language.
  * @throws the signal's reason when cancelled.
  */
 export async function slowestAcceptedMs(
@@ -30,7 +33,8 @@ export async function slowestAcceptedMs(
   for (const task of tasks) {
     const result = await sandbox.judge(measuringTask(task), signal === undefined ? {} : { signal });
     if (result.verdict !== "AC") continue;
-    slowestMs = Math.max(slowestMs ?? 0, virtualMsMax(result, sandbox.profile.costPerVirtualMs));
+    const factor = task.problem.timeFactors?.[task.language] ?? 1;
+    slowestMs = Math.max(slowestMs ?? 0, virtualMsMax(result, sandbox.profile.costPerVirtualMs) / factor);
   }
   return slowestMs;
 }

@@ -1,5 +1,5 @@
 /** Custom validators and interactors: how they are called, and what their exit code and files mean. */
-import type { OutputValidator, PackageProgram, Problem, TestCase } from "../../src/model/problem.ts";
+import type { FileIo, OutputValidator, PackageProgram, Problem, TestCase } from "../../src/model/problem.ts";
 import { markedToUtf8 } from "../../src/model/text.ts";
 import type { Verdict } from "../../src/model/verdict.ts";
 import type {
@@ -73,6 +73,7 @@ export interface TestRun {
   readonly passesMax: number;
   /** Whether the submission may write files beside it; the embedded sandbox alone can let it. */
   readonly fileWriting: boolean;
+  readonly fileIo?: FileIo | undefined;
   readonly recorder?: TestRecorder | undefined;
   /** In the place of the test's files; there is no answer to it. */
   readonly ownInput?: Uint8Array | undefined;
@@ -138,7 +139,8 @@ async function runPass(
     recorder?.ran(outcome.submission);
     return { ...judgeInteraction(outcome), feedback: outcome.interactor.writtenFiles };
   }
-  const outcome = await engine.runner.run(run.submission, submissionInput, run.limits);
+  const files = run.fileIo === undefined ? {} : { fileIo: run.fileIo };
+  const outcome = await engine.runner.run(run.submission, { ...submissionInput, ...files }, run.limits);
   run.recorder?.ran(outcome);
   const failed = statusVerdict(outcome.status);
   if (failed !== undefined) return { ...stopped(outcome, failed), feedback: {} };
@@ -180,8 +182,10 @@ function required(validator: PreparedValidator): { program: Program; limits: Run
 const NO_SCORE: TestScore = { type: "none" };
 const NOTHING = new Uint8Array(0);
 
-function measured({ cost, memoryBytes }: RunOutcome, judged: Judged): TestOutcome {
-  return { ...judged, cost, memoryBytes };
+function measured({ cost, memoryBytes, missedFile }: RunOutcome, judged: Judged): TestOutcome {
+  // A program may probe for a local input file and then use standard input.
+  const needsHint = missedFile === true && (judged.verdict !== "AC" || judged === ENDED_WELL);
+  return { ...judged, cost, memoryBytes, ...(needsHint ? { missedFile } : {}) };
 }
 
 /** A limit was hit, or the program failed by itself. */

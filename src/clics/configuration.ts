@@ -5,7 +5,8 @@
 import { elapsedMs, isAmongTeams } from "../contest/index.ts";
 import { fileNameOf } from "../contest/export/index.ts";
 import { UNKNOWN_START } from "../ledger/planned.ts";
-import { type Language, type Verdict, VERDICTS } from "../model/index.ts";
+import { type Verdict, VERDICTS } from "../model/index.ts";
+import { LANGUAGE_TABLE } from "../model/language-table.ts";
 import { type ApiObject, type ContestView, freezeOf, showsProblems } from "./view.ts";
 import { durationOf, hashIdOf, idOf, minutesOf, pointsOf, teamIdOf, timeOf } from "./values.ts";
 
@@ -69,22 +70,13 @@ export function judgementTypesOf({ ledger }: ContestView): readonly ApiObject[] 
   }));
 }
 
-const LANGUAGE_NAMES: Readonly<Record<Language, { readonly name: string; readonly extensions: readonly string[] }>> = {
-  c: { name: "C", extensions: ["c"] },
-  cpp: { name: "C++", extensions: ["cpp", "cc", "cxx", "c++", "C"] },
-  python3: { name: "Python 3", extensions: ["py", "py3"] },
-  javascript: { name: "JavaScript", extensions: ["js", "mjs", "cjs"] },
-  typescript: { name: "TypeScript", extensions: ["ts"] },
-  java: { name: "Java", extensions: ["java"] },
-  kotlin: { name: "Kotlin", extensions: ["kt"] },
-  go: { name: "Go", extensions: ["go"] },
-  rust: { name: "Rust", extensions: ["rs"] },
-};
-
 export function languagesOf({ ledger }: ContestView): readonly ApiObject[] {
   // DOMjudge's client compares extensions in lower case and takes the first match, so C has to precede C++'s ".C".
   const languages = ledger.basis.manifest.languages.toSorted((a, b) => Number(b === "c") - Number(a === "c"));
-  return languages.map((id) => ({ id, ...LANGUAGE_NAMES[id], entry_point_required: false }));
+  return languages.map((id) => {
+    const { name, extensions } = LANGUAGE_TABLE[id];
+    return { id, name, extensions, entry_point_required: false };
+  });
 }
 
 export function problemsOf(view: ContestView): readonly ApiObject[] {

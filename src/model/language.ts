@@ -1,27 +1,14 @@
-/** Languages a contest may allow. The ids are the ones of the Kattis problem package format (2025-09) where it names them. */
+/** Finds the language that a file's extension or a typed name stands for, in the table of languages. */
+import { type Language, LANGUAGE_TABLE, LANGUAGES } from "./language-table.ts";
 import { lookUp } from "./lookup.ts";
 
-export const LANGUAGES = ["c", "cpp", "python3", "javascript", "typescript", "java", "kotlin", "go", "rust"] as const;
-export type Language = (typeof LANGUAGES)[number];
+export { type Language, LANGUAGES };
 
-const EXTENSIONS: Readonly<Record<string, Language>> = {
-  c: "c",
-  cc: "cpp",
-  cpp: "cpp",
-  cxx: "cpp",
-  "c++": "cpp",
-  C: "cpp",
-  py: "python3",
-  py3: "python3",
-  js: "javascript",
-  mjs: "javascript",
-  cjs: "javascript",
-  ts: "typescript",
-  java: "java",
-  kt: "kotlin",
-  go: "go",
-  rs: "rust",
-};
+function indexBy(column: "extensions" | "aliases"): Readonly<Record<string, Language>> {
+  return Object.fromEntries(LANGUAGES.flatMap((id) => LANGUAGE_TABLE[id][column].map((word) => [word, id])));
+}
+
+const EXTENSIONS = indexBy("extensions");
 
 /** The language a file's ending stands for, or undefined. Only `.C` means something else than `.c`. */
 export function languageOfFile(filename: string): Language | undefined {
@@ -36,40 +23,7 @@ export function isLanguage(text: string): text is Language {
 }
 
 /** Names without versions, spaces and letter case, as people and other judges (CLICS, DOMjudge, Codeforces) write them. */
-const NAMES: Readonly<Record<string, Language>> = {
-  c: "c",
-  gcc: "c",
-  gnuc: "c",
-  ansic: "c",
-  clang: "c",
-  "c++": "cpp",
-  cpp: "cpp",
-  cc: "cpp",
-  cxx: "cpp",
-  "g++": "cpp",
-  "gnuc++": "cpp",
-  "gnug++": "cpp",
-  "clang++": "cpp",
-  python: "python3",
-  py: "python3",
-  cpython: "python3",
-  pypy: "python3",
-  javascript: "javascript",
-  js: "javascript",
-  node: "javascript",
-  nodejs: "javascript",
-  "node.js": "javascript",
-  typescript: "typescript",
-  ts: "typescript",
-  java: "java",
-  openjdk: "java",
-  kotlin: "kotlin",
-  kt: "kotlin",
-  go: "go",
-  golang: "go",
-  rust: "rust",
-  rs: "rust",
-};
+const NAMES = indexBy("aliases");
 
 /** `Python 3`, `c++17`, `GNU C++20 (64)`, `py3`; undefined for what dikast has nowhere, Python 2 among it. */
 export function languageNamed(text: string): Language | undefined {

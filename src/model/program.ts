@@ -3,6 +3,7 @@
  * UTF-8; file names become valid on every system. Commands, the page and the Git hook all use it.
  */
 import { languageNamed, LANGUAGES, type Language, languageOfFile } from "./language.ts";
+import { LANGUAGE_TABLE } from "./language-table.ts";
 import { FILENAME } from "./messages/evaluation.ts";
 import { decodeText, isTextWithFlaws, toUtf8 } from "./text.ts";
 
@@ -18,18 +19,6 @@ export type ReadProgram =
   | { readonly type: "refused"; readonly fault: "language" | "file"; readonly reason: string };
 
 const FILENAME_CHARACTERS_MAX = 100;
-/** The extension that a language's main file gets if its own is missing or suggests another language. */
-const ENDINGS: Readonly<Record<Language, string>> = {
-  c: ".c",
-  cpp: ".cpp",
-  python3: ".py",
-  javascript: ".js",
-  typescript: ".ts",
-  java: ".java",
-  kotlin: ".kt",
-  go: ".go",
-  rust: ".rs",
-};
 
 /** `files` has the main file first. `named` is the language as the user typed it, if any. */
 export function readProgram(files: readonly [GivenFile, ...GivenFile[]], named: string | undefined): ReadProgram {
@@ -96,7 +85,7 @@ function mainName(filename: string, language: Language): string {
     .replaceAll(/\p{M}/gu, "")
     .replaceAll(/[^A-Za-z0-9._+-]+/g, "_")
     .replaceAll(/^[^A-Za-z0-9]+|[^A-Za-z0-9+]+$/g, "");
-  return `${kept.slice(0, FILENAME_CHARACTERS_MAX - 10) || "main"}${ENDINGS[language]}`;
+  return `${kept.slice(0, FILENAME_CHARACTERS_MAX - 10) || "main"}.${LANGUAGE_TABLE[language].extensions[0]}`;
 }
 
 /** Compilers treat extensions as case-sensitive. Only `.C` has a meaning in upper case. */

@@ -36,6 +36,7 @@ export type {
   TimeBound,
   TimeMultipliers,
 } from "./model.ts";
+export { readLibraryFolder } from "./libraries.ts";
 export { readPackage } from "./package.ts";
 export { validatePath, PathSet } from "./paths.ts";
 export { brokenTestRule, globMatches } from "./submissions-yaml.ts";

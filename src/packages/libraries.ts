@@ -17,23 +17,36 @@ export async function readLibraries(root: string, setting: YamlValue): Promise<r
   const name = setting.string().replaceAll("\\", "/");
   const folder = await realpath(join(root, name)).catch(() => setting.fail(`the folder "${name}" does not exist`));
   if (!folder.startsWith(root + sep)) setting.expected("a folder inside the contest's folder");
+  return await readLibraryFolder({ folder, name, root }, (reason) => setting.fail(reason));
+}
+
+interface LibraryPlace {
+  readonly folder: string;
+  /** The folder as the user wrote it. */
+  readonly name: string;
+  /** Links must not lead out of this folder; they may lead anywhere if it is absent. */
+  readonly root?: string;
+}
+
+export async function readLibraryFolder(
+  { folder, name, root }: LibraryPlace,
+  fail: (reason: string) => never,
+): Promise<readonly LibraryFile[]> {
   try {
     const tree = await scanPackage(folder);
     const entries = tree
       .below("")
       .filter((entry) => (SOURCE.test(entry.name) || BARE_HEADER.test(entry.name)) && !NOT_LIBRARY.test(entry.path));
-    if (entries.length === 0) setting.fail(`"${name}" contains no C or C++ headers and no Python modules`);
+    if (entries.length === 0) fail(`"${name}" contains no C or C++ headers and no Python modules`);
     if (
       entries.length > LIBRARY_FILES_MAX ||
       entries.reduce((sum, each) => sum + each.sizeBytes, 0) > LIBRARY_BYTES_MAX
     )
-      setting.fail(
-        `"${name}" is too large: the limit is ${LIBRARY_FILES_MAX} files and ${LIBRARY_BYTES_MAX >> 20} MiB`,
-      );
+      fail(`"${name}" is too large: the limit is ${LIBRARY_FILES_MAX} files and ${LIBRARY_BYTES_MAX >> 20} MiB`);
     const files: LibraryFile[] = [];
     for (const { path } of entries) {
-      if (!(await realpath(join(folder, path))).startsWith(root + sep))
-        setting.fail(`"${name}/${path}" is a link that leads out of the contest's folder`);
+      if (root !== undefined && !(await realpath(join(folder, path))).startsWith(root + sep))
+        fail(`"${name}/${path}" is a link that leads out of the contest's folder`);
       const text = await tree.readHead(path, LIBRARY_BYTES_MAX);
       if (!text.includes("\0")) files.push({ path, text });
     }

@@ -1,4 +1,5 @@
 /** The page's English texts, by view. Other languages have the same keys (`Texts`). */
+import { LANGUAGE_NAMES } from "../../src/model/language-table.ts";
 export const en = {
   frame: {
     navigation: "Contest",
@@ -156,17 +157,7 @@ export const en = {
   },
   editor: {
     language: "Language",
-    languages: {
-      c: "C",
-      cpp: "C++",
-      python3: "Python",
-      javascript: "JavaScript",
-      typescript: "TypeScript",
-      java: "Java",
-      kotlin: "Kotlin",
-      go: "Go",
-      rust: "Rust",
-    },
+    languages: LANGUAGE_NAMES,
     code: (file: string) => `Source code, ${file}`,
     leave: "Press Escape, then Tab, to leave the editor.",
     files: "Files",

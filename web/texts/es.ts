@@ -1,4 +1,5 @@
 /** Todos los textos de la página en español. */
+import { LANGUAGE_NAMES } from "../../src/model/language-table.ts";
 import type { Texts } from "./shape.ts";
 
 export const es: Texts = {
@@ -159,17 +160,7 @@ export const es: Texts = {
   },
   editor: {
     language: "Lenguaje",
-    languages: {
-      c: "C",
-      cpp: "C++",
-      python3: "Python",
-      javascript: "JavaScript",
-      typescript: "TypeScript",
-      java: "Java",
-      kotlin: "Kotlin",
-      go: "Go",
-      rust: "Rust",
-    },
+    languages: LANGUAGE_NAMES,
     code: (file) => `Código fuente, ${file}`,
     leave: "Pulsa Escape y después Tab para salir del editor.",
     files: "Archivos",

@@ -13,6 +13,7 @@ import {
 import type { ProblemPackage } from "../../../src/packages/index.ts";
 import { PASS_FAIL_SCORING, type TestCase, testsOf } from "../../../src/model/problem.ts";
 import { firstError } from "../../support/compile-log.ts";
+import { proposeTimeFactors } from "../judging/time-factors.ts";
 import { type Outcome, settleTimeLimit, timeLimitComplaints, verifySubmission } from "../judging/verification.ts";
 
 export interface VerificationOptions {
@@ -52,6 +53,8 @@ export async function verifyPackage(read: ProblemPackage, options: VerificationO
   }
   for (const message of await timeLimitComplaints(settled, outcomes, sandbox, signal))
     onFinding({ severity: "warning", rule: "time-limit-multiplier", file: `${prefix}problem.yaml`, message });
+  for (const message of await proposeTimeFactors(settled.package, outcomes, sandbox, signal))
+    onFinding({ severity: "warning", rule: "time-factor", file: `${prefix}problem.yaml`, message });
 }
 
 async function verifyInputs(read: ProblemPackage, options: VerificationOptions): Promise<void> {
@@ -137,7 +140,7 @@ async function verifyOutput(
   if (problem.validator.type === "interactive" || problem.passesMax !== undefined)
     return tell("is not allowed in interactive and multi-pass problems");
   const name = outputFile.slice(outputFile.lastIndexOf("/") + 1);
-  const { includes: _includes, languages: _languages, ...rest } = problem;
+  const { includes: _includes, fileIo: _fileIo, languages: _languages, ...rest } = problem;
   const printed = { ...test, args: [name], extraFiles: [outputFile] };
   const root = { id: "", scoring: PASS_FAIL_SCORING, children: [{ type: "test", test: printed }] } as const;
   const result = await sandbox.judge(

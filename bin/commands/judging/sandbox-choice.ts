@@ -2,6 +2,7 @@
 import { InvalidArgumentError, Option } from "commander";
 import { connectBackgroundEvaluator } from "../../evaluator/connect.ts";
 import { type Language, languageNamed, LANGUAGES } from "../../../src/model/language.ts";
+import { substitutionNote } from "../../../src/model/language-table.ts";
 import type { Sandbox, SourceFile } from "../../../sandbox/index.ts";
 import { CommandError, EXIT_INTERRUPTED } from "../../support/output.ts";
 import { readProgramFiles } from "../../support/program-files.ts";
@@ -113,6 +114,8 @@ export function languageOption(): Option {
     `override the language given by the file extension: ${LANGUAGES.join(", ")}`,
   ).argParser((text: string): Language => {
     const language = languageNamed(text);
+    const note = substitutionNote(text);
+    if (note !== undefined) process.stderr.write(`note: ${note}\n`);
     if (language === undefined) throw new InvalidArgumentError(`Expected one of ${LANGUAGES.join(", ")}.`);
     return language;
   });

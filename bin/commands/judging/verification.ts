@@ -7,7 +7,7 @@ import type { JudgeOptions, JudgeTask, Sandbox, SourceFile, TestReport } from ".
 import { constantsInFile } from "../../../src/model/constants.ts";
 import type { Language } from "../../../src/model/language.ts";
 import { toUtf8 } from "../../../src/model/text.ts";
-import { groupOf, type TestGroup } from "../../../src/model/problem.ts";
+import { groupOf, type TestGroup, timeLimitMsFor } from "../../../src/model/problem.ts";
 import type { JudgeResult, Verdict } from "../../../src/model/verdict.ts";
 import {
   brokenTestRule,
@@ -101,7 +101,8 @@ async function lowerBoundMs(
     const bound = tests.filter(({ id }) =>
       patterns.some((pattern) => pattern === undefined || globMatches(pattern, id)),
     );
-    slowestMs = Math.max(slowestMs ?? 0, virtualMsMax({ tests: bound }, sandbox.profile.costPerVirtualMs));
+    const factor = found.problem.timeFactors?.[task.language] ?? 1;
+    slowestMs = Math.max(slowestMs ?? 0, virtualMsMax({ tests: bound }, sandbox.profile.costPerVirtualMs) / factor);
   }
   return slowestMs;
 }
@@ -125,7 +126,7 @@ export async function timeLimitComplaints(
     if (language === undefined || line?.verdict === undefined || line.verdict === null) continue;
     const slowestMs = line.virtualMsMax ?? 0;
     const isLower = timeBounds.some(({ type, pattern }) => type === "lower" && pattern === undefined);
-    if (isLower && line.verdict !== "TLE" && slowestMs * acToTimeLimit > timeMs)
+    if (isLower && line.verdict !== "TLE" && slowestMs * acToTimeLimit > timeLimitMsFor(found.problem, language))
       complaints.push(
         `the limit of ${timeMs / 1000} s is too tight: ${path} takes ${Math.round(slowestMs)} ms, and ac_to_time_limit is ${acToTimeLimit}`,
       );
@@ -238,7 +239,11 @@ function endingsOf(files: readonly string[]): string {
   return endings.length === 0 ? "" : `, or no sandbox has it (${endings.join(", ")})`;
 }
 
-async function taskOf(found: ProblemPackage, submission: PackageSubmission, language: Language): Promise<JudgeTask> {
+export async function taskOf(
+  found: ProblemPackage,
+  submission: PackageSubmission,
+  language: Language,
+): Promise<JudgeTask> {
   const sources: SourceFile[] = await Promise.all(
     submission.files.map(async (file) => ({
       name: basename(file),

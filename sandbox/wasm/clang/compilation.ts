@@ -8,7 +8,8 @@ import { withUsualWords } from "./lp64.ts";
 import { BUILD, inputPath, KIT, objectPath, type Prepared, Session, Stopped } from "./session.ts";
 import { needsOf, refusal, translationUnits } from "./sources.ts";
 import { MODULE_WITHOUT_ROOM, STATIC_BYTES_MANY, staticBytes } from "./static-data.ts";
-import { compileUnit, compileUnitC } from "./unit.ts";
+import { compileUnits, compileUnitsC } from "./unit.ts";
+import { redirectToX87 } from "./x87.ts";
 
 export function compile(
   prepared: Prepared,
@@ -20,7 +21,7 @@ export function compile(
   if (refused !== undefined) return { type: "rejected", log: `error: ${refused}\n` };
   const sources = files.map(withUsualWords);
   const session = new Session(prepared, sources, limits);
-  const outcome = orStopped(() => (language === "c" ? compileAllC : compileAllCpp)(session, sources));
+  const outcome = orStopped(() => compileAndLink(session, language, sources));
   if (outcome.type === "compiled" || !MAYBE_TOO_LARGE.test(outcome.log)) return outcome;
   const large = orStopped(() => programWithoutRoom(session, language, sources));
   return large?.type === "compiled" ? large : outcome;
@@ -74,33 +75,22 @@ function programWithoutRoom(
   return { type: "compiled", program: { type: "wasi", module: MODULE_WITHOUT_ROOM }, log };
 }
 
-function compileAllC(session: Session, sources: readonly SourceFile[]): CompileOutcome {
-  const units = translationUnits(sources, "c");
+function compileAndLink(session: Session, language: "c" | "cpp", sources: readonly SourceFile[]): CompileOutcome {
   const needs = needsOf(sources);
-  const logs: Uint8Array[] = [];
-  for (const unit of units) {
-    const outcome = compileUnitC(session, unit, needs);
-    logs.push(outcome.bytes);
-    if (!outcome.ok) return { type: "rejected", log: readableLog(Buffer.concat(logs)) };
+  const units = translationUnits(sources, language);
+  const { ok, bytes } = (language === "c" ? compileUnitsC : compileUnits)(session, { sources, units, needs });
+  if (!ok) return { type: "rejected", log: readableLog(bytes) };
+  const own = units.map(({ name }) => objectPath(name));
+  for (const object of needs.quadruples ? [] : own) {
+    const content = fileAt(session.files.root, object);
+    if (content !== undefined) redirectToX87(content);
   }
-  const objects = [...units.map(({ name }) => objectPath(name)), KIT.buffer];
-  return linked(session, { objects, runtime: KIT.main, cpp: false }, logs);
-}
-
-function compileAllCpp(session: Session, sources: readonly SourceFile[]): CompileOutcome {
-  const units = translationUnits(sources, "cpp");
-  const needs = needsOf(sources);
-  const logs: Uint8Array[] = [];
-  for (const unit of units) {
-    const log = compileUnit(session, unit, needs);
-    logs.push(log.bytes);
-    if (!log.ok) return { type: "rejected", log: readableLog(Buffer.concat(logs)) };
-  }
-  const objects = [...units.map(({ name }) => objectPath(name)), KIT.buffer];
+  const objects = [...own, KIT.buffer];
+  if (language === "c") return linked(session, { objects, runtime: KIT.main, cpp: false }, [bytes]);
   const input: LinkInput = needs.catches
     ? { objects: [...objects, ...KIT.throwing], start: KIT.start, runtime: [...KIT.library, ...KIT.main], cpp: true }
     : { objects, runtime: [...KIT.terminating, ...KIT.library, ...KIT.main], cpp: true };
-  return linked(session, input, logs);
+  return linked(session, input, [bytes]);
 }
 
 function linked(session: Session, input: LinkInput, logs: Uint8Array[]): CompileOutcome {

@@ -4,7 +4,8 @@ import { COMPILE_LOG_BYTES_MAX } from "../../../src/model/verdict.ts";
 const CUT = "\n[cut]\n";
 
 /** Paths of the compiler's own tree mean nothing to a contestant: `<vector>` does. */
-const INTERNAL = /\/usr\/include\/(?:dikast\/|c\+\+\/v1\/|wasm32-wasip1\/(?:c\+\+\/v1\/)?)?([\w+./-]+)/g;
+const INTERNAL =
+  /(?:(?<![\w.])\/library\/|\/usr\/include\/(?:dikast\/|c\+\+\/v1\/|wasm32-wasip1\/(?:c\+\+\/v1\/)?)?)([\w+./-]+)/g;
 const OBJECT = /\/build\/([^/:\s]+)\.o\b/g;
 /** The object and symbol behind a missing `main`. */
 const MAIN = /\/kit\/main-void\.o: undefined symbol: (?:__main_argc_argv|main)/g;
@@ -63,9 +64,11 @@ export function withOwnPlaces(raw: Uint8Array, name: string, source: string, com
   return Buffer.from(kept.join("\n"), "latin1");
 }
 
-/** A constant that had to be evaluated took more steps than allowed. */
+/** Whether a constant may have needed more evaluation steps. A large array only says "subexpression not valid". */
 export function neededMoreSteps(raw: Uint8Array): boolean {
-  return /hit maximum step limit|-fconstexpr-steps/.test(new TextDecoder().decode(raw));
+  return /hit maximum step limit|-fconstexpr-steps|subexpression not valid in a constant expression/.test(
+    new TextDecoder().decode(raw),
+  );
 }
 
 export function errorCount(raw: Uint8Array): number {

@@ -5,8 +5,9 @@
  * functions can call themselves without end, their depth is counted, or whether there is still room on the module's own stack:
  * not every function writes to what it takes there. And where it asks how large its memory is, or for more of it.
  */
-import { Cursor } from "../interpreter/binary.ts";
-import { cursorAt, importedFunctions, leb, tableFunctions } from "./module-format.ts";
+import { leb } from "../binary/module.ts";
+import { Reader } from "../binary/reader.ts";
+import { readerAt, importedFunctions, tableFunctions } from "./module-format.ts";
 import { type FunctionShape, unboundedRecursion } from "./recursion.ts";
 
 export type SiteKind = "loop" | "copy" | "fill" | "size" | "grow" | FunctionKind;
@@ -104,28 +105,28 @@ interface PossibleSite extends Site {
 }
 
 function bodiesOf(module: Uint8Array): readonly Body[] {
-  if (cursorAt(module, "global").u32() !== 1) throw new RangeError("module with more than its stack's pointer");
+  if (readerAt(module, "global").u32() !== 1) throw new RangeError("module with more than its stack's pointer");
   const imported = importedFunctions(module);
   const inTable = tableFunctions(module);
-  const types = cursorAt(module, "function");
+  const types = readerAt(module, "function");
   types.u32();
-  const cursor = cursorAt(module, "code");
-  return Array.from({ length: cursor.u32() }, (_, index) => {
-    const size = cursor.u32();
-    const end = cursor.offset + size;
-    skipLocals(cursor);
-    const at = cursor.offset;
-    const found = readBody(cursor, end, imported);
+  const reader = readerAt(module, "code");
+  return Array.from({ length: reader.u32() }, (_, index) => {
+    const size = reader.u32();
+    const end = reader.offset + size;
+    skipLocals(reader);
+    const at = reader.offset;
+    const found = readBody(reader, end, imported);
     return { at, type: types.u32(), inTable: inTable.has(imported + index), ...found };
   });
 }
 
 export function unpackedSites(packed: Uint8Array): readonly Site[] {
-  const cursor = new Cursor(packed, 0);
+  const reader = new Reader(packed, 0);
   const sites: Site[] = [];
   let at = 0;
-  while (cursor.offset < packed.length) {
-    const value = cursor.u32();
+  while (reader.offset < packed.length) {
+    const value = reader.u32();
     at += value >>> KIND_BITS;
     sites.push({ kind: KINDS[value & ((1 << KIND_BITS) - 1)] as SiteKind, at });
   }
@@ -133,15 +134,15 @@ export function unpackedSites(packed: Uint8Array): readonly Site[] {
 }
 
 /** The declarations that a function's body begins with. */
-export function skipLocals(cursor: Cursor): void {
-  for (let groups = cursor.u32(); groups > 0; groups--) {
-    cursor.skipLeb();
-    cursor.skip(1);
+export function skipLocals(reader: Reader): void {
+  for (let groups = reader.u32(); groups > 0; groups--) {
+    reader.skipLeb();
+    reader.skip(1);
   }
 }
 
 function readBody(
-  cursor: Cursor,
+  reader: Reader,
   end: number,
   imported: number,
 ): Pick<Body, "sites" | "hasFrame" | "calls" | "callsIndirectly" | "isLeaf"> {
@@ -159,28 +160,28 @@ function readBody(
       sites.push(firstCall === undefined ? { kind: "loop", at } : { kind: "loop", at, firstCall });
     if (begun.length > 0) begun = [];
   };
-  while (cursor.offset < end) {
-    const at = cursor.offset;
-    const opcode = cursor.byte();
+  while (reader.offset < end) {
+    const at = reader.offset;
+    const opcode = reader.byte();
     if (opcode <= OP.callIndirect && opcode !== OP.block) isPrologue = false;
     switch (opcode) {
       case OP.loop:
-        cursor.skipLeb();
-        begun.push(cursor.offset);
+        reader.skipLeb();
+        begun.push(reader.offset);
         break;
       case OP.block:
-        cursor.skipLeb();
+        reader.skipLeb();
         break;
       case OP.call: {
-        const callee = cursor.u32() - imported;
+        const callee = reader.u32() - imported;
         if (callee < 0) break;
         calls.add(callee);
         count(callee);
         break;
       }
       case OP.callIndirect:
-        callsIndirectly.add(cursor.u32());
-        cursor.skipLeb();
+        callsIndirectly.add(reader.u32());
+        reader.skipLeb();
         // Whatever that is.
         count();
         break;
@@ -193,30 +194,30 @@ function readBody(
       case OP.if:
       case OP.br:
       case OP.brIf:
-        cursor.skipLeb();
+        reader.skipLeb();
         count();
         break;
       case OP.brTable:
-        for (let targets = cursor.u32(); targets >= 0; targets--) cursor.skipLeb();
+        for (let targets = reader.u32(); targets >= 0; targets--) reader.skipLeb();
         count();
         break;
       case OP.globalSet:
         // Some take room on some of their ways only.
-        if (cursor.u32() === STACK_POINTER && isPrologue) hasFrame = true;
+        if (reader.u32() === STACK_POINTER && isPrologue) hasFrame = true;
         break;
       case OP.memorySize:
       case OP.memoryGrow:
-        cursor.skip(1);
+        reader.skip(1);
         ofMemory.push({ kind: opcode === OP.memorySize ? "size" : "grow", at });
         break;
       case OP.f32Const:
-        cursor.skip(4);
+        reader.skip(4);
         break;
       case OP.f64Const:
-        cursor.skip(8);
+        reader.skip(8);
         break;
       case OP.prefix: {
-        const moved = skipPrefixed(cursor);
+        const moved = skipPrefixed(reader);
         if (moved === undefined) break;
         // In the order of their places.
         count();
@@ -224,7 +225,7 @@ function readBody(
         break;
       }
       default:
-        skipImmediate(cursor, opcode);
+        skipImmediate(reader, opcode);
     }
   }
   const isLeaf = calls.size === 0 && callsIndirectly.size === 0 && !sites.some(({ kind }) => kind === "loop");
@@ -242,24 +243,24 @@ function byPlace(one: Site, other: Site): number {
   return one.at - other.at || REPLACED_BYTES[one.kind] - REPLACED_BYTES[other.kind];
 }
 
-function skipPrefixed(cursor: Cursor): "copy" | "fill" | undefined {
-  const opcode = cursor.u32();
+function skipPrefixed(reader: Reader): "copy" | "fill" | undefined {
+  const opcode = reader.u32();
   if (opcode <= LAST_CONVERSION) return undefined;
   if (opcode === MEMORY_COPY) {
-    cursor.skip(2);
+    reader.skip(2);
     return "copy";
   }
   if (opcode !== MEMORY_FILL) throw new RangeError(`an instruction that the compiler does not have: 0xfc ${opcode}`);
-  cursor.skip(1);
+  reader.skip(1);
   return "fill";
 }
 
-function skipImmediate(cursor: Cursor, opcode: number): void {
+function skipImmediate(reader: Reader, opcode: number): void {
   const isVariable = opcode >= OP.localGet && opcode <= OP.globalGet;
-  if (isVariable || (opcode >= OP.memorySize && opcode <= OP.i64Const)) cursor.skipLeb();
+  if (isVariable || (opcode >= OP.memorySize && opcode <= OP.i64Const)) reader.skipLeb();
   else if (opcode >= OP.firstLoad && opcode <= OP.lastStore) {
-    cursor.skipLeb();
-    cursor.skipLeb();
+    reader.skipLeb();
+    reader.skipLeb();
   } else if (!(opcode > OP.f64Const && opcode <= OP.lastNumeric) && !PLAIN.has(opcode))
     throw new RangeError(`an instruction that the compiler does not have: 0x${opcode.toString(16)}`);
 }

@@ -70,9 +70,9 @@ export class RunFiles {
     return this.#writtenBytes;
   }
 
-  directory(name: string, writable: boolean): DirectoryNode {
+  directory(name: string, writable: boolean, parent = this.root): DirectoryNode {
     const directory: DirectoryNode = { type: "directory", inode: this.#nextInode++, writable, entries: new Map() };
-    this.root.entries.set(name, directory);
+    parent.entries.set(name, directory);
     return directory;
   }
 

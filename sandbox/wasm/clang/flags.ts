@@ -1,4 +1,5 @@
 /** How the compiler and the linker are called. Whatever is written here is part of the judge profile. */
+import { LIBRARY_FOLDER } from "../../judging/libraries.ts";
 
 /**
  * The stack takes the lowest part of the linear memory, so that an overflow traps instead of running into data. Only touched pages take
@@ -7,6 +8,8 @@
 export const STACK_BYTES = 256 * 1024 * 1024;
 
 export const SYSTEM_ROOT = "/usr";
+/** The contest's own library of headers. */
+const LIBRARY_ROOT = `/${LIBRARY_FOLDER}`;
 const LIBRARIES = `${SYSTEM_ROOT}/lib/wasm32-wasip1`;
 const BUILTINS = `${SYSTEM_ROOT}/lib/wasm32-unknown-wasip1/libclang_rt.builtins.a`;
 
@@ -36,7 +39,18 @@ const LOOPS = words("-fno-finite-loops -mllvm -replexitval=unusedindvarinloop");
 
 /** Parts of a C library that contestants expect and WASI leaves out by default. */
 const EMULATION = ["SIGNAL", "PROCESS_CLOCKS", "MMAN", "GETPID"].map((part) => `-D_WASI_EMULATED_${part}`);
-const EMULATION_LIBRARIES = ["signal", "process-clocks", "mman", "getpid"].map((part) => `-lwasi-emulated-${part}`);
+const EMULATION_LIBRARIES = ["signal", "process-clocks", "getpid"].map((part) => `-lwasi-emulated-${part}`);
+
+/** `long double` computes as on x86-64 (`x87.ts`), so its limits are those of x86-64. */
+const X87 = Object.entries({
+  MANT_DIG: "64",
+  DIG: "18",
+  DECIMAL_DIG: "21",
+  EPSILON: "0x1p-63L",
+  MAX: "0xf.fffffffffffffffp+16380L",
+  NORM_MAX: "0xf.fffffffffffffffp+16380L",
+  DENORM_MIN: "0x1p-16445L",
+}).flatMap(([name, value]) => [`-U__LDBL_${name}__`, `-D__LDBL_${name}__=${value}`]);
 
 const DIAGNOSTICS = [
   ...words("-ferror-limit 20 -fmessage-length=0"),
@@ -57,6 +71,10 @@ const COMMON = [
   SYSTEM_ROOT,
   ...words("-fdebug-compilation-dir=/ -fcoverage-compilation-dir=/ -fgnuc-version=4.2.1"),
   ...EMULATION,
+  ...X87,
+  "-D__float80=__typeof__(1.0L)",
+  "-isystem",
+  LIBRARY_ROOT,
   // What judges define, so that `freopen` of local files and debug output are left out.
   "-DONLINE_JUDGE",
   ...DIAGNOSTICS,
@@ -76,8 +94,9 @@ const OLD_C = ["implicit-function-declaration", "implicit-int", "int-conversion"
 const EVALUATION_STEPS = 10_000;
 /** For the first attempt (`head-start.ts`): each element of such an array is a step, and with 10,000 they take half a second. */
 const EVALUATION_STEPS_FEW = 1_000;
-/** For programs that really compute something when they are compiled. */
-const EVALUATION_STEPS_MANY = 10_000_000;
+/** For programs that really compute something when they are compiled. Each large array can waste this many steps too. */
+export const EVALUATION_STEPS_MORE = 500_000;
+export const EVALUATION_STEPS_MANY = 10_000_000;
 
 const systemHeaders = (directories: readonly string[]) => directories.flatMap((each) => ["-internal-isystem", each]);
 
@@ -145,7 +164,7 @@ export interface CppMode {
   /** A header that comes before the source's first line. */
   readonly prologue?: string;
   /** The source needs more evaluation at compile time than most. */
-  readonly evaluates?: boolean;
+  readonly evaluationSteps?: number;
   /** Calls `setjmp`, which is done by exceptions. */
   readonly jumps?: boolean;
   /** Uses vectors of 128 bits. */
@@ -161,7 +180,7 @@ export function compileCpp(source: string, object: string, mode: CppMode): strin
     ...CPP,
     `-std=${mode.standard}`,
     ...LOOPS,
-    `-fconstexpr-steps=${mode.evaluates === true ? EVALUATION_STEPS_MANY : EVALUATION_STEPS}`,
+    `-fconstexpr-steps=${mode.evaluationSteps ?? EVALUATION_STEPS}`,
     // The header is ours and hashed; not validating it allows one header for both ways of throwing.
     ...(mode.precompiled === undefined ? [] : ["-include-pch", mode.precompiled, "-fno-validate-pch"]),
     ...(mode.prologue === undefined ? [] : ["-include", mode.prologue]),
@@ -212,7 +231,11 @@ export function precompileHeader(header: string, output: string): string[] {
 }
 
 /** Functions of the library that cannot be replaced by linking ours first: they share a file with others. */
-const REPLACED = ["_ZNSt3__28ios_base15sync_with_stdioEb", "_ZNSt3__213__hash_memoryEPKvm"];
+const REPLACED = [
+  "_ZNSt3__28ios_base15sync_with_stdioEb",
+  "_ZNSt3__213__hash_memoryEPKvm",
+  ...words("i j l m x y").map((type) => `_ZNSt3__29to_stringE${type}`),
+];
 
 export interface LinkInput {
   readonly objects: readonly string[];
@@ -236,6 +259,7 @@ export function link(input: LinkInput, output: string): string[] {
     ...input.runtime,
     "--end-lib",
     ...(input.cpp ? [...REPLACED.map((symbol) => `--wrap=${symbol}`), "-lc++", "-lc++abi"] : []),
+    "--wrap=__floatscan",
     ...EMULATION_LIBRARIES,
     "-lsetjmp",
     "-lc-printscan-long-double",

@@ -13,5 +13,6 @@
  * const outcome = await cpp.compile([{ name: "a.cc", bytes }], { timeMs: 10_000, memoryMiB: 512 });
  */
 export { type ClangOptions, type ClangToolchain, createClangToolchain } from "./toolchain.ts";
+export { fixedPrices } from "./fixed-prices.ts";
 export { STACK_BYTES } from "./flags.ts";
 export { SAMPLES } from "./samples.ts";

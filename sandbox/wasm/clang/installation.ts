@@ -4,17 +4,20 @@ import { globSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
+import { COMPILER_PATCH_PARTS, patchCompiler } from "./compiler-patch.ts";
+import { FORWARDING_HEADERS } from "./gnu-headers.ts";
 import { HEADER_PATCHES, patched } from "./header-patches.ts";
 import { addSharedFile, type DirectoryNode, sharedDirectory } from "./filesystem.ts";
 import { tarFiles } from "./tar.ts";
 
 export interface Installation {
-  /** The compiler's own module, as shipped; read each time, for its 75 MB. */
+  /** The compiler's own module. It has 75 MB, so it is read again each time. */
   readonly llvm: Uint8Array;
   readonly llvmHash: string;
   readonly resourcesHash: string;
-  /** Hash of this folder's headers and runtime sources, and of what it changes in the shipped headers. */
-  readonly additionsHash: string;
+  /** Hash of this folder's headers and of its changes to the shipped ones. */
+  readonly headersHash: string;
+  readonly runtimeHash: string;
   /** Everything below the compiler's `/usr`. */
   readonly usr: DirectoryNode;
   /** Our runtime's sources, by file name. */
@@ -32,18 +35,20 @@ export function openInstallation(cache: DiskCache): Installation {
   const shipped = path.dirname(fileURLToPath(import.meta.resolve("@yowasp/clang")));
   const llvm = path.join(shipped, "llvm.core.wasm");
   const resources = path.join(shipped, "llvm-resources.tar");
-  const own = { include: ownFiles("include"), runtime: ownFiles("runtime") };
+  const forwarding = FORWARDING_HEADERS.map(([name, text]) => ({ name, bytes: Buffer.from(text) }));
+  const own = { include: [...ownFiles("include"), ...forwarding], runtime: ownFiles("runtime") };
   let tree: DirectoryNode | undefined;
   return {
     get llvm() {
-      return readFileSync(llvm);
+      return patchCompiler(readFileSync(llvm));
     },
     get usr() {
       return (tree ??= treeOf(readFileSync(resources), own.include));
     },
-    llvmHash: hashOfFile(llvm, cache),
+    llvmHash: sha256(hashOfFile(llvm, cache) + COMPILER_PATCH_PARTS),
     resourcesHash: hashOfFile(resources, cache),
-    additionsHash: additionsHash(own),
+    headersHash: hashOfFiles(JSON.stringify(HEADER_PATCHES), own.include),
+    runtimeHash: hashOfFiles("", own.runtime),
     runtime: new Map(own.runtime.map(({ name, bytes }) => [name, bytes])),
   };
 }
@@ -65,10 +70,9 @@ function ownFiles(folder: string): readonly OwnFile[] {
   );
 }
 
-function additionsHash(own: { readonly include: readonly OwnFile[]; readonly runtime: readonly OwnFile[] }): string {
-  const hash = createHash("sha256").update(JSON.stringify(HEADER_PATCHES));
-  for (const folder of ["include", "runtime"] as const)
-    for (const { name, bytes } of own[folder]) hash.update(`${folder}/${name}\0${bytes.length}\0`).update(bytes);
+function hashOfFiles(prefix: string, files: readonly OwnFile[]): string {
+  const hash = createHash("sha256").update(prefix);
+  for (const { name, bytes } of files) hash.update(`${name}\0${bytes.length}\0`).update(bytes);
   return hash.digest("hex");
 }
 

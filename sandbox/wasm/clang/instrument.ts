@@ -15,8 +15,8 @@ import {
   skipLocals,
   STACK_POINTER,
 } from "./counting-sites.ts";
-import { HEADER_BYTES, SECTION, sectionsOf } from "../interpreter/binary.ts";
-import { cursorAt, importedFunctions, leb, signedLeb } from "./module-format.ts";
+import { HEADER_BYTES, leb, SECTION, sectionsOf, signedLeb } from "../binary/module.ts";
+import { readerAt, importedFunctions } from "./module-format.ts";
 
 /** Version of what is counted and how: judges of one version agree with no other. */
 export const COUNTING_VERSION = 6;
@@ -82,22 +82,22 @@ export function instrument(module: Uint8Array, sites: readonly Site[]): Instrume
     const size = bodies.reduce((sum, body) => sum + body.length, 0);
     parts.push(Uint8Array.of(id, ...leb(size)), ...bodies);
   };
-  for (const { id, cursor, end } of sectionsOf(module)) {
+  for (const { id, reader, end } of sectionsOf(module)) {
     const addition = additions[id];
     if (addition !== undefined) {
-      const count = cursor.u32() + addition[0];
-      section(id, Uint8Array.from(leb(count)), module.subarray(cursor.offset, end), Uint8Array.from(addition[1]));
+      const count = reader.u32() + addition[0];
+      section(id, Uint8Array.from(leb(count)), module.subarray(reader.offset, end), Uint8Array.from(addition[1]));
     } else if (id === SECTION.code) section(id, countedCode(module, functions, added));
-    else if (id !== SECTION.memory && id !== SECTION.custom) section(id, module.subarray(cursor.offset, end));
+    else if (id !== SECTION.memory && id !== SECTION.custom) section(id, module.subarray(reader.offset, end));
   }
   return { bytes: concat(parts), memoryPagesMin: memory.min };
 }
 
 function memoryOf(module: Uint8Array): { min: number; limits: number[] } {
-  const cursor = cursorAt(module, "memory");
-  if (cursor.u32() !== 1) throw new RangeError("module with several memories");
-  cursor.byte();
-  const min = cursor.u32();
+  const reader = readerAt(module, "memory");
+  if (reader.u32() !== 1) throw new RangeError("module with several memories");
+  reader.byte();
+  const min = reader.u32();
   // The host's memory may have any maximum up to the architecture's.
   return { min, limits: [1, ...leb(min), ...leb(PAGES_MAX)] };
 }
@@ -117,17 +117,17 @@ interface OwnFunction {
 }
 
 function functionsOf(module: Uint8Array, sites: readonly Site[]): readonly OwnFunction[] {
-  const types = cursorAt(module, "function");
+  const types = readerAt(module, "function");
   types.u32();
-  const cursor = cursorAt(module, "code");
+  const reader = readerAt(module, "code");
   let next = 0;
-  return Array.from({ length: cursor.u32() }, () => {
-    const size = cursor.u32();
-    const start = cursor.offset;
+  return Array.from({ length: reader.u32() }, () => {
+    const size = reader.u32();
+    const start = reader.offset;
     const end = start + size;
-    skipLocals(cursor);
-    const code = cursor.offset;
-    cursor.offset = end;
+    skipLocals(reader);
+    const code = reader.offset;
+    reader.offset = end;
     const first = next;
     while ((sites[next]?.at ?? Infinity) < end) next++;
     const all = sites.slice(first, next);
@@ -157,7 +157,7 @@ interface AddedCode {
 const variable = (value: number) => [0x7f, 1, 0x41, ...signedLeb(value), 0x0b];
 
 function addedCode(module: Uint8Array, memoryPagesMin: number): AddedCode {
-  const globals = cursorAt(module, "global").u32();
+  const globals = readerAt(module, "global").u32();
   const stepsLeft = leb(globals);
   const depthLeft = leb(globals + 1);
   const pages = leb(globals + 2);
@@ -181,7 +181,7 @@ function addedCode(module: Uint8Array, memoryPagesMin: number): AddedCode {
   const ascend = addToDepthLeft(0x6a);
   const parameters = parameterCounts(module);
   const imported = importedFunctions(module);
-  const firstHelper = imported + cursorAt(module, "function").u32();
+  const firstHelper = imported + readerAt(module, "function").u32();
   const [copying, filling, growing] = [0, 1, 2];
   const callHelper = (helper: number) => Uint8Array.of(0x10, ...leb(firstHelper + helper));
   return {
@@ -238,11 +238,11 @@ function growth(pages: readonly number[], pagesMax: readonly number[]): readonly
 
 /** By the index of the function's type. */
 function parameterCounts(module: Uint8Array): readonly number[] {
-  const cursor = cursorAt(module, "type");
-  return Array.from({ length: cursor.u32() }, () => {
-    cursor.byte();
-    const count = cursor.skipBytes();
-    cursor.skipBytes();
+  const reader = readerAt(module, "type");
+  return Array.from({ length: reader.u32() }, () => {
+    reader.byte();
+    const count = reader.skipBytes();
+    reader.skipBytes();
     return count;
   });
 }

@@ -114,7 +114,8 @@ const SKIPPED = [
 ].join("|");
 /** What a template is given beside types must be of the very type that the library's own templates name. */
 const HEAD = String.raw`\btemplate(?<head>\s{0,9}<[^<>;(){}]{0,300}>)`;
-const NUMBER = String.raw`(?<number>\b\d(?:[\w.]|'(?=\w))*)`;
+/** The sign of an exponent belongs to the number: `1e-9L` is not an integer. */
+const NUMBER = String.raw`(?<number>(?:\.|\b)\d(?:[eEpP][+-]|[\w.]|'(?=\w))*)`;
 const WORDS = "unsigned|signed|int|long|double|const|volatile";
 const TYPE = String.raw`(?<type>\b(?:${WORDS})\b(?:\s{1,99}(?:${WORDS})\b){0,9})`;
 /** Functions and limits of `long`, with those of the wider type. */
@@ -128,6 +129,8 @@ const NAMES_OF_C: Readonly<Record<string, string>> = {
   labs: "llabs",
   lround: "llround",
   lrint: "llrint",
+  lroundl: "llroundl",
+  lrintl: "llrintl",
   __builtin_popcountl: "__builtin_popcountll",
   __builtin_clzl: "__builtin_clzll",
   __builtin_ctzl: "__builtin_ctzll",
@@ -173,8 +176,9 @@ const DIGITS_MAX = 80;
 const SOURCE_CHARACTERS_MAX = 256 * 1024;
 
 export interface Wording {
-  readonly source: string;
-  /** Comes before the source's first line. */
+  /** The text of each of the program's files. */
+  readonly sources: readonly string[];
+  /** Comes before the first line of each translation unit. */
   readonly prologue: string;
 }
 
@@ -186,23 +190,28 @@ interface Width {
 }
 
 /**
- * The source with wider types, in the ways that are worth a try, the likeliest first; the last one is the source as it is. They differ in
- * `size_t`, which must stay at 32 bits where the library wants its own, and in `1UL`, which must be one beside such a `size_t`.
+ * The program with wider types, in the ways that are worth trying. The likeliest way is first, and the last one is the
+ * program as it is. They differ in `size_t`, which must keep 32 bits where the library expects its own, and in `1UL`,
+ * which must match that `size_t`. All files change in the same way, so that their declarations still agree.
  *
- * @param source one character for each byte.
+ * @param sources one character for each byte.
  */
-export function wordings(source: string): readonly Wording[] {
-  if (source.length > SOURCE_CHARACTERS_MAX) return [{ source, prologue: "" }];
+export function wordings(sources: readonly string[]): readonly Wording[] {
+  const unchanged = { sources, prologue: "" };
+  if (sources.some(({ length }) => length > SOURCE_CHARACTERS_MAX)) return [unchanged];
   const ways: Width[] = [
     { everyLiteral: true, sizes: false },
     { everyLiteral: false, sizes: false },
   ];
-  // Positions stay at 32 bits where the source says `npos`: one that is kept in 64 is not equal to -1.
-  const comparesBoth = /\bnpos\b/.test(source) && /[=!<>]=?\s{0,9}-\s{0,9}1\b/.test(source);
-  if (source.includes(SIZE) && !comparesBoth) ways.unshift({ everyLiteral: true, sizes: true });
-  const positioned = withWidePositions(source, SKIPPED);
-  const texts = [...new Set(ways.map((way) => widened(positioned, way)))].filter((text) => text !== source);
-  return [...texts.map((text) => ({ source: text, prologue: TYPES })), { source, prologue: "" }];
+  const whole = sources.join("\0");
+  // Positions keep 32 bits where the source says `npos`, because one that is stored in 64 bits is not equal to -1.
+  const comparesBoth = /\bnpos\b/.test(whole) && /[=!<>]=?\s{0,9}-\s{0,9}1\b/.test(whole);
+  if (whole.includes(SIZE) && !comparesBoth) ways.unshift({ everyLiteral: true, sizes: true });
+  const positioned = sources.map((source) => withWidePositions(source, SKIPPED));
+  const variants = ways.map((way) => positioned.map((source) => widened(source, way)));
+  const distinct = new Map(variants.map((texts) => [texts.join("\0"), texts]));
+  distinct.delete(whole);
+  return [...Array.from(distinct.values(), (texts) => ({ sources: texts, prologue: TYPES })), unchanged];
 }
 
 /** The same for C, whose formats must say what the arguments are; `size_t` stays as it is. Undefined when nothing changes. */

@@ -1,5 +1,6 @@
-/** Reading and writing the compiler's own module, beyond what `interpreter/binary.ts` knows. */
-import { type Cursor, SECTION, sectionsOf } from "../interpreter/binary.ts";
+/** Reads the parts of the compiler's own module that counting and pausing need. */
+import { SECTION, sectionsOf } from "../binary/module.ts";
+import type { Reader } from "../binary/reader.ts";
 
 export type SectionName = keyof typeof SECTION;
 
@@ -8,41 +9,22 @@ const IMPORTED_FUNCTION = 0;
 const PLAIN_SEGMENT = 0;
 const END = 0x0b;
 
-/** Unsigned LEB128. */
-export function leb(value: number): number[] {
-  const out: number[] = [];
-  let left = value;
-  do {
-    const byte = left & 0x7f;
-    left >>>= 7;
-    out.push(left === 0 ? byte : byte | 0x80);
-  } while (left !== 0);
-  return out;
-}
-
-/** Signed LEB128 of a number that is not negative. */
-export function signedLeb(value: number): number[] {
-  const out = leb(value);
-  const last = out.pop() ?? 0;
-  return last < 0x40 ? [...out, last] : [...out, last | 0x80, 0];
-}
-
 /** @throws RangeError when there is no such section. */
-export function cursorAt(module: Uint8Array, section: SectionName): Cursor {
+export function readerAt(module: Uint8Array, section: SectionName): Reader {
   const found = sectionsOf(module).find(({ id }) => id === SECTION[section]);
   if (found === undefined) throw new RangeError(`module without a section of ${section}s`);
-  return found.cursor;
+  return found.reader;
 }
 
 /** @throws RangeError when anything else is imported. */
 export function importedFunctions(module: Uint8Array): number {
-  const cursor = cursorAt(module, "import");
-  const count = cursor.u32();
+  const reader = readerAt(module, "import");
+  const count = reader.u32();
   for (let i = 0; i < count; i++) {
-    cursor.skipBytes();
-    cursor.skipBytes();
-    if (cursor.byte() !== IMPORTED_FUNCTION) throw new RangeError("module that imports more than functions");
-    cursor.skipLeb();
+    reader.skipBytes();
+    reader.skipBytes();
+    if (reader.byte() !== IMPORTED_FUNCTION) throw new RangeError("module that imports more than functions");
+    reader.skipLeb();
   }
   return count;
 }
@@ -51,14 +33,14 @@ export function importedFunctions(module: Uint8Array): number {
 export function tableFunctions(module: Uint8Array): ReadonlySet<number> {
   const found = new Set<number>();
   if (!sectionsOf(module).some(({ id }) => id === SECTION.element)) return found;
-  const cursor = cursorAt(module, "element");
-  for (let segments = cursor.u32(); segments > 0; segments--) {
-    if (cursor.u32() !== PLAIN_SEGMENT) throw new RangeError("module with unusual element segments");
+  const reader = readerAt(module, "element");
+  for (let segments = reader.u32(); segments > 0; segments--) {
+    if (reader.u32() !== PLAIN_SEGMENT) throw new RangeError("module with unusual element segments");
     // i32.const, offset
-    cursor.skip(1);
-    cursor.skipLeb();
-    if (cursor.byte() !== END) throw new RangeError("module with a computed place in its table");
-    for (let count = cursor.u32(); count > 0; count--) found.add(cursor.u32());
+    reader.skip(1);
+    reader.skipLeb();
+    if (reader.byte() !== END) throw new RangeError("module with a computed place in its table");
+    for (let count = reader.u32(); count > 0; count--) found.add(reader.u32());
   }
   return found;
 }

@@ -6,13 +6,13 @@
  * While the global is set, each of them takes its locals back and skips to its call; the innermost one clears the global and calls
  * the host again. This is the method of Binaryen's Asyncify, for one known stack instead of a hundred thousand functions.
  */
-import { EXTERNAL, HEADER_BYTES, leb128, SECTION, sectionsOf } from "../interpreter/binary.ts";
+import { EXTERNAL, HEADER_BYTES, leb, SECTION, sectionsOf } from "../binary/module.ts";
 import { readBlockType, skipInstruction } from "../meter/immediates.ts";
 import { type FunctionType, type ModuleShape, readModuleShape } from "../meter/module-shape.ts";
 import { OP, PLAIN } from "../meter/opcodes.ts";
-import { Reader } from "../meter/reader.ts";
+import { Reader } from "../binary/reader.ts";
 import { EMPTY_BLOCK, TYPE } from "../meter/snippets.ts";
-import { Writer } from "../meter/writer.ts";
+import { Writer } from "../binary/writer.ts";
 
 export const PAUSED_EXPORT = "dikast:paused";
 const SAVED_EXPORT = "dikast:saved";
@@ -56,12 +56,12 @@ export function resumable(module: Uint8Array, calls: readonly OpenCall[]): Uint8
     exported.u32(globals.first + i);
   });
   const parts: Uint8Array[] = [module.subarray(0, HEADER_BYTES)];
-  for (const { id, cursor, end, whole } of sectionsOf(module)) {
+  for (const { id, reader, end, whole } of sectionsOf(module)) {
     if (id === SECTION.code) parts.push(...section(id, code));
     else if (id === SECTION.global || id === SECTION.export) {
-      const count = leb128(cursor.u32() + globals.types.length);
+      const count = Uint8Array.from(leb(reader.u32() + globals.types.length));
       const added = id === SECTION.global ? declared : exported;
-      parts.push(...section(id, [count, module.subarray(cursor.offset, end), added.view()]));
+      parts.push(...section(id, [count, module.subarray(reader.offset, end), added.view()]));
     } else parts.push(whole);
   }
   return Buffer.concat(parts);
@@ -74,7 +74,7 @@ interface Globals {
 }
 
 function section(id: number, content: readonly Uint8Array[]): readonly Uint8Array[] {
-  return [Uint8Array.of(id), leb128(content.reduce((sum, { length }) => sum + length, 0)), ...content];
+  return [Uint8Array.of(id), Uint8Array.from(leb(content.reduce((sum, { length }) => sum + length, 0))), ...content];
 }
 
 function zeroOf(type: number): readonly number[] {
@@ -98,7 +98,7 @@ function codeParts(
     const body = replace(importedFunctionCount + i, new Reader(bytes, reader.offset, reader.offset + size));
     reader.skip(size);
     if (body === undefined) continue;
-    parts.push(bytes.subarray(from, at), leb128(body.length), body);
+    parts.push(bytes.subarray(from, at), Uint8Array.from(leb(body.length)), body);
     from = reader.offset;
   }
   return [...parts, bytes.subarray(from, end)];

@@ -37,7 +37,10 @@ export const KIT = {
   start: "/kit/start.o",
   terminating: ["/kit/throw-terminates.o"],
   library: ["/kit/library-throws.o", "/kit/streams.o", "/kit/wide-streams.o", "/kit/library.o", "/kit/text.o"],
-  main: ["/kit/main-void.o", "/kit/libc-extras.o", "/kit/random.o"],
+  /** Replaces parts of the C library, in C and in C++. */
+  main: "main-void libc-extras random x87 x87-math int128 decimals bytes qsort mmap"
+    .split(" ")
+    .map((name) => `/kit/${name}.o`),
 } as const;
 
 export class Stopped extends Error {
@@ -62,7 +65,18 @@ export class Session {
     this.#stepsLeft = BigInt(limits.timeMs) * BigInt(STEPS_PER_MS);
     this.files = new RunFiles({ usr: prepared.usr, kit: prepared.kit }, WRITTEN_BYTES_MAX);
     this.build = this.files.directory(BUILD, true);
-    for (const { name, bytes } of sources) this.files.addFile(this.files.root, name, bytes);
+    for (const source of sources) this.setSource(source);
+  }
+
+  /** Adds a source or replaces its text. The names of library files are paths. */
+  setSource({ name, bytes }: SourceFile): void {
+    const folders = name.split("/");
+    const file = folders.pop() ?? name;
+    const parent = folders.reduce((above, folder) => {
+      const found = above.entries.get(folder);
+      return found?.type === "directory" ? found : this.files.directory(folder, false, above);
+    }, this.files.root);
+    this.files.addFile(parent, file, bytes);
   }
 
   get onlyChecks(): boolean {

@@ -1,4 +1,5 @@
 /** What can be told from sources before they are compiled: which files are translation units, and what they need. */
+import { includedByOthers, isLibraryFile, LIBRARY_FOLDER } from "../../judging/libraries.ts";
 import type { SourceFile } from "../../sandbox.ts";
 
 const CPP_UNIT = /\.(?:cc|cpp|cxx|c\+\+|C|c)$/;
@@ -7,7 +8,7 @@ const HEADER = /\.(?:h|hh|hpp|hxx|h\+\+|inc|ipp|tpp|tcc)$/;
 const PLAIN_NAME = /^[^/\\\0]{1,255}$/;
 
 /** Directories of the compiler's tree; a source file of that name would hide one. */
-const RESERVED = new Set(["usr", "build", ".", ".."]);
+const RESERVED = new Set(["usr", "build", "kit", LIBRARY_FOLDER, ".", ".."]);
 
 /** Sources beyond this are refused unread. */
 export const SOURCE_BYTES_MAX = 8 * 1024 * 1024;
@@ -16,11 +17,12 @@ export const SOURCE_FILES_MAX = 256;
 /** The reason why these sources cannot be compiled at all, or undefined. */
 export function refusal(sources: readonly SourceFile[]): string | undefined {
   if (sources.length === 0) return "no source file";
-  if (sources.length > SOURCE_FILES_MAX) return `more than ${SOURCE_FILES_MAX} source files`;
+  const own = sources.filter((source) => !isLibraryFile(source));
+  if (own.length > SOURCE_FILES_MAX) return `more than ${SOURCE_FILES_MAX} source files`;
   const total = sources.reduce((sum, { bytes }) => sum + bytes.length, 0);
   if (total > SOURCE_BYTES_MAX) return `the source is larger than ${SOURCE_BYTES_MAX} bytes`;
   const names = new Set<string>();
-  for (const { name } of sources) {
+  for (const { name } of own) {
     if (!PLAIN_NAME.test(name) || RESERVED.has(name)) return `file name not allowed: ${JSON.stringify(name)}`;
     if (names.has(name)) return `two files named ${name}`;
     names.add(name);
@@ -28,13 +30,16 @@ export function refusal(sources: readonly SourceFile[]): string | undefined {
   return undefined;
 }
 
-/** The main file, whatever its name, and every other file with an ending of the language. */
+/** The main file, whatever its name, and all files with the language's extensions, unless another one includes them. */
 export function translationUnits(sources: readonly SourceFile[], language: "c" | "cpp"): SourceFile[] {
   const unit = language === "c" ? C_UNIT : CPP_UNIT;
-  const units = sources.filter(({ name }) => unit.test(name));
-  const [main] = sources;
-  if (main !== undefined && !units.includes(main) && !HEADER.test(main.name)) units.unshift(main);
-  return units;
+  const included = includedByOthers(sources);
+  return sources.filter(
+    (source, index) =>
+      (unit.test(source.name) || (index === 0 && !HEADER.test(source.name))) &&
+      !isLibraryFile(source) &&
+      !included.has(source.name),
+  );
 }
 
 /** Bytes as characters, one each: enough to find ASCII words, whatever the encoding. */
@@ -59,6 +64,8 @@ export interface Needs {
   readonly jumps: boolean;
   /** x86's intrinsics, or vectors of the compiler's own: worth WebAssembly's. */
   readonly vectors: boolean;
+  /** It uses 128-bit floats, which are the same type as `long double` to the compiler. */
+  readonly quadruples: boolean;
 }
 
 /**
@@ -78,6 +85,17 @@ const EVERYTHING = /^[ \t]*#[ \t]*include[ \t]*<bits\/stdc\+\+\.h>/m;
 
 const VECTORS = /\b_mm(?:256)?_|\b__m(?:128|256)[id]?\b|\bvector_size\b|\bext_vector_type\b/;
 
+const QUADRUPLE = /\b(?:__float128|_Float128|float128_t)\b/;
+const QUADRUPLE_ALIAS = /\busing (\w{1,99}) ?= ?__float128 ?;|\btypedef __float128 (\w{1,99}) ?;/;
+
+/** Many templates declare an alias for the type and never use it. */
+function usesQuadruples(text: string): boolean {
+  const [declaration, ...names] = QUADRUPLE_ALIAS.exec(text) ?? [];
+  if (declaration === undefined) return QUADRUPLE.test(text);
+  const rest = text.replace(declaration, "");
+  return QUADRUPLE.test(rest) || new RegExp(`\\b${names.join("")}\\b`).test(rest);
+}
+
 export function needsOf(sources: readonly SourceFile[]): Needs {
   const text = textOf(sources);
   return {
@@ -87,5 +105,6 @@ export function needsOf(sources: readonly SourceFile[]): Needs {
     includesEverything: EVERYTHING.test(text),
     jumps: /\b(?:set|long)jmp\b/.test(text),
     vectors: VECTORS.test(text),
+    quadruples: usesQuadruples(text),
   };
 }

@@ -3,30 +3,48 @@ import { createHash } from "node:crypto";
 import { SandboxError } from "../../sandbox.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import { addSharedFile, type DirectoryNode, fileAt, RunFiles, sharedDirectory } from "./filesystem.ts";
-import { compileCpp, CPP_STANDARD, precompileHeader } from "./flags.ts";
+import { compileCpp, CPP_STANDARD, type CppMode, EVALUATION_STEPS_MANY, precompileHeader } from "./flags.ts";
 import { HEAD_START_SOURCE, MAIN } from "./head-start-source.ts";
 import type { Installation } from "./installation.ts";
 import { type Llvm, NO_LIMITS } from "./llvm.ts";
+import { latin1 } from "./sources.ts";
+import { redirectToX87, X87_FUNCTIONS } from "./x87.ts";
 
-/**
- * How each part of the runtime is compiled: only those that throw past frames of their own need landing pads, and those
- * that use much of the library start from its precompiled header.
- */
-const RUNTIME = [
-  { name: "exceptions", catches: true, precompiled: false },
-  { name: "start", catches: true, precompiled: false },
-  { name: "throw-terminates", catches: false, precompiled: false },
-  { name: "library-throws", catches: false, precompiled: true },
-  { name: "bad-alloc-throws", catches: false, precompiled: false },
-  { name: "main-void", catches: false, precompiled: false },
-  { name: "libc-extras", catches: false, precompiled: false },
-  { name: "random", catches: false, precompiled: false },
-  { name: "output-buffer", catches: false, precompiled: false },
-  { name: "streams", catches: false, precompiled: true },
-  { name: "wide-streams", catches: false, precompiled: true },
-  { name: "library", catches: false, precompiled: true },
-  { name: "text", catches: false, precompiled: true },
-] as const;
+interface RuntimePart extends Pick<CppMode, "vectors"> {
+  readonly name: string;
+  /** It computes tables at compile time. */
+  readonly evaluates?: true;
+  /** It throws past frames of its own, so it needs landing pads. */
+  readonly catches?: true;
+  /** It uses much of the C++ library, so it starts from the precompiled header and gets the program's `long double`. */
+  readonly precompiled?: true;
+}
+
+const RUNTIME: readonly RuntimePart[] = [
+  { name: "exceptions", catches: true },
+  { name: "start", catches: true },
+  { name: "throw-terminates" },
+  { name: "library-throws", precompiled: true },
+  { name: "bad-alloc-throws" },
+  { name: "main-void" },
+  { name: "libc-extras" },
+  { name: "random" },
+  { name: "output-buffer" },
+  { name: "streams", precompiled: true },
+  { name: "wide-streams", precompiled: true },
+  { name: "library", precompiled: true },
+  { name: "text", precompiled: true },
+  { name: "x87" },
+  { name: "x87-math", evaluates: true },
+  { name: "int128" },
+  { name: "decimals" },
+  { name: "bytes", vectors: true },
+  { name: "qsort" },
+  { name: "mmap" },
+];
+
+/** What decides the runtime's objects, apart from sources, headers and flags. */
+export const RUNTIME_PARTS = JSON.stringify([RUNTIME, X87_FUNCTIONS]);
 
 const HEADER = "/usr/include/dikast/precompiled.h";
 
@@ -34,15 +52,13 @@ export const HEADER_FILE = "stdc++.pch";
 /** Objects of the runtime, by file name. */
 export const RUNTIME_OBJECTS: readonly string[] = RUNTIME.map(({ name }) => `${name}.o`);
 
-/** In the order in which they get their places in the tree; the header first, because others use it. */
-const FILES = [HEADER_FILE, ...RUNTIME_OBJECTS];
-
 export interface SysrootSources {
   readonly runtime: Installation["runtime"];
   /** Made before: the order decides the inodes, and precompiled headers name them. */
   readonly usr: DirectoryNode;
   readonly llvm: () => Llvm;
   readonly cache: DiskCache;
+  /** Names the compiler, the headers and the flags. */
   readonly profile: string;
   /** What need not be made, by file name. */
   readonly prebuilt: ReadonlyMap<string, Uint8Array>;
@@ -51,14 +67,23 @@ export interface SysrootSources {
 /** @throws SandboxError when the toolchain cannot compile its own parts: a damaged installation. */
 export function sysroot({ runtime, usr, llvm, cache, profile, prebuilt }: SysrootSources): DirectoryNode {
   const directory = sharedDirectory();
-  for (const name of FILES) {
-    // Each file is a kind of its own: the cache keeps few of a kind.
-    const key = `clang-${name}-${createHash("sha256").update(`${profile}\n${name}`).digest("hex").slice(0, 32)}`;
+  const add = (name: string, madeOf: readonly (string | Uint8Array)[]): void => {
+    const hash = createHash("sha256").update(`${profile}\n${name}`);
+    for (const part of madeOf) hash.update(part);
+    // Each file is a kind of its own, because the cache keeps only a few entries of a kind.
+    const key = `clang-${name}-${hash.digest("hex").slice(0, 32)}`;
     const bytes = prebuilt.get(name) ?? cache.readOrMake(key, () => make({ runtime, usr }, llvm(), directory, name));
     addSharedFile(directory, name, bytes);
-  }
-  // From the start: a source can ask which files there are, and must hear the same whatever was compiled before it.
+  };
+  // These two come first, so that their inodes and the snapshot stay the same when the runtime changes.
+  add(HEADER_FILE, []);
   addSharedFile(directory, MAIN, Buffer.from(HEAD_START_SOURCE));
+  for (const part of RUNTIME) {
+    const source = runtime.get(`${part.name}.cc`) ?? new Uint8Array(0);
+    const headers = [...runtime].filter(([name]) => name.endsWith(".h")).map(([, bytes]) => bytes);
+    const included = latin1(source).includes('#include "') ? headers : [];
+    add(`${part.name}.o`, [JSON.stringify([part, X87_FUNCTIONS]), source, ...included]);
+  }
   return directory;
 }
 
@@ -79,8 +104,10 @@ function make(
       ? precompileHeader(HEADER, output)
       : compileCpp(`/runtime/${part.name}.cc`, output, {
           standard: CPP_STANDARD,
-          catches: part.catches,
-          ...(part.precompiled ? { precompiled: `/kit/${HEADER_FILE}` } : {}),
+          catches: part.catches === true,
+          ...(part.evaluates === true ? { evaluationSteps: EVALUATION_STEPS_MANY } : {}),
+          vectors: part.vectors === true,
+          ...(part.precompiled === true ? { precompiled: `/kit/${HEADER_FILE}` } : {}),
         });
   const outcome = llvm.run(args, files, NO_LIMITS);
   const bytes = fileAt(files.root, output);
@@ -88,5 +115,6 @@ function make(
     const log = new TextDecoder().decode(outcome.log.subarray(0, 2000));
     throw new SandboxError("DIKAST_SANDBOX_COMPILER", `cannot make ${name}: ${outcome.end.type}: ${log}`);
   }
+  if (part?.precompiled === true) redirectToX87(bytes);
   return bytes.slice();
 }

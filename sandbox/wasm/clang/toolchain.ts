@@ -4,13 +4,23 @@ import type { CompileLimits, CompileOutcome, Toolchain } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { DiskCache } from "../interpreter/disk-cache.ts";
 import { compile } from "./compilation.ts";
-import { compileC, compileCpp, CPP_STANDARD, CPP_STANDARDS_OLDER, link, precompileHeader } from "./flags.ts";
+import {
+  compileC,
+  compileCpp,
+  CPP_STANDARD,
+  CPP_STANDARDS_OLDER,
+  EVALUATION_STEPS_MANY,
+  EVALUATION_STEPS_MORE,
+  link,
+  precompileHeader,
+} from "./flags.ts";
 import { type Installation, openInstallation } from "./installation.ts";
+import { fixedPrices } from "./fixed-prices.ts";
 import { fileAt } from "./filesystem.ts";
 import { packedSites } from "./counting-sites.ts";
 import { COUNTING_VERSION } from "./instrument.ts";
 import { HEAD_START_PARTS, openingOf, PAUSED_RUN_FILE, pausedRunOf, storedPausedRun } from "./head-start.ts";
-import { HEADER_FILE, sysroot, RUNTIME_OBJECTS } from "./sysroot.ts";
+import { HEADER_FILE, RUNTIME_OBJECTS, RUNTIME_PARTS, sysroot } from "./sysroot.ts";
 import { countedVersion, Llvm } from "./llvm.ts";
 import { LP64_PARTS } from "./lp64.ts";
 import type { PausedRun } from "./paused-run.ts";
@@ -25,7 +35,7 @@ import {
 } from "./prebuilt.ts";
 import type { OpenCall } from "./resumable.ts";
 import { SAMPLES } from "./samples.ts";
-import { type Prepared, STEPS_PER_MS } from "./session.ts";
+import { KIT, type Prepared, STEPS_PER_MS } from "./session.ts";
 
 export interface ClangOptions {
   /** Where the precompiled header, the paused run and V8's machine code are kept, ~150 MB; shared between processes. */
@@ -57,7 +67,7 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
     if (prepared !== undefined) return prepared;
     const profile = madeUnder(installation);
     const { usr, runtime } = installation;
-    const directory = sysroot({ runtime, usr, llvm: loaded, cache, profile, prebuilt: prebuiltParts(profile) });
+    const directory = sysroot({ runtime, usr, llvm: loaded, cache, profile, prebuilt: prebuiltParts(installation) });
     let paused: PausedRun | undefined;
     const pausedRun = (): PausedRun => (paused ??= pausedRunOf(loaded(), { usr, kit: directory }, cache, profile));
     prepared = { llvm: loaded(), usr, kit: directory, pausedRun, onlyChecks: options.onlyChecks === true };
@@ -98,9 +108,10 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
   return { c: toolchain("c"), cpp: toolchain("cpp"), compilerModule: () => loaded().module };
 }
 
-function prebuiltParts(profile: string): ReadonlyMap<string, Uint8Array> {
-  const header = packaged(HEADER_FILE, profile);
-  return new Map([...prebuiltRuntime(profile), ...(header === undefined ? [] : ([[HEADER_FILE, header]] as const))]);
+function prebuiltParts(installation: Installation): ReadonlyMap<string, Uint8Array> {
+  const header = packaged(HEADER_FILE, madeUnder(installation));
+  const objects = prebuiltRuntime(runtimeVersion(installation));
+  return header === undefined ? objects : new Map([...objects, [HEADER_FILE, header]]);
 }
 
 /** The precompiled header and the paused run, made or from the cache, for the built package at `root`. Blocks for half a minute. */
@@ -110,7 +121,14 @@ export function shipHeader(cacheDirectory: string, root: string): void {
   const profile = madeUnder(installation);
   const { usr, runtime } = installation;
   const llvm = new Llvm(installation, cache);
-  const kit = sysroot({ runtime, usr, llvm: () => llvm, cache, profile, prebuilt: prebuiltRuntime(profile) });
+  const kit = sysroot({
+    runtime,
+    usr,
+    llvm: () => llvm,
+    cache,
+    profile,
+    prebuilt: prebuiltRuntime(runtimeVersion(installation)),
+  });
   writePackaged(root, HEADER_FILE, profile, fileAt(kit, HEADER_FILE) ?? new Uint8Array(0));
   const { madeOf, bytes } = storedPausedRun(llvm, { usr, kit }, cache, profile);
   writePackaged(root, PAUSED_RUN_FILE, madeOf, bytes);
@@ -136,7 +154,8 @@ export function buildRuntime(cacheDirectory: string): {
   const { usr, runtime } = installation;
   const directory = sysroot({ runtime, usr, llvm: () => llvm, cache, profile, prebuilt: new Map() });
   const objects = RUNTIME_OBJECTS.map((name) => [name, fileAt(directory, name) ?? new Uint8Array(0)] as const);
-  return { profile, objects: new Map(objects), calls: llvm.callsAt(openingOf({ usr, kit: directory })) };
+  const calls = llvm.callsAt(openingOf({ usr, kit: directory }));
+  return { profile: runtimeVersion(installation), objects: new Map(objects), calls };
 }
 
 /** Whether what the repository ships is of this version: else the first compile makes it anew. */
@@ -144,16 +163,20 @@ export function hasPrebuiltRuntime(cacheDirectory: string): boolean {
   const installation = openInstallation(new DiskCache(cacheDirectory));
   const version = countedVersion(installation.llvmHash);
   const hasSites = prebuiltSites(version) !== undefined && prebuiltCalls(version) !== undefined;
-  return hasSites && prebuiltRuntime(madeUnder(installation)).size === RUNTIME_OBJECTS.length;
+  return hasSites && prebuiltRuntime(runtimeVersion(installation)).size === RUNTIME_OBJECTS.length;
 }
 
 function partsOf(installation: Installation): Readonly<Record<string, string>> {
   return {
     ...outputParts(installation),
+    "clang.runtime": sha256([installation.runtimeHash, RUNTIME_PARTS, KIT]),
+    "clang.linking": sha256(link({ objects: ["unit.o"], runtime: ["runtime.o"], cpp: true }, "program.wasm")),
+    "clang.prices": sha256(fixedPrices()),
+    "clang.evaluationSteps": String(EVALUATION_STEPS_MORE),
     "clang.stepsPerMs": String(STEPS_PER_MS),
     "clang.counting": String(COUNTING_VERSION),
-    "clang.headStart": createHash("sha256").update(HEAD_START_PARTS).digest("hex"),
-    "clang.lp64": createHash("sha256").update(LP64_PARTS).digest("hex"),
+    "clang.headStart": sha256(HEAD_START_PARTS),
+    "clang.lp64": sha256(LP64_PARTS),
   };
 }
 
@@ -161,6 +184,12 @@ function partsOf(installation: Installation): Readonly<Record<string, string>> {
 function madeUnder(installation: Installation): string {
   return JSON.stringify(outputParts(installation));
 }
+
+function runtimeVersion(installation: Installation): string {
+  return JSON.stringify([madeUnder(installation), installation.runtimeHash, RUNTIME_PARTS]);
+}
+
+const sha256 = (value: unknown): string => createHash("sha256").update(JSON.stringify(value)).digest("hex");
 
 function outputParts(installation: Installation): Readonly<Record<string, string>> {
   const flags = [
@@ -170,16 +199,15 @@ function outputParts(installation: Installation): Readonly<Record<string, string
       standard: CPP_STANDARDS_OLDER.join(),
       catches: true,
       jumps: true,
-      evaluates: true,
+      evaluationSteps: EVALUATION_STEPS_MANY,
       vectors: true,
     }),
     precompileHeader("header", "header.pch"),
-    link({ objects: ["unit.o"], runtime: ["runtime.o"], cpp: true }, "program.wasm"),
   ];
   return {
     "clang.compiler": installation.llvmHash,
     "clang.resources": installation.resourcesHash,
-    "clang.additions": installation.additionsHash,
-    "clang.flags": createHash("sha256").update(JSON.stringify(flags)).digest("hex"),
+    "clang.headers": installation.headersHash,
+    "clang.flags": sha256(flags),
   };
 }

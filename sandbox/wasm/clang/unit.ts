@@ -1,11 +1,20 @@
-/** One source file, in the wordings and dialects in which it may compile: the first that does, counts. */
+/** Compiles a program's translation units, trying wordings and dialects until one of them compiles. */
+import { isLibraryFile } from "../../judging/libraries.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { clashingNames, errorCount, maybeClash, maybeOlder, neededMoreSteps, withOwnPlaces } from "./compile-log.ts";
 import { fileAt } from "./filesystem.ts";
-import { compileC, compileCpp, CPP_STANDARD, CPP_STANDARDS_OLDER, type CppMode } from "./flags.ts";
+import {
+  compileC,
+  compileCpp,
+  CPP_STANDARD,
+  CPP_STANDARDS_OLDER,
+  type CppMode,
+  EVALUATION_STEPS_MANY,
+  EVALUATION_STEPS_MORE,
+} from "./flags.ts";
 import { hasUnsignedAbs, POINTER_READER, readsPointers, UNSIGNED_ABS, withoutGnuDialect } from "./gnu-dialect.ts";
 import { compileWithHeadStart } from "./head-start.ts";
-import { FITTED_FORMATS, hasMisfits, saysLong, widerC, withOwnPairs, type Wording, wordings } from "./lp64.ts";
+import { FITTED_FORMATS, hasMisfits, saysLong, widerC, withOwnPairs, wordings } from "./lp64.ts";
 import { NEWER_NAMES } from "./newer-names.ts";
 import { BUILD, inputPath, KIT, objectPath, type Session } from "./session.ts";
 import { latin1, type Needs } from "./sources.ts";
@@ -18,51 +27,86 @@ export interface UnitOutcome {
   readonly bytes: Uint8Array;
 }
 
-/** With a wider `long`, where all formats fit it; files that share declarations stay as they are. */
-export function compileUnitC(session: Session, unit: SourceFile, needs: Needs): UnitOutcome {
-  const attempt = (): UnitOutcome => {
-    const { ok, log } = session.run(compileC(inputPath(unit.name), objectPath(unit.name), needs));
-    return { ok, bytes: log };
-  };
-  const text = textOf(unit);
-  const wider = needs.isAlone ? widerC(text) : undefined;
-  if (wider === undefined) return attempt();
-  session.files.addFile(session.files.root, unit.name, Buffer.from(wider, "latin1"));
-  const { ok, bytes } = attempt();
-  if (ok && !hasMisfits(bytes)) return { ok, bytes: withOwnPlaces(bytes, unit.name, text, wider) };
-  session.files.addFile(session.files.root, unit.name, unit.bytes);
-  return attempt();
+export interface ProgramSources {
+  /** Headers and library files included. */
+  readonly sources: readonly SourceFile[];
+  readonly units: readonly SourceFile[];
+  readonly needs: Needs;
+}
+
+/** Compiles a C program's units with a 64-bit `long` if all formats fit it, and otherwise as they are. */
+export function compileUnitsC(session: Session, program: ProgramSources): UnitOutcome {
+  const attempt = (texts: readonly string[]): UnitOutcome =>
+    compileEach(session, program, texts, ({ name }) => {
+      const { ok, log } = session.run(compileC(inputPath(name), objectPath(name), program.needs));
+      return { ok, bytes: log };
+    });
+  const texts = program.sources.map(textOf);
+  const wider = texts.map((text) => widerC(text) ?? text);
+  if (wider.every((text, index) => text === texts[index])) return attempt(texts);
+  const { ok, bytes } = attempt(wider);
+  return ok && !hasMisfits(bytes) ? { ok, bytes: withOriginalPlaces(bytes, program, wider) } : attempt(texts);
 }
 
 const textOf = ({ bytes }: SourceFile): string => latin1(bytes);
 
-/** With the integers of other judges where the source says `long`; files that share declarations stay as they are. */
-export function compileUnit(session: Session, unit: SourceFile, needs: Needs): UnitOutcome {
-  const text = textOf(unit);
-  if (!needs.isAlone) return compileFitted(session, unit, needs, { source: text, prologue: "" });
+/** Compiles a C++ program's units, with the integer sizes of other judges if possible. */
+export function compileUnits(session: Session, program: ProgramSources): UnitOutcome {
+  const { sources, needs } = program;
+  const originals = sources.map(textOf);
+  const fits = originals.some(saysLong);
   let outcome: UnitOutcome = { ok: false, bytes: new Uint8Array(0) };
-  for (const way of wordings(text)) {
-    outcome = compileText(session, unit, needs, way);
-    const source = outcome.ok ? undefined : withOwnPairs(way.source, text, unit.name, outcome.bytes);
-    if (source !== undefined) outcome = compileText(session, unit, needs, { ...way, source });
-    if (outcome.ok) return { ok: true, bytes: withOwnPlaces(outcome.bytes, unit.name, text, source ?? way.source) };
+  for (const way of wordings(originals)) {
+    const attempt = (texts: readonly string[]): UnitOutcome =>
+      compileEach(session, program, texts, (unit) => compileFitted(session, unit, needs, way.prologue, fits));
+    let texts = way.sources;
+    outcome = attempt(texts);
+    if (!outcome.ok) {
+      const { bytes } = outcome;
+      texts = texts.map((text, at) => withOwnPairs(text, originals[at] ?? "", pathOf(sources[at]), bytes) ?? text);
+      if (texts.some((text, at) => text !== way.sources[at])) outcome = attempt(texts);
+    }
+    if (outcome.ok) return { ok: true, bytes: withOriginalPlaces(outcome.bytes, program, texts) };
   }
   return outcome;
 }
 
-function compileText(session: Session, unit: SourceFile, needs: Needs, way: Wording): UnitOutcome {
-  session.files.addFile(session.files.root, unit.name, Buffer.from(way.source, "latin1"));
-  return compileFitted(session, unit, needs, way);
+/** The name of a file in the compiler's messages. */
+function pathOf(source: SourceFile | undefined): string {
+  if (source === undefined) return "";
+  return isLibraryFile(source) ? `/${source.name}` : source.name;
 }
 
-/** With formats that go by their arguments, where it matters. */
-function compileFitted(session: Session, unit: SourceFile, needs: Needs, { source, prologue }: Wording): UnitOutcome {
-  const fits = saysLong(source);
-  const first = prologue + (fits ? FITTED_FORMATS : "");
-  const outcome = compileWording(session, unit, needs, first);
+/** Gives the files these texts and compiles the units until one fails. */
+function compileEach(
+  session: Session,
+  { sources, units }: ProgramSources,
+  texts: readonly string[],
+  compile: (unit: SourceFile) => UnitOutcome,
+): UnitOutcome {
+  sources.forEach(({ name }, index) => session.setSource({ name, bytes: Buffer.from(texts[index] ?? "", "latin1") }));
+  const logs: Uint8Array[] = [];
+  const ok = units.every((unit) => {
+    const outcome = compile(unit);
+    logs.push(Buffer.from(latin1(outcome.bytes).replace(OWN_HEADER, ""), "latin1"));
+    return outcome.ok;
+  });
+  return { ok, bytes: Buffer.concat(logs) };
+}
+
+/** clang writes `./` before a header that it finds next to the source. */
+const OWN_HEADER = /^\.\/(?=[^-])/gm;
+
+function withOriginalPlaces(log: Uint8Array, { sources }: ProgramSources, texts: readonly string[]): Uint8Array {
+  return sources.reduce((each, source, at) => withOwnPlaces(each, source.name, textOf(source), texts[at] ?? ""), log);
+}
+
+/** @param fits whether formats must follow the sizes of their arguments. They also do if the compiler sees a mismatch. */
+function compileFitted(session: Session, unit: SourceFile, needs: Needs, prologue: string, fits: boolean): UnitOutcome {
+  const outcome = compileWording(session, unit, needs, prologue + (fits ? FITTED_FORMATS : ""));
   if (!outcome.ok || fits || !hasMisfits(outcome.bytes)) return outcome;
   const fitted = compileWording(session, unit, needs, prologue + FITTED_FORMATS);
-  // The object is that of the last attempt.
+  // The object file is that of the last attempt.
   return fitted.ok ? fitted : compileWording(session, unit, needs, prologue);
 }
 
@@ -127,7 +171,7 @@ function fallbacks(
     const source = textOf(current(session, unit));
     const changed = change(source, Buffer.from(log).toString("latin1"));
     if (changed === undefined) return undefined;
-    session.files.addFile(session.files.root, unit.name, Buffer.from(changed, "latin1"));
+    session.setSource({ name: unit.name, bytes: Buffer.from(changed, "latin1") });
     return withPrologue(usual, names);
   };
   const assignArrays = rewrite((source, log) => {
@@ -141,8 +185,11 @@ function fallbacks(
     (standard === OLDEST && maybeOlder(log))
       ? withPrologue({ ...exact, standard }, [])
       : undefined;
+  const evaluating = (evaluationSteps: number) => (log: Uint8Array) =>
+    neededMoreSteps(log) ? { ...usual, evaluationSteps } : undefined;
   return [
-    (log) => (neededMoreSteps(log) ? { ...usual, evaluates: true } : undefined),
+    evaluating(EVALUATION_STEPS_MORE),
+    evaluating(EVALUATION_STEPS_MANY),
     rewrite(withoutGnuDialect),
     (log) => {
       if (!readsPointers(log)) return undefined;

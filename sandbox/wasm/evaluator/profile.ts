@@ -1,7 +1,7 @@
 /** Everything that decides a run of the embedded sandbox, and its hash (protocol.md §7). */
 import { createHash } from "node:crypto";
 import { profileHash } from "../../../src/model/judge-profile.ts";
-import type { Language } from "../../../src/model/language.ts";
+import { EMBEDDED_LANGUAGES, type Language } from "../../../src/model/language-table.ts";
 import type { JudgeProfile } from "../../sandbox.ts";
 import {
   COST_PER_VIRTUAL_MS,
@@ -14,7 +14,7 @@ import {
 import { JUDGING_VERSION } from "../../judging/index.ts";
 import { STACK_BYTES_MAX, WASI_VERSION } from "../wasi/index.ts";
 
-export const SANDBOX_LANGUAGES: readonly Language[] = ["c", "cpp", "python3", "javascript", "typescript"];
+export const SANDBOX_LANGUAGES: readonly Language[] = EMBEDDED_LANGUAGES;
 
 /** @param toolchainParts names and hashes of compilers and runtimes. */
 export function judgeProfile(toolchainParts: Readonly<Record<string, string>>): JudgeProfile {

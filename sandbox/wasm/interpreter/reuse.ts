@@ -3,7 +3,8 @@
  * two programs everything that a program can change gets the value that it had before the first one, so a program finds the same
  * instance as in a new one; where that is not possible, the instance is dropped.
  */
-import { type Cursor, EXTERNAL, HEADER_BYTES, leb128, SECTION, sectionsOf } from "./binary.ts";
+import { EXTERNAL, HEADER_BYTES, leb, SECTION, sectionsOf } from "../binary/module.ts";
+import type { Reader } from "../binary/reader.ts";
 import { resetToSnapshot, type Snapshot } from "./snapshot.ts";
 
 const PREFIX = "state.";
@@ -21,72 +22,72 @@ export function exposeState(module: Uint8Array): Uint8Array {
     counts[kind] = index + 1;
     if (!isState) return;
     const name = new TextEncoder().encode(`${PREFIX}${kind}.${index}`);
-    exported.push(leb128(name.length), name, Uint8Array.of(kind), leb128(index));
+    exported.push(Uint8Array.from(leb(name.length)), name, Uint8Array.of(kind), Uint8Array.from(leb(index)));
   };
   const parts: Uint8Array[] = [module.subarray(0, HEADER_BYTES)];
-  for (const { id, cursor, end, whole } of sectionsOf(module)) {
-    if (id === SECTION.import) for (let left = cursor.u32(); left > 0; left -= 1) found(skipImport(cursor), false);
+  for (const { id, reader, end, whole } of sectionsOf(module)) {
+    if (id === SECTION.import) for (let left = reader.u32(); left > 0; left -= 1) found(skipImport(reader), false);
     if (id === SECTION.table)
-      for (let left = cursor.u32(); left > 0; left -= 1) {
-        cursor.byte();
-        skipLimits(cursor);
+      for (let left = reader.u32(); left > 0; left -= 1) {
+        reader.byte();
+        skipLimits(reader);
         found(EXTERNAL.table, counts[EXTERNAL.table] !== 0);
       }
     if (id === SECTION.memory)
-      for (let left = cursor.u32(); left > 0; left -= 1) {
-        skipLimits(cursor);
+      for (let left = reader.u32(); left > 0; left -= 1) {
+        skipLimits(reader);
         found(EXTERNAL.memory, counts[EXTERNAL.memory] !== 0);
       }
     if (id === SECTION.global)
-      for (let left = cursor.u32(); left > 0; left -= 1) {
-        cursor.byte();
-        found(EXTERNAL.global, cursor.byte() === MUTABLE);
-        skipConstant(cursor);
+      for (let left = reader.u32(); left > 0; left -= 1) {
+        reader.byte();
+        found(EXTERNAL.global, reader.byte() === MUTABLE);
+        skipConstant(reader);
       }
     if (id === SECTION.export) {
-      const kept = cursor.u32();
+      const kept = reader.u32();
       const body = Buffer.concat([
-        leb128(kept + exported.length / 4),
-        module.subarray(cursor.offset, end),
+        Uint8Array.from(leb(kept + exported.length / 4)),
+        module.subarray(reader.offset, end),
         ...exported,
       ]);
-      parts.push(Uint8Array.of(id), leb128(body.length), body);
+      parts.push(Uint8Array.of(id), Uint8Array.from(leb(body.length)), body);
     } else parts.push(whole);
   }
   return Buffer.concat(parts);
 }
 
 /** @returns its kind. */
-function skipImport(cursor: Cursor): number {
-  cursor.name();
-  cursor.name();
-  const kind = cursor.byte();
-  if (kind === EXTERNAL.function) cursor.u32();
-  else if (kind === EXTERNAL.memory) skipLimits(cursor);
+function skipImport(reader: Reader): number {
+  reader.name();
+  reader.name();
+  const kind = reader.byte();
+  if (kind === EXTERNAL.function) reader.u32();
+  else if (kind === EXTERNAL.memory) skipLimits(reader);
   else {
     // A tag's attribute and its type, a global's type and whether it is mutable, a table's type.
-    cursor.byte();
-    if (kind === EXTERNAL.table) skipLimits(cursor);
-    else cursor.u32();
+    reader.byte();
+    if (kind === EXTERNAL.table) skipLimits(reader);
+    else reader.u32();
   }
   return kind;
 }
 
-function skipLimits(cursor: Cursor): void {
-  const hasMaximum = (cursor.byte() & 1) !== 0;
-  cursor.u32();
-  if (hasMaximum) cursor.u32();
+function skipLimits(reader: Reader): void {
+  const hasMaximum = (reader.byte() & 1) !== 0;
+  reader.u32();
+  if (hasMaximum) reader.u32();
 }
 
 const CONSTANT = { i32: 0x41, i64: 0x42, f32: 0x43, f64: 0x44, global: 0x23, nothing: 0xd0, end: 0x0b } as const;
 
 /** One constant and the end: all that interpreters' globals begin with. */
-function skipConstant(cursor: Cursor): void {
-  const opcode = cursor.byte();
-  if (opcode === CONSTANT.f32) cursor.offset += 4;
-  else if (opcode === CONSTANT.f64) cursor.offset += 8;
-  else while (cursor.byte() > 127);
-  if (cursor.byte() !== CONSTANT.end) throw new RangeError("a global begins with more than a constant");
+function skipConstant(reader: Reader): void {
+  const opcode = reader.byte();
+  if (opcode === CONSTANT.f32) reader.offset += 4;
+  else if (opcode === CONSTANT.f64) reader.offset += 8;
+  else while (reader.byte() > 127);
+  if (reader.byte() !== CONSTANT.end) throw new RangeError("a global begins with more than a constant");
 }
 
 /** An instance's state before its first program, beside its memory. */

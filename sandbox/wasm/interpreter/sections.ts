@@ -6,7 +6,8 @@
  * WebAssembly core specification 2.0, §5.5.
  */
 import { BRANCH_HINTS } from "../meter/index.ts";
-import { type Cursor, HEADER_BYTES, leb128, SECTION, sectionsOf } from "./binary.ts";
+import { HEADER_BYTES, leb, SECTION, sectionsOf } from "../binary/module.ts";
+import type { Reader } from "../binary/reader.ts";
 
 export interface Slimming {
   readonly keepExport: (name: string) => boolean;
@@ -17,23 +18,23 @@ export interface Slimming {
 /** @throws RangeError when the module is cut short. */
 export function slim(module: Uint8Array, slimming: Slimming): Uint8Array {
   const parts: Uint8Array[] = [module.subarray(0, HEADER_BYTES)];
-  for (const { id, cursor, whole } of sectionsOf(module)) {
+  for (const { id, reader, whole } of sectionsOf(module)) {
     const isData = id === SECTION.data || id === SECTION.dataCount;
-    if (id === SECTION.export) parts.push(...exportSection(cursor, slimming.keepExport));
-    else if (id === SECTION.custom ? cursor.name() === BRANCH_HINTS : !(isData && slimming.dropData)) parts.push(whole);
+    if (id === SECTION.export) parts.push(...exportSection(reader, slimming.keepExport));
+    else if (id === SECTION.custom ? reader.name() === BRANCH_HINTS : !(isData && slimming.dropData)) parts.push(whole);
   }
   return Buffer.concat(parts);
 }
 
-function exportSection(cursor: Cursor, keep: (name: string) => boolean): Uint8Array[] {
+function exportSection(reader: Reader, keep: (name: string) => boolean): Uint8Array[] {
   const kept: Uint8Array[] = [];
-  for (let left = cursor.u32(); left > 0; left -= 1) {
-    const start = cursor.offset;
-    const name = cursor.name();
-    cursor.byte();
-    cursor.u32();
-    if (keep(name)) kept.push(cursor.module.subarray(start, cursor.offset));
+  for (let left = reader.u32(); left > 0; left -= 1) {
+    const start = reader.offset;
+    const name = reader.name();
+    reader.byte();
+    reader.u32();
+    if (keep(name)) kept.push(reader.bytes.subarray(start, reader.offset));
   }
-  const body = Buffer.concat([leb128(kept.length), ...kept]);
-  return [Uint8Array.of(SECTION.export), leb128(body.length), body];
+  const body = Buffer.concat([Uint8Array.from(leb(kept.length)), ...kept]);
+  return [Uint8Array.of(SECTION.export), Uint8Array.from(leb(body.length)), body];
 }

@@ -78,6 +78,7 @@ function boot(module: WebAssembly.Module, guest: string, meter: MeterPort): Snap
     js,
     host: {
       charge: () => {},
+      inputSize: () => 0,
       read: () => new Uint8Array(0),
       write: () => {},
       file: () => undefined,

@@ -123,8 +123,10 @@ function executeOnce(job: Job, body: (running: Running) => RunStatus): Validator
     onRejection: (promise, reason, handled) => rejections.note(promise, reason, handled),
     host: {
       charge: (fuel) => accountOf().charge(fuel),
-      read: (max) => {
+      inputSize: () => (job.io === undefined ? input.stdin.length : -1),
+      read: (max, position) => {
         if (job.io !== undefined) return job.io.read(Math.min(max, 65_536));
+        if (position !== undefined) return input.stdin.subarray(position, position + max);
         const part = input.stdin.subarray(stdinRead, stdinRead + max);
         stdinRead += part.length;
         return part;
@@ -143,7 +145,11 @@ function executeOnce(job: Job, body: (running: Running) => RunStatus): Validator
   bound.account = account;
   const status = withQuickStart(() => account.settle(() => body({ job, js, internal, account, rejections })));
   job.code.learn(js.instance);
-  return { ...account.outcome(status, js.guest.size - STACK_BYTES), writtenFiles: files.written() };
+  return {
+    ...account.outcome(status, js.guest.size - STACK_BYTES),
+    ...files.missed.report,
+    writtenFiles: files.written(),
+  };
 }
 
 /** Runs the main program and then the event loop, until nothing is left or the program ends itself. */

@@ -1,18 +1,24 @@
 /** The few files that a JavaScript program sees: its sources; for validators also what they were given and what they write. */
 import type { RunInput } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
+import { MissedFiles } from "../interpreter/missed-files.ts";
+import { BoundedOutput } from "../interpreter/program-io.ts";
 
 /** What an entry counts for beside its content, so that many empty ones are bounded as well. */
 const ENTRY_BYTES = 256;
 
 export class Files {
+  readonly missed: MissedFiles;
+  readonly #directory: string;
   readonly #readable = new Map<string, Uint8Array>();
-  readonly #written = new Map<string, Uint8Array>();
+  readonly #written = new Map<string, BoundedOutput>();
   readonly #writableDirectory: string | undefined;
   readonly #bytesMax: number;
   #bytes = 0;
 
   constructor(sources: readonly SourceFile[], directory: string, input: RunInput, bytesMax: number) {
+    this.#directory = directory;
+    this.missed = new MissedFiles(`${directory}/`);
     for (const { name, bytes } of sources) this.#readable.set(`${directory}/${name}`, bytes);
     for (const [path, bytes] of Object.entries(input.files ?? {})) this.#readable.set(path, bytes);
     this.#writableDirectory = input.writableDirectory?.replace(/\/*$/, "/");
@@ -20,32 +26,35 @@ export class Files {
     for (const [path, bytes] of Object.entries(input.writtenFiles ?? {})) this.store(path, bytes, false);
   }
 
-  read(path: string): Uint8Array | undefined {
-    return (
-      this.#written.get(path) ??
-      this.#written.get(`/program/${path}`) ??
-      this.#readable.get(path) ??
-      this.#readable.get(`/program/${path}`)
-    );
+  read(name: string): Uint8Array | undefined {
+    const path = this.#pathOf(name);
+    const bytes = this.#written.get(path)?.bytes() ?? this.#readable.get(path);
+    if (bytes === undefined) this.missed.add(path);
+    return bytes;
   }
 
-  /** @returns false where nothing may be written, or no more. */
+  /** @returns false if the file is not writable or the limit is reached. */
   store(name: string, bytes: Uint8Array, append: boolean): boolean {
-    const path = name.startsWith("/") ? name : `/program/${name.replace(/^(?:\.\/)+/, "")}`;
-    if (this.#writableDirectory === undefined || !path.startsWith(this.#writableDirectory)) return false;
-    if (path.includes("..")) return false;
-    const before = append ? (this.#written.get(path) ?? new Uint8Array(0)) : new Uint8Array(0);
-    this.#bytes += bytes.length + ENTRY_BYTES;
+    const path = this.#pathOf(name);
+    if (this.#writableDirectory === undefined || !path.startsWith(this.#writableDirectory) || path.includes("..")) {
+      this.missed.add(path);
+      return false;
+    }
+    const before = append ? this.#written.get(path) : undefined;
+    this.#bytes += bytes.length + (before === undefined ? ENTRY_BYTES : 0);
     if (this.#bytes > this.#bytesMax) return false;
-    const whole = new Uint8Array(before.length + bytes.length);
-    whole.set(before);
-    whole.set(bytes, before.length);
-    this.#written.set(path, whole);
-    return true;
+    const file = before ?? new BoundedOutput(this.#bytesMax);
+    this.#written.set(path, file);
+    return file.append(bytes);
   }
 
   /** By absolute path, in order of path. */
   written(): Readonly<Record<string, Uint8Array>> {
-    return Object.fromEntries([...this.#written].sort(([a], [b]) => (a < b ? -1 : 1)));
+    const sorted = [...this.#written].sort(([a], [b]) => (a < b ? -1 : 1));
+    return Object.fromEntries(sorted.map(([path, file]) => [path, file.bytes()]));
+  }
+
+  #pathOf(name: string): string {
+    return name.startsWith("/") ? name : `${this.#directory}/${name.replace(/^(?:\.\/)+/, "")}`;
   }
 }

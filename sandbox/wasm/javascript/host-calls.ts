@@ -8,7 +8,10 @@ export const FUEL_PER_BYTE = 20;
 
 export interface JavaScriptHost {
   charge(fuel: number): void;
-  read(max: number): Uint8Array;
+  /** Reads standard input. With a position, it reads there and leaves the stream's own position alone. */
+  read(max: number, position: number | undefined): Uint8Array;
+  /** The size of standard input, or -1 if it is a pipe. */
+  inputSize(): number;
   write(fd: 1 | 2, bytes: Uint8Array): void;
   file(path: string): Uint8Array | undefined;
   /** @returns false where nothing may be written. */
@@ -29,6 +32,7 @@ export const HOST_CALLS = [
   "evaluate",
   "exit",
   "file",
+  "inputSize",
   "isModule",
   "now",
   "read",
@@ -52,6 +56,7 @@ export function hostCall(js: QuickJs, host: JavaScriptHost, letter: number, coun
     index < count ? (js.guest.u32(list + index * 4) as Value) : undefined;
   const first = argument(0);
   if (call === "now") return js.newNumber(host.nowMs());
+  if (call === "inputSize") return js.newNumber(host.inputSize());
   if (first === undefined || call === undefined) return js.undefined;
   const second = argument(1);
   const third = argument(2);
@@ -92,7 +97,8 @@ export function hostCall(js: QuickJs, host: JavaScriptHost, letter: number, coun
           : "qjs_get_false",
       );
     case "read": {
-      const bytes = host.read(Math.max(0, Math.min(0x7fffffff, Math.trunc(js.numberOf(first)) || 0)));
+      const natural = (value: Value): number => Math.max(0, Math.min(0x7fffffff, Math.trunc(js.numberOf(value)) || 0));
+      const bytes = host.read(natural(first), second === undefined ? undefined : natural(second));
       host.charge(bytes.length * FUEL_PER_BYTE);
       return js.newBytes(bytes);
     }

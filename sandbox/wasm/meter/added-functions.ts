@@ -4,7 +4,7 @@ import type { FunctionType } from "./module-shape.ts";
 import { OP } from "./opcodes.ts";
 import type { CanonicalHelper } from "./plan.ts";
 import { EMPTY_BLOCK, TYPE, writeCanonical, writeStopIfOut } from "./snippets.ts";
-import { Writer } from "./writer.ts";
+import { Writer } from "../binary/writer.ts";
 
 /** Why a run was stopped, in the `stop` global; 0 while it runs. */
 export const STOP = {

@@ -10,7 +10,7 @@ import type { CostTable } from "./cost-table.ts";
 import { countedLoop, independentRounds, RecentInstructions } from "./counted-loop.ts";
 import { skipDead } from "./dead-code.ts";
 import { EntryCheck } from "./entry-check.ts";
-import { beyondBound, malformed, unsupported } from "./errors.ts";
+import { beyondBound, malformed, unsupported } from "../binary/errors.ts";
 import { readBlockType, refuse, skipImmediate, skipNumericImmediate } from "./immediates.ts";
 import { ACCESS_BITS, LocalityAnalyzer } from "./locality.ts";
 import { isVector, type ModuleShape, readValueType } from "./module-shape.ts";
@@ -28,7 +28,7 @@ import {
 } from "./opcodes.ts";
 import { type OpcodeCosts, opcodeCosts } from "./opcode-costs.ts";
 import { EDIT, operandAboveAddress, OPERAND_ABOVE_ADDRESS, type FunctionPlan, type PlanBuffer } from "./plan.ts";
-import { Reader } from "./reader.ts";
+import { Reader } from "../binary/reader.ts";
 import { localOnTop, StoreGroups } from "./store-group.ts";
 
 /** V8 allows 50,000 locals; some are left for the meter. */

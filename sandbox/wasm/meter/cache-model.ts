@@ -9,7 +9,7 @@
 import type { CacheCosts } from "./cost-table.ts";
 import { OP } from "./opcodes.ts";
 import { EMPTY_BLOCK, TYPE } from "./snippets.ts";
-import { Writer } from "./writer.ts";
+import { Writer } from "../binary/writer.ts";
 
 /** Lines, as a power of two of bytes. */
 const LINE_SHIFT = 6;

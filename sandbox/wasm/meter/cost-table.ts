@@ -72,7 +72,7 @@ export interface CostTable {
 }
 
 /** Goes up whenever a figure below changes. */
-export const COST_TABLE_VERSION = 6;
+export const COST_TABLE_VERSION = 7;
 /** 0.01 ns each. */
 export const COST_PER_VIRTUAL_MS = 100_000_000;
 
@@ -113,12 +113,18 @@ export const COST_TABLE: CostTable = {
     tableGrow: 500_000_000,
   },
   steadyPercent: 59,
-  bulkUnits: 96,
+  bulkUnits: 48,
   bulkShift: 4,
   scattered: { beyondNear: 900, beyondFar: 5_875 },
   chained: { beyondNear: 5_989, beyondFar: 6_160 },
   growPage: 500_000,
   hostCall: 5_000,
+};
+
+/** For the instructions of a function that has a fixed price. */
+export const FREE_COST_TABLE: CostTable = {
+  ...COST_TABLE,
+  instructions: Object.fromEntries(COST_CLASSES.map((name) => [name, 0])) as CostTable["instructions"],
 };
 
 /** For QuickJS, metered without caches, whose rate was fitted to these figures; and the start of CPython's. */

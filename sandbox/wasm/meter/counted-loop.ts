@@ -8,7 +8,7 @@
 import { skipInstruction } from "./immediates.ts";
 import type { ModuleShape } from "./module-shape.ts";
 import { OP } from "./opcodes.ts";
-import { Reader } from "./reader.ts";
+import { Reader } from "../binary/reader.ts";
 
 export interface CountedLoop {
   /** What each round costs. */

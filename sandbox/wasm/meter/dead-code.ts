@@ -2,7 +2,7 @@
 import { skipInstruction } from "./immediates.ts";
 import type { ModuleShape } from "./module-shape.ts";
 import { OP } from "./opcodes.ts";
-import type { Reader } from "./reader.ts";
+import type { Reader } from "../binary/reader.ts";
 
 /** Reads on to the instruction that ends the current frame or one of its arms. */
 export function skipDead(reader: Reader, shape: ModuleShape): void {

@@ -20,7 +20,7 @@ import { ACCESS, ACCESS_BITS } from "./locality.ts";
 import { EDIT, OPERAND_ABOVE_ADDRESS, type FunctionPlan, type PlanBuffer, type StoreGroup } from "./plan.ts";
 import { CANONICAL_F32, CANONICAL_F64, EMPTY_BLOCK, TYPE, writeCanonical } from "./snippets.ts";
 import { GROUPED } from "./store-group.ts";
-import { Writer } from "./writer.ts";
+import { Writer } from "../binary/writer.ts";
 
 /** Indices of what the meter adds to the module. */
 export interface MeterIndices {

@@ -1,8 +1,8 @@
 /** What follows an opcode: read where the meter needs to know it, skipped where it does not. */
-import { malformed, unsupported } from "./errors.ts";
+import { malformed, unsupported } from "../binary/errors.ts";
 import { type ModuleShape, readHeapType, readValueType } from "./module-shape.ts";
 import { IMM, NUMERIC, NUMERIC_TABLE, OP, PLAIN, VECTOR, VECTOR_TABLE } from "./opcodes.ts";
-import type { Reader } from "./reader.ts";
+import type { Reader } from "../binary/reader.ts";
 
 /** An instruction that the meter does not know, or does not let pass. */
 export function refuse(opcode: number): never {

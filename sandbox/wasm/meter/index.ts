@@ -21,9 +21,10 @@ export {
   PYTHON_COST_TABLE,
 } from "./cost-table.ts";
 export { STOP } from "./added-functions.ts";
-export { MeterError } from "./errors.ts";
+export { MeterError } from "../binary/errors.ts";
 export {
   BRANCH_HINTS,
+  type FixedPrice,
   METER_EXPORT,
   METER_VERSION,
   meterModule,

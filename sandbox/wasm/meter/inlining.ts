@@ -8,11 +8,12 @@
  * copies, and is counted so.
  */
 import { readBlockType, skipInstruction } from "./immediates.ts";
-import { type ModuleShape, readModuleShape, readValueType, SECTION } from "./module-shape.ts";
+import { SECTION } from "../binary/module.ts";
+import { type ModuleShape, readModuleShape, readValueType } from "./module-shape.ts";
 import { OP, VECTOR } from "./opcodes.ts";
-import { Reader } from "./reader.ts";
+import { Reader } from "../binary/reader.ts";
 import { EMPTY_BLOCK, TYPE } from "./snippets.ts";
-import { Writer } from "./writer.ts";
+import { Writer } from "../binary/writer.ts";
 
 /** Length of a body that is copied, in bytes of code. */
 const BODY_BYTES_MAX = 320;

@@ -7,12 +7,12 @@
  * same guess on every machine.
  */
 import { skipDead } from "./dead-code.ts";
-import { malformed, unsupported } from "./errors.ts";
+import { malformed, unsupported } from "../binary/errors.ts";
 import { readBlockType, refuse, skipImmediate, skipInstruction, skipNumericImmediate } from "./immediates.ts";
 import type { ModuleShape } from "./module-shape.ts";
 import { IMM, NUMERIC_TABLE, OP, PLAIN, VECTOR, VECTOR_TABLE } from "./opcodes.ts";
 import { combined, converted, fetched, MADE, smallConstant } from "./provenance.ts";
-import { Reader } from "./reader.ts";
+import { Reader } from "../binary/reader.ts";
 
 /** How a load finds its address. */
 export const ACCESS = {

@@ -1,20 +1,21 @@
 /** Puts the metered module together: every section of the original, with the meter's own items after the module's. */
+import { createHash } from "node:crypto";
 import { FunctionAnalyzer } from "./analysis.ts";
 import { stackNeeds } from "./call-graph.ts";
-import { COST_TABLE, type CostTable } from "./cost-table.ts";
+import { COST_TABLE, type CostTable, FREE_COST_TABLE } from "./cost-table.ts";
 import { canonicalFunction, growFunction, importWrapper } from "./added-functions.ts";
 import { probeFunction } from "./cache-model.ts";
 import { type Convention, conventionOf } from "./conventions.ts";
 import { type EmissionContext, FunctionEmitter } from "./emission.ts";
-import { beyondBound, malformed, unsupported } from "./errors.ts";
+import { beyondBound, malformed, unsupported } from "../binary/errors.ts";
 import { inlineRecursion } from "./inlining.ts";
-import { type ModuleShape, readModuleShape, SECTION } from "./module-shape.ts";
+import { type ModuleShape, readModuleShape } from "./module-shape.ts";
 import { type FunctionPlan, PlanBuffer } from "./plan.ts";
-import { Reader } from "./reader.ts";
+import { EXTERNAL, SECTION } from "../binary/module.ts";
+import { Reader } from "../binary/reader.ts";
 import {
   type AddedExport,
   elementSection,
-  EXTERNAL,
   exportSection,
   globalSection,
   memorySection,
@@ -22,7 +23,7 @@ import {
   tableSection,
   TypeAdditions,
 } from "./sections.ts";
-import { Writer } from "./writer.ts";
+import { Writer } from "../binary/writer.ts";
 
 /** What the host finds in a metered module's exports, beside the module's own. */
 export const METER_EXPORT = {
@@ -41,7 +42,7 @@ export const METER_EXPORT = {
 } as const;
 
 /** Part of the judge profile: goes up whenever the same module would be rewritten to count differently. */
-export const METER_VERSION = 10;
+export const METER_VERSION = 11;
 
 /** The custom section that tells the engine which of the meter's branches are hardly ever taken. */
 export const BRANCH_HINTS = "metadata.code.branch_hint";
@@ -58,7 +59,17 @@ export const MODULE_BYTES_MAX = 192 * 1024 * 1024;
 const lastAtWork: object[] = [];
 const KEPT_MODULE_BYTES_MAX = 1024 * 1024;
 
+/** A trusted function whose every call costs the same, whatever it executes. It must call nothing and always return. */
+export interface FixedPrice {
+  readonly name: string;
+  /** The length and the SHA-256 of its body. */
+  readonly bytes: number;
+  readonly hash: string;
+  readonly cost: number;
+}
+
 export interface MeterOptions {
+  readonly fixedPrices?: readonly FixedPrice[];
   readonly costs?: CostTable;
   /**
    * Charge accesses that wait for memory by a model of caches (default). The model starts empty with each instance: without
@@ -99,7 +110,15 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   const addressTaken = findAddressTaken(shape, sections);
   const plans = new PlanBuffer();
   const analyzer = new FunctionAnalyzer({ shape, plans, costs, addressTaken, caches: options.caches ?? true });
-  const functions = analyzeFunctions(shape, analyzer);
+  let free: FunctionAnalyzer | undefined;
+  const functions = analyzeFunctions(shape, (index, start, end) => {
+    const price = priceOf(shape.bytes, start, end, options.fixedPrices ?? []);
+    if (price === undefined) return analyzer.analyze(index, start, end);
+    free ??= new FunctionAnalyzer({ shape, plans, costs: FREE_COST_TABLE, addressTaken, caches: false });
+    const plan = free.analyze(index, start, end);
+    plans.regionCosts[plan.entryRegion] = price;
+    return plan;
+  });
   // After our own reading, which names what is not allowed more clearly than the engine does.
   if (!valid) malformed("it does not validate");
 
@@ -175,7 +194,16 @@ function findAddressTaken(shape: ModuleShape, sections: ReadonlyMap<number, Uint
   return taken;
 }
 
-function analyzeFunctions(shape: ModuleShape, analyzer: FunctionAnalyzer): FunctionPlan[] {
+function priceOf(module: Uint8Array, start: number, end: number, prices: readonly FixedPrice[]): number | undefined {
+  if (!prices.some(({ bytes }) => bytes === end - start)) return undefined;
+  const found = createHash("sha256").update(module.subarray(start, end)).digest("hex");
+  return prices.find(({ hash }) => hash === found)?.cost;
+}
+
+function analyzeFunctions(
+  shape: ModuleShape,
+  analyze: (functionIndex: number, start: number, end: number) => FunctionPlan,
+): FunctionPlan[] {
   const section = shape.sections.get(SECTION.code);
   const defined = shape.functionTypes.length - shape.importedFunctionCount;
   if (section === undefined) {
@@ -189,7 +217,7 @@ function analyzeFunctions(shape: ModuleShape, analyzer: FunctionAnalyzer): Funct
     const size = reader.u32();
     const start = reader.offset;
     reader.skip(size);
-    functions.push(analyzer.analyze(shape.importedFunctionCount + i, start, reader.offset));
+    functions.push(analyze(shape.importedFunctionCount + i, start, reader.offset));
   }
   return functions;
 }

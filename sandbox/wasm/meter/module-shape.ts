@@ -2,25 +2,9 @@
  * The parts of a WebAssembly module that the meter must understand: types, imports, and which function, global, table
  * or memory has which index. Everything it does not understand is refused, so that nothing can hide there.
  */
-import { beyondBound, malformed, unsupported } from "./errors.ts";
-import { Reader } from "./reader.ts";
-
-export const SECTION = {
-  custom: 0,
-  type: 1,
-  import: 2,
-  function: 3,
-  table: 4,
-  memory: 5,
-  global: 6,
-  export: 7,
-  start: 8,
-  element: 9,
-  code: 10,
-  data: 11,
-  dataCount: 12,
-  tag: 13,
-} as const;
+import { beyondBound, malformed, unsupported } from "../binary/errors.ts";
+import { Reader } from "../binary/reader.ts";
+import { SECTION } from "../binary/module.ts";
 
 /** A value type in the binary format; more than one byte for references to a named heap type. */
 export type ValueType = Uint8Array;

@@ -1,6 +1,6 @@
 /** How regular the values are that a function computes with, judged by the instructions that made them. */
 import { OP } from "./opcodes.ts";
-import type { Reader } from "./reader.ts";
+import type { Reader } from "../binary/reader.ts";
 
 /** What a value was made of, from the least to the most irregular. */
 export const MADE = {

@@ -1,10 +1,11 @@
 /** Sections that the meter writes anew: with its own items after the module's, and functions redirected. */
-import { unsupported } from "./errors.ts";
+import { unsupported } from "../binary/errors.ts";
 import { type ModuleShape, readHeapType, readLimits, readValueType, TABLE_ENTRIES_MAX } from "./module-shape.ts";
 import { OP } from "./opcodes.ts";
-import { Reader } from "./reader.ts";
+import { EXTERNAL } from "../binary/module.ts";
+import { Reader } from "../binary/reader.ts";
 import { TYPE } from "./snippets.ts";
-import { Writer } from "./writer.ts";
+import { Writer } from "../binary/writer.ts";
 
 /** From a function's index to the one that is named in its place. */
 export type Redirect = (functionIndex: number) => number;
@@ -166,8 +167,6 @@ export function globalSection(section: Uint8Array | undefined, redirect: Redirec
   for (let i = 0; i < 2; i++) out.ops(0x7f, 1, OP.i32Const, 0, OP.end);
   return out.finish();
 }
-
-export const EXTERNAL = { function: 0, memory: 2, global: 3 } as const;
 
 export interface AddedExport {
   readonly name: string;

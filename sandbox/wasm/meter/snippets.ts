@@ -1,6 +1,6 @@
 /** Pieces of code that the meter writes in more than one place. */
 import { OP } from "./opcodes.ts";
-import type { Writer } from "./writer.ts";
+import type { Writer } from "../binary/writer.ts";
 
 export const TYPE = { i32: 0x7f, i64: 0x7e, f32: 0x7d, f64: 0x7c, v128: 0x7b } as const;
 export const EMPTY_BLOCK = 0x40;

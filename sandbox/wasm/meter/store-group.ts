@@ -8,7 +8,7 @@
  */
 import { OP } from "./opcodes.ts";
 import { EDIT, type PlanBuffer } from "./plan.ts";
-import { Reader } from "./reader.ts";
+import { Reader } from "../binary/reader.ts";
 
 /** The argument of `EDIT.groupStore`: the number of the kept address, and with it: */
 export const GROUPED = {

@@ -11,11 +11,13 @@ import { slim } from "../interpreter/sections.ts";
 import { decodeSnapshot, encodeSnapshot, type Snapshot, takeSnapshot } from "../interpreter/snapshot.ts";
 import { type DirectoryNode, FileSystem, readOnlyTree } from "./file-system.ts";
 import { Interpreter } from "./interpreter.ts";
+import { readOwnModules } from "./own-modules.ts";
 import { LIBRARY_DIRECTORY, PRELUDE } from "./prelude.ts";
 import { readLibrary } from "./standard-library.ts";
+import { widenLong } from "./wide-long.ts";
 
 /** Raised whenever anything here changes what a snapshot holds. */
-const SNAPSHOT_VERSION = "2";
+const SNAPSHOT_VERSION = "3";
 
 /** More than a start-up takes by far; a start-up that needs more is broken. */
 const BOOT_FUEL = 1e15;
@@ -69,13 +71,18 @@ export function pythonParts(): Readonly<Record<string, string>> {
 }
 
 function ingredients(wasm: Uint8Array, zip: Uint8Array): readonly string[] {
-  return [SNAPSHOT_VERSION, sha256(wasm), sha256(zip), PRELUDE, ENVIRONMENT.join("\0")];
+  const modules = sha256(...[...readOwnModules()].flat());
+  return [SNAPSHOT_VERSION, sha256(wasm), sha256(zip), modules, PRELUDE, ENVIRONMENT.join("\0")];
 }
 
 export function preparePython(cache: DiskCache, meter: MeterPort): PreparedPython {
   const { wasm, zip } = readDistribution();
   const key = sha256(meter.version, ...ingredients(wasm, zip));
-  const library = readOnlyTree(readLibrary(zip));
+  const own = Array.from(
+    readOwnModules(),
+    ([path, bytes]) => [path, { size: bytes.length, unpack: () => bytes }] as const,
+  );
+  const library = readOnlyTree(new Map([...readLibrary(zip), ...own]));
   const metered = (): Uint8Array => meter.instrument(slim(wasm, { keepExport: isUsed, dropData: false }));
   let bootModule: Uint8Array | undefined;
   const runModule = cache.readOrMake(`python-module-${key}`, () => {
@@ -114,6 +121,7 @@ function boot(module: WebAssembly.Module, library: DirectoryNode, meter: MeterPo
     exit: (code) => fail(`exit ${code}`),
   });
   meter.gauge(interpreter.instance).reset(BOOT_FUEL, BOOT_MEMORY_BYTES);
+  widenLong(interpreter.guest.all());
   interpreter.call("emscripten_stack_init");
   interpreter.registerTrampoline();
   interpreter.call("__wasm_call_ctors");

@@ -1,5 +1,6 @@
 /** Runs Python programs: each finds the CPython of a snapshot, in a new instance or in one that was used and reset. */
 import type { Program, RunInput, RunLimits, RunOutcome, RunStatus, ValidatorOutcome } from "../../engine.ts";
+import { isLibraryFile } from "../../judging/libraries.ts";
 import { DiskCache } from "../interpreter/disk-cache.ts";
 import { type InterpreterOptions, type InterpreterSettings, settingsOf } from "../interpreter/options.ts";
 import { COST_PER_VIRTUAL_MS, COST_TABLE } from "../meter/index.ts";
@@ -208,7 +209,7 @@ class Execution {
     });
     const outcome = ledger().outcome(status, interpreter.guest.size);
     this.#instances.giveBack(instance);
-    return { ...outcome, writtenFiles: files.filesBelow(input.writableDirectory) };
+    return { ...outcome, ...files.missed.report, writtenFiles: files.filesBelow(input.writableDirectory) };
   }
 }
 
@@ -217,7 +218,8 @@ function placeInput(files: FileSystem, command: Command, program: PythonProgram,
   // A submission that may write files does so beside its sources.
   const writesBeside = input.writableDirectory === `${PROGRAM_DIRECTORY}/`;
   files.addDirectory(PROGRAM_DIRECTORY, { writable: writesBeside });
-  for (const { name, bytes } of program.sources) files.addFile(`${PROGRAM_DIRECTORY}/${name}`, bytes);
+  for (const source of program.sources)
+    files.addFile(`${isLibraryFile(source) ? "" : PROGRAM_DIRECTORY}/${source.name}`, source.bytes);
   for (const [path, bytes] of Object.entries(input.files ?? {})) files.addFile(path, bytes);
   if (input.writableDirectory !== undefined && !writesBeside)
     files.addDirectory(input.writableDirectory, { writable: true });

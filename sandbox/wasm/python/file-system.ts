@@ -2,7 +2,9 @@
  * What a Python program sees of files: the standard library and its own sources, read-only; the standard streams under
  * `/dev`; for validators also the files they were given and one writable directory in memory. Nothing of the host.
  */
+import { MissedFiles } from "../interpreter/missed-files.ts";
 import { ERRNO, SystemCallError } from "./errno.ts";
+import { PROGRAM_DIRECTORY } from "./prelude.ts";
 import type { PackedFile } from "./standard-library.ts";
 
 /** Open files at once, beyond the three standard streams. */
@@ -92,6 +94,7 @@ export class FileSystem {
   #inodeNext = RUN_INODE_FIRST;
   #writtenBytes = 0;
   cwd = "/";
+  readonly missed = new MissedFiles(`${PROGRAM_DIRECTORY}/`);
 
   /** @param stdin the whole input, which can then be rewound as a file can; undefined for a pipe. */
   constructor(limits: FileSystemLimits, stdin: Uint8Array | undefined) {
@@ -261,6 +264,7 @@ export class FileSystem {
       if ((flags & exclusive) === exclusive) throw new SystemCallError(ERRNO.EXIST);
       return node;
     }
+    if ((flags & OPEN.CREATE) === 0 || !parent.writable) this.missed.add(absolute);
     if ((flags & OPEN.CREATE) === 0) throw new SystemCallError(ERRNO.NOENT);
     if (!parent.writable) throw new SystemCallError(ERRNO.ROFS);
     this.#reserve(ENTRY_BYTES);

@@ -2,8 +2,9 @@
  * Python code that becomes part of the snapshot: what is imported beforehand, and the function that runs a program. It
  * is deterministic and runs metered, like everything else.
  */
+import { LIBRARY_FOLDER } from "../../judging/libraries.ts";
 
-/** Paths inside the program's world. */
+/** Paths as the program sees them. */
 export const LIBRARY_DIRECTORY = "/lib/python3.14";
 export const PROGRAM_DIRECTORY = "/program";
 /** What to run: main file and arguments, separated by NUL. */
@@ -48,6 +49,7 @@ export const PREIMPORTED = [
   "re",
   "statistics",
   "string",
+  "sortedcontainers",
   "struct",
   "sys",
   "textwrap",
@@ -67,7 +69,7 @@ export const PRELUDE = String.raw`
 import ${PREIMPORTED.join(", ")}
 
 def _dikast():
-    import sys, os, io, threading, _thread, time, importlib.util
+    import sys, os, io, mmap, threading, _thread, time, importlib.util, _deep_cache
 
     def run_threads_at_once():
         """A thread runs to its end when it is started: enough for programs that want one with a large stack."""
@@ -132,11 +134,12 @@ def _dikast():
 
     class Absent:
         """Says why a well-known package is not there."""
-        packages = frozenset(("matplotlib", "networkx", "numba", "numpy", "pandas", "scipy", "sklearn", "sortedcontainers", "sympy"))
+        packages = frozenset(("matplotlib", "networkx", "numba", "numpy", "pandas", "scipy", "sklearn", "sympy",
+                              "atcoder", "more_itertools"))
         @classmethod
         def find_spec(cls, name, path=None, target=None):
             if path is None and name in cls.packages:
-                raise ModuleNotFoundError(f"No module named {name!r}: this sandbox has the standard library only", name=name)
+                raise ModuleNotFoundError(f"No module named {name!r}: this judge has only the standard library, sortedcontainers and the contest's own library", name=name)
 
     sys.meta_path.append(Absent)
 
@@ -168,6 +171,26 @@ def _dikast():
         loop = module.BaseSelectorEventLoop
         loop._make_self_pipe = loop._close_self_pipe = loop._write_to_self = lambda self: None
 
+    def adapt_mmap(module):
+        """WebAssembly cannot map files, so a mapping of a file is an anonymous one with a copy of its bytes."""
+        class mmap(module.mmap):
+            def __new__(cls, fileno, length, *args, offset=0, **kwargs):
+                if fileno == -1:
+                    return super().__new__(cls, fileno, length, *args, **kwargs)
+                os.lseek(fileno, 0, os.SEEK_CUR)
+                size = os.fstat(fileno).st_size
+                if size == 0 and length == 0:
+                    raise ValueError("cannot mmap an empty file")
+                if offset >= size or offset + length > size:
+                    raise ValueError("mmap length is greater than file size")
+                self = super().__new__(cls, -1, length or size - offset)
+                for at in range(0, len(self), 1 << 20):
+                    self.write(os.pread(fileno, min(1 << 20, len(self) - at), offset + at))
+                self.seek(0)
+                self.size = lambda: size
+                return self
+        module.mmap = mmap
+
     class Adapted:
         """Modules that are changed when a program imports them."""
         changes = {"concurrent.futures.thread": adapt_pools, "asyncio.selector_events": adapt_event_loop}
@@ -188,6 +211,7 @@ def _dikast():
     # A 64-bit Python's value: programs use it as infinity.
     sys.maxsize = 2**63 - 1
     run_threads_at_once()
+    adapt_mmap(mmap)
     sys.modules["resource"] = resource_module()
 
     def standard(fd, mode, name, errors):
@@ -210,6 +234,8 @@ def _dikast():
         path = os.path.join("${PROGRAM_DIRECTORY}", main)
         os.chdir("${PROGRAM_DIRECTORY}")
         sys.path.insert(0, "${PROGRAM_DIRECTORY}")
+        # A contest's own module replaces a built-in equivalent of the same name.
+        sys.path.insert(1, "/${LIBRARY_FOLDER}")
         code = check(path) if command == "check" else execute(path)
         os._exit(code)
 
@@ -234,6 +260,8 @@ def _dikast():
         try:
             with open(path, "rb") as file:
                 source = file.read()
+            if raises_recursion_limit(source):
+                _deep_cache.install()
             exec(compile(source, path, "exec", dont_inherit=True), namespace)
             code = 0
         except SystemExit as error:
@@ -241,6 +269,17 @@ def _dikast():
         except BaseException as error:
             code = report(error)
         return finish(code)
+
+    def raises_recursion_limit(main_source):
+        """Whether the main file or another one (the submission, if a grader runs) may do so."""
+        if b"setrecursionlimit" in main_source:
+            return True
+        for name in os.listdir("."):
+            if name.endswith(".py") and name != sys.argv[0]:
+                with open(name, "rb") as file:
+                    if b"setrecursionlimit" in file.read():
+                        return True
+        return False
 
     def exit_code(error):
         code = error.code
@@ -305,6 +344,15 @@ def _dikast():
                 sys.stdout.flush()
         except BaseException:
             code = code or 120
+        if os.access("${PROGRAM_DIRECTORY}", os.W_OK):
+            # A real exit closes the files that the program left open.
+            import gc
+            for each in gc.get_objects():
+                if isinstance(each, (io.TextIOWrapper, io.BufferedWriter, io.BufferedRandom)):
+                    try:
+                        each.flush()
+                    except (OSError, ValueError):
+                        pass
         try:
             if sys.stderr is not None and not sys.stderr.closed:
                 sys.stderr.flush()

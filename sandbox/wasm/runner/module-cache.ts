@@ -1,5 +1,6 @@
 /** Metered and compiled modules by content, so that the tests of one task (and the next task's) share one compilation. */
 import { createHash } from "node:crypto";
+import { fixedPrices } from "../clang/index.ts";
 import { meterModule } from "../meter/index.ts";
 import { PreparedModule } from "./prepared-module.ts";
 
@@ -12,7 +13,7 @@ const WARMING_ROUNDS = 10;
 
 /** Makes the meter fast before somebody waits for it, with an ordinary module. */
 export function warmMeter(bytes: Uint8Array): void {
-  for (let round = 0; round < WARMING_ROUNDS; round++) meterModule(bytes);
+  for (let round = 0; round < WARMING_ROUNDS; round++) meterModule(bytes, { fixedPrices: fixedPrices() });
 }
 
 export class ModuleCache {
@@ -34,7 +35,7 @@ export class ModuleCache {
       this.#byHash.set(hash, known);
       return known.prepared;
     }
-    const metered = meterModule(bytes);
+    const metered = meterModule(bytes, { fixedPrices: fixedPrices() });
     const prepared = new PreparedModule(metered);
     this.#byHash.set(hash, { prepared, sizeBytes: metered.bytes.length });
     this.#sizeBytes += metered.bytes.length;

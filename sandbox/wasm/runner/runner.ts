@@ -3,6 +3,7 @@ import type { InteractionOutcome, Program, RunInput, RunLimits, Runner, Validato
 import type { ProgramIo } from "../interpreter/program-io.ts";
 import { ConversationSide, createConversation, SIDE } from "./conversation.ts";
 import { createEngines, type EngineOptions, type Engines, runWith } from "./engines.ts";
+import { runWithFileIo } from "./file-io.ts";
 import { type ProgramOf } from "./program-engine.ts";
 import { warmMeter } from "./module-cache.ts";
 import { Peer } from "./peer.ts";
@@ -40,7 +41,7 @@ export class WasmRunner implements Runner {
     this.#options.onRun?.(limits.costMax);
     // Between runs the thread hears what it is told.
     await Promise.resolve();
-    return runWith(this.engines, program, input, limits);
+    return runWithFileIo(program, input, limits, (given, within) => runWith(this.engines, program, given, within));
   }
 
   /** With an ordinary program: the first runs of those that people wait for then take as long as any other. */

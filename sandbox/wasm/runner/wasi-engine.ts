@@ -60,6 +60,7 @@ function runOnce(module: WebAssembly.Module, options: SystemOptions, initialByte
     stdout: system.stdout,
     stderr: system.stderr,
     writtenFiles: system.writtenFiles,
+    ...system.missed.report,
   };
 }
 

@@ -1,4 +1,5 @@
 /** Host functions of descriptors and paths: standard streams, files and directories in memory. */
+import { MissedFiles } from "../interpreter/missed-files.ts";
 import { type Descriptor, FDFLAGS_APPEND, filetypeOf, type Stream, writeFdstat, writeFilestat } from "./descriptors.ts";
 import { ERRNO, type Errno } from "./errno.ts";
 import { type OpenFile, PATH_BYTES_MAX, type RunFiles } from "./files.ts";
@@ -8,7 +9,7 @@ import type { StandardStreams } from "./streams.ts";
 
 /** What host functions charge beside the fixed price of a call: per byte moved, per item looked at. */
 const COST_PER_BYTE = 10;
-/** A read or write of a standard stream, beside the price of every host call: a system call elsewhere, and as slow. */
+/** A read or a write is a system call elsewhere. This is added to the price of every host call. */
 const COST_PER_TRANSFER = 30_000;
 /** A path that is looked up: a system call elsewhere, too. */
 const COST_PER_PATH = 100_000;
@@ -25,13 +26,10 @@ function isOutput(descriptor: Descriptor): boolean {
   return descriptor.type === "stream" && descriptor.fd === 1;
 }
 
-/** Names of the standard streams. What is read from one of them goes on where another has stopped, as with a pipe. */
-const STREAM_PATHS: ReadonlyMap<string, Descriptor> = new Map(
+/** Paths of the standard streams. */
+const STREAM_PATHS: ReadonlyMap<string, Stream["fd"]> = new Map(
   (["stdin", "stdout", "stderr"] as const).flatMap((name, fd) =>
-    [`/dev/${name}`, `/dev/fd/${fd}`, `/proc/self/fd/${fd}`].map((path) => [
-      path,
-      { type: "stream", fd: fd as 0 | 1 | 2 },
-    ]),
+    [`/dev/${name}`, `/dev/fd/${fd}`, `/proc/self/fd/${fd}`].map((path) => [path, fd as Stream["fd"]] as const),
   ),
 );
 
@@ -40,6 +38,7 @@ const unsupported = (): Errno => ERRNO.notsup;
 const readOnly = (): Errno => ERRNO.rofs;
 
 export class DescriptorCalls {
+  readonly missed = new MissedFiles("/");
   readonly #host: GuestHost;
   readonly #streams: StandardStreams;
   readonly #files: RunFiles;
@@ -49,8 +48,14 @@ export class DescriptorCalls {
     this.#host = host;
     this.#streams = streams;
     this.#files = files;
-    for (const fd of [0, 1, 2] as const) this.#descriptors.set(fd, { type: "stream", fd });
+    for (const fd of [0, 1, 2] as const) this.#descriptors.set(fd, this.#standard(fd));
     this.#descriptors.set(ROOT_FD, { type: "directory", path: "/" });
+  }
+
+  /** Opens a standard stream. As on Linux, an input file that is opened again starts at its beginning. */
+  #standard(fd: Stream["fd"]): Descriptor {
+    const file = fd === 0 ? this.#streams.inputFile : undefined;
+    return file === undefined ? { type: "stream", fd } : { type: "file", file, append: false, position: 0 };
   }
 
   functions(): Record<string, (...args: never[]) => Errno> {
@@ -113,7 +118,6 @@ export class DescriptorCalls {
     const descriptor = this.#descriptors.get(fd);
     if (descriptor === undefined) return ERRNO.badf;
     this.#descriptors.delete(fd);
-    if (descriptor.type !== "stream" && fd !== ROOT_FD) this.#files.closed();
     const left = [...this.#descriptors.values()];
     if (isOutput(descriptor) && !left.some(isOutput)) this.#streams.close();
     return ERRNO.success;
@@ -139,7 +143,10 @@ export class DescriptorCalls {
 
   #fdFilestat(fd: number, result: number): Errno {
     const descriptor = this.#descriptors.get(fd);
-    if (descriptor === undefined) return ERRNO.badf;
+    return descriptor === undefined ? ERRNO.badf : this.#describe(descriptor, result);
+  }
+
+  #describe(descriptor: Descriptor, result: number): Errno {
     return writeFilestat(
       this.#host.memory,
       result,
@@ -183,6 +190,8 @@ export class DescriptorCalls {
   #readFile(fd: number, iovs: number, count: number, result: number, offset: number | undefined): Errno {
     const open = this.#file(fd);
     if (typeof open === "number") return open;
+    if (offset !== undefined && offset < 0) return ERRNO.inval;
+    this.#host.charge(COST_PER_TRANSFER);
     const buffers = this.#iovecs(iovs, count);
     if (typeof buffers === "number") return buffers;
     this.#host.memory.setU32(result, 0);
@@ -216,7 +225,7 @@ export class DescriptorCalls {
     const descriptor = this.#descriptors.get(fd);
     if (descriptor === undefined) return ERRNO.badf;
     if (descriptor.type === "directory") return ERRNO.isdir;
-    if (descriptor.type === "stream") this.#host.charge(COST_PER_TRANSFER);
+    this.#host.charge(COST_PER_TRANSFER);
     const buffers = this.#iovecs(iovs, count);
     if (typeof buffers === "number") return buffers;
     this.#host.memory.setU32(result, 0);
@@ -279,16 +288,18 @@ export class DescriptorCalls {
     if (this.#descriptors.size >= DESCRIPTORS_MAX) return ERRNO.mfile;
     const stream = STREAM_PATHS.get(path);
     const opened: Descriptor | Errno =
-      stream ??
-      this.#files.open({
-        path,
-        create: (request.oflags & OFLAGS.creat) !== 0,
-        directory: (request.oflags & OFLAGS.directory) !== 0,
-        exclusive: (request.oflags & OFLAGS.excl) !== 0,
-        truncate: (request.oflags & OFLAGS.trunc) !== 0,
-        append: (request.fdflags & FDFLAGS_APPEND) !== 0,
-        write: (request.rights & RIGHTS_WRITE) !== 0n,
-      });
+      stream !== undefined
+        ? this.#standard(stream)
+        : this.#files.open({
+            path,
+            create: (request.oflags & OFLAGS.creat) !== 0,
+            directory: (request.oflags & OFLAGS.directory) !== 0,
+            exclusive: (request.oflags & OFLAGS.excl) !== 0,
+            truncate: (request.oflags & OFLAGS.trunc) !== 0,
+            append: (request.fdflags & FDFLAGS_APPEND) !== 0,
+            write: (request.rights & RIGHTS_WRITE) !== 0n,
+          });
+    if (opened === ERRNO.noent || opened === ERRNO.rofs) this.missed.add(path);
     if (typeof opened === "number") return opened;
     let next = ROOT_FD + 1;
     while (this.#descriptors.has(next)) next++;
@@ -314,7 +325,8 @@ export class DescriptorCalls {
   #pathFilestat(fd: number, pointer: number, length: number, result: number): Errno {
     const path = this.#path(fd, pointer, length);
     if (typeof path === "number") return path;
-    if (STREAM_PATHS.has(path)) return writeFilestat(this.#host.memory, result, FILETYPE.unknown, 0);
+    const stream = STREAM_PATHS.get(path);
+    if (stream !== undefined) return this.#describe(this.#standard(stream), result);
     const found = this.#files.lookup(path);
     if (found === undefined) return ERRNO.noent;
     if (found === "directory") return writeFilestat(this.#host.memory, result, FILETYPE.directory, 0);

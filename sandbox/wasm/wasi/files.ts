@@ -4,8 +4,6 @@
  */
 import { ERRNO, type Errno } from "./errno.ts";
 
-/** A program that opens more has a leak; bounds what it can make the host hold. */
-const OPEN_FILES_MAX = 256;
 const WRITTEN_FILES_MAX = 64;
 export const PATH_BYTES_MAX = 4096;
 
@@ -43,7 +41,6 @@ export class RunFiles {
   readonly #writableDirectory: string | undefined;
   readonly #writtenBytesMax: number;
   #writtenBytes = 0;
-  #open = 0;
 
   /**
    * @param files by absolute path.
@@ -82,11 +79,9 @@ export class RunFiles {
   }
 
   open(request: OpenRequest): OpenFile | OpenDirectory | Errno {
-    if (this.#open >= OPEN_FILES_MAX) return ERRNO.mfile;
     const found = this.lookup(request.path);
     if (found === "directory") {
       if (request.write || request.create) return ERRNO.isdir;
-      this.#open++;
       return { type: "directory", path: request.path };
     }
     if (found === undefined && !request.create) return ERRNO.noent;
@@ -96,12 +91,7 @@ export class RunFiles {
     if (typeof file === "number") return file;
     if ((request.write || request.truncate) && !file.writable) return ERRNO.rofs;
     if (request.truncate) this.resize(file, 0);
-    this.#open++;
     return { type: "file", file, append: request.append, position: 0 };
-  }
-
-  closed(): void {
-    this.#open--;
   }
 
   #create(path: string): GuestFile | Errno {

@@ -1,6 +1,7 @@
-/** The standard streams: input by pull, from bytes or from another program; output within bounds. */
+/** The standard streams: input from a file or from another program, and output up to its limit. */
 import type { RunInput, RunLimits } from "../../engine.ts";
 import { BoundedOutput, type ProgramIo } from "../interpreter/program-io.ts";
+import type { GuestFile } from "./files.ts";
 
 export interface SystemOptions {
   readonly input: RunInput;
@@ -10,14 +11,14 @@ export interface SystemOptions {
 }
 
 export class StandardStreams {
-  readonly #stdin: Uint8Array;
+  /** Standard input as a file. Undefined if the program talks to another one, through a pipe. */
+  readonly inputFile: GuestFile | undefined;
   readonly #io: ProgramIo | undefined;
   readonly #stdout: BoundedOutput;
   readonly #stderr: BoundedOutput;
-  #offset = 0;
 
   constructor({ input, limits, io }: SystemOptions) {
-    this.#stdin = input.stdin;
+    this.inputFile = io === undefined ? { bytes: input.stdin, length: input.stdin.length, writable: false } : undefined;
     this.#io = io;
     this.#stdout = new BoundedOutput(limits.stdoutBytesMax);
     this.#stderr = new BoundedOutput(limits.stderrBytesMax);
@@ -35,19 +36,12 @@ export class StandardStreams {
     this.#io?.close?.();
   }
 
-  /** Fills a buffer from standard input, which may wait for another program only while nothing has been read. */
+  /** Fills a buffer from the pipe. It may wait for the other program only while nothing has been read. */
   read(buffer: Uint8Array, mayWait: boolean): number {
-    if (buffer.length === 0) return 0;
-    if (this.#io !== undefined) {
-      if (!mayWait) return 0;
-      const bytes = this.#io.read(buffer.length);
-      buffer.set(bytes);
-      return bytes.length;
-    }
-    const chunk = this.#stdin.subarray(this.#offset, this.#offset + buffer.length);
-    buffer.set(chunk);
-    this.#offset += chunk.length;
-    return chunk.length;
+    if (buffer.length === 0 || !mayWait || this.#io === undefined) return 0;
+    const bytes = this.#io.read(buffer.length);
+    buffer.set(bytes);
+    return bytes.length;
   }
 
   /** False when standard output is beyond its bound. Standard error is for people only: what exceeds its bound is dropped. */

@@ -3,6 +3,7 @@
  * exit, clocks that move with the cost, seeded random numbers, files in memory. Nothing of the host is reachable, and
  * whatever the program passes, the answer is an error number: only our own bugs throw, and they end in an abstention.
  */
+import type { MissedFiles } from "../interpreter/missed-files.ts";
 import { DeadlockError } from "../interpreter/program-io.ts";
 import { DescriptorCalls } from "./descriptor-calls.ts";
 import { ERRNO, type Errno } from "./errno.ts";
@@ -15,7 +16,7 @@ import { StandardStreams, type SystemOptions } from "./streams.ts";
 import { COST_PER_NS, EPOCH_NS, readSubscriptions, SUBSCRIPTIONS_MAX, writeEvents } from "./waiting.ts";
 
 /** Part of the judge profile: goes up whenever a program could see a difference. */
-export const WASI_VERSION = 5;
+export const WASI_VERSION = 6;
 export const WASI_MODULE = "wasi_snapshot_preview1";
 
 const COST_PER_RANDOM_BYTE = 200;
@@ -49,6 +50,9 @@ export class WasiSystem {
   }
   get stderr(): Uint8Array {
     return this.#streams.stderr;
+  }
+  get missed(): MissedFiles {
+    return this.#calls.missed;
   }
   get writtenFiles(): Record<string, Uint8Array> {
     return this.#files.written();

@@ -1,4 +1,5 @@
 /** Parses contest.yaml and the lists of problems beside it. The settings are defined in src/contest/settings. */
+import { substitutionNote } from "../../model/language-table.ts";
 import type { Medals, Organization, TeamGroup } from "../../contest/index.ts";
 import { CONTEST_SETTINGS, type ContestSettings, withDefaults } from "../../contest/settings/index.ts";
 import { languageNamed, type Language } from "../../model/language.ts";
@@ -151,6 +152,8 @@ function readLanguages(value: YamlValue | undefined, warn: Warn): readonly Langu
       .flatMap((name) => {
         const language = languageNamed(name);
         if (language === undefined) warn({ ...named.position, message: unknownLanguage(name.trim()) });
+        const note = substitutionNote(name);
+        if (note !== undefined) warn({ ...named.position, message: note });
         return language ?? [];
       });
   });

@@ -42,10 +42,12 @@ async function engine(
     response.writeHead(isCreated ? 201 : 204, { "content-type": "application/json" });
     response.end(isCreated ? JSON.stringify({ Id: "c1" }) : undefined);
   });
-  server.on("upgrade", (_request, stream) => {
+  server.on("upgrade", (request, stream, body) => {
     const socket = stream as Socket;
     attached.push(socket);
     socket.write("HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n");
+    // Podman passes a body on to the container.
+    if (request.headers["content-length"] !== "0") socket.write(framed(Buffer.concat([body, Buffer.from("body")]), 4));
     socket.on("data", (said: Buffer) => faults.silent ?? socket.write(framed(said, 4))).on("error", () => undefined);
     socket.on("end", () => socket.end());
   });

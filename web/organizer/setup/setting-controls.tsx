@@ -2,13 +2,13 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Making } from "../../../src/api/operations/index.ts";
 import { controlOf, defaultText, type Setting } from "../../../src/contest/settings/index.ts";
+import { EMBEDDED_LANGUAGES as EMBEDDED, LANGUAGES } from "../../../src/model/language-table.ts";
 import { t } from "../../texts/index.ts";
 import { words } from "./texts/index.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-const EMBEDDED = ["c", "cpp", "python3", "javascript", "typescript"] as const;
-const DOCKER = ["java", "kotlin", "go", "rust"] as const;
+const DOCKER = LANGUAGES.filter((language) => !EMBEDDED.includes(language));
 
 /** Null restores the default. */
 export type Value = string | readonly string[] | null;

@@ -65,3 +65,25 @@ _LIBCPP_END_NAMESPACE_STD
 extern "C" size_t __wrap__ZNSt3__213__hash_memoryEPKvm(const void* bytes, size_t length) {
   return std::__murmur2_or_cityhash<size_t>()(bytes, length);
 }
+
+// `std::to_string` of integers, which the linker is also told to find here.
+template <class Integer>
+static std::string decimalText(Integer value) {
+  char text[24];
+  char* at = text + sizeof text;
+  std::make_unsigned_t<Integer> rest = value < 0 ? 0 - static_cast<std::make_unsigned_t<Integer>>(value) : value;
+  do *--at = static_cast<char>('0' + rest % 10);
+  while ((rest /= 10) != 0);
+  if (value < 0) *--at = '-';
+  return std::string(at, text + sizeof text - at);
+}
+
+#define DIKAST_TO_STRING(type, code)                                     \
+  std::string dikastToString(type value) __asm__("__wrap__ZNSt3__29to_stringE" #code); \
+  std::string dikastToString(type value) { return decimalText(value); }
+DIKAST_TO_STRING(int, i)
+DIKAST_TO_STRING(unsigned, j)
+DIKAST_TO_STRING(long, l)
+DIKAST_TO_STRING(unsigned long, m)
+DIKAST_TO_STRING(long long, x)
+DIKAST_TO_STRING(unsigned long long, y)

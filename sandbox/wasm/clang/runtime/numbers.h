@@ -12,6 +12,7 @@
 #include <streambuf>
 #include <string>
 #include <type_traits>
+#include "x87.h"
 
 namespace dikast {
 
@@ -230,16 +231,12 @@ class NumberReader final : public std::num_get<char> {
   /** Exact where both the digits and the power of ten are exact: one correctly rounded division. */
   template <class Real>
   static bool shortReal(uint64_t mantissa, int decimals, bool negative, Real& value) {
-    if constexpr (std::is_same_v<Real, long double>) {
-      return false;
-    } else {
-      constexpr bool single = std::is_same_v<Real, float>;
-      if (mantissa >> (single ? 24 : 53) != 0 || decimals > (single ? 10 : 22)) return false;
-      const Real whole = static_cast<Real>(mantissa);
-      const Real magnitude = decimals == 0 ? whole : whole / static_cast<Real>(POWERS[decimals]);
-      value = negative ? -magnitude : magnitude;
-      return true;
-    }
+    constexpr int bits = std::numeric_limits<Real>::digits;
+    if (mantissa >> (bits - 1) > 1 || decimals > (bits == 24 ? 10 : 22)) return false;
+    const Real whole = static_cast<Real>(mantissa);
+    const Real magnitude = decimals == 0 ? whole : whole / static_cast<Real>(POWERS[decimals]);
+    value = negative ? -magnitude : magnitude;
+    return true;
   }
 
   template <class Real>
@@ -271,22 +268,34 @@ inline char* digitsBefore(char* end, uint64_t value) {
   return end;
 }
 
+/** `mantissa` × 2^`exponent`. The exponent of an infinity or a NaN is large. */
+struct Binary {
+  uint64_t mantissa;
+  int exponent;
+};
+
+inline Binary binaryOf(double value) {
+  const auto bits = __builtin_bit_cast(uint64_t, value);
+  const int biased = static_cast<int>(bits >> 52 & 0x7ff);
+  return {(bits & ((1ull << 52) - 1)) | uint64_t(biased != 0) << 52, (biased == 0 ? 1 : biased) - 1075};
+}
+
+inline Binary binaryOf(long double value) {
+  const Parts parts = partsOf(bitsOf(value));
+  return {parts.mantissa, parts.exponent - 63};
+}
+
 /**
- * |value| times 10^decimals, correctly rounded (half to even) as printf does; false where it does not fit.
+ * |value| times 10^decimals, correctly rounded (half to even) as printf does. Returns false if that does not fit.
  * `decimals` ≤ 18.
  */
-inline bool scaled(double value, int decimals, uint64_t& result) {
-  uint64_t bits;
-  std::memcpy(&bits, &value, sizeof bits);
-  const int biased = static_cast<int>(bits >> 52 & 0x7ff);
-  if (biased == 0x7ff) return false;
-  uint64_t mantissa = bits & ((1ull << 52) - 1);
-  if (biased != 0) mantissa |= 1ull << 52;
-  const int exponent = (biased == 0 ? 1 : biased) - 1075;
-  // Below 2^53 · 10^18 < 2^113.
+template <class Float>
+bool scaled(Float value, int decimals, uint64_t& result) {
+  const auto [mantissa, exponent] = binaryOf(value);
+  // Below 2^64 · 10^18 < 2^124.
   unsigned __int128 product = static_cast<unsigned __int128>(mantissa) * INTEGER_POWERS[decimals];
   if (exponent >= 0) {
-    if (exponent > 10) return false;
+    if (exponent > 3) return false;
     product <<= exponent;
   } else if (-exponent >= 127) {
     // Less than half of the last place.
@@ -324,6 +333,14 @@ class NumberWriter final : public std::num_put<char> {
     char text[64];
     char* const end = text + sizeof text;
     char* start = real(end, stream, value);
+    return start ? pad(to, stream, fill, start, end, std::signbit(value)) : Base::do_put(to, stream, fill, value);
+  }
+  iter_type do_put(iter_type to, std::ios_base& stream, char fill, long double value) const override {
+    char text[64];
+    char* const end = text + sizeof text;
+    const auto format = stream.flags() & (Flags::floatfield | Flags::showpos | Flags::showpoint | Flags::uppercase);
+    const std::streamsize precision = stream.precision();
+    char* start = format == Flags::fixed && precision >= 0 && precision <= 18 ? fixed(end, value, precision) : nullptr;
     return start ? pad(to, stream, fill, start, end, std::signbit(value)) : Base::do_put(to, stream, fill, value);
   }
   using Base::do_put;
@@ -372,7 +389,8 @@ class NumberWriter final : public std::num_put<char> {
     return precision < 0 || precision > 17 ? nullptr : general(end, value, precision == 0 ? 1 : precision);
   }
 
-  static char* fixed(char* end, double value, int decimals) {
+  template <class Float>
+  static char* fixed(char* end, Float value, int decimals) {
     uint64_t digits;
     if (!scaled(value, decimals, digits)) return nullptr;
     char* start = end;

@@ -117,7 +117,7 @@
       if (immediate.active) immediate.callback(...immediate.args);
       return true;
     }
-    if (internal.stdin.pump()) return true;
+    if (internal.inputs.some((input) => input.pump())) return true;
     if (timers.length === 0) return false;
     host.sleep(timers[0].due - now);
     return true;

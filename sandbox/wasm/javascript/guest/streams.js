@@ -55,7 +55,13 @@
     #ended = false;
     #partial = new Uint8Array(0);
     #readable = [];
+    #read;
 
+    /** @param source returns the next bytes, up to a given number; by default those of standard input. */
+    constructor(source = read) {
+      super();
+      this.#read = source;
+    }
     onListener(event) {
       if (event === "data") this.resume();
       if (event === "readable") this.#flowing = true;
@@ -115,7 +121,7 @@
     next() {
       for (;;) {
         if (this.#ended) return undefined;
-        const bytes = read(CHUNK);
+        const bytes = this.#read(CHUNK);
         if (bytes.length === 0) {
           this.#ended = true;
           if (this.#partial.length === 0) return undefined;
@@ -190,6 +196,8 @@
   }
 
   internal.stdin = new Stdin();
+  /** The streams that the event loop reads from. */
+  internal.inputs = [internal.stdin];
   internal.stdout = new Output(1);
   internal.stderr = new Output(2);
 
@@ -202,7 +210,7 @@
 
   function readFileSync(path, options) {
     const encoding = typeof options === "string" ? options : options?.encoding;
-    const bytes = STDIN_NAMES.has(path) ? internal.stdin.drain() : host.file(String(path));
+    const bytes = STDIN_NAMES.has(path) ? internal.stdin.drain() : opened.has(path) ? readFrom(path, Infinity) : host.file(String(path));
     if (bytes === undefined) throw failure("ENOENT", -2, "open", String(path));
     return encoding === undefined || encoding === null ? internal.asBuffer(bytes) : internal.asBuffer(bytes).toString(encoding);
   }
@@ -211,13 +219,66 @@
     const text = typeof data === "string" || data instanceof Uint8Array ? data : String(data);
     if (path === 1 || path === "/dev/stdout") writeBytes(1, text);
     else if (path === 2 || path === "/dev/stderr") host.write(2, text);
+    else if (opened.has(path)) appendFileSync(path, text);
     else if (!host.store(String(path), text, false)) throw failure("EROFS", -30, "open", String(path));
   }
 
   function appendFileSync(path, data) {
     const text = typeof data === "string" || data instanceof Uint8Array ? data : String(data);
     if (path === 1 || path === 2 || path === "/dev/stdout" || path === "/dev/stderr") writeFileSync(path, text);
-    else if (!host.store(String(path), text, true)) throw failure("EROFS", -30, "open", String(path));
+    else if (!host.store(String(opened.get(path)?.path ?? path), text, true)) throw failure("EROFS", -30, "open", String(path));
+  }
+
+  /** Open files by descriptor: `{ path }` if written, `{ bytes, position }` if read. */
+  const opened = new Map();
+  let nextDescriptor = 3;
+
+  function openSync(path, flags = "r") {
+    if (STDIN_NAMES.has(path)) return 0;
+    if (path === "/dev/stdout") return 1;
+    if (path === "/dev/stderr") return 2;
+    if (String(flags).startsWith("r")) opened.set(nextDescriptor, { bytes: readFileSync(path), position: 0 });
+    else {
+      (String(flags).startsWith("a") ? appendFileSync : writeFileSync)(path, "");
+      opened.set(nextDescriptor, { path });
+    }
+    return nextDescriptor++;
+  }
+
+  /** Up to `max` bytes, at a position or, without one, where the last read ended. */
+  function readFrom(fd, max, position) {
+    if (fd === 0) return position === undefined ? read(max) : host.read(max, position);
+    const file = opened.get(fd);
+    if (file?.bytes === undefined) throw failure("EBADF", -9, "read");
+    const bytes = file.bytes.subarray(position ?? file.position, (position ?? file.position) + max);
+    if (position === undefined) file.position += bytes.length;
+    return bytes;
+  }
+
+  function statSync(path) {
+    const size = STDIN_NAMES.has(path) ? host.inputSize() : (opened.get(path)?.bytes ?? readFileSync(path)).length;
+    return { size: Math.max(0, size), isFile: () => size >= 0, isFIFO: () => size < 0, isDirectory: () => false };
+  }
+
+  class FileOutput extends Output {
+    write(data, encoding, callback) {
+      appendFileSync(this.fd, data);
+      const done = typeof encoding === "function" ? encoding : callback;
+      if (typeof done === "function") internal.nextTick(done);
+      return true;
+    }
+    end(data, encoding) {
+      if (typeof data !== "function") super.end(data, encoding);
+      internal.nextTick(() => {
+        [data, encoding].find((each) => typeof each === "function")?.();
+        this.emit("finish");
+        this.emit("close");
+      });
+      return this;
+    }
+    close() {
+      this.end();
+    }
   }
 
   const fs = {
@@ -225,28 +286,29 @@
     writeFileSync,
     appendFileSync,
     existsSync: (path) => STDIN_NAMES.has(path) || host.file(String(path)) !== undefined,
-    openSync: (path, flags = "r") => {
-      if (STDIN_NAMES.has(path)) return 0;
-      if (path === "/dev/stdout") return 1;
-      if (path === "/dev/stderr") return 2;
-      throw failure(flags === "r" ? "ENOENT" : "EROFS", flags === "r" ? -2 : -30, "open", String(path));
-    },
-    closeSync: () => {},
-    readSync: (fd, buffer, offsetOrOptions = 0, length = undefined) => {
-      if (fd !== 0) throw failure("EBADF", -9, "read");
-      const offset = typeof offsetOrOptions === "object" ? (offsetOrOptions.offset ?? 0) : offsetOrOptions;
-      const room = (typeof offsetOrOptions === "object" ? offsetOrOptions.length : length) ?? buffer.byteLength - offset;
-      const bytes = read(Math.min(room, buffer.byteLength - offset));
+    openSync,
+    closeSync: (fd) => void opened.delete(fd),
+    readSync: (fd, buffer, offsetOrOptions, length, position) => {
+      const options = typeof offsetOrOptions === "object" && offsetOrOptions !== null ? offsetOrOptions : { offset: offsetOrOptions, length, position };
+      const offset = options.offset ?? 0;
+      const at = Number(options.position ?? -1);
+      const bytes = readFrom(fd, Math.min(options.length ?? Infinity, buffer.byteLength - offset), at < 0 ? undefined : at);
       toBytes(buffer).set(bytes, offset);
       return bytes.length;
     },
     writeSync: (fd, data, offset, length) => {
-      if (fd !== 1 && fd !== 2) throw failure("EBADF", -9, "write");
+      if (fd !== 1 && fd !== 2 && opened.get(fd)?.path === undefined) throw failure("EBADF", -9, "write");
       const part = typeof data === "string" || offset === undefined ? data : data.subarray(offset, length === undefined ? undefined : offset + length);
-      writeBytes(fd, part);
+      if (opened.has(fd)) appendFileSync(fd, part);
+      else writeBytes(fd, part);
       return typeof part === "string" ? Buffer.byteLength(part) : part.length;
     },
-    fstatSync: () => ({ size: 0, isFile: () => false, isFIFO: () => true }),
+    statSync,
+    fstatSync: (fd) => (fd === 1 || fd === 2 ? { size: 0, isFile: () => false, isFIFO: () => true } : statSync(fd)),
+    writeFile: (path, data, options, callback = options) => {
+      writeFileSync(path, data);
+      setImmediate(() => callback?.(null));
+    },
     fsyncSync: () => {},
     readFile: (path, options, callback = options) => {
       setImmediate(() => {
@@ -260,14 +322,16 @@
       });
     },
     createReadStream: (path, options) => {
-      if (!STDIN_NAMES.has(path) && options?.fd !== 0) throw failure("ENOENT", -2, "open", String(path));
+      const fd = options?.fd ?? openSync(path);
+      const stream = fd === 0 ? internal.stdin : new Stdin((max) => readFrom(fd, max).slice());
+      if (fd !== 0) internal.inputs.push(stream);
       const encoding = typeof options === "string" ? options : options?.encoding;
-      return encoding === undefined ? internal.stdin : internal.stdin.setEncoding(encoding);
+      return encoding === undefined ? stream : stream.setEncoding(encoding);
     },
     createWriteStream: (path, options) => {
       if (path === "/dev/stdout" || options?.fd === 1) return internal.stdout;
       if (path === "/dev/stderr" || options?.fd === 2) return internal.stderr;
-      throw failure("EROFS", -30, "open", String(path));
+      return new FileOutput(options?.fd ?? openSync(path, options?.flags ?? "w"));
     },
     constants: {},
   };

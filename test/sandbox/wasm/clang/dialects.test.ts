@@ -109,7 +109,7 @@ const WIDER: readonly (readonly [string, string, string])[] = [
 ];
 for (const [name, source, expected] of WIDER)
   test(`clang: long, in ${name}: has the 64 bits of other judges; the source as it is comes last`, () => {
-    const ways = wordings(source).map((way) => way.source);
+    const ways = wordings([source]).map((way) => way.sources[0]);
     assert.deepEqual([ways[0], ways.at(-1)], [expected, source]);
   });
 
@@ -120,7 +120,7 @@ test("clang: long, where it means something else: nothing changes", () => {
     "#define long int64_t",
     "int belong, long_name; *lower_bound(a, b, x) - a[0]; a[lower_bound(a, b, x) - a];",
   ])
-    assert.equal(wordings(source)[0]?.source, source);
+    assert.equal(wordings([source])[0]?.sources[0], source);
 });
 
 test("clang: long in C: is spelt wider, and so are the formats; sizes are not", () => {
@@ -167,6 +167,6 @@ test("clang: sources made to keep the search for long busy: done at once", () =>
     '"\\',
     "1'",
   ])
-    wordings(piece.repeat(Math.floor(250_000 / piece.length)));
+    wordings([piece.repeat(Math.floor(250_000 / piece.length))]);
   assert.ok(performance.now() - start < 20_000);
 });

@@ -1,6 +1,7 @@
 /** Makes the runtime's objects and finds the compiler's calls, in a thread with a stack for clang, and says whether they are those shipped. */
 import { isDeepStrictEqual } from "node:util";
 import { parentPort, workerData } from "node:worker_threads";
+import { fixedPrices, pricesOf } from "../../../../sandbox/wasm/clang/fixed-prices.ts";
 import { openInstallation } from "../../../../sandbox/wasm/clang/installation.ts";
 import { countedVersion } from "../../../../sandbox/wasm/clang/llvm.ts";
 import { prebuiltCalls, prebuiltRuntime } from "../../../../sandbox/wasm/clang/prebuilt.ts";
@@ -14,5 +15,10 @@ const differing = [...objects].filter(
   ([name, bytes]) => Buffer.compare(bytes, shipped.get(name) ?? Buffer.alloc(0)) !== 0,
 );
 const { llvmHash } = openInstallation(new DiskCache(cacheDirectory));
+const hasPrices = isDeepStrictEqual(pricesOf(objects), fixedPrices());
 const hasCalls = isDeepStrictEqual(calls, prebuiltCalls(countedVersion(llvmHash)));
-parentPort?.postMessage([...differing.map(([name]) => name), ...(hasCalls ? [] : ["calls"])]);
+parentPort?.postMessage([
+  ...differing.map(([name]) => name),
+  ...(hasCalls ? [] : ["calls"]),
+  ...(hasPrices ? [] : ["prices"]),
+]);

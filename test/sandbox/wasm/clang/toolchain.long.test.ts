@@ -108,7 +108,7 @@ describe("clang, as a part of the evaluator", () => {
     const { c, cpp } = createClangToolchain({ cacheDirectory: CACHE_DIRECTORY });
     assert.deepEqual(c.parts, cpp.parts);
     assert.equal([c.language, cpp.language].join(), "c,cpp");
-    for (const name of ["compiler", "resources", "additions", "flags", "headStart"]) {
+    for (const name of ["compiler", "resources", "headers", "runtime", "prices", "flags", "headStart"]) {
       assert.match(c.parts[`clang.${name}`] ?? "", /^[0-9a-f]{64}$/);
     }
   });

@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LocalityAnalyzer } from "../../../../sandbox/wasm/meter/locality.ts";
-import { readModuleShape, SECTION } from "../../../../sandbox/wasm/meter/module-shape.ts";
-import { Reader } from "../../../../sandbox/wasm/meter/reader.ts";
+import { SECTION } from "../../../../sandbox/wasm/binary/module.ts";
+import { readModuleShape } from "../../../../sandbox/wasm/meter/module-shape.ts";
+import { Reader } from "../../../../sandbox/wasm/binary/reader.ts";
 import { craft, I32 } from "../support/assembler.ts";
 
 const BLOCK = [0x02, 0x40];

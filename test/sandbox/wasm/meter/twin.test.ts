@@ -4,8 +4,9 @@ import { test } from "node:test";
 import { fc } from "../../../support/properties.ts";
 import { COST_TABLE, METER_EXPORT, meterModule } from "../../../../sandbox/wasm/meter/index.ts";
 import { ACCESS, LocalityAnalyzer } from "../../../../sandbox/wasm/meter/locality.ts";
-import { readModuleShape, SECTION } from "../../../../sandbox/wasm/meter/module-shape.ts";
-import { Reader } from "../../../../sandbox/wasm/meter/reader.ts";
+import { SECTION } from "../../../../sandbox/wasm/binary/module.ts";
+import { readModuleShape } from "../../../../sandbox/wasm/meter/module-shape.ts";
+import { Reader } from "../../../../sandbox/wasm/binary/reader.ts";
 import { type Access, type Encoded, encodeProgram, program, type Program } from "./program.ts";
 import { TooLong, Trap, Twin } from "./twin.ts";
 

@@ -184,7 +184,10 @@ test("python: the standard library: every module imports, or is one that needs w
 
 test("python: a package that is not there: an ordinary exception that says why", async () => {
   const ran = await python.run({ source: "try: import numpy\nexcept ImportError as e: print(e)\nimport pandas.core" });
-  assert.equal(ran.stdout, "No module named 'numpy': this sandbox has the standard library only\n");
+  assert.equal(
+    ran.stdout,
+    "No module named 'numpy': this judge has only the standard library, sortedcontainers and the contest's own library\n",
+  );
   assert.match(ran.stderr, /ModuleNotFoundError: No module named 'pandas'/);
 });
 

@@ -107,7 +107,7 @@ const REFUSED: Readonly<Record<string, string>> = {
   "a symbolic link": "import os; os.symlink('/etc', '/x')",
   "a pipe": "import os; os.pipe()",
   kill: "import os; os.kill(os.getppid(), 9)",
-  "a mapped file": "import mmap; mmap.mmap(0, 10)",
+  "a mapped output": "import mmap; mmap.mmap(1, 10)",
 };
 for (const [name, body] of Object.entries(REFUSED)) {
   hostile(`${name}: refused with an ordinary exception`, refused(body), prints("refused\n"));

@@ -1,6 +1,6 @@
 // Mathematical functions that can be evaluated at compile time, as GCC evaluates them: `constexpr double PI = acos(-1)`.
 //
-// `long double` has 113 bits here. What is computed with them and rounded once is right to the last bit of a double, but for
+// `long double` has 113 bits at compile time. What is computed with them and rounded once is right to the last bit of a double, but for
 // rare cases; results of type `long double` are rounded to the 64 bits that they have on x86.
 #pragma once
 extern "C++" {

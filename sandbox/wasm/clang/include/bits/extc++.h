@@ -1,5 +1,6 @@
-// All of GCC's extensions that there are here.
+// All of the GCC extensions that the sandbox has.
 #pragma once
 #include <bits/stdc++.h>
+#include <ext/numeric>
 #include <ext/pb_ds/assoc_container.hpp>
 #include <ext/rope>

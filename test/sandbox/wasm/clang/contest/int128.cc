@@ -1,6 +1,30 @@
-#include <bits/stdc++.h>
-using namespace std;
-typedef __int128 i128; typedef __uint128_t u128; typedef __int128_t s128;
-ostream& operator<<(ostream& o, i128 x) { if (x < 0) { o << '-'; x = -x; } if (x > 9) o << (i128)(x / 10); return o << (int)(x % 10); }
-unsigned long long mulmod(unsigned long long a, unsigned long long b, unsigned long long m) { return (u128)a * b % m; }
-int main() { i128 x = 1; for (int i = 1; i <= 33; i++) x *= i; cout << x << ' ' << -x << ' ' << mulmod(1e18, 1e18, 1e9 + 7) << ' ' << (long long)(x % 1000000007) << ' ' << __builtin_popcountll(~0ull) << __builtin_parity(7) << __builtin_ffs(8) << __builtin_clzll(1) << __builtin_ctzll(16) << ' '; long long r; cout << __builtin_mul_overflow(4000000000000000000LL, 3LL, &r) << __builtin_add_overflow(1LL, 2LL, &r) << r << ' ' << __builtin_expect(3, 1) << ' ' << sizeof(i128) << ' ' << std::is_integral<i128>::value << '\n'; bitset<100> b; bitset<5> b5("01010"); bitset<1000> b1; b1[777] = 1; cout << b5._Find_first() << b5._Find_next(1) << b5._Find_next(3) << b1._Find_first() << b1._Find_next(777); b.set(3); b.set(64); cout << b._Find_first() << ' ' << b._Find_next(3) << ' ' << b._Find_next(64) << ' ' << b.count() << '\n'; }
+// Hashes over the results of __int128 operations for operands of every length.
+#include <cstdio>
+#include <random>
+using u128 = unsigned __int128;
+using i128 = __int128;
+std::mt19937_64 random64(1);
+
+u128 operand() {
+  const u128 high = random64(), bits = high << 64 | random64();
+  const unsigned choice = random64();
+  return (choice & 1 ? bits : bits | ~u128(0) << (choice >> 8 & 127)) >> (choice >> 16 & 127) | (choice & 2) / 2;
+}
+
+template <class Operation>
+void check(const char* name, Operation operation) {
+  unsigned long long hash = 0;
+  for (int round = 0; round < 50000; round++) {
+    const u128 a = operand(), b = operand();
+    const u128 result = b == 0 || b + 1 == 0 ? 0 : operation(a, b);
+    hash = (hash ^ hash >> 29) * 0x9e3779b97f4a7c15 + result + 3 * (result >> 64);
+  }
+  printf("%s %llx\n", name, hash);
+}
+#define CHECK(expression) check(#expression, [](u128 a, u128 b) -> u128 { return expression; })
+
+int main() {
+  CHECK(a * b); CHECK(a / b); CHECK(a % b); CHECK(i128(0 - a) / i128(b)); CHECK(i128(0 - a) % i128(b));
+  CHECK(i128(a) / i128(0 - b)); CHECK(a << (b & 127)); CHECK(a >> (b & 127)); CHECK(i128(0 - a) >> (b & 127));
+  CHECK(u128(double(a >> 1))); CHECK(i128(double(-i128(a >> 2))));
+}

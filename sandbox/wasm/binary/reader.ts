@@ -61,6 +61,13 @@ export class Reader {
     this.offset += count;
   }
 
+  /** Skips a vector of one-byte items and returns its length. */
+  skipBytes(): number {
+    const count = this.u32();
+    this.skip(count);
+    return count;
+  }
+
   /** The next `count` bytes, as a view. */
   take(count: number): Uint8Array {
     const start = this.offset;

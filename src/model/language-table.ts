@@ -1,0 +1,84 @@
+/**
+ * The one table of languages. Their ids are those of the Kattis problem package format (2025-09) where it has one.
+ * Manifests list languages in this order, so a new row goes at the end.
+ */
+
+export interface LanguageInfo {
+  /** The full name, as the Contest API reports it. */
+  readonly name: string;
+  /** File extensions without the dot, the usual one first. */
+  readonly extensions: readonly [string, ...string[]];
+  /** What people and other judges call it, in lower case and without a version. */
+  readonly aliases: readonly string[];
+  /** Names of included files that are run in place of the submission, which they then call. */
+  readonly entryPoints: readonly string[];
+  /** `wasm` if the embedded sandbox has the language, `docker` if it needs a container. */
+  readonly sandbox: "wasm" | "docker";
+}
+
+const TABLE = {
+  c: {
+    name: "C",
+    extensions: ["c"],
+    aliases: ["c", "gcc", "gnuc", "ansic", "clang"],
+    entryPoints: [],
+    sandbox: "wasm",
+  },
+  cpp: {
+    name: "C++",
+    extensions: ["cpp", "cc", "cxx", "c++", "C"],
+    aliases: ["c++", "cpp", "cc", "cxx", "g++", "gnuc++", "gnug++", "clang++"],
+    entryPoints: [],
+    sandbox: "wasm",
+  },
+  python3: {
+    name: "Python 3",
+    extensions: ["py", "py3"],
+    aliases: ["python", "py", "cpython", "pypy"],
+    entryPoints: ["__main__.py", "main.py"],
+    sandbox: "wasm",
+  },
+  javascript: {
+    name: "JavaScript",
+    extensions: ["js", "mjs", "cjs"],
+    aliases: ["javascript", "js", "node", "nodejs", "node.js"],
+    entryPoints: ["main.js", "main.mjs", "main.cjs"],
+    sandbox: "wasm",
+  },
+  typescript: {
+    name: "TypeScript",
+    extensions: ["ts"],
+    aliases: ["typescript", "ts"],
+    entryPoints: ["main.ts"],
+    sandbox: "wasm",
+  },
+  java: {
+    name: "Java",
+    extensions: ["java"],
+    aliases: ["java", "openjdk"],
+    entryPoints: ["Main.java"],
+    sandbox: "docker",
+  },
+  kotlin: { name: "Kotlin", extensions: ["kt"], aliases: ["kotlin", "kt"], entryPoints: [], sandbox: "docker" },
+  go: { name: "Go", extensions: ["go"], aliases: ["go", "golang"], entryPoints: [], sandbox: "docker" },
+  rust: { name: "Rust", extensions: ["rs"], aliases: ["rust", "rs"], entryPoints: ["main.rs"], sandbox: "docker" },
+} as const satisfies Readonly<Record<string, LanguageInfo>>;
+
+export type Language = keyof typeof TABLE;
+export const LANGUAGE_TABLE: Readonly<Record<Language, LanguageInfo>> = TABLE;
+export const LANGUAGES = Object.keys(TABLE) as readonly Language[];
+
+/** Names for menus and tables, without a version. */
+export const LANGUAGE_NAMES = Object.fromEntries(
+  LANGUAGES.map((id) => [id, TABLE[id].name.replace(/ \d+$/, "")]),
+) as Readonly<Record<Language, string>>;
+
+/** The languages of the embedded sandbox. */
+export const EMBEDDED_LANGUAGES: readonly Language[] = LANGUAGES.filter((id) => TABLE[id].sandbox === "wasm");
+
+/** What to tell a user who names an implementation that dikast replaces with another one. */
+export function substitutionNote(typed: string): string | undefined {
+  return /^\s*pypy/i.test(typed)
+    ? "PyPy is not available: Python programs run in CPython, where plain loops are several times slower"
+    : undefined;
+}
