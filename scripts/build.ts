@@ -1,11 +1,14 @@
 /**
- * `npm run build`: the publishable package in `dist/` (JavaScript, declarations, assets, its own package.json whose `bin`
- * is `dikast`). Publish or try it with `npm publish dist` / `npm install --global ./dist`.
- * Node refuses `.ts` inside `node_modules`, hence the build; a checkout runs the sources directly.
+ * `npm run build` writes the publishable package to `dist/`. Publish it with `npm publish dist`, or pack it with
+ * `npm pack ./dist`. A checkout runs the sources directly, but Node refuses `.ts` files inside `node_modules`.
+ *
+ * `--quick` compresses the compiler less, which saves minutes and makes the package a fifth larger.
  */
 import { spawnSync } from "node:child_process";
 import { chmodSync, cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { bundleDependencies } from "./bundle-dependencies.ts";
+import { packCompiler } from "./pack-compiler.ts";
 import { makeBundle } from "./make-bundle.ts";
 import { BUNDLED } from "../bin/launch/bundles.cjs";
 import { buildCommit } from "../bin/support/version.ts";
@@ -37,6 +40,7 @@ await buildClient(ROOT, path.join(DIST, "web"));
 const headers = path.join(ROOT, "scripts", "prebuild-header.ts");
 const precompiled = spawnSync(process.execPath, [headers, DIST], { cwd: ROOT, stdio: "inherit" });
 if (precompiled.status !== 0) process.exit(1);
+await packCompiler(path.join(DIST, "sandbox", "wasm", "clang", "prebuilt"), process.argv.includes("--quick") ? 3 : 19);
 
 const bundles = { root: DIST, extension: "js", directory: path.join(DIST, "bin", "bundles") } as const;
 for (const name of Object.keys(BUNDLED)) await makeBundle(name, bundles);
@@ -52,8 +56,15 @@ const manifest = JSON.parse(readFileSync(path.join(ROOT, "package.json"), "utf8"
 const published = Object.fromEntries(
   Object.entries(manifest).filter(([key]) => !["scripts", "devDependencies", "files"].includes(key)),
 );
+const dependencies = manifest["dependencies"] as Record<string, string>;
+const packaging = {
+  gitHead: buildCommit() ?? undefined,
+  bin: { dikast: "bin/launch/start.cjs" },
+  dependencies,
+  bundleDependencies: bundleDependencies(ROOT, DIST, Object.keys(dependencies)),
+};
 writeFileSync(
   path.join(DIST, "package.json"),
-  `${JSON.stringify({ ...published, gitHead: buildCommit() ?? undefined, bin: { dikast: "bin/launch/start.cjs" } }, null, 2)}\n`,
+  `${JSON.stringify({ ...published, ...packaging }, null, 2)}\n`,
 );
 console.log(`built ${path.relative(process.cwd(), DIST) || "dist"}`);

@@ -24,7 +24,7 @@ if (isFetching && process.env.npm_config_global === "true") {
 }
 
 if (!isInstall || (!isFetching && path.relative(ROOT, calledIn).startsWith("..")))
-  await bootstrap("scripts/build.ts", [], {
+  await bootstrap("scripts/build.ts", isInstall ? ["--quick"] : [], {
     nodeDirectory: sharedNodeDirectory(),
     isInstalled: existsSync(path.join(ROOT, "node_modules", "typescript")),
   });

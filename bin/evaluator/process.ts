@@ -40,6 +40,7 @@ const record: EvaluatorRecord = {
 };
 
 let lastUsedMs = Date.now();
+let warmed: Promise<void> | undefined;
 let isOutdated = false;
 let idleTimer: NodeJS.Timeout | undefined;
 
@@ -55,6 +56,8 @@ const host = await serveEvaluator(record.socket, {
   },
   onIdle(hasWorked) {
     if (hasWorked) lastUsedMs = Date.now();
+    // V8 optimizes the compiler on a few samples while the user edits. If that was done before, only one is compiled.
+    if (hasWorked) warmed ??= host.warm([language as Language]).catch(() => undefined);
     exitWhenIdle();
   },
 });

@@ -100,7 +100,7 @@ const CASES = {
 } as const;
 
 before(() => {
-  run(process.execPath, [path.join(ROOT, "scripts", "build.ts")], ROOT, process.env);
+  run(process.execPath, [path.join(ROOT, "scripts", "build.ts"), "--quick"], ROOT, process.env);
 });
 
 for (const kind of ["package", "git"] as const) {
@@ -124,7 +124,7 @@ for (const kind of ["package", "git"] as const) {
       // The package brought it along.
       const made = readdirSync(path.join(directory, "cache", "dikast", "sandbox"));
       assert.deepEqual(
-        made.filter((name) => /pch|paused/.test(name)),
+        made.filter((name) => /^clang-.*(pch|paused)/.test(name)),
         [],
       );
       await checkPage(work, environment);

@@ -69,7 +69,7 @@ export function storedPausedRun(
   const madeOf = JSON.stringify([llvm.version, profile, HEAD_START_PARTS, trees.usr.inode, trees.kit.inode]);
   const key = `clang-paused-${createHash("sha256").update(madeOf).digest("hex").slice(0, 32)}`;
   const make = (): Uint8Array => encodePausedRun(llvm.pause(opening), headerOf(trees));
-  return { madeOf, bytes: packaged(PAUSED_RUN_FILE, madeOf) ?? cache.readOrMake(key, make) };
+  return { madeOf, bytes: packaged(PAUSED_RUN_FILE, madeOf, cache) ?? cache.readOrMake(key, make) };
 }
 
 export function pausedRunOf(llvm: Llvm, trees: Trees, cache: DiskCache, profile: string): PausedRun {

@@ -71,6 +71,19 @@ export interface LlvmOptions {
 /** For the toolchain's own sources. */
 export const NO_LIMITS: ToolLimits = { memoryPagesMax: 32_768, stepsMax: 1n << 62n, logBytesMax: 65_536 };
 
+const PAGES_BYTES = 4;
+
+/** The number of memory pages that the module starts with, and then the module, counted and resumable. */
+function rewrittenModule({ llvm, llvmHash }: Installation, calls: readonly OpenCall[], cache: DiskCache): Uint8Array {
+  const counted = countedVersion(llvmHash);
+  const sites = prebuiltSites(counted) ?? cache.readOrMake(`clang-sites-${counted.slice(0, 32)}`, () => packedSites(llvm));
+  const { bytes, memoryPagesMin } = instrument(llvm, unpackedSites(sites));
+  const pages = Buffer.alloc(PAGES_BYTES);
+  pages.writeUInt32BE(memoryPagesMin);
+  // The offsets in `calls` refer to the counted module.
+  return Buffer.concat([pages, calls.length === 0 ? bytes : resumable(bytes, calls)]);
+}
+
 export class Llvm {
   /** Names the bytes of the module. */
   readonly version: string;
@@ -82,23 +95,22 @@ export class Llvm {
   #droppedBytes = 0;
 
   /** @throws SandboxError when the repository's parts are of another version. */
-  constructor({ llvm, llvmHash }: Installation, cache: DiskCache, options: LlvmOptions = {}) {
-    const counted = countedVersion(llvmHash);
-    const sites =
-      prebuiltSites(counted) ?? cache.readOrMake(`clang-sites-${counted.slice(0, 32)}`, () => packedSites(llvm));
+  constructor(installation: Installation, cache: DiskCache, options: LlvmOptions = {}) {
+    const counted = countedVersion(installation.llvmHash);
     const calls = options.calls ?? prebuiltCalls(counted);
     if (calls === undefined)
       throw new SandboxError("DIKAST_SANDBOX_COMPILER", "the compiler is not the one that dikast was made for");
-    const { bytes, memoryPagesMin } = instrument(llvm, unpackedSites(sites));
     this.version = createHash("sha256")
       .update(JSON.stringify([counted, calls]))
       .digest("hex");
-    this.#memoryPagesMin = memoryPagesMin;
+    const entry = cache.readOrMakeQuickly(`clang-module-${this.version.slice(0, 32)}`, () =>
+      rewrittenModule(installation, calls, cache),
+    );
+    this.#memoryPagesMin = new DataView(entry.buffer, entry.byteOffset).getUint32(0);
     const learning = { cache, kind: "clang-code", wireHash: this.version, keptAfter: KEPT_AFTER };
-    // Offsets of calls are those of the module as it is counted.
-    this.#learning = new LearningModule(calls.length === 0 ? bytes : resumable(bytes, calls), learning, options.module);
+    this.#learning = new LearningModule(entry.subarray(PAGES_BYTES), learning, options.module);
     // The engine has its own copy; ours go with the first `tidy`.
-    this.#droppedBytes = llvm.length + 2 * bytes.length;
+    this.#droppedBytes = 3 * entry.length;
   }
 
   /** Shared with other workers of the process by passing it to them: they share its machine code. */

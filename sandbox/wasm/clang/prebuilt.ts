@@ -13,6 +13,8 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { brotliCompressSync, brotliDecompressSync } from "node:zlib";
+import type { DiskCache } from "../interpreter/disk-cache.ts";
+import { packedFile, unpackCached, unpackFile } from "./packed-file.ts";
 import type { OpenCall } from "./resumable.ts";
 
 export const PREBUILT_PATH = path.join(import.meta.dirname, "prebuilt", "runtime.br");
@@ -91,9 +93,10 @@ export function writePrebuiltCalls(version: string, calls: readonly OpenCall[]):
   writeFileSync(CALLS_PATH, brotliCompressSync(Buffer.concat([stampOf(version), Buffer.from(JSON.stringify(calls))])));
 }
 
-/** One of the files that only the published package has. */
-export function packaged(name: string, madeOf: string): Uint8Array | undefined {
-  return stamped(() => readFileSync(path.join(import.meta.dirname, "prebuilt", name)), madeOf);
+/** One of the files that only the published package has. A damaged one is ignored, and the caller builds it instead. */
+export function packaged(name: string, madeOf: string, cache?: DiskCache): Uint8Array | undefined {
+  const file = packedFile(name);
+  return file === undefined ? undefined : stamped(() => (cache ? unpackCached(file, cache) : unpackFile(file)), madeOf);
 }
 
 /** Into a built package at `root`. */

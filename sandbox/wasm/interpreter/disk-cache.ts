@@ -10,6 +10,8 @@ import { replaceFileSync } from "../../../src/files/index.ts";
 const HASH_BYTES = 32;
 /** Keys are `kind-hash`; as many of each kind are kept, the newest. */
 const ENTRIES_OF_A_KIND_MAX = 4;
+/** Long enough for the job that needed the entry to finish first. */
+const WRITE_DELAY_MS = 3_000;
 
 export class DiskCache {
   readonly #directory: string;
@@ -50,6 +52,15 @@ export class DiskCache {
     if (found !== undefined) return found;
     const made = make();
     this.write(key, made);
+    return made;
+  }
+
+  /** For large entries that are quick to make: no one waits for the write, and a short-lived process skips it. */
+  readOrMakeQuickly(key: string, make: () => Uint8Array): Uint8Array {
+    const found = this.read(key);
+    if (found !== undefined) return found;
+    const made = make();
+    setTimeout(() => this.write(key, made), WRITE_DELAY_MS).unref();
     return made;
   }
 

@@ -1,0 +1,62 @@
+/**
+ * Copies the package's dependencies into it, without their source maps, tests and browser builds, which make up most of
+ * their download. As a side effect, every installation runs exactly the versions in the lock file.
+ */
+import { cpSync, readFileSync } from "node:fs";
+import path from "node:path";
+
+interface LockEntry {
+  readonly dependencies?: Readonly<Record<string, string>>;
+  readonly optionalDependencies?: Readonly<Record<string, string>>;
+  readonly os?: readonly string[];
+}
+
+type Lock = Readonly<Record<string, LockEntry>>;
+
+/** Paths inside a package that Node never loads. Licences and type declarations stay. */
+const UNUSED = [
+  /\.map$/,
+  /(?<!\.d)\.[cm]?ts$/,
+  /^(?:tests?|examples?|docs?|benchmarks?|perf|coverage|\.github)$/,
+  /^dist\/(?:test$|index\.min\.js$|typedoc-urls\.json$)/,
+  /^(?:readme|changelog|history)[^/]*\.md$/i,
+  // Nested dependencies are copied as packages of their own.
+  /^node_modules$/,
+];
+
+/** The lock file's key for `name` as the package at `from` resolves it. */
+function resolve(lock: Lock, from: string, name: string): string {
+  for (let folder = from; ; folder = folder.slice(0, Math.max(0, folder.lastIndexOf("/node_modules/")))) {
+    const key = path.posix.join(folder, "node_modules", name);
+    if (key in lock || folder === "") return key;
+  }
+}
+
+/** The package and everything that it requires. Optional dependencies are left out. */
+function closureOf(lock: Lock, key: string, found = new Set<string>()): Set<string> {
+  if (found.has(key)) return found;
+  found.add(key);
+  for (const name of Object.keys(lock[key]?.dependencies ?? {})) closureOf(lock, resolve(lock, key, name), found);
+  return found;
+}
+
+/** True if npm has to choose a binary package for the user's system. */
+function needsPlatformPackage(lock: Lock, key: string): boolean {
+  return Object.keys(lock[key]?.optionalDependencies ?? {}).some((name) => lock[resolve(lock, key, name)]?.os);
+}
+
+/** Returns the names for `bundleDependencies`. The others remain ordinary dependencies. */
+export function bundleDependencies(root: string, target: string, names: readonly string[]): readonly string[] {
+  const { packages: lock } = JSON.parse(readFileSync(path.join(root, "package-lock.json"), "utf8")) as { packages: Lock };
+  const closure = (name: string): readonly string[] => [...closureOf(lock, resolve(lock, "", name))];
+  const bundled = names.filter((name) => !closure(name).some((key) => needsPlatformPackage(lock, key)));
+  for (const key of new Set(bundled.flatMap(closure))) {
+    const from = path.join(root, key);
+    const isUsed = (file: string): boolean => {
+      const inside = path.relative(from, file).replaceAll(path.sep, "/");
+      return !UNUSED.some((pattern) => pattern.test(inside));
+    };
+    cpSync(from, path.join(target, key), { recursive: true, filter: isUsed });
+  }
+  return bundled;
+}
