@@ -102,7 +102,8 @@ class Tokenizer {
     for (let done = 0; done < width; done += TOKEN_BITS) {
       const bits = Math.min(TOKEN_BITS, width - done);
       const at = this.#bit >>> 3;
-      const part = (((this.#input[at] ?? 0) | ((this.#input[at + 1] ?? 0) << 8)) >> (this.#bit & 7)) & ((1 << bits) - 1);
+      const part =
+        (((this.#input[at] ?? 0) | ((this.#input[at + 1] ?? 0) << 8)) >> (this.#bit & 7)) & ((1 << bits) - 1);
       this.#tokens[this.#length++] = (1 << bits) | part;
       this.#bit += bits;
       value += done === 0 ? part : part * 2 ** done;

@@ -63,8 +63,5 @@ const packaging = {
   dependencies,
   bundleDependencies: bundleDependencies(ROOT, DIST, Object.keys(dependencies)),
 };
-writeFileSync(
-  path.join(DIST, "package.json"),
-  `${JSON.stringify({ ...published, ...packaging }, null, 2)}\n`,
-);
+writeFileSync(path.join(DIST, "package.json"), `${JSON.stringify({ ...published, ...packaging }, null, 2)}\n`);
 console.log(`built ${path.relative(process.cwd(), DIST) || "dist"}`);

@@ -47,7 +47,9 @@ function needsPlatformPackage(lock: Lock, key: string): boolean {
 
 /** Returns the names for `bundleDependencies`. The others remain ordinary dependencies. */
 export function bundleDependencies(root: string, target: string, names: readonly string[]): readonly string[] {
-  const { packages: lock } = JSON.parse(readFileSync(path.join(root, "package-lock.json"), "utf8")) as { packages: Lock };
+  const { packages: lock } = JSON.parse(readFileSync(path.join(root, "package-lock.json"), "utf8")) as {
+    packages: Lock;
+  };
   const closure = (name: string): readonly string[] => [...closureOf(lock, resolve(lock, "", name))];
   const bundled = names.filter((name) => !closure(name).some((key) => needsPlatformPackage(lock, key)));
   for (const key of new Set(bundled.flatMap(closure))) {

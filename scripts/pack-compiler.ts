@@ -18,13 +18,21 @@ const sha256 = (bytes: Uint8Array): string => createHash("sha256").update(bytes)
 
 /** @param tokens replace `content` in the frame. */
 export async function pack(content: Uint8Array, level: number, tokens?: Uint8Array): Promise<Buffer> {
-  const header: PackedHeader = { sha256: sha256(content), bytes: content.length, ...(tokens && { tokens: tokens.length }) };
+  const header: PackedHeader = {
+    sha256: sha256(content),
+    bytes: content.length,
+    ...(tokens && { tokens: tokens.length }),
+  };
   const params = {
     [constants.ZSTD_c_compressionLevel]: level,
     [constants.ZSTD_c_windowLog]: WINDOW_LOG,
     [constants.ZSTD_c_enableLongDistanceMatching]: 1,
   };
-  const frame = await promisify(zstdCompress)(tokens ?? content, { params, pledgedSrcSize: (tokens ?? content).length, chunkSize: 2 ** 20 });
+  const frame = await promisify(zstdCompress)(tokens ?? content, {
+    params,
+    pledgedSrcSize: (tokens ?? content).length,
+    chunkSize: 2 ** 20,
+  });
   return Buffer.concat([Buffer.from(`${JSON.stringify(header)}\n`), frame]);
 }
 

@@ -28,8 +28,20 @@ export async function startContest(
   const nodes: ChildProcess[] = [];
   const startNode = (name: string, args: readonly string[], more: Environment = {}) => {
     const common = ["--data-dir", path.join(directory, name), "--name", name, "--listen", "/ip4/127.0.0.1/tcp/0"];
-    const all = [subject.launcher, ...args, ...common, "--sandbox", sandbox, "--no-open", "--stop-with-input", "--json"];
-    const node = spawn(subject.node, all, { env: environmentOf(setup, subject, more), stdio: ["pipe", "pipe", "inherit"] });
+    const all = [
+      subject.launcher,
+      ...args,
+      ...common,
+      "--sandbox",
+      sandbox,
+      "--no-open",
+      "--stop-with-input",
+      "--json",
+    ];
+    const node = spawn(subject.node, all, {
+      env: environmentOf(setup, subject, more),
+      stdio: ["pipe", "pipe", "inherit"],
+    });
     nodes.push(node);
     return node;
   };

@@ -33,15 +33,25 @@ async function verdictTimes(setup: Setup, subject: Subject): Promise<readonly nu
 /** One demo each. `bench/demo.ts --beside` repeats this, and shows where the time goes. */
 export async function verdictRows(setup: Setup, beside: Subject): Promise<void> {
   const [here, old] = [await verdictTimes(setup, setup.here), await verdictTimes(setup, beside)];
-  for (const [name, share] of [["median", 0.5], ["p95", 0.95]] as const)
-    row(`demo verdicts without TLE, ${name}`, percentile(here, share) ?? 0, "ms", [beside.label, percentile(old, share) ?? 0], 1);
+  for (const [name, share] of [
+    ["median", 0.5],
+    ["p95", 0.95],
+  ] as const)
+    row(
+      `demo verdicts without TLE, ${name}`,
+      percentile(here, share) ?? 0,
+      "ms",
+      [beside.label, percentile(old, share) ?? 0],
+      1,
+    );
 }
 
 /** The sources alone, with empty caches for dikast and for npm. */
 async function freshCloneSeconds(setup: Setup, subject: Subject): Promise<number> {
   const home = mkdtempSync(path.join(setup.directory, "clone-"));
   const [from, cwd] = [path.resolve(subject.launcher, "../.."), path.join(home, "dikast")];
-  const filter = (file: string): boolean => !/^(node_modules|dist|results|\.tools|\.git)$/.test(path.relative(from, file));
+  const filter = (file: string): boolean =>
+    !/^(node_modules|dist|results|\.tools|\.git)$/.test(path.relative(from, file));
   cpSync(from, cwd, { recursive: true, filter });
   return (await timed(["npm", "start", "--", "--once"], { cwd, env: npmEnvironment(setup, subject, home) })).ms / 1000;
 }
@@ -66,6 +76,8 @@ export async function downloadRows(setup: Setup): Promise<void> {
   row("download without Node", megabytes, "MB", ["limit", DOWNLOAD_MB_MAX], 1);
   const launcher = path.join(cwd, "bin", "dikast");
   const installed = { label: "installed", node: process.execPath, launcher, cacheHome: path.join(cwd, "cache") };
-  const first = await dikast(setup, installed, ["run", edited(setup, "cpp"), "--stdin", "in.txt"], { DIKAST_KEEP_WARM: "off" });
+  const first = await dikast(setup, installed, ["run", edited(setup, "cpp"), "--stdin", "in.txt"], {
+    DIKAST_KEEP_WARM: "off",
+  });
   console.log(`  the first \`dikast run sum.cpp\` after installing took ${(first.ms / 1000).toFixed(1)} s`);
 }

@@ -81,7 +81,13 @@ export async function medians(rounds: number, measures: readonly (() => Promise<
 const digits = (value: number): string => String(Number(value.toPrecision(3)));
 
 /** Prints one row: a figure, what it is compared with, their ratio, and whether the ratio meets the goal. */
-export function row(what: string, value: number, unit: string, [name, other]: readonly [string, number], goal?: number) {
+export function row(
+  what: string,
+  value: number,
+  unit: string,
+  [name, other]: readonly [string, number],
+  goal?: number,
+) {
   const ratio = value / other;
   const outcome = goal === undefined ? "" : `goal ${goal}×  ${ratio <= goal ? "met" : "MISSED"}`;
   const figures = `${digits(value)} ${unit}`.padStart(11) + `${ratio.toFixed(2)}×`.padStart(9);

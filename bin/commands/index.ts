@@ -4,7 +4,7 @@ import { Command } from "commander";
 import { fitParagraphs } from "../support/paragraphs.ts";
 import { version } from "../support/version.ts";
 
-type Register = (program: Command) => void;
+type Register = (program: Command, allCommands: () => Promise<Command>) => void;
 /** The line in `dikast --help`, and the module that defines the command. */
 type Row = readonly [summary: string, load: () => Promise<Register>];
 
@@ -16,6 +16,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     web: ["open the contest in your browser", async () => (await import("./web.ts")).registerWeb],
     join: ["join a contest with an invite", async () => (await import("./join.ts")).registerJoin],
     doctor: ["check that this machine is ready", async () => (await import("./doctor.ts")).registerDoctor],
+    completion: ["print a tab completion script", async () => (await import("./completion.ts")).registerCompletion],
   },
   Contestants: {
     problems: ["list the problems", async () => (await import("./problems.ts")).registerProblems],
@@ -125,12 +126,18 @@ export async function loadAllCommands(program: Command): Promise<void> {
   await addCommands(program, () => "load");
 }
 
+async function wholeProgram(): Promise<Command> {
+  const program = createProgram();
+  await loadAllCommands(program);
+  return program;
+}
+
 async function addCommands(program: Command, modeOf: (name: string) => "load" | "list" | "skip"): Promise<void> {
   for (const [heading, rows] of Object.entries(GROUPS)) {
     for (const [name, [summary, load]] of Object.entries(rows)) {
       const mode = modeOf(name);
       if (mode === "skip") continue;
-      if (mode === "load") (await load())(program);
+      if (mode === "load") (await load())(program, wholeProgram);
       else program.command(name);
       program.commands
         .find((command) => command.name() === name)

@@ -2,6 +2,7 @@
 import { mkdir, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { Command } from "commander";
+import { writeSamples } from "../support/sample-files.ts";
 import type { ProblemText, ProblemView } from "../../src/node/runtime/index.ts";
 import type { Sample } from "../../src/api/operations/index.ts";
 import { statementFiles } from "../../src/model/statement-files.ts";
@@ -14,8 +15,20 @@ import { plainStatement } from "../support/statement-text.ts";
 export function registerProblems(program: Command): void {
   withSharedOptions(program.command("problems"))
     .description("list the contest's problems and their download status")
-    .addHelpText("after", "\nExample:\n  dikast problems --json | jq -r .problems[].label\n")
-    .action(async (options: SharedOptions) => {
+    .option("--download <directory>", "save every problem's samples as DIRECTORY/A/test/sample-1.in and .out")
+    .addHelpText(
+      "after",
+      `
+--download uses the layout of online-judge-tools, so \`oj test\` works in each problem's folder. Running it again replaces
+the samples and keeps your other files.
+
+Examples:
+  dikast problems --download contest
+  dikast problems --json | jq -r .problems[].label
+`,
+    )
+    .action(async (options: SharedOptions & { readonly download?: string }) => {
+      if (options.download !== undefined) return await downloadSamples(options.download, options);
       const { problems } = await ask(options, { type: "problems" });
       if (options.json === true) return printJson({ type: "problems", problems });
       if (problems.length === 0)
@@ -31,6 +44,27 @@ export function registerProblems(program: Command): void {
         ),
       );
     });
+}
+
+async function downloadSamples(directory: string, options: SharedOptions): Promise<void> {
+  await withApi(options, async (api) => {
+    const { problems } = checked(await api.request({ type: "problems" }));
+    if (!problems.some(({ state }) => state === "open"))
+      throw new CommandError("DIKAST_NOT_STARTED", "no problem is open yet; `dikast problems` shows their status");
+    for (const problem of problems) {
+      const { id, label, state } = problem;
+      let [samples, skipped] = [0, state === "open" ? null : stateText(problem)];
+      if (skipped === null) {
+        const { statement } = checked(await api.request({ type: "statement", problem: id }));
+        // An interactive problem's input and answer files are meant for the interactor, not for the solution.
+        if ((await api.call("problem-page", { problem: id })).page.interactive) skipped = "interactive";
+        else samples = await writeSamples(directory, label, statement.files);
+      }
+      if (options.json === true)
+        printJson({ type: "samples-written", problem: id, label, directory, samples, skipped });
+      else print(`${printable(label)}  ${skipped === null ? counted(samples, "sample") : `skipped: ${skipped}`}`);
+    }
+  });
 }
 
 function stateText({ state, chunksDone, chunksTotal, fault }: ProblemView): string {

@@ -76,7 +76,8 @@ const PAGES_BYTES = 4;
 /** The number of memory pages that the module starts with, and then the module, counted and resumable. */
 function rewrittenModule({ llvm, llvmHash }: Installation, calls: readonly OpenCall[], cache: DiskCache): Uint8Array {
   const counted = countedVersion(llvmHash);
-  const sites = prebuiltSites(counted) ?? cache.readOrMake(`clang-sites-${counted.slice(0, 32)}`, () => packedSites(llvm));
+  const sites =
+    prebuiltSites(counted) ?? cache.readOrMake(`clang-sites-${counted.slice(0, 32)}`, () => packedSites(llvm));
   const { bytes, memoryPagesMin } = instrument(llvm, unpackedSites(sites));
   const pages = Buffer.alloc(PAGES_BYTES);
   pages.writeUInt32BE(memoryPagesMin);

@@ -30,7 +30,7 @@ const FILES: { readonly [Kind in DownloadKind]: (contest: string) => string } = 
   feed: (contest) => `${fileNameOf(contest)}-feed.ndjson`,
 };
 
-interface Written {
+export interface Written {
   readonly bytes: number;
   /** Submissions whose sources this node does not have. */
   readonly missing: readonly Hash[];

@@ -22,7 +22,7 @@ export function guestStatus(state: Context["state"]): Status {
   return { ...statusOf(state), ...duties };
 }
 
-interface StandingsReply {
+export interface StandingsReply {
   readonly type: "standings";
   readonly standings: Standings | null;
   readonly packed?: Packed<Standings> | null;
