@@ -55,3 +55,9 @@ test("outages: evaluators that need ten times the timeout: a late verdict, and n
   assert.equal(failure, undefined);
   assert.deepEqual([sometimes["dead-letter"], sometimes["log: settled"]], [undefined, 1]);
 });
+
+test("outages: a sage with only guests is a complete contest", () => {
+  const guests = [{ comesMs: 100, submissions: [{ atMs: 5000, verdict: "AC", costMs: 20 }] }] as const;
+  const { failure, sometimes } = runScenario(plainScenario({ participants: 0, guests, joining: "given" }));
+  assert.deepEqual([failure, sometimes["log: settled"]], [undefined, 1]);
+});
