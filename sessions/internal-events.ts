@@ -9,6 +9,7 @@ import {
   termOfCertificate,
   unreachable,
   type Verdict,
+  versionOf,
 } from "../src/model/index.ts";
 import { notify, setTimer } from "./effects.ts";
 import { enqueue, forwardToNextLeader, onBodyKept, standDown, startLeading } from "./council/leading.ts";
@@ -41,6 +42,7 @@ import { resumeSigned, startWatching } from "./recovery/recovery.ts";
 import { followClock, onMapLogged, onMapTimer } from "./session.ts";
 import { onGuestLogged } from "./guests/registering.ts";
 import { reportPresence } from "./liveness/attendance.ts";
+import { greet } from "./liveness/greeting.ts";
 import { salvageBlocks } from "./log/salvage.ts";
 import { beginSwitch } from "./log/switching.ts";
 import { deliver, deliverAtOnce } from "./submissions/outbox.ts";
@@ -133,6 +135,9 @@ function onRosterKnown(m: Machine, live: Live): void {
     live.basis.manifest.sages.map((sage) => sage.id),
   );
   if (m.now < live.basis.startsAt) greetNextCluster(m, live, 0);
+  // The sages may have taken over meanwhile. Nodes that return together must learn that before they elect a leader.
+  if (versionOf(live.basis.manifest) >= 3 && live.ledger.term >= 0)
+    greet(m, live, live.ledger.administration.seats.holders());
   deliver(m);
   deliverRequests(m);
   deliverAttested(m, live, true);

@@ -33,7 +33,7 @@ import {
 import { noteConnection, othersOf } from "../election/timeouts.ts";
 import { isDistrusted } from "../evidence/accusation.ts";
 import { isSage, sagesOf } from "../joining/joining.ts";
-import { expectHead, sourcesOf } from "../log/catch-up.ts";
+import { expectHead, noteHead, sourcesOf } from "../log/catch-up.ts";
 import { checkHead } from "../log/forks.ts";
 import { askSomebody, askTime, isClockUnreliable, noteRoundTrip } from "./clock.ts";
 import type { Leading, Live, Machine, SessionView } from "../state.ts";
@@ -306,7 +306,9 @@ function mayBeDrawn(m: Machine, { ledger }: Live): boolean {
 }
 
 export function onStatusReply(m: Machine, live: Live, body: BodyOf<"bearings">, signer: NodeId): Validity {
-  if (!checkHead(m, live, signer, body.head)) expectHead(m, live, signer, body.head.index);
+  // No gossip will bring the blocks that a sage committed while this node was away.
+  const follow = versionOf(live.basis.manifest) >= 3 && isSage(m, signer) ? noteHead : expectHead;
+  if (!checkHead(m, live, signer, body.head)) follow(m, live, signer, body.head.index);
   if (body.central !== null) learnCentralLeader(m, live, body.central, signer, null);
   if (body.cluster !== null) learnClusterLeader(m, live, body.cluster, null);
   const isHeard = signer === live.leader?.leader || (live.leader !== null && !mayBeDrawn(m, live));

@@ -319,7 +319,7 @@ export class ContestMaker {
       };
       const members = clusters[cluster] ?? [];
       const votes = members
-        .filter((member) => member !== message.signer)
+        .filter((member) => member !== message.signer && !ledger.excluded.has(member))
         .slice(0, majorityOf(members.length))
         .map((evaluator) => {
           const { signature } = this.#sign(this.#signerOf(evaluator), RESULT_KIND, statement, value);

@@ -164,10 +164,7 @@ export function surroundingsOf({ extension, files }: Inputs): (point: Study["fix
 const PLAUSIBLE_MS = [1, 3000] as const;
 
 /** The median round trip of each latency matrix, in each unit that the scenario gives. */
-export function roundTripsOf({
-  study,
-  files,
-}: Inputs): readonly {
+export function roundTripsOf({ study, files }: Inputs): readonly {
   readonly file: string;
   readonly unit: string;
   readonly medianMs: number;
