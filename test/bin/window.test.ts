@@ -1,6 +1,7 @@
 /** What a contestant's window says: of the contest's clock, and of this contestant's own things. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { NodeConsole } from "../../bin/support/window/index.ts";
 import { type ClockStatus, milestones } from "../../bin/support/window/milestones.ts";
 import { NodeNames, type ConsoleNode } from "../../bin/support/window/names.ts";
 import { personalLine } from "../../bin/support/window/people.ts";
@@ -108,4 +109,15 @@ test("window: own verdicts and answers with their words; nothing of others, of l
   for (const type of others) assert.equal(await line({ type, submission: SUBMISSION }), undefined, type);
   assert.equal(names.node(BOB), "Bob");
   assert.equal(names.node(ME), "you");
+});
+
+test("window: a peer that misses a heartbeat is not reported; one that goes offline and returns is", async () => {
+  const output = new NodeConsole({ node: { ...node, status: () => RUNNING as never }, verbose: true });
+  const lines: string[] = [];
+  output.say = (text) => void lines.push(text);
+  for (const type of ["suspected", "returned", "suspected", "died", "returned"])
+    output.onNotice({ type, peer: BOB, scope: "cluster" } as never);
+  await new Promise((resolve) => setImmediate(resolve));
+  assert.equal(lines.length, 2, lines.join("\n"));
+  assert.match(lines[0] ?? "", /is offline/);
 });

@@ -11,6 +11,8 @@ import { bestConnection, directConnection, isSilent } from "./paths.ts";
 const RETRY_FIRST_MS = 3_000;
 const RETRY_MAX_MS = 120_000;
 const ATTEMPTS_MAX = 8;
+/** A node that has just started needs this long to find out whether it can be dialled. */
+const REACH_KNOWN_MS = 6_000;
 const DIAL_TIMEOUT_MS = 3_000;
 /** Both sides move their streams to the direct connection in this time, and what is on its way arrives. */
 const HANDOVER_MS = 3_000;
@@ -70,21 +72,23 @@ export class DirectPaths {
 
   #mayTry(connection: Connection, { peer }: Relayed): boolean {
     const hasRoom = this.#attempts.size < ATTEMPTS_MAX && !this.#attempts.has(peer);
+    // Until the peer says whether it can be dialled, a hole might be punched where TCP works, which is better.
+    const hasSaid = this.#view.addressesOf(peer).some((address) => isPublic(address) || isRelayed(address));
+    if (!hasSaid && Date.now() - connection.timeline.open < REACH_KNOWN_MS) return false;
     return hasRoom && !isSilent(connection) && bestConnection(this.#host, peer) === connection;
   }
 
   async #try(connection: Connection, relayed: Relayed): Promise<void> {
     const { peer, failures } = relayed;
     const addresses = this.#view.addressesOf(peer);
-    // The side that opened the relayed connection has just tried TCP. The other side may succeed the other way round.
-    const shouldDial = failures > 0 || connection.direction === "inbound";
     const tcpMayWork = this.#view.isReachable() || (addresses.some(isPublic) && !addresses.some(isRelayed));
     const shouldPunch = this.#self < peer && (failures > 0 || !tcpMayWork);
     this.#attempts.add(peer);
-    await Promise.all([
-      shouldDial && race(this.#host, directSteps(this.#host, peer, addresses), DIAL_TIMEOUT_MS),
-      shouldPunch && this.#punching.punch(peer, connection),
-    ]);
+    // Both sides dial, because TCP may work in only one direction.
+    const dialled = race(this.#host, directSteps(this.#host, peer, addresses), DIAL_TIMEOUT_MS);
+    if (tcpMayWork) await dialled;
+    if (shouldPunch && directConnection(this.#host, peer) === undefined) await this.#punching.punch(peer, connection);
+    await dialled;
     this.#attempts.delete(peer);
     relayed.nextAttemptMs = Date.now() + backoffMs(failures, RETRY_FIRST_MS, RETRY_MAX_MS, Math.random());
     relayed.failures += 1;

@@ -6,7 +6,7 @@
 import type { Connection, Stream } from "@libp2p/interface";
 import { codec, type NodeId } from "../../model/index.ts";
 import { endpointOf, hostAddress } from "./addresses.ts";
-import { directSteps, race } from "./dialer.ts";
+import { type DialStep, directSteps, race } from "./dialer.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import { directConnection } from "./paths.ts";
@@ -14,7 +14,9 @@ import { nodeIdOf } from "./peer-ids.ts";
 
 export const REACH_PROTOCOL = "/dikast/reach/1";
 const PORTS_MAX = 4;
-const DIAL_TIMEOUT_MS = 2_500;
+/** A router that drops the connection is recognized quickly, but a busy machine gets time for the handshake. */
+const CONNECT_TIMEOUT_MS = 2_000;
+const DIAL_TIMEOUT_MS = 7_000;
 const TIMEOUT_MS = 10_000;
 const BYTES_MAX = 512;
 /** A peer that asks more often is not answered. */
@@ -62,7 +64,20 @@ function ipOf(address: string): string | undefined {
 
 /** Opens a new connection, because the existing one proves nothing. */
 async function canDial(host: Host, peer: NodeId, address: string): Promise<boolean> {
-  const connection = await race(host, directSteps(host, peer, [address]), DIAL_TIMEOUT_MS);
+  const unanswered = new AbortController();
+  const timer = setTimeout(() => unanswered.abort(), CONNECT_TIMEOUT_MS);
+  const steps = directSteps(host, peer, [address]).map(({ afterMs, dial }): DialStep => ({
+    afterMs,
+    dial: async ({ signal, upgrader }) => {
+      const upgradeOutbound: typeof upgrader.upgradeOutbound = async (raw, options) => {
+        clearTimeout(timer);
+        return await upgrader.upgradeOutbound(raw, options);
+      };
+      return await dial({ signal: AbortSignal.any([signal, unanswered.signal]), upgrader: { upgradeOutbound } });
+    },
+  }));
+  const connection = await race(host, steps, DIAL_TIMEOUT_MS);
+  clearTimeout(timer);
   await connection?.close({ signal: AbortSignal.timeout(DIAL_TIMEOUT_MS) }).catch((error) => connection.abort(error));
   return connection !== undefined;
 }

@@ -24,7 +24,7 @@ const TABLE = [
   ["seconds off", clockCheck([reading(4_000)]), "warn", /4000 ms behind/],
   ["minutes off", clockCheck([reading(-300_000)]), "fail", /5 min ahead/],
   ["one peer's clock is wrong", clockCheck([reading(1), reading(2), reading(3_600_000)]), "ok", /2 ms off/],
-  ["nobody asked", clockCheck([]), "wait", /no other node/],
+  ["nobody asked", clockCheck([]), "wait", /not been compared/],
   ["dialled", reachCheck({ direct: true, observed: "/ip4/192.0.2.7", relayed: [] }, false), "ok", /192\.0\.2\.7/],
   ["relayed", reachCheck({ direct: false, observed: null, relayed: ["/x"] }, false), "ok", /relay/],
   ["cut off", reachCheck({ direct: false, observed: null, relayed: [] }, false), "warn", /others cannot dial/],

@@ -55,6 +55,14 @@ test("page: network: activity is listed; a proof names the signers and reports a
   const stage = await openStage(
     {
       ...made.answers,
+      connections: {
+        type: "connections",
+        peers: [
+          { id: nodeOf(1), path: { type: "direct" } },
+          { id: nodeOf(3), path: { type: "relayed", relay: nodeOf(1) } },
+        ],
+        network: { directPeers: 1, relayedPeers: 1, dependents: [nodeOf(1)], trouble: null },
+      },
       proof: () => ({
         type: "proof",
         proof: {
@@ -74,6 +82,8 @@ test("page: network: activity is listed; a proof names the signers and reports a
     await page.waitForSelector(".picture svg");
     assert.equal(await page.locator(".picture .group").count(), 2);
     assert.equal(await page.locator(".picture .machine").count(), 12, "everybody, and the leader above");
+    for (const text of ["1 direct, 1 relayed", "Relayed by", "1 node depends on this machine"])
+      await page.getByText(text).waitFor();
     const settled = {
       ...submission,
       attempt: 1,
