@@ -66,16 +66,18 @@ function ipOf(address: string): string | undefined {
 async function canDial(host: Host, peer: NodeId, address: string): Promise<boolean> {
   const unanswered = new AbortController();
   const timer = setTimeout(() => unanswered.abort(), CONNECT_TIMEOUT_MS);
-  const steps = directSteps(host, peer, [address]).map(({ afterMs, dial }): DialStep => ({
-    afterMs,
-    dial: async ({ signal, upgrader }) => {
-      const upgradeOutbound: typeof upgrader.upgradeOutbound = async (raw, options) => {
-        clearTimeout(timer);
-        return await upgrader.upgradeOutbound(raw, options);
-      };
-      return await dial({ signal: AbortSignal.any([signal, unanswered.signal]), upgrader: { upgradeOutbound } });
-    },
-  }));
+  const steps = directSteps(host, peer, [address]).map(
+    ({ afterMs, dial }): DialStep => ({
+      afterMs,
+      dial: async ({ signal, upgrader }) => {
+        const upgradeOutbound: typeof upgrader.upgradeOutbound = async (raw, options) => {
+          clearTimeout(timer);
+          return await upgrader.upgradeOutbound(raw, options);
+        };
+        return await dial({ signal: AbortSignal.any([signal, unanswered.signal]), upgrader: { upgradeOutbound } });
+      },
+    }),
+  );
   const connection = await race(host, steps, DIAL_TIMEOUT_MS);
   clearTimeout(timer);
   await connection?.close({ signal: AbortSignal.timeout(DIAL_TIMEOUT_MS) }).catch((error) => connection.abort(error));
