@@ -353,7 +353,7 @@ test("packages: a legacy validator in a folder: all its files, the source first"
 });
 
 test("packages: the real packages: all read, nothing but known warnings", {
-  skip: realPackages === undefined,
+  skip: realPackages === undefined && "../shared/packages is not here",
 }, async () => {
   const expected: Record<string, { timeMs: number; tests: number; warnings: number }> = {
     different: { timeMs: 5000, tests: 3, warnings: 1 },

@@ -348,8 +348,10 @@ export class RunningNode {
 
   /** What a contestant may read of a problem. @throws StatementError while it is not open, or not known. */
   async statement(text: string): Promise<ProblemText> {
-    const problem = this.problemNamed(text);
-    return await readProblemText(this.library, this.problems(), problem ?? text);
+    const view = openProblem(this.problems(), this.problemNamed(text) ?? text);
+    // After a replacement, the statement comes from the new package.
+    const revision = this.library.latest(view.id);
+    return { ...(await readProblemText(this.library, [{ ...view, id: revision }], revision)), id: view.id };
   }
 
   /** Lends the sandbox and one revision of a problem's tests. `bundle` names them if they are secret. */
