@@ -9,7 +9,7 @@ interface FolderRule {
   readonly pure: boolean;
 }
 
-/** The table of docs/ARCHITECTURE.md, from the lowest layer to the highest: a folder names only folders above its own line. Longest prefix wins. */
+/** The layers of docs/ARCHITECTURE.md, lowest first. A folder may name only earlier ones. The longest prefix wins. */
 const RULES: Readonly<Record<string, FolderRule>> = {
   "src/model": { folders: [], packages: ["@noble/*", "@scure/base", "cborg"], pure: true },
   "src/contest": { folders: ["src/model"], packages: [], pure: true },
@@ -212,7 +212,7 @@ function within(target: string, folder: string): boolean {
 /** The common vocabulary, the log's meaning, the service's types: small modules that anyone may name directly. */
 const NAMED_BY_FILE: ReadonlySet<string> = new Set(["src/model", "src/ledger", "src/api/operations"]);
 
-/** The face of the folder a file lies in: `index.ts` of one of the folder's ancestors-or-self up to the allowed root. */
+/** An `index.ts` is the public interface of its folder. */
 function isFace(target: string): boolean {
   return path.basename(target) === "index.ts";
 }

@@ -2,7 +2,7 @@
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { EXIT_FAILURE, EXIT_INTERRUPTED, EXIT_NOT_ACCEPTED, EXIT_USAGE } from "../bin/support/output.ts";
-import { REJECTIONS } from "../src/model/index.ts";
+import { REJECTIONS } from "../src/model/messages/registration.ts";
 import { FAMILIES, MEANINGS } from "./error-reference/meanings.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
@@ -20,16 +20,24 @@ export function codesInSource(): readonly string[] {
   const files = globSync("{bin,src,sage,sessions,sandbox,sim}/**/*.ts", { cwd: ROOT });
   const texts = files.map((file) => ({ file, text: readFileSync(path.join(ROOT, file), "utf8") }));
   const matches = (pattern: RegExp, folders = /^/): string[] =>
-    texts.flatMap(({ file, text }) => (folders.test(file) ? [...text.matchAll(pattern)].map(([, found = ""]) => found) : []));
+    texts.flatMap(({ file, text }) =>
+      folders.test(file) ? [...text.matchAll(pattern)].map(([, found = ""]) => found) : [],
+    );
   const core = /^(?:sessions|sage|src.(?:ledger|core|node.runtime))/;
-  const refusals = [...matches(REFUSAL_TYPE, core), ...matches(REFUSAL, core)].flatMap((list) => list.match(/(?<=")[a-z-]+(?=")/g) ?? []);
-  const derived = [...refusals, ...REJECTIONS.map((code) => `rejected-${code}`)].map((code) => code.toUpperCase().replaceAll("-", "_"));
+  const refusals = [...matches(REFUSAL_TYPE, core), ...matches(REFUSAL, core)].flatMap(
+    (list) => list.match(/(?<=")[a-z-]+(?=")/g) ?? [],
+  );
+  const derived = [...refusals, ...REJECTIONS.map((code) => `rejected-${code}`)].map((code) =>
+    code.toUpperCase().replaceAll("-", "_"),
+  );
   const variables = new Set(matches(VARIABLE));
   return [...new Set([...matches(LITERAL).filter((code) => !variables.has(code)), ...derived])].sort();
 }
 
 function familyOf(code: string): string | undefined {
-  return Object.hasOwn(MEANINGS, code) ? undefined : Object.keys(FAMILIES).find((prefix) => code.startsWith(`${prefix}_`));
+  return Object.hasOwn(MEANINGS, code)
+    ? undefined
+    : Object.keys(FAMILIES).find((prefix) => code.startsWith(`${prefix}_`));
 }
 
 /** Codes that have neither a meaning of their own nor a family. */
@@ -38,7 +46,9 @@ export function undocumented(codes: readonly string[]): readonly string[] {
 }
 
 export function referenceOf(codes: readonly string[]): string {
-  const single = codes.filter((code) => Object.hasOwn(MEANINGS, code)).map((code) => `| \`DIKAST_${code}\` | ${MEANINGS[code]} |`);
+  const single = codes
+    .filter((code) => Object.hasOwn(MEANINGS, code))
+    .map((code) => `| \`DIKAST_${code}\` | ${MEANINGS[code]} |`);
   const families = Object.entries(FAMILIES).flatMap(([prefix, meaning]) => {
     const members = codes.filter((code) => familyOf(code) === prefix).map((code) => `- \`DIKAST_${code}\``);
     return members.length === 0 ? [] : [`### DIKAST_${prefix}_…\n\n${meaning}\n\n${members.join("\n")}`];

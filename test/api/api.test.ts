@@ -20,7 +20,7 @@ interface Rig {
   readonly stops: () => number;
 }
 
-/** The API of a node that answers nothing by itself. */
+/** The API of a node that answers only when the test tells it to. */
 async function rig(context: TestContext): Promise<Rig> {
   const directory = await temporaryDirectory(context);
   const commands: Rig["commands"] = [];
@@ -52,7 +52,7 @@ async function rig(context: TestContext): Promise<Rig> {
   return { api, directory, commands, notify, subscribers: () => listeners.size, stops: () => stops };
 }
 
-test("api: a command with news: every answer in order, the loop ends with the final one", async (context) => {
+test("api: a command with progress: replies arrive in order, and the final one ends the loop", async (context) => {
   const { api, commands } = await rig(context);
   const heard: unknown[] = [];
   const listening = (async () => {
@@ -86,7 +86,7 @@ test("api: a submission: source in bytes, the letter of the problem becomes its 
   for (const { reply } of commands) reply({}, true);
 });
 
-test("api: two connections with the same request numbers: each hears its own", async (context) => {
+test("api: two connections with the same request numbers: each gets its own replies", async (context) => {
   const { api, directory, commands } = await rig(context);
   const second = await connectApi(directory);
   const [a, b] = [api.request({ type: "status" }), second.request({ type: "board" })];
@@ -96,7 +96,7 @@ test("api: two connections with the same request numbers: each hears its own", a
   second.close();
 });
 
-test("api: a subscriber: hears notices until it leaves; its commands end with its connection", async (context) => {
+test("api: a subscriber: gets notices until it disconnects; its commands end with its connection", async (context) => {
   const { directory, notify, subscribers, commands } = await rig(context);
   const second = await connectApi(directory);
   const heard: unknown[] = [];
@@ -124,7 +124,7 @@ const MALFORMED: readonly (readonly [string, unknown])[] = [
   ["no object", 7],
 ];
 for (const [what, command] of MALFORMED) {
-  test(`api: ${what}: refused with a code, the node is not bothered`, async (context) => {
+  test(`api: ${what}: refused with a code, before it reaches the node`, async (context) => {
     const { api, commands } = await rig(context);
     const request = api.request(command as Parameters<ApiClient["request"]>[0]);
     await assert.rejects(request, (error) => error instanceof ApiError && error.code === "DIKAST_API_MALFORMED");
@@ -133,12 +133,12 @@ for (const [what, command] of MALFORMED) {
 }
 
 for (const [what, bytes] of [
-  ["a line that is no JSON", Buffer.from("hello\n")],
-  ["a line that is no object", Buffer.from("null\n")],
+  ["a line that is not valid JSON", Buffer.from("hello\n")],
+  ["a line that is not an object", Buffer.from("null\n")],
   ["a request without a number", Buffer.from('{"command":{"type":"status"}}\n')],
   ["a line without end", Buffer.alloc(3 * 1024 * 1024, 97)],
 ] as const) {
-  test(`api: ${what}: that connection is closed, others go on`, async (context) => {
+  test(`api: ${what}: that connection is closed, others keep working`, async (context) => {
     const { api, directory } = await rig(context);
     const socket = connect(socketPathOf(directory));
     socket.on("error", () => undefined);
@@ -162,7 +162,7 @@ test("api: stop: answered first, then the node is told", async (context) => {
   await eventually("told", () => stops() === 1);
 });
 
-test("api: the socket: of its owner only; nobody there is said in one sentence", async (context) => {
+test("api: the socket: only its owner can open it, and a missing node gets a clear error", async (context) => {
   const { directory } = await rig(context);
   assert.equal((await stat(socketPathOf(directory))).mode & 0o777, 0o600);
   const nowhere = path.join(directory, "nowhere");
@@ -172,7 +172,7 @@ test("api: the socket: of its owner only; nobody there is said in one sentence",
   });
 });
 
-test("api: a deep data directory: a socket path that the system takes", () => {
+test("api: a deep data directory: the socket path stays short enough", () => {
   const deep = `/tmp/${"d".repeat(200)}`;
   assert.ok(Buffer.byteLength(socketPathOf(deep)) <= 100);
   assert.equal(socketPathOf(deep), socketPathOf(deep));

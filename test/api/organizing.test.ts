@@ -45,7 +45,7 @@ describe("organizing", () => {
     await folder?.[Symbol.asyncDispose]();
   });
 
-  test("the greeting tells whose orders count, and every operation of organizers is refused elsewhere", async () => {
+  test("hello says who organizes, and other nodes refuse every organizer operation", async () => {
     assert.ok(events[0]?.type === "hello" && events[0].organizes === true);
     const heard: PageEvent[] = [];
     ann.listen((event) => heard.push(event))();
@@ -110,7 +110,7 @@ describe("organizing", () => {
     assert.equal((await balloons())[0]?.brought, null);
   });
 
-  test("printing: a text and an own submission come to the organizers; the contestant hears when it lies ready", async () => {
+  test("printing: a text and the team's own submission reach the organizers, and the team learns when they are ready", async () => {
     const submission = await network.submit("p1", "sum", "python3", RIGHT);
     await network.verdict("p1", submission);
     await ann.ask("print", { title: "notes.txt", text: "two\nlines\n" });
@@ -143,7 +143,7 @@ describe("organizing", () => {
     ]);
   });
 
-  test("printing: nobody gets another one's source on paper", async () => {
+  test("printing: a team cannot print another team's source", async () => {
     const submission = await network.submit("p2", "sum", "python3", RIGHT);
     await network.verdict("p2", submission);
     await assert.rejects(ann.ask("print", { title: "x", submission }), { code: "DIKAST_NOT_YOURS" });

@@ -1,4 +1,4 @@
-/** The page's operations and events on a real network: what a contestant sees is true, at once, and nothing that the freeze hides. */
+/** The page's operations and events on a real network, including what the freeze must hide. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -24,7 +24,7 @@ const FILES: Readonly<Record<string, string>> = {
   "contest/sum/data/secret/1.ans": "42\n",
 };
 
-/** One page: everything that it was told. */
+/** One page: every event that it has received. */
 class Page {
   readonly service: NodeService;
   readonly events: PageEvent[] = [];
@@ -90,7 +90,7 @@ describe("service", () => {
     await folder?.[Symbol.asyncDispose]();
   });
 
-  test("a submission: its page hears each step up to verdict, tests and compiler output; the other one the standings", async () => {
+  test("a submission: its submitter gets every step, and other pages get only the standings", async () => {
     const id = await ann.submit(RIGHT);
     await eventually("the verdict is told", () => ann.verdictOf(id) === "AC");
     await eventually("its details are told", () =>
@@ -122,7 +122,7 @@ describe("service", () => {
     await assert.rejects(bob.service.ask("board", { top: -1 }), { code: "DIKAST_API_MALFORMED" });
   });
 
-  test("source and proof: own files, signatures that hold, who assigned and who signed", async () => {
+  test("source and proof: own files, valid signatures, who assigned and who signed", async () => {
     const id = await ann.submit(RIGHT);
     const own = await ann.service.ask("source", { submission: id });
     assert.deepEqual(own.files, [{ filename: "a.py", text: RIGHT, bytes: RIGHT.length }]);
@@ -174,7 +174,7 @@ describe("service", () => {
     sage.close();
   });
 
-  test("a proof whose stored block was changed: told, not believed", async () => {
+  test("a proof whose stored block was changed: it is reported as unverified", async () => {
     const id = await ann.submit(RIGHT);
     await eventually("judged", () => ann.verdictOf(id) === "AC");
     const node = network.node("p1");
@@ -194,7 +194,7 @@ describe("service", () => {
     assert.ok(proof.attempts.every(({ leader }) => leader === null));
   });
 
-  test("try: samples with output and the right answer, an own input, a program that does not compile", async () => {
+  test("try: samples with output and the right answer, custom input, a program that does not compile", async () => {
     const news: NewsOf<"try">[] = [];
     const files = [{ filename: "a.py", source: base64(WRONG) }];
     const request = { problem: "A", language: "python3", files, input: null } as const;
@@ -228,7 +228,7 @@ describe("service", () => {
     await assert.rejects(ann.service.ask("problem-page", { problem: "Z" }), { code: "DIKAST_UNKNOWN_PROBLEM" });
   });
 
-  test("during the freeze: no word of others' verdicts leaves the service, and all of them afterwards", async () => {
+  test("during the freeze: others' verdicts are hidden, and they appear afterwards", async () => {
     await order("freeze");
     await eventually("frozen", () => bob.events.some((event) => event.type === "status" && event.status.frozen));
     const from = bob.events.length;

@@ -1,4 +1,4 @@
-/** A contest in which much happens, in the words of the CLICS Contest API: by its own schemas, and by what readers do with it. */
+/** The Contest API's objects for an eventful contest, checked against the schemas and against how clients use them. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
@@ -25,7 +25,7 @@ function seen(maker: ContestMaker, role: ContestView["role"], version: ApiVersio
 }
 
 for (const version of API_VERSIONS) {
-  test(`contest api ${version}: each object of each endpoint holds against the schemas`, () => {
+  test(`contest api ${version}: each object of each endpoint matches the schemas`, () => {
     const fault = schemaChecker(version);
     for (const type of ["icpc", "ioi"] as const) {
       for (const until of ["frozen", "thawed"] as const) {
@@ -68,7 +68,7 @@ test("contest api: access names each property that there is, and none that never
   }
 });
 
-test("contest api: identifiers are short, unlike, and name what came before in the feed", () => {
+test("contest api: identifiers are short and unique, and refer only to earlier events", () => {
   const known = new Set<string>();
   const events = [...feedOf(seen(eventful("icpc"), "admin", "2026-01"))];
   for (const { type, id, data } of events) {
@@ -240,7 +240,7 @@ function countedFrom(events: readonly FeedEvent[]): ReadonlyMap<unknown, readonl
   return counted;
 }
 
-test("contest api: whoever counts from the feed alone comes to the same board", () => {
+test("contest api: the feed alone yields the same scoreboard", () => {
   const maker = eventful("icpc", "frozen");
   for (const role of ["public", "admin"] as const) {
     const view = seen(maker, role);
@@ -257,7 +257,7 @@ test("contest api: whoever counts from the feed alone comes to the same board", 
   }
 });
 
-test("contest api: organizers' readers hear of a submission with its files, or half a minute late", () => {
+test("contest api: admin clients get a submission with its files, or half a minute late", () => {
   const maker = eventful("icpc", "frozen");
   const { ledger } = maker.audit;
   const last = [...ledger.submissions.values()].at(-1);

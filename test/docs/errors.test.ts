@@ -6,7 +6,10 @@ import { codesInSource, REFERENCE_FILE, referenceOf, undocumented } from "../../
 test("docs/errors.md: it explains every code in the source (run `node scripts/error-reference.ts`)", () => {
   const codes = codesInSource();
   // A literal, a machine's refusal and a sage's rejection are found; an environment variable is not.
-  assert.deepEqual(["NOT_RUNNING", "NOT_PAUSED", "REJECTED_NAME_TAKEN", "LOG_LEVEL"].map((code) => codes.includes(code)), [true, true, true, false]);
+  assert.deepEqual(
+    ["NOT_RUNNING", "NOT_PAUSED", "REJECTED_NAME_TAKEN", "LOG_LEVEL"].map((code) => codes.includes(code)),
+    [true, true, true, false],
+  );
   assert.deepEqual(undocumented(codes), [], "add these to scripts/error-reference/meanings.ts");
   assert.equal(readFileSync(REFERENCE_FILE, "utf8"), referenceOf(codes));
 });

@@ -9,7 +9,8 @@ import { lineOf, start } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import { releasedSample } from "../support/released.ts";
 
-const SUBMISSION = "id problem language state submitted received judged verdict points completed total time memory compiler waits";
+const SUBMISSION =
+  "id problem language state submitted received judged verdict points completed total time memory compiler waits";
 
 /** Each route that was released, with the fields of its reply or of its first item. */
 const READS = {
@@ -28,7 +29,10 @@ const COMMANDS = `node connections problems statement readiness transfer-authori
   disputes open-contest registrations ban`;
 
 test("released f2bfc31: its socket commands: each is still an operation", () => {
-  assert.deepEqual(COMMANDS.split(/\s+/).filter((name) => !allows(name, ["owner", "socket"])), []);
+  assert.deepEqual(
+    COMMANDS.split(/\s+/).filter((name) => !allows(name, ["owner", "socket"])),
+    [],
+  );
 });
 
 test("released f2bfc31: its token and its REST routes: they work on its data directory", async () => {
@@ -40,12 +44,17 @@ test("released f2bfc31: its token and its REST routes: they work on its data dir
   try {
     const { api: url } = (await lineOf(node, "ready")) as { api?: string };
     const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
-    const read = async (route: string) => [JSON.parse((await (await fetch(`${url}rest/${route}`, { headers })).text()).split("\n")[0] ?? "")].flat()[0];
+    const read = async (route: string) =>
+      [JSON.parse((await (await fetch(`${url}rest/${route}`, { headers })).text()).split("\n")[0] ?? "")].flat()[0];
     await eventually("the problem is open", async () => (await read("problems"))?.open === true);
     const { id } = await read("submissions");
     for (const [route, fields] of Object.entries(READS)) {
       const reply = await read(route.replace("ID", id));
-      assert.deepEqual(fields.split(" ").filter((field) => !(field in reply)), [], `${route}: ${JSON.stringify(reply)}`);
+      assert.deepEqual(
+        fields.split(" ").filter((field) => !(field in reply)),
+        [],
+        `${route}: ${JSON.stringify(reply)}`,
+      );
     }
     for (const [route, body] of Object.entries({
       submissions: { problem: "A", files: [{ filename: "a.py", text: "print(1)\n" }] },
@@ -56,9 +65,15 @@ test("released f2bfc31: its token and its REST routes: they work on its data dir
       assert.deepEqual([response.status, /"id":"[0-9a-f]{64}"/.test(text)], [201, true], `${route}: ${text}`);
     }
     const api = await connectApi(directory);
-    const replies = [await api.request({ type: "invite", untilMs: null }), await api.request({ type: "submission", submission: "0".repeat(64) })];
+    const replies = [
+      await api.request({ type: "invite", untilMs: null }),
+      await api.request({ type: "submission", submission: "0".repeat(64) }),
+    ];
     api.close();
-    assert.partialDeepStrictEqual(replies, [{ type: "invite", invite: null }, { type: "failed", code: "unknown-submission" }]);
+    assert.partialDeepStrictEqual(replies, [
+      { type: "invite", invite: null },
+      { type: "failed", code: "unknown-submission" },
+    ]);
   } finally {
     node.process.kill();
     await node.ended;

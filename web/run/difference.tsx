@@ -2,12 +2,19 @@
 import { t } from "../texts/index.ts";
 import { rowsOf } from "./rows.ts";
 
-export function Difference({ mine, expected }: { readonly mine: string; readonly expected: string }) {
+interface DifferenceProps {
+  readonly mine: string;
+  readonly expected: string;
+  /** The heading of `mine`, if the reader is not its author. */
+  readonly title?: string;
+}
+
+export function Difference({ mine, expected, title = t().run.output }: DifferenceProps) {
   const words = t().run;
   return (
-    <div class="difference" role="table" aria-label={`${words.output}, ${words.expected}`}>
+    <div class="difference" role="table" aria-label={`${title}, ${words.expected}`}>
       <div role="row" class="difference-head">
-        <span role="columnheader">{words.output}</span>
+        <span role="columnheader">{title}</span>
         <span role="columnheader">{words.expected}</span>
       </div>
       {rowsOf(mine, expected).map((row, index) => (

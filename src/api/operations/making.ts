@@ -5,7 +5,7 @@
 import type { ProblemPage } from "../views/index.ts";
 
 /** How a finding can be fixed on the page. */
-export type Mend =
+export type Fix =
   /** The node can fix it without any input. */
   | { readonly type: "button" }
   /** The user picks one of `from`. */
@@ -24,7 +24,8 @@ export interface MakingFinding {
   readonly file: string;
   readonly line: number | null;
   /** Null if it has to be fixed by hand, as `advice` explains. */
-  readonly mend: Mend | null;
+  // tidy-allow: this name is sent to the page.
+  readonly mend: Fix | null;
   readonly advice: string | null;
 }
 
@@ -175,6 +176,7 @@ export interface MakingOperations {
    * Fixes every finding of a rule. A null `problem` means the contest itself. A null `rule` applies all automatic fixes
    * everywhere.
    */
+  // tidy-allow: this name is sent to the page.
   readonly mend: {
     readonly request: {
       readonly problem: string | null;

@@ -1,6 +1,6 @@
 /**
- * Links for helpers who deliver balloons and printouts. Each link has its own token. They use a server separate from the
- * organizer's page, which enforces each link's scopes and runs only while there are links.
+ * Links for helpers who deliver balloons and printouts. Each link has its own token. They use a server separate from
+ * the organizer's page, which enforces each link's scopes and runs only while there are links.
  */
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";

@@ -1,6 +1,6 @@
 /**
- * Builds the page's client from `web/` with esbuild. The editor and other large parts are separate chunks. The published
- * package contains the result; a checkout builds it on first use, and again when a source has changed.
+ * Builds the page's client from `web/` with esbuild. The editor and other large parts are separate chunks. The
+ * published package contains the result; a checkout builds it on first use, and again when a source has changed.
  */
 import { createHash } from "node:crypto";
 import { existsSync, globSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";

@@ -2,7 +2,9 @@
 import { cpSync, globSync, readFileSync } from "node:fs";
 import path from "node:path";
 
-/** Character maps for CJK fonts that are not embedded, decoders for scans, and the two symbol fonts that browsers lack. */
+/**
+ * Character maps for CJK fonts that are not embedded, decoders for scans, and the two symbol fonts that browsers lack.
+ */
 const FILES = [
   "cmaps/*",
   "wasm/{jbig2,openjpeg}_nowasm_fallback.js",

@@ -32,7 +32,7 @@ test("the contract of what the server knows holds for made-up contests", async (
 });
 
 for (const version of API_VERSIONS) {
-  test(`contest api over http ${version}: each endpoint that access names answers, and holds`, async (t) => {
+  test(`contest api over http ${version}: each endpoint that access names answers and matches its schema`, async (t) => {
     const fault = schemaChecker(version);
     const { server, tokenFor } = await served(t, eventful("icpc", "frozen"), "admin");
     const base = baseOf(version);
@@ -148,7 +148,7 @@ function end(made: ContestMaker): void {
   made.order({ type: "unfreeze" });
 }
 
-test("event feed: who follows it, and who comes back at another node, ends with what a new reader gets", async (t) => {
+test("event feed: a live client and one that resumes at another node end with the same state as a new one", async (t) => {
   const [maker, twin] = [eventful("icpc", "frozen"), eventful("icpc", "frozen")];
   const feeds = { aliveMs: 100 };
   const one = await served(t, maker, "public", { feeds });
@@ -160,7 +160,7 @@ test("event feed: who follows it, and who comes back at another node, ends with 
   // Cut off in the middle, a reader has nothing yet.
   assert.match(first ?? "", /^p23-0\./);
   assert.match(last ?? "", /^p23-\d+-[0-9a-f]{8}\./);
-  await eventually("signs of life", () => following.newlines > 1);
+  await eventually("keepalives", () => following.newlines > 1);
   await one.backend.happen(end);
   await eventually("the end of updates comes last", () => isOver(following));
   assert.ok(following.lines.some(({ type, data }) => type === "judgements" && data === null));

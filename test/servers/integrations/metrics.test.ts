@@ -1,4 +1,4 @@
-/** What Prometheus and whoever watches a node read. */
+/** The endpoints for Prometheus and for supervisors. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";

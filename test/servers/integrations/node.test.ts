@@ -1,4 +1,4 @@
-/** The server for tools at real nodes: what it relies on, submitting, and a feed that goes on at another node. */
+/** The integrations server on real nodes: submitting, traces, and resuming the feed at another node. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -31,7 +31,7 @@ interface ServedNode {
 
 const PROGRAM = "print(sum(map(int, input().split())))\n";
 
-test("server for tools at real nodes: a script submits, the feed tells it, and goes on at another node", async (t) => {
+test("integrations on real nodes: a script submits, and the feed reports it and resumes at another node", async (t) => {
   const directory = await temporaryDirectory(t);
   const contest = path.join(directory, "contest");
   await writeTree(path.join(contest, "sum"), {
@@ -142,7 +142,7 @@ interface OtlpBody {
   }[];
 }
 
-/** The submitter and the organizers see who did what and when, others what the log says; the collector gets the same. */
+/** The submitter, the organizers and the collector get the full trace. Others see only what the log says. */
 async function checkTraced(
   [submitter, other, sage]: readonly [ServedNode, ServedNode, ServedNode],
   submission: Hash,

@@ -1,4 +1,4 @@
-/** REST for scripts, and the file that describes it: each request, answer and fault in it is one that the server gives. */
+/** The REST API, and whether its OpenAPI file describes what the server does. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -142,7 +142,7 @@ test("rest: the OpenAPI file and the server agree on every request, answer and f
   assert.deepEqual([refused.status, refused.headers.get("allow")], [405, "GET"]);
 });
 
-test("rest: a form as curl sends it is handed in, with its place in the queue", async (t) => {
+test("rest: a form as curl sends it is submitted, and gets its position in the queue", async (t) => {
   const maker = eventful("icpc");
   const service = new TestService(maker);
   const { server, tokenFor } = await served(t, maker, "public", { service });
@@ -161,7 +161,7 @@ test("rest: a form as curl sends it is handed in, with its place in the queue", 
   assert.deepEqual(request?.["companions"], companions);
 });
 
-test("rest: who follows a submission hears each change, and the end with the verdict", async (t) => {
+test("rest: a submission's stream has each change and ends with the verdict", async (t) => {
   const maker = eventful("icpc");
   const service = new TestService(maker);
   const { server, backend, tokenFor } = await served(t, maker, "public", { service });
@@ -191,7 +191,7 @@ test("rest: who follows a submission hears each change, and the end with the ver
   assert.equal(backend.listeners, 1);
 });
 
-test("rest: the contest's pause between submissions is told before anything is handed in", async (t) => {
+test("rest: the contest's pause between submissions is reported before anything is submitted", async (t) => {
   const maker = eventful("icpc");
   const service = new TestService(maker);
   const { server, tokenFor } = await served(t, maker, "public", { service });
@@ -208,7 +208,7 @@ test("rest: the contest's pause between submissions is told before anything is h
   );
 });
 
-test("rest: who asks too often is told when to come back; others are served", async (t) => {
+test("rest: a client over its rate limit gets Retry-After; others are served", async (t) => {
   const maker = eventful("icpc");
   const pace = { burst: 3, perSecond: 0.5 };
   const { server, tokenFor } = await served(t, maker, "public", { service: new TestService(maker), pace });
@@ -229,7 +229,7 @@ test("rest: who asks too often is told when to come back; others are served", as
   assert.equal((await ask("guess"))[0], 429);
 });
 
-test("dikast token: what it makes lets in at once, until it is revoked or over", async (t) => {
+test("dikast token: a new token works at once, until it is revoked or expires", async (t) => {
   const { server, directory, tokenFor } = await served(t, eventful("icpc"), "public", {
     service: new TestService(eventful("icpc")),
   });

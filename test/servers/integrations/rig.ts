@@ -22,7 +22,7 @@ export interface RigOptions {
   readonly book?: typeof TokenBook;
 }
 
-/** Of the server itself: no test wants one. */
+/** An internal error of the server fails any test. */
 export function onFailure(error: unknown): void {
   assert.fail(error as Error);
 }

@@ -1,4 +1,4 @@
-/** A real browser is let in by the address, and by the private file that opens it: the address is clean, and the page may ask. */
+/** A real browser gets access through the URL and through the private file, and the token leaves the address bar. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";

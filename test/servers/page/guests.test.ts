@@ -1,4 +1,4 @@
-/** The server for guests: who may ask what, how much, and how often. Each rule of docs/threat-model.md "Guests" that is the server's. */
+/** Access rules and limits of the guests' server (docs/threat-model.md, "Guests"). */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -131,7 +131,7 @@ test("guests: pages of another site may not ask; those of the contest's other ho
   assert.equal(asked.length, 1);
 });
 
-test("guests: the desk hears who asks and what; reading changes nothing", async (t) => {
+test("guests: the service gets the session and the request; reading changes nothing", async (t) => {
   const { ask, get, asked } = await host(t);
   assert.equal((await ask("status", { "x-dikast": "session-1" }, '{"a":1}')).status, 200);
   assert.deepEqual(asked, [["status", { a: 1 }, "session-1"]]);
@@ -143,7 +143,7 @@ test("guests: the desk hears who asks and what; reading changes nothing", async 
   assert.equal(asked.length, 1);
 });
 
-test("guests: events: for those who came in, and told to all", async (t) => {
+test("guests: events: they need a session, and reach every guest", async (t) => {
   const { ask, server, tell } = await host(t, { streamsOfGuest: 1 });
   const refused = await ask("events", {}, "", "GET");
   assert.match(refused.body, /DIKAST_GUEST_UNKNOWN/);
@@ -174,7 +174,7 @@ test("guests: what is too large is refused before it is read", async (t) => {
   assert.equal(await status("present", 1000 * 1024), 200, "the room of the one before is free again");
 });
 
-test("guests: a classroom of sixty behind one address comes in, registers and hands in within a second", () => {
+test("guests: a classroom of sixty behind one address joins, registers and submits within a second", () => {
   const limits = GUEST_LIMITS;
   const pupils = Array.from({ length: 60 }, (_, index) => `pupil ${index}`);
   /** Each pupil so often; the last of them is still served. */
@@ -196,7 +196,7 @@ test("guests: a classroom of sixty behind one address comes in, registers and ha
   assert.ok(!isServed(limits.ofAddress, 1_000), "and there is an end");
 });
 
-test("guests: a machine that takes many addresses of its network is one asker", () => {
+test("guests: a machine that takes many addresses of its network is one client", () => {
   const one = ["2001:db8:0:7::1", "2001:db8:0:7:1:2:3:4", "2001:db8:0:7:ffff::"].map((each) => clientOf(each));
   assert.deepEqual(new Set(one), new Set(["2001:db8:0:7"]));
   assert.equal(clientOf("2001:db8::1"), "2001:db8:0:0");
@@ -208,14 +208,14 @@ test("guests: a machine that takes many addresses of its network is one asker", 
 });
 
 const LOOPS = {
-  "a guest that hands in without end": [{ messagesOfGuest: { burst: 3, perSecond: 0.01 } }, "present"],
+  "a guest that submits in a loop": [{ messagesOfGuest: { burst: 3, perSecond: 0.01 } }, "present"],
   "a network that registers names without end": [{ registrationsOfAddress: { burst: 3, perSecond: 0.01 } }, "register"],
   "keys without end": [{ entriesOfAddress: { burst: 3, perSecond: 0.01 } }, "enter"],
   "a guest that asks in a loop": [{ ofGuest: { burst: 3, perSecond: 0.01 } }, "board"],
   "an address that asks in a loop": [{ ofAddress: { burst: 3, perSecond: 0.01 } }, "board"],
 } as const;
 for (const [who, [limits, operation]] of Object.entries(LOOPS)) {
-  test(`guests: ${who}: is told when to come again, and not parsed`, async (t) => {
+  test(`guests: ${who}: it gets Retry-After before anything is parsed`, async (t) => {
     const { ask, asked } = await host(t, limits);
     const answers: Answer[] = [];
     for (let index = 0; index < 5; index += 1)

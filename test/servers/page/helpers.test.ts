@@ -123,7 +123,7 @@ test("helpers: what the freeze hides stays hidden", async (t) => {
   assert.deepEqual(JSON.parse(body), { type: "balloons", balloons: [BALLOONS[0]] });
 });
 
-test("helpers: each link has its own scopes; one that was ended opens nothing, the others go on", async (t) => {
+test("helpers: each link has its own scopes; a revoked one stops working, and the others do not", async (t) => {
   const { invite, as, helpers } = await organizer(t);
   await invite("Ivo", ["balloons"]);
   const { port, links } = await invite("Eva", ["printing"]);
@@ -135,7 +135,7 @@ test("helpers: each link has its own scopes; one that was ended opens nothing, t
   assert.deepEqual([(await as(ivo, port, "balloons")).status, (await as(eva, port, "prints")).status], [401, 200]);
 });
 
-test("helpers: their page hears that something is new, never what", async (t) => {
+test("helpers: their page learns only that something has changed", async (t) => {
   const { invite, tell } = await organizer(t);
   const { port, links } = await invite("Ivo", ["balloons"]);
   assert.ok(links[0] !== undefined);
@@ -168,7 +168,7 @@ test("helpers: links survive a restart, and a node without authority makes none"
   await assert.rejects(contestant.invite("Mallory", ["printing"]), { code: "DIKAST_NOT_AN_ORGANIZER" });
 });
 
-test("helpers: bad wishes are refused", async (t) => {
+test("helpers: invalid requests are refused", async (t) => {
   const { helpers } = await organizer(t);
   const good = { name: "Ivo", scopes: ["balloons"], place: "machine" };
   const malformed = { code: "DIKAST_API_MALFORMED" };

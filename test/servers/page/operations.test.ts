@@ -6,7 +6,7 @@ import { pageKeyOf } from "../../../src/servers/page/index.ts";
 import { eventually } from "../../support/eventually.ts";
 import { type Rig, rig } from "./rig.ts";
 
-/** An answer that goes on. */
+/** Opens a streaming response. */
 async function open(
   { server, cookie, token }: Rig,
   method: string,
@@ -25,7 +25,7 @@ async function open(
   return { response, text: () => text };
 }
 
-test("page: an operation with news: lines as they come, the reply last", async (t) => {
+test("page: an operation with progress: lines as they come, the reply last", async (t) => {
   const page = await rig(t);
   const opening = open(page, "POST", "/node/waits");
   await eventually("asked", () => page.asked.length === 1);

@@ -150,7 +150,7 @@ test("page: styles that a script adds need the nonce of this very answer", async
   assert.notEqual(nonces[0], nonces[1]);
 });
 
-test("page: a package's picture opened by itself: a document that may run nothing", async (t) => {
+test("page: a package's picture opened directly: a document that may run nothing", async (t) => {
   const { send } = await rig(t);
   const picture = await send("GET", "/files/A/statement/a.svg");
   assert.equal(picture.headers["content-type"], "image/svg+xml");

@@ -11,12 +11,14 @@ test("jury: from the dashboard to a failed test's difference: two clicks", { ski
   t.after(async () => await browser.close());
   await hall.service("sage").ask("open-contest", { inMs: 0 });
   await hall.network.elected();
-  const submit = async (name: string, source: string) => await hall.network.verdict(name, await hall.network.submit(name, "sum", "python3", source));
+  const submit = async (name: string, source: string) =>
+    await hall.network.verdict(name, await hall.network.submit(name, "sum", "python3", source));
   await submit("p1", WRONG);
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   const errors: string[] = [];
   page.on("pageerror", ({ message }) => errors.push(message));
-  const shoot = async (name: string) => process.env["SCREENSHOTS"] && (await page.screenshot({ path: `${process.env["SCREENSHOTS"]}/${name}.png` }));
+  const shoot = async (name: string) =>
+    process.env["SCREENSHOTS"] && (await page.screenshot({ path: `${process.env["SCREENSHOTS"]}/${name}.png` }));
   await page.goto(await hall.page("sage"));
   await page.getByRole("navigation").getByRole("link", { name: "Submissions", exact: true }).click();
   await submit("p2", RIGHT);

@@ -23,8 +23,14 @@ type Submission = ReplyOf<"jury-submission">["submission"];
 export function Details({ id, base }: { readonly id: string; readonly base: string }) {
   const reply = useMemo(() => resource("jury-submission", { submission: id }), [id]);
   const { submission, previous = null, files = [] } = reply.value ?? {};
+  // The source reaches this node a moment after the submission, and no event announces it.
+  const isWaiting = submission !== undefined && files.length === 0;
+  useEffect(() => {
+    const timer = isWaiting ? setInterval(() => void reply.reload(), 1_000) : undefined;
+    return () => clearInterval(timer);
+  }, [isWaiting, reply]);
   return (
-    <div class="sheet">
+    <div class="sheet jury">
       <a class="button plain compact back" href={`/${base}`}>
         <Icon name="back" />
         {t().submissions.all}
@@ -151,9 +157,9 @@ function Test(request: RequestOf<"jury-test">) {
       {turns !== null ? (
         <Turns turns={turns} />
       ) : verdict === "AC" ? (
-        <Output title={t().run.output} text={output} />
+        <Output title={words().output} text={output} />
       ) : (
-        <Difference mine={output} expected={expected} />
+        <Difference title={words().output} mine={output} expected={expected} />
       )}
       {checkerMessage !== "" && <Output title={words().checker} text={checkerMessage} />}
       {errors !== "" && <Output title={t().run.errors} text={errors} />}

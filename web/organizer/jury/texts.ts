@@ -13,6 +13,7 @@ const en = {
   differs: "On this machine the verdict differs from the official one.",
   compiler: "Compiler output",
   input: "Input",
+  output: "Output",
   checker: "Checker message",
   truncated: "Only the beginning of long texts is shown.",
 };
@@ -29,6 +30,7 @@ const es: typeof en = {
   differs: "En este equipo el veredicto es distinto del oficial.",
   compiler: "Salida del compilador",
   input: "Entrada",
+  output: "Salida",
   checker: "Mensaje del corrector",
   truncated: "Solo se muestra el principio de los textos largos.",
 };

@@ -48,7 +48,7 @@ function List({ base }: { readonly base: string }) {
   const { total = 0, submissions = [] } = list.value ?? {};
   const [from, to] = [offset.value, offset.value + submissions.length];
   return (
-    <div class="sheet">
+    <div class="sheet jury">
       <h1>{all}</h1>
       <div class="jury-filters">
         <label class="field">
@@ -74,7 +74,7 @@ function List({ base }: { readonly base: string }) {
         <div class="card">
           <Table
             caption={all}
-            columns={[columns.time, t().board.team, columns.problem, columns.language, columns.verdict].map(
+            columns={[columns.time, t().board.team, columns.problem, columns.verdict, columns.language].map(
               (label) => ({ label }),
             )}
           >
@@ -87,10 +87,10 @@ function List({ base }: { readonly base: string }) {
                   <a href={`/${base}/${each.submission}`}>{each.displayName}</a>
                 </td>
                 <td>{labelOf(each.problem)}</td>
-                <td>{t().editor.languages[each.language]}</td>
                 <td>
                   <SubmissionBadge submission={each} />
                 </td>
+                <td>{t().editor.languages[each.language]}</td>
               </tr>
             ))}
           </Table>

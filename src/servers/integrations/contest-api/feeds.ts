@@ -1,6 +1,6 @@
 /**
- * The live event feed. A token names a position in the log. Since the log is the same everywhere, a client can resume at
- * any node, which folds its own log up to that position and sends what has changed since.
+ * The live event feed. A token names a position in the log. Since the log is the same everywhere, a client can resume
+ * at any node, which folds its own log up to that position and sends what has changed since.
  */
 import { once } from "node:events";
 import type { ServerResponse } from "node:http";
