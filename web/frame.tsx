@@ -9,7 +9,7 @@ import { lazy } from "./parts/lazy.tsx";
 import { duration } from "./parts/time.tsx";
 import { route } from "./router.ts";
 import { unseen } from "./state/alerts.ts";
-import { clarifications, ended, hello, home, isRestarting, life, status } from "./state/contest.ts";
+import { clarifications, ended, hello, home, isArchived, isRestarting, life, status } from "./state/contest.ts";
 import { guest } from "./state/guest.ts";
 import { stored } from "./state/settings.ts";
 import { clock } from "./state/time.ts";
@@ -26,6 +26,7 @@ const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] 
 
 /** A sage does not submit. A contestant who took over the contest gets both sets of links. */
 const navigation = computed(() => {
+  if (isArchived.value) return ["practice", ...NAVIGATION.filter((each) => each !== "network")] as const;
   if (hello.value?.organizes !== true) return NAVIGATION;
   return status.value?.role === "sage" ? ORGANIZER_NAVIGATION : [...new Set([...ORGANIZER_NAVIGATION, ...NAVIGATION])];
 });

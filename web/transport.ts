@@ -1,4 +1,5 @@
 /** The interface for requests and events, and the parsing of HTTP replies. Nodes' pages and guests share both. */
+import type { ArchiveOperations } from "../src/api/archive/index.ts";
 import type { GuestServingOperations } from "../src/api/operations/guests.ts";
 import type {
   FirstPageOperations,
@@ -9,6 +10,7 @@ import type {
 } from "../src/api/operations/index.ts";
 
 export type AllOperations = Operations &
+  ArchiveOperations &
   FirstPageOperations &
   GuestServingOperations &
   HelperOperations &

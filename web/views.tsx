@@ -14,6 +14,7 @@ const SCRIPTS: Readonly<Record<string, () => Promise<ComponentType>>> = {
   questions: async () => (await import("./views/questions.tsx")).QuestionsView,
   /** `/network/SUBMISSION` shows a verdict's proof. */
   network: async () => (await import("./views/network.tsx")).NetworkView,
+  practice: async () => (await import("./views/practice.tsx")).PracticeView,
   thanks: async () => (await import("./organizer/end/thanks.tsx")).ThanksView,
 };
 const VIEWS = Object.fromEntries(Object.entries(SCRIPTS).map(([name, load]) => [name, lazy(load)]));

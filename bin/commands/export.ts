@@ -34,6 +34,7 @@ interface ExportOptions extends SharedOptions {
   readonly apiVersion: ApiVersion;
   readonly sources: boolean;
   readonly bundles: boolean;
+  readonly solutions?: string;
 }
 
 export function registerExport(program: Command): void {
@@ -49,6 +50,7 @@ export function registerExport(program: Command): void {
     .option("--archive <file>", "the whole contest as one file: `dikast audit` verifies it offline")
     .option("--no-sources", "with --archive: without the submissions' sources")
     .option("--no-bundles", "with --archive: without statements and tests")
+    .option("--solutions <contest>", "with --archive: add the reference solutions and editorials from this folder")
     .option("--feed <file>", "the contest as an event feed (NDJSON) for the ICPC resolver")
     .option(
       "--contest-package <folder>",
@@ -106,7 +108,13 @@ async function exportFiles(options: ExportOptions): Promise<void> {
     ...(submissions === undefined ? [] : [{ file: path.resolve(submissions), archive: null }]),
   ];
   for (const each of wanted) {
-    const { bytes, missing } = await exportFile(options, each);
+    const exported = await exportFile(options, each);
+    const { missing } = exported;
+    const solutions = each.archive === null ? undefined : options.solutions;
+    const bytes =
+      solutions === undefined
+        ? exported.bytes
+        : await (await import("../support/published-solutions.ts")).publishSolutions(each.file, solutions);
     if (options.json === true) printJson({ type: "exported", ...each, bytes, missing });
     else {
       print(`${each.file}: ${(bytes / 2 ** 20).toFixed(2)} MiB`);

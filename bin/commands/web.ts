@@ -24,7 +24,8 @@ import { makerFor, makingPage } from "./web/making.ts";
 
 export function registerWeb(program: Command): void {
   withDaemonOptions(program.command("web"))
-    .description("open the contest in the browser")
+    .argument("[archive]", "a contest archive to train on, offline")
+    .description("open the contest, or an archived one, in the browser")
     .option("--contest <name>", "which contest in this data directory, by name or id (default: the running one)")
     .addHelpText(
       "after",
@@ -32,18 +33,27 @@ export function registerWeb(program: Command): void {
 If a node is running with this data directory, its page opens. Otherwise a start page opens, where you can join a contest
 with an invite, create your own, or resume an earlier one. This command then runs your node, so leave it open.
 
+With an archive, you can upsolve its problems, read the published solutions, or take part virtually beside the real teams.
+
 The page is available only on this machine, and only through the address that this command opens or prints.
 
 Examples:
   dikast web
   dikast web --no-open                 # prints the address
   dikast web --data-dir ~/contest
+  dikast web spring.dikast-archive
 `,
     )
-    .action(async (options: DaemonOptions) => {
+    .action(async (archive: string | undefined, options: DaemonOptions) => {
       const settings = await settingsOf(options);
       const root = rootDirectory(options);
       if (settings.web === "off") throw new CommandError("DIKAST_USAGE", "`dikast web` cannot be used with --web off");
+      if (archive !== undefined) {
+        const { serveArchive } = await import("./web/archive.ts");
+        return await serveArchive(archive, root, settings, (address, directory) =>
+          announcePage(address, directory, options),
+        );
+      }
       if (await reopened(dataDirectory(options), options, settings.web)) return;
       await mkdir(root, { recursive: true, mode: 0o700 });
       const { server, choice } = await firstPage(root, options, settings);

@@ -68,7 +68,7 @@ export class PageContest {
   }
 
   async begin(): Promise<void> {
-    const opened = await run("open", "--data-dir", this.#at("sage"));
+    const opened = await run("open", "--data-dir", this.directoryOf("sage"));
     if (opened.code !== 0) throw new Error(opened.stderr);
   }
 
@@ -91,17 +91,29 @@ export class PageContest {
 
   /** What the organizers say. */
   async command(...args: readonly string[]): Promise<void> {
-    const ran = await run(...args, "--data-dir", this.#at("sage"));
+    const ran = await run(...args, "--data-dir", this.directoryOf("sage"));
     if (ran.code !== 0) throw new Error(`${args.join(" ")}: ${ran.stderr}`);
   }
 
-  #at(name: string): string {
+  /** Moves the end to a moment from now, and finalizes the contest. */
+  async end(): Promise<void> {
+    const at = ["--json", "--data-dir", this.directoryOf("sage")];
+    const endsAt = Number(/"endsAt":(\d+)/.exec((await run("contest", "state", ...at)).stdout)?.[1]);
+    await this.command("contest", "extend", `-${Math.floor((endsAt - Date.now()) / 1000) - 8}s`);
+    await eventually("the contest is final", async () => (await run("contest", "finalize", ...at)).code === 0, LONG_MS);
+  }
+
+  get folder(): string {
+    return path.join(this.#root, "contest");
+  }
+
+  directoryOf(name: string): string {
     return path.join(this.#root, String(NAMES.indexOf(name)));
   }
 
   #start(name: string, ...args: readonly string[]): void {
     const environment = { DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" };
-    this.#running.set(name, start([...args, "--json", "--data-dir", this.#at(name)], environment, 600_000));
+    this.#running.set(name, start([...args, "--json", "--data-dir", this.directoryOf(name)], environment, 600_000));
   }
 
   async #said(name: string, type: string): Promise<Readonly<Record<string, unknown>>> {

@@ -6,6 +6,7 @@ import { Table } from "../parts/table.tsx";
 import { ContestTime } from "../parts/time.tsx";
 import { ResultBadge } from "../submissions/badge.tsx";
 import { standings } from "../state/standings.ts";
+import { isArchived } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
 import { attemptsOf } from "./state.ts";
 
@@ -49,9 +50,11 @@ export function Team({ row, board, onClose }: TeamProps) {
                 )}
               </td>
               <td class="number">
-                <a href={`/network/${id}`} onClick={onClose}>
-                  {words.board.proof}
-                </a>
+                {!isArchived.value && (
+                  <a href={`/network/${id}`} onClick={onClose}>
+                    {words.board.proof}
+                  </a>
+                )}
               </td>
             </tr>
           ))}

@@ -1,4 +1,5 @@
 /** A problem as contestants read it. */
+import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
 import { withBase } from "../base.ts";
@@ -16,7 +17,13 @@ const chosen = stored<string | null>(
   (value) => value === null || typeof value === "string",
 );
 
-export function Statement({ page }: { readonly page: ProblemPage }) {
+interface StatementProps {
+  readonly page: ProblemPage;
+  /** Buttons beside the limits. */
+  readonly children?: ComponentChildren;
+}
+
+export function Statement({ page, children }: StatementProps) {
   const words = t().problems;
   const wanted = [chosen.value, humanLanguage.value, "en"];
   const found = wanted.map((each) => page.statements.find(({ language }) => language === each));
@@ -43,6 +50,7 @@ export function Statement({ page }: { readonly page: ProblemPage }) {
           </select>
         )}
         <Limits page={page} />
+        {children}
       </header>
       {statement?.format === "html" && <Warnings warnings={statement.warnings} />}
       {statement?.format === "html" && <Prose page={page} html={statement.html} />}

@@ -9,9 +9,11 @@ import { customTestsOf } from "../run/custom-tests.tsx";
 import { RunPanel, type RunTab } from "../run/panel.tsx";
 import { Runner } from "../run/runner.ts";
 import { resultOf, problems, status } from "../state/contest.ts";
+import { guest } from "../state/guest.ts";
 import { pageOf } from "../state/pages.ts";
 import { t } from "../texts/index.ts";
 import { Letter } from "./letter.tsx";
+import { OpenInEditor } from "./open-in-editor.tsx";
 import { Statement } from "./statement.tsx";
 import { useSubmit } from "./submit.tsx";
 
@@ -42,7 +44,7 @@ export function Workspace({ problem }: { readonly problem: ProblemView }) {
         </div>
       ) : (
         <Split id="statement" direction="row" initial={48} label={t().problems.resize}>
-          <Statement page={page} />
+          <Statement page={page}>{guest.value === null && <OpenInEditor problem={page.id} />}</Statement>
           <Solver page={page} contest={contest} />
         </Split>
       )}

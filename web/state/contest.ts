@@ -14,8 +14,14 @@ type Step = Extract<PageEvent, { readonly type: "starting" }>;
 /** The node's hello, which says whether it is in a contest. Null until the first connection. */
 export const hello = signal<Hello | null>(null);
 
+/** True if the page shows a contest's archive, without a network or organizers behind it. */
+export const isArchived = computed(() => hello.value?.archived === true);
+
 /** The view that `/` shows. */
-export const home = computed(() => (hello.value?.organizes === true ? "dashboard" : "problems"));
+export const home = computed(() => {
+  if (isArchived.value) return "practice";
+  return hello.value?.organizes === true ? "dashboard" : "problems";
+});
 
 /** True while a known node restarts. The page keeps its state meanwhile. */
 export const isRestarting = signal(false);

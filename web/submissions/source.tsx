@@ -25,7 +25,7 @@ export function Source({ submission, others }: SourceProps) {
   const comparable = others.filter((each) => each.problem === submission.problem && each.submission !== id);
   const [other, setOther] = useState<string>("");
   const before = useMemo(
-    () => (other === "" ? null : resource("source", { submission: other as SubmissionView["submission"] })),
+    () => (other === "" ? null : resource("source", { submission: other })),
     [other],
   );
   const files = source.value?.files;
@@ -53,7 +53,7 @@ export function Source({ submission, others }: SourceProps) {
         <FileView
           key={file.filename}
           file={file}
-          submission={submission}
+          language={submission.language}
           before={beforeFiles?.find(({ filename }) => filename === file.filename) ?? beforeFiles?.[index]}
         />
       ))}
@@ -68,11 +68,11 @@ function timeWords(submission: SubmissionView): string {
 
 interface FileProps {
   readonly file: File;
-  readonly submission: SubmissionView;
+  readonly language: SubmissionView["language"];
   readonly before: File | undefined;
 }
 
-function FileView({ file, submission, before }: FileProps) {
+export function FileView({ file, language, before }: FileProps) {
   const parent = useRef<HTMLDivElement>(null);
   const { text } = file;
   const old = before?.text ?? null;
@@ -82,13 +82,13 @@ function FileView({ file, submission, before }: FileProps) {
     let isGone = false;
     void import("../editor/code-viewer.ts").then(({ showCode }) => {
       if (isGone || parent.current === null) return;
-      close = showCode(parent.current, { text, old, language: submission.language, label: file.filename });
+      close = showCode(parent.current, { text, old, language, label: file.filename });
     });
     return () => {
       isGone = true;
       close?.();
     };
-  }, [text, old, submission.language, file.filename]);
+  }, [text, old, language, file.filename]);
   return (
     <div class="card code-card">
       <div class="output-head">

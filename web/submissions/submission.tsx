@@ -7,6 +7,7 @@ import { Icon } from "../parts/icon.tsx";
 import { bytes, milliseconds } from "../parts/quantity.ts";
 import { ContestTime } from "../parts/time.tsx";
 import { toneOf, VerdictBadge } from "../parts/verdict.tsx";
+import { practice } from "../practice/state.ts";
 import { go } from "../router.ts";
 import { Output } from "../run/results.tsx";
 import { Verification } from "./verification.tsx";
@@ -16,6 +17,7 @@ import { t } from "../texts/index.ts";
 import { delayOf, SubmissionBadge } from "./badge.tsx";
 import { Dispute } from "./dispute.tsx";
 import { Source } from "./source.tsx";
+import { TestDetail } from "./test-detail.tsx";
 
 interface SubmissionProps {
   readonly submission: SubmissionView;
@@ -26,6 +28,7 @@ export function Submission({ submission, others }: SubmissionProps) {
   const words = t().submissions;
   const { problem, verdict, compileLog } = submission;
   const delay = delayOf(submission);
+  const isCertified = verdict !== null && submission.local !== true;
   const label = labelOf(problem);
   const name = problems.value?.find(({ id }) => id === problem)?.name ?? problem;
   const edit = async (): Promise<void> => {
@@ -51,12 +54,12 @@ export function Submission({ submission, others }: SubmissionProps) {
         <button type="button" class="button" onClick={() => void edit()}>
           {words.edit}
         </button>
-        {verdict !== null && (
+        {isCertified && (
           <a class="button" href={`/network/${submission.submission}`}>
             {words.proof}
           </a>
         )}
-        {verdict !== null && verdict !== "JE" && <Dispute submission={submission} />}
+        {isCertified && verdict !== "JE" && <Dispute submission={submission} />}
       </div>
       <div class="card padded facts">
         <span class="large">
@@ -109,7 +112,7 @@ function groupOf(test: string): string {
 }
 
 /** Shows a square per test and the details of the selected one, initially the first failure. */
-function Tests({ submission: { tests, verdict, compileLog } }: { readonly submission: SubmissionView }) {
+function Tests({ submission: { submission, tests, verdict, compileLog } }: { readonly submission: SubmissionView }) {
   const words = t().submissions;
   const [chosen, setChosen] = useState<number | null>(null);
   if (verdict === "CE") return null;
@@ -156,6 +159,7 @@ function Tests({ submission: { tests, verdict, compileLog } }: { readonly submis
         <span>{milliseconds(virtualMs(test.cost))}</span>
         <span>{bytes(test.memoryBytes)}</span>
       </p>
+      {practice.value?.testsReleased === true && <TestDetail submission={submission} test={test.id} />}
     </section>
   );
 }

@@ -8,7 +8,7 @@ import { announce } from "../parts/announce.tsx";
 import { Icon } from "../parts/icon.tsx";
 import { MessageText } from "../parts/message-text.tsx";
 import { ContestTime } from "../parts/time.tsx";
-import { clarifications, hello, labelOf, problems } from "../state/contest.ts";
+import { clarifications, isArchived, hello, labelOf, problems } from "../state/contest.ts";
 import { stored } from "../state/settings.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
@@ -45,10 +45,12 @@ export function QuestionsView() {
         <h1>{words.title}</h1>
       </div>
       <div class="questions-columns">
-        <div class="questions-side">
-          <Ask />
-          <PrintRequest />
-        </div>
+        {!isArchived.value && (
+          <div class="questions-side">
+            <Ask />
+            <PrintRequest />
+          </div>
+        )}
         <section aria-label={words.list}>
           {entries.value.length === 0 ? (
             <div class="card empty">

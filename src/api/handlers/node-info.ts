@@ -36,6 +36,8 @@ export type ServiceNode = Pick<
   readonly connectivity?: RunningNode["connectivity"];
   readonly reachability?: RunningNode["reachability"];
   readonly withTests?: RunningNode["withTests"];
+  readonly practice?: RunningNode["practice"];
+  readonly settings?: Pick<RunningNode["settings"], "editorPorts">;
   readonly hearAll?: RunningNode["hearAll"];
   readonly tracing?: Pick<RunningNode["tracing"], "stepsAt">;
 };
@@ -76,7 +78,7 @@ export function archivedBy({ archived }: ServiceNode): NonNullable<ServiceNode["
   return archived;
 }
 
-function pointsOf(manifest: Manifest | null): NodeInfo["points"] {
+export function pointsOf(manifest: Manifest | null): NodeInfo["points"] {
   if (manifest?.rules.type !== "ioi") return null;
   return manifest.problems.map(({ id, pointsMicros, fullScoreMicros, worstScoreMicros }) => ({
     id,

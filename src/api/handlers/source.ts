@@ -23,19 +23,24 @@ export async function sourceOf(node: ServiceNode, id: Hash, guest: NodeId | null
     const encrypted = { problem: body.problem, nonce: toHex(body.nonce), source: toHex(body.source) };
     return { type: "source", files: [], encrypted };
   }
-  const files = await sourceFiles(node, id);
+  return sourceReply(await sourceFiles(node, id));
+}
+
+export function sourceReply(files: readonly SourceFile[]): SourceReply {
   return {
     type: "source",
     files: files.map(({ filename, source }) => ({ filename, text: textOf(source), bytes: source.length })),
   };
 }
 
-export function submitterOf({ state }: Pick<ServiceNode, "state">, id: Hash): NodeId | undefined {
+export function submitterOf({ id: self, state, practice }: ServiceNode, id: Hash): NodeId | undefined {
+  if (practice?.submissions.has(id) === true) return self;
   return state.live?.ledger.submissions.get(id)?.submitter ?? state.outbox.get(id)?.message.signer;
 }
 
 /** Does not check who is asking. @throws ApiError if this node does not have the files */
 export async function sourceFiles(node: ServiceNode, id: Hash): Promise<readonly SourceFile[]> {
+  if (node.practice?.submissions.has(id) === true) return await node.practice.submissions.files(id);
   const [submitter, body] = [submitterOf(node, id), await submissionIn(node, id)];
   const program = submitter && body && programOf(node.state, submitter, body);
   if (program !== undefined) return sourceFilesOf(program);

@@ -12,7 +12,8 @@ import {
 import { type Packed, packed } from "../../contest/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { askMachine, type MachineReply, problemId, type Sent } from "../handlers/machine.ts";
-import type { ProblemPage, Standings } from "../views/index.ts";
+import { renderPage } from "../handlers/problem-page.ts";
+import type { Standings } from "../views/index.ts";
 import { type Context, operation } from "./operation.ts";
 import { anyText, flag, integer, nothing, problem } from "./schemas.ts";
 
@@ -68,15 +69,8 @@ export const CONTEST_OPERATIONS = {
     allow: ["owner", "guest"],
     invalidatedBy: ["problem-replaced"],
     run: async ({ node }, request) => {
-      const { files, ...text } = await node.statement(problemId(node, request.problem));
-      // The renderers are 300 kB of code, so they load on first use.
-      const { renderProblem } = await import("../../statements/index.ts");
-      const rendered = renderProblem({ id: text.id, name: text.name, files });
-      const page: ProblemPage = {
-        ...text,
-        ...rendered,
-        languages: node.manifest()?.languages ?? node.profile.languages,
-      };
+      const text = await node.statement(problemId(node, request.problem));
+      const page = await renderPage(text, node.manifest()?.languages ?? node.profile.languages);
       return { type: "problem-page", page };
     },
   }),

@@ -34,6 +34,8 @@ export type PageEvent =
       readonly at: number;
       /** True if this node may issue admin commands. `hello` is sent again when that changes. */
       readonly organizes?: boolean;
+      /** True if the page shows an archive, and there is no network behind it. */
+      readonly archived?: boolean;
     }
   /** The progress of a node, or of the demo's network, that is starting. */
   | { readonly type: "starting"; readonly text: string; readonly done: number; readonly total: number }

@@ -8,6 +8,7 @@ import { requestPrint } from "../handlers/printing.ts";
 import { proofOf } from "../handlers/proof.ts";
 import { sourceOf } from "../handlers/source.ts";
 import { traceOf } from "../handlers/trace.ts";
+import { watchLocal } from "../handlers/upsolving.ts";
 import type { TryProgress } from "../views/index.ts";
 import { type Context, operation } from "./operation.ts";
 import { anyText, base64, hash, integer, language, nodeId, nothing, ofSubmission, problem, text } from "./schemas.ts";
@@ -63,12 +64,15 @@ export const SUBMISSION_OPERATIONS = {
       companions: v.optional(v.pipe(v.array(sourceFile), v.maxLength(COMPANIONS_MAX)), []),
     }),
     allow: ["owner"],
-    run: async (context, request) =>
-      await askMachine<"submitted">(context, {
-        type: "submit",
-        ...request,
-        problem: problemId(context.node, request.problem),
-      }),
+    run: async (context, request): Promise<MachineReply<"submitted">> => {
+      const { practice } = context.node;
+      const id = problemId(context.node, request.problem);
+      if (practice?.areTestsReleased() !== true || context.node.problemNamed(id) === undefined)
+        return await askMachine<"submitted">(context, { type: "submit", ...request, problem: id });
+      const files = [{ filename: request.filename, source: request.source }, ...request.companions];
+      const submission = await practice.submissions.submit(id, request.language, files, context.state.now);
+      return { type: "submitted", submission };
+    },
   }),
   /** Runs a program in this node's sandbox without submitting it. */
   try: operation({
@@ -86,7 +90,11 @@ export const SUBMISSION_OPERATIONS = {
     allow: ["owner", "guest"],
     invalidatedBy: ["caught-up", "log-replaced", "contest-changed", "freeze-changed"],
     run: async (context, request): Promise<MachineReply<"submissions">> => {
-      if (context.guest === null) return await askMachine<"submissions">(context, { type: "submissions", ...request });
+      if (context.guest === null) {
+        const logged = await askMachine<"submissions">(context, { type: "submissions", ...request });
+        const local = request.of === context.node.id ? (context.node.practice?.submissions.views() ?? []) : [];
+        return { ...logged, submissions: [...local, ...logged.submissions].slice(0, request.countMax) };
+      }
       const count = Math.min(request.countMax, GUEST_LIST_MAX);
       return { type: "submissions", submissions: submissionsOf(context.state, context.guest, count) };
     },
@@ -95,7 +103,11 @@ export const SUBMISSION_OPERATIONS = {
     request: ofSubmission,
     allow: ["owner", "guest"],
     run: async (context, request): Promise<MachineReply<"submission">> => {
-      if (context.guest === null) return await askMachine<"submission">(context, { type: "submission", ...request });
+      if (context.guest === null) {
+        const local = context.node.practice?.submissions.view(request.submission);
+        if (local !== undefined) return { type: "submission", submission: local };
+        return await askMachine<"submission">(context, { type: "submission", ...request });
+      }
       const submission = submissionOf(context.state, request.submission);
       if (submission === undefined) throw new ApiError("DIKAST_UNKNOWN_SUBMISSION", "there is no such submission");
       return { type: "submission", submission };
@@ -105,8 +117,14 @@ export const SUBMISSION_OPERATIONS = {
   watch: operation({
     request: ofSubmission,
     allow: ["socket"],
-    run: async (context: Context<MachineReply<"submission">>, request) =>
-      await askMachine<"submission">(context, { type: "watch", ...request }),
+    run: async (context: Context<MachineReply<"submission">>, request): Promise<MachineReply<"submission">> => {
+      const local = context.node.practice?.submissions;
+      const view = local?.view(request.submission);
+      if (local === undefined || view === undefined)
+        return await askMachine<"submission">(context, { type: "watch", ...request });
+      const emit = (submission: typeof view): void => context.emit({ type: "submission", submission });
+      return { type: "submission", submission: await watchLocal(local, view, context.signal, emit) };
+    },
   }),
   /** The files of one of the caller's submissions. Organizers can read any source that their node has collected. */
   source: operation({

@@ -9,6 +9,7 @@ import { JURY_OPERATIONS } from "./jury.ts";
 import { NODE_OPERATIONS } from "./node.ts";
 import type { AnyOperation, Role, Trigger } from "./operation.ts";
 import { ORGANIZER_OPERATIONS } from "./organizer.ts";
+import { PRACTICE_OPERATIONS } from "./practice.ts";
 import { SUBMISSION_OPERATIONS } from "./submissions.ts";
 import { SECRECY_OPERATIONS } from "./secrecy.ts";
 
@@ -17,6 +18,7 @@ export const OPERATIONS = {
   ...NODE_OPERATIONS,
   ...CONTEST_OPERATIONS,
   ...SUBMISSION_OPERATIONS,
+  ...PRACTICE_OPERATIONS,
   ...ORGANIZER_OPERATIONS,
   ...HALL_OPERATIONS,
   ...SECRECY_OPERATIONS,

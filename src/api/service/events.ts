@@ -84,10 +84,14 @@ export class EventHub {
 
   #start(): () => void {
     const unsubscribe = this.#audience.subscribe((notice) => this.#onNotice(notice as Notice));
+    const stopLocal = this.#node.practice?.submissions.subscribe((submission) =>
+      this.#emit(submission.submitter, { type: "submission", submission }),
+    );
     const poll = setInterval(() => this.#emitStatus(), POLL_INTERVAL_MS).unref();
     return () => {
       clearInterval(poll);
       unsubscribe();
+      stopLocal?.();
     };
   }
 

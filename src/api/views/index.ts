@@ -1,5 +1,6 @@
 /** The plain, JSON-compatible data that operations return. The node, the page and the commands share these types. */
 export type * from "./node.ts";
 export * from "./organizer.ts";
+export type * from "./practice.ts";
 export type * from "./problems.ts";
 export type * from "./submissions.ts";

@@ -1,4 +1,4 @@
-import type { Language, ProblemLimits } from "../../model/index.ts";
+import type { Language, Problem, ProblemLimits } from "../../model/index.ts";
 
 export type ProblemState =
   /** No peer that has any part of it has been found. */
@@ -30,6 +30,8 @@ export interface ProblemPage {
   readonly interactive: boolean;
   readonly passes: number;
   readonly limits: ProblemLimits;
+  /** Present if solutions read or write named files. */
+  readonly fileIo?: Problem["fileIo"];
   /** The languages allowed for this problem. */
   readonly languages: readonly Language[];
   /** One statement for each human language of the package (`en`, `sv`, …). */

@@ -35,6 +35,7 @@ export interface Settings {
   readonly tlsKey: string;
   readonly keepAwake: "on" | "off";
   readonly directoryUrl: string;
+  readonly editorPorts: readonly number[];
   readonly nearby: "auto" | "on" | "off";
   readonly evaluator: string;
 }
@@ -330,6 +331,14 @@ export const SETTINGS: Table = {
     read: (text) => (text === "" || /^https?:$/.test(URL.parse(text)?.protocol ?? "") ? text : undefined),
     expected: "a URL such as https://example.org/contests.json",
     fallback: "",
+  },
+  editorPorts: {
+    variable: "DIKAST_EDITOR_PORTS",
+    help: 'the ports on this machine that "Open in my editor" sends a problem to',
+    read: (text) => (listIn(text).every(isPort) ? listIn(text).map(Number) : undefined),
+    expected: "ports separated by commas",
+    fallback: [1327, 4244, 6174, 10042, 10043, 10045, 27121],
+    fallbackText: "those of Competitive Companion",
   },
   nearby: {
     variable: "DIKAST_NEARBY",

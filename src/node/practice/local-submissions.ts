@@ -5,13 +5,29 @@ import path from "node:path";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { SubmissionView } from "../../../sessions/index.ts";
 import { writeAtomic } from "../../files/index.ts";
-import type { Hash, Instant, JudgeResult, Language, NodeId, SourceFile } from "../../model/index.ts";
+import {
+  FILENAME,
+  type Hash,
+  type Instant,
+  type JudgeResult,
+  type Language,
+  type NodeId,
+  type SourceFile,
+} from "../../model/index.ts";
 import type { OpenProblem } from "./test-inspection.ts";
 
 export interface LocalJudge {
   readonly sandbox: () => Promise<Sandbox>;
   /** The caller releases the problem when it is done with its files. */
   readonly use: (problem: string, signal: AbortSignal) => Promise<OpenProblem & { readonly release?: () => void }>;
+}
+
+/** What a node needs for upsolving. */
+export interface Practice {
+  readonly submissions: LocalSubmissions;
+  readonly judge: LocalJudge;
+  /** True once the contest is final and its tests are public. */
+  readonly areTestsReleased: () => boolean;
 }
 
 export interface LocalSubmission {
@@ -81,6 +97,12 @@ export class LocalSubmissions {
       throw new PracticeError(
         "DIKAST_OUTBOX_FULL",
         `there are already ${STORED_MAX} submissions in ${this.#directory}`,
+      );
+    const names = new Set(sources.map(({ filename }) => filename).filter((name) => FILENAME.test(name)));
+    if (names.size < sources.length)
+      throw new PracticeError(
+        "DIKAST_BAD_FILENAME",
+        "file names must differ and use only letters, digits, ., _, + and -",
       );
     const id = randomBytes(32).toString("hex") as Hash;
     const files = sources.map(({ filename, source }) => ({ filename, source: Buffer.from(source).toString("base64") }));
@@ -187,8 +209,8 @@ export class LocalSubmissions {
   }
 }
 
-function withoutFiles({ files: _, ...submission }: StoredSubmission): LocalSubmission {
-  return submission;
+function withoutFiles({ id, problem, language, at, result }: StoredSubmission): LocalSubmission {
+  return { id, problem, language, at, result };
 }
 
 function viewOf(

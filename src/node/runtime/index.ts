@@ -17,9 +17,9 @@ export {
   RunningNode,
 } from "./node.ts";
 export { startNode } from "./start.ts";
-export { type ProblemText, type ProblemView, StatementError } from "./problem-text.ts";
+export { type ProblemText, problemTextOf, type ProblemView, StatementError } from "./problem-text.ts";
 export type { ProblemStatus } from "./problem-library.ts";
-export type { Trial, TrialHooks } from "./trying.ts";
+export { type Trial, type TrialHooks, tryProgram } from "./trying.ts";
 export type { AuthorityReply } from "./authority.ts";
 export { openSandbox } from "./sandboxes.ts";
 export type { NetworkChanged } from "./network-watch.ts";

@@ -26,6 +26,8 @@ import { judgeWith, lockedName, revisionName } from "./judging.ts";
 import { Authority, type AuthorityReply, speaksForContest } from "./authority.ts";
 import { NetworkWatch } from "./network-watch.ts";
 import { inviteAddresses } from "../organizer/addresses.ts";
+import type { Practice } from "../practice/index.ts";
+import { practiceOn } from "./practice.ts";
 import { Organizing } from "./organizing.ts";
 import { type NodeMachine } from "../../core/index.ts";
 import type { Appearance } from "../../contest/index.ts";
@@ -111,6 +113,7 @@ export class RunningNode {
   /** For those who run the contest. */
   readonly organizing: Organizing;
   readonly tracing: Tracing;
+  readonly practice: Practice;
   readonly #authority: Authority;
   readonly #disk: DiskWatch;
   readonly #networkWatch = new NetworkWatch(() => this.connectivity());
@@ -152,6 +155,8 @@ export class RunningNode {
     this.#machine = machine;
     this.#network = network;
     this.#sandbox = options.sandbox;
+    const { dataDirectory } = options.settings;
+    this.practice = practiceOn({ id: this.id, dataDirectory, machine, library, sandbox: options.sandbox });
     this.#logger = options.logger;
     this.#onArrival = options.onMessage;
     this.#problems = new ContestProblems({
@@ -268,6 +273,7 @@ export class RunningNode {
     // Another sage may die: then this one has everything.
     if (this.organized !== undefined) this.#problems.keepOpenBundles(0);
     void this.#authority.takeOver();
+    await this.practice.submissions.load();
   }
 
   /** Null unless this node speaks as a sage, or has. */
@@ -438,6 +444,7 @@ export class RunningNode {
 
   /** Ends in order: no new work, what was decided is durable and sent, connections closed. */
   async stop(): Promise<void> {
+    await this.practice.submissions.stop();
     await this.#problems.stop();
     this.#authority.stop();
     this.organizing.stop();

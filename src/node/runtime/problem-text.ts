@@ -1,5 +1,5 @@
 /** What a contestant reads of an open problem: statements, limits, samples, attachments. */
-import type { ProblemLimits } from "../../model/index.ts";
+import type { Problem, ProblemLimits } from "../../model/index.ts";
 import type { ProblemView } from "../../api/views/index.ts";
 import { shownFiles } from "../../packages/shown/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
@@ -17,6 +17,7 @@ export interface ProblemText {
   /** 1, but for multi-pass problems. */
   readonly passes: number;
   readonly limits: ProblemLimits;
+  readonly fileIo?: Problem["fileIo"];
   /** By path inside the package: `statement/problem.en.md`, `data/sample/1.in`, `attachments/kit.zip`. */
   readonly files: readonly { readonly path: string; readonly bytes: Uint8Array }[];
 }
@@ -39,21 +40,29 @@ export async function readProblemText(
   const view = openProblem(problems, wanted);
   const { problem, directory, release } = await library.use(view.id, AbortSignal.timeout(READ_MS_MAX));
   try {
-    const isInteractive = problem.validator.type === "interactive";
-    const files = await shownFiles(directory, problem);
-    return {
-      id: view.id,
-      label: view.label,
-      name: view.name,
-      scoring: problem.type === "scoring",
-      interactive: isInteractive,
-      passes: problem.passesMax ?? 1,
-      limits: problem.limits,
-      files,
-    };
+    return await problemTextOf(view, problem, directory);
   } finally {
     release();
   }
+}
+
+/** `directory` holds the unpacked package. */
+export async function problemTextOf(
+  { id, label, name }: Pick<ProblemView, "id" | "label" | "name">,
+  problem: Problem,
+  directory: string,
+): Promise<ProblemText> {
+  return {
+    id,
+    label,
+    name,
+    scoring: problem.type === "scoring",
+    interactive: problem.validator.type === "interactive",
+    passes: problem.passesMax ?? 1,
+    limits: problem.limits,
+    ...(problem.fileIo === undefined ? {} : { fileIo: problem.fileIo }),
+    files: await shownFiles(directory, problem),
+  };
 }
 
 /** @throws StatementError unless there is such a problem, and it is open. */

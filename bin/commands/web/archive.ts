@@ -1,0 +1,47 @@
+/** `dikast web FILE`: serves an archived contest for training, until the command is interrupted. */
+import { rmSync } from "node:fs";
+import { mkdir, stat } from "node:fs/promises";
+import path from "node:path";
+import process from "node:process";
+import { ArchiveService, openArchivedContest, Training } from "../../../src/api/archive/index.ts";
+import { auditDirectory } from "../../../src/archive/index.ts";
+import type { Settings } from "../../../src/node/config/index.ts";
+import { openSandbox } from "../../../src/node/runtime/index.ts";
+import { CommandError } from "../../support/output.ts";
+import { startPage } from "../../support/page.ts";
+import { version } from "../../support/version.ts";
+
+/** Calls `announce` with the page's address and its directory. @throws CommandError, ApiError */
+export async function serveArchive(
+  file: string,
+  root: string,
+  settings: Settings,
+  announce: (address: string, directory: string) => Promise<void>,
+): Promise<void> {
+  if ((await stat(file).catch(() => undefined))?.isFile() !== true)
+    throw new CommandError("DIKAST_NOT_FOUND", `${file} is not a file; \`dikast export --archive\` writes an archive`);
+  const { directory: unpacked } = await auditDirectory();
+  process.once("exit", () => rmSync(unpacked, { recursive: true, force: true }));
+  const interrupted = new Promise<void>((resolve) => {
+    for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.once(signal, () => resolve());
+  });
+  const contest = await Promise.race([openArchivedContest(file, unpacked), interrupted]);
+  if (contest === undefined) process.exit(130);
+  const dataDirectory = path.join(root, "practice", contest.contest);
+  await mkdir(dataDirectory, { recursive: true, mode: 0o700 });
+  const sandbox = await openSandbox(settings);
+  const training = new Training(contest, dataDirectory, async () => sandbox, Date.now);
+  await training.load();
+  const backend = new ArchiveService({
+    training,
+    dataDirectory,
+    version: version(),
+    editorPorts: settings.editorPorts,
+  });
+  const server = await startPage({ dataDirectory, port: settings.web === "off" ? 0 : settings.web, backend });
+  await announce(server.addressWithToken, dataDirectory);
+  await interrupted;
+  await server.close();
+  await backend.close();
+  await sandbox.close();
+}

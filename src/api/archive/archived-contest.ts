@@ -1,0 +1,35 @@
+/** A contest that was read from its archive and audited, with its problems unpacked for judging. */
+import { createReadStream } from "node:fs";
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import { type AuditedArchive, auditArchive, problemDirectory } from "../../archive/index.ts";
+import type { JudgedSubmission } from "../../contest/index.ts";
+import { judged } from "../../ledger/submission.ts";
+import type { Problem } from "../../model/index.ts";
+import { fastVerifier } from "../../node/identity/index.ts";
+import { PROBLEM_FILE } from "../../node/packing/index.ts";
+import type { OpenProblem } from "../../node/practice/index.ts";
+import { ApiError } from "../client/errors.ts";
+
+export interface ArchivedContest extends AuditedArchive {
+  /** The problems whose tests the archive holds and opens, in their last revision. */
+  readonly problems: ReadonlyMap<string, OpenProblem>;
+  /** The submissions that count for the scoreboard. */
+  readonly counted: readonly JudgedSubmission[];
+}
+
+/** Unpacks the archive into `directory`. @throws ApiError if it fails its audit; errors of the disk */
+export async function openArchivedContest(file: string, directory: string): Promise<ArchivedContest> {
+  const result = await auditArchive(createReadStream(file), { verifier: fastVerifier, directory, reexecute: "all" });
+  if (!result.ok) throw new ApiError("DIKAST_ARCHIVE_INVALID", `${file} cannot be opened: ${result.fault.reason}`);
+  const { audited } = result;
+  const problems = new Map<string, OpenProblem>();
+  for (const { id } of audited.manifest.problems) {
+    // If the organizer withheld the keys, the folder does not exist.
+    const opened = problemDirectory(directory, id, audited.log.revisions.get(id)?.length ?? 0);
+    const text = await readFile(path.join(opened, ...PROBLEM_FILE.split("/")), "utf8").catch(() => undefined);
+    if (text !== undefined) problems.set(id, { problem: JSON.parse(text) as Problem, directory: opened });
+  }
+  const counted = [...audited.ledger.submissions.values()].filter(({ practice, dismissed }) => !practice && !dismissed);
+  return { ...audited, problems, counted: counted.map((each) => judged(each)) };
+}

@@ -1,0 +1,5 @@
+/** Training on a contest's archive, offline: upsolving, published solutions and virtual participation. */
+export { openArchivedContest } from "./archived-contest.ts";
+export type { ArchiveOperations } from "./operations.ts";
+export { ArchiveService } from "./service.ts";
+export { Training } from "./training.ts";

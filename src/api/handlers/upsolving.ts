@@ -1,0 +1,68 @@
+/** Shows a test to a contestant once the tests are public. */
+import { submissionOf, type SubmissionView } from "../../../sessions/index.ts";
+import type { Hash, SourceFile } from "../../model/index.ts";
+import { inspectTest, type LocalJudge, type LocalSubmissions, type TestDetail } from "../../node/practice/index.ts";
+import { ApiError } from "../client/errors.ts";
+import type { ServiceNode } from "./node-info.ts";
+import { sourceFiles } from "./source.ts";
+
+export interface TestDetailReply {
+  readonly type: "test-detail";
+  readonly detail: TestDetail;
+}
+
+export function testsHidden(): ApiError {
+  return new ApiError("DIKAST_TESTS_HIDDEN", "the tests are hidden until the contest is over and they are released");
+}
+
+/** Contestants may inspect their own submissions once the tests are released. @throws ApiError */
+export async function ownTestDetail(
+  node: ServiceNode,
+  id: Hash,
+  test: string,
+  signal: AbortSignal,
+): Promise<TestDetailReply> {
+  const { practice } = node;
+  if (practice?.areTestsReleased() !== true) throw testsHidden();
+  const view = practice.submissions.view(id) ?? submissionOf(node.state, id);
+  if (view === undefined) throw new ApiError("DIKAST_UNKNOWN_SUBMISSION", "there is no such submission");
+  if (view.submitter !== node.id)
+    throw new ApiError("DIKAST_NOT_YOURS", "only the submitter can see this submission's tests");
+  return await testDetailOf(practice.judge, view, await sourceFiles(node, id), test, signal);
+}
+
+/** Reports each change of a submission that this machine judges, and resolves when it has a verdict. */
+export async function watchLocal(
+  submissions: LocalSubmissions,
+  first: SubmissionView,
+  signal: AbortSignal,
+  emit: (view: SubmissionView) => void,
+): Promise<SubmissionView> {
+  if (first.verdict !== null) return first;
+  const { promise, resolve, reject } = Promise.withResolvers<SubmissionView>();
+  const unsubscribe = submissions.subscribe((view) => {
+    if (view.submission === first.submission) (view.verdict === null ? emit : resolve)(view);
+  });
+  signal.addEventListener("abort", () => reject(signal.reason), { once: true });
+  emit(first);
+  return await promise.finally(unsubscribe);
+}
+
+/** Runs the submission again on this machine. The caller has checked that the user may see the test. @throws ApiError */
+export async function testDetailOf(
+  judge: LocalJudge,
+  { problem, language }: Pick<SubmissionView, "problem" | "language">,
+  files: readonly SourceFile[],
+  test: string,
+  signal: AbortSignal,
+): Promise<TestDetailReply> {
+  const sources = files.map(({ filename, source }) => ({ name: filename, bytes: source }));
+  const opened = await judge.use(problem, signal);
+  try {
+    const detail = await inspectTest(await judge.sandbox(), opened, { language, sources }, test, signal);
+    if (detail === undefined) throw new ApiError("DIKAST_NOT_FOUND", "the submission cannot be run on that test");
+    return { type: "test-detail", detail };
+  } finally {
+    opened.release?.();
+  }
+}

@@ -1,0 +1,41 @@
+/** Upsolving on a live node: once the tests are released, it judges its owner's submissions alone. */
+import path from "node:path";
+import type { Sandbox } from "../../../sandbox/index.ts";
+import type { NodeMachine } from "../../core/index.ts";
+import { testsAt } from "../../ledger/secrecy/tests.ts";
+import type { NodeId } from "../../model/index.ts";
+import { type LocalJudge, LocalSubmissions, type Practice } from "../practice/index.ts";
+import { lockedName, revisionName } from "./judging.ts";
+import type { ProblemLibrary } from "./problem-library.ts";
+
+export interface PracticeOptions {
+  readonly id: NodeId;
+  readonly dataDirectory: string;
+  readonly machine: NodeMachine;
+  readonly library: ProblemLibrary;
+  readonly sandbox: () => Promise<Sandbox>;
+}
+
+/** The tests are on disk already. This covers unpacking them, and ends the wait if they never arrived. */
+const TESTS_WAIT_MS = 60_000;
+
+export function practiceOn({ id, dataDirectory, machine, library, sandbox }: PracticeOptions): Practice {
+  const judge: LocalJudge = {
+    sandbox,
+    use: async (problem, signal) => {
+      const ledger = machine.participant.live?.ledger;
+      const revision = ledger?.administration.revisions.get(problem)?.length ?? 0;
+      const locked = ledger && testsAt(ledger, problem, revision).secretTests;
+      const name = locked === undefined ? revisionName(problem, revision) : lockedName(locked.bundle);
+      return await library.use(name, AbortSignal.any([signal, AbortSignal.timeout(TESTS_WAIT_MS)]));
+    },
+  };
+  return {
+    judge,
+    submissions: new LocalSubmissions(path.join(dataDirectory, "upsolving"), id, judge),
+    areTestsReleased: () => {
+      const { final, secrecy } = machine.status();
+      return final && (secrecy?.keys ?? "published") === "published";
+    },
+  };
+}

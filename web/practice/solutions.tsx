@@ -1,0 +1,100 @@
+/** A problem's editorial and its published solutions, fastest first. */
+import { useMemo } from "preact/hooks";
+import type { ReplyOf } from "../node.ts";
+import { Icon } from "../parts/icon.tsx";
+import { bytes, milliseconds } from "../parts/quantity.ts";
+import { Table } from "../parts/table.tsx";
+import { Statement } from "../problem/statement.tsx";
+import { resource } from "../resource.ts";
+import { virtualMs } from "../state/contest.ts";
+import { FileView } from "../submissions/source.tsx";
+import { t } from "../texts/index.ts";
+import { words } from "./texts.ts";
+
+type Solution = ReplyOf<"solutions">["solutions"][number];
+
+interface SolutionsProps {
+  readonly problem: string;
+  /** The id of the solution whose source is shown. */
+  readonly chosen: string | undefined;
+}
+
+export function Solutions({ problem, chosen }: SolutionsProps) {
+  const reply = useMemo(() => resource("solutions", { problem }), [problem]);
+  if (reply.fault !== null) return <p class="message tone-slow">{reply.fault}</p>;
+  if (reply.value === null) return <div class="empty" aria-busy="true" />;
+  const { editorial, solutions } = reply.value;
+  const solution = solutions.find(({ id }) => id === chosen);
+  if (solution !== undefined) return <SolutionSource problem={problem} solution={solution} />;
+  const { columns } = t().submissions;
+  return (
+    <>
+      <a class="button plain compact back" href="/practice">
+        <Icon name="back" />
+        {words().title}
+      </a>
+      {editorial === null ? <p class="muted">{words().noEditorial}</p> : <Statement page={editorial} />}
+      <h2>{words().solutions}</h2>
+      {solutions.length === 0 ? (
+        <p class="muted">{words().noSolutions}</p>
+      ) : (
+        <div class="card submissions">
+          <Table
+            caption={words().solutions}
+            columns={[
+              { label: words().author },
+              { label: columns.language },
+              { label: columns.cost, isNumber: true },
+              { label: columns.memory, isNumber: true },
+            ]}
+          >
+            {solutions.map((each) => (
+              <Row key={each.id} problem={problem} solution={each} />
+            ))}
+          </Table>
+        </div>
+      )}
+    </>
+  );
+}
+
+interface SolutionProps {
+  readonly problem: string;
+  readonly solution: Solution;
+}
+
+function Row({ problem, solution }: SolutionProps) {
+  const { id, language, costMax, memoryBytesMax } = solution;
+  return (
+    <tr>
+      <td>
+        <a class="row-link" href={`/practice/${encodeURIComponent(problem)}/${encodeURIComponent(id)}`}>
+          {titleOf(solution)}
+        </a>
+      </td>
+      <td>{language === null ? "–" : t().editor.languages[language]}</td>
+      <td class="number">{costMax === null ? "–" : milliseconds(virtualMs(costMax))}</td>
+      <td class="number">{memoryBytesMax === null ? "–" : bytes(memoryBytesMax)}</td>
+    </tr>
+  );
+}
+
+function titleOf({ author, isReference }: Solution): string {
+  return isReference ? `${words().reference}: ${author}` : author;
+}
+
+function SolutionSource({ problem, solution }: SolutionProps) {
+  const source = useMemo(() => resource("solution", { problem, id: solution.id }), [problem, solution.id]);
+  return (
+    <section class="source">
+      <a class="button plain compact back" href={`/practice/${encodeURIComponent(problem)}`}>
+        <Icon name="back" />
+        {words().solutions}
+      </a>
+      <h1>{titleOf(solution)}</h1>
+      {source.value?.files.map((file) => (
+        <FileView key={file.filename} file={file} language={solution.language ?? "cpp"} before={undefined} />
+      ))}
+    </section>
+  );
+}

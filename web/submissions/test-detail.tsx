@@ -1,0 +1,36 @@
+/** One test of a submission: its input, and the program's output beside the expected answer. */
+import { useMemo } from "preact/hooks";
+import type { SubmissionView } from "../../sessions/index.ts";
+import { words } from "../practice/texts.ts";
+import { Turns } from "../problem/samples.tsx";
+import { resource } from "../resource.ts";
+import { Difference } from "../run/difference.tsx";
+import { Output } from "../run/results.tsx";
+import { t } from "../texts/index.ts";
+
+interface TestDetailProps {
+  readonly submission: SubmissionView["submission"];
+  readonly test: string;
+}
+
+export function TestDetail({ submission, test }: TestDetailProps) {
+  const reply = useMemo(() => resource("test-detail", { submission, test }), [submission, test]);
+  const detail = reply.value?.detail;
+  if (reply.fault !== null) return <p class="muted">{reply.fault}</p>;
+  if (detail === undefined) return <p class="muted">{words().loadingTest}</p>;
+  return (
+    <div class="results test-detail">
+      <Output title={words().input} text={detail.input} />
+      {detail.turns !== null ? (
+        <Turns turns={detail.turns} />
+      ) : detail.verdict === "AC" ? (
+        <Output title={t().run.output} text={detail.output} />
+      ) : (
+        <Difference mine={detail.output} expected={detail.expected} />
+      )}
+      {detail.checkerMessage !== "" && <Output title={words().checker} text={detail.checkerMessage} />}
+      {detail.errors !== "" && <Output title={t().run.errors} text={detail.errors} />}
+      {detail.truncated && <p class="muted small">{words().truncated}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,50 @@
+/** `/practice` is the start page of an archived contest, and `/practice/PROBLEM[/SOLUTION]` shows its solutions. */
+import { Solutions } from "../practice/solutions.tsx";
+import { practice } from "../practice/state.ts";
+import { words } from "../practice/texts.ts";
+import { VirtualParticipation } from "../practice/virtual.tsx";
+import { route } from "../router.ts";
+import { problems } from "../state/contest.ts";
+
+export function PracticeView() {
+  const [, problem, solution] = route.value;
+  if (problem !== undefined) {
+    return (
+      <div class="sheet practice">
+        <Solutions key={problem} problem={problem} chosen={solution} />
+      </div>
+    );
+  }
+  return (
+    <div class="sheet practice">
+      <h1>{words().title}</h1>
+      <p class="muted">{words().intro}</p>
+      <VirtualParticipation />
+      {practice.value?.testsReleased === true && <Upsolving />}
+    </div>
+  );
+}
+
+function Upsolving() {
+  return (
+    <section class="card padded practice-card">
+      <h2>{words().upsolve}</h2>
+      <p>{words().upsolveMore}</p>
+      <ul class="practice-problems">
+        {problems.value?.map(({ id, label, name }) => (
+          <li key={id}>
+            <strong>
+              {label}. {name}
+            </strong>
+            <a class="button compact" href={`/problems/${encodeURIComponent(label)}`}>
+              {words().solve}
+            </a>
+            <a class="button compact" href={`/practice/${encodeURIComponent(label)}`}>
+              {words().solutions}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
