@@ -8,6 +8,7 @@ import path from "node:path";
 import process from "node:process";
 import type { Metafile } from "esbuild";
 import { replaceFileSync } from "../../files/index.ts";
+import { copyPdfAssets } from "./pdf-assets.ts";
 
 export interface ClientFiles {
   readonly directory: string;
@@ -57,6 +58,7 @@ export async function buildClient(root: string, directory: string): Promise<void
     logLevel: "silent",
   });
   const files = Object.keys(metafile.outputs).map((file) => path.relative(directory, path.resolve(root, file)));
+  files.push(...copyPdfAssets(root, directory));
   const [entry] = Object.entries(metafile.outputs).filter(([, { entryPoint }]) => entryPoint === "web/main.tsx");
   const name = (file: string): string => path.relative(directory, path.resolve(root, file));
   const script = name(entry?.[0] ?? "");
