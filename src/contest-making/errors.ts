@@ -7,3 +7,8 @@ export class MakingError extends Error {
     this.code = code;
   }
 }
+
+export function cannotFix(reason: string): MakingError {
+  // tidy-allow: a released code.
+  return new MakingError("DIKAST_MEND", reason);
+}

@@ -17,7 +17,7 @@ import {
   validatePath,
 } from "../packages/index.ts";
 import { LICENSES } from "./advice.ts";
-import { MakingError } from "./errors.ts";
+import { cannotFix } from "./errors.ts";
 import { editedYaml, withValue } from "./yaml-edit.ts";
 
 export interface FixInput {
@@ -78,7 +78,7 @@ export const PACKAGE_FIXES: Readonly<Record<string, Edit>> = {
   "statement-missing": async (read, { file, ...input }) => {
     const ending = /\.(?:md|tex|pdf|html)$/i.exec(file?.name ?? "")?.[0].toLowerCase();
     if (file === undefined || ending === undefined)
-      throw refused("a statement must be a .md, .tex, .pdf or .html file");
+      throw cannotFix("a statement must be a .md, .tex, .pdf or .html file");
     await addFile(read, statementFolderOf(read), {
       ...input,
       file: { name: `problem.en${ending}`, bytes: file.bytes },
@@ -119,7 +119,7 @@ async function newUuid(read: ProblemPackage): Promise<void> {
 
 async function setLicense(read: ProblemPackage, input: FixInput): Promise<void> {
   const license = valueOf(input);
-  if (!LICENSES.includes(license)) throw refused(`"${license}" is not one of the allowed licenses`);
+  if (!LICENSES.includes(license)) throw cannotFix(`"${license}" is not one of the allowed licenses`);
   await setYaml(read, "license", license);
   // An owner would contradict it.
   if (LICENSED_WITHOUT_OWNER.has(license)) await setYaml(read, "rights_owner", null);
@@ -147,25 +147,21 @@ async function editPackageYaml(read: ProblemPackage, edit: (text: string) => str
 }
 
 async function addFile(read: ProblemPackage, folder: string, { file }: FixInput): Promise<void> {
-  if (file === undefined) throw refused("a file is needed");
+  if (file === undefined) throw cannotFix("a file is needed");
   const fault = file.name.includes("/") ? "must be a file name without a folder" : validatePath(file.name);
-  if (fault !== undefined) throw refused(`"${file.name}" ${fault}`);
+  if (fault !== undefined) throw cannotFix(`"${file.name}" ${fault}`);
   if (file.bytes.length > FILE_BYTES_MAX * (folder.startsWith("submissions") ? 1 : 8))
-    throw refused(`"${file.name}" is too large`);
+    throw cannotFix(`"${file.name}" is too large`);
   await mkdir(at(read, folder), { recursive: true });
   await writeFile(path.join(at(read, folder), file.name), file.bytes, { flag: "wx" }).catch((error: unknown) => {
     if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
-    throw refused(`"${file.name}" already exists; rename the new file`);
+    throw cannotFix(`"${file.name}" already exists; rename the new file`);
   });
 }
 
 export function valueOf({ value }: FixInput): string {
   const text = value?.trim() ?? "";
   if (text === "" || text.length > VALUE_CHARACTERS_MAX || !text.isWellFormed())
-    throw refused(`1 to ${VALUE_CHARACTERS_MAX} characters are needed`);
+    throw cannotFix(`1 to ${VALUE_CHARACTERS_MAX} characters are needed`);
   return text;
-}
-
-function refused(reason: string): MakingError {
-  return new MakingError("DIKAST_MEND", reason);
 }

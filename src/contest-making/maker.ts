@@ -13,7 +13,7 @@ import { shownFiles } from "../packages/shown/index.ts";
 import { renderProblem } from "../statements/index.ts";
 import { announced, checkedPort } from "./addresses.ts";
 import { FIXES } from "./advice.ts";
-import { MakingError } from "./errors.ts";
+import { cannotFix, MakingError } from "./errors.ts";
 import { draftsIn, existingFolder, newFolder } from "./folders.ts";
 import { Jury } from "./jury.ts";
 import { PACKAGE_FIXES, type FixInput } from "./fixes.ts";
@@ -147,6 +147,7 @@ export class ContestMaker {
       const { problems, findings } = viewOf({ ...open, jury: this.#jury, rehearsal: null, served: null });
       const all = [{ id: null, findings }, ...problems];
       for (const { id, findings: own } of all) {
+        // tidy-allow: a released name.
         const rules = new Set(own.flatMap((finding) => (finding.mend?.type === "button" ? [finding.rule] : [])));
         for (const each of rules) await this.#fixOne(open, id, each, input);
       }
@@ -208,13 +209,13 @@ export class ContestMaker {
   async #fixOne({ folder, reading }: Open, problem: string | null, rule: string, input: FixInput): Promise<void> {
     const ofContest = CONTEST_FIXES[rule];
     const ofPackage = PACKAGE_FIXES[rule];
-    if (!Object.hasOwn(FIXES, rule)) throw new MakingError("DIKAST_MEND", "this cannot be fixed from the page");
+    if (!Object.hasOwn(FIXES, rule)) throw cannotFix("this cannot be fixed from the page");
     if (rule === "package-unused") {
       const beside = reading.findings.filter((finding) => finding.rule === rule).map(({ file }) => file);
       await this.#editList(folder, idsOf(reading), (list) => beside.forEach((id) => list.add(id)));
     } else if (rule === "color-twice") await this.#editList(folder, idsOf(reading), (list) => list.tellApart());
     else if (ofContest !== undefined) await editSettings(folder, (text) => ofContest(text, reading.findings));
-    else if (problem === null) throw new MakingError("DIKAST_MEND", "choose a problem to fix");
+    else if (problem === null) throw cannotFix("choose a problem to fix");
     else if (ofPackage !== undefined) await ofPackage(this.#packageOf(problem), input);
     else
       await this.#editList(folder, idsOf(reading), (list) =>
@@ -234,7 +235,7 @@ export class ContestMaker {
         return { type: "time", timeMs: proposal?.timeMs ?? read.problem.limits.timeMs };
       }
       default:
-        if (value.trim() === "") throw new MakingError("DIKAST_MEND", "a name is needed");
+        if (value.trim() === "") throw cannotFix("a name is needed");
         return { type: "name", name: value.trim() };
     }
   }

@@ -57,6 +57,7 @@ const ANSWERS: Answers = {
     await maker.changeProblem(textIn(request, "problem"), changeIn(request));
     return DONE;
   },
+  // tidy-allow: a released name.
   mend: async (maker, request) => {
     const value = request["value"] === undefined ? undefined : textIn(request, "value");
     await maker.fix(nullableIn(request, "problem"), nullableIn(request, "rule"), { value, file: fileIn(request) });

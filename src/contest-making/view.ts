@@ -134,6 +134,7 @@ function shown({ severity, rule, message, file, line }: Finding, proposal: Judge
       : message.replace(/; "dikast [^;]*$/, ""),
     file,
     line: line ?? null,
+    // tidy-allow: a released name.
     mend: fixOf(rule),
     advice: adviceFor({ rule, severity }),
   };

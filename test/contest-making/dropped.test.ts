@@ -110,6 +110,7 @@ test("making: a statement and a solution beside problem.yaml are moved by one cl
   await drop(below("sum", files));
   const rules = async () => (await making()).problems[0]?.findings.map(({ rule }) => rule).join() ?? "";
   assert.match(await rules(), /statement-misplaced.*solution-misplaced/);
+  // tidy-allow: a released name.
   await ask("mend", { problem: null, rule: null });
   assert.doesNotMatch(await rules(), /misplaced|statement-missing|accepted-missing/);
 });

@@ -87,10 +87,12 @@ test("making: fixing all findings that need no input takes the time limit from t
   await eventually("the solutions are judged", async () => !(await making()).isBusy);
   const rulesOf = async (): Promise<readonly string[]> =>
     (await making()).problems
+      // tidy-allow: a released name.
       .flatMap(({ findings }) => findings.filter(({ mend }) => mend?.type === "button"))
       .map(({ rule }) => rule);
   assert.ok((await rulesOf()).includes("time-limit-missing") && (await rulesOf()).includes("line-ends"));
   await ask("change-problem", { problem: "more", change: { type: "leave-out" } });
+  // tidy-allow: a released name.
   await ask("mend", { problem: null, rule: null });
   assert.deepEqual(await rulesOf(), []);
   const { problems, beside } = await making();
