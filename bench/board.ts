@@ -90,7 +90,7 @@ async function measure(count: number): Promise<Measured> {
       await page.waitForTimeout(100);
       busy.push((await busyMs(session)) - before);
     }
-    // What a page does by itself in that time: its clock, and rows that glide.
+    // The work that an idle page does in that time: its clock and row animations.
     return { click: medians(clicks), address: medians(addresses), updateMs: median(busy) };
   } finally {
     await browser.close();

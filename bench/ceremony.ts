@@ -1,6 +1,6 @@
 /**
  * Frames of the ceremony in Chromium, one step after the other with the space bar: the time between two frames as the page sees it, beside
- * the same of a page that stands still. A busy machine leaves frames out whatever the page does, so the processor time of a step is told,
+ * the same of an idle page. A busy machine leaves frames out whatever the page does, so the processor time of a step is told,
  * too: of the page's own thread, and of the whole browser, which here also paints what a graphics card does elsewhere.
  *
  *   node bench/ceremony.ts [teams [problems [steps]]]
@@ -28,7 +28,7 @@ await ofPage.send("Performance.enable", { timeDomain: "threadTicks" });
 
 console.log(`${teams} teams, ${problems} problems, ${steps} steps of ${STEP_MS} ms`);
 console.log("                 frames/s   median ms   p99 ms   max ms    late   page ms/step   browser ms/step");
-await measure("standing still", async () => {});
+await measure("idle", async () => {});
 await measure("ceremony", async () => await page.keyboard.press("Space"));
 await browser.close();
 await stage.close();

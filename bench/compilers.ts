@@ -73,7 +73,7 @@ function isSame(native: Ran, here: Ran): boolean {
   return here.end === native.end && areEqual(native.stdout, here.stdout);
 }
 
-/** g++ is asked about what is refused here: what is taken here and refused there hurts nobody. */
+/** Only programs that are rejected here go to g++, because accepting more than g++ does is harmless. */
 async function compareCompiling(checker: SourceChecker, source: string): Promise<Outcome> {
   const log = await checker.refusal(source);
   if (log === undefined) return { kind: "compiles" };

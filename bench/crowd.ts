@@ -232,7 +232,7 @@ const result = {
   nodes,
   minutes,
   killed: deaths,
-  handedIn: handed.length,
+  submitted: handed.length,
   nodeWasDown: refused,
   receipts: receipts.size,
   verdicts: verdicts.size,

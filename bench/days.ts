@@ -47,14 +47,14 @@ interface Sample {
   /** Processor time for each message that a node got, in microseconds. */
   readonly microsPerMessage: number;
   readonly messages: number;
-  /** Of the node in a process of its own: all that it needs, and its objects alone. */
+  /** The separate node's memory: in total, and for its objects alone. */
   readonly nodeMib: number;
   readonly nodeHeapMib: number;
   readonly judged: number;
 }
 
 const EARLY_MINUTE = Math.min(10, Math.ceil(minutes / 6));
-/** Of some samples, so that one busy moment of the machine does not decide. */
+/** Combines several samples, so that one busy moment of the machine does not decide. */
 const SAMPLES = minutes < 30 ? 1 : 5;
 /** The early samples are complete then. */
 const EARLY_END = EARLY_MINUTE + (SAMPLES - 1) / 2;
@@ -127,7 +127,7 @@ const minutesGone = (): number => (Date.now() - beganMs) / MINUTE_MS;
 let control: Promise<readonly number[]> | undefined;
 /** The first minute is that of code that is not optimized yet. */
 const hasControl = !values.control && EARLY_MINUTE > 1;
-/** Once, when the early samples are there: the ten nodes stand still meanwhile. */
+/** Once, when the early samples are there: the ten nodes are paused meanwhile. */
 let heldEarly: Held | undefined;
 let before = { cpu: process.cpuUsage(), messages: messagesSoFar() };
 while (minutesGone() < minutes - 0.5) {

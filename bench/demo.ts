@@ -40,7 +40,7 @@ interface Verdict {
   readonly stagesMs: readonly number[];
 }
 
-/** The demo hands in one submission at a time: what lies between two results belongs to the second. */
+/** The demo submits one solution at a time, so the events between two results belong to the second. */
 function runDemo(checkout: string, env: NodeJS.ProcessEnv): readonly Verdict[] {
   const args = [path.join(checkout, "bin", "main.ts"), "demo", "--once", "--json"];
   const lines = execFileSync(process.execPath, args, { encoding: "utf8", env }).trim().split("\n");

@@ -1,7 +1,7 @@
 /**
  * A class without installations: five nodes and two hundred guests over HTTP, each of whom signs with a key of its own.
  * `node bench/guests.ts [--guests 200] [--within 30] [--sandbox fake|wasm] [--json]`. They come within so many seconds, read the statement at the
- * start and hand in one solution each, while one of their hosts is killed. Prints how long joining takes, when the last one has the
+ * start and submit one solution each, while one of their hosts is killed. Prints how long joining takes, when the last one has the
  * statement, how long a verdict needs to every page, what each host takes of memory, and what was lost.
  */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -117,7 +117,7 @@ try {
   const { status } = await (browsers[0] as Browser).ask("status", {});
   const startsAt = status.startsAt ?? Number.NaN;
 
-  const handingIn = Promise.all(
+  const submitting = Promise.all(
     browsers.map(async (browser, index) => {
       await wait((withinMs * index) / browsers.length);
       await browser.submit(`${SOLUTION}# ${index}\n`).catch((error: Error) => failures.push(error.message));
@@ -126,8 +126,8 @@ try {
   await wait(withinMs / 2);
   noteMemory();
   running.get(KILLED)?.process.kill("SIGKILL");
-  await handingIn;
-  tell(`all have handed in; ${KILLED} was killed meanwhile`);
+  await submitting;
+  tell(`all have submitted; ${KILLED} was killed meanwhile`);
 
   const settledAt = new Map<string, number>();
   const isSettled = async (browser: Browser): Promise<boolean> => {
@@ -189,7 +189,7 @@ try {
       `board:        ${boardMs.p50} ms from the verdict to the page, p95 ${boardMs.p95} ms (${boardMs.updates} updates)`,
     );
     console.log(
-      `host killed:  ${figures.moved} guests went on elsewhere; ${submitted} solutions, ${logged} in the log, ${figures.lost} lost`,
+      `host killed:  ${figures.moved} guests moved to another host; ${submitted} solutions, ${logged} in the log, ${figures.lost} lost`,
     );
     console.log(`checked:      ${figures.checked} verdicts in the browser, ${figures.faults.length} do not hold`);
     console.log(`memory:       ${[...memory].map(([name, mib]) => `${name} ${mib}`).join(", ")} MiB at most`);

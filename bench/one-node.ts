@@ -30,7 +30,7 @@ const { values } = parseArgs({
 });
 const BUILT = path.resolve(import.meta.dirname, "../dist/bin/main.js");
 const isBuilt = existsSync(BUILT);
-/** Of a contest. */
+/** Problems per contest. */
 const PROBLEMS = 10;
 const PER_BLOCK = 20;
 /** A block of receipts and one of verdicts. */

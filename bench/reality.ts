@@ -20,7 +20,7 @@ const SEEDS = 5;
 const DEMO = path.resolve(import.meta.dirname, "../examples/demo");
 
 interface Measured {
-  /** From handing in to the verdict at the submitter, in milliseconds. */
+  /** From submitting to the verdict at the submitter, in milliseconds. */
   readonly times: readonly number[];
   /** From the start of an evaluation to its end. */
   readonly evaluations: readonly number[];

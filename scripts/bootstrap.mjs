@@ -61,7 +61,8 @@ export async function bootstrap(entry, args, { nodeDirectory = NODE_DIRECTORY, i
   // The demo prepares the compiler while its network starts, and building a package needs no compiler cache.
   if (isNew && nodeDirectory === NODE_DIRECTORY && args[0] !== "demo") prepareCompiler(binary);
   const script = path.join(ROOT, entry);
-  if (binary !== process.execPath) return runUnder(binary, script, args, { NODE_COMPILE_CACHE: COMPILE_CACHE });
+  if (binary !== process.execPath)
+    return runUnder(binary, script, args, { environment: { NODE_COMPILE_CACHE: COMPILE_CACHE } });
   process.env.NODE_COMPILE_CACHE ??= COMPILE_CACHE;
   module.enableCompileCache(process.env.NODE_COMPILE_CACHE);
   process.argv = [process.execPath, script, ...args];

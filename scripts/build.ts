@@ -56,7 +56,8 @@ const manifest = JSON.parse(readFileSync(path.join(ROOT, "package.json"), "utf8"
 const published = Object.fromEntries(
   Object.entries(manifest).filter(([key]) => !["scripts", "devDependencies", "files"].includes(key)),
 );
-const dependencies = manifest["dependencies"] as Record<string, string>;
+// The package carries its own, smaller copy of the compiler.
+const { "@yowasp/clang": _clang, ...dependencies } = manifest["dependencies"] as Record<string, string>;
 const packaging = {
   gitHead: buildCommit() ?? undefined,
   bin: { dikast: "bin/launch/start.cjs" },

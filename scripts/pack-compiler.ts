@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { constants, zstdCompress } from "node:zlib";
 import { type PackedHeader, unpackFile } from "../sandbox/wasm/clang/packed-file.ts";
@@ -43,7 +44,8 @@ export async function pack(content: Uint8Array, level: number, tokens?: Uint8Arr
 export async function packCompiler(folder: string, level: number): Promise<void> {
   const precompiled = ["stdc++.pch", "paused-run"].map((name) => path.join(folder, name));
   const cache = new DiskCache(defaultCacheDirectory());
-  const files = precompiled;
+  const clang = path.dirname(fileURLToPath(import.meta.resolve("@yowasp/clang")));
+  const files = [...precompiled, path.join(clang, "llvm.core.wasm"), path.join(clang, "llvm-resources.tar")];
   const packOne = async (file: string): Promise<void> => {
     const [name, content] = [path.basename(file), readFileSync(file)];
     const key = `packed${level}-${name}-${sha256(content).slice(0, 32)}`;

@@ -92,5 +92,5 @@ contest.world.runUntil((atMsOf(count - 1) + 5000) * 1000);
 for (const [name, samples] of [...costs].sort(([a], [b]) => (a < b ? -1 : 1))) {
   if (samples.length < SEEN_MIN) continue;
   const [base, kilobyte] = fit(samples).map(Math.round);
-  process.stdout.write(`  ${JSON.stringify(name)}: [${base}, ${kilobyte}], // of ${samples.length}\n`);
+  process.stdout.write(`  ${JSON.stringify(name)}: [${base}, ${kilobyte}], // ${samples.length} samples\n`);
 }

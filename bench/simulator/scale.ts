@@ -22,7 +22,7 @@ export interface Scale {
   /** Virtual time per processor time, after the opening. */
   readonly timesRealTime: number;
   readonly eventsPerSecond: number;
-  /** Of the whole process, at its end. */
+  /** Measured for the whole process, at its end. */
   readonly memoryMb: number;
   /** Events from the contest's start until its leaders are elected and logged. */
   readonly openingEvents: number;
@@ -33,7 +33,7 @@ export interface Scale {
 }
 
 export interface ScaleLine extends Scale {
-  /** Of the opening's events: they grow with the nodes to the power of this, from the first size on. Null for the first. */
+  /** The exponent with which the opening's events grow in the number of nodes. Null for the first size. */
   readonly exponent: number | null;
 }
 

@@ -198,7 +198,7 @@ function stall({ contest: { world } }: Watched, untilMicros: number): void {
 }
 
 /**
- * While nothing fails: leaders that were replaced all the same, and nodes that doubted their leader in vain. Also the
+ * While nothing fails: leaders that were replaced all the same, and nodes that wrongly suspected their leader. Also the
  * rounds lost at the start of sessions. `far`: 20 ms and three times as much by turns; `laptops`: near each other, and busy with other things.
  */
 export function calmElections(

@@ -70,8 +70,18 @@ function runBundle(root, directory, name) {
   // Written at exit, so that it also covers the functions that were compiled on first use.
   if (cachedData === undefined || script.cachedDataRejected)
     process.once("exit", () => writeCodeCache(cacheFile, header.id, script));
-  script.runInThisContext()(require, root);
+  script.runInThisContext()(requireLazily, root);
   return true;
+}
+
+/** Built-in modules that take milliseconds to load, and that most runs import but never use. */
+const LAZY = new Set(["node:child_process", "node:crypto", "node:readline"]);
+
+function requireLazily(name) {
+  if (!LAZY.has(name)) return require(name);
+  const forwarding = new Proxy({}, { get: (_, key) => (key === "__esModule" ? undefined : require(name)[key]) });
+  // As a prototype it survives esbuild's conversion to an ES module, which copies only own properties.
+  return Object.create(forwarding);
 }
 
 /** V8 compares only the length of the source, so the file starts with the bundle's id. */

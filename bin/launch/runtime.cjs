@@ -160,10 +160,11 @@ async function installNode(directory) {
 }
 
 /** Runs `script` in a child that dies with this process, and exits as the child does. */
-function runUnder(binary, script, args, environment = {}) {
+function runUnder(binary, script, args, { environment = {}, isShort = false } = {}) {
   const child = require("node:child_process").spawn(binary, [script, ...args], {
     // The channel tells the child when this process is killed (`disconnect`), so that it never outlives it.
-    stdio: ["inherit", "inherit", "inherit", "ipc"],
+    // A short command exits soon anyway, and starts faster without one.
+    stdio: isShort ? "inherit" : ["inherit", "inherit", "inherit", "ipc"],
     env: {
       ...process.env,
       PATH: `${path.dirname(binary)}${path.delimiter}${process.env.PATH ?? ""}`,
@@ -175,7 +176,7 @@ function runUnder(binary, script, args, environment = {}) {
   for (const signal of ["SIGTERM", "SIGHUP"])
     process.on(signal, () => {
       // On Windows a signal would kill the child without running its handlers, so the channel is closed instead.
-      if (process.platform !== "win32") child.kill(signal);
+      if (process.platform !== "win32" || isShort) child.kill(signal);
       else if (child.connected) child.disconnect();
     });
   child.on("error", (error) => fail(new LaunchError(`cannot start ${binary}: ${error.message}`)));

@@ -18,12 +18,13 @@ function start(args) {
     nodeBinary().then((installed) => runUnder(installed, __filename, args), fail);
     return;
   }
-  if (binary !== undefined && binary !== process.execPath) {
-    runUnder(binary, __filename, args);
-    return;
-  }
   const { bundleFor, runBundle } = require("./bundles.cjs");
   const name = bundleFor(args);
+  if (binary !== undefined && binary !== process.execPath) {
+    const isShort = name !== undefined && !args.some((arg) => /^(--watch$|-\w*w)/.test(arg));
+    runUnder(binary, __filename, args, { isShort });
+    return;
+  }
   const bundles = isCheckout ? path.join(ROOT, ".tools", "commands") : path.join(ROOT, "bin", "bundles");
   if (binary !== undefined && name !== undefined && runBundle(ROOT, bundles, name)) return;
   if (!isCheckout) {

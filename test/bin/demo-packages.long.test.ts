@@ -18,7 +18,7 @@ function randomParticipant(demo: number): number {
   const directory = readdirSync(tmpdir())
     .filter((name) => name.startsWith("dikast-demo-"))
     .map((name) => path.join(tmpdir(), name))
-    // Of others, that were killed, there may be remains.
+    // Demos that were killed earlier may have left files behind.
     .filter((each) => existsSync(path.join(each, "pid")))
     .find((each) => readFileSync(path.join(each, "pid"), "utf8") === `${demo}`);
   assert.ok(directory !== undefined);

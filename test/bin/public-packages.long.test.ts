@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { writeTree } from "../support/trees.ts";
 import { PUBLIC_PACKAGES } from "./public-packages.ts";
 
-/** Of the languages that the embedded sandbox lacks, and where nothing says what must come out. */
+/** Submissions in a language that the embedded sandbox lacks, or without an expected verdict. */
 const SKIPPED: Readonly<Record<string, number>> = { boolfind: 2, rules: 1 };
 
 for (const [name, files] of Object.entries(PUBLIC_PACKAGES)) {

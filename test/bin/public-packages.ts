@@ -1,6 +1,6 @@
 /**
  * Packages with the features that public judges' packages use (Kattis problemtools, DOMjudge's example problems, NWERC, BAPC and
- * GCPC), written anew: each holds the least that shows one of them. Every submission must get what its place says.
+ * GCPC), rewritten: each holds the least that shows one of them. Every submission must get what its place says.
  */
 
 /** Files by path. */

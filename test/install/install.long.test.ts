@@ -17,7 +17,7 @@ const NPM_FLAGS = ["--no-audit", "--no-fund", "--loglevel=error"];
 
 interface Place {
   readonly directory: string;
-  /** Of this test's own npm, folders and caches; nothing of the checkout's. */
+  /** Points to this test's own npm, folders and caches instead of the checkout's. */
   readonly environment: NodeJS.ProcessEnv;
 }
 

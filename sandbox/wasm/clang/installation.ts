@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { globSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { packedFile, packedHeader, unpackCached, unpackFile } from "./packed-file.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import { COMPILER_PATCH_PARTS, patchCompiler } from "./compiler-patch.ts";
 import { FORWARDING_HEADERS } from "./gnu-headers.ts";
@@ -32,25 +33,37 @@ const sha256 = (bytes: Uint8Array | string) => createHash("sha256").update(bytes
  * @throws Error of `node:fs` when files are missing.
  */
 export function openInstallation(cache: DiskCache): Installation {
-  const shipped = path.dirname(fileURLToPath(import.meta.resolve("@yowasp/clang")));
-  const llvm = path.join(shipped, "llvm.core.wasm");
-  const resources = path.join(shipped, "llvm-resources.tar");
+  // The rewritten module is cached, so the original is rarely read twice.
+  const llvm = shippedFile("llvm.core.wasm", cache, unpackFile);
+  const resources = shippedFile("llvm-resources.tar", cache, unpackCached);
   const forwarding = FORWARDING_HEADERS.map(([name, text]) => ({ name, bytes: Buffer.from(text) }));
   const own = { include: [...ownFiles("include"), ...forwarding], runtime: ownFiles("runtime") };
   let tree: DirectoryNode | undefined;
   return {
     get llvm() {
-      return patchCompiler(readFileSync(llvm));
+      return patchCompiler(llvm.read());
     },
     get usr() {
-      return (tree ??= treeOf(readFileSync(resources), own.include));
+      return (tree ??= treeOf(resources.read(), own.include));
     },
-    llvmHash: sha256(hashOfFile(llvm, cache) + COMPILER_PATCH_PARTS),
-    resourcesHash: hashOfFile(resources, cache),
+    llvmHash: sha256(llvm.hash + COMPILER_PATCH_PARTS),
+    resourcesHash: resources.hash,
     headersHash: hashOfFiles(JSON.stringify(HEADER_PATCHES), own.include),
     runtimeHash: hashOfFiles("", own.runtime),
     runtime: new Map(own.runtime.map(({ name, bytes }) => [name, bytes])),
   };
+}
+
+/** A file of `@yowasp/clang`: packed in the published package, and in node_modules in a checkout. */
+function shippedFile(
+  name: string,
+  cache: DiskCache,
+  unpack: (file: string, cache: DiskCache) => Buffer,
+): { readonly hash: string; read(): Buffer } {
+  const packed = packedFile(name);
+  if (packed !== undefined) return { hash: packedHeader(packed).sha256, read: () => unpack(packed, cache) };
+  const file = path.join(path.dirname(fileURLToPath(import.meta.resolve("@yowasp/clang"))), name);
+  return { hash: hashOfFile(file, cache), read: () => readFileSync(file) };
 }
 
 interface OwnFile {

@@ -14,7 +14,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { brotliCompressSync, brotliDecompressSync } from "node:zlib";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
-import { packedFile, unpackCached, unpackFile } from "./packed-file.ts";
+import { packedFile, unpackCached } from "./packed-file.ts";
 import type { OpenCall } from "./resumable.ts";
 
 export const PREBUILT_PATH = path.join(import.meta.dirname, "prebuilt", "runtime.br");
@@ -94,9 +94,9 @@ export function writePrebuiltCalls(version: string, calls: readonly OpenCall[]):
 }
 
 /** One of the files that only the published package has. A damaged one is ignored, and the caller builds it instead. */
-export function packaged(name: string, madeOf: string, cache?: DiskCache): Uint8Array | undefined {
+export function packaged(name: string, madeOf: string, cache: DiskCache): Uint8Array | undefined {
   const file = packedFile(name);
-  return file === undefined ? undefined : stamped(() => (cache ? unpackCached(file, cache) : unpackFile(file)), madeOf);
+  return file === undefined ? undefined : stamped(() => unpackCached(file, cache), madeOf);
 }
 
 /** Into a built package at `root`. */

@@ -67,7 +67,14 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
     if (prepared !== undefined) return prepared;
     const profile = madeUnder(installation);
     const { usr, runtime } = installation;
-    const directory = sysroot({ runtime, usr, llvm: loaded, cache, profile, prebuilt: prebuiltParts(installation) });
+    const directory = sysroot({
+      runtime,
+      usr,
+      llvm: loaded,
+      cache,
+      profile,
+      prebuilt: prebuiltParts(installation, cache),
+    });
     let paused: PausedRun | undefined;
     const pausedRun = (): PausedRun => (paused ??= pausedRunOf(loaded(), { usr, kit: directory }, cache, profile));
     prepared = { llvm: loaded(), usr, kit: directory, pausedRun, onlyChecks: options.onlyChecks === true };
@@ -108,8 +115,8 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
   return { c: toolchain("c"), cpp: toolchain("cpp"), compilerModule: () => loaded().module };
 }
 
-function prebuiltParts(installation: Installation): ReadonlyMap<string, Uint8Array> {
-  const header = packaged(HEADER_FILE, madeUnder(installation));
+function prebuiltParts(installation: Installation, cache: DiskCache): ReadonlyMap<string, Uint8Array> {
+  const header = packaged(HEADER_FILE, madeUnder(installation), cache);
   const objects = prebuiltRuntime(runtimeVersion(installation));
   return header === undefined ? objects : new Map([...objects, [HEADER_FILE, header]]);
 }

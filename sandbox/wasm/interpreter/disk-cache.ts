@@ -68,9 +68,12 @@ export class DiskCache {
   #prune(key: string): void {
     const kind = key.slice(0, key.lastIndexOf("-") + 1);
     if (kind === "") return;
-    const paths = readdirSync(this.#directory)
-      .filter((name) => name.startsWith(kind) && name.endsWith(".bin"))
+    const all = readdirSync(this.#directory)
+      .filter((name) => name.startsWith(kind))
       .map((name) => join(this.#directory, name));
+    const paths = all.filter((path) => path.endsWith(".bin"));
+    // A process that was killed while writing leaves its temporary file behind.
+    for (const path of all) if (path.startsWith(`${this.#path(key)}.`)) discard(path);
     const byAge = paths.map((path) => ({ path, at: statSync(path).mtimeMs })).sort((a, b) => b.at - a.at);
     for (const { path } of byAge.slice(ENTRIES_OF_A_KIND_MAX)) discard(path);
   }
