@@ -12,7 +12,7 @@ export function OpenInEditor({ problem }: { readonly problem: string }) {
     );
   };
   return (
-    <button type="button" class="button plain compact" title={words.openInEditorMore} onClick={send}>
+    <button type="button" class="button compact open-in-editor" title={words.openInEditorMore} onClick={send}>
       {words.openInEditor}
     </button>
   );

@@ -12,7 +12,8 @@ import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
 import { releasedSample } from "../../support/released.ts";
 
-const RIGHT = `const [a, b] = require("fs").readFileSync(0, "utf8").trim().split(/\\s+/).map(BigInt); console.log(String(a + b));`;
+const RIGHT = `const [, ...all] = require("fs").readFileSync(0, "utf8").trim().split(/\\s+/).map(BigInt);
+console.log(String(all.reduce((a, b) => a + b, 0n)));`;
 const WRONG = "console.log(-7)";
 const MINUTE = 60_000;
 
