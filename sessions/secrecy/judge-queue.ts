@@ -27,8 +27,11 @@ interface Awaited {
 
 function queueOf(m: Machine, { leading }: Live): JudgeQueue | null {
   if (leading?.status !== "active") m.secrets.queue = null;
-  else if (m.secrets.queue?.term !== leading.term)
-    m.secrets.queue = { term: leading.term, tasks: new Map(), served: new Map(), turn: 0, warnedAt: m.now };
+  else if (m.secrets.queue?.term !== leading.term) {
+    // Judges get one `deadMs` to report to the new leader before submitters are warned.
+    const warnedAt = (m.now + m.timing.deadMs - lookAgainMs(m)) as Instant;
+    m.secrets.queue = { term: leading.term, tasks: new Map(), served: new Map(), turn: 0, warnedAt };
+  }
   return m.secrets.queue;
 }
 

@@ -46,5 +46,6 @@ function subkeyOf(key: Uint8Array, prefix: Uint8Array): Uint8Array {
 }
 
 function words(bytes: Uint8Array): Uint32Array {
-  return new Uint32Array(bytes.slice().buffer);
+  // Not `slice`: on a Buffer it returns a view of a larger pool.
+  return new Uint32Array(Uint8Array.from(bytes).buffer);
 }

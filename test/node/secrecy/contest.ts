@@ -82,6 +82,13 @@ export async function startContest(t: TestContext, yaml: string, participants: n
       await api("sage").ask("open-contest", {});
       await network.elected();
     },
+    /** Waits until a node has every encrypted bundle. */
+    async fetched(name: string): Promise<void> {
+      const { archived, state } = network.node(name);
+      for (const { sealedBundle, secretTests, finalTests } of state.manifest?.problems ?? [])
+        for (const bundle of [sealedBundle, secretTests?.bundle, finalTests?.bundle])
+          await until("the bundles are there", async () => !bundle || (await archived.files.isComplete(bundle)));
+    },
     judged: async (name: string, problem: string, source: string): Promise<SubmissionView> => {
       return await network.verdict(name, await network.submit(name, problem, "python3", source));
     },

@@ -32,6 +32,7 @@ test("secrecy, real nodes: judges come and go, tests are replaced, and the keys 
   await assert.rejects(order({ type: "judge", node: idOf("p1"), trusted: true, name: "p1" }), /contestant/);
   await assert.rejects(api("sage").ask("hand-over", { to: idOf("p1") }), /competes/);
 
+  await contest.fetched("invited");
   await network.stop("sage");
   const wrong = await judged("p1", "a", WRONG);
   assert.deepEqual([wrong.verdict, wrong.voters], ["WA", [idOf("invited")]]);
@@ -94,15 +95,13 @@ for (const level of ["all", "solvers"]) {
       ["AC", "AC"],
     );
     assert.deepEqual(network.node("p3").status().secrecy?.pretests, ["a"]);
-    const { archived, state } = network.node("p1");
-    for (const { sealedBundle, secretTests, finalTests } of state.manifest?.problems ?? [])
-      for (const bundle of [sealedBundle, secretTests?.bundle, finalTests?.bundle])
-        await until("the bundles are there", async () => !bundle || (await archived.files.isComplete(bundle)));
+    await contest.fetched("p1");
     const { text } = await snoop(network, contest.root, "p1", contest.received.get("p1") ?? []);
     assert.deepEqual([text.includes(ANSWERS.a), text.includes(ANSWERS.final)], [level === "all", false]);
 
     await contest.end();
-    await until("the final tests have run", () => network.node("p3").status().secrecy?.pretests.length === 0);
+    for (const name of ["sage", "p3"])
+      await until("the final tests have run", () => network.node(name).status().secrecy?.pretests.length === 0);
     const after = before.map(({ submission }) => ledger("p3").submissions.get(submission)?.verdict?.statement.verdict);
     assert.deepEqual(after, ["AC", "WA"]);
     await assert.rejects(order({ type: "extend", byMs: 3_600_000 }), /final tests have begun/);
