@@ -4,7 +4,8 @@ import type { Verdict } from "../../src/model/index.ts";
 import { points } from "../parts/quantity.ts";
 import { type Tone, toneOf } from "../parts/verdict.tsx";
 import { t } from "../texts/index.ts";
-import { nodeInfo } from "./contest.ts";
+import { secrecyTexts } from "../texts/secrecy.ts";
+import { nodeInfo, status } from "./contest.ts";
 
 export interface Judged {
   readonly problem: string;
@@ -16,7 +17,8 @@ export interface Judged {
 export function describeResult({ problem, verdict, scoreMicros, tests }: Judged): { text: string; tone: Tone } {
   const words = t().verdicts;
   if (verdict == null) return { text: words.pending, tone: "pending" };
-  const plain = { text: words[verdict], tone: toneOf(verdict) };
+  const isProvisional = verdict === "AC" && status.value?.secrecy?.pretests.includes(problem) === true;
+  const plain = { text: isProvisional ? secrecyTexts().pretestsPassed : words[verdict], tone: toneOf(verdict) };
   if (verdict === "CE" || verdict === "JE") return plain;
   const scored = nodeInfo.value?.points?.find(({ id }) => id === problem);
   if (scored === undefined || scoreMicros == null) {

@@ -11,6 +11,7 @@ import { life, status } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
+import { TrustedJudges } from "./judges.tsx";
 import { Organizers } from "./organizers.tsx";
 import { machines, machinesReply } from "./state.ts";
 
@@ -61,6 +62,7 @@ export function TeamsTab() {
         </Table>
         {shown.length > SHOWN_MAX && <p class="muted padded">{t().dashboard.more(shown.length - SHOWN_MAX)}</p>}
       </div>
+      <TrustedJudges />
       <Organizers />
     </section>
   );

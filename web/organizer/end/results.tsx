@@ -1,8 +1,10 @@
 /** `/results`: the steps after the contest, from finalizing to the closing page. */
+import { useState } from "preact/hooks";
 import type { ComponentChildren } from "preact";
 import { Icon } from "../../parts/icon.tsx";
 import { life, status } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
+import { secrecyTexts } from "../../texts/secrecy.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { Files } from "./files.tsx";
@@ -57,6 +59,8 @@ function Step({ title, isDone = false, children }: StepProps) {
 function Finalize() {
   const words = t().end.finalize;
   if (status.value?.final === true) return <p>{words.done}</p>;
+  const [withholdKeys, setWithholdKeys] = useState(false);
+  const level = status.value?.secrecy?.level;
   const open = life.value?.unfinished;
   if (open === undefined) return null;
   const left = [
@@ -81,11 +85,21 @@ function Finalize() {
           </ul>
         </>
       )}
+      {(level === "solvers" || level === "organizers") && (
+        <label>
+          <input
+            type="checkbox"
+            checked={withholdKeys}
+            onChange={(event) => setWithholdKeys(event.currentTarget.checked)}
+          />{" "}
+          {secrecyTexts().withhold}
+        </label>
+      )}
       <ActionButton
         class="primary"
         disabled={left.length > 0}
         confirm={{ title: words.button, text: words.more, yes: words.button }}
-        onAction={async () => await order({ type: "finalize" })}
+        onAction={async () => await order({ type: "finalize", ...(withholdKeys ? { withholdKeys } : {}) })}
       >
         {words.button}
       </ActionButton>

@@ -5,6 +5,7 @@ import { Findings } from "./findings.tsx";
 import { Registration } from "./registration.tsx";
 import { Problems } from "./problems.tsx";
 import { Rehearsal } from "./rehearsal.tsx";
+import { SecrecyChoice } from "./secrecy.tsx";
 import { Settings } from "./settings.tsx";
 import { countFixable, isChoosing, applyFix, reloadFromDisk } from "./state.ts";
 import { words } from "./texts/index.ts";
@@ -41,6 +42,7 @@ export function Draft({ making }: { readonly making: Making }) {
           <span>{text.findings.fixAllMore}</span>
         </p>
       )}
+      <SecrecyChoice making={making} />
       <Settings making={making} />
       <Rehearsal making={making} />
       <Registration making={making} />

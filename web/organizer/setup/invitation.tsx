@@ -9,6 +9,7 @@ import { status } from "../../state/contest.ts";
 import { stored } from "../../state/settings.ts";
 import { humanLanguage } from "../../texts/index.ts";
 import { ClockControls } from "../dashboard/clock-controls.tsx";
+import { TrustedJudges } from "../dashboard/judges.tsx";
 import { nodes, useMachines } from "../dashboard/state.ts";
 import { GuestsInvitation, GuestsPoster } from "./guests.tsx";
 import { words } from "./texts/index.ts";
@@ -113,6 +114,7 @@ export function Invitation() {
         </section>
       )}
       <GuestsInvitation onPrint={printPoster} />
+      <TrustedJudges />
       {guestsPoster.value !== null ? (
         <section class="poster" aria-hidden="true">
           <GuestsPoster address={guestsPoster.value} />

@@ -1,0 +1,60 @@
+/** Lists the trusted judges, and adds or removes one. Shown only if the contest has secrets. */
+import type { JudgeView } from "../../../sessions/index.ts";
+import { CopyButton } from "../../parts/copy-button.tsx";
+import { resource } from "../../resource.ts";
+import { secrecyTexts } from "../../texts/secrecy.ts";
+import { ActionButton } from "../action-button.tsx";
+import { order } from "../commands.ts";
+
+const judges = resource("judges", {});
+
+export function TrustedJudges() {
+  const words = secrecyTexts().judges;
+  const reply = judges.value;
+  if (reply?.level !== "solvers" && reply?.level !== "organizers") return null;
+  return (
+    <div class="card padded dashboard-form">
+      <h2>{words.title}</h2>
+      <p class="muted small">{words.more}</p>
+      <ul class="dashboard-people">
+        {reply.judges.map((judge) => (
+          <Judge key={judge.node} judge={judge} />
+        ))}
+      </ul>
+      {reply.invite !== null && (
+        <details>
+          <summary>{words.invite}</summary>
+          <p class="muted small">{words.inviteMore}</p>
+          <div class="dashboard-write">
+            <input class="input" readOnly aria-label={words.invite} value={reply.invite} />
+            <CopyButton text={reply.invite} label={words.invite} />
+          </div>
+        </details>
+      )}
+    </div>
+  );
+}
+
+function Judge({ judge: { node, name, state, slots } }: { readonly judge: JudgeView }) {
+  const words = secrecyTexts().judges;
+  const trusted = state === "candidate" || state === "removed";
+  const [action, asks] = trusted ? [words.trust, words.trustAsks] : [words.remove, words.removeAsks];
+  return (
+    <li>
+      <span class={`verdict tone-${slots === null ? "quiet" : "good"}`}>{words.states[state]}</span>
+      <strong>{name}</strong>
+      <span class="muted">{slots === null ? words.offline : words.slots(slots)}</span>
+      {state !== "sage" && (
+        <ActionButton
+          confirm={{ title: action, text: asks(name), yes: action }}
+          onAction={async () => {
+            await order({ type: "judge", node, trusted, name });
+            await judges.reload();
+          }}
+        >
+          {action}
+        </ActionButton>
+      )}
+    </li>
+  );
+}

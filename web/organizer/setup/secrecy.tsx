@@ -1,0 +1,32 @@
+/** The choice of who judges, and therefore of who can see tests and solutions. */
+import { useState } from "preact/hooks";
+import type { Making } from "../../../src/api/operations/index.ts";
+import { call } from "../../node.ts";
+import { secrecyTexts } from "../../texts/secrecy.ts";
+import { attempt } from "./state.ts";
+
+export function SecrecyChoice({ making }: { readonly making: Making }) {
+  const text = secrecyTexts();
+  const [error, setError] = useState<string | null>(null);
+  const chosen = making.settings["evaluators"] ?? "all";
+  const choose = async (value: string): Promise<void> =>
+    setError(await attempt(async () => await call("set-setting", { key: "evaluators", value })));
+  return (
+    <section class="card padded setup-section" role="radiogroup" aria-label={text.title}>
+      <h2>{text.title}</h2>
+      {Object.entries(text.levels).map(([level, { name, more }]) => (
+        <label key={level} class="setup-level">
+          <input type="radio" name="evaluators" checked={level === chosen} onChange={() => void choose(level)} />
+          <strong>{name}</strong>
+          <small class="muted">{more}</small>
+        </label>
+      ))}
+      {(chosen === "solvers" || chosen === "organizers") && <p class="muted">{text.stayOnline}</p>}
+      {error !== null && (
+        <p class="message tone-bad" role="alert">
+          {error}
+        </p>
+      )}
+    </section>
+  );
+}
