@@ -1,6 +1,7 @@
 /**
- * What a solution computes, as a set of expressions in a normal form: names, brackets, the order of operands, compound assignments and the
- * direction of comparisons do not matter. Who disguises a copy changes names, loops, functions, input and output; the expressions stay.
+ * Represents a solution as a set of normalized expressions, ignoring names, brackets, operand order, compound
+ * assignments and the direction of comparisons. A disguised copy usually changes names, loops, functions and I/O, but
+ * keeps its expressions.
  */
 import type { Parser, SyntaxNode } from "@lezer/common";
 import type { Language } from "../model/index.ts";
@@ -25,7 +26,7 @@ export async function parserOf(language: Language): Promise<Parser | undefined> 
 /** Expressions, each with the lines it first stands in. */
 export type Expressions = ReadonlyMap<string, { readonly from: number; readonly to: number }>;
 
-/** Deeper trees are cut: a longer expression is told by its parts. */
+/** Deeper trees are truncated, so a long expression is represented by its parts. */
 const DEPTHS = [1, 2, 3] as const;
 /** Compared expressions of one program; generated code has more, and they say nothing. */
 const EXPRESSIONS_MAX = 20_000;

@@ -8,7 +8,7 @@ export interface Binding {
   privateKeyVerify(secretKey: Uint8Array): boolean;
   publicKeyCreate(secretKey: Uint8Array, compressed: boolean): Uint8Array;
   publicKeyConvert(publicKey: Uint8Array, compressed: boolean): Uint8Array;
-  /** The point times the scalar. @throws where that is no point */
+  /** Multiplies the point by the scalar. @throws if the point is not valid */
   publicKeyTweakMul(publicKey: Uint8Array, scalar: Uint8Array, compressed: boolean): Uint8Array;
 }
 

@@ -27,7 +27,7 @@ export interface FastCrypto {
   /** Digest: 32 bytes; signature: r and s, 64 bytes; public key: compressed, 33 bytes. Undefined without a binding. */
   readonly verify: Verify | undefined;
   readonly verifier: Verifier;
-  /** For sealed letters; undefined without a binding. */
+  /** Used for sealed boxes. Undefined without a native binding. */
   readonly sharedPoint: SharedPoint | undefined;
   /** RFC 6979 and low-S every way, so all make the same signature. @throws RangeError as `nobleSigner`. */
   readonly signer: (secretKey: Uint8Array) => Signer;

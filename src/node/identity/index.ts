@@ -1,5 +1,5 @@
 /**
- * Who this node is: its key file, and fast signatures with it. Hashes are the system's from here on.
+ * The node's identity: its key file and fast signatures. Importing this switches to native hashes.
  *
  * ```ts
  * const signer = fastSigner(await loadOrCreateKey(dataDirectory));

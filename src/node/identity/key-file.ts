@@ -29,7 +29,7 @@ export async function loadKey(directory: string): Promise<Uint8Array | undefined
     throw new KeyError(`cannot read the key ${file}`, { cause: error });
   }
   const digits = text.trim();
-  // What a full disk left of a first start.
+  // A full disk can leave an empty file at the first start.
   if (digits === "") return undefined;
   if (!/^[0-9a-f]{64}$/.test(digits)) throw new KeyError(`${file} is not a key (64 hex digits are expected)`);
   const key = fromHex(digits);

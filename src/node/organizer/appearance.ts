@@ -1,6 +1,6 @@
 /**
- * `appearance.json` in a sage's data directory: what contest.yaml says of colours, medals and where teams come from. It is no part of the
- * signed contest, so each start of the sage reads the folder again.
+ * `appearance.json` in a sage's data directory holds the colours, medals and affiliations from contest.yaml. They are
+ * not part of the signed contest, so the sage reads the folder again at each start.
  */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
@@ -11,7 +11,7 @@ import type { PackedContest } from "./contest-source.ts";
 
 const APPEARANCE_FILE = "appearance.json";
 
-/** What was packed says nothing of it: then what is known stays. */
+/** A packed contest has no appearance, so the stored one is kept. */
 export async function keepAppearance(directory: string, contest: Contest | PackedContest): Promise<void> {
   if ("entries" in contest) return;
   const { formalName = null, medals = null, organizations, groups } = contest;
@@ -22,7 +22,7 @@ export async function keepAppearance(directory: string, contest: Contest | Packe
   await writeAtomic(path.join(directory, APPEARANCE_FILE), `${JSON.stringify(appearance, null, 2)}\n`);
 }
 
-/** Null: this node is no sage's, or an earlier version made the contest. */
+/** Null if this node is not a sage, or an earlier version created the contest. */
 export async function appearanceIn(directory: string): Promise<Appearance | null> {
   const text = await readFile(path.join(directory, APPEARANCE_FILE), "utf8").catch(() => undefined);
   try {

@@ -29,7 +29,7 @@ export interface CardOptions {
   readonly announce: readonly string[];
 }
 
-/** Made once; a second call tells the same. @throws OrganizerError when the file is damaged. */
+/** Creates the card once; later calls return the same one. @throws OrganizerError if the file is damaged */
 export async function sageCard(options: CardOptions): Promise<SageCard> {
   const known = await loadCard(options.dataDirectory, options.id);
   if (known !== undefined) return known;

@@ -1,6 +1,6 @@
 /**
- * What a contest's folder says now, against the contest that was made from it: a contest is signed once, so later changes of the folder
- * change nothing, and its organizer is told so.
+ * Compares a contest's folder with the contest that was created from it. A contest is signed once, so later edits have
+ * no effect, and the organizer is warned about them.
  */
 import type { Language, Manifest } from "../../model/index.ts";
 import type { Contest } from "../../packages/index.ts";
@@ -13,7 +13,7 @@ export interface ContestChange {
   readonly setting: string;
   readonly before: string;
   readonly after: string;
-  /** What brings it into the contest all the same, where something does. */
+  /** How to apply the change anyway, or null if there is no way. */
   readonly remedy: string | null;
 }
 
@@ -106,7 +106,7 @@ function settingsOfManifest(manifest: Manifest): Settings {
   };
 }
 
-/** What the manifest would say; a start that counts from the sage's first start says nothing now. */
+/** The settings that the manifest would have. A relative start time is left out. */
 function settingsOfPlan({ manifest, contest, languages, overrides }: ComparedContest): Settings {
   const { network, start }: ContestPlan = contest;
   const sessionMs = Math.min(network.sessionLengthMs ?? DEFAULTS.sessionMs, contest.durationMs);

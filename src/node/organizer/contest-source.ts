@@ -1,6 +1,6 @@
 /**
- * What `--contest` may name: a folder of a contest, the same as a zip archive, or what `dikast contest pack` wrote (a folder or one
- * `.dikast` file, with the keys beside it).
+ * Reads what `--contest` names: a contest folder, a zip archive of one, or the output of `dikast contest pack` (a
+ * folder or a `.dikast` file, with its key file).
  */
 import { copyFile, mkdir, mkdtemp, open, readdir, readFile, rm, stat } from "node:fs/promises";
 import path from "node:path";
@@ -15,7 +15,7 @@ import { loadKeys } from "../packing/key-file.ts";
 import { OrganizerError } from "./errors.ts";
 import { bundlesOfProblem } from "../../model/secrecy.ts";
 
-/** What a manifest takes from a contest, beside its problems. */
+/** The parts of a contest that go into the manifest, apart from its problems. */
 export type ContestPlan = Pick<
   Contest,
   | "name"
@@ -54,7 +54,7 @@ const DESCRIPTION_BYTES_MAX = 4 * 1024 * 1024;
  */
 export async function openContestSource(source: string, work: string, keyFile?: string): Promise<ContestSource> {
   const found = await stat(source).catch(() => undefined);
-  if (found === undefined) throw new OrganizerError("DIKAST_NO_CONTEST", `there is no folder or file ${source}`);
+  if (found === undefined) throw new OrganizerError("DIKAST_NO_CONTEST", `${source} does not exist`);
   if (found.isDirectory()) return await openFolder(source, keyFile ?? `${source}.keys.json`);
   if (await isZipFile(source)) {
     await mkdir(work, { recursive: true });
@@ -78,7 +78,7 @@ function naming(source: string, error: unknown): never {
   const { code, message } = error as { readonly code?: unknown; readonly message?: unknown };
   if (typeof code !== "string" || !code.startsWith("DIKAST_BUNDLE_")) throw error;
   const named = code as `DIKAST_${string}`;
-  throw new OrganizerError(named, `${source} ${String(message)}; get the file again, or make it anew`, {
+  throw new OrganizerError(named, `${source} ${String(message)}; get the file again, or create it again`, {
     cause: error,
   });
 }
@@ -120,7 +120,7 @@ function parseDescription(text: string, file: string): Omit<PackedContest, "type
   try {
     value = JSON.parse(text) as Record<string, unknown>;
   } catch {
-    throw damaged(file, "it is no JSON");
+    throw damaged(file, "it is not valid JSON");
   }
   const { version, name, start, durationMs, freezeDurationMs, penaltyMs, rules, languages, network, problems } = value;
   const { compilePenalty, scoreMode, submissionIntervalMs } = value;

@@ -1,4 +1,4 @@
-/** What keeps an organizer's node from holding a contest: one sentence with the way out. */
+/** An error that prevents hosting a contest. Its message says how to fix it. */
 export class OrganizerError extends Error {
   override readonly name = "OrganizerError";
   readonly code: `DIKAST_${string}`;

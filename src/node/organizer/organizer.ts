@@ -1,6 +1,6 @@
 /**
- * What an organizer's node makes of a contest folder, once: sealed bundles, their keys, the beacon's secret and the signed
- * manifest. Kept in the data directory, so that a restarted sage serves the same contest.
+ * Turns a contest folder into sealed bundles, their keys, the beacon's secret and the signed manifest. They are stored
+ * in the data directory, so a restarted sage serves the same contest.
  */
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
@@ -52,11 +52,11 @@ export interface OrganizedContest {
   readonly secret: Uint8Array;
   /** Whose commitment in the manifest the chain belongs to: the own one, or that of a seat that was signed over to this node. */
   readonly seat: NodeId;
-  /** Where the sage listens: a fixed port, because the manifest and the invites name it. */
+  /** The sage's listen addresses. The port is fixed, because the manifest and the invites contain it. */
   readonly listen: readonly string[];
-  /** What invites name since the sage has moved (`--listen`, `--announce`); none: what the manifest says. */
+  /** The addresses for invites after the sage has moved (`--listen`, `--announce`). Defaults to the manifest's. */
   readonly addresses?: readonly string[];
-  /** Fingerprints of the packages that the contest was made from, to tell later whether they have changed. */
+  /** Fingerprints of the contest's packages, used to detect later changes. */
   readonly files?: Readonly<Record<string, string>>;
   /** As contest.yaml had them; none: it had none. */
   readonly medals?: Medals;

@@ -1,4 +1,4 @@
-/** Other test data for a problem of a contest that runs: a mended package, sealed for everybody. */
+/** Replaces a problem's test data during a contest by sealing a fixed package. */
 import { randomBytes } from "node:crypto";
 import { stat } from "node:fs/promises";
 import path from "node:path";
@@ -25,7 +25,7 @@ export interface Replacement {
   };
 }
 
-/** From the folder of the contest with the mended package in it; `named`: its short name or its letter. @throws OrganizerError */
+/** Reads the fixed package from the contest folder. `named` is its short name or label. @throws OrganizerError */
 export async function replacementOf(
   directory: string,
   named: string,
@@ -46,7 +46,7 @@ export async function replacementOf(
       "DIKAST_CONTEST_INVALID",
       `${problem.label} started without final tests, so it cannot get any now`,
     );
-  // The level is the running contest's, whatever the folder says now.
+  // The running contest's level applies, even if the folder now has another.
   const options = { evaluators: running?.evaluators, statementKey: fromHex(key) };
   const packed = await packContestProblem(problem, root ?? fromHex(key), files, options);
   const { id, sealedBundle, package: content, secretTests, finalTests } = packed;
@@ -66,7 +66,7 @@ export async function replacementOf(
 
 async function problemIn(directory: string, named: string): Promise<ContestProblem> {
   if ((await stat(directory).catch(() => undefined))?.isDirectory() !== true)
-    throw new OrganizerError("DIKAST_NO_CONTEST", `there is no folder ${directory}`);
+    throw new OrganizerError("DIKAST_NO_CONTEST", `the folder ${directory} does not exist`);
   const { problems } = await readContest(path.resolve(directory));
   const found = problems.find(({ id, label }) => id === named || label.toLowerCase() === named.toLowerCase());
   if (found === undefined) throw new OrganizerError("DIKAST_NOT_FOUND", `there is no problem ${named} in ${directory}`);

@@ -71,7 +71,7 @@ export async function packContestProblem(
   };
 }
 
-/** A scoring problem counts as its package says, unless contest.yaml gives it other points. */
+/** A scoring problem gets its points from its package, unless contest.yaml overrides them. */
 function pointsOf({
   package: { problem, scoreRangeMicros, objective },
   pointsMicros,
@@ -80,7 +80,7 @@ function pointsOf({
     return { pointsMicros: pointsMicros ?? PASS_POINTS_MICROS, fullScoreMicros: PASS_SCORE_MICROS };
   const { min, max } = scoreRangeMicros;
   if (objective === "min") {
-    // What is worse than the range gets nothing, what is best all: sums of points stay comparable with other problems'.
+    // Scores are clamped to the range, so that points are comparable between problems.
     if (min === undefined || max === undefined || max <= Math.max(0, min))
       throw new PackageError("DIKAST_PACKAGE_BAD_VALUE", NO_WORST_SCORE, { file: `${problem.id}/data/testdata.yaml` });
     const between = max - Math.max(0, min);

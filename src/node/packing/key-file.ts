@@ -23,7 +23,7 @@ export async function loadKeys(file: string): Promise<ProblemKeys | undefined> {
   } catch (error) {
     throw new BundleError(
       "DIKAST_BUNDLE_KEYS_DAMAGED",
-      `"${file}" is no key file of dikast; move it away to make new keys`,
+      `"${file}" is not a dikast key file; move it away to create new keys`,
       {
         cause: error,
       },

@@ -38,7 +38,7 @@ export const nativeAead: Aead = (key, nonce, aad) => {
   };
 };
 
-/** `hchacha` takes and gives words in the byte order of the bytes they lie on. */
+/** `hchacha` reads and writes words in native byte order. */
 function subkeyOf(key: Uint8Array, prefix: Uint8Array): Uint8Array {
   const subkey = new Uint32Array(8);
   hchacha(SIGMA, words(key), words(prefix), subkey);

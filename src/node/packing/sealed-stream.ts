@@ -30,8 +30,8 @@ export function sealing(options: SealerOptions): Transform {
 }
 
 /**
- * @throws BundleError `DIKAST_BUNDLE_NOT_SEALED`, `DIKAST_BUNDLE_WRONG_KEY`, `DIKAST_BUNDLE_DAMAGED` or `DIKAST_BUNDLE_CUT`. What
- * was yielded before is genuine, but only the end of the stream says that it is all.
+ * Yielded chunks are authentic, but the data is complete only if the stream ends without an error. @throws BundleError
+ * `DIKAST_BUNDLE_NOT_SEALED`, `DIKAST_BUNDLE_WRONG_KEY`, `DIKAST_BUNDLE_DAMAGED` or `DIKAST_BUNDLE_CUT`
  */
 export function opening(key: Uint8Array): Transform {
   return async function* (source) {
@@ -77,13 +77,15 @@ function inChunks(source: AsyncIterable<Uint8Array>, chunkBytes: number): AsyncG
   return inRuns(source, () => chunkBytes);
 }
 
-/** Cuts a stream into runs of the lengths that `wanted` tells before each run; the last one may be shorter. A length of 0 ends it. */
+/**
+ * Splits a stream into runs. `wanted` returns the length of the next run, or 0 at the end. The last run may be shorter.
+ */
 async function* inRuns(source: AsyncIterable<Uint8Array>, wanted: () => number): AsyncGenerator<Uint8Array> {
   let run = new Uint8Array(wanted());
   let filled = 0;
   for await (const piece of source) {
     for (let offset = 0; offset < piece.length; ) {
-      if (run.length === 0) throw new BundleError("DIKAST_BUNDLE_DAMAGED", "the sealed file goes on after its end");
+      if (run.length === 0) throw new BundleError("DIKAST_BUNDLE_DAMAGED", "the sealed file continues after its end");
       const part = piece.subarray(offset, offset + run.length - filled);
       run.set(part, filled);
       filled += part.length;

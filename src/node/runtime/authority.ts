@@ -96,7 +96,7 @@ export class Authority implements SageSource {
     const reply = (await command({ type: "transfer", to, addresses: addressesOf(to) } as {
       readonly type: string;
     })) as AuthorityReply;
-    // It may be said again, after a hand-over that took its time.
+    // This can be repeated after a slow hand-over.
     const holds = this.#options.machine.seats()?.holderOf(this.#options.signer.id) === to;
     if (reply.type !== "transferred" && !holds) return reply;
     const done: AuthorityReply = reply.type === "transferred" ? reply : { type: "transferred", to, seats: [] };
@@ -125,7 +125,7 @@ export class Authority implements SageSource {
     );
   }
 
-  /** Asks the holder of this node's own seat to sign it back; `force`: where it does not, this node takes it by itself. */
+  /** Asks the holder of this node's seat to sign it back. With `force`, takes the seat if the holder does not. */
   async takeBack(force: boolean): Promise<AuthorityReply> {
     const { signer, machine, host, contest } = this.#options;
     const holder = machine.seats()?.holderOf(signer.id);
@@ -137,7 +137,7 @@ export class Authority implements SageSource {
     for (const endMs = Date.now() + waitMs; Date.now() < endMs && !this.#stopped; await delay(PAUSE_MS)) {
       const chain = await askToGiveBack(host, contest, holder);
       if (chain !== undefined) this.#deliver(chain);
-      // Its answer may be lost, and asked again it has no more to give: then gossip tells.
+      // If the reply is lost, the holder cannot sign again, but the hand-over still arrives by gossip.
       if (machine.seats()?.holderOf(signer.id) === signer.id)
         return { type: "taken-back", from: holder, forced: false };
     }
@@ -203,34 +203,34 @@ export class Authority implements SageSource {
     logger.info({ seats: machine.seats()?.heldBy(signer.id) }, "this node is a sage now");
   }
 
-  credentialsFor(asker: NodeId): Credentials | null {
+  credentialsFor(requester: NodeId): Credentials | null {
     const organized = this.#organized;
     const seats = this.#options.machine.seats();
-    if (organized === undefined || seats === null || seats.heldBy(asker).length === 0) return null;
+    if (organized === undefined || seats === null || seats.heldBy(requester).length === 0) return null;
     const { manifest, problemKeys, token, secret, seat } = organized;
     return {
       manifest,
       chain: seats.chain,
       keys: problemKeys,
       token,
-      secret: seats.holderOf(seat) === asker && seat !== asker ? { seat, bytes: secret } : null,
+      secret: seats.holderOf(seat) === requester && seat !== requester ? { seat, bytes: secret } : null,
     };
   }
 
-  async giveBackTo(asker: NodeId): Promise<readonly ReturnType<typeof signMessage>[] | null> {
+  async giveBackTo(requester: NodeId): Promise<readonly ReturnType<typeof signMessage>[] | null> {
     const { machine, command, addressesOf, signer } = this.#options;
-    if (machine.seats()?.holderOf(asker) !== signer.id || asker === signer.id) return null;
-    const body = { type: "give-back", seat: asker, addresses: addressesOf(asker) } as { readonly type: string };
+    if (machine.seats()?.holderOf(requester) !== signer.id || requester === signer.id) return null;
+    const body = { type: "give-back", seat: requester, addresses: addressesOf(requester) } as { readonly type: string };
     const reply = (await command(body)) as AuthorityReply;
     return reply.type === "transferred" ? (machine.seats()?.chain ?? null) : null;
   }
 
-  deskFor(asker: NodeId): Desk | null {
-    return speaksForContest(this.#options.machine, asker) ? this.#options.desk : null;
+  deskFor(requester: NodeId): Desk | null {
+    return speaksForContest(this.#options.machine, requester) ? this.#options.desk : null;
   }
 
-  conditionFor(asker: NodeId): MachineCondition | null {
-    return speaksForContest(this.#options.machine, asker) ? this.#options.condition() : null;
+  conditionFor(requester: NodeId): MachineCondition | null {
+    return speaksForContest(this.#options.machine, requester) ? this.#options.condition() : null;
   }
 
   async status(): Promise<{ readonly serves: boolean; readonly registered: number }> {

@@ -31,7 +31,7 @@ export interface ContestProblemsOptions {
   readonly logger: Logger;
 }
 
-/** Without evaluations for so long, a node compiles what problems are judged with. */
+/** A node compiles validators after this long without evaluations. */
 const QUIET_MS = 3_000;
 
 export class ContestProblems {
@@ -73,14 +73,14 @@ export class ContestProblems {
     });
   }
 
-  /** The problem's short name for its short name or its letter on the board. */
+  /** Resolves a short name or a scoreboard label to the problem's short name. */
   named(text: string): string | undefined {
     const problems = this.#entries();
     const byId = problems.find(({ id }) => id === text);
     return (byId ?? problems.find(({ label }) => label.toLowerCase() === text.toLowerCase()))?.id;
   }
 
-  /** The library is told what there is. */
+  /** Registers the manifest's bundles with the library. */
   expect(): void {
     this.#options.library.expect(
       this.#entries().flatMap(({ id, sealedBundle, package: content }) =>

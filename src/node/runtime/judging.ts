@@ -5,15 +5,17 @@ import type { Judge } from "../driver/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import { timeLimitMsFor } from "../../model/problem.ts";
 
-/** How long an evaluation waits for a problem's files; the task moves on to others after it (protocol.md §6.8). */
+/** How long an evaluation waits for a problem's files before the task goes to other evaluators (protocol.md §6.8). */
 const PROBLEM_WAIT_MS = 30_000;
 
-/** What the library calls a revision of a problem's test data; 0 is the manifest's. `@` is in no short name. */
+/**
+ * The library's name for a revision of a problem's tests. Revision 0 is the manifest's. Short names cannot contain `@`.
+ */
 export function revisionName(problem: string, revision: number): string {
   return revision === 0 ? problem : `${problem}@${revision}`;
 }
 
-/** What the library calls a locked bundle. */
+/** The library's name for a locked bundle. */
 export function lockedName(bundle: Hash): string {
   return `#${bundle}`;
 }

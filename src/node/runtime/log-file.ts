@@ -1,6 +1,6 @@
 /**
- * Where the log is written. A disk that is full, or gone, costs log lines and nothing else: pino's own destination throws where no code
- * catches it, and when it is told to flush it waits for ever, with the whole process.
+ * The log's destination. A full or missing disk loses log lines and nothing else. Pino's own destination would throw an
+ * uncaught error, and its flush would block the process forever.
  */
 import { openSync, write, writeSync } from "node:fs";
 

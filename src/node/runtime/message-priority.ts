@@ -1,4 +1,4 @@
-/** How urgent a kind of message is at a busy node: the table of messages says it. */
+/** Looks up a message kind's priority in the message table. */
 import { priorityOf } from "../../model/index.ts";
 import type { Lane } from "../driver/index.ts";
 

@@ -70,7 +70,7 @@ export interface NodeOptions {
   readonly sages: readonly { readonly id: NodeId; readonly addresses: readonly string[] }[];
   /** With the role `sage`. */
   readonly organized?: OrganizedContest;
-  /** Sage without a start in the manifest: opens when so many nodes are registered. */
+  /** If the manifest has no start time, a sage opens the contest when this many nodes are registered. */
   readonly openAtRegistered?: number | null;
   readonly leadMs?: number;
   /** Other times than the protocol's: measurements let a node live faster. */
@@ -100,7 +100,7 @@ export class RunningNode {
   readonly library: ProblemLibrary;
   /** Judge profile of this node's own sandbox. */
   readonly profile: JudgeProfile;
-  /** What the node keeps of the contest: for exports. */
+  /** The node's stored contest data, for exports. */
   readonly archived: {
     readonly store: Store;
     readonly files: BundleFiles;
@@ -281,12 +281,12 @@ export class RunningNode {
     return this.#authority.organized;
   }
 
-  /** Who speaks as a sage now, and where. */
+  /** The current sages and their addresses. */
   sages(): NodeOptions["sages"] {
     const seats = this.#machine.seats();
     return (seats?.holders() ?? []).map((id) => {
       const told = seats?.addressesOf(id) ?? [];
-      // Where this sage was moved to, the manifest cannot say.
+      // The manifest does not have the addresses of a sage that has moved.
       const moved = id === this.id ? this.organized?.addresses : undefined;
       const own = moved ?? (id === this.id && told.length === 0 ? this.addresses() : told);
       return { id, addresses: inviteAddresses(own, id === this.id ? this.addresses() : []) };
@@ -311,12 +311,12 @@ export class RunningNode {
     return this.#networkWatch.explain(this.#machine.status());
   }
 
-  /** Read-only, for views that are newer than any reply: what happens is told right after it is durable. */
+  /** Read-only, for views that must be current. Notices are sent as soon as a change is durable. */
   get state(): ParticipantState {
     return this.#machine.participant;
   }
 
-  /** The problem's short name for its short name or its letter on the board. */
+  /** Resolves a short name or a scoreboard label to the problem's short name. */
   problemNamed(text: string): string | undefined {
     return this.#problems.named(text);
   }
@@ -352,7 +352,7 @@ export class RunningNode {
     return this.#problems.views();
   }
 
-  /** What a contestant may read of a problem. @throws StatementError while it is not open, or not known. */
+  /** The parts of a problem that a contestant may read. @throws StatementError if it is unknown or not open yet */
   async statement(text: string): Promise<ProblemText> {
     const view = openProblem(this.problems(), this.problemNamed(text) ?? text);
     // After a replacement, the statement comes from the new package.
@@ -406,7 +406,7 @@ export class RunningNode {
     return this.#network.peers();
   }
 
-  /** The library's news. */
+  /** Receives the library's progress. */
   problemChanged(status: ProblemStatus): void {
     if (!status.problem.startsWith("#")) this.tell({ type: "problem-changed", ...status });
     if (status.state === "open") this.#problems.opened(status.problem);
@@ -483,14 +483,14 @@ export class RunningNode {
     if (notice.type === "keys-received" || notice.type === "contest-changed") this.#problems.unlock();
     if (notice.type === "problem-replaced") this.#problems.replace(notice as ReplacedNotice);
     for (const listener of this.#hearers) listener(notice);
-    // What the freeze hides is neither logged nor told: the person at this machine could read it.
+    // Frozen results are neither logged nor sent, because this machine's user could read them.
     if (!this.#machine.mayRead(notice)) return;
     this.#logger[QUIET.has(notice.type) ? "debug" : "info"](notice, notice.type);
     for (const listener of this.#listeners)
       listener(notice.type === "submission-waits" ? this.#networkWatch.explain(notice) : notice);
   }
 
-  /** News of the node itself, beside the machines' notices. */
+  /** Sends a notice that comes from the node rather than from its state machines. */
   tell(notice: NodeNotice): void {
     for (const listener of this.#hearers) listener(notice);
     for (const listener of this.#listeners) listener(notice);

@@ -1,4 +1,4 @@
-/** What a node has beside its machines for those who run the contest: their desk, and a look at everybody's machine. */
+/** A node's services for organizers: the shared dashboard data, and the status of every machine. */
 import { hostname } from "node:os";
 import type { ContestId, NodeId } from "../../model/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
@@ -20,7 +20,7 @@ export interface OrganizingOptions {
   readonly onDeskChanged: () => void;
 }
 
-/** Who an organizer's machine belongs to, for the others. */
+/** The key under which an organizer's display name is stored. */
 export function nameKeyOf(node: NodeId): string {
   return `name/${node}`;
 }
@@ -79,7 +79,7 @@ export class Organizing {
     this.#sharing.stop();
   }
 
-  /** Somebody looks at the desk, until the returned function is called: others' changes come at once. */
+  /** Fetches other organizers' changes immediately, until the returned function is called. */
   watch(): () => void {
     void this.#introduce();
     return this.#sharing.watch();
@@ -90,7 +90,7 @@ export class Organizing {
     return this.#machines.look();
   }
 
-  /** An organizer that has not said who it is has its machine's name. */
+  /** An organizer's name defaults to the machine's name. */
   async #introduce(): Promise<void> {
     const { name, network } = this.#options;
     const key = nameKeyOf(network.id);

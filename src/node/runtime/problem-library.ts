@@ -20,7 +20,7 @@ const RETRY_MAX_MS = 5_000;
 const FIRST_FETCH_MS = 6_000;
 const SETTLED_MS = 1_000;
 const PROBLEM_FILE_BYTES_MAX = 16 * 1024 * 1024;
-/** News of a fetch come at most so often. */
+/** The minimum interval between progress reports. */
 const PROGRESS_EVERY_MS = 250;
 
 export interface LibraryEntry {
@@ -55,7 +55,7 @@ export interface ProblemLibraryOptions {
   readonly files: BundleFiles;
   readonly host: Host;
   readonly peers: () => readonly NodeId[];
-  /** Looks further than the connected peers for somebody who has a bundle. */
+  /** Searches beyond the connected peers for a node that has a bundle. */
   readonly find?: (bundle: Hash) => void;
   /** Unpacked packages, one folder per bundle. */
   readonly directory: string;
@@ -284,11 +284,11 @@ export class ProblemLibrary {
     }
   }
 
-  /** A full disk is emptied by somebody, and then it goes on; what is there stays. */
+  /** After a full disk, fetching resumes automatically once there is space. */
   #fail(entry: Entry, error: unknown): void {
     const { code, message } = error as { readonly code?: string; readonly message?: string };
     const isFull = code === "ENOSPC" || code === "EDQUOT";
-    const fault = isFull ? "the disk is full; make room, and it goes on by itself" : (message ?? String(error));
+    const fault = isFull ? "the disk is full; free some space, and the download resumes" : (message ?? String(error));
     this.#options.logger.error({ err: error, problem: entry.problem }, "problem is not ready");
     this.#change(entry, { state: entry.state === "open" ? "open" : "failed", fault });
   }

@@ -1,6 +1,6 @@
 /**
- * A machine's stored records, read back in pieces. Reading a long contest leaves ten times as much behind as stays of it. The process
- * collects that as it goes, and gives it back at once: otherwise it keeps what it took until it has a quiet minute, and parts for ever.
+ * Reads a machine's stored records in batches. Restoring a long contest creates ten times more garbage than live data,
+ * so this collects it along the way. Otherwise the process would keep much of that memory.
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -27,13 +27,13 @@ export async function restored<T>(restoring: Restoring<T>, store: Store): Promis
       for (const { value } of records) bytes += value.length;
       if (!isLong && bytes > LONG_BYTES) {
         isLong = true;
-        // What loading the program left goes first.
+        // First collects the garbage from loading the program.
         collect();
       }
       next = restoring.next(records);
     }
   } finally {
-    // Collecting so often is worth its time where there is much.
+    // Frequent collection pays off only for a long log.
     if (!isLong) setFlagsFromString("--heap-growing-percent=0");
     setFlagsFromString("--semi-space-growth-factor=2");
   }

@@ -1,4 +1,4 @@
-/** Runs a program of this node's user in the judge's own sandbox, without submitting it: on a problem's samples, or on an own input. */
+/** Runs the user's program in the judge's sandbox without submitting it, on the samples or on custom input. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { Sandbox, SourceFile, TestReport } from "../../../sandbox/index.ts";

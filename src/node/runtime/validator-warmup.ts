@@ -8,9 +8,9 @@ export interface ValidatorWarmupOptions {
   readonly sandbox: () => Promise<Pick<Sandbox, "prepare">>;
   /** Whether evaluations run or wait: they come first. */
   readonly isBusy: () => boolean;
-  /** How long the node must have had nothing to evaluate. */
+  /** How long the node must be idle first. */
   readonly quietMs: number;
-  /** A problem that could not be prepared: its first submission tells why. */
+  /** Called if a problem could not be prepared. Its first submission reports the reason. */
   readonly onFailed: (problem: string, error: unknown) => void;
 }
 
@@ -37,7 +37,7 @@ export class ValidatorWarmup {
     });
   }
 
-  /** What is being compiled is given up. */
+  /** Cancels any compilation in progress. */
   async stop(): Promise<void> {
     this.#abort.abort(new Error("the node stops"));
     await this.#working;

@@ -41,7 +41,7 @@ export async function unpackBundle(
       if (entry.size <= SMALL_BYTES) await writeSmall(bytes, entry, path);
       else await writeLarge(bytes, entry, path);
     }
-    if (!(await bytes.atEnd())) throw new BundleError("DIKAST_BUNDLE_BAD_FORMAT", "goes on after its last file");
+    if (!(await bytes.atEnd())) throw new BundleError("DIKAST_BUNDLE_BAD_FORMAT", "continues after its last file");
     replaceFileSync(partial, directory);
     return index;
   } catch (error) {
@@ -68,7 +68,7 @@ export async function readBundle(
       checkHash(createHash("sha256").update(content).digest(), entry);
       files.set(entry.path, content);
     }
-    if (!(await bytes.atEnd())) throw new BundleError("DIKAST_BUNDLE_BAD_FORMAT", "goes on after its last file");
+    if (!(await bytes.atEnd())) throw new BundleError("DIKAST_BUNDLE_BAD_FORMAT", "continues after its last file");
     return files;
   } finally {
     await bytes.stop();

@@ -1,4 +1,4 @@
-/** Sealed letters: readers read, nobody else does, and nothing can be changed. */
+/** Only the recipients can open a sealed box, and any change is detected. */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";

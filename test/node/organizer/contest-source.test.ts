@@ -95,7 +95,7 @@ test("contest source: what cannot be used: one sentence with the way out, nothin
       return true;
     });
   };
-  await fails("nowhere", "DIKAST_NO_CONTEST", /there is no folder or file/);
+  await fails("nowhere", "DIKAST_NO_CONTEST", /does not exist/);
   await writeFile(path.join(root, "page.zip"), "<html>");
   await fails("page.zip", "DIKAST_NO_CONTEST", /if it was downloaded, get it again/);
   const whole = await zipped([{ path: "contest.yaml", bytes: Buffer.alloc(9_000, "a") }]);
@@ -110,5 +110,5 @@ test("contest source: what cannot be used: one sentence with the way out, nothin
   await writeFile(file, bytes);
   await fails("packed", "DIKAST_CONTEST_DAMAGED", /missing or altered; pack it again/);
   await writeFile(path.join(root, "packed", "contest.json"), "{");
-  await fails("packed", "DIKAST_CONTEST_DAMAGED", /it is no JSON; pack the contest again/);
+  await fails("packed", "DIKAST_CONTEST_DAMAGED", /it is not valid JSON; pack the contest again/);
 });

@@ -44,7 +44,7 @@ test("a real network: libp2p, Level and the embedded sandbox: judges, survives a
   const wrong = await network.verdict("p2", await network.submit("p2", "sum", "python3", WRONG));
   assert.equal(wrong.verdict, "WA");
 
-  // One node ends with a submission that it has stored and nobody has judged, and comes back from its store.
+  // One node stops with a stored, unjudged submission, and restarts from its store.
   const submission = await network.submit("p3", "sum", "python3", SLOW);
   await network.stop("p3");
   await network.startParticipant("p3");

@@ -16,7 +16,7 @@ import { PACKAGE, writeTree } from "../../support/trees.ts";
 
 const SECRET = "the answer nobody may know before";
 
-/** A library whose bundles are there already; nobody is asked. */
+/** A library that already has its bundles. */
 async function library(t: TestContext, cacheBytesMax = 2 ** 30) {
   const root = await temporaryDirectory(t);
   const names = ["one", "two", "three"];
@@ -73,7 +73,7 @@ test("problem library: before the start: nothing on the disk can be read, with o
   const views = made.status().map((status) => ({ ...status, id: status.problem, label: status.problem, name: "" }));
   await assert.rejects(readProblemText(made, views, "two"), /sealed; it opens at the start of the contest/);
   await assert.rejects(readProblemText(made, views, "four"), /there is no problem "four"/);
-  // The right one comes: it goes on by itself.
+  // It resumes when the right one arrives.
   made.release("one", keys.get("one") ?? new Uint8Array());
   const { directory: opened, release } = await made.use("one", soon());
   assert.equal(await readFile(path.join(opened, "data/secret/1.ans"), "utf8"), `${SECRET}\n`);
@@ -109,7 +109,7 @@ test("problem library: a small cache: those used least lately make room, and are
   await eventually("one had to go", async () => (await readdir(directory)).length < 3);
 });
 
-/** A library that has nothing; tells for which of its bundles somebody was looked for. */
+/** An empty library that records which bundles it searched for. */
 async function emptyLibrary(t: TestContext) {
   const root = await temporaryDirectory(t);
   const looked = new Set<string>();
