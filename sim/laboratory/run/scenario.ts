@@ -14,6 +14,7 @@ import {
 } from "../../index.ts";
 import type { Point } from "../scenario/index.ts";
 import type { LatencyMatrix } from "../worlds/index.ts";
+import { problemSetWorkload, SOLVED_SHARES } from "./problem-set.ts";
 
 /** A contest whose nodes know each other begins then; work a moment later. */
 const WORK_FROM_MS = 3000;
@@ -71,6 +72,8 @@ export function scenarioOf(
     sages: number(point, "sages"),
     participants: number(point, "nodes"),
     jurors: number(point, "jurors"),
+    evaluators: point["evaluators"] as Scenario["evaluators"],
+    ...(point["problems"] === "twelve" ? { problems: SOLVED_SHARES.length } : {}),
     clusterSize: number(point, "clusterSize"),
     councilSize: number(point, "councilSize"),
     redundancy: point["redundancy"] === "none" ? null : number(point, "redundancy"),
@@ -138,11 +141,15 @@ const WRONG_ANSWERS: readonly Verdict[] = ["WA", "WA", "TLE", "RE"];
 
 function workloadOf(point: Point, seed: number, toMs: number): PlannedSubmission[] {
   const rate = number(point, "submissions");
-  if (rate === 0) return [];
   const random = new Randomness(seed).stream(-1, "laboratory/arrivals");
   const [sages, nodes, accepted] = [number(point, "sages"), number(point, "nodes"), number(point, "accepted")];
   // Costs are told in whole microseconds.
   const costMs = Math.max(1, Math.round(number(point, "evaluation") * 1000)) / 1000;
+  if (point["problems"] === "twelve") {
+    const teams = Array.from({ length: nodes }, (_, index) => sages + index);
+    return problemSetWorkload(random, { nodes: teams, fromMs: WORK_FROM_MS, toMs, costMs });
+  }
+  if (rate === 0) return [];
   const planned: PlannedSubmission[] = [];
   for (let atMs = WORK_FROM_MS; ; ) {
     const wait = random.exponential();

@@ -38,10 +38,14 @@ export function submissionGauge(watched: Watched, records: SubmissionRecord[]): 
   };
   const law = new LittlesLaw(watched);
   let evaluations = 0;
+  let trusted = 0;
   return {
     noticed(atMs, host, notice) {
       law.noticed(atMs, host.index, notice);
-      if (notice.type === "evaluation-started" && isMeasured(watched, atMs)) evaluations += 1;
+      if (notice.type === "evaluation-started" && isMeasured(watched, atMs)) {
+        evaluations += 1;
+        if (host.index < contest.scenario.sages) trusted += 1;
+      }
       if (notice.type === "verdict-settled" && notice.submitter === host.id) {
         const record = recordNamed(notice.submission);
         if (record === undefined || record.verdictMs !== undefined) return;
@@ -72,6 +76,7 @@ export function submissionGauge(watched: Watched, records: SubmissionRecord[]): 
         ...spreadOf("verdictLatency", times),
         pending: law.check(),
         evaluations: records.length === 0 ? Number.NaN : evaluations / records.length,
+        trustedShare: records.length === 0 ? Number.NaN : trusted / records.length,
       };
     },
   };

@@ -59,6 +59,13 @@ export const BASIC_KEYS: readonly Key[] = [
   },
   {
     section: "contest",
+    name: "evaluators",
+    kind: ["all", "solvers", "organizers"],
+    standard: "all",
+    about: "who judges; the sages are the trusted judges",
+  },
+  {
+    section: "contest",
     name: "checks",
     kind: "share",
     standard: "0 %",
@@ -127,6 +134,13 @@ export const BASIC_KEYS: readonly Key[] = [
     min: 0,
     max: 100_000,
     about: "of all contestants together",
+  },
+  {
+    section: "work",
+    name: "problems",
+    kind: ["one", "twelve"],
+    standard: "one",
+    about: "twelve: a whole contest of easy to unsolved problems, which replaces submissions, accepted and arrivals",
   },
   {
     section: "work",

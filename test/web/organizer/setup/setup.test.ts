@@ -77,7 +77,10 @@ test("making a contest: from the first page to the start in few clicks", { skip:
   await steps.fixAll(user);
   const serious = await seriousViolations(page);
   await steps.setDuration(user, 0, 45);
+  await user.click(page.getByRole("radio", { name: /who have solved the problem/ }));
+  await page.getByText(/Keep this machine, or another trusted judge, online/).waitFor();
   const invite = await steps.openRegistration(user);
+  await page.getByRole("heading", { name: "Trusted judges" }).waitFor();
   assert.match(invite, /^dikast:\/\//);
 
   await started(t, ["join", invite, "--name", "Ada", "--data-dir", path.join(directory, "ada")], "ready");
