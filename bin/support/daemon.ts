@@ -168,11 +168,12 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
     pageAddress: () => parts.page?.addressWithToken ?? null,
     onStop: () => end("asked to stop"),
   });
-  if (parts.page !== undefined || settings.guests !== "off") {
+  if (parts.page !== undefined || settings.guests !== "off" || settings.guestsUrl !== "") {
     const { openGuests } = await import("./guests.ts");
     const { dataDirectory } = settings;
     const options = { node: parts.node, dataDirectory, version: version() };
     parts.guests = await openGuests(options, parts.api.service, settings, prepared.organized?.token ?? prepared.token);
+    if (parts.guests.warning !== null) console.warn(`warning: ${parts.guests.warning}`);
   }
   if (parts.page !== undefined && parts.guests !== undefined) {
     const { Helpers } = await import("../../src/servers/helpers/index.ts");

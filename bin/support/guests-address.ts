@@ -9,6 +9,8 @@ export function printGuests([address]: readonly string[]): void {
   const isTerminal = process.stdout.isTTY;
   const { lines, width } = qrCode(address, isTerminal && process.env["NO_COLOR"] === undefined);
   print(`\nContestants can join from a browser at ${styled("bold", address)}\n`);
+  if (address.startsWith("https:"))
+    print("Browsers fail over from HTTPS only to other HTTPS hosts, so give every host of this contest HTTPS.\n");
   if (isTerminal && process.stdout.columns < width) return;
   for (const line of lines) print(line);
   print("");

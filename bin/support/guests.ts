@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
 import { GuestService } from "../../src/api/service/index.ts";
 import type { ServiceOptions } from "../../src/api/service/index.ts";
-import type { GuestsPlace, Settings } from "../../src/node/config/index.ts";
+import { GUESTS_PORT, type GuestsPlace, type Settings } from "../../src/node/config/index.ts";
 import { Guests } from "../../src/servers/guests/index.ts";
 import type { PageBackend } from "../../src/servers/page/index.ts";
 import { CommandError } from "./output.ts";
@@ -18,13 +18,14 @@ export async function openGuests(
   settings: Settings,
   token: string | null,
 ): Promise<Guests> {
-  const { dataDirectory: directory, guests } = settings;
+  const { dataDirectory: directory, guests, guestsUrl } = settings;
+  const url = guestsUrl === "" ? undefined : guestsUrl;
   const place = guests === "off" ? { address: null, port: null } : guests;
   const tls = await tlsOf(settings);
   const desk = new GuestService(options);
   try {
-    const isAsked = guests !== "off";
-    return await Guests.open({ node, desk, directory, client: pageClient(), place, isAsked, tls, token });
+    const isAsked = guests !== "off" || url !== undefined;
+    return await Guests.open({ node, desk, directory, client: pageClient(), place, isAsked, tls, token, url });
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === "EADDRINUSE")
@@ -42,7 +43,7 @@ export async function openGuests(
 }
 
 function nameOf(place: GuestsPlace): string {
-  return place.address === null ? `port ${place.port}` : `${place.address}:${place.port}`;
+  return place.address === null ? `port ${place.port ?? GUESTS_PORT}` : `${place.address}:${place.port}`;
 }
 
 /** @throws CommandError if the files are not a certificate and its key */

@@ -40,6 +40,7 @@ export interface DaemonOptions extends SharedOptions {
   readonly nearby?: string;
   readonly api?: string | true;
   readonly guests?: string | true;
+  readonly guestsUrl?: string;
   readonly tlsCert?: string;
   readonly tlsKey?: string;
   readonly keepAwake?: string;
@@ -90,6 +91,7 @@ export function withDaemonOptions(command: Command): Command {
       "--guests [address]",
       "host contestants who only have a browser, on PORT or ADDRESS:PORT (default: port 8080 on all addresses)",
     )
+    .option("--guests-url <url>", "the address that guests open, if it is a DNS name or a reverse proxy; implies --guests")
     .option("--tls-cert <file>", "serve guests over HTTPS with this certificate (PEM)")
     .option("--tls-key <file>", "the certificate's private key, if it is in a separate file")
     .option("--keep-awake <on|off>", "prevent this machine from sleeping until the contest is over (default: on)")
@@ -101,10 +103,10 @@ export function withDaemonOptions(command: Command): Command {
 /** @throws SettingsError */
 export async function settingsOf(options: DaemonOptions): Promise<Settings> {
   const { dataDir, announce, name, relay, region, logLevel, slots, sandbox, evaluator, web, nearby } = options;
-  const { tlsCert, tlsKey, keepAwake, directoryUrl } = options;
+  const { guestsUrl, tlsCert, tlsKey, keepAwake, directoryUrl } = options;
   const api = options.api === true ? "on" : options.api;
   const guests = options.guests === true ? "on" : options.guests;
-  const places = { web, nearby, api, guests, tlsCert, tlsKey, keepAwake, directoryUrl };
+  const places = { web, nearby, api, guests, guestsUrl, tlsCert, tlsKey, keepAwake, directoryUrl };
   const { websocket, websocketUrl, relayLimit, stun } = options;
   const internet = options.internet === true ? "on" : undefined;
   const network = { announce, internet, websocket, websocketUrl, relay, relayLimit, stun };

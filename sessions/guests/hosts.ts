@@ -38,7 +38,9 @@ export function onHostingTimer(m: Machine): void {
 
 function announceHosting(m: Machine): void {
   const { pages } = m.guests;
-  publish(m, signed(m, "hosting", { at: m.now, pages: [...pages], admission: m.joining.admission }));
+  // Nodes that speak only protocol 2 reject an address with a sub-path.
+  const allowed = pages.filter((page) => (m.manifest?.protocol ?? 1) >= 3 || page.split("/").length === 3);
+  publish(m, signed(m, "hosting", { at: m.now, pages: allowed, admission: m.joining.admission }));
   // Other nodes ignore this one until it can show a sage's admission.
   const isKnown = m.joining.admission !== null || m.live !== null || isSage(m, m.self);
   if (pages.length > 0) setTimer(m, HOSTING_TIMER, isKnown ? REPORT_INTERVAL_MS : STRANGER_MS);

@@ -86,6 +86,8 @@ export interface GuestServingOperations {
       readonly isOn: boolean;
       /** Why the last attempt to switch it on failed, or null. */
       readonly fault: string | null;
+      /** Why browsers will not trust the certificate, or null. */
+      readonly warning: string | null;
       /** The URLs that guests open, best first. Empty while it is off. */
       readonly addresses: readonly string[];
       /** The number of guests that this node has seen recently. */

@@ -79,6 +79,10 @@ export class GuestService {
     askMachine(this.#options, { type: "serve-guests", pages: addresses }).catch(() => undefined);
   }
 
+  get contest(): string {
+    return this.#options.node.contest;
+  }
+
   /** Where guests reach this node. Empty while it serves none. */
   get addresses(): readonly string[] {
     return this.#addresses;

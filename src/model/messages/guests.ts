@@ -5,8 +5,8 @@ import { INSTANT_MAX } from "./manifest.ts";
 
 export const PAGES_MAX = 8;
 export const PAGE_CHARACTERS_MAX = 200;
-/** The origin of a page: nothing that could be more than an address. */
-export const PAGE_ADDRESS = /^https?:\/\/[A-Za-z0-9.:[\]-]+$/;
+/** A page's origin and, since protocol 3, a plain sub-path. It has no credentials, query or fragment. */
+export const PAGE_ADDRESS = /^https?:\/\/[A-Za-z0-9.:[\]-]+(?:\/[\w~-][\w.~-]*)*$/;
 
 export const HOSTING_BYTES_MAX = 12 * 1024;
 /** host → all: the addresses where guests open the page, so that guests who lose their host can fail over. */

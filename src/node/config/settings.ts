@@ -3,6 +3,7 @@ import { isIP } from "node:net";
 import { expandHome } from "../../platform/index.ts";
 import { hostAddress, websocketAddress } from "../network/addresses.ts";
 import { RELAY_MEGABITS_PER_SECOND } from "../network/limits.ts";
+import { readGuestsUrl } from "./guests-url.ts";
 
 /** `SETTINGS` describes each field. An empty string means that the setting was not given. */
 export interface Settings {
@@ -31,6 +32,7 @@ export interface Settings {
   readonly web: number | "off";
   readonly api: ToolsAddress | "off";
   readonly guests: GuestsPlace | "off";
+  readonly guestsUrl: string;
   readonly tlsCert: string;
   readonly tlsKey: string;
   readonly keepAwake: "on" | "off";
@@ -303,6 +305,13 @@ export const SETTINGS: Table = {
     read: guestsPlace,
     expected: "on, off, a port, or an IP address with a port such as 192.0.2.7:8080",
     fallback: "off",
+  },
+  guestsUrl: {
+    variable: "DIKAST_GUESTS_URL",
+    help: "the address that guests open, if it is a DNS name or a reverse proxy",
+    read: readGuestsUrl,
+    expected: "a URL such as https://contest.example.org/round1, whose path does not start with guest, assets or files",
+    fallback: "",
   },
   tlsCert: {
     variable: "DIKAST_TLS_CERT",

@@ -1,7 +1,5 @@
 /** Starts and stops the guests' server, as the command line or the stored switch on the organizer's page says. */
-import { X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import { isIP } from "node:net";
 import path from "node:path";
 import * as v from "valibot";
 import { parseRequest } from "../../api/operations/schemas.ts";
@@ -11,12 +9,12 @@ import { writeAtomic } from "../../files/index.ts";
 import { GUESTS_PORT, type GuestsPlace } from "../../node/config/index.ts";
 import { isPort } from "../page/access.ts";
 import { OrganizerBackend, type PageBackend } from "../page/backend.ts";
-import { ownAddresses } from "../page/own-addresses.ts";
+import { addressesOf, certificateWarning } from "./addresses.ts";
 import { type GuestServer, type GuestServerOptions, serveGuests } from "./server.ts";
 
 const FILE = "guests.json";
 
-export interface GuestsOptions extends Pick<GuestServerOptions, "client" | "limits" | "tls"> {
+export interface GuestsOptions extends Pick<GuestServerOptions, "client" | "limits" | "tls" | "url"> {
   readonly node: PageBackend;
   readonly desk: GuestService;
   /** The contest's entry code, if it has one. Guests get it in the fragment of their URL. */
@@ -74,6 +72,13 @@ export class Guests extends OrganizerBackend {
     return desk.addresses.map((each) => (token === null ? each : `${each}/#token=${encodeURIComponent(token)}`));
   }
 
+  /** Why browsers will not trust the address, or null. */
+  get warning(): string | null {
+    const { desk, tls } = this.#options;
+    const [address] = desk.addresses;
+    return tls === undefined || address === undefined ? null : certificateWarning(tls.cert, address);
+  }
+
   async close(): Promise<void> {
     await this.idle();
     await this.#end();
@@ -81,9 +86,10 @@ export class Guests extends OrganizerBackend {
 
   #reply(): Reply {
     const { desk } = this.#options;
-    const { addresses } = this;
+    const { addresses, warning } = this;
     const { count } = desk;
-    return { type: "guests", isOn: addresses.length > 0, fault: this.#fault, addresses, count, others: desk.others() };
+    const isOn = addresses.length > 0;
+    return { type: "guests", isOn, fault: this.#fault, warning, addresses, count, others: desk.others() };
   }
 
   async #turn(isOn: boolean): Promise<void> {
@@ -100,19 +106,21 @@ export class Guests extends OrganizerBackend {
     if (this.#server !== undefined) return;
     this.#server = await this.#serve();
     const { port } = this.#server;
-    const { desk, place, tls } = this.#options;
-    desk.open(addressesOf(place.address, port, tls?.cert));
+    const { desk, place, tls, url } = this.#options;
+    desk.open(url === undefined ? addressesOf(place.address, port, tls?.cert) : [url]);
     await this.#save({ ...this.#saved, port });
   }
 
   async #serve(): Promise<GuestServer> {
-    const { client, desk, limits, place, tls } = this.#options;
-    const { address, port } = place;
+    const { client, desk, limits, place, tls, url } = this.#options;
+    const { address } = place;
+    // A proxy forwards to one port, so there is no falling back to another.
+    const port = place.port ?? (url === undefined ? null : GUESTS_PORT);
     const wanted = port === null ? new Set([this.#saved.port || GUESTS_PORT, GUESTS_PORT, 0]) : [port];
     let failure: unknown;
     for (const each of wanted) {
       try {
-        const rest = { client, desk, tls, ...(limits === undefined ? {} : { limits }) };
+        const rest = { client, desk, tls, url, ...(limits === undefined ? {} : { limits }) };
         return await serveGuests({ ...rest, address: address ?? undefined, port: each });
       } catch (error) {
         failure = error;
@@ -142,22 +150,4 @@ async function load(directory: string): Promise<Saved> {
     // The file is missing or damaged.
     return { isOn: false, port: 0 };
   }
-}
-
-/** The certificate's names come first, because browsers accept it only for them. */
-export function addressesOf(address: string | null, port: number, cert?: string): readonly string[] {
-  const isAll = address === null || address === "0.0.0.0" || address === "::";
-  const found = isAll ? ownAddresses() : [address];
-  const own = found.length === 0 ? ["127.0.0.1"] : found;
-  const hosts = cert === undefined ? own : [...namesIn(cert), ...own];
-  const scheme = cert === undefined ? "http" : "https";
-  return [...new Set(hosts)].map((host) => `${scheme}://${isIP(host) === 6 ? `[${host}]` : host}:${port}`);
-}
-
-function namesIn(cert: string): readonly string[] {
-  const names = new X509Certificate(cert).subjectAltName ?? "";
-  return names.split(/, /).flatMap((each) => {
-    const [, name = ""] = /^DNS:([\w.-]+)$/.exec(each) ?? [];
-    return name === "" ? [] : [name];
-  });
 }

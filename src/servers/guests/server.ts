@@ -8,9 +8,9 @@
  */
 import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { ApiError } from "../../api/client/index.ts";
+import { ApiError } from "../../api/client/index.ts";
 import type { GuestService } from "../../api/service/index.ts";
-import { checkHost, checkRead, foreignOrigin, OWN_HEADER } from "../http/guard.ts";
+import { checkRead, foreignOrigin, isKnownHost, OWN_HEADER } from "../http/guard.ts";
 import { pageHeaders } from "../http/headers.ts";
 import { answerOperation } from "../http/operation-requests.ts";
 import { clientOf, Counts, RateLimiter } from "../http/rate-limiter.ts";
@@ -20,15 +20,19 @@ import { HttpServer, type HttpServerOptions } from "../http/server.ts";
 import { openStream, serverSentEvent, type Write } from "../http/stream.ts";
 import { Assets } from "../page/assets.ts";
 import type { Client } from "../page/client-build.ts";
+import { sendErrorOrPage } from "../page/error-page.ts";
 import { sendFile } from "../page/files.ts";
 import { HTML_TYPE, pageHtml } from "../page/page-html.ts";
 import { GUEST_LIMITS, type GuestLimits, RATE_MESSAGES } from "./limits.ts";
+import { forwardedClient, isLocalProxy, PublicUrl } from "./public-url.ts";
 
 export interface GuestServerOptions extends Pick<HttpServerOptions, "port" | "tls"> {
   /** An IP address. Undefined listens on all of them. */
   readonly address?: string | undefined;
+  /** What guests open, if that is a DNS name or a reverse proxy. */
+  readonly url?: string | undefined;
   readonly client: Pick<Client, "files">;
-  readonly desk: Pick<GuestService, "call" | "listen" | "file" | "others">;
+  readonly desk: Pick<GuestService, "call" | "contest" | "listen" | "file" | "others">;
   readonly limits?: Partial<GuestLimits>;
 }
 
@@ -53,6 +57,7 @@ export class GuestServer {
   readonly #limits: GuestLimits;
   readonly #http: HttpServer;
   readonly #assets: Assets;
+  readonly #url: PublicUrl | undefined;
   readonly #limiters = new Map<keyof typeof RATE_MESSAGES, RateLimiter>();
   /** Open event streams and their sessions, oldest first. */
   readonly #streams = new Map<ServerResponse, string | null>();
@@ -68,18 +73,23 @@ export class GuestServer {
     this.#options = options;
     this.#limits = { ...GUEST_LIMITS, ...options.limits };
     this.#assets = new Assets(options.client);
+    this.#url = options.url === undefined ? undefined : new PublicUrl(options.url);
     this.#http = new HttpServer({
       address,
       port,
       tls,
       limits: this.#limits,
-      handle: async ({ pathname }, request, response) => {
-        this.#limit("ofAddress", clientOf(request.socket.remoteAddress));
+      isProxy: (remote) => this.#url !== undefined && isLocalProxy(remote),
+      sendError: sendErrorOrPage,
+      handle: async (url, request, response) => {
+        this.#limit("ofAddress", this.#clientOf(request));
         // With TLS, the browser has already checked the name against the certificate.
-        if (tls === undefined) checkHost(request, "network");
+        if (tls === undefined) this.#checkHost(request);
+        const pathname = this.#url?.withoutBase(url.pathname) ?? url.pathname;
         const [, operation] = /^\/guest\/([a-z-]{1,40})$/.exec(pathname) ?? [];
-        if (operation === undefined) await this.#read(pathname, request, response);
-        else await this.#operation(operation, request, response);
+        if (operation === undefined) return await this.#read(pathname, request, response);
+        this.#allowOrigin(url, request, response);
+        await this.#operation(operation, request, response);
       },
     });
   }
@@ -103,10 +113,9 @@ export class GuestServer {
 
   async #operation(operation: string, request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method } = request;
-    this.#allowOrigin(request, response);
     if (method === "OPTIONS") return void response.writeHead(204, { ...pageHeaders(), ...PREFLIGHT }).end();
     const session = sessionOf(request);
-    const address = clientOf(request.socket.remoteAddress);
+    const address = this.#clientOf(request);
     if (session !== null) this.#limit("ofGuest", session);
     if (method === "GET" && operation === "events") return this.#stream(session, address, response);
     if (method !== "POST") throw methodNotAllowed("POST");
@@ -158,19 +167,37 @@ export class GuestServer {
     }
     if (/\.\w+$/.test(pathname) || /^\/(guest|node|downloads)\//.test(pathname)) throw notFound();
     const nonce = randomBytes(16).toString("base64url");
-    const html = pageHtml(await this.#assets.files(), nonce, pathname, true);
+    const html = pageHtml(await this.#assets.files(), nonce, pathname, true, this.#url?.base);
     const headers = { ...pageHeaders(nonce, CONNECT) };
     // Browsers warn about this header over plain HTTP.
-    if (this.#options.tls === undefined) delete headers["cross-origin-opener-policy"];
+    if (this.#options.tls === undefined && this.#url?.origin.startsWith("https:") !== true) delete headers["cross-origin-opener-policy"];
     send(response, 200, HTML_TYPE, html, headers);
   }
 
-  /** Admits pages of the contest's other hosts, and programs that send no Origin. Other sites are refused. */
-  #allowOrigin({ headers: { origin, host } }: IncomingMessage, response: ServerResponse): void {
+  #clientOf(request: IncomingMessage): string {
+    return this.#url === undefined ? clientOf(request.socket.remoteAddress) : forwardedClient(request);
+  }
+
+  /** Stops DNS rebinding. */
+  #checkHost({ headers: { host } }: IncomingMessage): void {
+    if (isKnownHost(host, "network") || this.#url?.isHost(host) === true) return;
+    const message =
+      "open the exact link that the organizers gave you. Organizers: to use this name, start dikast with `--guests-url`";
+    throw new ApiError("DIKAST_FOREIGN_HOST", message, { status: 403 });
+  }
+
+  /**
+   * Admits pages of the contest's hosts, and programs that send no Origin. A page may have been opened by a name that
+   * its host never announced, so it can also identify itself by the contest's id, which unrelated sites do not know.
+   */
+  #allowOrigin(url: URL, { headers: { origin, host } }: IncomingMessage, response: ServerResponse): void {
+    const { desk, tls } = this.#options;
     response.setHeader("vary", "origin");
-    if (origin === undefined || origin === `${this.#options.tls === undefined ? "http" : "https"}://${host}`) return;
+    if (origin === undefined || origin === `${tls === undefined ? "http" : "https"}://${host}`) return;
+    if (origin === this.#url?.origin) return;
     this.#learnOrigins();
-    if (!this.#origins.has(origin)) throw foreignOrigin("only pages of this contest's hosts may send requests");
+    if (!this.#origins.has(origin) && url.searchParams.get("contest") !== desk.contest)
+      throw foreignOrigin("only pages of this contest's hosts may send requests; behind a proxy, use --guests-url");
     response.setHeader("access-control-allow-origin", origin);
   }
 

@@ -32,9 +32,13 @@ function isAddress(host: string | undefined): boolean {
   return isIP(name.replace(/^\[|\]$/g, "")) !== 0 || name === own || name === `${own}.local`;
 }
 
+export function isKnownHost(host: string | undefined, exposure: Exposure): boolean {
+  return isOwnHost(host) || (exposure === "network" && isAddress(host));
+}
+
 /** Stops DNS rebinding, where the attacker's name shows up only in the Host header. @throws ApiError */
 export function checkHost({ headers }: GuardedRequest, exposure: Exposure = "machine"): void {
-  if (isOwnHost(headers.host) || (exposure === "network" && isAddress(headers.host))) return;
+  if (isKnownHost(headers.host, exposure)) return;
   const names = exposure === "machine" ? "127.0.0.1 and localhost" : "its machine's address and name";
   throw new ApiError("DIKAST_FOREIGN_HOST", `this server answers only to ${names}`, { status: 403 });
 }

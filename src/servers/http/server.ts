@@ -22,6 +22,8 @@ export interface HttpServerOptions {
   /** A certificate and its key in PEM. Without them the server speaks plain HTTP. */
   readonly tls?: { readonly cert: string; readonly key: string } | undefined;
   readonly limits: HttpLimits;
+  /** A reverse proxy carries many clients, so `connectionsOfAddress` does not apply to it. */
+  readonly isProxy?: (remoteAddress: string | undefined) => boolean;
   readonly handle: (url: URL, request: IncomingMessage, response: ServerResponse) => Promise<void>;
   /** Sends the response for an error that `handle` threw. */
   readonly sendError?: (response: ServerResponse, error: unknown) => void;
@@ -52,6 +54,7 @@ export class HttpServer {
     this.#server.maxConnections = limits.connections;
     const connections = new Counts();
     this.#server.on("connection", (socket) => {
+      if (options.isProxy?.(socket.remoteAddress) === true) return;
       const client = clientOf(socket.remoteAddress);
       if (connections.of(client) >= (limits.connectionsOfAddress ?? Infinity)) return void socket.destroy();
       socket.on("close", connections.add(client));

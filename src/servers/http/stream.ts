@@ -24,7 +24,8 @@ const UNREAD_BYTES_MAX = 16 * 1024 * 1024;
 export function openStream(response: ServerResponse, options: StreamOptions): Write {
   const { format, headers = pageHeaders(), keepaliveMs, unreadBytesMax = UNREAD_BYTES_MAX } = options;
   const { type, keepalive } = FORMATS[format];
-  response.writeHead(200, { ...headers, "content-type": type, "cache-control": "no-store" });
+  // Without the last header, nginx holds events back until its buffer is full.
+  response.writeHead(200, { ...headers, "content-type": type, "cache-control": "no-store", "x-accel-buffering": "no" });
   const write: Write = (text) => {
     if (response.writableLength > unreadBytesMax) response.destroy();
     else if (!response.destroyed && !response.writableEnded) response.write(text);

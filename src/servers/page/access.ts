@@ -61,6 +61,10 @@ export function cookieOf(port: number, token: string): string {
   return `${cookieName(port)}=${token}; Path=/; HttpOnly; SameSite=Lax`;
 }
 
+export function expiredCookie(port: number): string {
+  return `${cookieOf(port, "")}; Max-Age=0`;
+}
+
 export function hasCookie(header: string | undefined, port: number, token: string): boolean {
   const wanted = `${cookieName(port)}=`;
   const found = header?.split(/; */).find((pair) => pair.startsWith(wanted));

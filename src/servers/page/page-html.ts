@@ -26,9 +26,9 @@ export function typeOf(file: string): string {
 
 /**
  * Preloads the modules of the view at `pathname`. The editor finds the nonce for its styles with
- * `document.querySelector("script").nonce`.
+ * `document.querySelector("script").nonce`. `base` is the sub-path behind a reverse proxy, and needs no escaping.
  */
-export function pageHtml(files: ClientFiles, nonce: string, pathname = "/", isForGuests = false): string {
+export function pageHtml(files: ClientFiles, nonce: string, pathname = "/", isForGuests = false, base = ""): string {
   const { script, imports, styles, views = {} } = files;
   const [, first] = pathname.split("/");
   const view = first === "" || first === "problems" ? "problem" : (first ?? "");
@@ -38,13 +38,13 @@ export function pageHtml(files: ClientFiles, nonce: string, pathname = "/", isFo
     ...wanted.flatMap((each) => (Object.hasOwn(views, each) ? (views[each] ?? []) : [])),
   ]);
   return `<!doctype html>
-<html lang="en"${isForGuests ? " data-guest" : ""}>
+<html lang="en"${isForGuests ? " data-guest" : ""}${base === "" ? "" : ` data-base="${base}"`}>
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>dikast</title>
-${styles.map((style) => `<link rel="stylesheet" href="/assets/${style}">\n`).join("")}${Array.from(early, (file) => `<link rel="modulepreload" href="/assets/${file}">\n`).join("")}<script type="module" src="/assets/${script}" nonce="${nonce}"></script>
+${styles.map((style) => `<link rel="stylesheet" href="${base}/assets/${style}">\n`).join("")}${Array.from(early, (file) => `<link rel="modulepreload" href="${base}/assets/${file}">\n`).join("")}<script type="module" src="${base}/assets/${script}" nonce="${nonce}"></script>
 </head>
 <body>
 <div id="page"></div>

@@ -14,13 +14,14 @@ import { ApiError, errorBody } from "../../api/client/index.ts";
 import { checkHost, checkRead, checkWrite, type Exposure, OWN_HEADER } from "../http/guard.ts";
 import { pageHeaders } from "../http/headers.ts";
 import { answerOperation } from "../http/operation-requests.ts";
-import { decoded, methodNotAllowed, notFound, send } from "../http/responses.ts";
+import { decoded, methodNotAllowed, notFound, send, sendJson } from "../http/responses.ts";
 import { type HttpLimits, HttpServer } from "../http/server.ts";
-import { type Access, cookieOf, hasCookie, isEqual, pageKeyOf } from "./access.ts";
+import { type Access, cookieOf, expiredCookie, hasCookie, isEqual, pageKeyOf } from "./access.ts";
 import { Assets } from "./assets.ts";
 import type { PageBackend, Visitor } from "./backend.ts";
 import type { Client } from "./client-build.ts";
 import { sendDownload } from "./downloads.ts";
+import { sendErrorOrPage, sendErrorPage } from "./error-page.ts";
 import { EventStreams } from "./event-streams.ts";
 import { sendFile } from "./files.ts";
 import { HTML_TYPE, pageHtml } from "./page-html.ts";
@@ -58,6 +59,7 @@ export class PageServer {
       address: options.place === "network" ? undefined : ADDRESS,
       port: options.port,
       limits: { ...LIMITS, ...options.limits },
+      sendError: sendErrorOrPage,
       handle: async (url, request, response) => {
         checkHost(request, options.place);
         if (request.method === "POST") await this.#write(url, request, response);
@@ -121,6 +123,8 @@ export class PageServer {
       throw unknownBrowser();
     const [, operation] = /^\/node\/([a-z-]{1,40})$/.exec(url.pathname) ?? [];
     if (operation === undefined) throw notFound();
+    if (operation === "sign-out")
+      return sendJson(response, 200, { type: "signed-out" }, { ...pageHeaders(), "set-cookie": expiredCookie(this.port) });
     await answerOperation(async (body, hooks) => await visitor.backend.call(operation, body, hooks), request, response);
   }
 
@@ -148,8 +152,7 @@ export class PageServer {
       response.writeHead(303, { ...headers, "set-cookie": cookieOf(this.port, known.token) }).end();
       return;
     }
-    if (this.#visitorOf(request) === undefined)
-      return send(response, 403, "text/plain; charset=utf-8", UNKNOWN_BROWSER, pageHeaders());
+    if (this.#visitorOf(request) === undefined) return sendErrorPage(response, unknownBrowser(403));
     const nonce = randomBytes(16).toString("base64url");
     send(response, 200, HTML_TYPE, pageHtml(await this.#assets.files(), nonce, url.pathname), pageHeaders(nonce));
   }
@@ -178,11 +181,7 @@ export async function servePage(options: PageServerOptions): Promise<PageServer>
   return server;
 }
 
-const UNKNOWN_BROWSER = `This is the page of a dikast node. This browser does not have access yet.
-
-Run "dikast web" on this machine to open the page, or use the full address that "dikast join" printed.
-`;
-
-function unknownBrowser(): ApiError {
-  return new ApiError("DIKAST_UNKNOWN_BROWSER", "this browser does not have access; run `dikast web`", { status: 401 });
+function unknownBrowser(status = 401): ApiError {
+  const message = "this browser does not have access; run `dikast web` on this machine to open the page";
+  return new ApiError("DIKAST_UNKNOWN_BROWSER", message, { status });
 }

@@ -9,13 +9,14 @@ import path from "node:path";
 import { test, type TestContext } from "node:test";
 import type { PageEvent } from "../../../src/api/operations/index.ts";
 import { type GuestServer, type GuestServerOptions, serveGuests } from "../../../src/servers/guests/index.ts";
-import { addressesOf } from "../../../src/servers/guests/guests.ts";
+import { addressesOf } from "../../../src/servers/guests/addresses.ts";
 import { GUEST_LIMITS } from "../../../src/servers/guests/limits.ts";
 import { clientOf, type Rate, RateLimiter } from "../../../src/servers/http/rate-limiter.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { type Answer, send } from "./rig.ts";
 
 const OTHER = "http://192.0.2.9:8080";
+const CONTEST = "c".repeat(64);
 const HELLO: PageEvent = { type: "hello", state: "contest", node: null, version: "1", at: 1 };
 
 interface Host {
@@ -49,6 +50,7 @@ async function host(
       files: async () => ({ directory, script: "main-1.js", imports: [], styles: [], files: ["main-1.js"] }),
     },
     desk: {
+      contest: CONTEST,
       call: async (operation, request, { session }) => {
         asked.push([operation, request, session]);
         return { type: operation };

@@ -318,5 +318,7 @@ export const en: SetupTexts = {
       "Scan the QR code, or type the address into a browser.",
       "Enter your name and press Join.",
     ],
+mixed: "Some hosts use HTTPS and others do not. Browsers do not let an HTTPS page contact an HTTP host, so those guests will not switch hosts automatically. Give every host HTTPS.",
+certificate: (reason) => `Warning: ${reason}.`,
   },
 };

@@ -1,0 +1,14 @@
+/** Validates `--guests-url`. */
+import { PAGE_ADDRESS, PAGE_CHARACTERS_MAX } from "../../model/messages/guests.ts";
+
+/** The server's own folders. A proxy may or may not remove the sub-path, so these would be ambiguous. */
+const RESERVED = /^\/(?:guest|assets|files)(?:\/|$)/;
+
+/** Returns the URL without a trailing slash, or undefined if it is invalid. */
+export function readGuestsUrl(text: string): string | undefined {
+  if (text === "") return "";
+  const url = URL.parse(text);
+  if (url === null || RESERVED.test(url.pathname)) return undefined;
+  const address = url.href.replace(/\/$/, "");
+  return PAGE_ADDRESS.test(address) && address.length <= PAGE_CHARACTERS_MAX ? address : undefined;
+}
