@@ -13,6 +13,7 @@ import { makeBundle } from "./make-bundle.ts";
 import { BUNDLED } from "../bin/launch/bundles.cjs";
 import { buildCommit } from "../bin/support/version.ts";
 import { buildClient } from "../src/servers/page/index.ts";
+import { browserProblems } from "./browser-support.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
 const DIST = path.join(ROOT, "dist");
@@ -36,6 +37,8 @@ for (const extra of ["README.md", "LICENSE", "CHANGELOG.md", "examples"]) {
 }
 
 await buildClient(ROOT, path.join(DIST, "web"));
+const unsupported = browserProblems(path.join(DIST, "web"));
+if (unsupported.length > 0) throw new Error(`the oldest supported browsers lack: ${unsupported.join("; ")}`);
 
 const headers = path.join(ROOT, "scripts", "prebuild-header.ts");
 const precompiled = spawnSync(process.execPath, [headers, DIST], { cwd: ROOT, stdio: "inherit" });

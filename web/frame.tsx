@@ -9,7 +9,7 @@ import { lazy } from "./parts/lazy.tsx";
 import { duration } from "./parts/time.tsx";
 import { route } from "./router.ts";
 import { unseen } from "./state/alerts.ts";
-import { clarifications, ended, hello, home, isArchived, isRestarting, life, status } from "./state/contest.ts";
+import { clarifications, ended, hello, home, isArchived, isRestarting, life, nodeInfo, status } from "./state/contest.ts";
 import { guest } from "./state/guest.ts";
 import { stored } from "./state/settings.ts";
 import { clock } from "./state/time.ts";
@@ -18,6 +18,7 @@ import { Views } from "./views.tsx";
 
 const Settings = lazy(async () => (await import("./settings.tsx")).Settings);
 
+const Account = lazy(async () => (await import("./account.tsx")).Account);
 const HostBanner = lazy(async () => (await import("./views/guest.tsx")).HostBanner);
 const WaitingCount = lazy(async () => (await import("./organizer/dashboard/waiting-count.tsx")).WaitingCount);
 const HandedOver = lazy(async () => (await import("./organizer/handed-over.tsx")).HandedOver);
@@ -74,6 +75,7 @@ export function Frame() {
             ))}
           </nav>
           {hasContest && <ContestClock />}
+          {hasContest && !isArchived.value && <AccountButton />}
           <SettingsButton />
         </div>
         <Connection />
@@ -134,6 +136,22 @@ function ContestClock() {
         <span class="elapsed" style={{ transform: `scaleX(${1 - state.leftMs / state.durationMs})` }} />
       )}
     </div>
+  );
+}
+
+function AccountButton() {
+  const [isOpen, setOpen] = useState(false);
+  const own = status.value?.role === "sage" ? t().account.organizer : nodeInfo.value?.displayName;
+  const name = guest.value === null ? own : guest.value.name.value;
+  if (name == null) return null;
+  return (
+    <>
+      <button type="button" class="button plain account" aria-label={t().guest.you(name)} onClick={() => setOpen(true)}>
+        <Icon name="account" />
+        <span>{name}</span>
+      </button>
+      {isOpen && <Account name={name} onClose={() => setOpen(false)} />}
+    </>
   );
 }
 

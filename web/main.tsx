@@ -10,11 +10,13 @@ import { followTheme } from "./state/settings.ts";
 import { startClock } from "./state/time.ts";
 import { loadTexts } from "./texts/index.ts";
 import { prepareView } from "./views.tsx";
+import { followSignOut } from "./sign-out.ts";
 
 const root = document.getElementById("page");
 const href = new URL(icon, import.meta.url).href;
 document.head.append(Object.assign(document.createElement("link"), { rel: "icon", type: "image/svg+xml", href }));
 followTheme();
+followSignOut();
 startRouter();
 prepareView();
 // The same page is served to guests and to a node's own user.

@@ -14,7 +14,10 @@ export type AllOperations = Operations &
   FirstPageOperations &
   GuestServingOperations &
   HelperOperations &
-  MakingOperations;
+  MakingOperations & {
+    /** Expires the page's cookie. */
+    readonly "sign-out": { readonly request: object; readonly reply: { readonly type: "signed-out" } };
+  };
 export type Name = keyof AllOperations;
 export type RequestOf<N extends Name> = AllOperations[N]["request"];
 export type ReplyOf<N extends Name> = AllOperations[N]["reply"];

@@ -27,6 +27,7 @@ export function registerWeb(program: Command): void {
     .argument("[archive]", "a contest archive to train on, offline")
     .description("open the contest, or an archived one, in the browser")
     .option("--contest <name>", "which contest in this data directory, by name or id (default: the running one)")
+    .option("--directory-url <url>", "list this contest directory on the start page")
     .addHelpText(
       "after",
       `
@@ -110,6 +111,7 @@ async function firstPage(
       return { contest, sages: sages.flatMap(({ addresses }) => addresses), needsName: true };
     },
     earlier: () => contestsIn(root).map(earlierOf),
+    directoryUrl: settings.directoryUrl,
     making: makingPage(maker),
     ...looksNearby(nearby),
   });
@@ -130,7 +132,7 @@ async function firstPage(
 
 /** Continues as `dikast join` or `dikast sage`, with the same options. */
 async function runAsNode(program: Command, choice: Choice, options: DaemonOptions): Promise<void> {
-  const { json, open: _open, web: _web, contest: _contest, name, ...given } = options;
+  const { json, open: _open, web: _web, contest: _contest, directoryUrl: _directory, name, ...given } = options;
   const [command, ...args] = commandFor(choice, rootDirectory(options));
   if (command === "sage") registerSage(program);
   else registerJoin(program);

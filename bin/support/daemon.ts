@@ -173,7 +173,7 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
     const { dataDirectory } = settings;
     const options = { node: parts.node, dataDirectory, version: version() };
     parts.guests = await openGuests(options, parts.api.service, settings, prepared.organized?.token ?? prepared.token);
-    if (parts.guests.warning !== null) console.warn(`warning: ${parts.guests.warning}`);
+    if (parts.guests.warning !== null) process.stderr.write(`warning: ${parts.guests.warning}\n`);
   }
   if (parts.page !== undefined && parts.guests !== undefined) {
     const { Helpers } = await import("../../src/servers/helpers/index.ts");

@@ -91,7 +91,10 @@ export function withDaemonOptions(command: Command): Command {
       "--guests [address]",
       "host contestants who only have a browser, on PORT or ADDRESS:PORT (default: port 8080 on all addresses)",
     )
-    .option("--guests-url <url>", "the address that guests open, if it is a DNS name or a reverse proxy; implies --guests")
+    .option(
+      "--guests-url <url>",
+      "the address that guests open, if it is a DNS name or a reverse proxy; implies --guests",
+    )
     .option("--tls-cert <file>", "serve guests over HTTPS with this certificate (PEM)")
     .option("--tls-key <file>", "the certificate's private key, if it is in a separate file")
     .option("--keep-awake <on|off>", "prevent this machine from sleeping until the contest is over (default: on)")

@@ -1,5 +1,6 @@
 /** What a level of `evaluators:` keeps secret, and how much it asks of the organizer's machines. */
-import { counted, type Manifest } from "../model/index.ts";
+import type { Manifest } from "../model/index.ts";
+import { counted } from "../model/words.ts";
 
 type Level = Manifest["evaluators"];
 

@@ -13,7 +13,7 @@ const INVITE = /dikast:\/\/[^\s"'<>]+/;
 const TYPING_MS = 250;
 const NAME_CHARACTERS_MAX = 64;
 
-const name = stored("name", "", (value) => typeof value === "string");
+export const name = stored("name", "", (value) => typeof value === "string");
 
 /** The content of the invite field. The lists of contests can fill it in. */
 export const text = signal("");

@@ -32,7 +32,7 @@ export async function askForKey(): Promise<void> {
   if (!confirm(t().guest.otherKey)) history.replaceState(null, "", location.pathname);
 }
 
-/** A section of the settings dialog. */
+/** A section of the account dialog. */
 export function GuestKey() {
   const words = t().guest;
   const [isShown, setShown] = useState(false);
@@ -43,7 +43,6 @@ export function GuestKey() {
   const name = self.name.value ?? "";
   return (
     <div class="setting">
-      <h3>{words.you(name)}</h3>
       <p class="muted small">{words.keyMore}</p>
       {isShown && host !== null && (
         <div class="guest-code">

@@ -2,11 +2,12 @@
 import { boardOf } from "../../src/contest/index.ts";
 import type { ProblemView } from "../../src/api/operations/index.ts";
 import { computed } from "@preact/signals";
-import { points } from "../parts/quantity.ts";
+import { bytes, milliseconds, points } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
 import { duration } from "../parts/time.tsx";
-import { resultOf, hello, problems, status } from "../state/contest.ts";
+import { resultOf, hello, isArchived, problems, status } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
+import { rules } from "../state/rules.ts";
 import { standings } from "../state/standings.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
@@ -40,6 +41,7 @@ export function ProblemList() {
       {!isBefore && (
         <div class="sheet-head">
           <h1>{words.title}</h1>
+          <RulesLink />
         </div>
       )}
       {all.length > 0 && (
@@ -62,6 +64,15 @@ export function ProblemList() {
   );
 }
 
+function RulesLink() {
+  if (isArchived.value) return null;
+  return (
+    <a class="button" href="/rules">
+      {t().frame.rules}
+    </a>
+  );
+}
+
 function Countdown({ all }: { readonly all: readonly ProblemView[] }) {
   const words = t();
   const state = clock.value;
@@ -79,6 +90,7 @@ function Countdown({ all }: { readonly all: readonly ProblemView[] }) {
         {all.length > 0 && guest.value === null && `${words.problems.here(here, all.length)}. `}
         {words.problems.opensAtStart}
       </p>
+      <RulesLink />
     </div>
   );
 }
@@ -88,6 +100,7 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
   const { id, label, name, state } = problem;
   const fate = resultOf(id);
   const result = results.value.get(id);
+  const limits = isBefore || isArchived.value ? null : rules.value?.problems.find((each) => each.id === id)?.limits;
   const isScored = board.value?.rules === "ioi";
   return (
     <tr>
@@ -100,6 +113,11 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
             </a>
           ) : (
             <span>{name}</span>
+          )}
+          {limits != null && (
+            <small class="muted">
+              {milliseconds(limits.timeMs)}, {bytes(limits.memoryMiB * 2 ** 20)}
+            </small>
           )}
         </span>
       </td>

@@ -1,5 +1,5 @@
 /** Disputes a verdict, so that a panel of other machines judges the submission again. */
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { call } from "../node.ts";
 import { toast } from "../parts/announce.tsx";
@@ -14,10 +14,18 @@ const disputes = resource("disputes", {});
 export function Dispute({ submission }: { readonly submission: SubmissionView }) {
   const words = t().submissions;
   const [isOpen, setOpen] = useState(false);
+  const [isPossible, setPossible] = useState(false);
+  useEffect(() => {
+    call("disputable", { submission: submission.submission }).then(
+      (reply) => setPossible(reply.isPossible),
+      // The node explains a refusal when the dispute is sent.
+      () => setPossible(true),
+    );
+  }, [submission.submission, submission.verdict]);
   const known = disputes.value;
   const dispute = known?.disputes.findLast((each) => each.submission === submission.submission);
   if (dispute !== undefined) return <span class="verdict tone-pending">{words.disputeStates[dispute.state]}</span>;
-  if (known === null) return null;
+  if (known === null || !isPossible) return null;
   return (
     <>
       <button type="button" class="button" disabled={known.left === 0} onClick={() => setOpen(true)}>

@@ -49,6 +49,37 @@ export const en = {
     notificationsUnsupported: "This browser cannot show them. The tab title shows the number of new events instead.",
     rules: "Rules",
   },
+  account: {
+    organizer: "Organizer",
+    signOut: "Sign out",
+    confirm: "Sign out and erase",
+    nodeWarning:
+      "This erases your drafts and settings from this browser. Your node keeps running. To sign in again, run dikast web.",
+    guestWarning:
+      "This erases your key and drafts from this browser. Save your key first, or you cannot sign in under this name again.",
+    unsentWarning: "Some submissions have not been delivered yet and may be lost.",
+  },
+  rules: {
+    icpc: "Teams are ranked by problems solved, then by penalty time.",
+    penalty: (minutes: number) =>
+      `A solved problem's penalty is the minute it was solved, plus ${minutes} min for each rejected submission before it.`,
+    compileCosts: "A compilation error counts as a rejected submission.",
+    compileFree: "A compilation error costs no penalty.",
+    ioi: "Teams are ranked by total points.",
+    bestSubmission: "Your best submission to each problem counts.",
+    bestGroups: "Your best result in each subtask counts, over all submissions.",
+    noFreeze: "The scoreboard does not freeze.",
+    freeze: (minutes: number) => `The scoreboard freezes ${minutes} min before the end.`,
+    interval: (seconds: number) => `You must wait ${seconds} s between submissions.`,
+    language: "Language",
+    compiler: "Compiler and flags",
+    limits: "Limits",
+    time: "Time",
+    memory: "Memory",
+    source: "Code size",
+    submissions: "Submissions",
+    unlimited: "Unlimited",
+  },
   guest: {
     looking: "Connecting to the contest",
     lead: "Enter your name to join. You don't need an account or an installation.",
@@ -59,7 +90,7 @@ export const en = {
     entering: "Joining…",
     elsewhere: "I already joined on another device",
     elsewhereMore:
-      "On that device, open Settings and choose “Use another device”, then scan the QR code with this device. You can also load a key file that you saved.",
+      "On that device, press your name or the person icon at the top and choose “Use another device”, then scan the QR code with this device. You can also load a key file that you saved.",
     you: (name: string) => `Signed in as ${name}`,
     keyMore:
       "A key stored in this browser identifies you. Anyone with this key can act as you. Save a copy if this device is shared or unreliable.",
@@ -452,6 +483,13 @@ export const en = {
     looking: "Searching for contests",
     noneNearby: "No contests were found on this network. You can still join with an invite.",
     askForInvite: "Ask the organizers for an invite.",
+    directory: "Contest directory",
+    directoryUrl: "Address of a contest directory",
+    directoryLoad: "Show",
+    directoryEmpty: "This directory lists no contests.",
+    directoryInvalid: (count: number) => `Entries hidden because they failed verification: ${count}.`,
+    noStart: "Start time not set",
+    joinAs: (name: string) => `Join as ${name}`,
   },
   orders: {
     kept: "The network has no leader right now. Your change is saved and will take effect once a leader is elected.",

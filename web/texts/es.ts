@@ -52,6 +52,37 @@ export const es: Texts = {
       "Este navegador no puede mostrarlas. El título de la pestaña muestra el número de novedades.",
     rules: "Reglas",
   },
+  account: {
+    organizer: "Organización",
+    signOut: "Cerrar sesión",
+    confirm: "Cerrar sesión y borrar",
+    nodeWarning:
+      "Esto borra tus borradores y ajustes de este navegador. Tu nodo sigue en marcha. Para volver a entrar, ejecuta dikast web.",
+    guestWarning:
+      "Esto borra tu clave y tus borradores de este navegador. Guarda antes tu clave o no podrás volver a entrar con este nombre.",
+    unsentWarning: "Algunos envíos aún no se han entregado y podrían perderse.",
+  },
+  rules: {
+    icpc: "Los equipos se ordenan por problemas resueltos y después por penalización.",
+    penalty: (minutes: number) =>
+      `La penalización de un problema resuelto es el minuto en que se resolvió, más ${minutes} min por cada envío rechazado anterior.`,
+    compileCosts: "Un error de compilación cuenta como envío rechazado.",
+    compileFree: "Un error de compilación no penaliza.",
+    ioi: "Los equipos se ordenan por puntos totales.",
+    bestSubmission: "Cuenta tu mejor envío de cada problema.",
+    bestGroups: "Cuenta tu mejor resultado en cada subtarea, entre todos tus envíos.",
+    noFreeze: "La clasificación no se congela.",
+    freeze: (minutes: number) => `La clasificación se congela ${minutes} min antes del final.`,
+    interval: (seconds: number) => `Debes esperar ${seconds} s entre envíos.`,
+    language: "Lenguaje",
+    compiler: "Compilador y opciones",
+    limits: "Límites",
+    time: "Tiempo",
+    memory: "Memoria",
+    source: "Tamaño del código",
+    submissions: "Envíos",
+    unlimited: "Sin límite",
+  },
   guest: {
     looking: "Conectando con el concurso",
     lead: "Escribe tu nombre para participar. No necesitas una cuenta ni instalar nada.",
@@ -62,7 +93,7 @@ export const es: Texts = {
     entering: "Entrando…",
     elsewhere: "Ya entré desde otro dispositivo",
     elsewhereMore:
-      "En ese dispositivo, abre Ajustes y elige «Usar otro dispositivo»; después escanea el código QR con este. También puedes cargar una clave que hayas guardado.",
+      "En ese dispositivo, pulsa tu nombre o el icono de persona de arriba, elige «Usar otro dispositivo» y escanea el código QR con este. También puedes cargar un archivo de clave que hayas guardado.",
     you: (name: string) => `Sesión de ${name}`,
     keyMore:
       "Una clave guardada en este navegador te identifica. Cualquiera que la tenga puede actuar en tu nombre. Guarda una copia si el dispositivo es compartido o poco fiable.",
@@ -455,6 +486,13 @@ export const es: Texts = {
     looking: "Buscando concursos",
     noneNearby: "No se encontró ningún concurso en esta red. Aun así puedes entrar con una invitación.",
     askForInvite: "Pide una invitación a la organización.",
+    directory: "Directorio de concursos",
+    directoryUrl: "Dirección de un directorio de concursos",
+    directoryLoad: "Mostrar",
+    directoryEmpty: "Este directorio no tiene concursos.",
+    directoryInvalid: (count: number) => `Entradas ocultas por no superar la verificación: ${count}.`,
+    noStart: "Sin hora de inicio",
+    joinAs: (name: string) => `Unirse como ${name}`,
   },
   orders: {
     kept: "La red no tiene líder en este momento. Tu cambio está guardado y se aplicará cuando se elija uno.",

@@ -1,6 +1,7 @@
 /** The first page of a node that is in no contest: join, continue or create one. */
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { Directory } from "../first-page/directory.tsx";
 import { Join, messageOf, text } from "../first-page/join.tsx";
 import { call, type ReplyOf } from "../node.ts";
 import { Mark } from "../parts/icon.tsx";
@@ -86,6 +87,7 @@ export function FirstPageView() {
               </ul>
             </section>
           )}
+          <Directory />
           {looks && (
             <section class="card padded">
               <h2>{words.nearby}</h2>

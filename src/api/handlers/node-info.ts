@@ -53,6 +53,7 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
     type: "node",
     node: node.id,
     role: node.status().role,
+    displayName: node.state.config.displayName,
     contest: node.contest,
     pid: process.pid,
     version,

@@ -13,6 +13,7 @@ import { type Packed, packed } from "../../contest/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { askMachine, type MachineReply, problemId, type Sent } from "../handlers/machine.ts";
 import { renderPage } from "../handlers/problem-page.ts";
+import { rulesOf } from "../handlers/rules.ts";
 import type { Standings } from "../views/index.ts";
 import { type Context, operation } from "./operation.ts";
 import { anyText, flag, integer, nothing, problem } from "./schemas.ts";
@@ -64,13 +65,21 @@ export const CONTEST_OPERATIONS = {
     invalidatedBy: ["contest-known", "roster", "keys-released", "problem-changed", "problem-replaced", "phase-changed"],
     run: ({ node }) => ({ type: "problems", problems: node.problems() }),
   }),
+  /** Scoring, limits and compilers. */
+  rules: operation({
+    request: nothing,
+    allow: ["owner", "guest"],
+    invalidatedBy: ["contest-known", "keys-released", "problem-changed", "problem-replaced"],
+    run: async ({ node }) => await rulesOf(node),
+  }),
   "problem-page": operation({
     request: v.object({ problem }),
     allow: ["owner", "guest"],
     invalidatedBy: ["problem-replaced"],
     run: async ({ node }, request) => {
       const text = await node.statement(problemId(node, request.problem));
-      const page = await renderPage(text, node.manifest()?.languages ?? node.profile.languages);
+      const entry = node.manifest()?.problems.find(({ id }) => id === text.id);
+      const page = await renderPage(text, entry?.languages ?? node.manifest()?.languages ?? node.profile.languages);
       return { type: "problem-page", page };
     },
   }),

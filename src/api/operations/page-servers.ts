@@ -1,4 +1,5 @@
 /** Operations that a page server answers itself, because they concern listeners or a node that has no contest yet. */
+import type { ListedContest } from "../../node/directory/index.ts";
 import type { GuestHost, HelperScope } from "../views/index.ts";
 
 /** The first page, which `dikast web` shows before the node has joined a contest. */
@@ -33,6 +34,17 @@ export interface FirstPageOperations {
         readonly lastUsedAt: number | null;
       }[];
       readonly nearby: readonly { readonly contest: string; readonly name: string; readonly invite: string | null }[];
+    };
+  };
+  /** Downloads a contest directory and returns its verified entries. An empty `url` means the configured one. */
+  readonly directory: {
+    readonly request: { readonly url: string };
+    readonly reply: {
+      readonly type: "directory";
+      readonly url: string;
+      readonly contests: readonly ListedContest[];
+      /** The number of entries that failed verification. */
+      readonly invalid: number;
     };
   };
   readonly continue: { readonly request: { readonly contest: string }; readonly reply: { readonly type: "joined" } };

@@ -1,6 +1,7 @@
 /** Operations on submissions: submit, test, follow, inspect, dispute and print. */
 import * as v from "valibot";
 import { disputesFor, submissionOf, submissionsOf } from "../../../sessions/index.ts";
+import { validateChallenge } from "../../ledger/disputes/fold.ts";
 import { COMPANIONS_MAX, FILENAME } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { askMachine, type MachineReply, problemId, type Sent } from "../handlers/machine.ts";
@@ -15,6 +16,7 @@ import { anyText, base64, hash, integer, language, nodeId, nothing, ofSubmission
 
 const SOURCE_BYTES_MAX = 1024 * 1024;
 const GUEST_LIST_MAX = 1_000;
+const NEVER_HEARD: ReadonlySet<string> = new Set(["no-jury", "not-deterministic", "finalized"]);
 
 const sourceFile = v.object({
   filename: text(255),
@@ -156,6 +158,18 @@ export const SUBMISSION_OPERATIONS = {
       context.guest === null
         ? await askMachine<"disputes">(context, { type: "disputes" })
         : { type: "disputes", ...disputesFor(context.node.state, context.guest) },
+  }),
+  /** Whether a panel could be drawn to hear the caller's dispute of this verdict. */
+  disputable: operation({
+    request: ofSubmission,
+    allow: ["owner", "guest"],
+    run: ({ node, guest }, { submission }) => {
+      const ledger = node.state.live?.ledger;
+      const attempt = ledger?.submissions.get(submission)?.verdict?.statement.attempt ?? 1;
+      const challenge = { id: submission, signer: guest ?? node.id, submission, attempt, reason: "", result: null };
+      const fault = ledger && validateChallenge(ledger, challenge);
+      return { type: "disputable", isPossible: !NEVER_HEARD.has(fault ?? "") };
+    },
   }),
   /** Asks the organizers to print a text or one of the caller's submissions. */
   print: operation({

@@ -107,7 +107,8 @@ export class GuestService {
     const parsed = parseRequest(row.request, request);
     const context = { ...contextOf(this.#options, guest, call), ...this.#hosting(guest, call.signal) };
     const run = async (): Promise<unknown> => await row.run(context, parsed);
-    return await (name === "problem-page" ? this.#cached(JSON.stringify(parsed), run) : run());
+    const isCached = name === "problem-page" || name === "rules";
+    return await (isCached ? this.#cached(JSON.stringify([name, parsed]), run) : run());
   }
 
   /** Sends `hello` before it returns, then every event until the returned function is called. @throws ApiError */

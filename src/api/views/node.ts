@@ -5,6 +5,8 @@ export interface NodeInfo {
   readonly type: "node";
   readonly node: string;
   readonly role: string;
+  /** The name that this node registers with. */
+  readonly displayName?: string;
   readonly contest: string;
   readonly pid: number;
   readonly version: string;

@@ -1,4 +1,4 @@
-import type { Language, Problem, ProblemLimits } from "../../model/index.ts";
+import type { Language, Manifest, Problem, ProblemLimits } from "../../model/index.ts";
 
 export type ProblemState =
   /** No peer that has any part of it has been found. */
@@ -73,3 +73,19 @@ export type Sample =
         readonly pass: number;
       }[];
     };
+
+export interface ContestRulesView {
+  readonly type: "rules";
+  readonly rules: Manifest["rules"];
+  /** `compiler` is null if this node does not know it. */
+  readonly languages: readonly { readonly language: Language; readonly compiler: string | null }[];
+  readonly problems: readonly {
+    readonly id: string;
+    readonly label: string;
+    readonly submissionsMax: number | null;
+    readonly sourceBytesMax: number;
+    /** Null until the problem is open. */
+    readonly limits: ProblemLimits | null;
+    readonly timeFactors: Readonly<Partial<Record<Language, number>>>;
+  }[];
+}

@@ -1,5 +1,5 @@
 /** Validates `--guests-url`. */
-import { PAGE_ADDRESS, PAGE_CHARACTERS_MAX } from "../../model/messages/guests.ts";
+import { PAGE_ADDRESS, PAGE_CHARACTERS_MAX } from "../../model/index.ts";
 
 /** The server's own folders. A proxy may or may not remove the sub-path, so these would be ambiguous. */
 const RESERVED = /^\/(?:guest|assets|files)(?:\/|$)/;

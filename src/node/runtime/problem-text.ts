@@ -17,6 +17,7 @@ export interface ProblemText {
   /** 1, but for multi-pass problems. */
   readonly passes: number;
   readonly limits: ProblemLimits;
+  readonly timeFactors?: Problem["timeFactors"];
   readonly fileIo?: Problem["fileIo"];
   /** By path inside the package: `statement/problem.en.md`, `data/sample/1.in`, `attachments/kit.zip`. */
   readonly files: readonly { readonly path: string; readonly bytes: Uint8Array }[];
@@ -60,6 +61,7 @@ export async function problemTextOf(
     interactive: problem.validator.type === "interactive",
     passes: problem.passesMax ?? 1,
     limits: problem.limits,
+    ...(problem.timeFactors === undefined ? {} : { timeFactors: problem.timeFactors }),
     ...(problem.fileIo === undefined ? {} : { fileIo: problem.fileIo }),
     files: await shownFiles(directory, problem),
   };

@@ -9,7 +9,8 @@ export function addressesOf(address: string | null, port: number, cert?: string)
   const isAll = address === null || address === "0.0.0.0" || address === "::";
   const found = isAll ? ownAddresses() : [address];
   const own = found.length === 0 ? ["127.0.0.1"] : found;
-  const certified = cert === undefined ? [] : [...namesIn(cert), hostname(), ...own].filter((host) => covers(cert, host));
+  const certified =
+    cert === undefined ? [] : [...namesIn(cert), hostname(), ...own].filter((host) => covers(cert, host));
   const hosts = certified.length === 0 ? own : certified;
   const scheme = cert === undefined ? "http" : "https";
   return [...new Set(hosts)].map((host) => `${scheme}://${isIP(host) === 6 ? `[${host}]` : host}:${port}`);
@@ -25,7 +26,9 @@ export function certificateWarning(cert: string, url: string): string | null {
 
 function covers(cert: string, host: string): boolean {
   const certificate = new X509Certificate(cert);
-  return (isIP(host) === 0 ? certificate.checkHost(host, { subject: "never" }) : certificate.checkIP(host)) !== undefined;
+  return (
+    (isIP(host) === 0 ? certificate.checkHost(host, { subject: "never" }) : certificate.checkIP(host)) !== undefined
+  );
 }
 
 /** A wildcard is not a name that guests can open. */

@@ -170,7 +170,8 @@ export class GuestServer {
     const html = pageHtml(await this.#assets.files(), nonce, pathname, true, this.#url?.base);
     const headers = { ...pageHeaders(nonce, CONNECT) };
     // Browsers warn about this header over plain HTTP.
-    if (this.#options.tls === undefined && this.#url?.origin.startsWith("https:") !== true) delete headers["cross-origin-opener-policy"];
+    if (this.#options.tls === undefined && this.#url?.origin.startsWith("https:") !== true)
+      delete headers["cross-origin-opener-policy"];
     send(response, 200, HTML_TYPE, html, headers);
   }
 

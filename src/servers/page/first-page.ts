@@ -25,6 +25,8 @@ export interface FirstPageOptions {
   readonly earlier: () => readonly EarlierContest[];
   /** Searches the local network, where others can see the query. Absent if the settings forbid it. */
   readonly look?: () => Promise<readonly NearbyContest[]>;
+  /** The directory that is listed unless the user enters another. */
+  readonly directoryUrl?: string;
   /** Absent if this page cannot create contests. */
   readonly making?: MakingPage;
 }
@@ -109,6 +111,14 @@ const ANSWERS: Answers = {
     looks: look !== undefined,
     nearby: request["look"] === true && look !== undefined ? await look() : [],
   }),
+  directory: async ({ directoryUrl = "" }, request) => {
+    const url = parseRequest(v.object({ url: v.pipe(v.string(), v.maxLength(2_000)) }), request).url || directoryUrl;
+    if (url === "") return { type: "directory", url, contests: [], invalid: 0 };
+    const { downloadDirectory, listContests } = await import("../../node/directory/index.ts");
+    const { fastVerifier } = await import("../../node/identity/index.ts");
+    const { contests, invalid } = listContests(fastVerifier, await downloadDirectory(url), url);
+    return { type: "directory", url, contests, invalid: invalid.length };
+  },
   continue: ({ earlier }, { contest }, choose) => {
     const known = earlier().find((each) => each.contest === contest);
     if (known === undefined) throw malformed("this data directory has no such contest");

@@ -124,7 +124,12 @@ export class PageServer {
     const [, operation] = /^\/node\/([a-z-]{1,40})$/.exec(url.pathname) ?? [];
     if (operation === undefined) throw notFound();
     if (operation === "sign-out")
-      return sendJson(response, 200, { type: "signed-out" }, { ...pageHeaders(), "set-cookie": expiredCookie(this.port) });
+      return sendJson(
+        response,
+        200,
+        { type: "signed-out" },
+        { ...pageHeaders(), "set-cookie": expiredCookie(this.port) },
+      );
     await answerOperation(async (body, hooks) => await visitor.backend.call(operation, body, hooks), request, response);
   }
 

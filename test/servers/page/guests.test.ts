@@ -14,6 +14,7 @@ import { GUEST_LIMITS } from "../../../src/servers/guests/limits.ts";
 import { clientOf, type Rate, RateLimiter } from "../../../src/servers/http/rate-limiter.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { type Answer, send } from "./rig.ts";
+import { readGuestsUrl } from "../../../src/node/config/guests-url.ts";
 
 const OTHER = "http://192.0.2.9:8080";
 const CONTEST = "c".repeat(64);
@@ -36,6 +37,7 @@ async function host(
   t: TestContext,
   limits: GuestServerOptions["limits"] = {},
   tls?: GuestServerOptions["tls"],
+  url?: string,
 ): Promise<Host> {
   const directory = await temporaryDirectory(t);
   writeFileSync(path.join(directory, "main-1.js"), "export {};");
@@ -46,6 +48,7 @@ async function host(
     port: 0,
     limits,
     tls,
+    url,
     client: {
       files: async () => ({ directory, script: "main-1.js", imports: [], styles: [], files: ["main-1.js"] }),
     },
@@ -271,4 +274,37 @@ test("guests: silent connections of one address: bounded, and ended", async (t) 
   });
   await Promise.all(ended);
   assert.equal((await get("/")).status, 200);
+});
+
+test("guests: a page that was opened by an unannounced name is admitted if it names the contest", async (t) => {
+  const { ask } = await host(t);
+  const origin = "http://lab1.local:8080";
+  assert.equal((await ask(`hosts?contest=${CONTEST}`, { origin })).headers["access-control-allow-origin"], origin);
+  assert.equal((await ask(`hosts?contest=${"d".repeat(64)}`, { origin })).status, 403);
+});
+
+test("guests: behind a local proxy, limits apply to the address that the proxy appended", async (t) => {
+  const limits = { ofAddress: { burst: 1, perSecond: 0.001 } };
+  const statuses = async (url: string | undefined): Promise<readonly number[]> => {
+    const { get: read } = await host(t, limits, undefined, url);
+    const seen: number[] = [];
+    for (const forwarded of ["192.0.2.1", "192.0.2.2", "192.0.2.3, 192.0.2.1"])
+      seen.push((await read("/", { "x-forwarded-for": forwarded })).status);
+    return seen;
+  };
+  assert.deepEqual(await statuses("https://contest.example.org"), [200, 200, 429]);
+  assert.deepEqual(await statuses(undefined), [200, 429, 429]);
+});
+
+test("guests: --guests-url accepts only an origin with a plain path", () => {
+  assert.equal(readGuestsUrl("https://Contest.example.org:443/a/b/"), "https://contest.example.org/a/b");
+  for (const bad of [
+    "example.org",
+    "ftp://a.org",
+    "https://u@a.org",
+    "https://a.org/?x",
+    'https://a.org/"',
+    "https://a.org/files",
+  ])
+    assert.equal(readGuestsUrl(bad), undefined, bad);
 });

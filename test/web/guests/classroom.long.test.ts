@@ -74,7 +74,7 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
   await ada.locator(".row-link").first().click();
 
   // Moves the key to another device by QR code.
-  await ada.getByRole("button", { name: "Settings" }).click();
+  await ada.getByRole("button", { name: "Signed in as Ada" }).click();
   await ada.getByRole("heading", { name: "Signed in as Ada" }).waitFor();
   await ada.getByRole("button", { name: "Use another device" }).click();
   const tablet = await (await browser.newContext()).newPage();
@@ -97,6 +97,7 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
   await ada.getByText(/Signed by [23] of 3 judging machines and verified/).waitFor();
   await ada.getByRole("button", { name: "Open in editor" }).click();
   await ada.getByRole("button", { name: "Submit", exact: true }).click();
+  await ada.getByRole("button", { name: "Submit anyway" }).click();
   await ada.getByRole("tab", { name: "Submissions (2)" }).click();
   await ada.locator(".mine").getByText("Accepted").nth(1).waitFor();
 

@@ -84,6 +84,15 @@ export class Room {
     return address;
   }
 
+  /** Serves guests as `--guests-url` does, and returns the port for the proxy. */
+  async serveGuestsAt(name: string, url: string): Promise<number> {
+    const desk = new GuestService(this.#options(name));
+    const server = await serveGuests({ address: "127.0.0.1", port: 0, client: this.#client, desk, url });
+    desk.open([url]);
+    this.#closing.set(name, async () => await server.close());
+    return server.port;
+  }
+
   /** Serves the organizer's page, including the switch for guest access. */
   async organizersPage(): Promise<string> {
     const guests = await Guests.open({

@@ -60,9 +60,9 @@ export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: stri
               <p class="muted">{text.others(reply.others.map(nameOfHost).join(", "))}</p>
             )}
             {reply.warning !== null && <p class="message tone-slow">{text.certificate(reply.warning)}</p>}
-            {reply.others.some(({ addresses }) => addresses[0]?.startsWith("https:") !== address.startsWith("https:")) && (
-              <p class="message tone-slow">{text.mixed}</p>
-            )}
+            {reply.others.some(
+              ({ addresses }) => addresses[0]?.startsWith("https:") !== address.startsWith("https:"),
+            ) && <p class="message tone-slow">{text.mixed}</p>}
             {address.startsWith("http:") && <p class="muted small">{text.plain}</p>}
           </>
         )}

@@ -146,6 +146,8 @@ export interface SetupTexts {
     readonly alone: Text;
     readonly others: (names: string) => string;
     readonly plain: Text;
+    readonly mixed: Text;
+    readonly certificate: (reason: string) => string;
     readonly steps: readonly [Text, Text, Text];
   };
 }
@@ -318,7 +320,8 @@ export const en: SetupTexts = {
       "Scan the QR code, or type the address into a browser.",
       "Enter your name and press Join.",
     ],
-mixed: "Some hosts use HTTPS and others do not. Browsers do not let an HTTPS page contact an HTTP host, so those guests will not switch hosts automatically. Give every host HTTPS.",
-certificate: (reason) => `Warning: ${reason}.`,
+    mixed:
+      "Some hosts use HTTPS and others do not. Browsers do not let an HTTPS page contact an HTTP host, so those guests will not switch hosts automatically. Give every host HTTPS.",
+    certificate: (reason) => `Warning: ${reason}.`,
   },
 };

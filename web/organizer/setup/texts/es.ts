@@ -269,7 +269,8 @@ export const es: SetupTexts = {
       "Escanea el código QR o escribe la dirección en un navegador.",
       "Escribe tu nombre y pulsa Entrar.",
     ],
-mixed: "Algunos servidores usan HTTPS y otros no. Los navegadores no permiten que una página HTTPS contacte con un servidor HTTP, así que esos invitados no cambiarán de servidor automáticamente. Activa HTTPS en todos.",
-certificate: (reason) => `Aviso: ${reason}.`,
+    mixed:
+      "Algunos servidores usan HTTPS y otros no. Los navegadores no permiten que una página HTTPS contacte con un servidor HTTP, así que esos invitados no cambiarán de servidor automáticamente. Activa HTTPS en todos.",
+    certificate: (reason) => `Aviso: ${reason}.`,
   },
 };
