@@ -8,12 +8,13 @@ import {
   version,
 } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { WorkerMessageHandler } from "pdfjs-dist/legacy/build/pdf.worker.min.mjs";
+import { withBase } from "../base.ts";
 
 // Statements and figures are small enough to be drawn without a worker.
 Object.assign(globalThis, { pdfjsWorker: { WorkerMessageHandler } });
 
 /** Without these files, scans and text in CJK fonts that are not embedded would be blank. */
-const ASSETS = `/assets/pdfjs-${version}/`;
+const ASSETS = withBase(`/assets/pdfjs-${version}/`);
 /** A PDF unit is 1/72 inch, and a CSS pixel 1/96. */
 const CSS_UNITS = 96 / 72;
 /** Keeps a figure sharp when it is enlarged to the statement's width. */
