@@ -21,7 +21,7 @@ export function RulesView() {
         <Table caption={words.compiler} columns={[{ label: words.language }, { label: words.compiler }]}>
           {reply.languages.map(({ language, compiler }) => (
             <tr key={language}>
-              <td>{t().problems.resultssolved"Solved",partial"Partiallysolved",tried"Attempted",pending"Judging",none""},[language]}</td>
+              <td>{t().editor.languages[language]}</td>
               <td>{compiler !== null && <code>{compiler}</code>}</td>
             </tr>
           ))}
@@ -43,7 +43,7 @@ export function RulesView() {
                   ({ language }) =>
                     (timeFactors[language] ?? 1) !== 1 && (
                       <div key={language} class="muted small">
-                        {t().problems.resultssolved"Solved",partial"Partiallysolved",tried"Attempted",pending"Judging",none""},[language]} ×{timeFactors[language]}
+                        {t().editor.languages[language]} ×{timeFactors[language]}
                       </div>
                     ),
                 )}
