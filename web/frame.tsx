@@ -9,7 +9,17 @@ import { lazy } from "./parts/lazy.tsx";
 import { duration } from "./parts/time.tsx";
 import { route } from "./router.ts";
 import { unseen } from "./state/alerts.ts";
-import { clarifications, ended, hello, home, isArchived, isRestarting, life, nodeInfo, status } from "./state/contest.ts";
+import {
+  clarifications,
+  ended,
+  hello,
+  home,
+  isArchived,
+  isRestarting,
+  life,
+  nodeInfo,
+  status,
+} from "./state/contest.ts";
 import { guest } from "./state/guest.ts";
 import { stored } from "./state/settings.ts";
 import { clock } from "./state/time.ts";
