@@ -1,5 +1,5 @@
 /**
- * Where the time of a C++ compilation goes: clang from its paused run and the usual way, and the linker.
+ * Where the time of a C++ compilation goes: clang from its snapshot and the usual way, and the linker.
  *
  *   node bench/compile-stages.ts [rounds] [SOURCE …]
  *
@@ -16,7 +16,7 @@ const [rounds = "5", ...given] = process.argv.slice(2);
 const DEMO = path.join(import.meta.dirname, "..", "examples", "demo");
 const files =
   given.length > 0 ? given : globSync("*/submissions/*/*.cpp", { cwd: DEMO }).map((file) => path.join(DEMO, file));
-/** A source with this word is not given to the paused run. */
+/** A source with this word is not given to the snapshot. */
 const USUAL_WAY = Buffer.from("\n// __INCLUDE_LEVEL__\n");
 
 interface Spent {
@@ -58,7 +58,7 @@ async function compile(bytes: Uint8Array): Promise<Stages> {
 
 const least = (all: readonly Spent[]): Spent => all.reduce((a, b) => (b.ms < a.ms ? b : a));
 const rows = {
-  "clang, from the paused run": [] as Spent[],
+  "clang, from the snapshot": [] as Spent[],
   "clang, the usual way": [] as Spent[],
   linker: [] as Spent[],
 };
@@ -69,7 +69,7 @@ for (const file of files) {
     ahead.push(await compile(source));
     usual.push(await compile(Buffer.concat([source, USUAL_WAY])));
   }
-  rows["clang, from the paused run"].push(least(ahead.map(({ clang }) => clang)));
+  rows["clang, from the snapshot"].push(least(ahead.map(({ clang }) => clang)));
   rows["clang, the usual way"].push(least(usual.map(({ clang }) => clang)));
   rows.linker.push(least(ahead.map(({ linker }) => linker)));
 }
@@ -83,4 +83,4 @@ for (const [name, all] of Object.entries(rows)) {
   );
 }
 const [ahead = 0, usual = 0] = Object.values(rows).map((all) => median(all.map(({ ms }) => ms)));
-console.log(`paused run / usual way: ${(ahead / usual).toFixed(2)}`);
+console.log(`snapshot / usual way: ${(ahead / usual).toFixed(2)}`);

@@ -42,7 +42,7 @@ export async function pack(content: Uint8Array, level: number, tokens?: Uint8Arr
  * minutes, so the results are cached.
  */
 export async function packCompiler(folder: string, level: number): Promise<void> {
-  const precompiled = ["stdc++.pch", "paused-run"].map((name) => path.join(folder, name));
+  const precompiled = ["stdc++.pch", "snapshot"].map((name) => path.join(folder, name));
   const cache = new DiskCache(defaultCacheDirectory());
   const clang = path.dirname(fileURLToPath(import.meta.resolve("@yowasp/clang")));
   const files = [...precompiled, path.join(clang, "llvm.core.wasm"), path.join(clang, "llvm-resources.tar")];

@@ -132,7 +132,8 @@ async function packagesIn(
         "DIKAST_NO_FOLDER",
         `"${folder}" is neither a folder nor a zip archive of a problem package`,
       );
-    if (info?.isDirectory() !== true) throw new CommandError("DIKAST_NO_FOLDER", `there is no folder "${folder}"`);
+    if (info?.isDirectory() !== true)
+      throw new CommandError("DIKAST_NO_FOLDER", `the folder "${folder}" does not exist`);
     const isPackage = (await stat(join(folder, "problem.yaml")).catch(() => undefined))?.isFile() === true;
     if (isPackage) return [await readPackage(folder)];
     return (await readContest(folder)).problems.map((problem) => problem.package);

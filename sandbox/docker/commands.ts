@@ -27,8 +27,8 @@ export function runningWithLibrary(command: readonly string[]): readonly string[
 }
 
 /**
- * Runs in a writable directory with links to the program's files. The input file is a link to standard input. The output
- * is the output file if the program created it, and otherwise what the program printed.
+ * Runs in a writable directory with links to the program's files. The input file is a link to standard input. The
+ * output is the output file if the program created it, and otherwise what the program printed.
  */
 export function runningWithFileIo(command: readonly string[], files: FileIo, scratch: string): readonly string[] {
   const script = `input=$1 output=$2 program=$PWD; cd "$3" || exit; shift 3

@@ -2,19 +2,21 @@
 import type { Duplex } from "node:stream";
 import type Docker from "dockerode";
 import { SandboxError } from "../sandbox.ts";
-import { answered, LABEL, ownerLabel, type Patience } from "./engine-client.ts";
+import { answered, LABEL, ownerLabel, type Cancellation } from "./engine-client.ts";
 import { encodeMessage, MessageReader, OutputReader, type Part } from "./messages.ts";
 
-/** For the runner and what it holds of a test's input and output; programs are held to their own limit by the runner. */
+/**
+ * For the runner and what it holds of a test's input and output; programs are held to their own limit by the runner.
+ */
 const MEMORY_ROOM_MIB = 512;
 const PROCESSES_MAX = 256;
 const WORK_MIB = 256;
 const SCRATCH_MIB = 64;
 /** Length of one reply: two outputs, and what was written. */
 const REPLY_BYTES_MAX = 768 * 1024 * 1024;
-/** A busy engine takes seconds for a container, one that stands still never answers. */
-const PATIENCE_MS = 30_000;
-/** Somebody waits for what comes after a removal; the container ends with its connection anyway. */
+/** A busy engine takes seconds to create a container, and a stalled one never answers. */
+const TIMEOUT_MS = 30_000;
+/** A caller waits for the removal. The container ends with its connection anyway. */
 const REMOVE_MS_MAX = 10_000;
 
 export interface ContainerOptions {
@@ -23,7 +25,7 @@ export interface ContainerOptions {
   /** Which processors it may use, as Docker writes it (`2-3`); all if absent. */
   readonly cpuSet?: string | undefined;
   /** How long the engine may take for an answer; also how often a container at work is looked after. */
-  readonly patienceMs?: number | undefined;
+  readonly timeoutMs?: number | undefined;
 }
 
 function tmpfs(mode: string, sizeMiB: number, uid: number, exec: boolean): string {
@@ -35,32 +37,33 @@ const VALIDATOR = 10_002;
 
 /** Whatever the engine says about it. */
 async function remove(container: Docker.Container): Promise<void> {
-  const removing = (patience: Patience): Promise<unknown> => container.remove({ force: true, v: true, ...patience });
+  const removing = (cancellation: Cancellation): Promise<unknown> =>
+    container.remove({ force: true, v: true, ...cancellation });
   await answered(removing, REMOVE_MS_MAX).catch(() => undefined);
 }
 
 export class Container {
   readonly #container: Docker.Container;
   readonly #stream: Duplex;
-  readonly #patienceMs: number;
+  readonly #timeoutMs: number;
   readonly #reader = new MessageReader(REPLY_BYTES_MAX);
   #waiting:
     | { readonly resolve: (parts: readonly Buffer[]) => void; readonly reject: (error: unknown) => void }
     | undefined;
   #lost: SandboxError | undefined;
-  #lastWords = "";
+  #errorOutput = "";
   #removed: Promise<void> | undefined;
 
-  private constructor(container: Docker.Container, stream: Duplex, patienceMs: number) {
+  private constructor(container: Docker.Container, stream: Duplex, timeoutMs: number) {
     this.#container = container;
     this.#stream = stream;
-    this.#patienceMs = patienceMs;
+    this.#timeoutMs = timeoutMs;
   }
 
   /** @throws when the engine refuses, or does not answer. */
   static async start(docker: Docker, options: ContainerOptions): Promise<Container> {
     const memory = (options.memoryMiB + MEMORY_ROOM_MIB) * 1024 * 1024;
-    const patienceMs = options.patienceMs ?? PATIENCE_MS;
+    const timeoutMs = options.timeoutMs ?? TIMEOUT_MS;
     const wanted: Docker.ContainerCreateOptions = {
       Image: options.image,
       Labels: { [LABEL]: ownerLabel() },
@@ -101,13 +104,13 @@ export class Container {
       },
     };
     // One that comes after all is never started, and removed by the next process (`reapOrphans`).
-    const created = await answered((patience) => docker.createContainer({ ...wanted, ...patience }), patienceMs);
+    const created = await answered((cancellation) => docker.createContainer({ ...wanted, ...cancellation }), timeoutMs);
     let stream: Duplex | undefined;
     try {
-      stream = await answered((patience) => attach(docker, created.id, patience), patienceMs);
-      const container = new Container(created, stream, patienceMs);
+      stream = await answered((cancellation) => attach(docker, created.id, cancellation), timeoutMs);
+      const container = new Container(created, stream, timeoutMs);
       container.#listen();
-      await answered((patience) => created.start(patience), patienceMs);
+      await answered((cancellation) => created.start(cancellation), timeoutMs);
       return container;
     } catch (error) {
       await remove(created);
@@ -119,7 +122,7 @@ export class Container {
   #listen(): void {
     const outputs = new OutputReader((from, piece) => {
       if (from === "stdout") this.#onReply(piece);
-      else this.#lastWords = (this.#lastWords + piece.toString()).slice(-1_000);
+      else this.#errorOutput = (this.#errorOutput + piece.toString()).slice(-1_000);
     });
     this.#stream.on("data", (piece: Buffer) => {
       try {
@@ -128,7 +131,7 @@ export class Container {
         this.#fail(error instanceof Error ? error.message : String(error));
       }
     });
-    const gone = (): void => this.#fail(`a container ended: ${this.#lastWords.trim() || "killed"}`);
+    const gone = (): void => this.#fail(`a container ended: ${this.#errorOutput.trim() || "killed"}`);
     this.#stream.on("end", gone);
     this.#stream.on("close", gone);
     this.#stream.on("error", gone);
@@ -152,13 +155,13 @@ export class Container {
     this.#waiting = undefined;
   }
 
-  /** One job at a time. @throws SandboxError when the container is gone, or its engine stands still. */
+  /** Sends one job at a time. @throws SandboxError if the container is gone or its engine has stalled. */
   async ask(parts: readonly Part[]): Promise<readonly Buffer[]> {
     if (this.#lost !== undefined) throw this.#lost;
     const { promise, resolve, reject } = Promise.withResolvers<readonly Buffer[]>();
     this.#waiting = { resolve, reject };
     this.#stream.write(encodeMessage(parts));
-    const looking = setInterval(() => void this.#look(), this.#patienceMs);
+    const looking = setInterval(() => void this.#look(), this.#timeoutMs);
     try {
       return await promise;
     } finally {
@@ -169,7 +172,7 @@ export class Container {
   /** The runner holds jobs to their limits, however long; whether there still is one, the engine knows. */
   async #look(): Promise<void> {
     try {
-      await answered((patience) => this.#container.inspect(patience), this.#patienceMs);
+      await answered((cancellation) => this.#container.inspect(cancellation), this.#timeoutMs);
     } catch (error) {
       this.#fail(error instanceof Error ? error.message : String(error));
     }
@@ -179,7 +182,7 @@ export class Container {
   async setMemory(memoryMiB: number): Promise<void> {
     const memory = (memoryMiB + MEMORY_ROOM_MIB) * 1024 * 1024;
     const limits = { Memory: memory, MemorySwap: memory };
-    await answered((patience) => this.#container.update({ ...limits, ...patience }), this.#patienceMs);
+    await answered((cancellation) => this.#container.update({ ...limits, ...cancellation }), this.#timeoutMs);
   }
 
   get usable(): boolean {
@@ -199,10 +202,10 @@ export class Container {
 }
 
 /**
- * dockerode's own `attach` also sends its options as the request's body. Docker discards that body, but Podman passes it
- * to the container's standard input. This request has an empty body, like the one of Docker's own client.
+ * dockerode's own `attach` also sends its options as the request's body. Docker discards that body, but Podman passes
+ * it to the container's standard input. This request has an empty body, like the one of Docker's own client.
  */
-async function attach(docker: Docker, id: string, { abortSignal }: Patience): Promise<Duplex> {
+async function attach(docker: Docker, id: string, { abortSignal }: Cancellation): Promise<Duplex> {
   const request = {
     path: `/containers/${id}/attach?`,
     method: "POST",

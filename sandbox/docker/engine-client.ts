@@ -9,7 +9,7 @@ import { SandboxError } from "../sandbox.ts";
 import { isNativeLanguage } from "./languages.ts";
 
 export interface Image {
-  /** Of its content: the same on every engine that the image was copied to. */
+  /** The hash of its content, which is the same on every engine that the image was copied to. */
   readonly id: string;
   readonly languages: readonly Language[];
 }
@@ -31,9 +31,9 @@ export async function connectEngine(): Promise<Docker> {
     // Large, and most processes never need it.
     const { default: Engine } = await import("dockerode");
     const docker = new Engine();
-    await answered(async (patience) => {
+    await answered(async (cancellation) => {
       // Its types do not know that it takes them.
-      await (docker.ping as (options: Patience) => Promise<unknown>).call(docker, patience);
+      await (docker.ping as (options: Cancellation) => Promise<unknown>).call(docker, cancellation);
     });
     return docker;
   } catch (cause) {
@@ -46,16 +46,16 @@ export async function connectEngine(): Promise<Docker> {
   }
 }
 
-export interface Patience {
+export interface Cancellation {
   readonly abortSignal: AbortSignal;
 }
 
 /**
- * Where the client takes the signal, a question that is given up leaves no connection behind. The signal is spent with the answer: it
- * would end an attached stream later.
+ * Where the client takes the signal, a question that is given up leaves no connection behind. The signal is spent with
+ * the answer: it would end an attached stream later.
  * @throws what `ask` throws, and when the engine says nothing for `msMax`
  */
-export async function answered<T>(ask: (options: Patience) => Promise<T>, msMax = ANSWER_MS_MAX): Promise<T> {
+export async function answered<T>(ask: (options: Cancellation) => Promise<T>, msMax = ANSWER_MS_MAX): Promise<T> {
   const controller = new AbortController();
   const { promise, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(() => {
@@ -90,8 +90,8 @@ export async function findImage(docker: Docker, name: string): Promise<Image> {
 }
 
 /**
- * Containers of this machine's processes that are no more. (They end with their judge's connection; this is for an engine that missed it.)
- * Several machines may share an engine: process numbers say nothing of the others.
+ * Containers of this machine's processes that are no more. (They end with their judge's connection; this is for an
+ * engine that missed it.) Several machines may share an engine: process numbers say nothing of the others.
  */
 export async function reapOrphans(docker: Docker): Promise<void> {
   const found = await answered((options) =>

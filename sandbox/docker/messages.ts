@@ -86,14 +86,14 @@ const HEAD_BYTES = 8;
 const OUTPUTS = ["stdin", "stdout", "stderr"] as const;
 
 /**
- * Parts the outputs of an attached container. (The engine client's own way calls itself for each frame: a few thousand small ones in one
- * piece, as a program with many files makes them, exhaust the stack and end the process.)
+ * Parts the outputs of an attached container. (The engine client's own way calls itself for each frame: a few thousand
+ * small ones in one piece, as a program with many files makes them, exhaust the stack and end the process.)
  */
 export class OutputReader {
   readonly #take: (from: (typeof OUTPUTS)[number], piece: Buffer) => void;
   readonly #head = Buffer.alloc(HEAD_BYTES);
   #headLength = 0;
-  /** Of the frame under way. */
+  /** Bytes left in the current frame. */
   #left = 0;
 
   constructor(take: (from: (typeof OUTPUTS)[number], piece: Buffer) => void) {

@@ -3,7 +3,7 @@ import type Docker from "dockerode";
 import { setTimeout as delay } from "node:timers/promises";
 import { Container, type ContainerOptions } from "./container.ts";
 
-/** An engine that is started anew, as for an update, is away for seconds; those who ask meanwhile would use up a submission's tries. */
+/** A restarting engine is away for a few seconds. Failing during that time would use up a submission's attempts. */
 const AWAY_MS_MAX = 30_000;
 const AGAIN_MS = 500;
 
@@ -33,7 +33,7 @@ export class Pool {
       await container.setMemory(memoryMiB);
       return container;
     } catch (error) {
-      // Nobody else would remove it.
+      // No other code would remove this container.
       await this.give(container);
       throw error;
     }
@@ -78,7 +78,7 @@ export class Pool {
   }
 }
 
-/** Nobody listens at the engine's address, or it hung up. */
+/** Whether the engine refused or dropped the connection. */
 function isAway(error: unknown): boolean {
   return ["ECONNREFUSED", "ENOENT", "ECONNRESET", "EPIPE"].includes((error as NodeJS.ErrnoException).code ?? "");
 }

@@ -214,7 +214,9 @@ function specification({ uid, limits, command, files, filesMax, stdin }: Specifi
   ];
 }
 
-/** A program that is given files is the package's own: another user, so that a submission beside it sees none of them. */
+/**
+ * A program that is given files is the package's own: another user, so that a submission beside it sees none of them.
+ */
 function programSpecification(program: NativeProgram, input: RunInput, limits: RunLimits): readonly Part[] {
   const validator = input.files !== undefined || input.writableDirectory !== undefined;
   let command = NATIVE_LANGUAGES[program.language].run(program.main, Math.ceil(limits.memoryBytesMax / MIB));

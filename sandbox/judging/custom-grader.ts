@@ -1,6 +1,6 @@
 /**
- * Graders of packages (legacy format, "Graders"): a program that reads a line `VERDICT SCORE` for each test or group below, gets
- * `grader_flags` as arguments, and writes one such line for the group itself.
+ * Graders of packages (legacy format, "Graders"): a program that reads a line `VERDICT SCORE` for each test or group
+ * below, gets `grader_flags` as arguments, and writes one such line for the group itself.
  */
 import type { Problem } from "../../src/model/problem.ts";
 import type { Verdict } from "../../src/model/verdict.ts";

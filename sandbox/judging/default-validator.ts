@@ -1,6 +1,7 @@
 /**
- * The default output validator of the Kattis/ICPC formats (formats legacy and 2025-09, "Default output validator specification"), after
- * the reference `default_validator.cc` of problemtools: both files are split into tokens at white space and compared one by one.
+ * The default output validator of the Kattis/ICPC formats (formats legacy and 2025-09, "Default output validator
+ * specification"), after the reference `default_validator.cc` of problemtools: both files are split into tokens at
+ * white space and compared one by one.
  *
  * Where the reference works on C strings, this works on bytes: a NUL is a character like any other.
  */
@@ -9,7 +10,10 @@ import { isSpace, parseFloatToken } from "./tokens.ts";
 export interface ComparisonRules {
   readonly caseSensitive: boolean;
   readonly spaceChangeSensitive: boolean;
-  /** −1 = not set. With either tolerance set, tokens of the answer that are floating-point numbers are compared as numbers. */
+  /**
+   * −1 = not set. With either tolerance set, tokens of the answer that are floating-point numbers are compared as
+   * numbers.
+   */
   readonly floatAbsoluteTolerance: number;
   readonly floatRelativeTolerance: number;
 }
@@ -39,7 +43,10 @@ export function parseComparisonRules(args: readonly string[]): ComparisonRules |
   return { caseSensitive, spaceChangeSensitive, floatAbsoluteTolerance, floatRelativeTolerance };
 }
 
-/** Compares a program's output with the answer file. Time and memory linear in their length; nothing is copied but tokens for messages. */
+/**
+ * Compares a program's output with the answer file. Time and memory linear in their length; nothing is copied but
+ * tokens for messages.
+ */
 export function compareOutput(output: Uint8Array, answer: Uint8Array, rules: ComparisonRules): Comparison {
   if (Buffer.compare(output, answer) === 0) return { accepted: true };
   return new Comparer(output, answer, rules).run();
@@ -74,7 +81,9 @@ class Comparer {
       if (this.#answerAt === answer.length) break;
       const answerEnd = tokenEnd(answer, this.#answerAt);
       if (this.#outputAt === output.length) {
-        return this.#wrong(`the output ends where the answer goes on with ${shown(answer, this.#answerAt, answerEnd)}`);
+        return this.#wrong(
+          `the output ends where the answer continues with ${shown(answer, this.#answerAt, answerEnd)}`,
+        );
       }
       const outputEnd = tokenEnd(output, this.#outputAt);
       const tokenFault = this.#compareToken(outputEnd, answerEnd);
@@ -84,7 +93,7 @@ class Comparer {
     }
     if (this.#outputAt === output.length) return { accepted: true };
     const end = tokenEnd(output, this.#outputAt);
-    return this.#wrong(`the answer ends where the output goes on with ${shown(output, this.#outputAt, end)}`);
+    return this.#wrong(`the answer ends where the output continues with ${shown(output, this.#outputAt, end)}`);
   }
 
   /** White space of both files up to their next tokens; where it matters, byte for byte. */
@@ -136,7 +145,7 @@ class Comparer {
   #numberAt(bytes: Uint8Array, start: number, end: number): number | undefined {
     if (end - start > NUMBER_LENGTH_MAX) return undefined;
     const first = bytes[start] as number;
-    // A digit, a sign or a point; everything else is no number, without making a string of it.
+    // A number starts with a digit, a sign or a point. Checking that first avoids making a string.
     if (!((first >= 0x30 && first <= 0x39) || first === 0x2b || first === 0x2d || first === 0x2e)) return undefined;
     return parseFloatToken(latin1(bytes, start, end));
   }

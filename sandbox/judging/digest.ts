@@ -3,18 +3,22 @@ import { createHash } from "node:crypto";
 import type { JudgeResult } from "../../src/model/verdict.ts";
 
 /**
- * Part of judge profiles: raised whenever the same package and submission may get another result, so that nodes that would disagree do not
- * judge together.
+ * Part of judge profiles: raised whenever the same package and submission may get another result, so that nodes that
+ * would disagree do not judge together.
  */
 export const JUDGING_VERSION = 4;
 
-/** `exact`: everything, in a deterministic sandbox; `verdicts`: verdicts and points only, where time and memory are measured. */
+/**
+ * `exact`: everything, in a deterministic sandbox; `verdicts`: verdicts and points only, where time and memory are
+ * measured.
+ */
 export type DigestFields = "exact" | "verdicts";
 
 /**
- * SHA-256 over ASCII lines: `dikast/result/1 <fields>`, `<verdict> <scoreMicros>` (followed by the points of the groups where there are such), then for each test in judging order
- * `<id> <verdict> <cost> <memoryBytes> <scoreMicros or ->` (`exact`) or `<id> <verdict> <scoreMicros or ->`. Every line ends with
- * \n; ids hold neither spaces nor line ends (`JSON.stringify` makes sure of it), numbers are decimal.
+ * SHA-256 over ASCII lines: `dikast/result/1 <fields>`, `<verdict> <scoreMicros>` (followed by the points of the groups
+ * where there are such), then for each test in judging order `<id> <verdict> <cost> <memoryBytes> <scoreMicros or ->`
+ * (`exact`) or `<id> <verdict> <scoreMicros or ->`. Every line ends with \n; ids hold neither spaces nor line ends
+ * (`JSON.stringify` makes sure of it), numbers are decimal.
  */
 export function resultDigest(
   result: Pick<JudgeResult, "verdict" | "scoreMicros" | "groupScoresMicros" | "tests">,

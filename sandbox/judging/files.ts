@@ -19,7 +19,7 @@ export async function readPackageFile(packageDirectory: string, name: string): P
     name.includes("\0") ||
     parts.some((part) => part === "" || part === "." || part === "..")
   ) {
-    throw new JudgeError(`"${name}" is no file name inside a package`);
+    throw new JudgeError(`"${name}" is not a valid file name inside a package`);
   }
   const path = join(packageDirectory, ...parts);
   try {
@@ -29,7 +29,7 @@ export async function readPackageFile(packageDirectory: string, name: string): P
     try {
       const info = await handle.stat();
       if (!info.isFile() || info.size > FILE_BYTES_MAX)
-        throw new JudgeError(`"${name}" is no file of at most ${FILE_BYTES_MAX} bytes`);
+        throw new JudgeError(`"${name}" is not a file of at most ${FILE_BYTES_MAX} bytes`);
       return new Uint8Array(await handle.readFile());
     } finally {
       await handle.close();
@@ -40,7 +40,7 @@ export async function readPackageFile(packageDirectory: string, name: string): P
   }
 }
 
-/** Undefined for what is no small regular file. @throws as `openSync` does. */
+/** Undefined unless it is a small regular file. @throws as `openSync` does. */
 function readSmall(path: string): Uint8Array | undefined {
   const fd = openSync(path, "r");
   try {

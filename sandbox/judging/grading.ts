@@ -19,8 +19,8 @@ export function firstError(verdicts: readonly Verdict[]): Verdict {
 }
 
 /**
- * The default grader (legacy format, "Default Grader Specification"). `children`: what was judged, in order; none = accepted with 0
- * points. A judge error among them always stands.
+ * The default grader (legacy format, "Default Grader Specification"). `children`: what was judged, in order; none =
+ * accepted with 0 points. A judge error among them always stands.
  */
 export function gradeGroup(children: readonly GradedNode[], scoring: GraderScoring): GradedNode {
   if (children.length === 0) return { verdict: "AC", scoreMicros: 0 };
@@ -55,14 +55,17 @@ function aggregate(scores: readonly number[], mode: GraderScoring["score"]): num
   }
 }
 
-/** In 2025-09 points stand whatever the verdict; in the legacy format "a submission that is accepted is additionally given a score". */
+/**
+ * In 2025-09 points stand whatever the verdict; in the legacy format "a submission that is accepted is additionally
+ * given a score".
+ */
 export function scoresUnaccepted(root: TestGroup): boolean {
   return root.children.some((child) => child.type === "group" && child.group.scoring.type === "points");
 }
 
 /**
- * Points of the groups whose points are added up, in their order: those of `secret`, and `sample` where it counts. None unless there are
- * several and they make `totalMicros`.
+ * Points of the groups whose points are added up, in their order: those of `secret`, and `sample` where it counts. None
+ * unless there are several and they make `totalMicros`.
  */
 export function addedGroups(
   root: TestGroup,
@@ -80,7 +83,7 @@ function childGroupsOrSelf(group: TestGroup): readonly TestGroup[] {
   return below.length === 0 ? [group] : below;
 }
 
-/** Empty where points are not simply added, or tests lie beside groups. */
+/** Empty if points are not simply added, or if the group mixes tests and subgroups. */
 function summands({ scoring, children }: TestGroup): readonly TestGroup[] {
   const groups = children.flatMap((child) => (child.type === "group" ? [child.group] : []));
   if (groups.length < children.length || (scoring.type === "points" && scoring.aggregation !== "sum")) return [];
@@ -105,8 +108,8 @@ export interface PointsTest {
 }
 
 /**
- * The most a test of a group can give (format 2025-09, "Scoring problems"): the group's maximum where the least counts, an even
- * share where they add up. Not rounded.
+ * The most a test of a group can give (format 2025-09, "Scoring problems"): the group's maximum where the least counts,
+ * an even share where they add up. Not rounded.
  */
 export function testMaximumMicros(group: PointsScoring, testCount: number): number | "unbounded" {
   if (group.maxScoreMicros === "unbounded") return "unbounded";
@@ -145,8 +148,8 @@ function exactTestPoints(group: PointsScoring, testCount: number, test: PointsTe
 }
 
 /**
- * Points of a group of tests (format 2025-09, "Scoring test data groups"). `tests`: those that ran; `testCount`: all it has, so tests that
- * were left out after a failure count as failed.
+ * Points of a group of tests (format 2025-09, "Scoring test data groups"). `tests`: those that ran; `testCount`: all it
+ * has, so tests that were left out after a failure count as failed.
  */
 export function groupPointsMicros(group: PointsScoring, testCount: number, tests: readonly PointsTest[]): number {
   const complete = tests.length === testCount;

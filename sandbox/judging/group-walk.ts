@@ -32,7 +32,7 @@ export class GroupWalk {
   readonly #passed = new Set<string>();
   readonly #points = new Map<string, number>();
 
-  /** `everyTest`: 2025-09 groups go on behind a failure that has decided them. */
+  /** With `everyTest`, groups of format 2025-09 continue after a failure that has decided them. */
   constructor(problem: Problem, run: RunOne, customGrade: CustomGrader, everyTest = false) {
     this.#everyTest = everyTest;
     this.#problem = problem;
@@ -100,7 +100,10 @@ export class GroupWalk {
     return { verdict, scoreMicros: byDefault };
   }
 
-  /** `sample` and `secret` of a scoring problem. The verdict is AC only where every test was accepted; the points stand either way. */
+  /**
+   * `sample` and `secret` of a scoring problem. The verdict is AC only where every test was accepted; the points stand
+   * either way.
+   */
   async #gradePointsRoot(root: TestGroup): Promise<GradedNode> {
     const children: GradedNode[] = [];
     let scoreMicros = 0;
@@ -139,7 +142,10 @@ export class GroupWalk {
     return { verdict, scoreMicros: combinedPointsMicros(scoring, points, verdict === "AC") };
   }
 
-  /** Where one failure makes the group worth nothing, the rest is not run; samples all are, because people want to see them. */
+  /**
+   * Where one failure makes the group worth nothing, the rest is not run; samples all are, because people want to see
+   * them.
+   */
   async #gradePointsTests(group: TestGroup, scoring: PointsScoring): Promise<GradedNode> {
     const tests = testsOf(group);
     const ran: PointsTest[] = [];

@@ -23,8 +23,9 @@ import { TestRecorder, type TestOutcome } from "./report.ts";
 import { prepareValidator, runTest } from "./validation.ts";
 
 /**
- * Judges `task` with the programs and runner of `engine`. Verdict JE stands for "this judge could not decide"; the reason is in
- * `compileLog`. Pass-fail problems stop at the first failed test; scoring problems run what their groups need.
+ * Judges `task` with the programs and runner of `engine`. Verdict JE stands for "this judge could not decide"; the
+ * reason is in `compileLog`. Pass-fail problems stop at the first failed test; scoring problems run what their groups
+ * need.
  * @throws the signal's reason when cancelled; nothing else.
  */
 export async function judge(task: JudgeTask, engine: JudgeEngine, options: JudgeOptions = {}): Promise<JudgeResult> {
@@ -66,7 +67,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
   const validator = await prepareValidator(problem, task.packageDirectory, engine, options.signal);
   const root = rootOf(task);
   const total = testsOf(root).length;
-  // Somebody waits and sees that it has been compiled.
+  // The waiting user sees that compilation has finished.
   if (options.onTest !== undefined) options.onProgress?.({ done: 0, total });
   const results: TestResult[] = [];
   const limits = runLimits(task, engine);

@@ -19,7 +19,9 @@ function includedNames(text: string): string[] {
   return Array.from(text.matchAll(INCLUDE), ([, name = ""]) => name);
 }
 
-/** The names of files that another file includes. A grader may include the submission, which is then not compiled alone. */
+/**
+ * The names of files that another file includes. A grader may include the submission, which is then not compiled alone.
+ */
 export function includedByOthers(sources: readonly SourceFile[]): ReadonlySet<string> {
   return new Set(
     sources.flatMap(({ name, bytes }) =>
@@ -28,7 +30,9 @@ export function includedByOthers(sources: readonly SourceFile[]): ReadonlySet<st
   );
 }
 
-/** The sources, followed by the library files that they may use. A program that uses none compiles as without a library. */
+/**
+ * The sources, followed by the library files that they may use. A program that uses none compiles as without a library.
+ */
 export function withLibrary(
   language: Language,
   sources: readonly SourceFile[],

@@ -20,8 +20,8 @@ export function measuringTask(task: JudgeTask): JudgeTask {
 }
 
 /**
- * Judges each task without a time limit and returns the slowest test of those that were accepted, in virtual milliseconds;
- * undefined if none was. Each time is divided by the time factor of its language.
+ * Judges each task without a time limit and returns the slowest test of those that were accepted, in virtual
+ * milliseconds; undefined if none was. Each time is divided by the time factor of its language.
  * @throws the signal's reason when cancelled.
  */
 export async function slowestAcceptedMs(

@@ -9,8 +9,9 @@ const DECIMAL = /^[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$/;
 const HEXADECIMAL = /^([+-]?)0[xX]([0-9a-fA-F]*)\.?([0-9a-fA-F]*)(?:[pP]([+-]?[0-9]+))?$/;
 
 /**
- * The whole token as a floating-point number, or undefined. The grammar is the format's ("General requirements") and, as the
- * reference reads with `scanf("%lf")`, C's hexadecimal one. Infinities and NaN are no numbers, nor is what overflows.
+ * The whole token as a floating-point number, or undefined. The grammar is the format's ("General requirements") and,
+ * as the reference reads with `scanf("%lf")`, C's hexadecimal one. Infinities and NaN are no numbers, nor is what
+ * overflows.
  */
 export function parseFloatToken(token: string): number | undefined {
   if (DECIMAL.test(token)) return finite(Number(token));

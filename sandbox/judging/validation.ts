@@ -24,7 +24,9 @@ const ANSWER_PATH = "/judge/test.ans";
 const FEEDBACK_DIRECTORY = "/feedback/";
 /** What a multi-pass validator writes to have the submission run once more. */
 const NEXT_PASS = `${FEEDBACK_DIRECTORY}nextpass.in`;
-/** Where a submission runs, by how it was built. A container keeps its files from one test to the next, so it gets none. */
+/**
+ * Where a submission runs, by how it was built. A container keeps its files from one test to the next, so it gets none.
+ */
 export const WORKING_DIRECTORIES: Readonly<Record<Program["type"], string | undefined>> = {
   wasi: "/",
   python: "/program/",
@@ -75,7 +77,7 @@ export interface TestRun {
   readonly fileWriting: boolean;
   readonly fileIo?: FileIo | undefined;
   readonly recorder?: TestRecorder | undefined;
-  /** In the place of the test's files; there is no answer to it. */
+  /** A custom input that replaces the test's files. It has no expected answer. */
   readonly ownInput?: Uint8Array | undefined;
 }
 
@@ -85,10 +87,10 @@ interface PassOutcome extends TestOutcome {
 }
 
 /**
- * Runs the submission on one test and judges what it did. The first limit that was hit decides; a program that ended well is
- * judged by its output. In a multi-pass problem (format 2025-09, "Multi-pass Validation") an accepted pass whose validator wrote
- * `nextpass.in` is followed by one with that input; everything else in the feedback directory stays. Cost and memory are those of
- * the most expensive pass: limits hold for each.
+ * Runs the submission on one test and judges what it did. The first limit that was hit decides; a program that ended
+ * well is judged by its output. In a multi-pass problem (format 2025-09, "Multi-pass Validation") an accepted pass
+ * whose validator wrote `nextpass.in` is followed by one with that input; everything else in the feedback directory
+ * stays. Cost and memory are those of the most expensive pass: limits hold for each.
  * @throws JudgeError if the judge, the validator or this machine failed.
  */
 export async function runTest(run: TestRun, validator: PreparedValidator, engine: JudgeEngine): Promise<TestOutcome> {
@@ -188,7 +190,7 @@ function measured({ cost, memoryBytes, missedFile }: RunOutcome, judged: Judged)
   return { ...judged, cost, memoryBytes, ...(needsHint ? { missedFile } : {}) };
 }
 
-/** A limit was hit, or the program failed by itself. */
+/** The program hit a limit or failed. */
 function stopped(outcome: RunOutcome, verdict: Verdict): TestOutcome {
   const message = statusMessage(outcome.status);
   return measured(outcome, { verdict, score: NO_SCORE, message, remark: message });
@@ -272,8 +274,8 @@ function judgeValidator(outcome: ValidatorOutcome): Judged {
 
 /**
  * After problemtools: an interactor that rejected before the submission ended has the last word; else what the
- * submission ran into comes first; else the interactor decides. An interactor that broke because the submission was gone
- * is the submission's fault.
+ * submission ran into comes first; else the interactor decides. An interactor that broke because the submission was
+ * gone is the submission's fault.
  */
 function judgeInteraction(outcome: InteractionOutcome): TestOutcome {
   const { submission, interactor, endedFirst } = outcome;
@@ -294,7 +296,7 @@ function feedback(outcome: ValidatorOutcome, name: string): Uint8Array {
   return outcome.writtenFiles[FEEDBACK_DIRECTORY + name] ?? new Uint8Array();
 }
 
-/** @throws JudgeError if the file is no number that may be a score. */
+/** @throws JudgeError if the file does not contain a valid score. */
 function readScore(outcome: ValidatorOutcome): TestScore {
   const score = outcome.writtenFiles[`${FEEDBACK_DIRECTORY}score.txt`];
   const multiplier = outcome.writtenFiles[`${FEEDBACK_DIRECTORY}score_multiplier.txt`];

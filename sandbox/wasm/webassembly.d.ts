@@ -1,4 +1,7 @@
-/** The part of the WebAssembly JavaScript interface that the sandbox uses; TypeScript has it in its browser libraries only. */
+/**
+ * The part of the WebAssembly JavaScript interface that the sandbox uses; TypeScript has it in its browser libraries
+ * only.
+ */
 declare namespace WebAssembly {
   type ExportKind = "function" | "global" | "memory" | "table" | "tag";
   type ValueType = "i32" | "i64" | "f32" | "f64" | "v128" | "externref" | "anyfunc";

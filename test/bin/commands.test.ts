@@ -135,7 +135,7 @@ test("dikast demo and sage: a folder without a problem, a damaged package, no fo
     path.join(directory, "data"),
   );
   assert.equal(missing.code, 1);
-  assert.match(missing.stderr, /there is no folder/);
+  assert.match(missing.stderr, /does not exist/);
 });
 
 test("dikast join: the data directory is in use: exit code 1, the process is named", async (context) => {

@@ -36,7 +36,8 @@ export async function openSandbox(kind: SandboxKind): Promise<Sandbox> {
 }
 
 /**
- * Opens a sandbox, runs `use`, closes it whatever happens; Ctrl-C cancels at once. What `use` returns becomes the exit code.
+ * Opens a sandbox, runs `use`, closes it whatever happens; Ctrl-C cancels at once. What `use` returns becomes the exit
+ * code.
  * @throws whatever `use` throws; `DIKAST_INTERRUPTED` when cancelled.
  */
 export async function withSandbox(

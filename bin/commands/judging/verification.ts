@@ -56,8 +56,8 @@ export interface Outcome {
 }
 
 /**
- * The package with a time limit: its own, or measured as the format prescribes (slowest accepted × multiplier, rounded up), or the
- * default where nothing can be measured.
+ * The package with a time limit: its own, or measured as the format prescribes (slowest accepted × multiplier, rounded
+ * up), or the default where nothing can be measured.
  */
 export async function settleTimeLimit(
   found: ProblemPackage,
@@ -85,7 +85,10 @@ export async function settleTimeLimit(
   return { package: { ...found, problem }, timeMs, timeLimitSource: "measured", slowestAcceptedMs: slowestMs };
 }
 
-/** Newer formats: every submission that must not be too slow bounds the limit, right or wrong, by the tests that its rule is about. */
+/**
+ * Newer formats: every submission that must not be too slow bounds the limit, right or wrong, by the tests that its
+ * rule is about.
+ */
 async function lowerBoundMs(
   found: ProblemPackage,
   bounding: readonly PackageSubmission[],
@@ -108,8 +111,8 @@ async function lowerBoundMs(
 }
 
 /**
- * What the package's multipliers demand of the limit and do not get (format 2025-09, "Problem timing"), for people. `outcomes`: of all submissions,
- * judged by this limit.
+ * What the package's multipliers demand of the limit and do not get (format 2025-09, "Problem timing"), for people.
+ * `outcomes`: of all submissions, judged by this limit.
  */
 export async function timeLimitComplaints(
   { package: found, timeMs, timeLimitSource }: SettledPackage,
@@ -150,8 +153,8 @@ export async function timeLimitComplaints(
 }
 
 /**
- * A contest whose problems all have a time limit: those that state none are measured, one after the other. `onMeasuring` is told
- * before each.
+ * A contest whose problems all have a time limit: those that state none are measured, one after the other.
+ * `onMeasuring` is told before each.
  */
 export async function settleContest(
   contest: Contest,

@@ -1,6 +1,6 @@
 /**
- * A module that the meter refuses: damaged, or using what must not run here (threads, relaxed SIMD, …). Whoever made
- * the module is at fault; `message` is for people and names the reason.
+ * A module that the meter refuses, because it is damaged or uses a forbidden feature such as threads or relaxed SIMD.
+ * The module's author is at fault, and `message` names the reason.
  */
 export class MeterError extends Error {
   override readonly name = "MeterError";

@@ -41,8 +41,8 @@ const TOO_LARGE = /error: array is too large/g;
 const IR_BYTES_MAX = 64 * 1024 * 1024;
 
 /**
- * Objects hold static arrays byte by byte, and the compiler needs as much memory for them. Where it fails for that, the program
- * is one that needs more memory than there is.
+ * Objects hold static arrays byte by byte, and the compiler needs as much memory for them. Where it fails for that, the
+ * program is one that needs more memory than there is.
  */
 function programWithoutRoom(
   session: Session,

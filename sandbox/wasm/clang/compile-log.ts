@@ -45,7 +45,8 @@ const PLACE = /^([^\s:][^\n:]*):(\d+):\d+(?=: )/;
 const EXCERPT = /^ *\d* \|/;
 
 /**
- * Warnings of a source that was compiled in another wording: where its line is not the contestant's, neither the column nor the excerpt is.
+ * Warnings of a source that was compiled in another wording: where its line is not the contestant's, neither the column
+ * nor the excerpt is.
  *
  * @param source as the contestant wrote it, and `compiled` as it was compiled; both have the same lines.
  */
@@ -101,8 +102,9 @@ const DIAGNOSTIC = /^(\S[^\n]*?):\d+:\d+: (fatal error|error|warning|note): ([^\
 const OF_THE_TREE = /^\/usr\//;
 
 /**
- * Whether some error is about a name that the source and a header both declare: it says so, and it or one of its notes is in a
- * header. What candidates of an overload are declined for (`deduced conflicting types`) is in notes, and no clash.
+ * Whether some error is about a name that the source and a header both declare: it says so, and it or one of its notes
+ * is in a header. What candidates of an overload are declined for (`deduced conflicting types`) is in notes, and no
+ * clash.
  */
 export function maybeClash(raw: Uint8Array): boolean {
   let error = "";

@@ -50,9 +50,11 @@ interface FunctionPatch {
 }
 
 const PATCHES: readonly FunctionPatch[] = [
-  // ArrayExprEvaluator::VisitCXXConstructExpr. The removed shortcut for trivial constructors copies whole rows for free.
+  // ArrayExprEvaluator::VisitCXXConstructExpr. The removed shortcut for trivial constructors copies whole rows for
+  // free.
   { body: 38_716_973, replaced: [0x76, 0x76], code: chargeElements(304), removed: [0x3fb, 0x44c] },
-  // ArrayExprEvaluator::VisitCXXParenListOrInitListExpr, where `= {}` constructs every element. Debug output is removed.
+  // ArrayExprEvaluator::VisitCXXParenListOrInitListExpr, where `= {}` constructs every element. Debug output is
+  // removed.
   {
     body: 38_725_563,
     replaced: [0x109, 0x10b],

@@ -1,9 +1,10 @@
 /**
- * Where the compiler's module can take long without calling any of its functions: headers of loops, and instructions that
- * move as much memory as they are told. And what of its functions matters: those that neither loop nor call take no time to
- * speak of and are not counted; a loop whose every round begins with a call of any other needs no count of its own; where
- * functions can call themselves without end, their depth is counted, or whether there is still room on the module's own stack:
- * not every function writes to what it takes there. And where it asks how large its memory is, or for more of it.
+ * Where the compiler's module can take long without calling any of its functions: headers of loops, and instructions
+ * that move as much memory as they are told. And what of its functions matters: those that neither loop nor call take
+ * no time to speak of and are not counted; a loop whose every round begins with a call of any other needs no count of
+ * its own; where functions can call themselves without end, their depth is counted, or whether there is still room on
+ * the module's own stack: not every function writes to what it takes there. And where it asks how large its memory is,
+ * or for more of it.
  */
 import { leb } from "../binary/module.ts";
 import { Reader } from "../binary/reader.ts";

@@ -22,7 +22,10 @@ export interface DirectoryNode {
 
 export type Node = FileNode | DirectoryNode;
 
-/** Inodes identify files to clang (`#pragma once`, headers by identity): unique within one tree, the same in every process. */
+/**
+ * Inodes identify files to clang (`#pragma once`, headers by identity): unique within one tree, the same in every
+ * process.
+ */
 let nextSharedInode = 2;
 /** First inode of files made during one run; far above the shared ones. */
 const FIRST_PRIVATE_INODE = 0x1000_0000;

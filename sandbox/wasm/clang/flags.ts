@@ -2,8 +2,8 @@
 import { LIBRARY_FOLDER } from "../../judging/libraries.ts";
 
 /**
- * The stack takes the lowest part of the linear memory, so that an overflow traps instead of running into data. Only touched pages take
- * memory of the host. A program's memory use counts from here up, plus the stack it touched.
+ * The stack takes the lowest part of the linear memory, so that an overflow traps instead of running into data. Only
+ * touched pages take memory of the host. A program's memory use counts from here up, plus the stack it touched.
  */
 export const STACK_BYTES = 256 * 1024 * 1024;
 
@@ -31,9 +31,9 @@ const OPTIMIZE = [
 ];
 
 /**
- * A loop without end is one that does not end: TLE. By the letter of C++ the compiler may take it for impossible, and then what
- * happens is anything; g++ makes no such use of the letter. Nor does it reckon where a loop that only searches would end: one that must
- * be too slow, is.
+ * A loop without end is one that does not end: TLE. By the letter of C++ the compiler may take it for impossible, and
+ * then what happens is anything; g++ makes no such use of the letter. Nor does it reckon where a loop that only
+ * searches would end: one that must be too slow, is.
  */
 const LOOPS = words("-fno-finite-loops -mllvm -replexitval=unusedindvarinloop");
 
@@ -88,13 +88,18 @@ const OLD_C = ["implicit-function-declaration", "implicit-int", "int-conversion"
 );
 
 /**
- * Steps of evaluation at compile time. Each costs clang up to 0.1 ms here, and for `vector<int> g[1000000]` it would take
- * all of them, only to find whether the array can be initialized without running code.
+ * Steps of evaluation at compile time. Each costs clang up to 0.1 ms here, and for `vector<int> g[1000000]` it would
+ * take all of them, only to find whether the array can be initialized without running code.
  */
 const EVALUATION_STEPS = 10_000;
-/** For the first attempt (`head-start.ts`): each element of such an array is a step, and with 10,000 they take half a second. */
+/**
+ * For the first attempt (`snapshot.ts`): each element of such an array is a step, and with 10,000 they take half a
+ * second.
+ */
 const EVALUATION_STEPS_FEW = 1_000;
-/** For programs that really compute something when they are compiled. Each large array can waste this many steps too. */
+/**
+ * For programs that really compute something when they are compiled. Each large array can waste this many steps too.
+ */
 export const EVALUATION_STEPS_MORE = 500_000;
 export const EVALUATION_STEPS_MANY = 10_000_000;
 
@@ -196,7 +201,10 @@ export function compileCpp(source: string, object: string, mode: CppMode): strin
   ];
 }
 
-/** For the run that is paused before the source: it writes into the object itself, which can then be another file each time. */
+/**
+ * For the run that is paused before the source: it writes into the object itself, which can then be another file each
+ * time.
+ */
 export function compileAhead(source: string, object: string, precompiled: string): string[] {
   const usual = compileCpp(source, object, { standard: CPP_STANDARD, precompiled, catches: false });
   return [...usual, "-fno-temp-file", `-fconstexpr-steps=${EVALUATION_STEPS_FEW}`];

@@ -1,4 +1,7 @@
-/** What g++ takes and clang does not, written in another way. Lines stay what they are; only sources that failed are changed. */
+/**
+ * What g++ takes and clang does not, written in another way. Lines stay what they are; only sources that failed are
+ * changed.
+ */
 import { endOfGroup } from "./variable-arrays.ts";
 
 const ASSEMBLER = /\b(?:asm|__asm__|__asm)\s*(?:(?:volatile|__volatile__|inline|goto)\s*)*\(/g;
@@ -42,9 +45,9 @@ const REFUSED_MAIN = /error: a type specifier is required for all declarations/;
 const UNTYPED_MAIN = /(^|[;}])([ \t]{0,99})main(?=[ \t]{0,99}\()/gm;
 
 /**
- * `(unsigned ll)` where `ll` is a name for `long long`: to GCC that is `unsigned int`. And assembler of x86, which is mostly in branches
- * that never run here: it becomes a trap.
- * `operator<` that was not declared `const`, though sorting calls it, becomes it.
+ * `(unsigned ll)` where `ll` is a name for `long long`: to GCC that is `unsigned int`. And assembler of x86, which is
+ * mostly in branches that never run here: it becomes a trap. `operator<` that was not declared `const`, though sorting
+ * calls it, becomes it.
  *
  * @param source one character for each byte.
  * @param log the compiler's messages.
@@ -76,7 +79,7 @@ function withSpelledIntegers(source: string): string {
 function withConstComparisons(source: string): string {
   return source.replace(COMPARISON, (_, head: string, parameters: string, space: string) => {
     const each = parameters.split(",").map((one) => (/\bconst\b|^[^&]*$/.test(one) ? one : `const ${one.trim()}`));
-    // That of two parameters is no member.
+    // The form with two parameters is not a member function.
     return `${head}${each.join(",")})${each.length === 1 ? " const" : ""}${space}`;
   });
 }

@@ -28,8 +28,9 @@ export interface Installation {
 const sha256 = (bytes: Uint8Array | string) => createHash("sha256").update(bytes).digest("hex");
 
 /**
- * The large files are read when they are first needed: a caller that only wants to know the judge profile needs their hashes,
- * which are remembered in `cache` for as long as the files stay what they are (place, size, times of writing, inode).
+ * The large files are read when they are first needed: a caller that only wants to know the judge profile needs their
+ * hashes, which are remembered in `cache` for as long as the files stay what they are (place, size, times of writing,
+ * inode).
  * @throws Error of `node:fs` when files are missing.
  */
 export function openInstallation(cache: DiskCache): Installation {
@@ -96,7 +97,7 @@ function treeOf(resources: Uint8Array, headers: readonly OwnFile[]): DirectoryNo
   return usr;
 }
 
-/** SHA-256, hexadecimal; computed anew when anything about the file has changed. */
+/** The SHA-256 in hexadecimal. It is computed again if the file's metadata has changed. */
 export function hashOfFile(file: string, cache: DiskCache): string {
   const { dev, ino, size, mtimeNs, ctimeNs } = statSync(file, { bigint: true });
   const state = sha256([dev, ino, size, mtimeNs, ctimeNs].join("\0"));

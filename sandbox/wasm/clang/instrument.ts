@@ -1,9 +1,10 @@
 /**
- * Makes the compiler's own module stoppable and bounded, the same on every machine: function entries, rounds of loops and
- * moved memory are counted as steps against a budget (so that "the compile took too long" is a property of the source, not
- * of the machine). The memory is handed in, and the module sees as much of it as it asked for, so that one memory can serve
- * many runs, each with the compile's limit. Recursion is ended by the module's own stack, or where it takes no room there by a count of its depth, long before the engine's stack ends, which is not the
- * same everywhere. Only for the trusted compiler: it assumes a valid module with one memory of its own.
+ * Bounds the compiler's own module in the same way on every machine. Function entries, loop iterations and copied
+ * memory count as steps against a budget, so "the compile took too long" depends on the source and not on the machine.
+ * The host provides the memory, and the module sees only as much as it asked for, so one memory can serve many runs
+ * with different limits. Recursion ends at the module's own stack limit or, where it uses no stack there, at a depth
+ * counter. Both come long before the engine's stack ends, which differs between machines. This is only for the trusted
+ * compiler: it assumes a valid module with one memory.
  *
  * WebAssembly core specification 2.0, §5.5.
  */
@@ -23,7 +24,10 @@ export const COUNTING_VERSION = 6;
 /** Version of the module that comes out: machine code of one version serves no other. */
 export const INSTRUMENT_VERSION = 7;
 
-/** Names under which the host finds what was added. All that a run changes beside its memory is exported, to be set back. */
+/**
+ * Names under which the host finds what was added. All that a run changes beside its memory is exported, to be set
+ * back.
+ */
 export const STEPS_EXPORT = "dikast:steps";
 /** Pages that the module has, and may have at most. */
 export const PAGES_EXPORT = "dikast:pages";
@@ -221,7 +225,9 @@ function addedCode(module: Uint8Array, memoryPagesMin: number): AddedCode {
   };
 }
 
-/** Body of what stands for `memory.grow`: more of the memory that is there, and more memory where that does not suffice. */
+/**
+ * Body of what stands for `memory.grow`: more of the memory that is there, and more memory where that does not suffice.
+ */
 function growth(pages: readonly number[], pagesMax: readonly number[]): readonly number[] {
   const refuseIf = [0x04, 0x40, 0x41, 0x7f, 0x0f, 0x0b]; // if, i32.const -1, return, end
   const wanted = [0x23, ...pages, 0x20, 0, 0x6a]; // global.get, local.get 0, i32.add

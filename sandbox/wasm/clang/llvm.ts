@@ -1,5 +1,6 @@
 /**
- * Runs the tools of the LLVM module (clang, wasm-ld), each run in an instance as good as new over a tree in memory. Synchronous: a run blocks its thread until it ends or its budget of steps does.
+ * Runs the tools of the LLVM module (clang, wasm-ld), each run in an instance as good as new over a tree in memory.
+ * Synchronous: a run blocks its thread until it ends or its budget of steps does.
  */
 import { createHash } from "node:crypto";
 import { SandboxError } from "../../sandbox.ts";
@@ -7,7 +8,7 @@ import type { FileNode, RunFiles } from "./filesystem.ts";
 import type { Installation } from "./installation.ts";
 import { packedSites, unpackedSites } from "./counting-sites.ts";
 import { instrument, INSTRUMENT_VERSION } from "./instrument.ts";
-import type { PausedRun } from "./paused-run.ts";
+import type { CompilerSnapshot } from "./snapshot-format.ts";
 import { prebuiltCalls, prebuiltSites } from "./prebuilt.ts";
 import { type OpenCall, openCalls, resumable } from "./resumable.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
@@ -17,9 +18,9 @@ import { type SystemInterface, systemInterface, ToolExit } from "./system-interf
 import { PAGE_BYTES, ToolInstance, type ToolState } from "./tool-instance.ts";
 
 /**
- * After these numbers of compiles V8's machine code is kept: it optimizes what is often called, and ordinary programs reach
- * most of that within some dozens. Code learnt from 40 compiles saves a new process a quarter of the time of its first ones.
- * A process that ends before the next number has learnt in vain: so the first hundred come in short steps.
+ * V8's machine code is saved after these numbers of compiles. V8 optimizes hot functions, and ordinary programs reach
+ * most of them within a few dozen compiles. Code from 40 compiles saves a new process a quarter of the time of its
+ * first ones. A process that ends before the next number loses what it learned, so the first hundred use short steps.
  */
 const KEPT_AFTER: ReadonlySet<number> = new Set([1, 5, 16, 28, 40, 52, 64, 76, 88, 100, 200, 400]);
 
@@ -62,7 +63,7 @@ export interface Opening {
 }
 
 export interface LlvmOptions {
-  /** Of another worker, instead of loading it anew. */
+  /** Another worker's module, which saves loading it again. */
   readonly module?: WebAssembly.Module | undefined;
   /** Where runs can be paused; by default as the repository has it. */
   readonly calls?: readonly OpenCall[];
@@ -90,7 +91,7 @@ export class Llvm {
   readonly version: string;
   readonly #memoryPagesMin: number;
   readonly #learning: LearningModule;
-  /** One for new runs, and one for a paused run: neither waits for the other's memory to be set back. */
+  /** One instance for new runs and one for the snapshot, so that neither waits for the other's memory to be reset. */
   readonly #instances = new Map<ToolState | undefined, ToolInstance>();
   /** Since the last `tidy`: files that runs wrote, instances that grew too large. */
   #droppedBytes = 0;
@@ -125,8 +126,8 @@ export class Llvm {
   }
 
   /**
-   * To be called after each compile, when nobody waits: keeps the machine code for later processes while it still gets better,
-   * and makes the memories ready for the next runs.
+   * Call this after each compile, when no job is waiting. It saves the machine code for later processes while that
+   * still improves, and resets the memories for the next runs.
    */
   tidy(): void {
     this.#learning.learn(this.#instances.values().next().value?.instance);
@@ -152,8 +153,16 @@ export class Llvm {
     );
   }
 
-  /** Goes on with a paused run, which finds its input in `files`. What it did before counts against no limit but memory. */
-  resume({ state, outputDescriptor }: PausedRun, files: RunFiles, output: FileNode, limits: ToolLimits): ToolOutcome {
+  /**
+   * Continues from the snapshot, which finds its input in `files`. The work before the snapshot counts only against the
+   * memory limit.
+   */
+  resume(
+    { state, outputDescriptor }: CompilerSnapshot,
+    files: RunFiles,
+    output: FileNode,
+    limits: ToolLimits,
+  ): ToolOutcome {
     const instance = this.#ready(state);
     const opened = new Map([[outputDescriptor, output]]);
     const system = systemInterface([], files, () => instance.buffer, limits.logBytesMax, opened);
@@ -161,7 +170,7 @@ export class Llvm {
   }
 
   /** @throws SandboxError when the run does not come to its input, or has anything to say before. */
-  pause(opening: Opening): PausedRun {
+  pause(opening: Opening): CompilerSnapshot {
     // Its memory is larger than other runs need.
     const instance = new ToolInstance(this.module, this.#memoryPagesMin);
     const { system, outcome } = this.#open(instance, opening, () => instance.pause());
@@ -202,7 +211,8 @@ export class Llvm {
     try {
       instance.run(system, limits.stepsMax, limits.memoryPagesMax);
     } catch (error) {
-      // What the engine's stack can take differs between machines: a machine with too little of it says nothing about the source.
+      // What the engine's stack can take differs between machines: a machine with too little of it says nothing about
+      // the source.
       const isTrap = error instanceof WebAssembly.RuntimeError;
       if (error instanceof ToolExit) end = { type: "exited", code: error.code };
       else if (!isTrap) throw error;

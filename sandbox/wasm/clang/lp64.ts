@@ -1,6 +1,7 @@
 /**
- * Integers as on the machines of other judges, where `long` has 64 bits: WebAssembly's has 32. A source that uses `long` gets the wider type in its
- * place, and its `printf` and `scanf` go by the arguments' sizes, so that `%ld` serves `long`, `int64_t`, `long long` and `size_t`, as there.
+ * Integers as on the machines of other judges, where `long` has 64 bits: WebAssembly's has 32. A source that uses
+ * `long` gets the wider type in its place, and its `printf` and `scanf` go by the arguments' sizes, so that `%ld`
+ * serves `long`, `int64_t`, `long long` and `size_t`, as there.
  */
 import type { SourceFile } from "../../sandbox.ts";
 import { POSITIONS, withWidePositions } from "./positions.ts";
@@ -13,8 +14,8 @@ namespace std { using ::dikast_long; using ::dikast_ulong; using ::dikast_strlen
 ${POSITIONS}`;
 
 /**
- * The format is written anew for each call: `ll` for arguments of 8 bytes, none for those of 4. Where a source reads into eight bytes by `%d`, four are
- * written, as natively.
+ * Each call rewrites its format: `ll` for arguments of 8 bytes, and no length for those of 4. If a source reads into
+ * eight bytes with `%d`, four are written, as they are natively.
  */
 export const FITTED_FORMATS = `#pragma GCC system_header
 #include <cstdio>
@@ -88,7 +89,10 @@ using ::dikast_scanf; using ::dikast_fscanf; using ::dikast_sscanf;
 const WINDOWS_FORMAT = /(%[-+ #0-9.*']{0,12})I64(?=[diouxX])/g;
 const MAIN_OF_ONE = /(\bmain[ \t]{0,9}\([ \t]{0,9}int[ \t]{1,9}\w{1,99})(?=[ \t]{0,9}\)\s{0,9}\{)/;
 
-/** `%I64d`, which an older judge asked for, is `%lld`; `main(int n)`, whose parameter is a variable that is 1, finds its caller. */
+/**
+ * `%I64d`, which an older judge asked for, is `%lld`; `main(int n)`, whose parameter is a variable that is 1, finds its
+ * caller.
+ */
 export function withUsualWords(file: SourceFile): SourceFile {
   const text = Buffer.from(file.bytes.buffer, file.bytes.byteOffset, file.bytes.length).toString("latin1");
   const usual = text.replace(WINDOWS_FORMAT, "$1ll").replace(MAIN_OF_ONE, "$1, char** dikast_arguments");
@@ -96,16 +100,16 @@ export function withUsualWords(file: SourceFile): SourceFile {
 }
 
 const LONG_FORMAT = /%[-+ #0-9.*']{0,12}[ljzt][diouxX]/;
-const MISFIT = /format specifies type '[^\n]{1,300}?' but the argument has type/;
+const FORMAT_MISMATCH = /format specifies type '[^\n]{1,300}?' but the argument has type/;
 
 /** Whether its formats say `long`: then they had better go by the arguments. */
 export const saysLong = (source: string): boolean => LONG_FORMAT.test(source);
 
 /** Whether the compiler saw a format that does not fit its argument. */
-export const hasMisfits = (log: Uint8Array): boolean => MISFIT.test(new TextDecoder().decode(log));
+export const hasFormatMismatch = (log: Uint8Array): boolean => FORMAT_MISMATCH.test(new TextDecoder().decode(log));
 
 const SKIPPED = [
-  // What is never closed goes on to the end, so that no character is looked at from many places.
+  // An unclosed comment or string extends to the end, so that no character is scanned more than once.
   String.raw`//[^\n]*|/\*[\s\S]*?(?:\*/|$)`,
   String.raw`R"([^(\s]{0,16})\([\s\S]*?(?:\)\1"|$)`,
   String.raw`"(?:\\[\s\S]|[^"\\\n])*"?|'(?:\\[\s\S]|[^'\\\n])*'?`,
@@ -214,7 +218,10 @@ export function wordings(sources: readonly string[]): readonly Wording[] {
   return [...Array.from(distinct.values(), (texts) => ({ sources: texts, prologue: TYPES })), unchanged];
 }
 
-/** The same for C, whose formats must say what the arguments are; `size_t` stays as it is. Undefined when nothing changes. */
+/**
+ * The same for C, whose formats must say what the arguments are; `size_t` stays as it is. Undefined when nothing
+ * changes.
+ */
 export function widerC(source: string): string | undefined {
   if (source.length > SOURCE_CHARACTERS_MAX) return undefined;
   const text = widened(source, { everyLiteral: true, sizes: false, inC: true });
@@ -225,7 +232,8 @@ const OWN_PAIR =
   /^([^\s:][^\n:]*):(\d+):\d+: (?:error: (?:redefinition of|class member cannot be redeclared|functions that differ only in)|note: previous (?:definition|declaration) is here)/gm;
 
 /**
- * A program may have one function for `long` and another for `long long`: those lines stay as they are, for others the wider type holds.
+ * A program may have one function for `long` and another for `long long`: those lines stay as they are, for others the
+ * wider type holds.
  *
  * @returns undefined when the messages are about something else.
  */

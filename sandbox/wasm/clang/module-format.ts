@@ -29,7 +29,10 @@ export function importedFunctions(module: Uint8Array): number {
   return count;
 }
 
-/** Indexes of functions that the table begins with, and so may be called through it. @throws RangeError on other segments. */
+/**
+ * Indexes of functions that the table begins with, and so may be called through it. @throws RangeError on other
+ * segments.
+ */
 export function tableFunctions(module: Uint8Array): ReadonlySet<number> {
   const found = new Set<number>();
   if (!sectionsOf(module).some(({ id }) => id === SECTION.element)) return found;

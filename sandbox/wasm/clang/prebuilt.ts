@@ -1,13 +1,13 @@
 /**
- * What the toolchain makes once and every machine makes alike, so that a first compile need not wait for the minute that it takes.
- * Each file serves only the versions it was made of; others are made anew.
+ * Parts of the toolchain that are the same on every machine. They are shipped so that the first compile need not wait a
+ * minute for them. A file that was built from other versions is ignored and built again.
  *
- * - `runtime.br`, in the repository: the objects of `runtime/`, byte for byte (a test makes them again).
- * - `sites.br`, in the repository: where the compiler's own module is counted.
- * - `calls.br`, in the repository: the calls that are open where the compiler is paused. This one is not made anew. All three:
- *   `node scripts/prebuild-runtime.ts`, after a change of headers, runtime, flags or compiler.
- * - `stdc++.pch` and `paused-run`, in the published package only, for their 100 MB: the precompiled header, and the run of
- *   `head-start.ts`. `npm run build` makes them.
+ * - `runtime.br` holds the objects of `runtime/`. A test checks that they are reproducible.
+ * - `sites.br` lists where the compiler's own module is counted.
+ * - `calls.br` lists the calls that are open in the compiler's snapshot. It is never built automatically.
+ * - The precompiled header and the snapshot have 100 MB, so only the published package has them (`npm run build`).
+ *
+ * Run `node scripts/prebuild-runtime.ts` after a change to the headers, the runtime, the flags or the compiler.
  */
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -52,7 +52,7 @@ export function prebuiltRuntime(profile: string): ReadonlyMap<string, Uint8Array
     }
     return objects;
   } catch {
-    // Made anew instead.
+    // The caller builds the objects instead.
     return new Map();
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Which functions can call themselves, through others or not, without any of these taking room on the module's own stack, whose
- * end is the same on every machine: how deep they get is up to the engine's stack, whose frames differ between machines and
- * between quick and optimized code.
+ * Which functions can call themselves, through others or not, without any of these taking room on the module's own
+ * stack, whose end is the same on every machine: how deep they get is up to the engine's stack, whose frames differ
+ * between machines and between quick and optimized code.
  */
 
 export interface FunctionShape {

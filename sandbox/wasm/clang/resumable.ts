@@ -1,10 +1,12 @@
 /**
- * Lets the compiler's module pause inside one call of its host, and go on from there any number of times. WebAssembly cannot copy a
- * call stack, so the functions that are open at that call keep theirs in globals: memory and globals are then all there is to a run.
+ * Lets the compiler's module pause inside one call of its host, and continue from there any number of times.
+ * WebAssembly cannot copy a call stack, so the functions that are open at that call keep theirs in globals: memory and
+ * globals are then all there is to a run.
  *
- * The host pauses by setting `PAUSED_EXPORT` before it returns. Each of these functions then saves its locals and returns at once.
- * While the global is set, each of them takes its locals back and skips to its call; the innermost one clears the global and calls
- * the host again. This is the method of Binaryen's Asyncify, for one known stack instead of a hundred thousand functions.
+ * The host pauses by setting `PAUSED_EXPORT` before it returns. Each of these functions then saves its locals and
+ * returns at once. While the global is set, each of them takes its locals back and skips to its call; the innermost one
+ * clears the global and calls the host again. This is the method of Binaryen's Asyncify, for one known stack instead of
+ * a hundred thousand functions.
  */
 import { EXTERNAL, HEADER_BYTES, leb, SECTION, sectionsOf } from "../binary/module.ts";
 import { readBlockType, skipInstruction } from "../meter/immediates.ts";
@@ -32,8 +34,8 @@ export function openCalls(): readonly OpenCall[] {
 }
 
 /**
- * Only for trusted modules that have globals and exports, and that leave only 32-bit integers on the stack below a call's arguments:
- * the engine refuses the result otherwise.
+ * Only for trusted modules that have globals and exports, and that leave only 32-bit integers on the stack below a
+ * call's arguments: the engine refuses the result otherwise.
  * @param calls as `openCalls` tells them.
  * @throws RangeError when they are not calls of this module, or a function is open twice.
  */
@@ -173,7 +175,10 @@ function typeOf({ types }: ModuleShape, index: number | undefined): FunctionType
   return type;
 }
 
-/** Code that a resumed function skips: from the start of a block that holds the call, up to the next such block or the call. */
+/**
+ * Code that a resumed function skips: from the start of a block that holds the call, up to the next such block or the
+ * call.
+ */
 interface Stretch {
   readonly from: number;
   readonly to: number;
@@ -219,7 +224,7 @@ function stretchesTo(shape: ModuleShape, body: Reader, offset: number): readonly
       const block = blocks.pop();
       [from, height] = [block?.before.from ?? 0, block?.heightAfter ?? 0];
     } else {
-      // Of the prefixed instructions only conversions are left once the module is counted, and they take what they give.
+      // After counting, the only prefixed instructions left are conversions, which leave the stack height unchanged.
       height += PLAIN.stack[opcode] ?? 0;
       skipInstruction(body, opcode, shape);
     }

@@ -1,4 +1,7 @@
-/** Ordinary programs that make V8 compile what ordinary programs use. The first of each language is the most ordinary one. */
+/**
+ * Ordinary programs that make V8 compile what ordinary programs use. The first of each language is the most ordinary
+ * one.
+ */
 import type { SourceFile } from "../../sandbox.ts";
 
 const source = (name: string, text: string): SourceFile => ({ name, bytes: new TextEncoder().encode(text) });

@@ -5,7 +5,7 @@ import { readableLog } from "./compile-log.ts";
 import { type DirectoryNode, type FileNode, RunFiles } from "./filesystem.ts";
 import { checking } from "./flags.ts";
 import type { Llvm, ToolLimits, ToolOutcome } from "./llvm.ts";
-import type { PausedRun } from "./paused-run.ts";
+import type { CompilerSnapshot } from "./snapshot-format.ts";
 
 /** Steps of the compiler that make a millisecond of `CompileLimits.timeMs`: what ordinary programs take, on average. */
 export const STEPS_PER_MS = 180_000;
@@ -25,7 +25,7 @@ export interface Prepared {
   /** Holds the precompiled header and the runtime's objects; mounted at `/kit`. */
   readonly kit: DirectoryNode;
   /** Made when the first source in C++ needs it. */
-  readonly pausedRun: () => PausedRun;
+  readonly snapshot: () => CompilerSnapshot;
   readonly onlyChecks: boolean;
 }
 
@@ -89,12 +89,12 @@ export class Session {
   }
 
   /**
-   * As `run`, for the paused run.
-   * @param worded makes its messages those of a usual run.
+   * Like `run`, but from the snapshot.
+   * @param worded rewrites its messages to those of a normal run.
    */
   resume(output: FileNode, worded: (log: Uint8Array) => Uint8Array): ToolOutcome & { readonly ok: boolean } {
-    const { llvm, pausedRun } = this.#prepared;
-    const outcome = llvm.resume(pausedRun(), this.files, output, this.#limits());
+    const { llvm, snapshot } = this.#prepared;
+    const outcome = llvm.resume(snapshot(), this.files, output, this.#limits());
     return this.#settle({ ...outcome, log: worded(outcome.log) });
   }
 

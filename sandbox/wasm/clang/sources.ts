@@ -69,15 +69,15 @@ export interface Needs {
 }
 
 /**
- * Words that can put a handler on a thrown exception's way: `catch` itself; the library's own handlers, which need a throw
- * out of the program (streams) or keep exceptions for later (futures, coroutines). `##` could form any word.
+ * Words that can put a handler on a thrown exception's way: `catch` itself; the library's own handlers, which need a
+ * throw out of the program (streams) or keep exceptions for later (futures, coroutines). `##` could form any word.
  */
 const CATCHES =
   /\b(?:catch|throw|exception_ptr|future|async|packaged_task|nested_exception|co_await|co_yield|co_return)\b|##/;
 
 /**
- * Macros that change what this library's headers mean. (`NDEBUG` does not: `assert` is defined anew by each inclusion.
- * Those of other libraries, `_CRT_SECURE_NO_WARNINGS` and the like, mean nothing here.)
+ * Macros that change the meaning of this library's headers. `NDEBUG` is not one, because each inclusion defines
+ * `assert` again. Macros of other libraries, such as `_CRT_SECURE_NO_WARNINGS`, have no effect here.
  */
 const HEADER_MACROS = /^[ \t]*#[ \t]*(?:define|undef)[ \t]+_LIBCPP_\w+/m;
 

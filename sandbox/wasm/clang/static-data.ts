@@ -1,4 +1,7 @@
-/** Static arrays that are larger than any memory: with g++ they compile, and the run ends for want of memory. So it does here. */
+/**
+ * Static arrays that are larger than any memory: with g++ they compile, and the run ends for want of memory. So it does
+ * here.
+ */
 
 /** More than this, and the compiler may have failed for it. */
 export const STATIC_BYTES_MANY = 512 * 1024 * 1024;

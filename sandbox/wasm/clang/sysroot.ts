@@ -1,10 +1,13 @@
-/** What is made once by the toolchain itself and then serves all compiles: the precompiled header and our runtime's objects. */
+/**
+ * What is made once by the toolchain itself and then serves all compiles: the precompiled header and our runtime's
+ * objects.
+ */
 import { createHash } from "node:crypto";
 import { SandboxError } from "../../sandbox.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import { addSharedFile, type DirectoryNode, fileAt, RunFiles, sharedDirectory } from "./filesystem.ts";
 import { compileCpp, CPP_STANDARD, type CppMode, EVALUATION_STEPS_MANY, precompileHeader } from "./flags.ts";
-import { HEAD_START_SOURCE, MAIN } from "./head-start-source.ts";
+import { SNAPSHOT_SOURCE, MAIN } from "./snapshot-source.ts";
 import type { Installation } from "./installation.ts";
 import { type Llvm, NO_LIMITS } from "./llvm.ts";
 import { latin1 } from "./sources.ts";
@@ -77,7 +80,7 @@ export function sysroot({ runtime, usr, llvm, cache, profile, prebuilt }: Sysroo
   };
   // These two come first, so that their inodes and the snapshot stay the same when the runtime changes.
   add(HEADER_FILE, []);
-  addSharedFile(directory, MAIN, Buffer.from(HEAD_START_SOURCE));
+  addSharedFile(directory, MAIN, Buffer.from(SNAPSHOT_SOURCE));
   for (const part of RUNTIME) {
     const source = runtime.get(`${part.name}.cc`) ?? new Uint8Array(0);
     const headers = [...runtime].filter(([name]) => name.endsWith(".h")).map(([, bytes]) => bytes);

@@ -1,7 +1,8 @@
 /**
- * One instance of the compiler's module, for one run after the other. Fresh memory costs the host far more than the bytes in it, for
- * each of its pages is a fault: a compile in new memory takes twice as long. Before a run memory and globals get what they had in
- * the beginning, or in a run that was paused, so that a run finds, counts and puts out what it would in a new instance.
+ * One instance of the compiler's module, for one run after the other. Fresh memory costs the host far more than the
+ * bytes in it, for each of its pages is a fault: a compile in new memory takes twice as long. Before a run memory and
+ * globals get what they had in the beginning, or in a run that was paused, so that a run finds, counts and puts out
+ * what it would in a new instance.
  */
 import { resetToSnapshot, type Snapshot, takeSnapshot } from "../interpreter/snapshot.ts";
 import { MEMORY_IMPORT, PAGES_EXPORT, PAGES_MAX_EXPORT, STEPS_EXPORT } from "./instrument.ts";
@@ -29,7 +30,7 @@ export class ToolInstance {
   #system: SystemInterface | undefined;
   #isAtOrigin: boolean;
 
-  /** @param paused the run that each run goes on with; without it, each begins anew. */
+  /** @param paused the snapshot that each run continues from. Without it, each run starts from the beginning. */
   constructor(module: WebAssembly.Module, memoryPagesMin: number, paused?: ToolState) {
     const initial = Math.max(memoryPagesMin, ORDINARY_PAGES, (paused?.memory.memoryBytes ?? 0) / PAGE_BYTES);
     this.#memory = new WebAssembly.Memory({ initial, maximum: 65_536 });

@@ -19,11 +19,11 @@ import { fixedPrices } from "./fixed-prices.ts";
 import { fileAt } from "./filesystem.ts";
 import { packedSites } from "./counting-sites.ts";
 import { COUNTING_VERSION } from "./instrument.ts";
-import { HEAD_START_PARTS, openingOf, PAUSED_RUN_FILE, pausedRunOf, storedPausedRun } from "./head-start.ts";
+import { SNAPSHOT_PARTS, openingOf, SNAPSHOT_FILE, snapshotOf, storedSnapshot } from "./snapshot.ts";
 import { HEADER_FILE, RUNTIME_OBJECTS, RUNTIME_PARTS, sysroot } from "./sysroot.ts";
 import { countedVersion, Llvm } from "./llvm.ts";
 import { LP64_PARTS } from "./lp64.ts";
-import type { PausedRun } from "./paused-run.ts";
+import type { CompilerSnapshot } from "./snapshot-format.ts";
 import {
   packaged,
   prebuiltCalls,
@@ -38,7 +38,7 @@ import { SAMPLES } from "./samples.ts";
 import { KIT, type Prepared, STEPS_PER_MS } from "./session.ts";
 
 export interface ClangOptions {
-  /** Where the precompiled header, the paused run and V8's machine code are kept, ~150 MB; shared between processes. */
+  /** Holds the precompiled header, the snapshot and V8's machine code (about 150 MB). Processes share it. */
   readonly cacheDirectory: string;
   /** `compilerModule()` of a worker before: the next one starts warm. */
   readonly module?: WebAssembly.Module | undefined;
@@ -49,11 +49,16 @@ export interface ClangOptions {
 export interface ClangToolchain {
   readonly c: Toolchain;
   readonly cpp: Toolchain;
-  /** To hand to the worker that replaces this one (`postMessage` shares it, machine code included). Loads it if needed. */
+  /**
+   * To hand to the worker that replaces this one (`postMessage` shares it, machine code included). Loads it if needed.
+   */
   compilerModule(): WebAssembly.Module;
 }
 
-/** Hashes the installation if its hash is not known yet (0.3 s); nothing is compiled before `warm()` or the first compile. */
+/**
+ * Hashes the installation if its hash is not known yet (0.3 s); nothing is compiled before `warm()` or the first
+ * compile.
+ */
 export function createClangToolchain(options: ClangOptions): ClangToolchain {
   const cache = new DiskCache(options.cacheDirectory);
   const installation = openInstallation(cache);
@@ -75,9 +80,9 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
       profile,
       prebuilt: prebuiltParts(installation, cache),
     });
-    let paused: PausedRun | undefined;
-    const pausedRun = (): PausedRun => (paused ??= pausedRunOf(loaded(), { usr, kit: directory }, cache, profile));
-    prepared = { llvm: loaded(), usr, kit: directory, pausedRun, onlyChecks: options.onlyChecks === true };
+    let paused: CompilerSnapshot | undefined;
+    const snapshot = (): CompilerSnapshot => (paused ??= snapshotOf(loaded(), { usr, kit: directory }, cache, profile));
+    prepared = { llvm: loaded(), usr, kit: directory, snapshot, onlyChecks: options.onlyChecks === true };
     return prepared;
   };
 
@@ -121,7 +126,7 @@ function prebuiltParts(installation: Installation, cache: DiskCache): ReadonlyMa
   return header === undefined ? objects : new Map([...objects, [HEADER_FILE, header]]);
 }
 
-/** The precompiled header and the paused run, made or from the cache, for the built package at `root`. Blocks for half a minute. */
+/** Puts the precompiled header and the snapshot into the built package at `root`. Blocks for up to half a minute. */
 export function shipHeader(cacheDirectory: string, root: string): void {
   const cache = new DiskCache(cacheDirectory);
   const installation = openInstallation(cache);
@@ -137,8 +142,8 @@ export function shipHeader(cacheDirectory: string, root: string): void {
     prebuilt: prebuiltRuntime(runtimeVersion(installation)),
   });
   writePackaged(root, HEADER_FILE, profile, fileAt(kit, HEADER_FILE) ?? new Uint8Array(0));
-  const { madeOf, bytes } = storedPausedRun(llvm, { usr, kit }, cache, profile);
-  writePackaged(root, PAUSED_RUN_FILE, madeOf, bytes);
+  const { madeOf, bytes } = storedSnapshot(llvm, { usr, kit }, cache, profile);
+  writePackaged(root, SNAPSHOT_FILE, madeOf, bytes);
 }
 
 /** Where the compiler's module is counted and paused, for the repository. Takes some seconds. */
@@ -148,7 +153,7 @@ export function shipSites(cacheDirectory: string, calls: readonly OpenCall[]): v
   writePrebuiltCalls(countedVersion(llvmHash), calls);
 }
 
-/** What the repository ships of the runtime's objects and the compiler's calls, made anew. Blocks for about a minute. */
+/** Builds the runtime's objects and finds the compiler's open calls, for the repository. Blocks for about a minute. */
 export function buildRuntime(cacheDirectory: string): {
   readonly profile: string;
   readonly objects: ReadonlyMap<string, Uint8Array>;
@@ -165,7 +170,7 @@ export function buildRuntime(cacheDirectory: string): {
   return { profile: runtimeVersion(installation), objects: new Map(objects), calls };
 }
 
-/** Whether what the repository ships is of this version: else the first compile makes it anew. */
+/** Whether the repository's prebuilt files match this version. If not, the first compile builds them. */
 export function hasPrebuiltRuntime(cacheDirectory: string): boolean {
   const installation = openInstallation(new DiskCache(cacheDirectory));
   const version = countedVersion(installation.llvmHash);
@@ -182,12 +187,15 @@ function partsOf(installation: Installation): Readonly<Record<string, string>> {
     "clang.evaluationSteps": String(EVALUATION_STEPS_MORE),
     "clang.stepsPerMs": String(STEPS_PER_MS),
     "clang.counting": String(COUNTING_VERSION),
-    "clang.headStart": sha256(HEAD_START_PARTS),
+    "clang.snapshot": sha256(SNAPSHOT_PARTS),
     "clang.lp64": sha256(LP64_PARTS),
   };
 }
 
-/** The precompiled header and the runtime's objects depend on what the compiler puts out, not on how its time is counted. */
+/**
+ * The precompiled header and the runtime's objects depend on what the compiler puts out, not on how its time is
+ * counted.
+ */
 function madeUnder(installation: Installation): string {
   return JSON.stringify(outputParts(installation));
 }

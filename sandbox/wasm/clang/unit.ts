@@ -13,8 +13,8 @@ import {
   EVALUATION_STEPS_MORE,
 } from "./flags.ts";
 import { hasUnsignedAbs, POINTER_READER, readsPointers, UNSIGNED_ABS, withoutGnuDialect } from "./gnu-dialect.ts";
-import { compileWithHeadStart } from "./head-start.ts";
-import { FITTED_FORMATS, hasMisfits, saysLong, widerC, withOwnPairs, wordings } from "./lp64.ts";
+import { compileFromSnapshot } from "./snapshot.ts";
+import { FITTED_FORMATS, hasFormatMismatch, saysLong, widerC, withOwnPairs, wordings } from "./lp64.ts";
 import { NEWER_NAMES } from "./newer-names.ts";
 import { BUILD, inputPath, KIT, objectPath, type Session } from "./session.ts";
 import { latin1, type Needs } from "./sources.ts";
@@ -45,7 +45,7 @@ export function compileUnitsC(session: Session, program: ProgramSources): UnitOu
   const wider = texts.map((text) => widerC(text) ?? text);
   if (wider.every((text, index) => text === texts[index])) return attempt(texts);
   const { ok, bytes } = attempt(wider);
-  return ok && !hasMisfits(bytes) ? { ok, bytes: withOriginalPlaces(bytes, program, wider) } : attempt(texts);
+  return ok && !hasFormatMismatch(bytes) ? { ok, bytes: withOriginalPlaces(bytes, program, wider) } : attempt(texts);
 }
 
 const textOf = ({ bytes }: SourceFile): string => latin1(bytes);
@@ -101,16 +101,21 @@ function withOriginalPlaces(log: Uint8Array, { sources }: ProgramSources, texts:
   return sources.reduce((each, source, at) => withOwnPlaces(each, source.name, textOf(source), texts[at] ?? ""), log);
 }
 
-/** @param fits whether formats must follow the sizes of their arguments. They also do if the compiler sees a mismatch. */
+/**
+ * @param fits whether formats must follow the sizes of their arguments. They also do if the compiler sees a mismatch.
+ */
 function compileFitted(session: Session, unit: SourceFile, needs: Needs, prologue: string, fits: boolean): UnitOutcome {
   const outcome = compileWording(session, unit, needs, prologue + (fits ? FITTED_FORMATS : ""));
-  if (!outcome.ok || fits || !hasMisfits(outcome.bytes)) return outcome;
+  if (!outcome.ok || fits || !hasFormatMismatch(outcome.bytes)) return outcome;
   const fitted = compileWording(session, unit, needs, prologue + FITTED_FORMATS);
   // The object file is that of the last attempt.
   return fitted.ok ? fitted : compileWording(session, unit, needs, prologue);
 }
 
-/** Compiles from the paused run, else as usual; if that fails, in the ways that make other dialects' sources compile. The best attempt's messages count. */
+/**
+ * Compiles from the snapshot, or else normally. If that fails, it tries the fixes for other dialects and keeps the best
+ * attempt's messages.
+ */
 function compileWording(session: Session, unit: SourceFile, needs: Needs, prologue: string): UnitOutcome {
   const withPrologue = (mode: CppMode, more: string): CppMode => {
     if (prologue + more === "") return mode;
@@ -121,8 +126,8 @@ function compileWording(session: Session, unit: SourceFile, needs: Needs, prolog
   const exact = withPrologue(plain, "");
   const usual: CppMode = needs.exactIncludes ? exact : { ...exact, precompiled: KIT.header };
   const attempt = (mode: CppMode) => session.run(compileCpp(inputPath(unit.name), objectPath(unit.name), mode));
-  const warnings = hasHeadStart(session, needs)
-    ? compileWithHeadStart(session, current(session, unit), prologue)
+  const warnings = fitsSnapshot(session, needs)
+    ? compileFromSnapshot(session, current(session, unit), prologue)
     : undefined;
   if (warnings !== undefined) return { ok: true, bytes: warnings };
   let outcome = attempt(usual);
@@ -136,8 +141,8 @@ function compileWording(session: Session, unit: SourceFile, needs: Needs, prolog
   return { ok: outcome.ok, bytes: outcome.log };
 }
 
-/** Whether the flags of the paused run are those that the sources need. */
-function hasHeadStart({ onlyChecks }: Session, { isAlone, catches, jumps, vectors, exactIncludes }: Needs): boolean {
+/** Whether the snapshot's flags are the ones that the sources need. */
+function fitsSnapshot({ onlyChecks }: Session, { isAlone, catches, jumps, vectors, exactIncludes }: Needs): boolean {
   return isAlone && !(onlyChecks || catches || jumps || vectors || exactIncludes);
 }
 

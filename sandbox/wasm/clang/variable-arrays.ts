@@ -1,6 +1,6 @@
 /**
- * Arrays of variable length with an initializer, `int seen[n + 1] = {0};`, which GCC takes and clang does not: the initializer
- * becomes an assignment behind the declarator. Lines stay what they are.
+ * Arrays of variable length with an initializer, `int seen[n + 1] = {0};`, which GCC takes and clang does not: the
+ * initializer becomes an assignment behind the declarator. Lines stay what they are.
  */
 
 /** Comes before the source: gives an array the values that are listed, and the rest of it none. */

@@ -4,14 +4,14 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { SandboxError } from "../../sandbox.ts";
 
-/** What is kept of a child's last words, for the error when it dies. */
+/** How much of a child's final error output is kept for the message about its death. */
 const STDERR_BYTES_KEPT = 4096;
 const STDERR_GRACE_MS = 500;
 /** Seconds are counted as this process lives through them: when the machine slept, the child slept too. */
 const START_SECONDS_MAX = 60;
 
 export interface ChildOptions {
-  /** Module of the child's main thread, without its ending (`./run-process`), relative to this folder. */
+  /** The module of the child's main thread, relative to this folder and without its extension (`./run-process`). */
   readonly entry: string;
   readonly execArgv: readonly string[];
   readonly arguments: readonly string[];
@@ -68,7 +68,7 @@ export class Child<To extends object, From extends { readonly type: string }> {
     this.#process.on("exit", (code, signal) => {
       resolve();
       const report = (): void => died(`process ended (${signal ?? code})`);
-      // Its last words may still be on their way.
+      // Its final error output may still be on the way.
       const timer = setTimeout(report, STDERR_GRACE_MS);
       this.#process.on("close", () => {
         clearTimeout(timer);
@@ -106,7 +106,7 @@ export class Child<To extends object, From extends { readonly type: string }> {
     if (this.#diedOf !== undefined) onDeath(this.#diedOf);
   }
 
-  /** False as soon as the system has said that it is gone; its last words may still be on their way. */
+  /** False as soon as the system reports its exit. Its final error output may still be on the way. */
   get isAlive(): boolean {
     return !this.#ended && this.#process.connected;
   }

@@ -21,7 +21,8 @@ type Unnumbered = HostRequest extends infer R ? (R extends { readonly id: number
 /**
  * Connects to the evaluator that serves `socketPath`.
  * @param timeoutMs how long to wait for its greeting; 0 waits forever.
- * @throws SandboxError when no evaluator serves it. Later, jobs fail with `DIKAST_SANDBOX_LOST` when the evaluator is gone.
+ * @throws SandboxError when no evaluator serves it. Later, jobs fail with `DIKAST_SANDBOX_LOST` when the evaluator is
+ * gone.
  */
 export async function connectEvaluator(socketPath: string, timeoutMs = 0): Promise<Sandbox> {
   const socket = createConnection(socketOf(socketPath));

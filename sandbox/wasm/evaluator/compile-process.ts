@@ -12,7 +12,7 @@ const [cacheDirectory = "", priority] = process.argv.slice(2);
 process.on("disconnect", () => process.exit(0));
 if (priority === "low") lowerProcessPriority();
 
-// V8 goes on optimizing clang after a compilation, just when its program is to run.
+// V8 keeps optimizing clang after a compilation, just when the compiled program should run.
 lowerBackgroundPriority();
 
 const extension = import.meta.url.endsWith(".ts") ? ".ts" : ".js";

@@ -1,4 +1,6 @@
-/** Compiles in processes of their own, so that a compilation never holds up a run; equal requests share one compilation. */
+/**
+ * Compiles in processes of their own, so that a compilation never holds up a run; equal requests share one compilation.
+ */
 import { createHash } from "node:crypto";
 import type { Language } from "../../../src/model/language.ts";
 import { Child } from "./child.ts";
@@ -128,7 +130,7 @@ export class CompileService {
 
   async #next(): Promise<void> {
     if (this.#idle.length === 0 && this.#all.size >= this.#options.processes) return;
-    // Somebody waits for what is to be compiled.
+    // A user is waiting for this compilation.
     const urgent = this.#waiting.findIndex(({ message }) => message.type === "compile");
     const [waiting] = this.#waiting.splice(Math.max(0, urgent), 1);
     if (waiting === undefined) return;

@@ -14,7 +14,7 @@ import { COMPILE_PROCESS_FLAGS, RUN_PROCESS_FLAGS } from "./process-flags.ts";
 /** One client's jobs that wait; a node's scheduler keeps far fewer. */
 const QUEUE_MAX = 256;
 const TRIALS_WAITING_MAX = 4;
-/** So long programs that somebody tries let evaluations go first; then one of them runs beside these. */
+/** Test runs yield to evaluations for this long. After that, one of them runs alongside the evaluations. */
 const TRIAL_WAIT_MS_MAX = 1_500;
 /** A run process that holds more after a job is replaced before the next one. */
 const RECYCLE_BYTES = 768 * 1024 * 1024;

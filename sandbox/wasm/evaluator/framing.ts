@@ -16,8 +16,8 @@ export function sendFrame(socket: Socket, value: unknown): void {
 }
 
 /**
- * Calls `onValue` with each message that arrives. A frame that is too long or damaged destroys the socket: both ends are
- * ours and of one user, so it is a bug or a different version, and `close` follows.
+ * Calls `onValue` with each message that arrives. A frame that is too long or damaged destroys the socket: both ends
+ * are ours and of one user, so it is a bug or a different version, and `close` follows.
  */
 export function receiveFrames(socket: Socket, onValue: (value: unknown) => void): void {
   let chunks: Buffer[] = [];

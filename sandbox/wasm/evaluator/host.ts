@@ -92,7 +92,7 @@ export async function serveEvaluator(file: string, options: HostOptions = {}): P
   };
 }
 
-/** A pipe of Windows is no file: it is gone when its process is. */
+/** A Windows pipe is not a file: it disappears with its process. */
 async function removeSocket(socketPath: string): Promise<void> {
   if (!isPipe(socketPath)) await rm(socketPath, { force: true });
 }

@@ -1,4 +1,6 @@
-/** What the evaluator and its processes say to each other. Plain data: it crosses process borders by structured clone. */
+/**
+ * What the evaluator and its processes say to each other. Plain data: it crosses process borders by structured clone.
+ */
 import type { Language } from "../../../src/model/language.ts";
 import type { Problem } from "../../../src/model/problem.ts";
 import type { JudgeResult } from "../../../src/model/verdict.ts";

@@ -1,6 +1,6 @@
 /**
- * Entry of a run process. Its main thread only passes messages on and watches: the wall clock, the process's memory, and
- * the parent, with whom it dies. Programs run in a second thread, which has the large stack.
+ * Entry of a run process. Its main thread only passes messages on and watches: the wall clock, the process's memory,
+ * and the parent, with whom it dies. Programs run in a second thread, which has the large stack.
  */
 import { flushCompileCache } from "node:module";
 import { Worker } from "node:worker_threads";

@@ -1,12 +1,12 @@
 /**
- * What the thread that runs programs lets its watcher see, in shared memory: a message for each run would wake two threads for each
- * test of a submission.
+ * What the thread that runs programs lets its watcher see, in shared memory: a message for each run would wake two
+ * threads for each test of a submission.
  */
 const BEGUN = 0;
 const LAYOUT_BYTES = 16;
 /**
- * What one look adds at most. A watcher that comes much later than this stood still itself, and the run with it: the lid was
- * closed, the process stopped, the virtual machine paused. That time does not count.
+ * The most that one check adds. If the watcher is much later than this, the whole machine was suspended, and that time
+ * does not count.
  */
 export const LOOK_MS_MAX = 1_000;
 
@@ -35,7 +35,10 @@ export class RunWatch {
     this.begin(0);
   }
 
-  /** For the watcher, again and again: how long one run has been under way, and what it may cost; undefined while none is. */
+  /**
+   * For the watcher, again and again: how long one run has been under way, and what it may cost; undefined while none
+   * is.
+   */
   look(nowMs: number): { readonly forMs: number; readonly costMax: number } | undefined {
     const begun = Atomics.load(this.#begun, BEGUN);
     const costMax = this.#costMax[0] ?? 0;

@@ -1,6 +1,6 @@
 /**
- * Prepared runtimes on disk, by key. An entry is written aside and renamed, so that readers see all of it or nothing; it
- * carries its own hash, and a damaged one counts as absent and is made anew.
+ * Prepared runtimes on disk, by key. An entry is written to a temporary file and renamed, so readers see all of it or
+ * nothing. It carries its own hash, and a damaged entry counts as absent.
  */
 import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";

@@ -1,6 +1,6 @@
 /**
- * What the interpreters need of the meter. They are written against this port, so that they can be tested without metering
- * and do not depend on how the meter rewrites a module.
+ * What the interpreters need of the meter. They are written against this port, so that they can be tested without
+ * metering and do not depend on how the meter rewrites a module.
  */
 export interface MeterPort {
   /** Changes whenever rewritten modules would: part of every cache key. */
@@ -17,8 +17,8 @@ export interface Gauge {
   /** Makes the instance ready for a run: fuel as given, the call stack empty, memory bounded. */
   reset(fuel: number, memoryBytesMax: number): void;
   /**
-   * To be called between two calls of the host into an instance that nothing of is on the call stack: a rewritten module counts
-   * what a call takes and, on its way back to the host, gives nothing back.
+   * To be called between two calls of the host into an instance that nothing of is on the call stack: a rewritten
+   * module counts what a call takes and, on its way back to the host, gives nothing back.
    */
   unwind(): void;
   /** What is left; below zero once it ran out. */

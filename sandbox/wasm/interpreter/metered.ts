@@ -12,7 +12,10 @@ import type { Gauge, MeterPort } from "./meter-port.ts";
 
 const PAGE_BYTES = 65_536;
 
-/** Goes up when a prepared module has other bytes that count the same: caches on disk are made anew, the judge profile stays. */
+/**
+ * Raise this when prepared modules get other bytes but the same costs. Disk caches are rebuilt, and the judge profile
+ * stays.
+ */
 const LAYOUT_VERSION = 2;
 
 /** The model of caches starts empty with each instance: QuickJS's are used again. */
@@ -22,8 +25,8 @@ const METERING = {
 } as const;
 
 /**
- * @param stackBytes how much call stack a run may use, as the meter counts it: an upper bound of what the engine uses, so the
- *   thread needs no more than that (and some for the host).
+ * @param stackBytes how much call stack a run may use, as the meter counts it: an upper bound of what the engine uses,
+ * so the thread needs no more than that (and some for the host).
  */
 export function meterPort(stackBytes: number, language: keyof typeof METERING): MeterPort {
   const options = METERING[language];

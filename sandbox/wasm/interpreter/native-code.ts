@@ -1,9 +1,8 @@
 /**
- * V8's machine code for the large modules of this repository's own, kept on disk: the compiler (75 MB of WebAssembly) and the
- * interpreters. What V8 learns about them in their first uses (which functions are hot, their optimized code) is worth most
- * of the first uses' time, and V8 can write it out and read it back, if asked by its internal functions. When it cannot
- * (another version, other flags, another processor, a damaged entry) the module is compiled anew: the results are the same,
- * only later.
+ * Keeps V8's machine code for the compiler (75 MB of WebAssembly) and the interpreters on disk. Optimizing their hot
+ * functions takes most of the time of their first uses, and V8's internal functions can write that code out and read it
+ * back. If V8 rejects it (another version, other flags, another processor, a damaged entry), the module is compiled
+ * again, which is slower but gives the same results.
  */
 import { createHash } from "node:crypto";
 import { setFlagsFromString } from "node:v8";
@@ -44,13 +43,15 @@ const GROWTH_MIN = 1.03;
 /** The last one comes 256 times later than the first. */
 const LOOKS_MAX = 9;
 
-/** A module that starts with what V8 learnt about it in processes before, and leaves to later ones what it learns here. */
+/**
+ * A module that starts with what V8 learnt about it in processes before, and leaves to later ones what it learns here.
+ */
 export class LearningModule {
   readonly module: WebAssembly.Module;
   readonly #learning: Learning;
   readonly #key: string;
   #uses = 0;
-  /** Of the machine code that was last read or written; 0 until the module is known to have optimized code. */
+  /** The size of the machine code that was last read or written; 0 until the module is known to have optimized code. */
   #keptBytes = 0;
   #looks = 0;
   #isLookDue = false;
@@ -101,7 +102,7 @@ export class LearningModule {
     const entry = this.#learning.cache.read(this.#key);
     if (entry === undefined || entry.length < COUNT_BYTES) return undefined;
     const code = new Uint8Array(entry.subarray(COUNT_BYTES)).buffer;
-    // V8 takes machine code back only under the flags that it was written with, whoever calls.
+    // V8 accepts machine code only under the flags that it was written with.
     const module = withQuickStart(() => callInternal("DeserializeWasmModule", code, wire));
     if (!(module instanceof WebAssembly.Module)) return undefined;
     this.#uses = new DataView(entry.buffer, entry.byteOffset).getUint32(0, true);

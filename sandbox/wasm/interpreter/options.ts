@@ -6,9 +6,9 @@ import { meterPort } from "./metered.ts";
 import type { CostRate } from "./run-account.ts";
 
 /**
- * What an interpreter's fuel costs, fitted once so that 1 virtual second is about 1 s of the same interpreter built for the
- * reference machine: CPython against `python3`, QuickJS against `qjs` (`bench/python.ts`, `bench/javascript.ts`). Part of
- * the judge profile.
+ * What an interpreter's fuel costs, fitted once so that 1 virtual second is about 1 s of the same interpreter built for
+ * the reference machine: CPython against `python3`, QuickJS against `qjs` (`bench/python.ts`, `bench/javascript.ts`).
+ * Part of the judge profile.
  */
 export const LANGUAGE_RATES = {
   python: { numerator: 1, denominator: 6 },

@@ -7,7 +7,10 @@ export interface ProgramIo {
   close?(): void;
 }
 
-/** Thrown by `ProgramIo` when two connected programs wait for each other: ends the submission (`trapped`, reason `deadlock`). */
+/**
+ * Thrown by `ProgramIo` when two connected programs wait for each other: ends the submission (`trapped`, reason
+ * `deadlock`).
+ */
 export class DeadlockError extends Error {
   override readonly name = "DeadlockError";
   constructor() {

@@ -1,11 +1,14 @@
 /**
- * Memories of ended runs. The engine learns late how much they hold, so it is told when enough of it has gathered; between
- * runs the call stack is short and a collection takes milliseconds.
+ * Memories of ended runs. The engine learns late how much they hold, so it is told when enough of it has gathered;
+ * between runs the call stack is short and a collection takes milliseconds.
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
-/** V8 hashes its flags into machine code that it writes out (`native-code.ts`): ours are set before any module is loaded. */
+/**
+ * V8 hashes its flags into machine code that it writes out (`native-code.ts`): ours are set before any module is
+ * loaded.
+ */
 setFlagsFromString("--expose-gc");
 const collector = runInNewContext("gc") as () => void;
 
@@ -29,7 +32,9 @@ export function dropMemory(bytes: number): void {
   if (gathered >= GATHERED_BYTES_MAX) collectGarbage();
 }
 
-/** To be called between runs, for what nobody counts: inputs, outputs, stacks of which only the far end was used. */
+/**
+ * Call this between runs. It frees memory that is not accounted for elsewhere: inputs, outputs and partly used stacks.
+ */
 export function collectIfGrown(): void {
   const resident = process.memoryUsage.rss();
   if (resident - residentLeast >= GATHERED_BYTES_MAX) collectGarbage();

@@ -1,7 +1,7 @@
 /**
- * Uses an interpreter's instance again: fresh memory costs the host far more than the bytes in it, for each page is a fault. Between
- * two programs everything that a program can change gets the value that it had before the first one, so a program finds the same
- * instance as in a new one; where that is not possible, the instance is dropped.
+ * Uses an interpreter's instance again: fresh memory costs the host far more than the bytes in it, for each page is a
+ * fault. Between two programs everything that a program can change gets the value that it had before the first one, so
+ * a program finds the same instance as in a new one; where that is not possible, the instance is dropped.
  */
 import { EXTERNAL, HEADER_BYTES, leb, SECTION, sectionsOf } from "../binary/module.ts";
 import type { Reader } from "../binary/reader.ts";
@@ -11,8 +11,8 @@ const PREFIX = "state.";
 const MUTABLE = 1;
 
 /**
- * Exports what a program may change and the host could not reach: mutable globals, the tables and memories behind the first.
- * For trusted modules with at least one export, that never write to their first table; the others begin empty.
+ * Exports what a program may change and the host could not reach: mutable globals, the tables and memories behind the
+ * first. For trusted modules with at least one export, that never write to their first table; the others begin empty.
  */
 export function exposeState(module: Uint8Array): Uint8Array {
   const exported: Uint8Array[] = [];
@@ -97,7 +97,9 @@ export class FreshState {
   readonly #tables: readonly WebAssembly.Table[];
   readonly #memories: readonly { readonly memory: WebAssembly.Memory; readonly bytes: Uint8Array }[];
 
-  /** To be made before the first program, of a module with `exposeState`; `imported` are the globals that it was given. */
+  /**
+   * To be made before the first program, of a module with `exposeState`; `imported` are the globals that it was given.
+   */
   constructor(instance: WebAssembly.Instance, imported: readonly WebAssembly.Global[], snapshot: Snapshot) {
     const state = Object.entries(instance.exports).flatMap(([name, value]) => (name.startsWith(PREFIX) ? [value] : []));
     const globals = [...imported, ...state.filter((each) => each instanceof WebAssembly.Global)];

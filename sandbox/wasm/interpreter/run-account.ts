@@ -1,6 +1,6 @@
 /**
- * The account of one run of an interpreter: fuel, output and the way it ended. The first limit that is hit decides; whatever
- * the program does while it unwinds changes nothing any more.
+ * The account of one run of an interpreter: fuel, output and the way it ended. The first limit that is hit decides;
+ * whatever the program does while it unwinds changes nothing any more.
  */
 import type { RunLimits, RunOutcome, RunStatus } from "../../engine.ts";
 import type { Gauge } from "./meter-port.ts";
@@ -54,7 +54,7 @@ export class RunAccount {
     if (this.#gauge.remaining() < 0) this.end({ type: "cost-exceeded" });
   }
 
-  /** The host is about to call the instance anew, with nothing of it on the call stack. */
+  /** The host is about to call the instance again, with none of its frames on the call stack. */
   unwind(): void {
     this.#gauge.unwind();
   }

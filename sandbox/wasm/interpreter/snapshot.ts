@@ -1,8 +1,8 @@
 /**
- * A linear memory at rest: only its pages that are not zero, so that restoring touches no more than needed, and the few
- * numbers needed to go on.
+ * A saved linear memory. It holds only the pages that are not zero, so restoring touches no more than needed, and the
+ * few numbers needed to continue.
  *
- * Format: u32 length of a JSON header, header `{state, memoryBytes, runs: [[page, pages], …]}`, then the pages.
+ * Format: u32 length of a JSON header, the header `{state, memoryBytes, runs: [[page, pages], …]}`, then the pages.
  */
 
 /** The host's page, not WebAssembly's: what an untouched stretch costs nothing in. */
@@ -48,7 +48,10 @@ export function resetToSnapshot(memory: Uint8Array, { runs }: Snapshot): void {
 
 const ZEROS = Buffer.alloc(16 * PAGE_BYTES);
 
-/** Most of it was never written: the host reads such pages from one page of zeros, and would have to hand them out for a write. */
+/**
+ * Most of it was never written: the host reads such pages from one page of zeros, and would have to hand them out for a
+ * write.
+ */
 function clear(memory: Uint8Array, from: number, to: number): void {
   for (let at = from; at < to; at += ZEROS.length) {
     const end = Math.min(to, at + ZEROS.length);

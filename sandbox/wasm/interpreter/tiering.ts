@@ -1,23 +1,25 @@
 /**
- * How the engine compiles an interpreter. The run processes make every function optimal at its first call, which suits a
- * contestant's long run; an interpreter has thousands of functions, of which a program uses few for long, so it starts
- * with quick code and optimizes what is used. None of this changes a result.
+ * How the engine compiles an interpreter. The run processes make every function optimal at its first call, which suits
+ * a contestant's long run; an interpreter has thousands of functions, of which a program uses few for long, so it
+ * starts with quick code and optimizes what is used. None of this changes a result.
  */
 import { setFlagsFromString } from "node:v8";
 
-/** Runs that warm an interpreter up of which nothing is known yet: the engine optimizes beside them, and not at once. */
+/**
+ * Runs that warm an interpreter up of which nothing is known yet: the engine optimizes beside them, and not at once.
+ */
 export const WARMING_RUNS = 4;
 /**
- * When an interpreter's machine code is kept: once it is warm, and again later, for the engine optimizes for seconds after a run and the
- * programs of a contest use more of it than warming up does.
+ * When an interpreter's machine code is kept: once it is warm, and again later, for the engine optimizes for seconds
+ * after a run and the programs of a contest use more of it than warming up does.
  */
 export const CODE_KEPT = { keptAfter: new Set([WARMING_RUNS, 30]), lookAgainMs: 4_000 } as const;
 
 let optimizesAtOnce = process.execArgv.includes("--no-liftoff");
 
 /**
- * Functions that are first called during `body` start with quick code. The engine optimizes each of them in the background: a process
- * that began with `--no-liftoff` does not count which ones are hot.
+ * Functions that are first called during `body` start with quick code. The engine optimizes each of them in the
+ * background: a process that began with `--no-liftoff` does not count which ones are hot.
  */
 export function withQuickStart<T>(body: () => T): T {
   if (!optimizesAtOnce) return body();

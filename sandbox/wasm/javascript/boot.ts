@@ -21,8 +21,8 @@ const BOOT_MEMORY_BYTES = 2 ** 30;
 const GUEST_FILES = ["inspect.js", "buffer.js", "events.js", "loop.js", "streams.js", "modules.js"] as const;
 
 /**
- * The interpreter's stack, beside its heap: as deep as Node's with a stack of some tens of MiB. The rest is for C code
- * that checks seldom, and for handling the error.
+ * The interpreter's stack, in addition to its heap. It allows the depth of a Node with some tens of MiB of stack. The
+ * reserve is for C code that rarely checks, and for handling the error.
  */
 export const STACK_BYTES = 64 * 2 ** 20;
 const STACK_RESERVE_BYTES = 2 ** 20;

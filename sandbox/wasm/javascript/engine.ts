@@ -139,7 +139,7 @@ function executeOnce(job: Job, body: (running: Running) => RunStatus): Validator
       exit: (code) => accountOf().end({ type: "exited", code: code & 255 }),
     },
   };
-  // The stack lies in the memory, but a program's limit is for what it allocates.
+  // The stack is part of the memory, but a program's limit applies only to what it allocates.
   const memoryBytesMax = limits.memoryBytesMax + STACK_BYTES;
   const account = new RunAccount(settings.meter.gauge(js.instance), settings.rate, { ...limits, memoryBytesMax });
   bound.account = account;

@@ -1,4 +1,7 @@
-/** The few files that a JavaScript program sees: its sources; for validators also what they were given and what they write. */
+/**
+ * The few files that a JavaScript program sees: its sources; for validators also what they were given and what they
+ * write.
+ */
 import type { RunInput } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { MissedFiles } from "../interpreter/missed-files.ts";

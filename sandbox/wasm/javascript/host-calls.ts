@@ -23,8 +23,8 @@ export interface JavaScriptHost {
 }
 
 /**
- * The calls, as properties of the guest's `host` object. What the instance hands back on a call is a name that we chose:
- * one letter, the call's place in this list, so that a call is told by one byte.
+ * The calls, as properties of the guest's `host` object. What the instance hands back on a call is a name that we
+ * chose: one letter, the call's place in this list, so that a call is told by one byte.
  */
 export const HOST_CALLS = [
   "decode",

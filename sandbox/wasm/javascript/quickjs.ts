@@ -1,6 +1,6 @@
 /**
- * One instance of QuickJS-NG (the raw WebAssembly module of `quickjs-wasi`): values, strings, evaluation. Values are addresses
- * of boxed `JSValue`s; its receiver frees it, except arguments of host calls, which their caller owns.
+ * One instance of QuickJS-NG (the raw WebAssembly module of `quickjs-wasi`): values, strings, evaluation. Values are
+ * addresses of boxed `JSValue`s; its receiver frees it, except arguments of host calls, which their caller owns.
  */
 import { GuestMemory } from "../interpreter/guest-memory.ts";
 

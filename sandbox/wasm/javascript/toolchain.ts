@@ -1,4 +1,7 @@
-/** JavaScript: compiling is checking the syntax of every source, in the sandbox. TypeScript: its types are stripped first. */
+/**
+ * JavaScript: compiling is checking the syntax of every source, in the sandbox. TypeScript: its types are stripped
+ * first.
+ */
 import type { CompileOutcome, Toolchain } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { compileOutcome, runLimitsOf } from "../interpreter/compile-run.ts";

@@ -1,7 +1,7 @@
 /**
- * TypeScript to JavaScript with `@swc/wasm-typescript`, the module behind Node's type stripping, metered like any program: a
- * contestant's source may be made to be slow or deep. The package's glue runs in a context of its own that holds nothing
- * but what it needs, and every source gets a fresh instance.
+ * TypeScript to JavaScript with `@swc/wasm-typescript`, the module behind Node's type stripping, metered like any
+ * program: a contestant's source may be made to be slow or deep. The package's glue runs in a context of its own that
+ * holds nothing but what it needs, and every source gets a fresh instance.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";

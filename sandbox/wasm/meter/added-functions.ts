@@ -17,7 +17,8 @@ export const STOP = {
 
 /**
  * The only way to an imported function: charges the call, makes NaNs among its arguments canonical, and stops when the
- * host has taken the fuel away (exit, output limit, sleep beyond the limit). A trap is the one thing no handler catches.
+ * host has taken the fuel away (exit, output limit, sleep beyond the limit). A trap is the one thing no handler
+ * catches.
  */
 export function importWrapper(type: FunctionType, importIndex: number, context: EmissionContext): Uint8Array {
   const out = new Writer(64);

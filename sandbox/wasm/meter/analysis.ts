@@ -3,8 +3,8 @@
  *
  * Costs are gathered in *regions*: sets of instructions that all run whenever the first of them runs (unless the run
  * ends in between). Code after a block belongs to the region before the block when no branch leaves the block for
- * somewhere farther out, so that a region often spans several basic blocks and is charged once. A run that ends inside a
- * region (trap, exit, exception) has paid for all of it: deterministic all the same.
+ * somewhere farther out, so that a region often spans several basic blocks and is charged once. A run that ends inside
+ * a region (trap, exit, exception) has paid for all of it: deterministic all the same.
  */
 import type { CostTable } from "./cost-table.ts";
 import { countedLoop, independentRounds, RecentInstructions } from "./counted-loop.ts";
@@ -33,7 +33,9 @@ import { localOnTop, StoreGroups } from "./store-group.ts";
 
 /** V8 allows 50,000 locals; some are left for the meter. */
 const LOCALS_MAX = 49_000;
-/** What V8's frames take beside locals and operands (return address, frame pointer, instance, marker, spill alignment). */
+/**
+ * What V8's frames take beside locals and operands (return address, frame pointer, instance, marker, spill alignment).
+ */
 const FRAME_BASE_BYTES = 80;
 const SLOT_BYTES = 8;
 const VECTOR_SLOT_BYTES = 16;
@@ -128,7 +130,7 @@ export class FunctionAnalyzer {
     this.#steadyPercent = context.costs.steadyPercent;
   }
 
-  /** Plans a function whose body (declarations and code) lies in `[start, end)`. */
+  /** Plans a function whose body (declarations and code) is at `[start, end)`. */
   analyze(functionIndex: number, start: number, end: number): FunctionPlan {
     const typeIndex = this.#shape.functionTypes[functionIndex]!;
     const type = this.#shape.types[typeIndex]!;
@@ -325,7 +327,10 @@ export class FunctionAnalyzer {
     }
   }
 
-  /** The next instruction takes the vector on top and makes NaNs of the same lanes itself: nothing sees the bits in between. */
+  /**
+   * The next instruction takes the vector on top and makes NaNs of the same lanes itself: nothing sees the bits in
+   * between.
+   */
   #goesIntoArithmetic(width: number): boolean {
     const next = new Reader(this.#reader.bytes, this.#reader.offset, this.#reader.end);
     if (next.byte() !== OP.prefixVector) return false;
@@ -479,7 +484,9 @@ export class FunctionAnalyzer {
     return target < this.#frames.findLastIndex(({ opcode }) => opcode === OP.loop);
   }
 
-  /** At a `br_if` to the innermost frame: when it ends a loop that counts, the whole of it is charged before it begins. */
+  /**
+   * At a `br_if` to the innermost frame: when it ends a loop that counts, the whole of it is charged before it begins.
+   */
   #loopMayCount(): void {
     const loop = this.#openLoop;
     const plans = this.#plans;

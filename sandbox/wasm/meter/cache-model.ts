@@ -1,10 +1,10 @@
 /**
  * A model of a processor's caches inside of the metered module, so that what waits for memory pays for it.
  *
- * Every access that `locality.ts` picked asks whether its line of 64 bytes is in the *sample*: one of 64, by a hash of its number. Lines
- * of the sample are looked up in two tables that stand for 1 MiB and 16 MiB of cache, and each one that is missing is
- * charged for 64. The tables lie in a memory of their own, which the program cannot name; what is charged follows from
- * the program's addresses alone, so it is the same on every machine.
+ * Every access that `locality.ts` picked asks whether its line of 64 bytes is in the *sample*: one of 64, by a hash of
+ * its number. Lines of the sample are looked up in two tables that stand for 1 MiB and 16 MiB of cache, and each one
+ * that is missing is charged for 64. The tables are in a memory of their own, which the program cannot name; what is
+ * charged follows from the program's addresses alone, so it is the same on every machine.
  */
 import type { CacheCosts } from "./cost-table.ts";
 import { OP } from "./opcodes.ts";
@@ -13,7 +13,10 @@ import { Writer } from "../binary/writer.ts";
 
 /** Lines, as a power of two of bytes. */
 const LINE_SHIFT = 6;
-/** Odd, so that different lines have different hashes; 2^32 divided by the golden ratio spreads those at equal distances. */
+/**
+ * Odd, so that different lines have different hashes; 2^32 divided by the golden ratio spreads those at equal
+ * distances.
+ */
 const HASH = 0x9e37_79b1;
 /** One line of 2^6 is in the sample: those with hashes below 2^26. */
 const SAMPLE_SHIFT = 6;
@@ -36,7 +39,7 @@ export interface ProbeSnippet {
   readonly setFuel: () => void;
 }
 
-/** @returns the offset of a branch that is seldom taken. */
+/** @returns the offset of a branch that is rarely taken. */
 export function emitCacheProbe({ out, scratch, probeFunction, getFuel, setFuel }: ProbeSnippet): number {
   const local = (opcode: number): void => {
     out.byte(opcode);

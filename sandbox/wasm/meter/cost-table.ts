@@ -1,7 +1,7 @@
 /**
  * What every class of instruction costs. One unit stands for 0.01 ns on the reference machine; the figures are fitted
- * once (`bench/cost-fit.ts`, then rounded) against native times of a corpus and then belong to the judge profile: changing one changes
- * verdicts, therefore `COST_TABLE_VERSION` goes up with them.
+ * once (`bench/cost-fit.ts`, then rounded) against native times of a corpus and then belong to the judge profile:
+ * changing one changes verdicts, therefore `COST_TABLE_VERSION` goes up with them.
  */
 export const COST_CLASSES = [
   "none",
@@ -56,8 +56,8 @@ export interface CostTable {
   /** Units per executed instruction of the class; integers ≥ 0. */
   readonly instructions: Readonly<Record<CostClass, number>>;
   /**
-   * What a round of a loop costs that is charged before it begins and whose rounds do not wait for one another, in percent
-   * of its instructions, rounded down: a processor works at several at once.
+   * What a round of a loop costs that is charged before it begins and whose rounds do not wait for one another, in
+   * percent of its instructions, rounded down: a processor works at several at once.
    */
   readonly steadyPercent: number;
   /** Units per 2^`bulkShift` bytes that a bulk instruction touches, rounded down; an entry of a table counts as 256. */
@@ -163,8 +163,8 @@ export const INTERPRETER_COST_TABLE: CostTable = {
 };
 
 /**
- * For CPython, with the model of caches: its objects lie all over the memory, and what programs with many of them take is waiting.
- * Fuel costs a sixth here (`LANGUAGE_RATES`); copying costs what it costs the host.
+ * For CPython, with the model of caches: its objects lie all over the memory, and what programs with many of them take
+ * is waiting. Fuel costs a sixth here (`LANGUAGE_RATES`); copying costs what it costs the host.
  */
 export const PYTHON_COST_TABLE: CostTable = {
   ...INTERPRETER_COST_TABLE,

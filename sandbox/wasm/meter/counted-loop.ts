@@ -1,9 +1,9 @@
 /**
- * Loops that count: how often they go round is known when they begin, so that all of it can be charged there, and nothing
- * inside of the loop.
+ * Loops that count: how often they go round is known when they begin, so that all of it can be charged there, and
+ * nothing inside of the loop.
  *
- * Recognized is what compilers write: the loop ends with `i += step; br_if (i != bound)`, where nothing else in the loop
- * assigns `i` or `bound`, nothing leaves it elsewhere, and nothing in it runs code of others.
+ * Recognized is what compilers write: the loop ends with `i += step; br_if (i != bound)`, where nothing else in the
+ * loop assigns `i` or `bound`, nothing leaves it elsewhere, and nothing in it runs code of others.
  */
 import { skipInstruction } from "./immediates.ts";
 import type { ModuleShape } from "./module-shape.ts";
@@ -22,8 +22,9 @@ export interface CountedLoop {
 }
 
 /**
- * Whether rounds of straight code do not wait for one another: what a round reads from locals, it has put there itself, or
- * it only goes up or down by a constant. Processors work at several such rounds at once, and native compilers make vectors of them.
+ * Whether rounds of straight code do not wait for one another: what a round reads from locals, it has put there itself,
+ * or it only goes up or down by a constant. Processors work at several such rounds at once, and native compilers make
+ * vectors of them.
  * @param start offset of the first instruction in the loop, `end` of the branch that ends it.
  */
 export function independentRounds(shape: ModuleShape, start: number, end: number): boolean {

@@ -1,14 +1,14 @@
 /**
  * Writes a function body with its edits carried out.
  *
- * Fuel is counted in a local (a register, once compiled) wherever possible: functions of the `register` convention get it
- * as a parameter and hand it back as a result, functions of the `memory` convention with loops load it from its global
- * and store it before whatever may look at it (calls of their own kind, exceptions, their end). Only functions without
- * loops, or with exception handlers, of the `memory` convention count in the global itself.
+ * Fuel is counted in a local (a register, once compiled) wherever possible: functions of the `register` convention get
+ * it as a parameter and hand it back as a result, functions of the `memory` convention with loops load it from its
+ * global and store it before whatever may look at it (calls of their own kind, exceptions, their end). Only functions
+ * without loops, or with exception handlers, of the `memory` convention count in the global itself.
  *
- * The stack left is computed once per frame, before its first call, and handed to each callee; so nothing is undone on the way out,
- * whichever way out it is. Functions whose calls provably end within few bytes (`untracked`) take no part: the engine's
- * stack has a margin for them.
+ * The stack left is computed once per frame, before its first call, and handed to each callee; so nothing is undone on
+ * the way out, whichever way out it is. Functions whose calls provably end within few bytes (`untracked`) take no part:
+ * the engine's stack has a margin for them.
  */
 import { emitCacheProbe } from "./cache-model.ts";
 import type { Convention } from "./conventions.ts";
@@ -115,7 +115,7 @@ export class FunctionEmitter {
       out.range(this.#bytes, cursor, from);
       cursor = this.#edit(edit);
     }
-    // The closing `end` is written anew.
+    // The closing `end` is emitted separately.
     out.range(this.#bytes, cursor, plan.codeEnd - 1);
     if (wrapped) out.byte(OP.end);
     if (this.#convention === "register") this.#local(OP.localGet, this.#fuelLocal);
@@ -197,7 +197,7 @@ export class FunctionEmitter {
     else out.signed(this.#context.blockTypeOf(typeIndex));
   }
 
-  /** Carries out one edit and returns where in the original code to go on. */
+  /** Applies one edit and returns the offset in the original code at which to continue. */
   #edit(edit: number): number {
     const { plans } = this.#context;
     const out = this.#out;
@@ -358,8 +358,8 @@ export class FunctionEmitter {
   }
 
   /**
-   * Charges all rounds of a loop. They are (bound − counter) / step, modulo 2^32, or 2^32 / step when that is none; when
-   * it does not come out even, the loop would never end.
+   * Charges all rounds of a loop. They are (bound − counter) / step, modulo 2^32, or 2^32 / step when that is none;
+   * when it does not come out even, the loop would never end.
    */
   #prepay({ region, counter, step, bound }: CountedLoop): void {
     const out = this.#out;
@@ -484,7 +484,7 @@ export class FunctionEmitter {
     out.byte(OP.end);
   }
 
-  /** With an address on the stack, and what lies on it. */
+  /** Probes an address on the stack, below any other operand of the access. */
   #probe(access: number, lies: number): void {
     const value = this.#localFor(lies);
     if (value !== undefined) this.#local(OP.localSet, value);

@@ -3,7 +3,10 @@
 export class EntryCheck {
   /** At its start, once something was met that needs the checks. */
   region: number | undefined;
-  /** What comes first after that is a loop in the same region, whose header looks for fuel: only the stack is left to check. */
+  /**
+   * What comes first after that is a loop in the same region, whose header looks for fuel: only the stack is left to
+   * check.
+   */
   loopFirst = false;
   #left = false;
   /** How many frames were open where the function's regions begin, from its first region on. */
@@ -25,8 +28,8 @@ export class EntryCheck {
 
   /**
    * Before a loop or a call in region `current`: the entry's checks must have happened. They do so at the start of the
-   * region in which the first of these was met, so that what returns before pays nothing for them; if another one is met
-   * that can be reached without this region, at the function's entry after all.
+   * region in which the first of these was met, so that what returns before pays nothing for them; if another one is
+   * met that can be reached without this region, at the function's entry after all.
    */
   need(current: number, loop: boolean): void {
     if (this.region === undefined) {

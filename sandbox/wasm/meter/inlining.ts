@@ -1,11 +1,11 @@
 /**
  * Copies small functions that call themselves into themselves, before the meter looks at them.
  *
- * A call is where the meter costs most: fuel and stack travel through it, and its callee checks both. A function that does
- * little beside calling itself therefore pays a good part of its time for being metered; one that holds copies of
- * itself in the place of its calls makes a half or a third of them. Compilers for native machines do the same.
- * Nothing that a program can see changes, but for how deep it may recurse: a frame then holds the locals of all its
- * copies, and is counted so.
+ * A call is where the meter costs most: fuel and stack travel through it, and its callee checks both. A function that
+ * does little beside calling itself therefore pays a good part of its time for being metered; one that holds copies of
+ * itself in the place of its calls makes a half or a third of them. Compilers for native machines do the same. Nothing
+ * that a program can see changes, but for how deep it may recurse: a frame then holds the locals of all its copies, and
+ * is counted so.
  */
 import { readBlockType, skipInstruction } from "./immediates.ts";
 import { SECTION } from "../binary/module.ts";
@@ -19,7 +19,7 @@ import { Writer } from "../binary/writer.ts";
 const BODY_BYTES_MAX = 320;
 /** Length of what it becomes. */
 const GROWN_BYTES_MAX = 1_000;
-/** What all copies add to a module, in bytes: what they cost to compile is no part of any limit. */
+/** How many bytes all copies may add to a module. No other limit covers the cost of compiling them. */
 const ADDED_BYTES_MAX = 128 * 1024;
 /** Depth of copies within copies. */
 const LEVELS_MAX = 2;
@@ -81,7 +81,10 @@ export function inlineRecursion(bytes: Uint8Array): Uint8Array {
   return out.finish();
 }
 
-/** Where the section begins whose content begins at `start`: the length in front of it may take more bytes than it needs. */
+/**
+ * Where the section begins whose content begins at `start`: the length in front of it may take more bytes than it
+ * needs.
+ */
 function headOf(bytes: Uint8Array, start: number): number {
   for (const reader = new Reader(bytes, 8); ; ) {
     const head = reader.offset;

@@ -2,9 +2,9 @@
  * Finds the loads of a function that may wait for memory: those whose addresses do not follow from a loop's counter.
  *
  * A count of instructions cannot see caches, and a look at every load would cost too much. What walks through memory in
- * order hardly ever waits, since processors fetch ahead; so only the others are worth a look. They are found by what each
- * address was made of, without regard to branches: a guess decides about prices alone, never about safety, and it is the
- * same guess on every machine.
+ * order hardly ever waits, since processors fetch ahead; so only the others are worth a look. They are found by what
+ * each address was made of, without regard to branches: a guess decides about prices alone, never about safety, and it
+ * is the same guess on every machine.
  */
 import { skipDead } from "./dead-code.ts";
 import { malformed, unsupported } from "../binary/errors.ts";
@@ -57,7 +57,10 @@ export class LocalityAnalyzer {
   /** What the values on the operand stack were made of. */
   #stack = new Uint8Array(256);
   #height = 0;
-  /** Which value each was computed from, if by arithmetic alone: a number of its own for whatever was loaded or handed over. */
+  /**
+   * Which value each was computed from, if by arithmetic alone: a number of its own for whatever was loaded or handed
+   * over.
+   */
   #roots = new Uint32Array(256);
   #frames: Frame[] = [];
   #loops: Loop[] = [];

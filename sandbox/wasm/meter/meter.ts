@@ -52,9 +52,9 @@ const RESERVED_PREFIX = "dikast.";
 export const MODULE_BYTES_MAX = 192 * 1024 * 1024;
 
 /**
- * V8 throws optimized code away when a garbage collection finds no object left of a class that it was made for. Between two
- * modules that is all of the meter, which would take four times as long from then on: what worked on the last one stays, unless
- * it holds much.
+ * V8 throws optimized code away when a garbage collection finds no object left of a class that it was made for. Between
+ * two modules that is all of the meter, which would take four times as long from then on: what worked on the last one
+ * stays, unless it holds much.
  */
 const lastAtWork: object[] = [];
 const KEPT_MODULE_BYTES_MAX = 1024 * 1024;
@@ -72,8 +72,8 @@ export interface MeterOptions {
   readonly fixedPrices?: readonly FixedPrice[];
   readonly costs?: CostTable;
   /**
-   * Charge accesses that wait for memory by a model of caches (default). The model starts empty with each instance: without
-   * it where instances are used again.
+   * Charge accesses that wait for memory by a model of caches (default). The model starts empty with each instance:
+   * without it where instances are used again.
    */
   readonly caches?: boolean;
   /** Copy small functions that call themselves into themselves (default). */

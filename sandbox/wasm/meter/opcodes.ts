@@ -327,7 +327,9 @@ export const VECTOR_NAN_F64X2: ReadonlySet<number> = new Set([
   95, 116, 117, 122, 148, 239, 240, 241, 242, 243, 244, 245,
 ]);
 
-/** Scalar producers whose result is never a NaN of the machine's choosing: loads, constants, conversions from integers. */
+/**
+ * Scalar producers whose result is never a NaN of the machine's choosing: loads, constants, conversions from integers.
+ */
 export const CLEAN_FLOAT_PRODUCERS: ReadonlySet<number> = new Set([
   OP.f32Load,
   OP.f64Load,

@@ -1,4 +1,6 @@
-/** What analysis finds in one function and emission carries out: a list of edits in code order, and regions to charge. */
+/**
+ * What analysis finds in one function and emission carries out: a list of edits in code order, and regions to charge.
+ */
 import type { CountedLoop } from "./counted-loop.ts";
 import { OP } from "./opcodes.ts";
 
@@ -31,7 +33,10 @@ export const EDIT = {
   canonicalVector: 13,
   /** A local instruction that names local `argument`, a declared one: their indices move when parameters are added. */
   local: 14,
-  /** Look whether an access waits for memory, before `from`; `argument`: its address's `ACCESS`, and above it the `OPERAND_ABOVE_ADDRESS`. */
+  /**
+   * Look whether an access waits for memory, before `from`; `argument`: its address's `ACCESS`, and above it the
+   * `OPERAND_ABOVE_ADDRESS`.
+   */
   probe: 15,
   nothing: 16,
   /** Charge all rounds of counted loop `argument` before `from`, where it begins, and stop when fuel is out. */

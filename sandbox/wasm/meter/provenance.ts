@@ -9,7 +9,7 @@ export const MADE = {
   invariant: 1,
   /** Counters, and sums with them; whatever takes few values. */
   counted: 2,
-  /** Counters divided: regular, unless the next round goes on from there (as when halving). */
+  /** A divided counter is regular, unless the next iteration continues from the result (as when halving). */
   divided: 3,
   /** Remainders, shifts of data, exclusive ors, choices. */
   mixed: 4,

@@ -1,4 +1,4 @@
-/** Sections that the meter writes anew: with its own items after the module's, and functions redirected. */
+/** Sections that the meter rewrites, with its own items after the module's and with functions redirected. */
 import { unsupported } from "../binary/errors.ts";
 import { type ModuleShape, readHeapType, readLimits, readValueType, TABLE_ENTRIES_MAX } from "./module-shape.ts";
 import { OP } from "./opcodes.ts";
@@ -44,7 +44,9 @@ export class TypeAdditions {
     return index;
   }
 
-  /** Type `typeIndex` with fuel as a last parameter and result, and the stack as one more parameter if it is counted. */
+  /**
+   * Type `typeIndex` with fuel as a last parameter and result, and the stack as one more parameter if it is counted.
+   */
   register(typeIndex: number, tracked: boolean): number {
     const key = typeIndex * 2 + (tracked ? 1 : 0);
     const known = this.#registers.get(key);

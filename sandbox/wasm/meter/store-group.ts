@@ -1,6 +1,6 @@
 /**
- * Stores of floats that follow each other are looked at for NaNs together: each is stored as it is, their sum is a NaN if
- * one of them is, and only then are they made canonical, where they lie.
+ * Stores of floats that follow each other are looked at for NaNs together: each is stored as it is, their sum is a NaN
+ * if one of them is, and only then are they made canonical, where they lie.
  *
  * Until then nothing may see their bits: between them are only instructions that touch no memory, and loads and stores
  * of floats of the same width. Such a load could still see half of one of them, if it were not at a multiple of their
@@ -58,7 +58,7 @@ export class StoreGroups {
     return this.#open !== undefined;
   }
 
-  /** A store of a float whose instruction lies in `[from, to)`, to `offset` from its address. */
+  /** A float store whose instruction is at `[from, to)` and which writes at `offset` from its address. */
   store(single: boolean, clean: boolean, from: number, to: number, offset: number): void {
     const plans = this.#plans;
     if (!this.#fits(single, offset)) this.close();

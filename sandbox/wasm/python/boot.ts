@@ -100,7 +100,9 @@ export function preparePython(cache: DiskCache, meter: MeterPort): PreparedPytho
   };
 }
 
-/** Starts CPython, imports what programs use, and takes its memory. Everything it sees is fixed, so the result is, too. */
+/**
+ * Starts CPython, imports what programs use, and takes its memory. Everything it sees is fixed, so the result is, too.
+ */
 function boot(module: WebAssembly.Module, library: DirectoryNode, meter: MeterPort): Snapshot {
   const messages: Uint8Array[] = [];
   const fail = (what: string): never => {

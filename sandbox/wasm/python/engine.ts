@@ -35,7 +35,9 @@ export interface PythonEngine {
 
 /** Memory grows in steps, so that a growing program does not pay for a new view of it each time. */
 const GROWTH_STEP_BYTES = 1 << 20;
-/** What the host does is charged in units of its own, of which one costs five times as much as the interpreter's fuel. */
+/**
+ * What the host does is charged in units of its own, of which one costs five times as much as the interpreter's fuel.
+ */
 const HOST_FUEL = 5;
 /** As a page costs where a program grows its memory itself. */
 const FUEL_PER_PAGE = COST_TABLE.growPage * HOST_FUEL;

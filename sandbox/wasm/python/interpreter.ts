@@ -1,6 +1,6 @@
 /**
- * One instance of the CPython module over a `Host`: booted from nothing, or restored from a snapshot. Our own embedding of
- * the raw WebAssembly module: neither Pyodide's JavaScript nor Emscripten's takes part.
+ * One instance of the CPython module over a `Host`: booted from nothing, or restored from a snapshot. Our own embedding
+ * of the raw WebAssembly module: neither Pyodide's JavaScript nor Emscripten's takes part.
  */
 import { systemCalls } from "./system-calls.ts";
 import { GuestMemory } from "../interpreter/guest-memory.ts";
@@ -11,7 +11,9 @@ const PAGE_BYTES = 65_536;
 
 type IntegerFunction = (...args: readonly number[]) => number;
 
-/** An import that no Python program has any business with: JavaScript objects, sockets with promises, dynamic libraries. */
+/**
+ * An import that no Python program has any business with: JavaScript objects, sockets with promises, dynamic libraries.
+ */
 export class ForbiddenImportError extends Error {
   override readonly name = "ForbiddenImportError";
 }

@@ -293,6 +293,8 @@ def _dikast():
             pass
         return 1
 
+    left_out = []
+
     def shorten(error):
         """Of very deep tracebacks, and of long chains of them, the ends: to write all of it would take seconds of the program's time."""
         for _ in range(10):
@@ -306,6 +308,8 @@ def _dikast():
                 at = last
                 for _ in range(depth - 200):
                     at = at.tb_next
+                # Freeing so long a chain would recurse through all of it.
+                left_out.append(last.tb_next)
                 last.tb_next = at.tb_next
                 error.add_note(f"({depth - 200} calls in the middle of the traceback are left out)")
             before = error.__cause__ or error.__context__

@@ -1,4 +1,6 @@
-/** The standard library out of Pyodide's zip file, as an immutable tree. The zip is a trusted part of the installation. */
+/**
+ * The standard library out of Pyodide's zip file, as an immutable tree. The zip is a trusted part of the installation.
+ */
 import { inflateRawSync } from "node:zlib";
 
 const END_RECORD_BYTES = 22;
@@ -13,7 +15,9 @@ export interface PackedFile {
   unpack(): Uint8Array;
 }
 
-/** Files by path relative to the library. Zip format: APPNOTE 6.3.10 §4.3.6–4.3.16, without comment, encryption, zip64. */
+/**
+ * Files by path relative to the library. Zip format: APPNOTE 6.3.10 §4.3.6–4.3.16, without comment, encryption, zip64.
+ */
 export function readLibrary(zip: Buffer): ReadonlyMap<string, PackedFile> {
   const files = new Map<string, PackedFile>();
   const end = zip.length - END_RECORD_BYTES;

@@ -1,6 +1,7 @@
 /**
- * The system interface of CPython-as-WebAssembly: Emscripten's system calls over a `Host`. Every import of the module that is
- * not named here traps: no JavaScript, no sockets, no processes, no threads, no dynamic libraries can be reached.
+ * The system interface of CPython-as-WebAssembly: Emscripten's system calls over a `Host`. Every import of the module
+ * that is not named here traps: no JavaScript, no sockets, no processes, no threads, no dynamic libraries can be
+ * reached.
  *
  * Layouts: Emscripten 5 / musl, wasm32 (`struct stat`, `dirent64`, `iovec`).
  */

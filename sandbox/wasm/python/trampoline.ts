@@ -1,8 +1,8 @@
 /**
  * CPython calls C functions through pointers whose declared type may have fewer parameters than the call passes. On
- * WebAssembly that would trap, so CPython asks its host for a small module that tests a function's type (`ref.test`) and calls it
- * with as many arguments as it takes (CPython 3.14, Python/emscripten_trampoline.c). These are that module's bytes without its
- * custom sections; without it, CPython would make each such call by way of JavaScript.
+ * WebAssembly that would trap, so CPython asks its host for a small module that tests a function's type (`ref.test`)
+ * and calls it with as many arguments as it takes (CPython 3.14, Python/emscripten_trampoline.c). These are that
+ * module's bytes without its custom sections; without it, CPython would make each such call by way of JavaScript.
  */
 import { fromHex } from "../../../src/model/bytes.ts";
 

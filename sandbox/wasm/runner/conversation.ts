@@ -1,8 +1,9 @@
 /**
  * Two programs in two threads, each one's output the other's input, taking turns: one runs until it can go no further
- * (its input is empty, or its output full), then the other. So what a read returns, and with it the cost, does not depend
- * on how the machine schedules threads, and both waiting is seen at once instead of being timed. An
- * interactor that waits for output gets its turn as soon as there is some: what a submission does after a wrong answer comes too late.
+ * (its input is empty, or its output full), then the other. So what a read returns, and with it the cost, does not
+ * depend on how the machine schedules threads, and both waiting is seen at once instead of being timed. An interactor
+ * that waits for output gets its turn as soon as there is some: what a submission does after a wrong answer comes too
+ * late.
  */
 import { DeadlockError, type ProgramIo } from "../interpreter/program-io.ts";
 
@@ -15,7 +16,10 @@ export type Side = (typeof SIDE)[keyof typeof SIDE];
 /** What a side waits for. */
 const STATE = { running: 0, reading: 1, writing: 2, ended: 3 } as const;
 
-/** Layout of the control words: whose turn it is; each side's state; each pipe's start and length; two facts; whose output is closed; whether all is said. */
+/**
+ * Layout of the control words: whose turn it is; each side's state; each pipe's start and length; two facts; whose
+ * output is closed; whether all is said.
+ */
 const WORD = {
   turn: 0,
   state: 1,
@@ -57,8 +61,8 @@ export class ConversationSide implements ProgramIo {
   }
 
   /**
-   * This program has ended: the other one sees the end of its input, and what it still writes goes nowhere. `settles`: nothing that the other one does
-   * counts any more, so it is stopped where it reads or writes.
+   * This program has ended: the other one sees the end of its input, and what it still writes goes nowhere. `settles`:
+   * nothing that the other one does counts any more, so it is stopped where it reads or writes.
    */
   end(settles = false): void {
     const words = this.#words;
@@ -143,7 +147,7 @@ export class ConversationSide implements ProgramIo {
     words[WORD.length + this.#other]! += bytes.length;
   }
 
-  #canGoOn(side: Side): boolean {
+  #canContinue(side: Side): boolean {
     const other = side === SIDE.submission ? SIDE.interactor : SIDE.submission;
     const state = this.#words[WORD.state + side];
     if (state === STATE.reading) return this.#available(side) > 0 || this.#isSilent(other);
@@ -154,7 +158,7 @@ export class ConversationSide implements ProgramIo {
   #wait(state: number): void {
     const words = this.#words;
     words[WORD.state + this.#side] = state;
-    if (!this.#canGoOn(this.#other)) {
+    if (!this.#canContinue(this.#other)) {
       words[WORD.deadlock] = 1;
       // The submission has to go; the interactor then sees the end of its input.
       if (this.#side === SIDE.submission) throw new DeadlockError();

@@ -1,4 +1,6 @@
-/** Metered and compiled modules by content, so that the tests of one task (and the next task's) share one compilation. */
+/**
+ * Metered and compiled modules by content, so that the tests of one task (and the next task's) share one compilation.
+ */
 import { createHash } from "node:crypto";
 import { fixedPrices } from "../clang/index.ts";
 import { meterModule } from "../meter/index.ts";
@@ -11,7 +13,7 @@ const MODULE_BYTES_MAX = 48 * 1024 * 1024;
 /** After so many modules V8 has optimized the meter: the first ones take six times as long as later ones. */
 const WARMING_ROUNDS = 10;
 
-/** Makes the meter fast before somebody waits for it, with an ordinary module. */
+/** Warms up the meter with an ordinary module before a user waits for it. */
 export function warmMeter(bytes: Uint8Array): void {
   for (let round = 0; round < WARMING_ROUNDS; round++) meterModule(bytes, { fixedPrices: fixedPrices() });
 }

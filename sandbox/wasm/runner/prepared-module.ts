@@ -1,13 +1,13 @@
 /**
- * A metered module in two tiers of machine code. To optimize what a C++ program calls takes V8 many times as long as a short run, but it
- * cannot replace a running loop. So runs begin with quick code and little fuel, and the first that needs more begins again with
- * optimized code. Runs are deterministic: the tier changes no result.
+ * A metered module in two tiers of machine code. To optimize what a C++ program calls takes V8 many times as long as a
+ * short run, but it cannot replace a running loop. So runs begin with quick code and little fuel, and the first that
+ * needs more begins again with optimized code. Runs are deterministic: the tier changes no result.
  */
 import type { ValidatorOutcome } from "../../engine.ts";
 import { withQuickCodeOnly } from "../interpreter/tiering.ts";
 import { COST_PER_VIRTUAL_MS, type MeteredModule } from "../meter/index.ts";
 
-/** What a longer program does in vain, once. */
+/** The work that a longer program repeats once. */
 export const SHORT_RUN_COST = 2 * COST_PER_VIRTUAL_MS;
 /** A custom section without name or content: V8 shares machine code between modules of equal bytes. */
 const EMPTY_SECTION = Uint8Array.of(0, 1, 0);
@@ -25,7 +25,7 @@ export class PreparedModule {
     this.#module = withQuickCodeOnly(() => new WebAssembly.Module(Buffer.concat([bytes, EMPTY_SECTION])));
   }
 
-  /** The outcome, if the program exits by itself after a short run; every other end is left to optimized code. */
+  /** The outcome if the program exits normally after a short run. Every other end is left to optimized code. */
   runShort(
     run: (module: WebAssembly.Module, costMax: number) => ValidatorOutcome,
     costMax: number,

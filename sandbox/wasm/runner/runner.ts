@@ -84,7 +84,7 @@ export class WasmRunner implements Runner {
   }
 }
 
-/** The same conversation, with somebody who listens. */
+/** The same conversation, with a listener. */
 function heard(io: ProgramIo, onSaid: (from: "judge" | "submission", bytes: Uint8Array) => void): ProgramIo {
   return {
     read: (max) => {

@@ -75,8 +75,8 @@ const NULL_BYTES = 4096;
 const WROTE_TO_NULL: RunStatus = { type: "trapped", reason: "a write through a null pointer" };
 
 /**
- * Elsewhere that ends a program at once; here it goes on. The stack's far end, which lies there, is empty as long as the page behind it is.
- * (A write of zeros leaves no trace.)
+ * Natively such a write ends the program at once, but here the program continues. The far end of the stack is at
+ * address 0, and it is unused as long as the next page is empty. A write of zeros leaves no trace.
  */
 function wroteToNull({ buffer }: WebAssembly.Memory): boolean {
   if (buffer.byteLength < STACK_BYTES || Buffer.from(buffer, 0, NULL_BYTES).equals(ZEROS.subarray(0, NULL_BYTES)))

@@ -10,7 +10,7 @@ export class BadPointer extends Error {
 
 export class GuestMemory {
   readonly #memory: WebAssembly.Memory;
-  // Growing detaches the buffer: the views are made anew when its identity changes.
+  // Growing detaches the buffer, so the views are created again when its identity changes.
   #buffer: ArrayBuffer;
   #bytes: Uint8Array;
   #view: DataView;
@@ -34,7 +34,9 @@ export class GuestMemory {
     this.#view = new DataView(buffer);
   }
 
-  /** Pointers come as signed 32-bit integers; the result is checked, and the views are those of the memory as it is now. */
+  /**
+   * Pointers come as signed 32-bit integers; the result is checked, and the views are those of the memory as it is now.
+   */
   #check(pointer: number, length: number): number {
     this.#refresh();
     const start = pointer >>> 0;

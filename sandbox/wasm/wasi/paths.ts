@@ -1,6 +1,9 @@
 /** Paths and directory entries as programs pass and read them. */
 
-/** Streams are of unknown type, as pipes are: a character device would be taken for a terminal, and written line by line. */
+/**
+ * Streams are of unknown type, as pipes are: a character device would be taken for a terminal, and written line by
+ * line.
+ */
 export const FILETYPE = { unknown: 0, directory: 3, regularFile: 4 } as const;
 
 const ENTRY_BYTES = 24;

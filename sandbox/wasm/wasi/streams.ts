@@ -44,7 +44,10 @@ export class StandardStreams {
     return bytes.length;
   }
 
-  /** False when standard output is beyond its bound. Standard error is for people only: what exceeds its bound is dropped. */
+  /**
+   * False when standard output is beyond its bound. Standard error is for people only: what exceeds its bound is
+   * dropped.
+   */
   write(fd: 1 | 2, buffer: Uint8Array): boolean {
     if (fd === 2) {
       this.#stderr.append(buffer);

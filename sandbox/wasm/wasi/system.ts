@@ -1,7 +1,8 @@
 /**
- * WASI preview 1 (wasi_snapshot_preview1.witx), as much of it as a contest program can use: arguments, standard streams,
- * exit, clocks that move with the cost, seeded random numbers, files in memory. Nothing of the host is reachable, and
- * whatever the program passes, the answer is an error number: only our own bugs throw, and they end in an abstention.
+ * WASI preview 1 (wasi_snapshot_preview1.witx), as much of it as a contest program can use: arguments, standard
+ * streams, exit, clocks that move with the cost, seeded random numbers, files in memory. Nothing of the host is
+ * reachable, and whatever the program passes, the answer is an error number: only our own bugs throw, and they end in
+ * an abstention.
  */
 import type { MissedFiles } from "../interpreter/missed-files.ts";
 import { DeadlockError } from "../interpreter/program-io.ts";

@@ -96,23 +96,23 @@ test("docker: a container that is refused its memory, or dies while it waits, is
   await eventually("no connection is left", () => attached.every(({ destroyed }) => destroyed));
 });
 
-test("docker: an engine that stands still at any moment: an error after its patience, and no connection is left", async (t) => {
+test("docker: an engine that stalls at any moment: an error after the timeout, and no connection is left", async (t) => {
   const options = { image: "none", memoryMiB: 16 };
   for (const silent of ["/create", "/start"]) {
     const { docker, attached } = await engine(t, { silent });
-    await assert.rejects(Container.start(docker, { ...options, patienceMs: 200 }), { code: "DIKAST_SANDBOX_SILENT" });
+    await assert.rejects(Container.start(docker, { ...options, timeoutMs: 200 }), { code: "DIKAST_SANDBOX_SILENT" });
     await eventually("no connection is left", () => attached.every(({ destroyed }) => destroyed));
   }
-  // It stands still while a program runs. Before, it must answer in time on a busy machine.
+  // It stalls while a program runs. Before, it must answer in time on a busy machine.
   const { docker, attached } = await engine(t, { silent: "/json" });
-  const container = await Container.start(docker, { ...options, patienceMs: 1_500 });
+  const container = await Container.start(docker, { ...options, timeoutMs: 1_500 });
   await assert.rejects(container.ask(["run"]), { code: "DIKAST_SANDBOX_RUNNER", message: /says nothing/ });
   assert.equal(container.usable, false);
   await container.remove();
   await eventually("no connection is left", () => attached.every(({ destroyed }) => destroyed));
 });
 
-test("docker: an engine that is started anew: the next container waits for it", async (t) => {
+test("docker: an engine that restarts: the next container waits for it", async (t) => {
   const { docker } = await engine(t);
   const away = createServer().listen(0, "127.0.0.1");
   await once(away, "listening");

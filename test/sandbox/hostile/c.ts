@@ -74,7 +74,7 @@ export const C_PROGRAMS: readonly HostileProgram[] = [
   ),
   c(
     "memory",
-    "heap, catching the refusal and going on",
+    "heap, catching the refusal and continuing",
     ["MLE", "TLE"],
     "int main(void) { for (;;) { volatile char *p = malloc(1 << 20); if (p) for (int i = 0; i < 1 << 20; i += 4096) p[i] = 1; } }",
   ),

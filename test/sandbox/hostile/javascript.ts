@@ -38,7 +38,7 @@ export const JAVASCRIPT_PROGRAMS: readonly HostileProgram[] = [
   ]),
   javascript(
     "memory",
-    "buffers, catching the refusal and going on",
+    "buffers, catching the refusal and continuing",
     ["MLE", "TLE"],
     "const x = []; for (;;) try { x.push(new Uint8Array(1e6).fill(7)); } catch {}",
     ["MLE", "TLE", "RE"],

@@ -47,7 +47,7 @@ export const PYTHON_PROGRAMS: readonly HostileProgram[] = [
   python("memory", "list", ["MLE"], "x = []\nwhile True: x.append('y' * 10**6)"),
   python(
     "memory",
-    "list, catching the refusal and going on",
+    "list, catching the refusal and continuing",
     ["MLE", "TLE"],
     "x = []\nwhile True:\n    try: x.append('y' * 10**6)\n    except MemoryError: pass",
   ),

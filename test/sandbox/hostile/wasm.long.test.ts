@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createWasmSandbox } from "../../../sandbox/wasm/evaluator/index.ts";
 import { testHostilePrograms } from "./suite.ts";
 
-/** Of a run process between jobs: its code, prepared runtimes, and memories that are not collected yet. */
+/** The memory of a run process between jobs: its code, prepared runtimes, and memories that are not collected yet. */
 const RESIDENT_MIB_MAX = 1_024;
 
 testHostilePrograms(() => createWasmSandbox({ workers: 1 }), { kind: "wasm", inspect });

@@ -1,4 +1,7 @@
-/** What packages bring along for judging: files beside standard input, constants, validators with scripts. JavaScript: it needs no compiler. */
+/**
+ * What packages bring along for judging: files beside standard input, constants, validators with scripts. JavaScript:
+ * it needs no compiler.
+ */
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { createWasmSandbox } from "../../../sandbox/wasm/evaluator/index.ts";

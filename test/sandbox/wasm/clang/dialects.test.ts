@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { withoutGnuDialect } from "../../../../sandbox/wasm/clang/gnu-dialect.ts";
 import {
-  hasMisfits,
+  hasFormatMismatch,
   saysLong,
   widerC,
   withOwnPairs,
@@ -149,7 +149,7 @@ test("clang: %I64d of an older judge: becomes %lld", () => {
 test("clang: formats: those that say long, and those that the compiler complains of, go by their arguments", () => {
   assert.ok(saysLong('printf("%-5ld")') && saysLong('"%zu"') && !saysLong('"%lld %lf"'));
   const log = "a.cc:1:2: warning: format specifies type 'int' but the argument has type 'long long' [-Wformat]";
-  assert.ok(hasMisfits(Buffer.from(log)) && !hasMisfits(Buffer.from("a.cc:1:2: warning: unused")));
+  assert.ok(hasFormatMismatch(Buffer.from(log)) && !hasFormatMismatch(Buffer.from("a.cc:1:2: warning: unused")));
 });
 
 test("clang: sources made to keep the search for long busy: done at once", () => {

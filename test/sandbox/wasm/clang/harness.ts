@@ -37,7 +37,7 @@ const STACK_MIB = 1024;
 export class ClangWorker {
   readonly #worker: Worker;
   #next = 0;
-  /** Of the whole process, after the last job. */
+  /** The memory of the whole process, after the last job. */
   rssBytes = 0;
 
   constructor(cacheDirectory = CACHE_DIRECTORY) {

@@ -1,4 +1,7 @@
-/** Makes the runtime's objects and finds the compiler's calls, in a thread with a stack for clang, and says whether they are those shipped. */
+/**
+ * Makes the runtime's objects and finds the compiler's calls, in a thread with a stack for clang, and says whether they
+ * are those shipped.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { parentPort, workerData } from "node:worker_threads";
 import { fixedPrices, pricesOf } from "../../../../sandbox/wasm/clang/fixed-prices.ts";

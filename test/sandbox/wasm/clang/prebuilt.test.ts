@@ -24,7 +24,7 @@ test("clang: packing: the same bytes for the same objects", () => {
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
 
-test("clang: hash of a shipped file: remembered, and computed anew for another content of the same length", async (t) => {
+test("clang: hash of a shipped file: remembered, and computed again for another content of the same length", async (t) => {
   const directory = await temporaryDirectory(t);
   const file = path.join(directory, "shipped");
   const cache = new DiskCache(path.join(directory, "cache"));

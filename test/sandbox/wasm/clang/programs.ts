@@ -3,7 +3,7 @@ import type { CompileJob } from "./harness.ts";
 
 export interface ProgramCase extends CompileJob {
   readonly id: string;
-  /** Exact output; undefined when only the ending matters. */
+  /** Exact output; undefined when only the exit status matters. */
   readonly stdout?: string;
   readonly stderr?: RegExp;
   /** Exit code, or the pattern of the trap's reason. Default 0. */

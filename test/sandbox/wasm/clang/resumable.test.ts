@@ -1,7 +1,7 @@
 /** Pausing and resuming, on a module small enough to follow by hand. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodePausedRun, encodePausedRun } from "../../../../sandbox/wasm/clang/paused-run.ts";
+import { decodeCompilerSnapshot, encodeCompilerSnapshot } from "../../../../sandbox/wasm/clang/snapshot-format.ts";
 import { type OpenCall, openCalls, PAUSED_EXPORT, resumable } from "../../../../sandbox/wasm/clang/resumable.ts";
 import { resetToSnapshot, takeSnapshot } from "../../../../sandbox/wasm/interpreter/snapshot.ts";
 import { craft, F64, I32, I64, signed, text } from "../support/assembler.ts";
@@ -23,7 +23,10 @@ const START = [
   [...get(0), ...constant(1), ADD, 0x22, 0, ...constant(ROUNDS), LESS, 0x0d, 0, END],
 ].flat();
 
-/** (i, wide): half = wide / 2.0; switch (i) { case 0: return 0; case 3: return 3; } return 100 * i + (i < 2 ? 1 : inner(i) * (half + half)) */
+/**
+ * (i, wide): half = wide / 2.0; switch (i) { case 0: return 0; case 3: return 3; } return 100 * i + (i < 2 ? 1 :
+ * inner(i) * (half + half))
+ */
 const MIDDLE_CODE = [
   [...get(1), 0xb9, 0x44, 0, 0, 0, 0, 0, 0, 0, 0x40, 0xa3, 0x21, 2],
   [0x02, 0x40],
@@ -68,7 +71,9 @@ function instantiate(module: Uint8Array): Running {
   let asked: ((question: number) => number) | undefined;
   let told: number[] = [];
   const host = { ask: (question: number) => asked?.(question), tell: (value: number) => told.push(value) };
-  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(module), { wasi_snapshot_preview1: host });
+  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(Uint8Array.from(module)), {
+    wasi_snapshot_preview1: host,
+  });
   return {
     start: (ask) => {
       [asked, told] = [ask, []];
@@ -101,7 +106,7 @@ test("clang: a resumable module that is not paused: does what it did", () => {
   );
 });
 
-test("clang: a paused run: goes on from its globals as often as wanted, also in another instance, and repeats nothing but the question", () => {
+test("clang: a snapshot: continues from its globals as often as wanted, also in another instance, and repeats nothing but the question", () => {
   const module = resumable(MODULE, callsAtQuestion());
   const first = instantiate(module);
   const told = first.start(() => {
@@ -132,16 +137,16 @@ test("clang: calls that the module does not have, or of a function that is open 
   );
 });
 
-test("clang: a paused run on disk: the same memory and globals, without a second copy of the header", () => {
+test("clang: a snapshot on disk: the same memory and globals, without a second copy of the header", () => {
   const header = Uint8Array.from({ length: 400_000 }, (_, i) => (i % 9_000 < 4_500 ? 0 : 1 + (i % 251)));
   const memory = new Uint8Array(10 * 65_536).fill(7, 0, 70_001).fill(9, 470_001, 480_000);
   memory.set(header, 70_001);
   const globals = [1, -5, 2n ** 62n + 1n];
-  const encoded = encodePausedRun(
+  const encoded = encodeCompilerSnapshot(
     { state: { memory: takeSnapshot(memory, {}), globals }, outputDescriptor: 6 },
     header,
   );
-  const { state, outputDescriptor } = decodePausedRun(encoded, header);
+  const { state, outputDescriptor } = decodeCompilerSnapshot(encoded, header);
   const used = new Uint8Array(memory.length).fill(0xff);
   resetToSnapshot(used, state.memory);
   assert.equal(Buffer.compare(used, memory), 0);

@@ -41,7 +41,7 @@ describe("clang, as a part of the evaluator", () => {
     }
   });
 
-  test("clang: cached header, paused run and machine code damaged: made anew, the same bytes", {
+  test("clang: cached header, snapshot and machine code damaged: made again, the same bytes", {
     timeout: 600_000,
   }, async () => {
     const reference = new ClangWorker();
@@ -108,7 +108,7 @@ describe("clang, as a part of the evaluator", () => {
     const { c, cpp } = createClangToolchain({ cacheDirectory: CACHE_DIRECTORY });
     assert.deepEqual(c.parts, cpp.parts);
     assert.equal([c.language, cpp.language].join(), "c,cpp");
-    for (const name of ["compiler", "resources", "headers", "runtime", "prices", "flags", "headStart"]) {
+    for (const name of ["compiler", "resources", "headers", "runtime", "prices", "flags", "snapshot"]) {
       assert.match(c.parts[`clang.${name}`] ?? "", /^[0-9a-f]{64}$/);
     }
   });

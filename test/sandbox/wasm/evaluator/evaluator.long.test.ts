@@ -1,4 +1,6 @@
-/** The evaluator's processes: what they survive, and that nothing of them survives. JavaScript: it needs no compiler. */
+/**
+ * The evaluator's processes: what they survive, and that nothing of them survives. JavaScript: it needs no compiler.
+ */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,6 +1,7 @@
 /**
- * A thousand submissions through one evaluator, good and hostile ones in turn, half of them never seen before: its processes hold
- * no more memory, files and processes at the end than after the first hundred. Figures: `npm run test:long` prints them.
+ * A thousand submissions through one evaluator, good and hostile ones in turn, half of them never seen before: its
+ * processes hold no more memory, files and processes at the end than after the first hundred. Figures: `npm run
+ * test:long` prints them.
  */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";

@@ -22,7 +22,7 @@ test("prepared runtimes: an entry: is made once and read later, also by another 
   assert.deepEqual([...again], [1, 2, 3]);
 });
 
-test("prepared runtimes: a damaged entry: is made anew", () => {
+test("prepared runtimes: a damaged entry: is made again", () => {
   const cache = new DiskCache(directory);
   for (const damage of [
     (bytes: Buffer) => bytes.subarray(0, -1),
@@ -97,7 +97,9 @@ test("slimming: exports and data that are not wanted: are gone, the module stays
     0, 0x61, 0x73, 0x6d, 1, 0, 0, 0, 1, 5, 1, 0x60, 0, 1, 0x7f, 3, 2, 1, 0, 5, 3, 1, 0, 1, 7, 14, 2, 6, 0x6d, 0x65,
     0x6d, 0x6f, 0x72, 0x79, 2, 0, 1, 0x66, 0, 0, 10, 6, 1, 4, 0, 0x41, 7, 0x0b, 11, 7, 1, 0, 0x41, 0, 0x0b, 1, 0x78,
   ]);
-  const slimmed = new WebAssembly.Module(slim(module, { keepExport: (name) => name === "memory", dropData: true }));
+  const slimmed = new WebAssembly.Module(
+    Uint8Array.from(slim(module, { keepExport: (name) => name === "memory", dropData: true })),
+  );
   const { exports } = new WebAssembly.Instance(slimmed);
   assert.deepEqual(Object.keys(exports), ["memory"]);
   assert.equal(new Uint8Array((exports["memory"] as WebAssembly.Memory).buffer)[0], 0);

@@ -1,4 +1,6 @@
-/** Runs fixed programs of the interpreters in a process of its own and prints a digest, for `determinism.long.test.ts`. */
+/**
+ * Runs fixed programs of the interpreters in a process of its own and prints a digest, for `determinism.long.test.ts`.
+ */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { COST_PER_VIRTUAL_MS } from "../../../../sandbox/wasm/meter/index.ts";

@@ -8,7 +8,7 @@ import { ENGINE_STACK_MIB } from "../../../../sandbox/wasm/wasi/index.ts";
 import type { RunLimits, RunOutcome } from "../../../../sandbox/engine.ts";
 
 export interface Job {
-  /** Its ending tells the language. */
+  /** Its extension gives the language. */
   readonly name?: string;
   readonly source: string;
   readonly stdin?: string | Uint8Array;

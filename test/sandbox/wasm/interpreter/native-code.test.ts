@@ -32,7 +32,7 @@ function bench(t: TestContext) {
   return { directory, open, entries: () => readdirSync(directory).map((name) => path.join(directory, name)) };
 }
 
-test("machine code: used often enough: later processes start with it and go on counting", (t) => {
+test("machine code: used often enough: later processes start with it and keep counting", (t) => {
   const { open, entries } = bench(t);
   const first = open();
   first.use();
@@ -91,7 +91,7 @@ test("machine code: optimized after it was kept: kept again a while after a use,
   assert.equal(write.mock.callCount(), 2);
 });
 
-test("machine code: of another module, or damaged: compiled anew", (t) => {
+test("machine code: of another module, or damaged: compiled again", (t) => {
   const { open, entries } = bench(t);
   const first = open();
   first.use();

@@ -44,7 +44,9 @@ function run({ first, step, bound, body = [], compare = NE, costs = COST_TABLE }
       },
     ],
   });
-  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(meterModule(module, { costs }).bytes));
+  const { exports } = new WebAssembly.Instance(
+    new WebAssembly.Module(Uint8Array.from(meterModule(module, { costs }).bytes)),
+  );
   const fuel = exports[METER_EXPORT.fuel] as WebAssembly.Global;
   fuel.value = FUEL;
   (exports[METER_EXPORT.stack] as WebAssembly.Global).value = 1_000_000n;
@@ -83,7 +85,7 @@ const UNCOUNTED: readonly (readonly [title: string, body: readonly number[], ste
   ["assigns its bound", [0x41, ...signed(2_000_000_000), 0x21, BOUND]],
   ["assigns its counter elsewhere", [GET, COUNTER, 0x21, COUNTER]],
   ["may leave", [GET, OTHER, 0x0d, 1]],
-  ["may go on before its end", [GET, OTHER, 0x0d, 0]],
+  ["may continue before its end", [GET, OTHER, 0x0d, 0]],
   ["may return", [GET, OTHER, 0x04, 0x40, 0x0f, 0x0b]],
   ["contains a loop", [0x03, 0x40, 0x0b]],
   [
@@ -105,7 +107,10 @@ test("meter: a loop that counts and decides: charged before", () => {
   assert.equal(run({ first: 0, step: 1, bound: 20, body }).rounds, 20);
 });
 
-/** Whether rounds are charged by the part that is for independent ones: then they cost nothing when that part is nothing. */
+/**
+ * Whether rounds are charged by the part that is for independent ones: then they cost nothing when that part is
+ * nothing.
+ */
 function isSteady(loop: Omit<Counted, "first" | "bound" | "step">): boolean {
   const costs = { ...COST_TABLE, steadyPercent: 0 };
   const few = run({ first: 0, step: 1, bound: 10, costs, ...loop });

@@ -18,7 +18,7 @@ const LOAD = [0x20, 0, 0x28, 2, 0, 0x1a];
 /** How many accesses of a function of two integers are looked at. */
 function looks(...code: readonly (number | readonly number[])[]): number {
   const bytes = craft({ types: [[[I32, I32], []]], functions: [{ code: code.flat() }] });
-  assert.ok(WebAssembly.validate(bytes));
+  assert.ok(WebAssembly.validate(Uint8Array.from(bytes)));
   const shape = readModuleShape(bytes);
   const { start, end } = shape.sections.get(SECTION.code)!;
   const reader = new Reader(bytes, start, end);

@@ -40,7 +40,10 @@ export type Statement =
     }
   | { readonly op: "block"; readonly body: readonly Statement[] }
   | { readonly op: "repeat"; readonly counter: number; readonly times: number; readonly body: readonly Statement[] }
-  /** Counts from `from` in steps until it is `rounds` steps on, and tests this after its body, in one of the ways of `CountedEnd`. */
+  /**
+   * Counts from `from` in steps until it is `rounds` steps on, and tests this after its body, in one of the ways of
+   * `CountedEnd`.
+   */
   | {
       readonly op: "count";
       readonly counter: number;
@@ -59,7 +62,10 @@ export type Statement =
   /** Calls function `callee` with one less depth, if any is left. */
   | { readonly op: "call"; readonly callee: number; readonly indirect: boolean; readonly argument: Long };
 
-/** `i += step` is tested against a constant, against a local before or behind it, or against nothing, when it ends with 0. */
+/**
+ * `i += step` is tested against a constant, against a local before or behind it, or against nothing, when it ends with
+ * 0.
+ */
 export type CountedEnd = "constant" | "before" | "behind" | "zero";
 
 export interface Func {

@@ -1,4 +1,7 @@
-/** Floats stored one after the other: what a program could see of NaNs among them is canonical, whatever the machine makes of them. */
+/**
+ * Floats stored one after the other: what a program could see of NaNs among them is canonical, whatever the machine
+ * makes of them.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { METER_EXPORT, meterModule } from "../../../../sandbox/wasm/meter/index.ts";
@@ -38,7 +41,7 @@ interface Left {
 
 function run(code: readonly number[]): Left {
   const module = craft({ functions: [{ locals: [2, 2, I32, 2, F64], code }] });
-  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(meterModule(module).bytes));
+  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(Uint8Array.from(meterModule(module).bytes)));
   (exports[METER_EXPORT.fuel] as WebAssembly.Global).value = 1_000_000n;
   (exports[METER_EXPORT.stack] as WebAssembly.Global).value = 1_000_000n;
   let trapped = false;

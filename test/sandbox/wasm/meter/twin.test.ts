@@ -30,7 +30,7 @@ interface Observed {
 }
 
 function execute(bytes: Uint8Array, fuel: bigint | undefined): Observed {
-  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(bytes), {});
+  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(Uint8Array.from(bytes)), {});
   const fuelGlobal = exports[METER_EXPORT.fuel] as WebAssembly.Global;
   if (fuel !== undefined) {
     fuelGlobal.value = fuel;
@@ -95,7 +95,7 @@ test("meter: random programs: results, traps, memory and cost are the twin's", (
       const metered = meterModule(original, { costs: ALONE, copies: false }).bytes;
       const run = execute(metered, PLENTY);
       assert.deepEqual(run.ending, ending);
-      // A trap may leave NaNs behind that were not looked at yet; nobody reads them.
+      // A trap may leave NaNs behind that were not looked at yet; nothing reads them.
       if (!ending.trapped || !twin.sawNanBits)
         assert.ok(Buffer.from(run.memory).equals(new Uint8Array(twin.memory.buffer)), "memory differs from the twin's");
       if (!twin.sawNanBits) {

@@ -119,7 +119,7 @@ export class Twin {
     return NEXT;
   }
 
-  /** A branch to `depth` that arrives at its target, one level out, goes on after it. */
+  /** A branch to `depth` that arrives at its target, one level out, continues after it. */
   #leave(flow: Flow): Flow {
     if (flow.to !== "label") return flow;
     return flow.depth === 0 ? NEXT : { to: "label", depth: flow.depth - 1 };
@@ -280,7 +280,9 @@ export class Twin {
     return value & ADDRESS_MASK;
   }
 
-  /** The bits that a program sees of `e`: a NaN that comes straight from memory keeps its own, any other is canonical. */
+  /**
+   * The bits that a program sees of `e`: a NaN that comes straight from memory keeps its own, any other is canonical.
+   */
   #seen(e: Float): bigint {
     if (e.op !== "load") return this.#bits(this.#float(e));
     return this.memory.getBigInt64(this.#loaded(e), true);

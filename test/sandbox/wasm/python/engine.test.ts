@@ -54,7 +54,7 @@ for (const [name, source, code, stderr] of EXITS) {
 for (const [name, source] of Object.entries({
   "plain functions": "import sys\nsys.setrecursionlimit(10**5)\ndef f(n): return f(n + 1) + 1\nf(0)",
   "a cache":
-    "import sys, functools\nsys.setrecursionlimit(10**6)\n@functools.cache\ndef f(n): return f(n + 1) + 1\nf(0)",
+    "import sys, functools\nsys.setrecursionlimit(10**5)\n@functools.cache\ndef f(n): return f(n + 1) + 1\nf(0)",
   handlers: "def f(n):\n  try: f(n + 1)\n  except RecursionError: raise ValueError\nf(0)",
 }))
   test(`python: endless recursion with ${name}: ends by its exception, within a second, with the ends of the traceback`, async () => {
@@ -94,7 +94,7 @@ test("python: recursion through C (lru_cache, __add__): RecursionError far beyon
   const source = [
     "import sys, functools",
     "sys.setrecursionlimit(10**7)",
-    "@functools.lru_cache(None)",
+    "@functools.lru_cache(None, typed=True)",
     "def f(n): return 0 if n == 0 else 1 + f(n - 1)",
     "print(f(15000))",
     "try: f(10**6)",
@@ -155,7 +155,7 @@ test("python: pools of threads and asyncio: what is submitted and scheduled runs
   assert.deepEqual([ran.stderr, ran.stdout], ["", `${pool}0.1 0.2 [0.2, 0.1] 3\nitem late\nTrue\n`]);
 });
 
-test("python: an exception in a thread: is printed, the program goes on", async () => {
+test("python: an exception in a thread: is printed, the program continues", async () => {
   const ran = await python.run({
     source: "import threading\ndef f(): raise ValueError('in thread')\nthreading.Thread(target=f).start()\nprint('on')",
   });

@@ -1,4 +1,7 @@
-/** Modules crafted against the meter and the system interface. Each ends as the table says, and the next run is unharmed. */
+/**
+ * Modules crafted against the meter and the system interface. Each ends as the table says, and the next run is
+ * unharmed.
+ */
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import type { RunLimits } from "../../../../sandbox/engine.ts";

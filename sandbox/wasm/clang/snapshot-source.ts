@@ -1,16 +1,17 @@
 /**
- * What clang works through before it is paused (`head-start.ts`): what most programs make it read from the precompiled header, or
- * instantiate. None of it is used, so none of it is in a program.
+ * What clang works through before it is paused (`snapshot.ts`): what most programs make it read from the precompiled
+ * header, or instantiate. None of it is used, so none of it is in a program.
  *
- * clang instantiates functions at once only if they are constexpr or return `auto`. Others wait for the end of the source, where each
- * program would pay for them: those belong in `include/precompiled.h`. A test holds what an empty program costs.
+ * clang instantiates functions at once only if they are constexpr or return `auto`. Others wait for the end of the
+ * source, where each program would pay for them: those belong in `include/precompiled.h`. A test holds what an empty
+ * program costs.
  */
 
 /** The name of this source, and of the file that holds the contestant's. */
 export const MAIN = "ahead.cc";
 export const UNIT = "ahead.cc";
 
-export const HEAD_START_SOURCE = `#pragma clang diagnostic push
+export const SNAPSHOT_SOURCE = `#pragma clang diagnostic push
 #pragma clang diagnostic ignored "-Weverything"
 namespace __dikast_ahead {
 using namespace std;

@@ -1,45 +1,47 @@
 /**
- * Compiles a source in a run of clang that is under way: it has read the precompiled header, has instantiated the templates that most
- * programs use, and was paused as it opened the source. The paused run is the same on every machine.
+ * Compiles a source from a snapshot of clang. In the snapshot, clang has read the precompiled header, has instantiated
+ * the templates that most programs use, and is about to open the source. The snapshot is the same on every machine.
  *
- * It serves only sources that compile at once. All others take the usual way, which also words their errors.
+ * It serves only sources that compile at the first attempt. All others start clang normally, which also produces their
+ * error messages.
  */
 import { createHash } from "node:crypto";
 import type { SourceFile } from "../../sandbox.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import { type DirectoryNode, fileAt, RunFiles } from "./filesystem.ts";
 import { compileAhead } from "./flags.ts";
-import { HEAD_START_SOURCE, MAIN, UNIT } from "./head-start-source.ts";
+import { SNAPSHOT_SOURCE, MAIN, UNIT } from "./snapshot-source.ts";
 import type { Llvm, Opening } from "./llvm.ts";
-import { decodePausedRun, encodePausedRun, type PausedRun } from "./paused-run.ts";
+import { decodeCompilerSnapshot, encodeCompilerSnapshot, type CompilerSnapshot } from "./snapshot-format.ts";
 import { packaged } from "./prebuilt.ts";
 import { BUILD, KIT, type Session } from "./session.ts";
 import { latin1 } from "./sources.ts";
 import { HEADER_FILE } from "./sysroot.ts";
 
-export const PAUSED_RUN_FILE = "paused-run";
+export const SNAPSHOT_FILE = "snapshot";
 
 const PROLOGUE = "ahead-prologue.h";
 const OBJECT = `/${BUILD}/ahead.o`;
 const ARGS = compileAhead(`/kit/${MAIN}`, OBJECT, KIT.header);
 const OBJECT_BYTES_MAX = 65_536;
-/** The paused run has 100 MiB; a compile with a lower limit than this would have too little left. */
+/** The snapshot takes 100 MiB, so a compile with a lower limit than this would have too little left. */
 const MEMORY_MIB_MIN = 256;
 
 /**
- * Words by which a source can tell that it is included, or can change what templates of the library mean after they were instantiated:
- * overloads in `std` and partial specializations. (Explicit specializations that come too late are errors.)
+ * Words by which a source can tell that it is included, or can change what templates of the library mean after they
+ * were instantiated: overloads in `std` and partial specializations. (Explicit specializations that come too late are
+ * errors.)
  */
 const UNFIT =
   /__INCLUDE_LEVEL__|__BASE_FILE__|\bnamespace(?<!\busing\s{1,9}namespace)\s{1,99}std\b|\b(?:struct|class)\s{1,99}[\w:]{1,99}\s{0,99}</;
 /** Names that `#line` takes as they are. */
 const PLAIN_NAME = /^[^"\p{Cc}]+$/u;
 const BYTE_ORDER_MARK = /^\xEF\xBB\xBF/;
-const INCLUDED = `In file included from /kit/${MAIN}:${HEAD_START_SOURCE.split("\n").length - 1}:\n`;
+const INCLUDED = `In file included from /kit/${MAIN}:${SNAPSHOT_SOURCE.split("\n").length - 1}:\n`;
 const OWN_FILES = /\/(?:kit|build)\/ahead/;
 
 /** For the judge profile. */
-export const HEAD_START_PARTS = JSON.stringify([ARGS, HEAD_START_SOURCE, UNFIT.source, MEMORY_MIB_MIN]);
+export const SNAPSHOT_PARTS = JSON.stringify([ARGS, SNAPSHOT_SOURCE, UNFIT.source, MEMORY_MIB_MIN]);
 
 export interface Trees {
   readonly usr: DirectoryNode;
@@ -55,10 +57,10 @@ export function openingOf({ usr, kit }: Trees): Opening {
 }
 
 /**
- * The paused run as it is kept, and what it was made of. Takes seconds when neither the package nor the cache has it.
- * @param profile names headers and flags.
+ * The stored snapshot and what it was made from. This takes seconds if neither the package nor the cache has it.
+ * @param profile names the headers and flags.
  */
-export function storedPausedRun(
+export function storedSnapshot(
   llvm: Llvm,
   trees: Trees,
   cache: DiskCache,
@@ -66,14 +68,14 @@ export function storedPausedRun(
 ): { readonly madeOf: string; readonly bytes: Uint8Array } {
   const opening = openingOf(trees);
   // clang remembers files by their inodes.
-  const madeOf = JSON.stringify([llvm.version, profile, HEAD_START_PARTS, trees.usr.inode, trees.kit.inode]);
+  const madeOf = JSON.stringify([llvm.version, profile, SNAPSHOT_PARTS, trees.usr.inode, trees.kit.inode]);
   const key = `clang-paused-${createHash("sha256").update(madeOf).digest("hex").slice(0, 32)}`;
-  const make = (): Uint8Array => encodePausedRun(llvm.pause(opening), headerOf(trees));
-  return { madeOf, bytes: packaged(PAUSED_RUN_FILE, madeOf, cache) ?? cache.readOrMake(key, make) };
+  const make = (): Uint8Array => encodeCompilerSnapshot(llvm.pause(opening), headerOf(trees));
+  return { madeOf, bytes: packaged(SNAPSHOT_FILE, madeOf, cache) ?? cache.readOrMake(key, make) };
 }
 
-export function pausedRunOf(llvm: Llvm, trees: Trees, cache: DiskCache, profile: string): PausedRun {
-  return decodePausedRun(storedPausedRun(llvm, trees, cache, profile).bytes, headerOf(trees));
+export function snapshotOf(llvm: Llvm, trees: Trees, cache: DiskCache, profile: string): CompilerSnapshot {
+  return decodeCompilerSnapshot(storedSnapshot(llvm, trees, cache, profile).bytes, headerOf(trees));
 }
 
 const headerOf = ({ kit }: Trees): Uint8Array => fileAt(kit, HEADER_FILE) ?? new Uint8Array(0);
@@ -83,7 +85,7 @@ const headerOf = ({ kit }: Trees): Uint8Array => fileAt(kit, HEADER_FILE) ?? new
  * @param prologue comes before its first line.
  * @returns the compiler's warnings; undefined when the source has to take the usual way.
  */
-export function compileWithHeadStart(
+export function compileFromSnapshot(
   session: Session,
   { name, bytes }: SourceFile,
   prologue: string,

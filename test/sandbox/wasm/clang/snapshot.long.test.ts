@@ -1,4 +1,4 @@
-/** Sources that clang takes in a paused run must not be able to tell, but by the time that it takes. */
+/** Sources that clang takes in a snapshot must not be able to tell, but by the time that it takes. */
 import assert from "node:assert/strict";
 import { after, describe, test } from "node:test";
 import { type CompiledAndRun, type CompileJob, ClangWorker } from "./harness.ts";
@@ -24,7 +24,7 @@ const SORTS_PAIRS = `int main() {
 
 const seen = (outcome: CompiledAndRun): object => ({ ...outcome, compileMs: 0 });
 
-describe("clang's head start", () => {
+describe("the compiler snapshot", () => {
   const worker = new ClangWorker();
   after(() => worker.close());
   const run = (source: string, more: Partial<CompileJob> = {}): Promise<CompiledAndRun> =>
@@ -83,7 +83,7 @@ describe("clang's head start", () => {
     ],
     ["a partial specialization", `template <class T> struct std::allocator_traits<allocator<pair<T, T>>> {};`, "error"],
   ] as const)
-    test(`clang: ${name}, for types that the paused run has instantiated: counts`, async () => {
+    test(`clang: ${name}, for types that the snapshot has instantiated: counts`, async () => {
       assert.ok((await outputOf(`${HEAD}${own}\n${SORTS_PAIRS}`)).includes(expected));
     });
 
@@ -103,7 +103,7 @@ describe("clang's head start", () => {
     );
   });
 
-  test("clang: a source that asks for the compiler's own files: hears the same before and after the first paused run", async (t) => {
+  test("clang: a source that asks for the compiler's own files: hears the same before and after the first snapshot", async (t) => {
     const fresh = new ClangWorker();
     t.after(() => fresh.close());
     const asks = '#if __has_include("/kit/ahead.cc")\n#warning there\n#endif\nint main() {}';
@@ -113,7 +113,7 @@ describe("clang's head start", () => {
     assert.equal(await logOf(asks + USUAL_WAY), before);
   });
 
-  test("clang: a limit of memory below the paused run's: the source compiles", async () => {
+  test("clang: a limit of memory below the snapshot's: the source compiles", async () => {
     assert.equal(await outputOf(`${HEAD}${SORTS_PAIRS}`, { compileLimits: { memoryMiB: 96 } }), "12");
   });
 });

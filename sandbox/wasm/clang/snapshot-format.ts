@@ -1,13 +1,13 @@
 /**
- * A run of the compiler that waits for its source, and how it is kept on disk. A third of its memory is the precompiled header, which
- * is kept anyway: the entry only says where it lies.
+ * A run of the compiler that waits for its source, and how it is kept on disk. A third of its memory is the precompiled
+ * header, which is kept anyway: the entry only says where it lies.
  *
  * Format: one line of JSON, then the memory as `interpreter/snapshot.ts` encodes it.
  */
 import { decodeSnapshot, encodeSnapshot, restoreSnapshot, takeSnapshot } from "../interpreter/snapshot.ts";
 import { PAGE_BYTES, type ToolState } from "./tool-instance.ts";
 
-export interface PausedRun {
+export interface CompilerSnapshot {
   readonly state: ToolState;
   /** The only file that it has open. */
   readonly outputDescriptor: number;
@@ -21,11 +21,11 @@ interface Description {
   readonly header: { readonly offset: number; readonly from: number; readonly to: number };
 }
 
-export function encodePausedRun({ state, outputDescriptor }: PausedRun, header: Uint8Array): Uint8Array {
+export function encodeCompilerSnapshot({ state, outputDescriptor }: CompilerSnapshot, header: Uint8Array): Uint8Array {
   const memory = Buffer.alloc(state.memory.memoryBytes);
   restoreSnapshot(memory, state.memory);
   const start = memory.indexOf(header);
-  if (start < 0) throw new RangeError("the paused run has not read the header");
+  if (start < 0) throw new RangeError("the snapshot has not read the header");
   const offset = Math.ceil(start / PAGE_BYTES) * PAGE_BYTES;
   const end = Math.max(offset, Math.floor((start + header.length) / PAGE_BYTES) * PAGE_BYTES);
   memory.fill(0, offset, end);
@@ -38,7 +38,7 @@ export function encodePausedRun({ state, outputDescriptor }: PausedRun, header: 
 }
 
 /** Only for bytes whose integrity is known (`DiskCache`). The result shares them, and the header's. */
-export function decodePausedRun(encoded: Uint8Array, header: Uint8Array): PausedRun {
+export function decodeCompilerSnapshot(encoded: Uint8Array, header: Uint8Array): CompilerSnapshot {
   const lineEnd = encoded.indexOf(0x0a) + 1;
   const description = JSON.parse(new TextDecoder().decode(encoded.subarray(0, lineEnd))) as Description;
   const snapshot = decodeSnapshot(encoded.subarray(lineEnd));
