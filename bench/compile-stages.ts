@@ -51,7 +51,7 @@ await cpp.warm();
 async function compile(bytes: Uint8Array): Promise<Stages> {
   spent = nothing();
   await cpp.compile([{ name: "a.cpp", bytes }], { timeMs: 30_000, memoryMiB: 1024 });
-  // The compiler sets its memory back when nobody waits.
+  // The compiler resets its memory between jobs.
   await new Promise((resolve) => setImmediate(resolve));
   return spent;
 }
