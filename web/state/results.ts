@@ -4,7 +4,6 @@ import type { Verdict } from "../../src/model/index.ts";
 import { points } from "../parts/quantity.ts";
 import { type Tone, toneOf } from "../parts/verdict.tsx";
 import { t } from "../texts/index.ts";
-import { secrecyTexts } from "../texts/secrecy.ts";
 import { nodeInfo, status } from "./contest.ts";
 
 export interface Judged {
@@ -18,7 +17,7 @@ export function describeResult({ problem, verdict, scoreMicros, tests }: Judged)
   const words = t().verdicts;
   if (verdict == null) return { text: words.pending, tone: "pending" };
   const isProvisional = verdict === "AC" && status.value?.secrecy?.pretests.includes(problem) === true;
-  const plain = { text: isProvisional ? secrecyTexts().pretestsPassed : words[verdict], tone: toneOf(verdict) };
+  const plain = { text: isProvisional ? t().submissions.pretestsPassed : words[verdict], tone: toneOf(verdict) };
   if (verdict === "CE" || verdict === "JE") return plain;
   const scored = nodeInfo.value?.points?.find(({ id }) => id === problem);
   if (scored === undefined || scoreMicros == null) {

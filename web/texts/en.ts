@@ -272,6 +272,7 @@ export const en = {
     nothingRan: "Your code compiled but was not run: this problem has no samples that can run here. Use Custom tests.",
   },
   submissions: {
+    pretestsPassed: "Pretests passed",
     title: "Submissions",
     none: "No submissions yet",
     noneMore: "Open a problem, write your solution and press",
@@ -343,6 +344,7 @@ export const en = {
     asked: "New clarification request",
   },
   board: {
+    provisional: "These results are provisional. Final tests run after the contest ends.",
     title: "Scoreboard",
     search: "Find a team",
     favourites: "Favourites",

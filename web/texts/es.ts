@@ -272,6 +272,7 @@ export const es: Texts = {
       "Tu código compiló, pero no se ejecutó: este problema no tiene ejemplos que se puedan ejecutar aquí. Usa tus propios casos.",
   },
   submissions: {
+    pretestsPassed: "Pruebas previas superadas",
     title: "Envíos",
     none: "Aún no hay envíos",
     noneMore: "Abre un problema, escribe tu solución y pulsa",
@@ -344,6 +345,7 @@ export const es: Texts = {
     asked: "Nueva solicitud de aclaración",
   },
   board: {
+    provisional: "Estos resultados son provisionales. Las pruebas finales se ejecutan al terminar el concurso.",
     title: "Clasificación",
     search: "Buscar un equipo",
     favourites: "Favoritos",

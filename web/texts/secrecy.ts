@@ -1,4 +1,4 @@
-/** The page's texts about secrecy levels, trusted judges and final tests. */
+/** The organizer's texts about secrecy. They are separate so that contestants do not load them. */
 import { humanLanguage } from "./index.ts";
 
 const en = {
@@ -37,8 +37,6 @@ const en = {
     invite: "Judges' invite",
     inviteMore: "Any machine that joins with this invite becomes a trusted judge. Never give it to contestants.",
   },
-  pretestsPassed: "Pretests passed",
-  provisional: "These results are provisional. Final tests run after the contest ends.",
   withhold: "Keep tests and solutions secret after the contest. Nobody else can then re-run the verdicts.",
 };
 
@@ -78,8 +76,6 @@ const es: typeof en = {
     invite: "Invitación para jueces",
     inviteMore: "Toda máquina que use esta invitación será juez de confianza. No la des nunca a concursantes.",
   },
-  pretestsPassed: "Pruebas previas superadas",
-  provisional: "Estos resultados son provisionales. Las pruebas finales se ejecutan al terminar el concurso.",
   withhold: "Mantener en secreto pruebas y soluciones tras el concurso. Nadie más podrá repetir los veredictos.",
 };
 

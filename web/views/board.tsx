@@ -11,7 +11,6 @@ import { duration } from "../parts/time.tsx";
 import { status } from "../state/contest.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
-import { secrecyTexts } from "../texts/secrecy.ts";
 
 /** Sizes in em: the columns before the cells, a cell that includes its time, and a row's height. */
 const HEAD_EM = 24;
@@ -75,7 +74,7 @@ export function BoardView() {
       </div>
       {(!isOnWall || moment.value !== null) && <TimeSlider />}
       {moment.value === null && <Freeze isFrozen={shown.frozen} isOnWall={isOnWall} />}
-      {(status.value?.secrecy?.pretests.length ?? 0) > 0 && <p class="message frozen">{secrecyTexts().provisional}</p>}
+      {(status.value?.secrecy?.pretests.length ?? 0) > 0 && <p class="message frozen">{words.provisional}</p>}
       {!shown.frozen && status.value?.final === true && (
         <p class="message tone-good frozen">
           {words.final} <a href="/thanks">{words.check}</a>
