@@ -10,13 +10,14 @@ import { tryProgram } from "../../node/runtime/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { sendToEditors } from "../handlers/editor.ts";
 import { pointsOf } from "../handlers/node-info.ts";
+import { rulesOf } from "../handlers/rules.ts";
 import { sourceReply } from "../handlers/source.ts";
 import { testDetailOf, testsHidden } from "../handlers/upsolving.ts";
 import type { NewsOf, OperationName, ReplyOf } from "../operations/index.ts";
 import { DONE } from "../operations/operation.ts";
 import { name, nothing, problem, text } from "../operations/schemas.ts";
 import { OPERATIONS } from "../operations/table.ts";
-import { editorialOf, problemPageOf } from "./problem-pages.ts";
+import { editorialOf, problemPageOf, textOf } from "./problem-pages.ts";
 import { filesOf, solutionsOf } from "./solutions.ts";
 import { TRAINEE, type Training } from "./training.ts";
 import { clarificationsOf, contestStateOf, problemsOf, statusOf } from "./views.ts";
@@ -77,6 +78,16 @@ export const ARCHIVE_HANDLERS: Handlers = {
   life: ({ training }) => ({ type: "life", life: contestStateOf(training) }),
   clarifications: ({ training }) => ({ type: "clarifications", ...clarificationsOf(training) }),
   problems: ({ training }) => ({ type: "problems", problems: problemsOf(training) }),
+  rules: async ({ training }) => {
+    const { profile } = await training.judge.sandbox();
+    return await rulesOf({
+      profile,
+      // This machine's compilers judge the training, whichever ones judged the contest.
+      manifest: () => ({ ...training.contest.manifest, judgeProfile: profile.hash as Hash }),
+      problems: () => problemsOf(training),
+      statement: async (id) => await textOf(training, id),
+    });
+  },
   "problem-page": async ({ training }, request) => ({
     type: "problem-page",
     page: await problemPageOf(training, request.problem),
@@ -91,7 +102,10 @@ export const ARCHIVE_HANDLERS: Handlers = {
       : { type: "standings", standings: training.standings() },
   try: async ({ training, signal, emit }, request) => {
     const use = async (id: string) => ({ ...training.problem(id), release: () => undefined });
-    return await tryProgram({ library: { use, latest: (id) => id }, sandbox: training.judge.sandbox }, request, { signal, onNews: emit });
+    return await tryProgram({ library: { use, latest: (id) => id }, sandbox: training.judge.sandbox }, request, {
+      signal,
+      onNews: emit,
+    });
   },
   submit: async ({ training }, { problem: wanted, language, filename, source, companions }) => {
     const { id } = training.problem(wanted);

@@ -9,7 +9,7 @@ import type { Training } from "./training.ts";
 /** An editorial's images are served under the problem's short name with this suffix, which no short name has. */
 const EDITORIAL = "~editorial";
 
-async function textOf(training: Training, name: string): Promise<ProblemText> {
+export async function textOf(training: Training, name: string): Promise<ProblemText> {
   const { id, problem, directory } = training.problem(name);
   const entry = training.contest.manifest.problems.find((each) => each.id === id);
   return await problemTextOf({ id, label: entry?.label ?? id, name: entry?.name ?? id }, problem, directory);

@@ -12,14 +12,14 @@ import {
   replayFrozenFrom,
 } from "../../contest/index.ts";
 import { writeAtomic } from "../../files/index.ts";
-import type { Instant, NodeId } from "../../model/index.ts";
+import { type Instant, nobleSigner, type NodeId } from "../../model/index.ts";
 import { type LocalJudge, LocalSubmissions, type OpenProblem } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { VirtualParticipation } from "../views/index.ts";
 import type { ArchivedContest } from "./archived-contest.ts";
 
-/** The user's row on the scoreboard. It is not a valid key, so no real team has it. */
-export const TRAINEE = "virtual-participant" as NodeId;
+/** The user's row on the scoreboard. Requests carry it as a node id, so it must be one; it never signs anything. */
+export const TRAINEE: NodeId = nobleSigner(new Uint8Array(32).fill(1)).id;
 
 export class Training {
   readonly contest: ArchivedContest;

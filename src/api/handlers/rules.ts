@@ -27,7 +27,9 @@ export const COMPILERS: Readonly<Record<string, Readonly<Partial<Record<Language
 };
 
 /** @throws ApiError until the node knows the contest */
-export async function rulesOf(node: ServiceNode): Promise<ContestRulesView> {
+export async function rulesOf(
+  node: Pick<ServiceNode, "manifest" | "problems" | "statement" | "profile">,
+): Promise<ContestRulesView> {
   const manifest = node.manifest();
   if (manifest === null) throw new ApiError("DIKAST_STARTING", "this node has not received the contest yet");
   const open = new Set(node.problems().flatMap(({ id, state }) => (state === "open" ? [id] : [])));

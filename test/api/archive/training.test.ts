@@ -64,8 +64,10 @@ async function open(t: TestContext, directory?: string) {
 }
 
 test("training: a wrong practice submission: its failing test shows input, expected answer and output", async (t) => {
-  const { service, submit, rows } = await open(t);
+  const { service, submit, rows, events } = await open(t);
   const { submission, verdict, practice, tests } = await submit(WRONG);
+  const of = events.find((event) => event.type === "hello")?.node;
+  assert.partialDeepStrictEqual(await service.call("submissions", { of }), { submissions: [{ submission }] });
   assert.deepEqual({ verdict, practice }, { verdict: "WA", practice: true });
   const failed = tests?.at(-1)?.id ?? "";
   const { detail } = (await service.call("test-detail", { submission, test: failed })) as ReplyOf<"test-detail">;
@@ -73,6 +75,7 @@ test("training: a wrong practice submission: its failing test shows input, expec
     readFile(path.join(sample.directory, "contest/sum/data", failed + extension), "utf8");
   assert.partialDeepStrictEqual(detail, { input: await file(".in"), expected: await file(".ans"), output: "-7\n" });
   assert.equal(rows().length, 3);
+  assert.partialDeepStrictEqual(await service.call("rules", {}), { problems: [{ label: "A" }] });
 });
 
 test("training: published solutions: the reference first, then the teams' by running time", async (t) => {
