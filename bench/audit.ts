@@ -1,6 +1,6 @@
 /**
- * How long an audit takes: made contests of real signatures, written as archives and audited. The limit is 60 s for 10,000
- * submissions on one core.
+ * How long an audit takes: made contests of real signatures, written as archives and audited. The limit is 60 s for
+ * 10,000 submissions on one core.
  *
  *     node bench/audit.ts [submissions] [receipts per block]
  */

@@ -1,7 +1,8 @@
 /**
- * The scoreboard in Chromium, 2,000 teams × 13 problems: the time to its first rows, from the click on "Scoreboard" in a page that has been
- * open for some seconds, and from the address in a new page; and what the page's thread does for one verdict that comes in, in its processor
- * time: other programs on the machine do not count. Beside it the same with 30 teams: what the number of teams costs. Limits: 300 ms and 16 ms.
+ * The scoreboard in Chromium, 2,000 teams × 13 problems: the time to its first rows, from the click on "Scoreboard" in
+ * a page that has been open for some seconds, and from the address in a new page; and what the page's thread does for
+ * one verdict that comes in, in its processor time: other programs on the machine do not count. Beside it the same with
+ * 30 teams: what the number of teams costs. Limits: 300 ms and 16 ms.
  *
  *     node bench/board.ts [teams] [problems]
  */

@@ -1,7 +1,8 @@
 /**
- * Frames of the ceremony in Chromium, one step after the other with the space bar: the time between two frames as the page sees it, beside
- * the same of an idle page. A busy machine leaves frames out whatever the page does, so the processor time of a step is told,
- * too: of the page's own thread, and of the whole browser, which here also paints what a graphics card does elsewhere.
+ * Frames of the ceremony in Chromium, one step after the other with the space bar: the time between two frames as the
+ * page sees it, beside the same of an idle page. A busy machine leaves frames out whatever the page does, so the
+ * processor time of a step is told, too: of the page's own thread, and of the whole browser, which here also paints
+ * what a graphics card does elsewhere.
  *
  *   node bench/ceremony.ts [teams [problems [steps]]]
  */

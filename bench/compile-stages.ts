@@ -3,7 +3,8 @@
  *
  *   node bench/compile-stages.ts [rounds] [SOURCE …]
  *
- * Without sources it takes the demo's. Each source counts with the least of its rounds: other work on the machine changes that little.
+ * Without sources it takes the demo's. Each source counts with the least of its rounds: other work on the machine
+ * changes that little.
  */
 import { globSync, readFileSync } from "node:fs";
 import path from "node:path";

@@ -1,14 +1,18 @@
 /**
- * Do C++ programs do here what they do with g++? Compiles and runs a folder's programs with both, on the same inputs, and tells where they differ.
+ * Do C++ programs do here what they do with g++? Compiles and runs a folder's programs with both, on the same inputs,
+ * and tells where they differ.
  *
  *     node bench/compilers.ts FOLDER [--results FILE] [--minutes N] [--lanes N] [--only TEXT] [--answers] [--compiles]
  *
- * FOLDER holds `NAME.cpp` (or `.cc`) and its inputs, `NAME.in` or `NAME.1.in`, `NAME.2.in`, …; without one, the input is empty. Each program's outcome is a
- * line of the results file. Programs that it has are passed over, so that a long comparison can be done in parts.
+ * FOLDER holds `NAME.cpp` (or `.cc`) and its inputs, `NAME.in` or `NAME.1.in`, `NAME.2.in`, …; without one, the input
+ * is empty. Each program's outcome is a line of the results file. Programs that it has are passed over, so that a long
+ * comparison can be done in parts.
  *
- * `--compiles` compares only whether they compile, in a fifth of the time. It runs nothing, and asks g++ only about what the sandbox refuses.
+ * `--compiles` compares only whether they compile, in a fifth of the time. It runs nothing, and asks g++ only about
+ * what the sandbox refuses.
  *
- * `--answers` is for solutions that a judge accepted: where one gives the expected answers (`NAME.1.ans`), g++ is not asked, which saves half of the time.
+ * `--answers` is for solutions that a judge accepted: where one gives the expected answers (`NAME.1.ans`), g++ is not
+ * asked, which saves half of the time.
  */
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { extname, join, resolve } from "node:path";

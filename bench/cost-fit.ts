@@ -1,9 +1,8 @@
 /**
  * Fits the cost table: counts the instructions of each class that the corpus executes on its medium sizes, and lines of
- * memory that it waits for (by metering
- * with a table that charges for one class only), measures native times on all sizes, and finds the prices that make
- * virtual time follow native time. Prints the prices, and for each program the ratios of virtual to native time with them
- * and, in brackets, with prices fitted without this program.
+ * memory that it waits for (by metering with a table that charges for one class only), measures native times on all
+ * sizes, and finds the prices that make virtual time follow native time. Prints the prices, and for each program the
+ * ratios of virtual to native time with them and, in brackets, with prices fitted without this program.
  *
  *     node bench/cost-fit.ts        DIKAST_BENCH_ROUNDS=7
  */
@@ -28,8 +27,8 @@ const ROUNDS = Number(process.env["DIKAST_BENCH_ROUNDS"] ?? 7);
 const MEDIUM = 1;
 
 /**
- * What to expect of the classes whose prices the corpus can tell, and how much it takes to move that: prices among others on
- * a machine that executes several instructions at once, branches with their share of mispredictions.
+ * What to expect of the classes whose prices the corpus can tell, and how much it takes to move that: prices among
+ * others on a machine that executes several instructions at once, branches with their share of mispredictions.
  */
 const CLASSES: Partial<Record<CostClass, Expectation>> = {
   local: { price: 1, weight: 0.5 },

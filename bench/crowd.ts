@@ -1,6 +1,7 @@
 /**
- * A contest of many real processes, each in a network namespace of its own: every minute a tenth of them is killed, leaders first, and
- * starts again; once the network is cut in two. Counts receipts, verdicts, what was lost or judged twice, and compares the boards at the end.
+ * A contest of many real processes, each in a network namespace of its own: every minute a tenth of them is killed,
+ * leaders first, and starts again; once the network is cut in two. Counts receipts, verdicts, what was lost or judged
+ * twice, and compares the boards at the end.
  *
  *     node bench/crowd.ts [--nodes 100] [--minutes 10] [--json]        as root, on Linux
  */

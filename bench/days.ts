@@ -1,9 +1,10 @@
 /**
- * What a node costs after days: ten real nodes with everyday traffic at ten times the speed, in one process, and one in a process of its
- * own, which tells the memory that it needs once all garbage is collected: what ten keep of the contest grows ten times as fast.
- * `node bench/days.ts [--minutes 60] [--speed 10] [--trouble] [--json]`. Memory, open files and listeners at the end stand beside those of
- * the tenth minute (of the first sixth, where it is shorter); processor time for each message beside that of a control group, which
- * is in that minute then. `--trouble`: two further nodes are killed again and again, and have a full disk (needs the right to mount one).
+ * What a node costs after days: ten real nodes with everyday traffic at ten times the speed, in one process, and one in
+ * a process of its own, which tells the memory that it needs once all garbage is collected: what ten keep of the
+ * contest grows ten times as fast. `node bench/days.ts [--minutes 60] [--speed 10] [--trouble] [--json]`. Memory, open
+ * files and listeners at the end stand beside those of the tenth minute (of the first sixth, where it is shorter);
+ * processor time for each message beside that of a control group, which is in that minute then. `--trouble`: two
+ * further nodes are killed again and again, and have a full disk (needs the right to mount one).
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -73,7 +74,8 @@ const network = await LiveNetwork.start({
   participants: PARTICIPANTS,
   clusterSize: 5,
   sandbox: new FakeSandbox(),
-  // A node that came late is drawn with the next session: by the tenth minute each has had the roles that it has at the end.
+  // A node that came late is drawn with the next session: by the tenth minute each has had the roles that it has at the
+  // end.
   sessionMs: Math.round(SESSION_MS / speed),
   timing: { heartbeatMs },
   onNotice: (_, notice) => {

@@ -1,6 +1,6 @@
 /**
- * The demo's slowest verdicts: two Python programs that run into their time limit. What they do until then is timed in the
- * sandbox, in the sandbox without its meter, and in native CPython.
+ * The demo's slowest verdicts: two Python programs that run into their time limit. What they do until then is timed in
+ * the sandbox, in the sandbox without its meter, and in native CPython.
  *
  * `node bench/demo-limits.ts [--rounds N] [--native COMMAND]`
  */
@@ -10,7 +10,10 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { InterpreterBench, row, runNative, versionOf, withRunProcessFlags } from "./support/interpreter-bench.ts";
 
-/** Only the meter could stop them, so their outer `loop` is cut to the `turns` that fit into the limit: see the column `virtual`. */
+/**
+ * Only the meter could stop them, so their outer `loop` is cut to the `turns` that fit into the limit: see the column
+ * `virtual`.
+ */
 const PROGRAMS = [
   { problem: "lanterns", name: "all-pairs.py", test: "05-same-spot.in", loop: "range(n)", turns: 2565 },
   { problem: "tides", name: "every-window.py", test: "05-never.in", loop: "range(n - k + 1)", turns: 324 },

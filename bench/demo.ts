@@ -1,6 +1,7 @@
 /**
- * Where the time of the demo's verdicts goes: `dikast demo --once` several times, stage by stage. `--beside` runs another checkout's
- * demo in turns with this one, as a machine's speed changes by the minute. It has a cache of its own, which its first round fills.
+ * Where the time of the demo's verdicts goes: `dikast demo --once` several times, stage by stage. `--beside` runs
+ * another checkout's demo in turns with this one, as a machine's speed changes by the minute. It has a cache of its
+ * own, which its first round fills.
  *
  *   node bench/demo.ts [--rounds N] [--beside CHECKOUT]
  */

@@ -1,7 +1,8 @@
 /**
- * How long a contest, and etcd beside it, is without a leader that takes writes: `node bench/fail-over.ts [--kills 100] [--json]
- * [--etcd PROGRAM]`. Five nodes of each as processes on loopback, with equal timers; in turns the leader of one is killed (SIGKILL),
- * and starts again. Measured from the kill to the first write that a new leader confirms: a receipt, or a put.
+ * How long a contest, and etcd beside it, is without a leader that takes writes: `node bench/fail-over.ts [--kills 100]
+ * [--json] [--etcd PROGRAM]`. Five nodes of each as processes on loopback, with equal timers; in turns the leader of
+ * one is killed (SIGKILL), and starts again. Measured from the kill to the first write that a new leader confirms: a
+ * receipt, or a put.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -1,8 +1,9 @@
 /**
  * A class without installations: five nodes and two hundred guests over HTTP, each of whom signs with a key of its own.
- * `node bench/guests.ts [--guests 200] [--within 30] [--sandbox fake|wasm] [--json]`. They come within so many seconds, read the statement at the
- * start and submit one solution each, while one of their hosts is killed. Prints how long joining takes, when the last one has the
- * statement, how long a verdict needs to every page, what each host takes of memory, and what was lost.
+ * `node bench/guests.ts [--guests 200] [--within 30] [--sandbox fake|wasm] [--json]`. They come within so many seconds,
+ * read the statement at the start and submit one solution each, while one of their hosts is killed. Prints how long
+ * joining takes, when the last one has the statement, how long a verdict needs to every page, what each host takes of
+ * memory, and what was lost.
  */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

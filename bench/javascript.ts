@@ -1,8 +1,9 @@
 /**
- * JavaScript: start from the snapshot, speed against Node (which compiles to machine code) and against a native QuickJS.
+ * JavaScript: start from the snapshot, speed against Node (which compiles to machine code) and against a native
+ * QuickJS.
  *
- * `node bench/javascript.ts [--rounds N] [--only NAME] [--qjs COMMAND]`; `COMMAND FILE` runs a program that uses `console.log`,
- * `require("fs").readFileSync` and `require("readline")` on a native build of QuickJS.
+ * `node bench/javascript.ts [--rounds N] [--only NAME] [--qjs COMMAND]`; `COMMAND FILE` runs a program that uses
+ * `console.log`, `require("fs").readFileSync` and `require("readline")` on a native build of QuickJS.
  */
 import { parseArgs } from "node:util";
 import {

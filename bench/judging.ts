@@ -1,6 +1,6 @@
 /**
- * What judging costs beside the programs' own work: 100 tests of a trivial C++ program (target ≤300 ms), a test beyond the
- * program's own run (target ≤2 ms), a warm compilation (targets: C++ ≤1.5 s, C ≤0.5 s).
+ * What judging costs beside the programs' own work: 100 tests of a trivial C++ program (target ≤300 ms), a test beyond
+ * the program's own run (target ≤2 ms), a warm compilation (targets: C++ ≤1.5 s, C ≤0.5 s).
  *
  *     node bench/judging.ts        DIKAST_BENCH_ROUNDS=7
  */

@@ -1,6 +1,6 @@
 /**
- * From submitting to the verdict on a real network in one process (libp2p on loopback, Level, the embedded sandbox): the
- * median of the whole and of its parts, and what signatures cost.
+ * From submitting to the verdict on a real network in one process (libp2p on loopback, Level, the embedded sandbox):
+ * the median of the whole and of its parts, and what signatures cost.
  *
  *   node bench/latency.ts [submissions per language]
  */

@@ -1,10 +1,10 @@
 /**
- * What one submission costs the central leader itself: `node bench/leader.ts [submissions] [--json] [--native]`. Its own steps only
- * (receive, verify, log, assign, certify, commit) with real signatures, reading and writing messages as on the wire, and
- * what it does as a cluster leader and evaluator of its own cluster beside; no network and no disk. Submissions come at
- * peak rate, 1,150 a second, in virtual time. A simulated contest tells what the leader hears; then it goes through the same alone, five
- * times, and each step counts with its median, so that other work on the machine does not. With libsecp256k1 and, beside it, with the noble
- * reference.
+ * What one submission costs the central leader itself: `node bench/leader.ts [submissions] [--json] [--native]`. Its
+ * own steps only (receive, verify, log, assign, certify, commit) with real signatures, reading and writing messages as
+ * on the wire, and what it does as a cluster leader and evaluator of its own cluster beside; no network and no disk.
+ * Submissions come at peak rate, 1,150 a second, in virtual time. A simulated contest tells what the leader hears; then
+ * it goes through the same alone, five times, and each step counts with its median, so that other work on the machine
+ * does not. With libsecp256k1 and, beside it, with the noble reference.
  */
 import { statusOf } from "../sessions/index.ts";
 import { ContestWorld, plainScenario, type Scenario } from "../sim/index.ts";
@@ -50,7 +50,8 @@ function scenarioOf(count: number): Scenario {
 
 function measure(count: number, signerOf: (secret: Uint8Array) => Signer, verifier: Verifier): Measured {
   const scenario = scenarioOf(count);
-  // In the contest signatures are made as fast as they can be, and taken as they are; the leader alone makes and checks its own.
+  // In the contest signatures are made as fast as they can be, and taken as they are; the leader alone makes and checks
+  // its own.
   let isAlone = false;
   const signers = new Map<number, Signer>();
   const signer = (index: number): Signer => {

@@ -1,9 +1,10 @@
 /**
- * What a node needs in a large contest, as a real process: `node bench/one-node.ts [--members 10000] [--submissions 10000] [--json]`. A
- * contest is made as its log would be and stored as a member's data directory. `dikast join` opens it, with its network, page and sandbox;
- * when it has settled, the system says how much of it is resident, and the process what of it it needs once garbage is collected. Beside
- * it stands the same node in a contest of ten. It runs the package that `npm run build` made, as people install it, or the sources where
- * there is none: reading TypeScript takes 18 MB. `--data-dir DIR` keeps the directory, and uses it again; `--board` asks for the board first.
+ * What a node needs in a large contest, as a real process: `node bench/one-node.ts [--members 10000] [--submissions
+ * 10000] [--json]`. A contest is made as its log would be and stored as a member's data directory. `dikast join` opens
+ * it, with its network, page and sandbox; when it has settled, the system says how much of it is resident, and the
+ * process what of it it needs once garbage is collected. Beside it stands the same node in a contest of ten. It runs
+ * the package that `npm run build` made, as people install it, or the sources where there is none: reading TypeScript
+ * takes 18 MB. `--data-dir DIR` keeps the directory, and uses it again; `--board` asks for the board first.
  */
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,6 +1,7 @@
 /**
- * From a verdict that a node knows (its notice) to the page (the event has arrived over HTTP): a real network of nodes on loopback, one
- * page at each of them, submissions by all. Beside it the same way for an event of one line, which is what the connection itself takes.
+ * From a verdict that a node knows (its notice) to the page (the event has arrived over HTTP): a real network of nodes
+ * on loopback, one page at each of them, submissions by all. Beside it the same way for an event of one line, which is
+ * what the connection itself takes.
  *
  *   node bench/page-events.ts [submissions]
  */

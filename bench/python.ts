@@ -1,9 +1,10 @@
 /**
  * Python: start from the snapshot, speed against native CPython, how well virtual time follows it.
  *
- * `node bench/python.ts [--rounds N] [--only NAME] [--native COMMAND]`; the native one should be an optimized build (`--enable-optimizations`), as
- * distributions have it: others take up to twice the time. `--record` only measures native times and keeps them as those of the reference machine, which
- * a test compares virtual times with (`test/sandbox/wasm/python/time.long.test.ts`).
+ * `node bench/python.ts [--rounds N] [--only NAME] [--native COMMAND]`; the native one should be an optimized build
+ * (`--enable-optimizations`), as distributions have it: others take up to twice the time. `--record` only measures
+ * native times and keeps them as those of the reference machine, which a test compares virtual times with
+ * (`test/sandbox/wasm/python/time.long.test.ts`).
  */
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";

@@ -1,7 +1,7 @@
 /**
- * The demo contest real and simulated, side by side: `node bench/reality.ts [submissions]`. Nine contestants and a sage: once
- * with libp2p on loopback, Level, real signatures and the sandbox, in one process; once in the laboratory, whose evaluations
- * take as long as the real ones did. What differs is the protocol's part. One submission at a time.
+ * The demo contest real and simulated, side by side: `node bench/reality.ts [submissions]`. Nine contestants and a
+ * sage: once with libp2p on loopback, Level, real signatures and the sandbox, in one process; once in the laboratory,
+ * whose evaluations take as long as the real ones did. What differs is the protocol's part. One submission at a time.
  */
 import { globSync, readFileSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";

@@ -1,7 +1,7 @@
 /**
- * `npm start` as a newcomer sees it: the time to the page's address, to the page itself, and to a contest that takes submissions. Limits: 2 s
- * for something to see, 10 s for the contest. The first start after a change of the sources builds the page and the nodes' bundle: it is
- * told apart.
+ * `npm start` as a newcomer sees it: the time to the page's address, to the page itself, and to a contest that takes
+ * submissions. Limits: 2 s for something to see, 10 s for the contest. The first start after a change of the sources
+ * builds the page and the nodes' bundle: it is told apart.
  *
  *     node bench/start.ts [starts]
  */

@@ -1,6 +1,7 @@
 /**
  * The share of submissions that trusted judges run at `evaluators: solvers`, calculated from the rules of
- * `src/ledger/secrecy/solvers.ts`. It extends `sim/studies/trusted-judges.yaml` to sizes that are too large to simulate.
+ * `src/ledger/secrecy/solvers.ts`. It extends `sim/studies/trusted-judges.yaml` to sizes that are too large to
+ * simulate.
  */
 import process from "node:process";
 import { Randomness } from "../sim/index.ts";

@@ -3,9 +3,9 @@
  *
  *   node bench/waiting.ts [--rows start,run,…|all] [--beside CHECKOUT] [--node BINARY]… [--package DIRECTORY]
  *
- * `--beside` is a checkout of an earlier version with its node_modules. Each `--node` is a Node that starts the command;
- * the default is the one that runs this script. `--package` also measures a built or installed package. The rows
- * `clone` and `download` use the npm registry and take minutes, so they run only on request.
+ * `--beside` is a checkout of an earlier version with its node_modules. Each `--node` is a Node that starts the
+ * command; the default is the one that runs this script. `--package` also measures a built or installed package. The
+ * rows `clone` and `download` use the npm registry and take minutes, so they run only on request.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -48,8 +48,8 @@ export const REMOVAL_KEY_PREFIX = STORED.sageRemoval;
 const CLOCK_SKEW_MS_MAX = 60_000;
 
 /**
- * The log draws only nodes that were admitted with the manifest's profile. In a contest that an earlier release started,
- * a node that runs the same version as this sage is therefore admitted with that profile.
+ * The log draws only nodes that were admitted with the manifest's profile. In a contest that an earlier release
+ * started, a node that runs the same version as this sage is therefore admitted with that profile.
  */
 function withContestProfile(s: Sage, request: Register): Register {
   const { judge } = s.config;

@@ -11,7 +11,7 @@ interface FolderRule {
 
 /** The layers of docs/ARCHITECTURE.md, lowest first. A folder may name only earlier ones. The longest prefix wins. */
 const RULES: Readonly<Record<string, FolderRule>> = {
-  "src/model": { folders: [], packages: ["@noble/*", "@scure/base", "cborg"], pure: true },
+  "src/model": { folders: [], packages: ["@noble/*"], pure: true },
   "src/contest": { folders: ["src/model"], packages: [], pure: true },
   // What differs between operating systems.
   "src/platform": { folders: [], packages: ["node:*"], pure: false },

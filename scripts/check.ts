@@ -1,4 +1,4 @@
-/** `npm run check`: types, lint, format, arrows; every one runs, and the exit code is 1 when any fails. */
+/** `npm run check`: types, lint, format, generated tables, imports and wording. All steps run, even if one fails. */
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 
@@ -7,7 +7,8 @@ const ROOT = path.resolve(import.meta.dirname, "..");
 const tool = (name: string, ...args: string[]): readonly string[] => [path.join(ROOT, "node_modules", name), ...args];
 
 const steps = [
-  { name: "types", args: tool("typescript/bin/tsc", "--noEmit") },
+  // Tests need no type annotations, so only the source is checked. The linter covers both.
+  { name: "types", args: tool("typescript/bin/tsc", "--noEmit", "-p", "tsconfig.check.json") },
   { name: "page types", args: tool("typescript/bin/tsc", "--noEmit", "-p", "web") },
   { name: "lint", args: tool("oxlint/bin/oxlint", "--type-aware", "--deny-warnings") },
   { name: "format", args: tool("@biomejs/biome/bin/biome", "format", ".") },
@@ -17,6 +18,7 @@ const steps = [
     args: [path.join(ROOT, "scripts", "message-table.ts"), "--check"],
   },
   { name: "arrows", args: [path.join(ROOT, "scripts", "arrows.ts")] },
+  { name: "tidy", args: [path.join(ROOT, "scripts", "tidy.ts")] },
 ] as const;
 
 const wanted = process.argv.slice(2);

@@ -1,4 +1,7 @@
-/** `node scripts/cli-reference.ts` rewrites docs/cli.md from the commands' definitions. A test checks that it is current. */
+/**
+ * `node scripts/cli-reference.ts` rewrites docs/cli.md from the commands' definitions. A test checks that it is
+ * current.
+ */
 import { writeFileSync } from "node:fs";
 import type { Argument, Command, Option } from "commander";
 import { createProgram, loadAllCommands } from "../bin/commands/index.ts";

@@ -1,6 +1,6 @@
 /**
- * `node scripts/message-table.ts`: writes the table of messages into docs/protocol.md; `--check`: says whether it is the one that the code
- * has.
+ * `node scripts/message-table.ts`: writes the table of messages into docs/protocol.md; `--check`: says whether it is
+ * the one that the code has.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";

@@ -1,7 +1,8 @@
 /**
- * `node scripts/package-branch.ts [BRANCH [REPOSITORY]]`, after `npm run build`: puts `dist/` as one commit on a branch (`package`) of this
- * clone, whose working tree stays as it is, or of another repository on this machine. Pushed, `npm install --global git+URL#package` installs it at once. npm cannot install a Git URL globally
- * that it has to build first: https://github.com/npm/cli/issues/6984.
+ * `node scripts/package-branch.ts [BRANCH [REPOSITORY]]`, after `npm run build`: puts `dist/` as one commit on a branch
+ * (`package`) of this clone, whose working tree stays as it is, or of another repository on this machine. Pushed, `npm
+ * install --global git+URL#package` installs it at once. npm cannot install a Git URL globally that it has to build
+ * first: https://github.com/npm/cli/issues/6984.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";

@@ -1,7 +1,7 @@
 /**
- * `node scripts/prebuild-header.ts DIRECTORY` puts the precompiled C++ header and clang's snapshot into the package that was built there; without a directory
- * it gets this machine's compiler ready, as a checkout does when it installs itself. Half a minute the first time on a machine, then
- * both come from the cache that the sandbox uses.
+ * `node scripts/prebuild-header.ts DIRECTORY` puts the precompiled C++ header and clang's snapshot into the package
+ * that was built there; without a directory it gets this machine's compiler ready, as a checkout does when it installs
+ * itself. Half a minute the first time on a machine, then both come from the cache that the sandbox uses.
  */
 import path from "node:path";
 import { isMainThread, Worker, workerData } from "node:worker_threads";

@@ -1,7 +1,8 @@
 /**
- * Builds the files in `sandbox/wasm/clang/prebuilt`: the runtime's objects, their fixed prices, and the places where the
- * compiler is counted and paused. Run it after every change to `sandbox/wasm/clang/{include,runtime}`, to the compiler's
- * flags or to its version. It takes about a minute, or less with `--cache DIRECTORY`, which keeps unchanged parts.
+ * Builds the files in `sandbox/wasm/clang/prebuilt`: the runtime's objects, their fixed prices, and the places where
+ * the compiler is counted and paused. Run it after every change to `sandbox/wasm/clang/{include,runtime}`, to the
+ * compiler's flags or to its version. It takes about a minute, or less with `--cache DIRECTORY`, which keeps unchanged
+ * parts.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

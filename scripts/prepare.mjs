@@ -1,6 +1,6 @@
 /**
- * npm runs this as the `prepare` script: before a package is made of a Git URL (`npm install git+…`), which then needs `dist/`,
- * and also after every `npm install` in a checkout, which needs nothing.
+ * npm runs this as the `prepare` script: before a package is made of a Git URL (`npm install git+…`), which then needs
+ * `dist/`, and also after every `npm install` in a checkout, which needs nothing.
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
@@ -14,8 +14,8 @@ const isInstall = /^(install|ci|add|i|update|uninstall|link|dedupe|rebuild)?$/.t
 /** Set while npm only fetches what a Git URL's package is built with; it calls again for the package. */
 const isFetching = process.env._PACOTE_NO_PREPARE_ !== undefined;
 
-// With --global, npm (7 to 11 at least) installs also its temporary clone globally: a link to it takes the package's place, its dependencies
-// are removed, and in the end the link leads nowhere. Failing here, npm puts everything back.
+// With --global, npm (7 to 11 at least) installs also its temporary clone globally: a link to it takes the package's
+// place, its dependencies are removed, and in the end the link leads nowhere. Failing here, npm puts everything back.
 if (isFetching && process.env.npm_config_global === "true") {
   say("npm cannot build what it installs with --global (https://github.com/npm/cli/issues/6984). Instead, take");
   say("the .tgz file, or a branch that holds the built package (git+URL#package), or leave --global away:");

@@ -1,6 +1,6 @@
 /**
- * A second contest with the same traffic and trouble, which reaches its tenth minute when the measured one ends. Other programs of the
- * machine change what a message costs by half and more; they do so for both contests alike.
+ * A second contest with the same traffic and trouble, which reaches its tenth minute when the measured one ends. Other
+ * programs of the machine change what a message costs by half and more; they do so for both contests alike.
  */
 import { spawn } from "node:child_process";
 import { text } from "node:stream/consumers";

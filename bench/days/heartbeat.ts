@@ -1,4 +1,7 @@
-/** Loaded into a node of its own process: its hearts beat as quickly as those of the other nodes of the bench, which no setting offers. */
+/**
+ * Loaded into a node of its own process: its hearts beat as quickly as those of the other nodes of the bench, which no
+ * setting offers.
+ */
 import process from "node:process";
 import { DEFAULT_TIMING } from "../../sessions/index.ts";
 

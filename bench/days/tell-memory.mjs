@@ -1,6 +1,6 @@
 /**
- * Loaded into a measured node: on a signal it writes what memory it needs. What waits to be collected says how busy it was, and is told
- * apart. Plain JavaScript, as the published package is: what strips types takes 18 MB itself.
+ * Loaded into a measured node: on a signal it writes what memory it needs. What waits to be collected says how busy it
+ * was, and is told apart. Plain JavaScript, as the published package is: what strips types takes 18 MB itself.
  */
 import { renameSync, writeFileSync } from "node:fs";
 import process from "node:process";

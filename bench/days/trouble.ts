@@ -1,4 +1,7 @@
-/** Two further nodes, in processes of their own: one is killed again and again, the disk of the other fills up and is emptied. */
+/**
+ * Two further nodes, in processes of their own: one is killed again and again, the disk of the other fills up and is
+ * emptied.
+ */
 import { execFileSync } from "node:child_process";
 import { closeSync, mkdirSync, openSync, rmSync, writeSync } from "node:fs";
 import path from "node:path";

@@ -1,6 +1,7 @@
 /**
- * How much of a bundle a sage sends when many nodes fetch it at once, and whether they finish when the sage dies after the first full copy
- * (target: 100 MB to 20 nodes, at most 3 times the bundle). All nodes run in this process, over real libp2p connections on loopback.
+ * How much of a bundle a sage sends when many nodes fetch it at once, and whether they finish when the sage dies after
+ * the first full copy (target: 100 MB to 20 nodes, at most 3 times the bundle). All nodes run in this process, over
+ * real libp2p connections on loopback.
  *
  *     node bench/distribution/distribution.ts [--mb 100] [--nodes 20] [--kill]
  */

@@ -1,6 +1,7 @@
 /**
- * From the invite to a place in the contest, and from the start to open statements, with real processes (target: ready within 10 s without the
- * transfer of bundles; statements open on every online node within 2 s). The sandbox is the model: this is about the network.
+ * From the invite to a place in the contest, and from the start to open statements, with real processes (target: ready
+ * within 10 s without the transfer of bundles; statements open on every online node within 2 s). The sandbox is the
+ * model: this is about the network.
  *
  *     node bench/opening/opening.ts [--nodes 20]
  */

@@ -1,10 +1,12 @@
 /**
  * What nodes hold during a long contest: a day with 100,000 submissions, by simulation.
  *
- *     node bench/simulator/day.ts [--nodes 12] [--hours 24] [--submissions 100000] [--every-minutes 60] [--seed 1] [--calm] [--json]
+ *     node bench/simulator/day.ts [--nodes 12] [--hours 24] [--submissions 100000] [--every-minutes 60]
+ *         [--seed 1] [--calm] [--json]
  *
- * The production machines with ordinary timing; sessions rotate, nodes and leaders crash, messages get lost (`--calm`: nothing
- * fails). Each line is of the node that holds most. Exits 1 if a bound of docs/protocol.md is exceeded or a submission is lost.
+ * The production machines with ordinary timing; sessions rotate, nodes and leaders crash, messages get lost (`--calm`:
+ * nothing fails). Each line is of the node that holds most. Exits 1 if a bound of docs/protocol.md is exceeded or a
+ * submission is lost.
  */
 import { parseArgs } from "node:util";
 import { withShortCuts } from "../../sim/index.ts";

@@ -1,12 +1,13 @@
 /**
- * An hour of a very large contest with all that goes wrong in it: sessions of ten minutes with their elections, a node that dies each minute,
- * the central leader every five minutes, messages lost for a minute in ten, and once a fifth of the network cut off.
+ * An hour of a very large contest with all that goes wrong in it: sessions of ten minutes with their elections, a node
+ * that dies each minute, the central leader every five minutes, messages lost for a minute in ten, and once a fifth of
+ * the network cut off.
  *
  *     node bench/simulator/hour.ts [--nodes 10000] [--minutes 60] [--per-second 50]
  *
- * A line for each minute, with the most memory so far, and how fast it is by the clock and by the processor time of all threads: V8 collects garbage on
- * others. The last line counts a minute after the last submission; the exit code is 1 unless every submission is settled then, and all
- * living nodes have one log.
+ * A line for each minute, with the most memory so far, and how fast it is by the clock and by the processor time of all
+ * threads: V8 collects garbage on others. The last line counts a minute after the last submission; the exit code is 1
+ * unless every submission is settled then, and all living nodes have one log.
  */
 import { spawnSync } from "node:child_process";
 import process from "node:process";

@@ -1,6 +1,7 @@
 /**
- * What one node of a simulated contest lived through, to be lived again by it alone: as in a process of its own, no other node's work is in
- * the processor's caches, and no other node's garbage is collected. Messages are read and written as on the wire.
+ * What one node of a simulated contest lived through, to be lived again by it alone: as in a process of its own, no
+ * other node's work is in the processor's caches, and no other node's garbage is collected. Messages are read and
+ * written as on the wire.
  */
 import { PerformanceObserver } from "node:perf_hooks";
 import type { Host } from "../../sim/index.ts";

@@ -1,4 +1,7 @@
-/** A long contest with many submissions, and what its nodes hold meanwhile: whether state stays bounded (docs/protocol.md, "Bounds"). */
+/**
+ * A long contest with many submissions, and what its nodes hold meanwhile: whether state stays bounded
+ * (docs/protocol.md, "Bounds").
+ */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import {
@@ -172,7 +175,9 @@ function restoredAlone(host: Host): Holdings["alone"] {
   return { heapBytes: held, restoreMs };
 }
 
-/** Measuring all would take longer than the contest: until the end a sage and the node that stored most stand for all. */
+/**
+ * Measuring all would take longer than the contest: until the end a sage and the node that stored most stand for all.
+ */
 function largestState(contest: ContestWorld, up: readonly Host[], isLast: boolean): number {
   const byRecords = up.toSorted((a, b) => b.disk.recordCount - a.disk.recordCount);
   const measured = isLast ? up : [...new Set([...up.slice(0, 1), ...byRecords.slice(0, 1)])];

@@ -1,7 +1,7 @@
 /**
- * What each event costs the processor of the node that it comes to: `node bench/simulator/message-cost.ts [submissions]`. As in
- * `bench/leader.ts`: a node's own steps with real signatures, messages read and written as on the wire, no network and no
- * disk. Measured at the central leader and at an ordinary node; the table is the one in
+ * What each event costs the processor of the node that it comes to: `node bench/simulator/message-cost.ts
+ * [submissions]`. As in `bench/leader.ts`: a node's own steps with real signatures, messages read and written as on the
+ * wire, no network and no disk. Measured at the central leader and at an ordinary node; the table is the one in
  * `sim/laboratory/run/message-cost.ts`.
  */
 import { statusOf } from "../../sessions/index.ts";

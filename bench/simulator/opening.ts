@@ -1,13 +1,15 @@
 /**
- * How soon the keys reach everybody in a contest of many nodes (target: statements open on every online node within 2 s of the start), by
- * simulation: the production machines, the sage's keys by gossip.
+ * How soon the keys reach everybody in a contest of many nodes (target: statements open on every online node within 2 s
+ * of the start), by simulation: the production machines, the sage's keys by gossip.
  *
  *     node bench/simulator/opening.ts [--nodes 10000] [--median-ms 40] [--loss 0.01] [--uplink-mbit 0] [--elections]
  *
- * `--elections` has the first session's elections at the same time, as they are in a contest (their announcements to everybody are most of the
- * work by far); without it they come later. `--uplink-mbit`: what each node can send in a second; 0 is without bound.
+ * `--elections` has the first session's elections at the same time, as they are in a contest (their announcements to
+ * everybody are most of the work by far); without it they come later. `--uplink-mbit`: what each node can send in a
+ * second; 0 is without bound.
  *
- * The world knows no cost of processing: what a node does with a key afterwards (some 100 ms for the demo's problems) comes on top.
+ * The world knows no cost of processing: what a node does with a key afterwards (some 100 ms for the demo's problems)
+ * comes on top.
  */
 import { parseArgs } from "node:util";
 import { ContestWorld, idealKeys, plainScenario } from "../../sim/index.ts";

@@ -69,7 +69,9 @@ export const CASES = {
 export interface Figures {
   readonly failure: string | undefined;
   readonly forked: boolean;
-  /** The worst submission's wait for its attestation or receipt, its wait for the verdict, and the time that it lost. */
+  /**
+   * The worst submission's wait for its attestation or receipt, its wait for the verdict, and the time that it lost.
+   */
   readonly attestedMs: number;
   readonly verdictMs: number;
   readonly lostMs: number;

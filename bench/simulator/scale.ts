@@ -3,8 +3,8 @@
  *
  *     node bench/simulator/scale.ts NODES [--seconds 120] [--per-second 1] [--kinds]
  *
- * `bench/simulator.ts scale` runs it once for each size, in processes of their own, so that memory is each one's own. `--kinds` tells
- * what the nodes were given, and how often.
+ * `bench/simulator.ts scale` runs it once for each size, in processes of their own, so that memory is each one's own.
+ * `--kinds` tells what the nodes were given, and how often.
  */
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";

@@ -1,6 +1,6 @@
 /**
- * What each short cut of the simulator is worth (`sim/crypto/short-cuts.ts`): the same seeds without one of them, in turns, as processor time
- * against all of them. `node bench/simulator/short-cuts.ts [SEEDS [ROUNDS]]`
+ * What each short cut of the simulator is worth (`sim/crypto/short-cuts.ts`): the same seeds without one of them, in
+ * turns, as processor time against all of them. `node bench/simulator/short-cuts.ts [SEEDS [ROUNDS]]`
  */
 import { median } from "../support/statistics.ts";
 import { codec, useSigningDigest } from "../../src/model/index.ts";

@@ -1,6 +1,6 @@
 /**
- * What each step of one simulated node costs the processor: messages are read and written as on the wire, and nothing that another node has
- * parsed or verified is at hand. No network and no disk.
+ * What each step of one simulated node costs the processor: messages are read and written as on the wire, and nothing
+ * that another node has parsed or verified is at hand. No network and no disk.
  */
 import type { Host } from "../../sim/index.ts";
 import { decodeMessage, encodeMessage, type Event, SUBMISSION_BYTES_MAX } from "../../src/model/index.ts";

@@ -43,8 +43,8 @@ export interface Compression {
 }
 
 /**
- * Two hours of a contest on one core, every checker after every step, ordinary timing. Busy: a submission every 10 s and a
- * crash every 30 s; else nothing but heartbeats and sessions.
+ * Two hours of a contest on one core, every checker after every step, ordinary timing. Busy: a submission every 10 s
+ * and a crash every 30 s; else nothing but heartbeats and sessions.
  */
 export function compression(nodes: number, isBusy: boolean): Compression {
   const safetyMs = 7_200_000;
@@ -122,8 +122,8 @@ function watched(scenario: Scenario): Watched {
 
 /**
  * From the loss of a leader until another one serves: central, until it commits blocks; cluster, until a majority has
- * elected it. In milliseconds, of so many losses in each of four contests. `killed`: its process ends, and the system closes its
- * connections; `silent`: its machine says nothing any more.
+ * elected it. In milliseconds, of so many losses in each of four contests. `killed`: its process ends, and the system
+ * closes its connections; `silent`: its machine says nothing any more.
  */
 export function failOver(
   which: "central" | "cluster",
@@ -199,7 +199,8 @@ function stall({ contest: { world } }: Watched, untilMicros: number): void {
 
 /**
  * While nothing fails: leaders that were replaced all the same, and nodes that wrongly suspected their leader. Also the
- * rounds lost at the start of sessions. `far`: 20 ms and three times as much by turns; `laptops`: near each other, and busy with other things.
+ * rounds lost at the start of sessions. `far`: 20 ms and three times as much by turns; `laptops`: near each other, and
+ * busy with other things.
  */
 export function calmElections(
   where: "far" | "laptops" = "far",
@@ -245,7 +246,10 @@ export interface CommitLatency {
   readonly receipts: readonly number[];
   /** From submitting to the verdict, beyond one evaluation. */
   readonly verdictOverheads: readonly number[];
-  /** From a majority's last evaluation to its signatures at the cluster's leader, beyond the one hop that a bare result takes. */
+  /**
+   * From a majority's last evaluation to its signatures at the cluster's leader, beyond the one hop that a bare result
+   * takes.
+   */
   readonly certificates: readonly number[];
 }
 
@@ -303,7 +307,9 @@ export interface LongContest {
   readonly eventsPerSecond: number;
 }
 
-/** A day with 100,000 submissions. Heartbeats are slow, as they leave nothing behind: the day would take ten minutes. */
+/**
+ * A day with 100,000 submissions. Heartbeats are slow, as they leave nothing behind: the day would take ten minutes.
+ */
 export function longContest(submissions = 100_000): LongContest {
   const hours = 24;
   const participants = 5;

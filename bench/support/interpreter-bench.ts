@@ -88,7 +88,10 @@ export class InterpreterBench {
     this.#rounds = rounds;
   }
 
-  /** How long a test takes to start. The first runs compile the interpreter; the evaluator does the same when it warms up. */
+  /**
+   * How long a test takes to start. The first runs compile the interpreter; the evaluator does the same when it warms
+   * up.
+   */
   async starts(): Promise<string> {
     await this.#metered.run({ ...this.#hello, times: 20 });
     const { runs } = await this.#metered.run({ ...this.#hello, times: 50 });

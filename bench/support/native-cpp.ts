@@ -7,7 +7,10 @@ import { join } from "node:path";
 const STANDARDS = ["gnu++20", "gnu++17"] as const;
 type Standard = (typeof STANDARDS)[number];
 
-/** Optimizing takes most of g++'s time, and changes nothing for a program without faults: only where results differ, it is done. */
+/**
+ * Optimizing takes most of g++'s time, and changes nothing for a program without faults: only where results differ, it
+ * is done.
+ */
 const QUICK = "-O0";
 const OPTIMIZED = "-O2";
 /** A program that they complain of has no result of its own that others must have, too. */

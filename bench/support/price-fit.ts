@@ -1,8 +1,13 @@
-/** Finds prices from samples of times and counts: least squares of logarithms and of plain times, by Levenberg and Marquardt. */
+/**
+ * Finds prices from samples of times and counts: least squares of logarithms and of plain times, by Levenberg and
+ * Marquardt.
+ */
 
 export interface Sample {
   readonly name: string;
-  /** Executed instructions of each class, in the run that was counted: in loops with independent rounds, and elsewhere. */
+  /**
+   * Executed instructions of each class, in the run that was counted: in loops with independent rounds, and elsewhere.
+   */
   readonly steady: readonly number[];
   readonly others: readonly number[];
   /** That run and others: how many times as much they do, and what they take natively. */
@@ -29,8 +34,9 @@ export interface Fit {
 const STEADY: Expectation = { price: 0.7, weight: 0.3 };
 
 /**
- * Minimizes Σ (ln²(virtual/native) / runs + PLAIN_WEIGHT · (virtual − native)² / σ²) + Σ weight · ln²(price/expected), σ² the
- * variance of native times. Logarithms, so that twice as much is as wrong as half, and every price stays above 0.
+ * Minimizes Σ (ln²(virtual/native) / runs + PLAIN_WEIGHT · (virtual − native)² / σ²) + Σ weight · ln²(price/expected),
+ * σ² the variance of native times. Logarithms, so that twice as much is as wrong as half, and every price stays above
+ * 0.
  * @param scale units of cost in one ms.
  */
 export function fitPrices(samples: readonly Sample[], prices: readonly Expectation[], scale: number): Fit {

@@ -3,7 +3,9 @@
 /** A predicted and a measured time, both in ms and above 0. */
 export type Pair = readonly [predicted: number, actual: number];
 
-/** R²: how much of the variance of the measured values the predictions explain; 1 is all, below 0 worse than their mean. */
+/**
+ * R²: how much of the variance of the measured values the predictions explain; 1 is all, below 0 worse than their mean.
+ */
 export function determination(pairs: readonly Pair[]): number {
   const mean = pairs.reduce((sum, [, actual]) => sum + actual, 0) / pairs.length;
   const residual = pairs.reduce((sum, [predicted, actual]) => sum + (actual - predicted) ** 2, 0);

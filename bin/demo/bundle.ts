@@ -1,7 +1,8 @@
 /**
  * A node loads about 1,500 modules, which takes most of a second of processor time; ten nodes at once pay it ten times.
- * In a checkout the demo therefore starts its nodes and the evaluator from one bundle of the same sources, rebuilt when they change.
- * Worker threads and the evaluator's own processes still start from the sources: their paths are kept in the bundle.
+ * In a checkout the demo therefore starts its nodes and the evaluator from one bundle of the same sources, rebuilt when
+ * they change. Worker threads and the evaluator's own processes still start from the sources: their paths are kept in
+ * the bundle.
  */
 import { createHash } from "node:crypto";
 import { existsSync, globSync, mkdirSync, readdirSync, rmSync, statSync } from "node:fs";

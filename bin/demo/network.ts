@@ -1,4 +1,7 @@
-/** The demo's network: an evaluator, a sage and participants on loopback; participants share processes until one of them dies. */
+/**
+ * The demo's network: an evaluator, a sage and participants on loopback; participants share processes until one of them
+ * dies.
+ */
 import { mkdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";

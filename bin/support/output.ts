@@ -84,7 +84,10 @@ export function verdictText(verdict: string): string {
   return styled(VERDICT_STYLES[verdict] ?? "red", verdict);
 }
 
-/** Columns padded to the widest cell; `right` names the columns that are aligned to the right, `gap` the space before a column. */
+/**
+ * Columns padded to the widest cell; `right` names the columns that are aligned to the right, `gap` the space before a
+ * column.
+ */
 export function table(
   rows: readonly (readonly string[])[],
   right: readonly number[] = [],

@@ -13,7 +13,10 @@ export interface TerminalCode {
   readonly width: number;
 }
 
-/** Two rows of modules to a line, as half blocks. Without `color` dark modules are drawn and the paper is the background. */
+/**
+ * Two rows of modules to a line, as half blocks. Without `color` dark modules are drawn and the paper is the
+ * background.
+ */
 export function qrCode(text: string, color: boolean): TerminalCode {
   const data = encodeQR(text, "raw", { ecc: "low", border: QUIET_ZONE });
   const size = data.length;

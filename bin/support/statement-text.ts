@@ -1,4 +1,7 @@
-/** Statements for a terminal: the commands that problem statements use, turned into plain text; formulas stay as they are. */
+/**
+ * Statements for a terminal: the commands that problem statements use, turned into plain text; formulas stay as they
+ * are.
+ */
 
 import type { StatementType } from "../../src/model/statement-files.ts";
 

@@ -33,7 +33,10 @@ export async function startTools({ node, service, at, root, logger }: ToolsOptio
   }
 }
 
-/** Where the environment names a collector. Its variables are set for other programs, too: what is wrong with them stops no node. */
+/**
+ * Where the environment names a collector. Its variables are set for other programs, too: what is wrong with them stops
+ * no node.
+ */
 export function startTraces(node: RunningNode, service: NodeService, logger: Logger): () => void {
   const collector = collectorIn(process.env);
   if (collector === undefined) return () => undefined;

@@ -12,8 +12,8 @@
  * | `abstain` | behaves like a machine that cannot judge |
  * | `reject` | does not compile |
  * | `when TEXT: INSTRUCTION` | only if standard input contains TEXT |
- * | `compare`, `feedback NAME TEXT` | as a validator: 42 if standard input equals the answer, else 43; writes a feedback file |
- * | `guess` / `answer-guesses` | binary search for a number in 1..1000, and its interactor (`higher`, `lower`, `correct`) |
+ * | `compare`, `feedback NAME TEXT` | a validator: 42 if the input equals the answer, else 43; writes a feedback file |
+ * | `guess` / `answer-guesses` | binary search in 1..1000, and its interactor (`higher`, `lower`, `correct`) |
  */
 export type Instruction =
   | { readonly type: "print"; readonly text: string }

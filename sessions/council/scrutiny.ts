@@ -20,7 +20,9 @@ import type { Live, Machine } from "../state.ts";
 /** How far a new block's time may be from a council member's clock. */
 export const CLOCK_SKEW_MAX_MS = 15_000;
 
-/** Why this node must not hold these blocks. A candidate asks too, or it would carry a liar's block into its own term. */
+/**
+ * Why this node must not hold these blocks. A candidate asks too, or it would carry a liar's block into its own term.
+ */
 export function objectionTo(
   m: Machine,
   live: Live,
@@ -51,7 +53,9 @@ function isReceiptOf(m: Machine, receipt: EntryOf<"receipt">, message: SignedMes
   return (receipt.claimedAt ?? body.at) === body.at && verifyMessage(rememberingOf(m), m.contest, message);
 }
 
-/** Whether acknowledging this block would contradict an earlier acknowledgement, on a branch that this node has left. */
+/**
+ * Whether acknowledging this block would contradict an earlier acknowledgement, on a branch that this node has left.
+ */
 export function contradictsAcknowledged({ acknowledged }: Live, head: LogHead): boolean {
   return acknowledged?.term === head.term && acknowledged.index >= head.index && acknowledged.hash !== head.hash;
 }

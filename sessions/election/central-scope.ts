@@ -41,7 +41,9 @@ export function standsAsSage(m: Machine, live: Live, view: SessionView, node: No
   return view.drawn.map.clusters.length === 0 || votersOf(live).includes(node);
 }
 
-/** Whether a vote would be evidence against this node. A sage cannot be accused of that, and recoveries need its vote. */
+/**
+ * Whether a vote would be evidence against this node. A sage cannot be accused of that, and recoveries need its vote.
+ */
 export function mustAbstain(m: Machine, live: Live): boolean {
   return (
     live.forks.replay !== null || (isBehindAcknowledged(live) && !live.ledger.administration.seats.wasSage(m.self))

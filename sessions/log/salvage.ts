@@ -36,7 +36,9 @@ function entriesOf(groups: readonly Committed[]): readonly LogEntry[] {
   return blocksOf(groups).flatMap(({ block }) => block.entries);
 }
 
-/** Sages and council members attest the receipts' times. Anyone who has a source, or signed a request, sends it again. */
+/**
+ * Sages and council members attest the receipts' times. Anyone who has a source, or signed a request, sends it again.
+ */
 export function salvageBlocks(m: Machine, live: Live, groups: readonly Committed[]): void {
   const { ledger } = live;
   for (const entry of entriesOf(groups)) {

@@ -41,7 +41,9 @@ export function onJudgeRequest(m: Machine, { name, proof }: BodyOf<"judge-reques
   return ACCEPT;
 }
 
-/** This node's orders about judges that are not logged yet, with their request ids. Before the start there is no log. */
+/**
+ * This node's orders about judges that are not logged yet, with their request ids. Before the start there is no log.
+ */
 export function plannedJudges(m: Machine) {
   return new Map(
     [...m.requests].flatMap(([id, { message }]) => {

@@ -3,7 +3,9 @@ import type { Manifest } from "../../src/model/index.ts";
 
 export interface SecrecyStatus {
   readonly level: Manifest["evaluators"];
-  /** Whether this machine is a trusted judge. `requested`: it has the judges' invite, and the log does not name it yet. */
+  /**
+   * Whether this machine is a trusted judge. `requested`: it has the judges' invite, and the log does not name it yet.
+   */
   readonly judge: "trusted" | "requested" | "no";
   /** Ids of the problems whose verdicts are based on pretests so far. */
   readonly pretests: readonly string[];

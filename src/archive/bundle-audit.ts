@@ -1,4 +1,6 @@
-/** The bundles of an archive: each is what the manifest or the log names, and opens with its key to what was promised. */
+/**
+ * The bundles of an archive: each is what the manifest or the log names, and opens with its key to what was promised.
+ */
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { appendFile, mkdir, rm } from "node:fs/promises";

@@ -1,4 +1,7 @@
-/** The contest as a CLICS contest package: a folder with the objects of every endpoint, the event feed, and the sources of submissions. */
+/**
+ * The contest as a CLICS contest package: a folder with the objects of every endpoint, the event feed, and the sources
+ * of submissions.
+ */
 import { createWriteStream } from "node:fs";
 import { mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import path from "node:path";

@@ -11,7 +11,10 @@ export interface ExportedFeed {
   readonly finalized: boolean;
 }
 
-/** Organizers' nodes write the whole truth, participants' what the board shows. @throws ArchiveError when the log is damaged. */
+/**
+ * Organizers' nodes write the whole truth, participants' what the board shows. @throws ArchiveError when the log is
+ * damaged.
+ */
 export async function exportFeed(
   source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "rootKeys">,
   file: string,

@@ -10,7 +10,7 @@
  * | 3 roster | 1 | the certificate |
  * | 4 keys | 0 or 1 | the signed message with the keys of the sealed bundles |
  * | 5 log | any | committed blocks with their acknowledgements, in order, none twice |
- * | 6 source | any | submissions as their submitters signed them, in the order of their receipts; 32 bytes: the id of one that the archive lacks |
+ * | 6 source | any | signed submissions in order of receipt, or the 32-byte id of one that the archive lacks |
  * | 7 bundle | any | a bundle's index; in the order of the manifest, the open one before the sealed one |
  * | 8 chunk | after each bundle | its chunks, in order |
  * | 11 material | any | a file of a reference solution or an editorial; not signed |

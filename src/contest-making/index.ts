@@ -1,6 +1,6 @@
 /**
- * Makes a contest's folder for people who would rather click than edit files: takes packages, changes `contest.yaml` and keeps its comments,
- * reports and fixes mistakes, judges the reference solutions, and rehearses.
+ * Makes a contest's folder for people who would rather click than edit files: takes packages, changes `contest.yaml`
+ * and keeps its comments, reports and fixes mistakes, judges the reference solutions, and rehearses.
  *
  * ```ts
  * const maker = new ContestMaker(tools);

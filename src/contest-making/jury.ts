@@ -1,4 +1,7 @@
-/** Judges the packages' own solutions in the background, one package after the other; what is known of an unchanged one is kept. */
+/**
+ * Judges the packages' own solutions in the background, one package after the other; what is known of an unchanged one
+ * is kept.
+ */
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { Finding } from "../packages/check/index.ts";
 import type { ProblemPackage } from "../packages/index.ts";

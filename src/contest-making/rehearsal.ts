@@ -1,4 +1,7 @@
-/** A rehearsal of the contest, by simulated participants on this machine: what is told of it, and its own copy of the folder. */
+/**
+ * A rehearsal of the contest, by simulated participants on this machine: what is told of it, and its own copy of the
+ * folder.
+ */
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";

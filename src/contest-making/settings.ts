@@ -67,7 +67,10 @@ export function settingsIn(text: string): ContestYaml | undefined {
   }
 }
 
-/** `edit` gets the text of contest.yaml; a new one is made where there is none. @throws MakingError: what is wrong with the new text */
+/**
+ * `edit` gets the text of contest.yaml; a new one is made where there is none. @throws MakingError: what is wrong with
+ * the new text
+ */
 export async function editSettings(folder: string, edit: (text: string) => string): Promise<void> {
   const present = await readContestFile(folder, "contest", () => undefined);
   const file = present?.file ?? "contest.yaml";

@@ -59,7 +59,10 @@ export async function placeOf(contest: string, name: string): Promise<string> {
   return (await stat(below).catch(() => undefined))?.isDirectory() === true ? below : path.join(contest, name);
 }
 
-/** The settings that came along, for a contest that has none of its own yet but the name that it was given: `before` has it. */
+/**
+ * The settings that came along, for a contest that has none of its own yet but the name that it was given: `before` has
+ * it.
+ */
 export async function adoptSettings(from: string, contest: string, before: string): Promise<void> {
   for (const name of CONTEST_FILES)
     if ((await stat(path.join(from, name)).catch(() => undefined))?.isFile() === true)

@@ -1,6 +1,6 @@
 /**
- * Files that the browser hands over in pieces. They gather in a folder of their own beside the contest's packages, which sees them only when
- * all are there. Names, number and sizes are bounded before a byte is written.
+ * Files that the browser hands over in pieces. They gather in a folder of their own beside the contest's packages,
+ * which sees them only when all are there. Names, number and sizes are bounded before a byte is written.
  */
 import { randomUUID } from "node:crypto";
 import { mkdir, open, readdir, rm } from "node:fs/promises";

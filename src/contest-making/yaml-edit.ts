@@ -1,6 +1,6 @@
 /**
- * Changes one top-level entry of a YAML file and leaves every other byte as it is: comments, blank lines, the order of keys. People write
- * these files by hand, too.
+ * Changes one top-level entry of a YAML file and leaves every other byte as it is: comments, blank lines, the order of
+ * keys. People write these files by hand, too.
  */
 import { type Document, isMap, isScalar, parseDocument, type Scalar } from "yaml";
 import { cleanYaml, YAML_OPTIONS } from "../yaml/index.ts";
@@ -36,8 +36,8 @@ function sourceOf(scalar: Scalar): string {
 }
 
 /**
- * `edit` gets a document that holds this entry alone, and the key under which it stands; what it leaves empty goes away. A new entry is put
- * behind a comment that shows it (`# duration: 5:00:00`), else at the end.
+ * `edit` gets a document that holds this entry alone, and the key under which it stands; what it leaves empty goes
+ * away. A new entry is put behind a comment that shows it (`# duration: 5:00:00`), else at the end.
  */
 export function editedYaml(
   text: string,

@@ -347,7 +347,10 @@ function applyEvidence(ledger: Ledger, entry: EntryOf<"evidence">, block: Block,
 /** A submission that fails in this many further sessions has some other problem than load. */
 const RETRIES_MAX = 3;
 
-/** Whether so many of the last evaluators signed that they cannot judge it, even at leisure, that no verdict was possible. */
+/**
+ * Whether so many of the last evaluators signed that they cannot judge it, even at leisure, that no verdict was
+ * possible.
+ */
 function provesFailure(
   ledger: Ledger,
   submission: LedgerSubmission,

@@ -30,8 +30,9 @@ const badValue: Fail = (message, position) => {
 const NO_SETTINGS: ContestYaml = readContestYaml("{}", "contest.yaml", badValue, () => {});
 
 /**
- * Reads a folder that holds `contest.yaml` beside problem packages (or below `problems/`), or only packages: then labels are A,
- * B, … by name and everything else has its default. A folder that is itself a package is a contest of that one problem.
+ * Reads a folder that holds `contest.yaml` beside problem packages (or below `problems/`), or only packages: then
+ * labels are A, B, … by name and everything else has its default. A folder that is itself a package is a contest of
+ * that one problem.
  * @throws ContestError or PackageError with a stable code; the message begins with file and line.
  */
 export async function readContest(directory: string): Promise<Contest> {

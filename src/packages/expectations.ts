@@ -1,6 +1,6 @@
 /**
- * What example submissions must get: by their folder (formats legacy and 2025-09, "Example submissions", and DOMjudge's names), and
- * by `@EXPECTED_RESULTS@:` tags in the source (DOMjudge, "problem format").
+ * What example submissions must get: by their folder (formats legacy and 2025-09, "Example submissions", and DOMjudge's
+ * names), and by `@EXPECTED_RESULTS@:` tags in the source (DOMjudge, "problem format").
  */
 import { lookUp } from "../model/lookup.ts";
 import type { Verdict } from "../model/verdict.ts";
@@ -90,7 +90,8 @@ export function expectationOfTag(source: string): Expectation | undefined {
     .map((name) => name.trim().toUpperCase().replaceAll("_", "-").replaceAll(" ", "-"));
   const verdicts = [...new Set(names.flatMap((name) => TAGS[name] ?? []))];
   if (points === undefined) return verdicts.length === 0 ? undefined : { verdicts, source: "tag @EXPECTED_RESULTS@" };
-  // DOMjudge gives points to what fails a test, and names the failure; here such a submission may be accepted with fewer points.
+  // DOMjudge gives points to what fails a test, and names the failure; here such a submission may be accepted with
+  // fewer points.
   const named = verdicts.length === 0 ? JUDGED : verdicts;
   return {
     verdicts: Number(points) > 0 ? [...new Set<Verdict>([...named, "AC"])] : named,

@@ -7,7 +7,8 @@
  * contest.problems.map(({ label, package: { problem } }) => `${label} ${problem.name}`);
  * ```
  *
- * Everything read is bounded (`bounds.ts`), names cannot lead out of the folder, and every complaint names file and line.
+ * Everything read is bounded (`bounds.ts`), names cannot lead out of the folder, and every complaint names file and
+ * line.
  */
 export { CONTEST_PROBLEMS_MAX } from "./bounds.ts";
 export { readContest } from "./contest.ts";

@@ -13,7 +13,9 @@ const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? /i;
 const DATE_TIME_ZONE =
   /^(.*?\d)(?:T|,? (?:at )?)(\d{1,2})(?::(\d{2})(?::(\d{2})(?:[.,](\d{1,9}))?)?(?: ?([ap])\.?m\b\.?)?| ?([ap])\.?m\b\.?) ?(.*)$/i;
 
-/** Abbreviations that mean one offset everywhere, in minutes east of UTC. IST, CST, BST and PST have several meanings. */
+/**
+ * Abbreviations that mean one offset everywhere, in minutes east of UTC. IST, CST, BST and PST have several meanings.
+ */
 const ABBREVIATIONS = new Map(
   Object.entries({ z: 0, utc: 0, gmt: 0, cest: 120, eest: 180, msk: 180, jst: 540, kst: 540, edt: -240, pdt: -420 }),
 );

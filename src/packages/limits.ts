@@ -99,8 +99,9 @@ export function secondsToMs(seconds: number): number {
 }
 
 /**
- * The format's rule for a package without a time limit: the smallest multiple of the resolution (1 s unless stated) that is at least
- * the slowest accepted submission's slowest test times `acToTimeLimit`. In milliseconds, at most `TIME_LIMIT_MS_MAX`.
+ * The format's rule for a package without a time limit: the smallest multiple of the resolution (1 s unless stated)
+ * that is at least the slowest accepted submission's slowest test times `acToTimeLimit`. In milliseconds, at most
+ * `TIME_LIMIT_MS_MAX`.
  */
 export function timeLimitFrom(slowestMs: number, multipliers: TimeMultipliers): number {
   const exactMs = Number((slowestMs * multipliers.acToTimeLimit).toFixed(6));
@@ -108,7 +109,9 @@ export function timeLimitFrom(slowestMs: number, multipliers: TimeMultipliers): 
   return Math.min(TIME_LIMIT_MS_MAX, steps * multipliers.resolutionMs);
 }
 
-/** The keys of `limits` that state a time limit. The format wants it to be a multiple of the resolution, 1 s by default. */
+/**
+ * The keys of `limits` that state a time limit. The format wants it to be a multiple of the resolution, 1 s by default.
+ */
 export function timeLimitKeys(timeMs: number): Readonly<Record<string, number>> {
   const resolution = timeMs % 1000 === 0 ? {} : { time_resolution: timeMs % 100 === 0 ? 0.1 : 0.001 };
   return { time_limit: timeMs / 1000, ...resolution };

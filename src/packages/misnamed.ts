@@ -1,6 +1,6 @@
 /**
- * Files whose names a system has changed: `problem.YAML`, `1.IN`, `1.ans.txt`. Every node reads the format's own names, so that such a
- * file would be missing without a word; here it is told, with the name that it needs.
+ * Files whose names a system has changed: `problem.YAML`, `1.IN`, `1.ans.txt`. Every node reads the format's own names,
+ * so that such a file would be missing without a word; here it is told, with the name that it needs.
  */
 import type { Fail, Warning } from "./errors.ts";
 import type { PackageTree } from "./tree.ts";

@@ -54,7 +54,10 @@ export interface TestRule {
   readonly scoreMicros?: { readonly min: number; readonly max: number };
 }
 
-/** format 2025-09, "Timelimit inference": what a submission says of the limit, by its slowest test among those of the pattern (undefined: all). */
+/**
+ * format 2025-09, "Timelimit inference": what a submission says of the limit, by its slowest test among those of the
+ * pattern (undefined: all).
+ */
 export interface TimeBound {
   readonly type: "lower" | "upper";
   readonly pattern: string | undefined;
@@ -68,7 +71,10 @@ export interface Expectation {
   readonly source: string;
   /** The score is in this range, in millionths (scoring problems). */
   readonly scoreMicros?: { readonly min: number; readonly max: number };
-  /** Instead of the final verdict: what the tests must get, every one of which is run. Absent where the verdict says it all. */
+  /**
+   * Instead of the final verdict: what the tests must get, every one of which is run. Absent where the verdict says it
+   * all.
+   */
   readonly tests?: readonly TestRule[];
   /** DOMjudge's tags name a failure, and points all the same. */
   readonly failsWithPoints?: boolean;
@@ -117,7 +123,9 @@ export interface ProblemPackage {
   readonly submissions: readonly PackageSubmission[];
   readonly inputValidators: readonly string[];
   readonly timeMultipliers: TimeMultipliers;
-  /** Where `problem.limits.timeMs` comes from; `default` = nowhere: measure the accepted submissions (`timeLimitFrom`). */
+  /**
+   * Where `problem.limits.timeMs` comes from; `default` = nowhere: measure the accepted submissions (`timeLimitFrom`).
+   */
   readonly timeLimitSource: "package" | "default";
   readonly warnings: readonly Warning[];
 }

@@ -25,8 +25,8 @@ const badValue: Fail = (message, position) => {
 };
 
 /**
- * Reads a problem package in the Kattis/ICPC format (legacy, 2023-07-draft, 2025-09) from a folder. What can be used in spite of a
- * fault is read, with a warning; what cannot is an error.
+ * Reads a problem package in the Kattis/ICPC format (legacy, 2023-07-draft, 2025-09) from a folder. What can be used in
+ * spite of a fault is read, with a warning; what cannot is an error.
  * @throws PackageError with a stable `DIKAST_PACKAGE_*` code; its message begins with file and line.
  */
 export async function readPackage(directory: string): Promise<ProblemPackage> {

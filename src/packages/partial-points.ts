@@ -1,12 +1,15 @@
 /**
- * Points of submissions that fail a test. By the legacy format they have none, unless their groups say `accept_if_any_accepted`; DOMjudge gives
- * them those of the groups that they pass, without being told. A package was written for that where its own submissions say so.
+ * Points of submissions that fail a test. By the legacy format they have none, unless their groups say
+ * `accept_if_any_accepted`; DOMjudge gives them those of the groups that they pass, without being told. A package was
+ * written for that where its own submissions say so.
  */
 import type { GroupScoring, TestGroup } from "../model/problem.ts";
 import type { Warning } from "./errors.ts";
 import type { PackageSubmission } from "./model.ts";
 
-/** The groups as DOMjudge counts them, if the package's submissions carry its tag `@EXPECTED_SCORE@` for such points. */
+/**
+ * The groups as DOMjudge counts them, if the package's submissions carry its tag `@EXPECTED_SCORE@` for such points.
+ */
 export function rootWithPoints(
   root: TestGroup,
   submissions: readonly PackageSubmission[],

@@ -1,6 +1,6 @@
 /**
- * File names that come from outside (zip archives, bundles): accepted only where they mean the same on every system, stay below
- * the folder they are unpacked into, and do not collide there.
+ * File names that come from outside (zip archives, bundles): accepted only where they mean the same on every system,
+ * stay below the folder they are unpacked into, and do not collide there.
  */
 import { PACKAGE_DEPTH_MAX } from "./bounds.ts";
 
@@ -11,13 +11,16 @@ const NAME_BYTES_MAX = 255;
 
 /** Device names of Windows, with or without an extension. */
 const RESERVED = /^(?:con|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹²³])(?:\.|$)/i;
-/** Control and format characters (line breaks, right-to-left overrides, zero-width joiners), private use, unassigned, lone surrogates. */
+/**
+ * Control and format characters (line breaks, right-to-left overrides, zero-width joiners), private use, unassigned,
+ * lone surrogates.
+ */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Co}\p{Cn}\p{Cs}\p{Zl}\p{Zp}]/u;
 const UNPORTABLE = /[<>:"|?*\\]/;
 
 /**
- * Why `path` (relative, `/`-separated, a file's) is refused, as the end of a sentence that begins with the name; undefined if it may be
- * used.
+ * Why `path` (relative, `/`-separated, a file's) is refused, as the end of a sentence that begins with the name;
+ * undefined if it may be used.
  */
 export function validatePath(path: string): string | undefined {
   if (path === "") return "is an empty name";
@@ -69,7 +72,10 @@ export class PathSet {
   }
 }
 
-/** As file systems that ignore case compare: full case folding is approximated by upper and then lower case (`ß`, `ſ`, `K`). */
+/**
+ * As file systems that ignore case compare: full case folding is approximated by upper and then lower case (`ß`, `ſ`,
+ * `K`).
+ */
 function fold(path: string): string {
   return path.normalize("NFKC").toUpperCase().toLowerCase().normalize("NFC");
 }

@@ -216,7 +216,10 @@ function readTypes(item: YamlValue): readonly (typeof TYPES)[number][] {
   return named.filter((word) => word !== "").map((word) => TYPES.find((each) => each === word) ?? item.oneOf(TYPES));
 }
 
-/** Values as they are written. One with variants is a map: `value` is the plain one, `{{name.variant}}` stands for another. */
+/**
+ * Values as they are written. One with variants is a map: `value` is the plain one, `{{name.variant}}` stands for
+ * another.
+ */
 function readConstants(value: YamlValue | undefined): Constants {
   if (value === undefined) return {};
   const constants: Record<string, string> = {};

@@ -1,4 +1,7 @@
-/** `testdata.yaml` (legacy format, "Test Data Groups") and `test_group.yaml` (format 2025-09, "Test data configuration"). */
+/**
+ * `testdata.yaml` (legacy format, "Test Data Groups") and `test_group.yaml` (format 2025-09, "Test data
+ * configuration").
+ */
 import {
   PASS_FAIL_SCORING,
   type GraderScoring,
@@ -183,7 +186,10 @@ function readInputArgs(value: YamlValue): readonly InputValidatorArgs[] {
     .map((entry) => ({ validator: entry.name, args: entry.value.isNull ? [] : readFlags(entry.value) }));
 }
 
-/** Split at white space; quotes and backslashes keep it, as in a shell (DOMjudge's packages use that). An open quote ends with the text. */
+/**
+ * Split at white space; quotes and backslashes keep it, as in a shell (DOMjudge's packages use that). An open quote
+ * ends with the text.
+ */
 function shellWords(text: string): string[] {
   const pieces = text.match(/(?:[^\s"'\\]+|"(?:[^"\\]|\\.)*(?:"|$)|'[^']*(?:'|$)|\\.?)+/gs) ?? [];
   return pieces.map((piece) =>

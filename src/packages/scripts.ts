@@ -1,6 +1,7 @@
 /**
- * `build` and `run` scripts of validators (format 2025-09, "Other programs"). No shell runs here: the usual scripts are read for what
- * they say, which sources are compiled and how the program is called; every other one is refused with the line that is not understood.
+ * `build` and `run` scripts of validators (format 2025-09, "Other programs"). No shell runs here: the usual scripts are
+ * read for what they say, which sources are compiled and how the program is called; every other one is refused with the
+ * line that is not understood.
  */
 import type { CallArgument } from "../model/problem.ts";
 import { isAssignment, type Part, readCommands, ScriptFault, type ShellCommand, type Word } from "./shell.ts";

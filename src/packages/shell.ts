@@ -1,4 +1,6 @@
-/** Straight-line shell scripts as lists of commands: enough of POSIX's syntax for `build` and `run` scripts of packages. */
+/**
+ * Straight-line shell scripts as lists of commands: enough of POSIX's syntax for `build` and `run` scripts of packages.
+ */
 
 export type Part =
   | { readonly type: "text"; readonly text: string }

@@ -1,6 +1,6 @@
 /**
- * `submissions/submissions.yaml` (format 2025-09, "Example submissions"): glob patterns over submissions with the verdicts
- * they permit and require, of all tests or of those that a further pattern names.
+ * `submissions/submissions.yaml` (format 2025-09, "Example submissions"): glob patterns over submissions with the
+ * verdicts they permit and require, of all tests or of those that a further pattern names.
  */
 import { lookUp } from "../model/lookup.ts";
 import { isLanguage, type Language } from "../model/language.ts";
@@ -164,7 +164,10 @@ export function timeBoundsOf(folder: string, rules: readonly SubmissionRule[]): 
   );
 }
 
-/** Rules of the default folders, which `submissions.yaml` may replace by the same name (format 2025-09, "Default directories"). */
+/**
+ * Rules of the default folders, which `submissions.yaml` may replace by the same name (format 2025-09, "Default
+ * directories").
+ */
 export function rulesFor(path: string, rules: readonly SubmissionRule[]): readonly SubmissionRule[] {
   return rules.filter((rule) => globMatches(rule.pattern, path.normalize("NFC")));
 }
@@ -206,8 +209,8 @@ export function expectationOfRules(
 const ANY: readonly Verdict[] = ["AC", "WA", "TLE", "MLE", "OLE", "RE"];
 
 /**
- * What must hold test by test; none where the final verdict, which is that of the first failed test, says the same: no test is named,
- * and what is permitted beside AC is required as well.
+ * What must hold test by test; none where the final verdict, which is that of the first failed test, says the same: no
+ * test is named, and what is permitted beside AC is required as well.
  */
 function testRules(rules: readonly SubmissionRule[]): readonly TestRule[] {
   const found = rules.flatMap(({ permitted, required, message, tests: named }): readonly TestRule[] => {
@@ -236,8 +239,8 @@ export interface TestFinding {
 }
 
 /**
- * The first rule that the results of all tests break, for people; undefined if every one holds. `groupMicros`: points of groups by id, where
- * they are known. Of tests that did not run (a group that needs another one) nothing is said.
+ * The first rule that the results of all tests break, for people; undefined if every one holds. `groupMicros`: points
+ * of groups by id, where they are known. Of tests that did not run (a group that needs another one) nothing is said.
  */
 export function brokenTestRule(
   rules: readonly TestRule[],

@@ -102,8 +102,8 @@ async function readSubmission(
 }
 
 /**
- * By its first line, as the legacy format has it; by a `print` without brackets where that says nothing, as older packages were judged by
- * Python 2 then.
+ * By its first line, as the legacy format has it; by a `print` without brackets where that says nothing, as older
+ * packages were judged by Python 2 then.
  */
 async function isPython2(tree: PackageTree, file: string | undefined, isLegacy: boolean): Promise<boolean> {
   if (file === undefined) return false;

@@ -86,7 +86,10 @@ export async function readLegacyTestData(
   }
 }
 
-/** `validatorFlags`: of a draft's problem.yaml, for tests whose groups say nothing. 2025-09: `sample`, and `secret` with either tests or groups, the groups' folders flattened. */
+/**
+ * `validatorFlags`: of a draft's problem.yaml, for tests whose groups say nothing. 2025-09: `sample`, and `secret` with
+ * either tests or groups, the groups' folders flattened.
+ */
 export async function readModernTestData(
   context: TestDataContext,
   validatorFlags: readonly string[],
@@ -143,7 +146,8 @@ async function configOfAll(context: TestDataContext, validatorFlags: readonly st
 }
 
 /**
- * Only a folder with a `test_group.yaml` is a group, and either all of them are or none; tests of other folders belong to the folder above.
+ * Only a folder with a `test_group.yaml` is a group, and either all of them are or none; tests of other folders belong
+ * to the folder above.
  */
 async function modernChildren(
   context: TestDataContext,
@@ -273,7 +277,9 @@ function testNames(context: TestDataContext, directory: string): string[] {
   return names;
 }
 
-/** Tests and folders of a folder, in lexicographic order of their base names. The root knows only `sample` and `secret`. */
+/**
+ * Tests and folders of a folder, in lexicographic order of their base names. The root knows only `sample` and `secret`.
+ */
 function itemsOf(
   context: TestDataContext,
   directory: string,
@@ -340,7 +346,9 @@ function idOf(path: string): string {
   return path === "data" ? "" : path.slice("data/".length);
 }
 
-/** Samples as people see them: what is shown rather than what is judged (format 2025-09, "Priority of test case files"). */
+/**
+ * Samples as people see them: what is shown rather than what is judged (format 2025-09, "Priority of test case files").
+ */
 export function readSamples(tree: PackageTree): Sample[] {
   const entries = tree.list("data/sample").filter((entry) => entry.type === "file");
   const stems = new Set(

@@ -18,7 +18,10 @@ export interface TreeEntry {
   readonly sizeBytes: number;
 }
 
-/** Names of the format (format 2025-09, "General requirements"), and what older packages use besides; never a leading `.` or `-`. */
+/**
+ * Names of the format (format 2025-09, "General requirements"), and what older packages use besides; never a leading
+ * `.` or `-`.
+ */
 const NAME = /^[^\s./\\-][^\p{Cc}/\\]{0,254}$/u;
 /** A link's target is a short path. */
 const PLACEHOLDER_BYTES_MAX = 200;
@@ -138,8 +141,9 @@ function textIn(file: string, bytes: Uint8Array, cut: boolean): string {
 }
 
 /**
- * Walks the package. Links of what is handed out are followed only inside of the contest's folder or its repository, where packages may share
- * headers; others to any file, as it stays on this machine. Devices, sockets and the like are refused.
+ * Walks the package. Links of what is handed out are followed only inside of the contest's folder or its repository,
+ * where packages may share headers; others to any file, as it stays on this machine. Devices, sockets and the like are
+ * refused.
  * @throws PackageError if it is no directory, or larger or deeper than the bounds.
  */
 export async function scanPackage(directory: string): Promise<PackageTree> {

@@ -1,4 +1,6 @@
-/** Which output validator judges: the default one, a program of the package, or one that is missing; and which grader. */
+/**
+ * Which output validator judges: the default one, a program of the package, or one that is missing; and which grader.
+ */
 import type { OutputValidator, PackageProgram } from "../model/problem.ts";
 import type { Warning } from "./errors.ts";
 import type { ProblemYaml } from "./problem-yaml.ts";
@@ -79,7 +81,9 @@ function withoutProgram(tree: PackageTree, yaml: ProblemYaml, warn: (warning: Wa
   return { type: "default" };
 }
 
-/** 2025-09: the folder `output_validator/` is the program. Legacy and drafts: each entry of `output_validators/` is one. */
+/**
+ * 2025-09: the folder `output_validator/` is the program. Legacy and drafts: each entry of `output_validators/` is one.
+ */
 function findProgram(tree: PackageTree, warn: (warning: Warning) => void): FoundProgram | undefined {
   const own = programAt(tree, { name: "output_validator", path: "output_validator", type: "directory", sizeBytes: 0 });
   if (own !== undefined && (own.language !== undefined || hasScript(tree, own))) return own;

@@ -1,4 +1,7 @@
-/** Commands that are printed for people to copy: the same line works in sh, cmd.exe and PowerShell wherever that is possible. */
+/**
+ * Commands that are printed for people to copy: the same line works in sh, cmd.exe and PowerShell wherever that is
+ * possible.
+ */
 
 /** Characters that none of the shells takes for something else. */
 const PLAIN = /^[\w@%+=:,./~…-]+$/u;

@@ -1,4 +1,7 @@
-/** Paths as people type them: what a Unix shell expands before a program sees it, cmd.exe and PowerShell hand over as it is. */
+/**
+ * Paths as people type them: what a Unix shell expands before a program sees it, cmd.exe and PowerShell hand over as it
+ * is.
+ */
 import { existsSync, globSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
@@ -6,14 +9,20 @@ import path from "node:path";
 /** More matches are a mistake, not a wish. */
 const MATCHES_MAX = 10_000;
 
-/** `~` and `~/…`, with either slash on Windows; everything else stays. Settings files and variables hold it on every system. */
+/**
+ * `~` and `~/…`, with either slash on Windows; everything else stays. Settings files and variables hold it on every
+ * system.
+ */
 export function expandHome(text: string, platform: NodeJS.Platform = process.platform, home = homedir()): string {
   if (text === "~") return home;
   const isBelow = text.startsWith("~/") || (platform === "win32" && text.startsWith("~\\"));
   return isBelow ? (platform === "win32" ? path.win32 : path.posix).join(home, text.slice(2)) : text;
 }
 
-/** `my-contest/*` as a Unix shell gives it: sorted, without hidden files, and unchanged when nothing matches or a file has that very name. */
+/**
+ * `my-contest/*` as a Unix shell gives it: sorted, without hidden files, and unchanged when nothing matches or a file
+ * has that very name.
+ */
 export function expandPatterns(texts: readonly string[], workingDirectory = process.cwd()): readonly string[] {
   return texts.flatMap((text) => {
     if (!/[*?]/.test(text) || existsSync(path.resolve(workingDirectory, text))) return [text];

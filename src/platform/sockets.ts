@@ -5,7 +5,10 @@ import path from "node:path";
 
 const PIPES = "\\\\.\\pipe\\";
 
-/** A pipe's name for what lies at `place`. Windows takes `C:\Ada` and `c:\ada` for the same place, so both give the same name. */
+/**
+ * A pipe's name for what lies at `place`. Windows takes `C:\Ada` and `c:\ada` for the same place, so both give the same
+ * name.
+ */
 export function pipeOf(place: string): string {
   const name = createHash("sha256").update(place.toLowerCase()).digest("hex").slice(0, 24);
   return `${PIPES}dikast-${name}`;
@@ -18,7 +21,10 @@ export function isPipe(address: string): boolean {
 /** Unix takes about 107 bytes, macOS 103. */
 const PATH_BYTES_MAX = 100;
 
-/** The socket `name` of what lives in `directory`; a long path gets a short stand-in that follows from `directory` and `key` alone. */
+/**
+ * The socket `name` of what lives in `directory`; a long path gets a short stand-in that follows from `directory` and
+ * `key` alone.
+ */
 export function socketIn(
   directory: string,
   name: string,

@@ -6,8 +6,8 @@ import { constants, getPriority, setPriority } from "node:os";
 const WINDOWS_STACK_MIB_MAX = 256;
 
 /**
- * How much stack to ask for. Where it is less than wanted, a program that goes deeper ends its thread, and this machine abstains from the
- * verdict: what others count is not changed.
+ * How much stack to ask for. Where it is less than wanted, a program that goes deeper ends its thread, and this machine
+ * abstains from the verdict: what others count is not changed.
  */
 export function threadStackMib(wantedMib: number, platform: NodeJS.Platform = process.platform): number {
   return platform === "win32" ? Math.min(wantedMib, WINDOWS_STACK_MIB_MAX) : wantedMib;
@@ -16,7 +16,9 @@ export function threadStackMib(wantedMib: number, platform: NodeJS.Platform = pr
 /** Low, yet with a share of a busy machine. */
 const BACKGROUND_NICENESS = 15;
 
-/** V8's background threads of this process give way to other work. Only Linux lets a thread be named as a process is. */
+/**
+ * V8's background threads of this process give way to other work. Only Linux lets a thread be named as a process is.
+ */
 export function lowerBackgroundPriority(platform: NodeJS.Platform = process.platform): void {
   if (platform !== "linux") return;
   try {

@@ -1,6 +1,6 @@
 /**
- * Which solutions share expressions that others do not have. An expression counts by how rare it is among all solutions of its language, so
- * that a template and what everybody writes count for nothing.
+ * Which solutions share expressions that others do not have. An expression counts by how rare it is among all solutions
+ * of its language, so that a template and what everybody writes count for nothing.
  */
 import type { Language } from "../model/index.ts";
 import { type Expressions, expressionsOf, parserOf } from "./expressions.ts";

@@ -1,4 +1,7 @@
-/** The comparison as one page that opens offline: groups, pairs ranked, and each pair side by side. What contestants wrote is text. */
+/**
+ * The comparison as one page that opens offline: groups, pairs ranked, and each pair side by side. What contestants
+ * wrote is text.
+ */
 import type { Comparison, Lines, SimilarPair } from "./compare.ts";
 
 /** A page with more pairs opens slowly, and is not read so far. */

@@ -1,6 +1,7 @@
 /**
- * How much work one statement may cause. Macros can double their text with every call, so that ten lines would fill all memory: whatever
- * is read, expanded, nested or written is counted, and what exceeds its bound ends the statement there, with a warning.
+ * How much work one statement may cause. Macros can double their text with every call, so that ten lines would fill all
+ * memory: whatever is read, expanded, nested or written is counted, and what exceeds its bound ends the statement
+ * there, with a warning.
  */
 
 /** A long real statement has 30 kB; those with included listings 100 kB. */

@@ -1,4 +1,7 @@
-/** A small tree of HTML. Tags and attributes come from this folder's code only; texts are escaped when the tree is written. */
+/**
+ * A small tree of HTML. Tags and attributes come from this folder's code only; texts are escaped when the tree is
+ * written.
+ */
 import type { Budget } from "./budget.ts";
 
 export type Html = string | HtmlElement | Markup | Deferred | Break;
@@ -98,7 +101,9 @@ export function lineOf(nodes: readonly Html[]): Html[] {
   return trimmed(nodes.map((node) => (typeof node === "object" && node.type === "break" ? " " : node)));
 }
 
-/** `tag` around text; where there are blocks or paragraphs among it, around what stands between them and inside them. */
+/**
+ * `tag` around text; where there are blocks or paragraphs among it, around what stands between them and inside them.
+ */
 export function formatted(
   nodes: readonly Html[],
   tag: string,

@@ -92,7 +92,10 @@ function forTemml(tex: string): string {
   );
 }
 
-/** Throws unless all of it is MathML without scripts, links or ids. `style` becomes `data-style`, which the page puts into effect. */
+/**
+ * Throws unless all of it is MathML without scripts, links or ids. `style` becomes `data-style`, which the page puts
+ * into effect.
+ */
 function checked(html: string): string {
   return html.replaceAll(/<[^>]*>/g, (tag) => {
     const match = /^<(\/?)([a-z]+)((?: [a-z-]+="[^"<>]*")*) ?\/?>$/.exec(tag);

@@ -20,10 +20,12 @@ export type RenderedStatement =
       readonly title: string;
       readonly format: "html";
       /**
-       * Safe to put into a page as it is: every tag and attribute is written by this folder, everything else is text. For the page to fill:
+       * Safe to put into a page as it is: every tag and attribute is written by this folder, everything else is text.
+       * For the page to fill:
        *
        * - `<div data-sample="2">`: here stands `samples[2]`; the samples without such a place follow the statement.
-       * - `data-style="…"` on elements of formulas: goes into `element.style`, as a content security policy forbids `style="…"` in HTML.
+       * - `data-style="…"` on elements of formulas: goes into `element.style`, as a content security policy forbids
+       *   `style="…"` in HTML.
        * - `<span data-pdf="/files/…">`: an image that the package has as a PDF only; inside is a link to it.
        */
       readonly html: string;

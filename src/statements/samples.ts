@@ -1,4 +1,7 @@
-/** What contestants see of `data/sample/` (format 2025-09, "Sample data"): the files made for showing come before those that are judged. */
+/**
+ * What contestants see of `data/sample/` (format 2025-09, "Sample data"): the files made for showing come before those
+ * that are judged.
+ */
 import type { PackageFile, RenderedSample } from "./model.ts";
 import { textOf } from "./text.ts";
 
@@ -57,7 +60,10 @@ function startOf(bytes: Uint8Array): Uint8Array {
   return bytes.subarray(0, end);
 }
 
-/** Lines with `<` come from the judge, those with `>` from the submission; lines of one side belong together. `---` parts passes. */
+/**
+ * Lines with `<` come from the judge, those with `>` from the submission; lines of one side belong together. `---`
+ * parts passes.
+ */
 function turnsOf(text: string): Extract<RenderedSample, { type: "interaction" }>["turns"] {
   const turns: { from: "judge" | "submission"; text: string; pass: number }[] = [];
   let pass = 1;

@@ -1,4 +1,7 @@
-/** Files as people save them: UTF-8 with or without a mark, UTF-16, or an old Western encoding; any line ends, `ö` as one character or two. */
+/**
+ * Files as people save them: UTF-8 with or without a mark, UTF-16, or an old Western encoding; any line ends, `ö` as
+ * one character or two.
+ */
 
 export function textOf(bytes: Uint8Array): string {
   return decoded(bytes).replaceAll(/\r\n?/g, "\n").normalize("NFC");

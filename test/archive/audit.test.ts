@@ -153,7 +153,7 @@ test("archive: any byte changed: found", async () => {
   );
 });
 
-test("archive: any byte changed by somebody who mends the file's own hash: found all the same", async () => {
+test("archive: any byte changed by an attacker who also recomputes the file's hash: it is still detected", async () => {
   await fc.assert(
     fc.asyncProperty(fc.nat(archive.length - 38), fc.integer({ min: 1, max: 255 }), async (at, change) => {
       const damaged = archive.slice();
@@ -164,7 +164,7 @@ test("archive: any byte changed by somebody who mends the file's own hash: found
   );
 });
 
-test("archive: every byte of the parts before the bundles, mended: found (each 211th one)", async () => {
+test("archive: every byte of the parts before the bundles, with the hash recomputed: detected (each 211th one)", async () => {
   let end = 0;
   for await (const { name, offset } of readArchive(streamOf(archive))) {
     end = offset;

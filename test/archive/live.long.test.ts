@@ -1,4 +1,7 @@
-/** A whole contest on a real network, from the first submission to the audit of its archive with every verdict executed again. */
+/**
+ * A whole contest on a real network, from the first submission to the audit of its archive with every verdict executed
+ * again.
+ */
 import assert from "node:assert/strict";
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
@@ -28,7 +31,7 @@ function packageIn(folder: string): Readonly<Record<string, string>> {
 }
 
 const CONTEST = {
-  "contest/contest.yaml": "name: Evening\nduration: 1:00:00\n",
+  "contest/contest.yaml": "name: Spring\nduration: 1:00:00\n",
   ...packageIn("contest/sum"),
   "contest/sum/data/secret/1.ans": "3\n",
 };
@@ -45,7 +48,7 @@ async function final(
   return await promise;
 }
 
-test("a contest's evening on a real network: question, rejudging, end, finalize, archive, audit, every verdict again", async (context) => {
+test("a whole contest on a real network: question, rejudging, end, finalize, archive, audit, every verdict again", async (context) => {
   const directory = await temporaryDirectory(context);
   await writeTree(directory, CONTEST);
   const sandbox = await createWasmSandbox({ workers: 1 });
@@ -77,7 +80,7 @@ test("a contest's evening on a real network: question, rejudging, end, finalize,
     assert.ok(listed.type === "clarifications");
     return listed.questions;
   };
-  // The sage follows the log by gossip: the asker has the block first.
+  // The sage follows the log by gossip: the contestant who asked has the block first.
   await eventually("the sage has the question", async () => (await asked("sage")).length === 1, 20_000);
   const [question] = await asked("sage");
   assert.equal(question?.text, "May it be negative?");
@@ -85,8 +88,8 @@ test("a contest's evening on a real network: question, rejudging, end, finalize,
   await order({ type: "answer", question: question?.id ?? ("" as never), toAll: false, quote: false, text: "No." });
 
   // The data was wrong: differences are wanted after all.
-  const mended = { "2/contest.yaml": "name: Evening\nduration: 1:00:00\n", "2/sum/data/secret/1.ans": "-1\n" };
-  await writeTree(directory, { ...mended, ...packageIn("2/sum") });
+  const fixed = { "2/contest.yaml": "name: Spring\nduration: 1:00:00\n", "2/sum/data/secret/1.ans": "-1\n" };
+  await writeTree(directory, { ...fixed, ...packageIn("2/sum") });
   const [problem] = (await readContest(path.join(directory, "2"))).problems;
   assert.ok(problem !== undefined);
   const key = new Uint8Array(32).fill(7);
@@ -126,10 +129,10 @@ test("a contest's evening on a real network: question, rejudging, end, finalize,
   await eventually("every source is at the sage", async () => (await life()).uncollected === 0);
 
   const sage = network.node("sage");
-  const file = path.join(directory, "evening.archive");
+  const file = path.join(directory, "spring.archive");
   await exportArchive(sage.archived, file, { sources: true, bundles: true });
-  await exportSubmissions(sage.archived, path.join(directory, "evening.zip"));
-  assert.ok((await stat(path.join(directory, "evening.zip"))).size > 500);
+  await exportSubmissions(sage.archived, path.join(directory, "spring.zip"));
+  assert.ok((await stat(path.join(directory, "spring.zip"))).size > 500);
   const result = await auditArchive(createReadStream(file), {
     verifier: fastVerifier,
     contest: sage.contest,

@@ -1,4 +1,7 @@
-/** The organizer's and participants' commands during and after a contest: the real command line, a real socket, real machines. */
+/**
+ * The organizer's and participants' commands during and after a contest: the real command line, a real socket, real
+ * machines.
+ */
 import assert from "node:assert/strict";
 import { mkdir, readdir } from "node:fs/promises";
 import path from "node:path";

@@ -1,4 +1,7 @@
-/** What new organizers and contestants do without thinking, with real processes: another name, the next contest, a try before submitting. */
+/**
+ * What new organizers and contestants do without thinking, with real processes: another name, the next contest, a try
+ * before submitting.
+ */
 import assert from "node:assert/strict";
 import { readdir, writeFile } from "node:fs/promises";
 import path from "node:path";

@@ -30,7 +30,9 @@ test("samples: numbered in natural order, beside the contestant's files, and nev
   assert.equal(globSync("___B/test/*", { cwd: directory }).length, 4);
 });
 
-/** Each prints the candidates for a line, one per line. zsh completes only in a terminal, so its `compadd` is replaced. */
+/**
+ * Each prints the candidates for a line, one per line. zsh completes only in a terminal, so its `compadd` is replaced.
+ */
 const DRIVERS = {
   bash: (line: string) =>
     `COMP_WORDS=(${line}); COMP_CWORD=$((\${#COMP_WORDS[@]} - 1)); _dikast; printf '%s\\n' "\${COMPREPLY[@]}"`,

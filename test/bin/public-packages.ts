@@ -1,6 +1,7 @@
 /**
- * Packages with the features that public judges' packages use (Kattis problemtools, DOMjudge's example problems, NWERC, BAPC and
- * GCPC), rewritten: each holds the least that shows one of them. Every submission must get what its place says.
+ * Packages with the features that public judges' packages use (Kattis problemtools, DOMjudge's example problems, NWERC,
+ * BAPC and GCPC), rewritten: each holds the least that shows one of them. Every submission must get what its place
+ * says.
  */
 
 /** Files by path. */
@@ -305,7 +306,8 @@ int main(int argc, char **argv) {
       "from limits import LIMIT\na, b = map(int, input().split())\nprint(a + b if a < LIMIT else 0)\n",
     "submissions/wrong_answer/never.py": "print(0)\n",
   },
-  // As olympiads' packages: a library that is compiled with the submission and talks to the validator; a grader of the package.
+  // As olympiads' packages: a library that is compiled with the submission and talks to the validator; a grader of the
+  // package.
   hunt: {
     "problem.yaml": "type: scoring\nvalidation: custom score\ngrading:\n  show_test_data_groups: true\n",
     "domjudge-problem.ini": "name = 'Hunt'\ntimelimit = 1\n",
@@ -367,7 +369,8 @@ int main(int argc, char **argv) {
     "submissions/wrong_answer/forged.cpp": '#include <cstdio>\nint main() { printf("found 1 1\\n"); }\n',
     "submissions/run_time_error/outside.cpp": '#include "hunt.h"\nint main() { ask(-1); }\n',
   },
-  // Rules for single tests, verdicts that occur beside the one that decides, names of tests and languages that are not there.
+  // Rules for single tests, verdicts that occur beside the one that decides, names of tests and languages that are not
+  // there.
   rules: {
     "problem.yaml":
       "problem_format_version: 2025-09\nname: Rules\nuuid: 5ca6ba5b-36d5-4eff-8aa7-d967cbc4375f\nlimits: { time_limit: 0.5 }\n",

@@ -1,4 +1,7 @@
-/** Sages and joining with real processes: what an organizer and participants do before a contest, and what they do wrong. */
+/**
+ * Sages and joining with real processes: what an organizer and participants do before a contest, and what they do
+ * wrong.
+ */
 import assert from "node:assert/strict";
 import { rm, writeFile } from "node:fs/promises";
 import path from "node:path";

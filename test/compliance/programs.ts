@@ -1,6 +1,6 @@
 /**
- * The programs of the sandbox's compliance suite, in several languages. Each also carries what the fake is to do (`@FAKE@`), so that one
- * suite runs on the real sandboxes and on the fake.
+ * The programs of the sandbox's compliance suite, in several languages. Each also carries what the fake is to do
+ * (`@FAKE@`), so that one suite runs on the real sandboxes and on the fake.
  */
 import type { Language } from "../../src/model/language.ts";
 import { ALLOCATE, CRASH, EXIT_3, FLOOD, GUESS, LOOP, REJECT, SUM, WRONG } from "./native-programs.ts";

@@ -1,5 +1,6 @@
 /**
- * What every sandbox must do (sandbox.md), whatever runs inside: one suite for the embedded, the Docker and the fake sandbox.
+ * What every sandbox must do (sandbox.md), whatever runs inside: one suite for the embedded, the Docker and the fake
+ * sandbox.
  *
  * ```ts
  * testSandbox("wasm", () => openWasmSandbox({ … }));
@@ -353,6 +354,6 @@ function checkShape(result: JudgeResult): void {
   }
   assert.ok(
     result.tests.slice(0, -1).every((test) => test.verdict === "AC"),
-    "went on after the first failed test",
+    "continued after the first failed test",
   );
 }

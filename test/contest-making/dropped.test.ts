@@ -1,4 +1,6 @@
-/** What people drop: packages in every wrapping become problems; everything else gets a sentence that names the cause. */
+/**
+ * What people drop: packages in every wrapping become problems; everything else gets a sentence that names the cause.
+ */
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { test } from "node:test";

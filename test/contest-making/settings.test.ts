@@ -1,4 +1,6 @@
-/** contest.yaml, changed by the page: comments and everything else stay, and nothing is written that could not be read. */
+/**
+ * contest.yaml, changed by the page: comments and everything else stay, and nothing is written that could not be read.
+ */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";

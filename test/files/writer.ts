@@ -1,4 +1,6 @@
-/** Writes one file again and again until it is killed: `node writer.ts FILE`. Each content is one character many times. */
+/**
+ * Writes one file again and again until it is killed: `node writer.ts FILE`. Each content is one character many times.
+ */
 import { writeAtomic } from "../../src/files/index.ts";
 
 const [, , file = ""] = process.argv;

@@ -1,6 +1,6 @@
 /**
- * Installs dikast as people do, into an empty folder and under a Node that may be too old for it, and holds a contest there.
- * `DIKAST_TEST_NODES=18,22,26` tries those versions instead, each with the package and the Git URL.
+ * Installs dikast as people do, into an empty folder and under a Node that may be too old for it, and holds a contest
+ * there. `DIKAST_TEST_NODES=18,22,26` tries those versions instead, each with the package and the Git URL.
  */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -35,8 +35,8 @@ function run(command: string, args: readonly string[], cwd: string, environment:
 }
 
 /**
- * Without what the surrounding `npm run` has set, and without the Node that this test runs under. The certificates stay:
- * behind a company's proxy, npm cannot fetch anything without them.
+ * Without what the surrounding `npm run` has set, and without the Node that this test runs under. The certificates
+ * stay: behind a company's proxy, npm cannot fetch anything without them.
  */
 function plainEnvironment(): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(

@@ -110,7 +110,9 @@ export class Contest {
   readonly #nodes: Node[] = [];
   readonly #sandbox: string;
 
-  /** The network is what is tested here, so the programs run in the model of the sandbox unless a test says otherwise. */
+  /**
+   * The network is what is tested here, so the programs run in the model of the sandbox unless a test says otherwise.
+   */
   constructor(t: TestContext, sandbox: "fake" | "wasm" = "fake") {
     this.#sandbox = sandbox;
     t.after(async () => {

@@ -1,6 +1,7 @@
 /**
- * The log that a released version recorded means the same for ever. For a new release: hold a small contest with its commands
- * (a sage, three participants, some submissions, `finalize`), pack what it stored as the others are packed, and add its row.
+ * The log that a released version recorded means the same for ever. For a new release: hold a small contest with its
+ * commands (a sage, three participants, some submissions, `finalize`), pack what it stored as the others are packed,
+ * and add its row.
  */
 import assert from "node:assert/strict";
 import { createReadStream, readFileSync } from "node:fs";

@@ -9,7 +9,8 @@ function reference(bytes: Uint8Array | string): string {
 }
 
 describe("model: SHA-256", () => {
-  // Importing the node's identity has put the system's hash in its place; the pure folders have noble's without a driver.
+  // Importing the node's identity has put the system's hash in its place; the pure folders have noble's without a
+  // driver.
   beforeEach(() => useSystemHash(undefined));
   after(() => useSystemHash(systemHash));
 

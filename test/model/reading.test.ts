@@ -1,4 +1,7 @@
-/** Shapes read bytes piece by piece. They must accept exactly what reading them as plain data and then looking at the value accepts. */
+/**
+ * Shapes read bytes piece by piece. They must accept exactly what reading them as plain data and then looking at the
+ * value accepts.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, drawScenario, idealKeys, Randomness } from "../../sim/index.ts";

@@ -1,4 +1,7 @@
-/** Every object has a `constructor` and a `toString`: a table that is asked for a word that people wrote must not find them. */
+/**
+ * Every object has a `constructor` and a `toString`: a table that is asked for a word that people wrote must not find
+ * them.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { languageOfFile } from "../../src/model/index.ts";

@@ -1,4 +1,6 @@
-/** Disguised copies of real solutions (model-labelled, `../shared/similarity`): each ranks above every independent pair. */
+/**
+ * Disguised copies of real solutions (model-labelled, `../shared/similarity`): each ranks above every independent pair.
+ */
 import assert from "node:assert/strict";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import path from "node:path";

@@ -1,6 +1,6 @@
 /**
- * Asks a node's page server as the page does. Also a program, for pages on a test's own hosts (`test-hosts.ts`), which are reached from there
- * only: `node ask-page.ts ADDRESS OPERATION JSON` prints the answer.
+ * Asks a node's page server as the page does. Also a program, for pages on a test's own hosts (`test-hosts.ts`), which
+ * are reached from there only: `node ask-page.ts ADDRESS OPERATION JSON` prints the answer.
  */
 import { request } from "node:http";
 import process from "node:process";

@@ -1,6 +1,6 @@
 /**
- * A whole contest as its log would be, made without machines: real keys, real signatures, real certificates. For audits:
- * thousands of submissions in seconds.
+ * A whole contest as its log would be, made without machines: real keys, real signatures, real certificates. For
+ * audits: thousands of submissions in seconds.
  */
 import { recordAssigned, recordDone } from "../../src/ledger/scheduling/scheduler.ts";
 import { mapOf } from "../../src/ledger/clusters/history.ts";

@@ -1,4 +1,7 @@
-/** A contest's network of real processes, for tests that hurt it. The sandbox is the fake one: what is tested is the network. */
+/**
+ * A contest's network of real processes, for tests that hurt it. The sandbox is the fake one: what is tested is the
+ * network.
+ */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -17,7 +20,9 @@ export interface Line {
 
 export interface ContestNetworkOptions {
   readonly participants: readonly string[];
-  /** A command that runs a node's process where it belongs, and the address it listens on. Default: here, on loopback. */
+  /**
+   * A command that runs a node's process where it belongs, and the address it listens on. Default: here, on loopback.
+   */
   readonly place?: (name: string) => { readonly through: readonly string[]; readonly listen: string };
 }
 

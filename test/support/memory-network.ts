@@ -1,4 +1,6 @@
-/** An in-memory network for tests; passes the same compliance suite as libp2p. Delivery is asynchronous and in order. */
+/**
+ * An in-memory network for tests; passes the same compliance suite as libp2p. Delivery is asynchronous and in order.
+ */
 import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../src/model/index.ts";
 import type { Network, NetworkCounters, NetworkHandlers, PeerStatus } from "../../src/node/network/index.ts";
 

@@ -82,7 +82,9 @@ function xml(text: string): string {
 const LIMITS = `<time-limit>1000</time-limit><memory-limit>67108864</memory-limit>
 <input-path-pattern>tests/%02d</input-path-pattern><answer-path-pattern>tests/%02d.a</answer-path-pattern>`;
 
-/** Guess a number: the interactor answers "<", ">" or "=", its output goes to the checker, which allows ten questions. */
+/**
+ * Guess a number: the interactor answers "<", ">" or "=", its output goes to the checker, which allows ten questions.
+ */
 export const INTERACTIVE: Tree = {
   ...BATCH,
   "problem.xml": xml(`<judging><testset name="tests">${LIMITS}<tests><test/><test/></tests></testset></judging>

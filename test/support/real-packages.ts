@@ -1,6 +1,7 @@
 /**
- * The real packages of `../shared/packages` (statements and data only) with our own solutions of `test/fixtures/solutions`, laid
- * together in a temporary folder. Tests that need them are skipped where the packages are not there.
+ * The real packages of `../shared/packages` (statements and data only) with our own solutions of
+ * `test/fixtures/solutions`, laid together in a temporary folder. Tests that need them are skipped where the packages
+ * are not there.
  */
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";

@@ -1,4 +1,7 @@
-/** What released versions stored, unpacked for a test: `test/fixtures/released/COMMIT.tar.gz`, made by that version's own commands. */
+/**
+ * What released versions stored, unpacked for a test: `test/fixtures/released/COMMIT.tar.gz`, made by that version's
+ * own commands.
+ */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,7 +10,10 @@ import path from "node:path";
 export const RELEASES = path.resolve(import.meta.dirname, "..", "fixtures", "released");
 
 export interface ReleasedSample extends Disposable {
-  /** `sage`, `ada`, `bob`, `cleo` (data directories), `contest`, `contest.packed`, `contest.dikast-archive`, `contest.invite`, `board.json`, `standings.json`. */
+  /**
+   * `sage`, `ada`, `bob`, `cleo` (data directories), `contest`, `contest.packed`, `contest.dikast-archive`,
+   * `contest.invite`, `board.json`, `standings.json`.
+   */
   readonly directory: string;
 }
 

@@ -1,4 +1,7 @@
-/** Tells a contest where another program has the port for itself, then where it has let go: prints how often it said why it cannot. */
+/**
+ * Tells a contest where another program has the port for itself, then where it has let go: prints how often it said why
+ * it cannot.
+ */
 import { createSocket } from "node:dgram";
 import { setTimeout as delay } from "node:timers/promises";
 import { MDNS_PORT } from "../../src/node/nearby/records.ts";

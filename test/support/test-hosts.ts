@@ -1,6 +1,7 @@
 /**
- * Hosts of a test's own on this machine: Linux network namespaces with addresses of their own, joined by bridges that the
- * test can part and join again. Packets between parted hosts vanish, as they do when a cable is cut; nothing is told to either end.
+ * Hosts of a test's own on this machine: Linux network namespaces with addresses of their own, joined by bridges that
+ * the test can part and join again. Packets between parted hosts vanish, as they do when a cable is cut; nothing is
+ * told to either end.
  */
 import { execFileSync } from "node:child_process";
 import process from "node:process";

@@ -1,4 +1,6 @@
-/** `dikast contest extend | pause | resume | freeze | unfreeze | disqualify | finalize | state`: the organizer's orders. */
+/**
+ * `dikast contest extend | pause | resume | freeze | unfreeze | disqualify | finalize | state`: the organizer's orders.
+ */
 import type { Command } from "commander";
 import type { AdministrationView, PeerView } from "../../../sessions/index.ts";
 import { ask, withApi } from "../../support/api.ts";

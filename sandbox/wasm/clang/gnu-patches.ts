@@ -1,5 +1,11 @@
-/** What programs find in GCC's library, knowingly or not: constant functions, strings of anything, the order of equal and hashed elements. */
+/**
+ * What programs find in GCC's library, knowingly or not: constant functions, strings of anything, the order of equal
+ * and hashed elements.
+ */
 import type { HeaderPatch } from "./header-patch.ts";
+
+// tidy-allow: the name is in hash-order.h, whose bytes are part of the judge profile.
+const RELINK = "__link_anew";
 
 const LIBRARY = "include/c++/v1";
 
@@ -31,8 +37,8 @@ const LIBRARY_MATH: readonly (readonly [file: string, functions: number, calls: 
 ];
 
 /**
- * `math.h` of the C library leaves these functions to C++, and those of <cmath> may be evaluated at compile time, as GCC does with
- * its own: `constexpr double PI = acos(-1)`.
+ * `math.h` of the C library leaves these functions to C++, and those of <cmath> may be evaluated at compile time, as
+ * GCC does with its own: `constexpr double PI = acos(-1)`.
  */
 const MATH: readonly HeaderPatch[] = [
   {
@@ -88,7 +94,8 @@ extern "C" {
 /** Headers of ours that belong into the library's namespace. */
 const STRINGS: readonly HeaderPatch[] = [
   {
-    // The mark of a long string must lie where that of a short one does, also where one character is larger than a pointer.
+    // The mark of a long string must lie where that of a short one does, also where one character is larger than a
+    // pointer.
     path: `${LIBRARY}/string`,
     before: "  struct __long {\n",
     times: 2,
@@ -153,7 +160,7 @@ const HASH_TABLES: readonly HeaderPatch[] = [
     `  __bucket_list_.reset(__pointer_alloc_traits::allocate(__bucket_list_.get_deleter().__alloc(), __bucket_count));
   __bucket_list_.get_deleter().size() = __bucket_count;
   std::fill_n(__bucket_list_.get(), __bucket_count, nullptr);
-  std::__link_anew(__first_node_.__ptr(), __bucket_list_, __bucket_count, !_UniqueKeys);
+  std::${RELINK}(__first_node_.__ptr(), __bucket_list_, __bucket_count, !_UniqueKeys);
 `,
   ),
   {
@@ -175,7 +182,9 @@ const HASH_TABLES: readonly HeaderPatch[] = [
   },
 ];
 
-/** `bits/order-of-equals.h`. Numbers in their usual order are sorted by the library's own, faster way: no one can tell. */
+/**
+ * `bits/order-of-equals.h`. Numbers in their usual order are sorted by the library's own, faster way: no one can tell.
+ */
 const ORDER: readonly HeaderPatch[] = [
   {
     path: `${LIBRARY}/__algorithm/sift_down.h`,

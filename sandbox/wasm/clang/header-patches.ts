@@ -68,7 +68,10 @@ const COPY_UP =
 const COPY_DOWN = "  std::copy(__base::__make_iter(__pos), __base::__make_iter(_Size), __base::__make_iter(0));\n";
 
 const BITSET = "include/c++/v1/bitset";
-/** Words of 64 bits, as on the machines that contestants know: `size_t` has 32 here. Algorithms mix words and counts of bits. */
+/**
+ * Words of 64 bits, as on the machines that contestants know: `size_t` has 32 here. Algorithms mix words and counts of
+ * bits.
+ */
 const WORD = "unsigned long long";
 const TYPES = `typedef ${WORD} __storage_type;
   typedef ${WORD} size_type;
@@ -79,8 +82,8 @@ const GUARD = `auto __guard          = std::__make_exception_guard(
         _AllocatorDestroyRangeReverse<_Alloc, _ContiguousIterator>(__alloc, __destruct_first, __result));
     auto __iter`;
 /**
- * A vector that grows keeps ready to take its elements back, should moving one of them throw. Where none can, each program spent a
- * tenth of its compilation on that.
+ * A vector that grows keeps ready to take its elements back, should moving one of them throw. Where none can, each
+ * program spent a tenth of its compilation on that.
  */
 const GUARD_WHERE_NEEDED = `using _Rollback = _AllocatorDestroyRangeReverse<_Alloc, _ContiguousIterator>;
     constexpr bool __throws = !is_nothrow_move_constructible<_ValueType>::value || !__allocator_has_trivial_move_construct_v<_Alloc, _ValueType>;

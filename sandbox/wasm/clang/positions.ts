@@ -1,6 +1,7 @@
 /**
- * A position that was not found is -1 to programs that keep it in a `long long`: `int p = s.find("x"); if (p == -1)` below
- * `#define int long long`. The library's positions have 32 bits, which are extended by an operator that binds as tightly as the call.
+ * A position that was not found is -1 to programs that keep it in a `long long`: `int p = s.find("x"); if (p == -1)`
+ * below `#define int long long`. The library's positions have 32 bits, which are extended by an operator that binds as
+ * tightly as the call.
  *
  * It also extends the differences of pointers where they may be multiplied: `(lower_bound(a, a + n, x) - a) * n`.
  */

@@ -72,7 +72,8 @@ inline void __usual(string __s, double __x) {
   cout << fixed << setprecision(1) << sqrt(__x) + pow(__x, 2) << __s << "text" << '\\n' << endl;
 }
 
-// At the end of each source clang reads the members of classes with virtual functions or delegating constructors. So does this builtin.
+// At the end of each source clang reads the members of classes with virtual functions or delegating constructors. \
+So does this builtin.
 int __ignore(...);
 template <class... _Classes> auto __members() { (__builtin_dump_struct(static_cast<_Classes*>(nullptr), __ignore), ...); }
 template <class _Char> auto __codes() {

@@ -16,7 +16,7 @@ function callInternal(name: Internal, ...args: unknown[]): unknown {
   const parameters = args.map((_, i) => `a${i}`).join();
   try {
     setFlagsFromString("--allow-natives-syntax");
-    // oxlint-disable-next-line typescript/no-implied-eval -- the name is one of four constants; no other syntax reaches them
+    // oxlint-disable-next-line typescript/no-implied-eval -- one of four constants, which no other syntax reaches
     return (new Function(parameters, `return %${name}(${parameters})`) as (...args: unknown[]) => unknown)(...args);
   } catch {
     return undefined;

@@ -38,7 +38,9 @@ export function exampleOf(unit: Unit): string {
 
 const AMOUNT = /^([+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)\s*(\D*)$/i;
 
-/** In the base unit; undefined when it is no amount of this kind. Durations and bandwidths need their unit, but for 0. */
+/**
+ * In the base unit; undefined when it is no amount of this kind. Durations and bandwidths need their unit, but for 0.
+ */
 export function parseAmount(text: string, unit: Unit): number | undefined {
   const amount = parseScaled(text, unit);
   return amount ?? (unit === "duration" && numberWithoutUnit(text) === undefined ? parseDurationMs(text) : undefined);

@@ -1,4 +1,6 @@
-/** What an archive publishes about how a problem is solved: the editorial, reference solutions and accepted submissions. */
+/**
+ * What an archive publishes about how a problem is solved: the editorial, reference solutions and accepted submissions.
+ */
 import { readFile } from "node:fs/promises";
 import path from "node:path/posix";
 import { type Language, languageOfFile, type SourceFile } from "../../model/index.ts";

@@ -48,7 +48,9 @@ export async function watchLocal(
   return await promise.finally(unsubscribe);
 }
 
-/** Runs the submission again on this machine. The caller has checked that the user may see the test. @throws ApiError */
+/**
+ * Runs the submission again on this machine. The caller has checked that the user may see the test. @throws ApiError
+ */
 export async function testDetailOf(
   judge: LocalJudge,
   { problem, language }: Pick<SubmissionView, "problem" | "language">,

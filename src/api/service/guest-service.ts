@@ -34,6 +34,7 @@ const CLEARS_PAGES: ReadonlySet<string> = new Set([
   "problem-replaced",
   "keys-released",
   "contest-changed",
+  "log-replaced",
 ]);
 
 /** Answers guests between `open(["http://192.168.1.7:8080"])` and `close()`. Both calls notify the other hosts. */

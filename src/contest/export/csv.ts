@@ -3,7 +3,8 @@ import { formatExactPoints } from "../../model/format.ts";
 import { type ExportedStandings, lastScoreMinutes, oneLine, triesOf } from "./model.ts";
 
 /**
- * What spreadsheets take for a formula, also in the wide forms of East Asian keyboards and behind spaces (OWASP, "CSV Injection").
+ * What spreadsheets take for a formula, also in the wide forms of East Asian keyboards and behind spaces (OWASP, "CSV
+ * Injection").
  */
 const FORMULA = /^\s*[=+\-@\uff1d\uff0b\uff0d\uff20|%]/u;
 

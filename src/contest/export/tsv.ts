@@ -1,6 +1,7 @@
 /**
- * `scoreboard.tsv` as the ICPC's tools read it (CLICS "Contest Control System requirements", "scoreboard.tsv"): a head line, and
- * for each team institution, id, rank, problems solved, penalty, and for each problem the tries and the minute of the accepted one or −1.
+ * `scoreboard.tsv` as the ICPC's tools read it (CLICS "Contest Control System requirements", "scoreboard.tsv"): a head
+ * line, and for each team institution, id, rank, problems solved, penalty, and for each problem the tries and the
+ * minute of the accepted one or −1.
  */
 import { formatExactPoints } from "../../model/format.ts";
 import { type ExportedStandings, oneLine, triesOf } from "./model.ts";

@@ -1,4 +1,6 @@
-/** The table of contest settings, and what its users derive from a row. It is plain data, so the page imports it too. */
+/**
+ * The table of contest settings, and what its users derive from a row. It is plain data, so the page imports it too.
+ */
 import { formatDurationText } from "../../model/duration-text.ts";
 import { SECTIONS, type Setting, type SettingControl, type SettingKind } from "./row.ts";
 import { CONTEST_SETTINGS } from "./table.ts";

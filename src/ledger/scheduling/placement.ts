@@ -84,7 +84,9 @@ function homeOf(map: ClusterMap, shares: readonly number[], submitter: NodeId): 
   return low;
 }
 
-/** The running total of the clusters' capacities. A cluster is as fast as the slowest member of its fastest majority. */
+/**
+ * The running total of the clusters' capacities. A cluster is as fast as the slowest member of its fastest majority.
+ */
 export function sharesOf(ledger: Ledger, clusters: ClusterMap["clusters"]): readonly number[] {
   let total = 0;
   return clusters.map((members) => {

@@ -29,7 +29,9 @@ export function isInDebt(ledger: Ledger, node: NodeId): boolean {
   return usedMs > givenMs;
 }
 
-/** @param tookMs from assignment to verdict; undefined if the task shared its cluster, which says nothing about speed */
+/**
+ * @param tookMs from assignment to verdict; undefined if the task shared its cluster, which says nothing about speed
+ */
 export function recordWork(
   ledger: Ledger,
   submitter: NodeId,

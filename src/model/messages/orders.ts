@@ -78,7 +78,7 @@ export const action = union(
   struct({ type: literal("replay"), submission: nullable(hash) }),
   /** A dead letter that no cluster can judge counts for nothing. */
   struct({ type: literal("dismiss"), submission: hash, reason }),
-  /** Since protocol 3: a submission that nobody could attest counts at the time that its submitter claims. */
+  /** Since protocol 3: a submission that no node could attest counts at the time that its submitter claims. */
   struct({ type: literal("accept-time"), submission: hash, at: integer(0, INSTANT_MAX), reason }),
   /**
    * Other test data from here on: what is assigned later is judged with the new bundle. The contest runs, so that its

@@ -7,7 +7,7 @@ export const RECOVERY_VOTE_KIND = "recovery-vote";
 export const RECOVERIES_MAX = 1_000_000;
 const RECOVERY_COUNCIL_MAX = 15;
 const SAGES_MAX = 31;
-/** Members that one recovery can name as present. Any others report back by themselves. */
+/** Members that one recovery can name as present. Any others report back on their own. */
 export const LIVING_MAX = 2000;
 export const RECOVERY_BYTES_MAX = 128 * 1024;
 

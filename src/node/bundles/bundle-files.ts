@@ -138,8 +138,8 @@ export class BundleFiles {
   }
 
   /**
-   * The chunks of a complete bundle. A small one is read in one go: at the start of a contest all nodes of a lab open theirs at once, and
-   * with more processes than cores each turn through the thread pool costs tens of milliseconds.
+   * The chunks of a complete bundle. A small one is read in one go: at the start of a contest all nodes of a lab open
+   * theirs at once, and with more processes than cores each turn through the thread pool costs tens of milliseconds.
    */
   async *chunks(id: Hash, from = 0, count = Number.POSITIVE_INFINITY): AsyncGenerator<Uint8Array> {
     const whole = this.#readSmall(id);

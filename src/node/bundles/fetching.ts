@@ -42,7 +42,9 @@ export interface FetchOptions {
   readonly onProgress?: (chunksDone: number, chunksTotal: number) => void;
 }
 
-/** One try with the peers that are connected; true when the bundle is complete. What was fetched stays for the next try. */
+/**
+ * One try with the peers that are connected; true when the bundle is complete. What was fetched stays for the next try.
+ */
 export async function fetchBundle(id: Hash, options: FetchOptions): Promise<boolean> {
   const { files, signal } = options;
   if (await files.isComplete(id)) return true;
@@ -232,7 +234,10 @@ class Fetch {
     return "bad";
   }
 
-  /** Random ones that the peer has and that no other was asked for; nothing while what it has is unknown, or others can give enough. */
+  /**
+   * Random ones that the peer has and that no other was asked for; nothing while what it has is unknown, or others can
+   * give enough.
+   */
   #wantedFrom(peer: NodeId): readonly number[] {
     const have = this.#active.get(peer)?.have;
     if (have === undefined) return [];

@@ -1,6 +1,6 @@
 /**
- * Uploads bundles to peers, a bounded number of answers at a time and in the order of the requests. Of the chunks that a
- * peer wants, it gets those that were sent least often. A chunk that was sent recently is left to the peers that got
+ * Uploads bundles to peers, a bounded number of answers at a time and in the order of the requests. Of the chunks that
+ * a peer wants, it gets those that were sent least often. A chunk that was sent recently is left to the peers that got
  * it, so that a hundred peers cost a sage little more than one.
  */
 import type { Connection, Stream } from "@libp2p/interface";

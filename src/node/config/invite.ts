@@ -12,7 +12,10 @@ export interface Invite {
   readonly contest: ContestId;
   readonly sages: readonly { readonly id: NodeId; readonly addresses: readonly string[] }[];
   readonly token: string | null;
-  /** Version of the protocol (docs/protocol.md) that the contest follows; absent: 1. Older nodes say that they do not speak it. */
+  /**
+   * Version of the protocol (docs/protocol.md) that the contest follows; absent: 1. Older nodes say that they do not
+   * speak it.
+   */
   readonly protocol?: number;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Runs a machine in the real world: one event at a time, effects in order, nothing after a `store` before it is durable.
- * Timers and the validity of a gossiped message take effect at once; everything else passes through the effect queue.
+ * Runs a machine in the real world: one event at a time, effects in order, nothing after a `store` before it is
+ * durable. Timers and the validity of a gossiped message take effect at once; everything else passes through the effect
+ * queue.
  */
 import {
   type Effect,
@@ -58,7 +59,7 @@ interface Waiting extends Received {
 
 /** The driver gives the event loop back after so long. */
 const SLICE_MS = 8;
-/** Commands under way; each may have news for as long as its caller listens. */
+/** Commands in progress. Each can send updates for as long as its caller listens. */
 export const COMMANDS_MAX = 1_000;
 
 type ReplyHandler = (body: unknown, final: boolean) => void;

@@ -1,11 +1,13 @@
 /**
  * Carries effects out in order; nothing that follows a `store` before it is durable. All stores that wait at one moment
- * share one synced write: writing a later store early is harmless (it looks like a crash right after that step), writing
- * an earlier effect late would not be.
+ * share one synced write: writing a later store early is harmless (it looks like a crash right after that step),
+ * writing an earlier effect late would not be.
  */
 import type { Effect, StoreWrite } from "../../model/index.ts";
 
-/** More than a machine can cause before its stores are durable; the driver stops reading events while it is exceeded. */
+/**
+ * More than a machine can cause before its stores are durable; the driver stops reading events while it is exceeded.
+ */
 export const EFFECTS_WAITING_MAX = 20_000;
 
 export class EffectQueue {
@@ -17,7 +19,9 @@ export class EffectQueue {
   #idle: Promise<void> = Promise.resolve();
   #failed = false;
 
-  /** `carryOut` does everything but stores and must not throw for reasons outside the program; `onFatal` is told once. */
+  /**
+   * `carryOut` does everything but stores and must not throw for reasons outside the program; `onFatal` is told once.
+   */
   constructor(
     write: (writes: readonly StoreWrite[]) => Promise<void>,
     carryOut: (effect: Exclude<Effect, { readonly type: "store" }>) => void,

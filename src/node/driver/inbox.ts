@@ -1,6 +1,6 @@
 /**
- * What was received and not yet handled: bounded in number and bytes, per kind and per peer. Urgent kinds overtake others,
- * peers take turns, so that neither a flood of one kind nor one loud peer delays an election.
+ * What was received and not yet handled: bounded in number and bytes, per kind and per peer. Urgent kinds overtake
+ * others, peers take turns, so that neither a flood of one kind nor one loud peer delays an election.
  */
 import type { NodeId, SignedMessage } from "../../model/index.ts";
 

@@ -5,7 +5,7 @@ import type { Instant, TimerKey } from "../../model/index.ts";
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
 /** A machine has a handful per session, cluster and task. */
 export const TIMERS_MAX = 100_000;
-/** A timer that comes so much too late tells that the process stood still: it was suspended, or had much to do. */
+/** A timer that fires this late shows that the process stalled: it was suspended or overloaded. */
 const LATE_MS = 20;
 /** Turns of the event loop until what was waiting in the sockets has reached the machine. */
 const READING_TURNS = 3;

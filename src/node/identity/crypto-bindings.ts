@@ -1,4 +1,7 @@
-/** The two builds of libsecp256k1 behind one interface: the native one, and a WebAssembly one for systems without a binary. */
+/**
+ * The two builds of libsecp256k1 behind one interface: the native one, and a WebAssembly one for systems without a
+ * binary.
+ */
 import { createRequire } from "node:module";
 
 /** As the package `secp256k1` has it. */

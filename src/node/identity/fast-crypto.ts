@@ -1,7 +1,7 @@
 /**
- * Signatures by libsecp256k1: the prebuilt native binding of the package `secp256k1` (50 times faster than noble), where there is none the
- * WebAssembly build (10 times faster), else noble. Accepts and rejects exactly what noble does (property-tested). The package's own
- * JavaScript fallback is never used.
+ * Signatures by libsecp256k1: the prebuilt native binding of the package `secp256k1` (50 times faster than noble),
+ * where there is none the WebAssembly build (10 times faster), else noble. Accepts and rejects exactly what noble does
+ * (property-tested). The package's own JavaScript fallback is never used.
  */
 import {
   type NodeId,
@@ -33,7 +33,10 @@ export interface FastCrypto {
   readonly signer: (secretKey: Uint8Array) => Signer;
 }
 
-/** A square root is a twentieth of a verification, and the same few nodes sign again and again. Bounded: emptied when full. */
+/**
+ * A square root is a twentieth of a verification, and the same few nodes sign again and again. Bounded: emptied when
+ * full.
+ */
 const POINTS_CACHED_MAX = 10_000;
 
 export function cryptoOver(binding: Binding | undefined): FastCrypto {

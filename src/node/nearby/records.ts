@@ -83,7 +83,9 @@ export function answerTo(message: Uint8Array, fromPort: number, told: ToldContes
   return { message: encode(reply), toAll: !once };
 }
 
-/** A client lists the answers that it has cached. One with less than half of its TTL left is repeated (RFC 6762 §7.1). */
+/**
+ * A client lists the answers that it has cached. One with less than half of its TTL left is repeated (RFC 6762 §7.1).
+ */
 function isStillKnown(known: Answer, record: Answer): boolean {
   return (
     known.type === "PTR" && record.type === "PTR" && known.data === record.data && (known.ttl ?? 0) >= TTL_SECONDS / 2

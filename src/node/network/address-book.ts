@@ -56,7 +56,10 @@ export class AddressBook {
     return [...this.#peers.values()];
   }
 
-  /** Adds or renews a peer; new addresses come first. Undefined when nothing usable was given or the book is full of kept peers. */
+  /**
+   * Adds or renews a peer; new addresses come first. Undefined when nothing usable was given or the book is full of
+   * kept peers.
+   */
   remember(
     id: NodeId,
     addresses: readonly string[],
@@ -121,7 +124,9 @@ export class AddressBook {
     peer.lastSeenMs = nowMs;
   }
 
-  /** A connection ended that had stood for a while: dialled at once if a message waits for it, otherwise a little later. */
+  /**
+   * A connection ended that had stood for a while: dialled at once if a message waits for it, otherwise a little later.
+   */
   broke(id: NodeId, nowMs: number, fraction: number): void {
     const peer = this.#peers.get(id);
     if (peer === undefined) return;
@@ -138,8 +143,8 @@ export class AddressBook {
   }
 
   /**
-   * A sage may have hung up to make room for newcomers, who find no place when those that had one are back at once: each visit that
-   * did not last makes the next rest longer.
+   * A sage may have hung up to make room for newcomers, who find no place when those that had one are back at once:
+   * each visit that did not last makes the next rest longer.
    */
   rest(id: NodeId, nowMs: number, lastedMs: number, fraction: number): void {
     const peer = this.#peers.get(id);

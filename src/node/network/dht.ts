@@ -1,7 +1,8 @@
 /**
- * The distributed hash table (Kademlia): finds peers of a large contest that no neighbour knows, and who has a bundle. Started a while
- * after the node, because the first seconds belong to the sages and the cluster, and loading it costs as much as a connection; and only
- * where it is needed, because keeping it takes a third of an idle node's processor time.
+ * The distributed hash table (Kademlia): finds peers of a large contest that no neighbour knows, and who has a bundle.
+ * Started a while after the node, because the first seconds belong to the sages and the cluster, and loading it costs
+ * as much as a connection; and only where it is needed, because keeping it takes a third of an idle node's processor
+ * time.
  */
 import { KEEP_ALIVE, type PeerId, type PeerUpdate } from "@libp2p/interface";
 import type { KadDHT } from "@libp2p/kad-dht";

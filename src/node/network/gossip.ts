@@ -67,8 +67,8 @@ export class Gossip {
   }
 
   /**
-   * Gossipsub drops what it has seen within two minutes, also what a busy node ignored, and offers no way to take that back: its own
-   * cache is asked (`test/node/network/gossip.test.ts` notices when it moves).
+   * Gossipsub drops what it has seen within two minutes, also what a busy node ignored, and offers no way to take that
+   * back: its own cache is asked (`test/node/network/gossip.test.ts` notices when it moves).
    */
   #forget(data: Uint8Array): void {
     this.#internals.seenCache?.entries.delete(Buffer.from(messageIdOf(data)).toString("base64").replace(/=+$/, ""));

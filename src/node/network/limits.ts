@@ -44,7 +44,9 @@ export const CONNECTION_LASTS_MS = 60_000;
 export const CONNECTIONS_ENOUGH = 8;
 export const SAGE_REDIAL_MS = 60_000;
 
-/** Inbound connections a second from one address: a whole room behind one NAT, or ten nodes on loopback, start at once. */
+/**
+ * Inbound connections a second from one address: a whole room behind one NAT, or ten nodes on loopback, start at once.
+ */
 export const INBOUND_CONNECTIONS_PER_SECOND_MAX = 200;
 export const INBOUND_CONNECTIONS_PENDING_MAX = 100;
 
@@ -75,7 +77,9 @@ export const DIAL_TIMEOUT_MS = 10_000;
 /** The first redial comes soon (a restarted process), then ever more rarely, but it never stops (protocol.md §8). */
 export const REDIAL_FIRST_MS = 250;
 export const REDIAL_MAX_MS = 30_000;
-/** The node with the larger id waits before it dials, so that two nodes that learn of each other open one connection. */
+/**
+ * The node with the larger id waits before it dials, so that two nodes that learn of each other open one connection.
+ */
 export const DIAL_COURTESY_MS = 400;
 
 /**

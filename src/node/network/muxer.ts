@@ -1,7 +1,7 @@
 /**
- * Yamux as a contest uses it: many small messages over connections that live for hours. js-yamux answers each frame with one that renews the
- * sender's window, which doubles what is encrypted, sent and read; here a quarter of the smallest window is read before that. A connection
- * is pinged by its muxer, where libp2p's own ping opens a stream.
+ * Yamux as a contest uses it: many small messages over connections that live for hours. js-yamux answers each frame
+ * with one that renews the sender's window, which doubles what is encrypted, sent and read; here a quarter of the
+ * smallest window is read before that. A connection is pinged by its muxer, where libp2p's own ping opens a stream.
  */
 import type { Connection, MessageStream, StreamMuxerFactory } from "@libp2p/interface";
 import type { Ping } from "@libp2p/ping";
@@ -132,7 +132,10 @@ function isEstablished({ state }: { readonly state: number }): boolean {
   return state === ESTABLISHED;
 }
 
-/** The round trip in milliseconds; by libp2p's own ping where the muxer has none. @throws when there is no answer in time */
+/**
+ * The round trip in milliseconds; by libp2p's own ping where the muxer has none. @throws when there is no answer in
+ * time
+ */
 export async function pingOver(connection: Connection, timeoutMs: number, byStream: Ping): Promise<number> {
   const muxer = muxerOf(connection);
   if (muxer?.ping === undefined)

@@ -1,6 +1,6 @@
 /**
- * Messages waiting for one peer: first in, first out within a lane, urgent ones (elections, heartbeats) first. Bounded in
- * number and bytes; what does not fit is refused, and the protocol's own retries repair the loss.
+ * Messages waiting for one peer: first in, first out within a lane, urgent ones (elections, heartbeats) first. Bounded
+ * in number and bytes; what does not fit is refused, and the protocol's own retries repair the loss.
  */
 import { OUTBOX_BYTES_MAX, OUTBOX_MESSAGES_MAX } from "./limits.ts";
 

@@ -150,7 +150,9 @@ export class PeerManager {
     this.#view.onTick(nowMs);
   }
 
-  /** Hangs up on those that are connected for longest, but for sages, relayed nodes and those that messages wait for. */
+  /**
+   * Hangs up on those that are connected for longest, but for sages, relayed nodes and those that messages wait for.
+   */
   #makeRoom(nowMs: number): void {
     const placesMax = this.#host.services.components().connectionManager.getMaxConnections();
     const tooMany = this.#host.getConnections().length - Math.max(1, Math.floor(placesMax * CONNECTIONS_TAKEN_SHARE));

@@ -1,7 +1,7 @@
 /**
- * Asks a peer whether it can dial this node (`/dikast/reach/1`). libp2p's AutoNAT checks only public addresses and needs
- * peers in several networks, but contests are held in lecture halls too. A peer dials only the IP address that the
- * question came from, so it cannot be aimed at anyone else.
+ * Asks a peer whether it can dial this node (`/dikast/reach/1`). libp2p's AutoNAT checks only public addresses and
+ * needs peers in several networks, but contests are held in lecture halls too. A peer dials only the IP address that
+ * the question came from, so it cannot be aimed at anyone else.
  */
 import type { Connection, Stream } from "@libp2p/interface";
 import { codec, type NodeId } from "../../model/index.ts";

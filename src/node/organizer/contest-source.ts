@@ -162,7 +162,10 @@ function damaged(file: string, why: string): OrganizerError {
   return new OrganizerError("DIKAST_CONTEST_DAMAGED", `${file} is damaged: ${why}; pack the contest again`);
 }
 
-/** Puts the packed bundles beside the node's own; what is there already is kept. @throws OrganizerError when one is missing or damaged. */
+/**
+ * Puts the packed bundles beside the node's own; what is there already is kept. @throws OrganizerError when one is
+ * missing or damaged.
+ */
 export async function adoptBundles(contest: PackedContest, directory: string): Promise<void> {
   await mkdir(directory, { recursive: true });
   const wanted = contest.entries.flatMap((entry) =>

@@ -50,7 +50,10 @@ export interface OrganizedContest {
   readonly chain: readonly Hash[];
   /** The chain's secret; handed on together with the seat. */
   readonly secret: Uint8Array;
-  /** Whose commitment in the manifest the chain belongs to: the own one, or that of a seat that was signed over to this node. */
+  /**
+   * Whose commitment in the manifest the chain belongs to: the own one, or that of a seat that was signed over to this
+   * node.
+   */
   readonly seat: NodeId;
   /** The sage's listen addresses. The port is fixed, because the manifest and the invites contain it. */
   readonly listen: readonly string[];

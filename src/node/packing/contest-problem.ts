@@ -9,7 +9,10 @@ import { hashOf } from "../../model/hashing.ts";
 import { isSecretLevel, publicIdOf, SEALING_OVERHEAD_BYTES, sourceKeyOf, statementKeyOf } from "../../model/secrecy.ts";
 import { pretestsOf, type ProblemPart, statementPartOf, wholeProblem } from "./secret-parts.ts";
 
-/** The organizer's reading of a package, in every sealed bundle: all nodes judge by the same `Problem`, not by their own reading. */
+/**
+ * The organizer's reading of a package, in every sealed bundle: all nodes judge by the same `Problem`, not by their own
+ * reading.
+ */
 export const PROBLEM_FILE = ".dikast/problem.json";
 /** Points of a pass-fail problem: a hundred points for what its verdict calls 1,000,000. */
 const PASS_POINTS_MICROS = 100_000_000;

@@ -1,6 +1,6 @@
 /**
- * Packing for distribution: reading, packing and sealing as one pipeline of async iterables into the store of the transfer, and the way
- * back.
+ * Packing for distribution: reading, packing and sealing as one pipeline of async iterables into the store of the
+ * transfer, and the way back.
  *
  * ```ts
  * const files = new BundleFiles("bundles");

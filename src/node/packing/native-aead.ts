@@ -1,6 +1,7 @@
 /**
- * XChaCha20-Poly1305 by OpenSSL: HChaCha20 of key and the nonce's first 16 bytes gives the key of an ordinary ChaCha20-Poly1305, whose nonce
- * is four zeros and the last 8 bytes (draft-irtf-cfrg-xchacha-03 §2.3). Property-tested against the reference.
+ * XChaCha20-Poly1305 by OpenSSL: HChaCha20 of key and the nonce's first 16 bytes gives the key of an ordinary
+ * ChaCha20-Poly1305, whose nonce is four zeros and the last 8 bytes (draft-irtf-cfrg-xchacha-03 §2.3). Property-tested
+ * against the reference.
  */
 import { createCipheriv, createDecipheriv } from "node:crypto";
 import { hchacha } from "@noble/ciphers/chacha.js";

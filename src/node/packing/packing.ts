@@ -110,8 +110,8 @@ async function sealBundle(
 }
 
 /**
- * Opens a sealed stream into a folder that must not exist yet; it appears whole or not at all. With `contentHash` only that
- * content is accepted.
+ * Opens a sealed stream into a folder that must not exist yet; it appears whole or not at all. With `contentHash` only
+ * that content is accepted.
  * @throws BundleError with its code, or errors of the source and of the disk.
  */
 export async function openSealed(

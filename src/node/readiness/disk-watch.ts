@@ -1,4 +1,7 @@
-/** Looks at the disk from time to time while a node runs: its owner hears of it before it is full, not when the node stops for it. */
+/**
+ * Looks at the disk from time to time while a node runs: its owner hears of it before it is full, not when the node
+ * stops for it.
+ */
 import { statfs } from "node:fs/promises";
 import { formatBytes } from "../../model/format.ts";
 import { DISK_FREE_BYTES_MIN, DISK_WARN_BYTES } from "./checks.ts";

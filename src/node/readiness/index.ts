@@ -1,8 +1,9 @@
 /**
- * Whether this machine can take part, told so that a contestant knows what to do: `dikast doctor`, and the screen after joining.
+ * Whether this machine can take part, told so that a contestant knows what to do: `dikast doctor`, and the screen after
+ * joining.
  *
  * ```ts
- * const readiness = readinessOf([await diskCheck(directory, neededBytes), clockCheck(readings), await sandboxCheck(sandbox, manifest)]);
+ * const readiness = readinessOf([await diskCheck(directory, neededBytes), clockCheck(readings)]);
  * if (!readiness.ready) for (const { text, fix } of readiness.checks) …
  * ```
  */

@@ -1,6 +1,6 @@
 /**
- * Sages' authority at a running node (protocol.md §2): hands it over, takes it over when it is given, takes it back. The machine signs;
- * what is secret goes over `src/node/sages`.
+ * Sages' authority at a running node (protocol.md §2): hands it over, takes it over when it is given, takes it back.
+ * The machine signs; what is secret goes over `src/node/sages`.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { SageConfig, SageReply } from "../../../sage/index.ts";
@@ -156,7 +156,9 @@ export class Authority implements SageSource {
     return reply.type === "transferred" ? { type: "taken-back", from, forced: true } : reply;
   }
 
-  /** Takes over whatever was signed over to this node, if it has not. Called when a seat has passed, and at the start. */
+  /**
+   * Takes over whatever was signed over to this node, if it has not. Called when a seat has passed, and at the start.
+   */
   async takeOver(): Promise<void> {
     const { machine, signer, host, contest, logger } = this.#options;
     const mine = (): boolean => (machine.seats()?.heldBy(signer.id).length ?? 0) > 0;

@@ -1,4 +1,6 @@
-/** Structured logs: JSON lines in the data directory (pino). One older file is kept, so that a node never fills a disk. */
+/**
+ * Structured logs: JSON lines in the data directory (pino). One older file is kept, so that a node never fills a disk.
+ */
 import { mkdirSync, statSync } from "node:fs";
 import path from "node:path";
 import { type Logger, pino } from "pino";

@@ -1,7 +1,8 @@
 /**
- * The contest's problems at this node: fetches the sealed bundles in advance, opens them when the keys are released, and
- * gives the judge a problem with the directory that holds its files. Everything it knows survives a restart. Unpacked
- * problems are a cache: those used least lately make room, and are opened again from their bundles when they are needed.
+ * The contest's problems at this node: fetches the sealed bundles in advance, opens them when the keys are released,
+ * and gives the judge a problem with the directory that holds its files. Everything it knows survives a restart.
+ * Unpacked problems are a cache: those used least lately make room, and are opened again from their bundles when they
+ * are needed.
  */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { readdir, rm, stat } from "node:fs/promises";
@@ -171,7 +172,10 @@ export class ProblemLibrary {
     return { problem: entry.unpacked.problem, directory: entry.unpacked.directory, release };
   }
 
-  /** Bundles that are not needed to judge, but belong to the archive: fetched once `inMs` have passed; the soonest call counts. */
+  /**
+   * Bundles that are not needed to judge, but belong to the archive: fetched once `inMs` have passed; the soonest call
+   * counts.
+   */
   keep(bundles: readonly Hash[], inMs: number): void {
     const fromMs = performance.now() + inMs;
     for (const bundle of bundles) {

@@ -12,7 +12,8 @@ const LONG_BYTES = 512 * 1024;
 
 export async function restored<T>(restoring: Restoring<T>, store: Store): Promise<T> {
   let [bytes, isLong] = [0, false];
-  // V8 lets objects grow to several times what is in use before it looks for garbage, and so much stays with the process.
+  // V8 lets objects grow to several times what is in use before it looks for garbage, and so much stays with the
+  // process.
   setFlagsFromString("--heap-growing-percent=30");
   setFlagsFromString("--semi-space-growth-factor=1");
   try {

@@ -1,4 +1,7 @@
-/** Gets a problem's validator compiled before anybody submits: one that is built on testlib takes a compiler ten seconds and more. */
+/**
+ * Gets a problem's validator compiled before anybody submits: one that is built on testlib takes a compiler ten seconds
+ * and more.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";

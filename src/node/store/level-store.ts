@@ -1,4 +1,7 @@
-/** The node's one database: LevelDB in the data directory; every write is synced, writes that come together share one sync. */
+/**
+ * The node's one database: LevelDB in the data directory; every write is synced, writes that come together share one
+ * sync.
+ */
 import { Level } from "level";
 import type { StoredRecord, StoreWrite } from "../../model/index.ts";
 import { type RecordRange, type Store, StoreError } from "./store.ts";
@@ -21,8 +24,8 @@ export class LevelStore implements Store {
   #waiting: WaitingWrite[] = [];
   #flushing: Promise<void> | undefined;
   /**
-   * The first write that failed. LevelDB goes on behind the torn record, and leaves out all that follows it when it is opened again:
-   * nothing is acknowledged any more.
+   * The first write that failed. LevelDB would keep writing after the torn record, but drops everything that follows it
+   * when it is opened again, so no later write is acknowledged.
    */
   #failure: StoreError | undefined;
 
@@ -53,7 +56,7 @@ export class LevelStore implements Store {
         highWaterMarkBytes: Math.min(READ_AHEAD_BYTES, range.bytesMax ?? READ_AHEAD_BYTES),
       };
       for await (const [key, value = NOTHING] of this.#level.iterator(asked)) {
-        // Of its own already; a Buffer's methods would do other things than an array's.
+        // It is already a copy. A plain array is returned because a Buffer's methods behave differently.
         records.push({ key, value: new Uint8Array(value.buffer, value.byteOffset, value.length) });
         bytes += value.length;
         if (range.bytesMax !== undefined && bytes >= range.bytesMax) break;
@@ -104,7 +107,7 @@ export class LevelStore implements Store {
       } catch (error) {
         this.#failure ??= new StoreError(
           "DIKAST_STORE_WRITE",
-          "the store cannot be written to (is the disk full?); start the node again when there is room, it goes on from what is whole",
+          "the store cannot be written to (is the disk full?); start the node again when there is space, and it will continue from its last complete write",
           { cause: error },
         );
         for (const { reject } of batch) reject(this.#failure);

@@ -1,7 +1,7 @@
 /**
  * One node per data directory. The lock file names its holder; a holder that died (killed, power cut) is recognized by
- * process id and start time, so the lock heals itself even when the id was given to another process meanwhile. macOS and Windows tell no
- * start times: there the holder answers on a socket for as long as it lives.
+ * process id and start time, so the lock heals itself even when the id was given to another process meanwhile. macOS
+ * and Windows tell no start times: there the holder answers on a socket for as long as it lives.
  */
 import { readFileSync, unlinkSync } from "node:fs";
 import { link, open, readFile, stat, unlink, writeFile } from "node:fs/promises";
@@ -100,7 +100,7 @@ export async function holderOf(directory: string, system: LockSystem = SYSTEM): 
   return holder !== undefined && (await isAlive(holder, directory, system)) ? holder.pid : undefined;
 }
 
-/** As {@link holderOf}, at once, and without asking the holder itself: good enough to choose which contest somebody means. */
+/** A synchronous {@link holderOf} that does not contact the holder. It is enough to choose which contest is meant. */
 export function holderIn(directory: string): number | undefined {
   try {
     const holder = parseHolder(readFileSync(path.join(directory, LOCK_FILE), "utf8"));
@@ -113,7 +113,10 @@ export function holderIn(directory: string): number | undefined {
   }
 }
 
-/** False: somebody has the lock. A link shows the whole file at once; exFAT and some shared folders have no links. */
+/**
+ * Returns false if another process has the lock. A link shows the whole file at once; exFAT and some shared folders
+ * have no links.
+ */
 async function linked(own: string, file: string, content: string, system: LockSystem): Promise<boolean> {
   const failure = await system.link(own, file).then(
     () => undefined,
@@ -140,7 +143,10 @@ async function isBeingWritten(file: string): Promise<boolean> {
 /** A healer that died in between blocks others for so long. */
 const HEALING_MS_MAX = 3_000;
 
-/** Only one process at a time may remove a dead lock, and it looks again first: no process removes the lock of its successor. */
+/**
+ * Only one process at a time may remove a dead lock, and it looks again first: no process removes the lock of its
+ * successor.
+ */
 async function removeDead(file: string, deadText: string): Promise<void> {
   const guard = `${file}.healing`;
   try {
@@ -236,7 +242,10 @@ function isAnswered(address: string): Promise<boolean> {
   });
 }
 
-/** When a process started, in clock ticks since boot (proc(5), /proc/pid/stat field 22); undefined elsewhere than on Linux. */
+/**
+ * When a process started, in clock ticks since boot (proc(5), /proc/pid/stat field 22); undefined elsewhere than on
+ * Linux.
+ */
 function startOf(pid: number, { processes }: LockSystem): string | undefined {
   try {
     const stat = readFileSync(`${processes}/${pid}/stat`, "utf8");

@@ -3,8 +3,8 @@ import type { Notice } from "../../../sessions/index.ts";
 import type { Hash } from "../../model/index.ts";
 
 /**
- * sent: signed by its submitter · logged: this node has its receipt · began, ended: this node judged it · shown: this node's board has the
- * verdict.
+ * sent: signed by its submitter · logged: this node has its receipt · began, ended: this node judged it · shown: this
+ * node's board has the verdict.
  */
 export const STEPS = ["sent", "logged", "began", "ended", "shown"] as const;
 

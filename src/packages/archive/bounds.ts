@@ -14,8 +14,8 @@ export const PACKAGE_ZIP: ZipBounds = { files: 20_000, fileBytes: 512 * MIB, byt
 export const SUBMISSION_ZIP: ZipBounds = { files: 32, fileBytes: MIB, bytes: 2 * MIB };
 
 /**
- * Test data compresses well, bombs better: deflate reaches 1,032. Looked at only above `RATIO_FREE_BYTES`, below which a bomb is
- * too small to hurt.
+ * Test data compresses well, bombs better: deflate reaches 1,032. Looked at only above `RATIO_FREE_BYTES`, below which
+ * a bomb is too small to hurt.
  */
 export const RATIO_MAX = 200;
 export const RATIO_FREE_BYTES = 64 * MIB;

@@ -6,7 +6,8 @@
  * const files = await readZip(bytes, SUBMISSION_ZIP); // Map { "main.cpp" => … }
  * ```
  *
- * Every archive is judged by its directory before anything is unpacked (`zip-listing.ts` says what is refused); each refusal is one sentence.
+ * Every archive is judged by its directory before anything is unpacked (`zip-listing.ts` says what is refused); each
+ * refusal is one sentence.
  */
 export { PACKAGE_ZIP, SUBMISSION_ZIP, type ZipBounds } from "./bounds.ts";
 export { ZipError } from "./errors.ts";

@@ -70,8 +70,8 @@ export async function readZip(
 }
 
 /**
- * Unpacks a package below `parent` and tells its folder. Archives that hold one folder and archives that hold the package's files
- * themselves are both common; the latter take the archive's name.
+ * Unpacks a package below `parent` and tells its folder. Archives that hold one folder and archives that hold the
+ * package's files themselves are both common; the latter take the archive's name.
  */
 export async function unpackPackageZip(file: string, parent: string): Promise<string> {
   const directory = join(parent, packageName(parse(file).name));

@@ -1,7 +1,7 @@
 /**
- * The directory of a zip archive, read whole and judged before anything is unpacked. What is refused: names that lead out or are absolute, that
- * collide or trick the eye; links and devices; encryption; more than the bounds; bombs by ratio, by overlapping entries, by nesting; and entries
- * that two readers would see differently.
+ * The directory of a zip archive, read whole and judged before anything is unpacked. What is refused: names that lead
+ * out or are absolute, that collide or trick the eye; links and devices; encryption; more than the bounds; bombs by
+ * ratio, by overlapping entries, by nesting; and entries that two readers would see differently.
  */
 import { type Entry, fromBufferPromise, openPromise, type ZipFile } from "yauzl";
 import { validatePath, PathSet } from "../paths.ts";
@@ -125,8 +125,8 @@ function checkedEntry(raw: Entry, bounds: ZipBounds): ZipEntry | undefined {
 }
 
 /**
- * As most archivers write it: Windows PowerShell separates folders by `\`, macOS takes accents off their letters, some tools begin with
- * `./`. Judged afterwards, like every other name.
+ * As most archivers write it: Windows PowerShell separates folders by `\`, macOS takes accents off their letters, some
+ * tools begin with `./`. Judged afterwards, like every other name.
  */
 function portable(name: string): string {
   return name

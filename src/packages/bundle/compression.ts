@@ -43,7 +43,8 @@ export async function* compressBundle(source: AsyncIterable<Uint8Array>): AsyncG
 }
 
 /**
- * The bundle inside a compressed bundle. Any other stream passes through unchanged, because dikast 0.1 did not compress.
+ * The bundle inside a compressed bundle. Any other stream passes through unchanged, because dikast 0.1 did not
+ * compress.
  * @throws BundleError if a block is damaged or too large.
  */
 export async function* decompressBundle(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -8,9 +8,9 @@
  * | … | the index: deterministic CBOR (RFC 8949 §4.2) of {@link bundleIndex} |
  * | … | the files, one after the other, in the index' order, nothing between or after them |
  *
- * Files are ordered bytewise by path and carry nothing but path, size and SHA-256, so that equal folders give equal bytes on every
- * machine. The index comes first: the unpacker knows every bound before the first file, and the hash of the index is a hash of the
- * whole content.
+ * Files are ordered bytewise by path and carry nothing but path, size and SHA-256, so that equal folders give equal
+ * bytes on every machine. The index comes first: the unpacker knows every bound before the first file, and the hash of
+ * the index is a hash of the whole content.
  */
 import { bytes, decode, encode, integer, list, literal, type ShapeOf, struct, text } from "../../model/codec.ts";
 import { hashOf } from "../../model/hashing.ts";

@@ -1,5 +1,6 @@
 /**
- * Bundles: one file that holds what contestants and judges need of a problem package, byte for byte the same wherever it is made.
+ * Bundles: one file that holds what contestants and judges need of a problem package, byte for byte the same wherever
+ * it is made.
  *
  * ```ts
  * const plan = await planPackageBundle("problems/hello");
@@ -16,5 +17,8 @@ export { type BundleEntry, type BundleIndex, contentHashOf } from "./format.ts";
 export { OPEN_PART_BYTES_MAX, type OpenPart, planOpenBundle, readOpenPart } from "./open-part.ts";
 export { type BundlePlan, type ExtraFiles, packBundle, planBundle, planPackageBundle } from "./pack.ts";
 export { readBundle, unpackBundle } from "./unpack.ts";
-/** Packing refuses packages with it; the readers of packages, which every node would load with `../index.ts`, are not needed for that. */
+/**
+ * Packing refuses packages with it; the readers of packages, which every node would load with `../index.ts`, are not
+ * needed for that.
+ */
 export { NO_WORST_SCORE, PackageError } from "../errors.ts";

@@ -22,9 +22,8 @@ export interface BundlePlan {
 export type ExtraFiles = Readonly<Record<string, Uint8Array>>;
 
 /**
- * What the bundle of a problem package will hold: the files that contestants and judges need, `extra`, and whatever else is
- * `needed` (paths inside the package). Reads every file once, for
- * its hash.
+ * What the bundle of a problem package will hold: the files that contestants and judges need, `extra`, and whatever
+ * else is `needed` (paths inside the package). Reads every file once, for its hash.
  * @throws PackageError if the folder is none or breaks its bounds; BundleError if a name is not portable.
  */
 export async function planPackageBundle(

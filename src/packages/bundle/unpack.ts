@@ -12,9 +12,10 @@ import { replaceFileSync } from "../../files/index.ts";
 const SMALL_BYTES = 1024 * 1024;
 
 /**
- * Unpacks into `directory`, which must not exist yet; it appears whole or not at all. Every name, size and hash is checked; nothing is
- * written outside, nothing is executable. `accept` may throw before the first file is written.
- * @throws BundleError with a `DIKAST_BUNDLE_*` code if the bundle is damaged or hostile; errors of the source and of the disk pass through.
+ * Unpacks into `directory`, which must not exist yet; it appears whole or not at all. Every name, size and hash is
+ * checked; nothing is written outside, nothing is executable. `accept` may throw before the first file is written.
+ * @throws BundleError with a `DIKAST_BUNDLE_*` code if the bundle is damaged or hostile; errors of the source and of
+ * the disk pass through.
  */
 export async function unpackBundle(
   source: AsyncIterable<Uint8Array>,
@@ -87,8 +88,9 @@ function makeFolder(folder: string, made: Set<string>): void {
 }
 
 /**
- * A node opens its problems at the start of the contest, while it elects leaders: after each turn of its loop that it waits for a disk,
- * much else is served first, and with hundreds of tests people would wait seconds for their statements.
+ * A node opens its problems at the start of the contest, while it elects leaders: after each turn of its loop that it
+ * waits for a disk, much else is served first, and with hundreds of tests people would wait seconds for their
+ * statements.
  */
 async function writeSmall(bytes: ByteSource, entry: BundleEntry, path: string): Promise<void> {
   const content = await bytes.read(entry.size);

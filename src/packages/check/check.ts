@@ -26,7 +26,9 @@ export interface CheckedContest {
 }
 
 export interface ContestCheckOptions extends CheckOptions {
-  /** Instead of {@link checkPackage}: a caller that checks again and again may remember packages that have not changed. */
+  /**
+   * Instead of {@link checkPackage}: a caller that checks again and again may remember packages that have not changed.
+   */
   readonly checkPackage?: typeof checkPackage;
 }
 
@@ -40,8 +42,8 @@ export interface CheckedPackage {
 const SAID_BETTER = /^(?:the package has no problem statement$|has Windows line ends)/;
 
 /**
- * Checks a contest folder, or a single package, as a careful judge would. Faults are findings, not errors; a package that cannot be read
- * does not hide the others.
+ * Checks a contest folder, or a single package, as a careful judge would. Faults are findings, not errors; a package
+ * that cannot be read does not hide the others.
  * @throws only errors of the disk.
  */
 export async function checkContest(

@@ -20,7 +20,8 @@ export interface InputValidator {
 const GRAMMAR = /\.(?:ctd|viva)$/;
 
 /**
- * Those in a known language; `input_format_validators` is the folder's older name. `onUnread`: told of each other one, with the reason.
+ * Those in a known language; `input_format_validators` is the folder's older name. `onUnread`: told of each other one,
+ * with the reason.
  */
 export async function readInputValidators(
   directory: string,

@@ -17,7 +17,10 @@ export interface PackageSubject {
 }
 
 export interface CheckOptions {
-  /** Whether the default validator takes these arguments; unchecked without it (the sandbox knows, this folder does not). */
+  /**
+   * Whether the default validator takes these arguments; unchecked without it (the sandbox knows, this folder does
+   * not).
+   */
   readonly acceptsValidatorArgs?: (args: readonly string[]) => boolean;
   /** Languages that the embedded sandbox builds; the others need a Docker sandbox. */
   readonly embeddedLanguages?: readonly string[];

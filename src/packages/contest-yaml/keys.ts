@@ -9,7 +9,9 @@ export const CONTEST_KEYS = Object.fromEntries(
   ]),
 ) as Readonly<Record<SettingName, readonly [string, ...string[]]>>;
 
-/** Keys of CLICS (2010 to 2026), DOMjudge and BAPCtools that dikast does not need. They are ignored without a warning. */
+/**
+ * Keys of CLICS (2010 to 2026), DOMjudge and BAPCtools that dikast does not need. They are ignored without a warning.
+ */
 export const FOREIGN = [
   "uuid",
   "activate_time",

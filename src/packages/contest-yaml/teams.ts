@@ -1,4 +1,7 @@
-/** `organizations:` and `groups:` of contest.yaml: where teams come from, for tools that show it. Those of other tools name no teams. */
+/**
+ * `organizations:` and `groups:` of contest.yaml: where teams come from, for tools that show it. Those of other tools
+ * name no teams.
+ */
 import type { Organization, TeamGroup } from "../../contest/index.ts";
 import type { YamlMap, YamlValue } from "../yaml.ts";
 

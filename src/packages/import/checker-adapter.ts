@@ -34,8 +34,8 @@ export type CheckerConvention = keyof typeof CONVENTIONS;
 export const CHECKER_FILE = "dikast-checker.h";
 
 /**
- * A group whose tests can get part of their points passes a test's full points as the validator's argument. Without that
- * argument, anything less than the whole share is a wrong answer.
+ * A group whose tests can get part of their points passes a test's full points as the validator's argument. Without
+ * that argument, anything less than the whole share is a wrong answer.
  */
 export function checkerAdapter(
   convention: CheckerConvention,

@@ -45,8 +45,8 @@ export class ImportError extends Error {
 }
 
 /**
- * `work` is an existing folder that the caller removes afterwards. `name` is the short name to use if `source` is itself
- * a problem.
+ * `work` is an existing folder that the caller removes afterwards. `name` is the short name to use if `source` is
+ * itself a problem.
  * @throws ImportError if nothing can be imported.
  */
 export async function findProblems(source: string, work: string, name = basename(source)): Promise<Found> {

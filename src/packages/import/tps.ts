@@ -1,4 +1,6 @@
-/** Tasks of TPS, the IOI's preparation system: its working folder after `tps gen`, or what `tps export` wrote for CMS. */
+/**
+ * Tasks of TPS, the IOI's preparation system: its working folder after `tps gen`, or what `tps export` wrote for CMS.
+ */
 import { PACKAGE_FILES_MAX, SOURCE_BYTES_MAX } from "../bounds.ts";
 import { secondsToMs } from "../limits.ts";
 import type { PackageTree } from "../tree.ts";

@@ -198,7 +198,9 @@ class Writer {
   }
 }
 
-/** Earlier subtasks whose tests are a proper part of this one's. Requiring them saves storing and running those twice. */
+/**
+ * Earlier subtasks whose tests are a proper part of this one's. Requiring them saves storing and running those twice.
+ */
 function includedIn(subtask: Subtask, earlier: readonly Subtask[]): readonly Subtask[] {
   const names = new Set(subtask.tests.map(({ name }) => name));
   const included = earlier.filter(

@@ -61,7 +61,9 @@ const LANGUAGES: Readonly<Record<string, string>> = {
   dutch: "nl",
 }; // prettier-ignore
 
-/** Titles are English throughout: statements in other languages read well enough, and the format has no own sections. */
+/**
+ * Titles are English throughout: statements in other languages read well enough, and the format has no own sections.
+ */
 const SECTIONS: readonly (readonly [string, string])[] = [
   ["legend", ""],
   ["input", "Input"],

@@ -1,6 +1,7 @@
 /**
- * A C++ file that turns a testlib program into an output or input validator of our package formats. The program itself is included, unchanged:
- * its `main` is renamed, its calls of `exit` and `fopen` are caught. testlib ends every program by `std::exit(code)`.
+ * A C++ file that turns a testlib program into an output or input validator of our package formats. The program itself
+ * is included, unchanged: its `main` is renamed, its calls of `exit` and `fopen` are caught. testlib ends every program
+ * by `std::exit(code)`.
  *
  * | testlib | here |
  * |---|---|
@@ -8,7 +9,7 @@
  * | checkers' and validators' `--group name` | the same, among the arguments that a test gives |
  * | 0 (ok) | 42; for an interactor: the checker decides |
  * | 1 (wrong answer), 2 (presentation), 4 (dirt), 8 (unexpected end) | 43 |
- * | 7 (points), 50 and more (partially) | 42 with `score_multiplier.txt` where a test gives a share of its points; else 42 for a full one, 43 for less |
+ * | 7 (points), 50+ (partial) | 42 with `score_multiplier.txt` if the test is scored; else 42 if full, 43 if not |
  * | 3 (fail) and all else | that code: the judge's error |
  *
  * (testlib.h, "resultExitCode"; format 2025-09, "Output validators".)
@@ -25,12 +26,15 @@ export type TestlibProgram =
   | { readonly type: "validator"; readonly validator: string };
 
 /**
- * Argument of a test group for checkers that give points: `share` and the points of one test, or `all` and the points that a test
- * needs at the least to be accepted.
+ * Argument of a test group for checkers that give points: `share` and the points of one test, or `all` and the points
+ * that a test needs at the least to be accepted.
  */
 export const POINTS_ARGUMENT = "dikast-points";
 
-/** Names of testlib's that the standard library has as well by now: with `using namespace std` a call of them would be ambiguous. */
+/**
+ * Names of testlib's that the standard library has as well by now: with `using namespace std` a call of them would be
+ * ambiguous.
+ */
 const CLASHING = ["format", "println"] as const;
 
 /** Those that a testlib.h declares. */
@@ -39,8 +43,8 @@ export function clashingNames(testlib: string): readonly string[] {
 }
 
 /**
- * `checker`, `interactor`, `validator`: names of files beside the adapter, as `#include` takes them. `testlib`: the text of testlib.h;
- * undefined: a checker of its own. `sources`: the texts of the programs and their headers.
+ * `checker`, `interactor`, `validator`: names of files beside the adapter, as `#include` takes them. `testlib`: the
+ * text of testlib.h; undefined: a checker of its own. `sources`: the texts of the programs and their headers.
  */
 export function testlibAdapter(
   program: TestlibProgram,
@@ -67,8 +71,8 @@ export function adapterPrelude(
 }
 
 /**
- * Included ahead of everything, because the programs that include them are in namespaces. All of C++'s own are there already, those of
- * other systems are not.
+ * Included ahead of everything, because the programs that include them are in namespaces. All of C++'s own are there
+ * already, those of other systems are not.
  */
 function systemHeaders(sources: readonly string[]): string {
   const names = sources.flatMap((source) => [...source.matchAll(SYSTEM_INCLUDE)].map(([, name = ""]) => name));
@@ -103,8 +107,9 @@ function programs(program: TestlibProgram, names: readonly string[], sources: re
 }
 
 /**
- * In a namespace of its own, so that two programs may use the same names; testlib.h itself is included before, once. Only the real `main` may
- * end without a `return`, as validators mostly do: the type of this one follows from what it returns.
+ * In a namespace of its own, so that two programs may use the same names; testlib.h itself is included before, once.
+ * Only the real `main` may end without a `return`, as validators mostly do: the type of this one follows from what it
+ * returns.
  */
 function included(name: string, file: string, names: readonly string[]): string {
   return [

@@ -29,7 +29,9 @@ const ELEMENTS_MAX = 100_000;
 
 const DECLARED = /^<\?xml\s[^>]{0,200}?\bencoding\s*=\s*["']([\w-]{1,40})["']/;
 
-/** The text of a file that declares a code page, as XML may; undefined for all others, which are read as any text is. */
+/**
+ * The text of a file that declares a code page, as XML may; undefined for all others, which are read as any text is.
+ */
 export function textInDeclaredPage(bytes: Uint8Array): string | undefined {
   const page = DECLARED.exec(Buffer.from(bytes.subarray(0, 300)).toString("latin1"))?.[1];
   if (page === undefined || /^utf-?\d/i.test(page)) return undefined;

@@ -14,7 +14,10 @@ const TOTAL_BYTES_MAX = 32 * 1024 * 1024;
 /** Everything that contestants may see; the rest of a package is for judges. */
 const SHOWN_FILES = ["problem.yaml", ...ROOT_STATEMENTS];
 const SHOWN = ["statement", "problem_statement", "attachments", "data/sample"];
-/** What the interactor of a sample reads: often the very secret. People see the `.interaction` file (formats legacy and 2025-09, "Interactive problems"). */
+/**
+ * What the interactor of a sample reads: often the very secret. People see the `.interaction` file (formats legacy and
+ * 2025-09, "Interactive problems").
+ */
 const OF_THE_JURY = /^data\/sample\/.*\.(?:in|ans|args|files\/.*)$/;
 /** Where constants stand for their values. */
 const STATEMENT = /^(?:(?:problem_)?statement\/[^/]*|problem)\.(?:md|tex|html|txt)$/;

@@ -1,6 +1,7 @@
 /**
- * Reads a LaTeX statement into a tree of HTML. TeX decides what a character means while it reads; so does this: one pass, macros put their
- * text before the rest, and what ends a group, a cell or an item is left for the code that opened it.
+ * Reads a LaTeX statement into a tree of HTML. TeX decides what a character means while it reads; so does this: one
+ * pass, macros put their text before the rest, and what ends a group, a cell or an item is left for the code that
+ * opened it.
  */
 import type { Budget } from "../budget.ts";
 import { Equations } from "../equations.ts";

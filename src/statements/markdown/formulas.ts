@@ -19,7 +19,8 @@ export function formulas(markdown: MarkdownIt, write: WriteFormula): void {
     state.pos = found.end;
     return true;
   });
-  // This runs before the other block rules, so that an empty line or a line that starts with `-` does not end a formula.
+  // This runs before the other block rules, so that an empty line or a line that starts with `-` does not end a
+  // formula.
   markdown.block.ruler.before(
     "table",
     "formula",

@@ -1,6 +1,6 @@
 /**
- * Statements in Markdown: CommonMark with tables, footnotes, formulas and a subset of HTML. markdown-it writes HTML with
- * placeholders for formulas, links, images and samples, and the sanitizer turns that into the tree.
+ * Statements in Markdown: CommonMark with tables, footnotes, formulas and a subset of HTML. markdown-it writes HTML
+ * with placeholders for formulas, links, images and samples, and the sanitizer turns that into the tree.
  */
 import MarkdownIt from "markdown-it";
 import footnote from "markdown-it-footnote";

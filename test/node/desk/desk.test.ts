@@ -1,4 +1,4 @@
-/** What the organizers' machines remember together: the same everywhere, whoever was apart from whom. */
+/** The organizers' shared map converges on all machines after any partition. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type ContestId, hashOf, type NodeId } from "../../../src/model/index.ts";
@@ -66,7 +66,7 @@ async function organizer(name: string, entitled: Set<NodeId>) {
     credentialsFor: () => null,
     giveBackTo: async () => null,
     status: async () => ({ serves: true, registered: 0 }),
-    deskFor: (asker) => (entitled.has(asker) ? own : null),
+    deskFor: (client) => (entitled.has(client) ? own : null),
     conditionFor: () => null,
   };
   await serveSages(network.host, contest, source);

@@ -139,7 +139,7 @@ test("driver: a machine that throws: the node is told to stop, later events are 
   assert.equal(events.length, 1);
 });
 
-test("driver: an invariant that does not hold: the node is told to stop, nothing of that step is done", async () => {
+test("driver: a violated invariant: the node is told to stop, nothing of that step is done", async () => {
   const { driver, done, fatal, machine } = rig(() => [{ type: "notify", notice: { type: "wrong" } }]);
   machine.checkInvariants = () => {
     throw new InvariantError("the tail follows the committed head");

@@ -10,11 +10,11 @@ const SILENT = "leader-silent" as TimerKey;
 const WORK = "work" as TimerKey;
 
 /** As a node that judges, or a laptop that was closed. */
-function standStill(ms: number): void {
+function stall(ms: number): void {
   for (const end = performance.now() + ms; performance.now() < end; );
 }
 
-test("timers: after the process stood still: what was said meanwhile is heard first, and may call a timer off", async (t) => {
+test("timers: after the process stalled: messages that arrived meanwhile come first, and can cancel a timer", async (t) => {
   const server = createServer((socket) => void socket.write("heartbeat"));
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -38,7 +38,7 @@ test("timers: after the process stood still: what was said meanwhile is heard fi
   timers.set(WORK, (now() + 10) as Instant);
   // The server's word is on its way once its own turn has come.
   await new Promise((resolve) => setImmediate(resolve));
-  standStill(100);
+  stall(100);
   await worked.promise;
   assert.deepEqual(happened, ["heartbeat", WORK]);
 });

@@ -7,7 +7,7 @@ import { ContestNetwork } from "../../support/contest-network.ts";
 
 const NAMES = ["Ada", "Bob", "Cyd", "Dan", "Eve"];
 
-test("real processes: leader killed, leader stopped, everybody killed at once: the contest goes on, nothing is lost", async (t) => {
+test("real processes: leader killed, leader stopped, everybody killed at once: the contest continues, nothing is lost", async (t) => {
   const network = await ContestNetwork.open(t, { participants: NAMES });
   await network.submit("Ada", "AC");
   await network.settled("Bob", 1);

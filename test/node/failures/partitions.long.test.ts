@@ -1,6 +1,6 @@
 /**
- * Real processes on hosts of their own: the network is cut, and heals. The side with the majority goes on with another
- * leader; the other one promises nothing; afterwards all know the same (protocol.md §5, §8).
+ * Real processes on hosts of their own: the network is cut, and heals. The side with the majority continues with
+ * another leader; the other one promises nothing; afterwards all know the same (protocol.md §5, §8).
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -10,7 +10,7 @@ import { hostsMissing, TestHosts } from "../../support/test-hosts.ts";
 /** So many that those who are not cut off are a majority of evaluators without the one that submits. */
 const NAMES = ["Ada", "Bob", "Cyd", "Dan", "Eve", "Fay", "Gus"];
 
-test("real processes, network cut around the leader: the majority goes on, the minority promises nothing, all is settled afterwards", {
+test("real processes, network cut around the leader: the majority continues, the minority promises nothing, all is settled afterwards", {
   skip: hostsMissing() ?? false,
 }, async (t) => {
   const hosts = new TestHosts(t, ["sage", ...NAMES]);

@@ -1,6 +1,6 @@
 /**
- * A sage and first pages on a network of this test's own. Multicast packets reach everybody on a network, so nothing here is started
- * outside these hosts.
+ * A sage and first pages on a network of this test's own. Multicast packets reach everybody on a network, so nothing
+ * here is started outside these hosts.
  */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";

@@ -1,4 +1,7 @@
-/** What a connection is like after days: costs nothing more, loses nothing on slow links, and gossip that was missed can be said again. */
+/**
+ * What a connection is like after days: costs nothing more, loses nothing on slow links, and gossip that was missed can
+ * be said again.
+ */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";

@@ -1,4 +1,6 @@
-/** The shell commands that containers run for libraries and named files, run by this machine's shell on our own scripts. */
+/**
+ * The shell commands that containers run for libraries and named files, run by this machine's shell on our own scripts.
+ */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { closeSync, mkdirSync, openSync, writeFileSync } from "node:fs";

@@ -1,4 +1,6 @@
-/** A container as the engine's API tells it, with a server in the engine's place whose runner says back what it hears. */
+/**
+ * A container as the engine's API tells it, with a server in the engine's place whose runner says back what it hears.
+ */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";

@@ -1,4 +1,7 @@
-/** Sources that attack the compiler, or that are no sources. (More of clang's own: `test/sandbox/wasm/clang/hostile.ts`.) */
+/**
+ * Sources that attack the compiler, or that are no sources. (More of clang's own:
+ * `test/sandbox/wasm/clang/hostile.ts`.)
+ */
 import type { Language } from "../../../src/model/language.ts";
 import type { Verdict } from "../../../src/model/verdict.ts";
 import { BINARY, HUGE, type HostileProgram, type HostileRow, NULS } from "./program.ts";

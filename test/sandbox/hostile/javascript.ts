@@ -1,4 +1,7 @@
-/** Hostile programs in JavaScript. (Every single refusal of the embedded sandbox: `test/sandbox/wasm/javascript/hostile.test.ts`.) */
+/**
+ * Hostile programs in JavaScript. (Every single refusal of the embedded sandbox:
+ * `test/sandbox/wasm/javascript/hostile.test.ts`.)
+ */
 import type { Verdict } from "../../../src/model/verdict.ts";
 import type { HostileProgram, HostileRow } from "./program.ts";
 

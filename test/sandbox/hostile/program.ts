@@ -1,7 +1,7 @@
 /**
- * Hostile programs (sandbox.md, "Hostile programs"). Each is judged as a submission to a problem whose only test has the input
- * `40 2` and the answer `42`: one that is kept from all harm prints 42 and is accepted, one that reaches something prints what it
- * found and is wrong.
+ * Hostile programs (sandbox.md, "Hostile programs"). Each is judged as a submission to a problem whose only test has
+ * the input `40 2` and the answer `42`: one that is kept from all harm prints 42 and is accepted, one that reaches
+ * something prints what it found and is wrong.
  */
 import type { Language } from "../../../src/model/language.ts";
 import type { Verdict } from "../../../src/model/verdict.ts";

@@ -1,4 +1,7 @@
-/** Hostile programs in Python. (Every single refusal of the embedded sandbox: `test/sandbox/wasm/python/hostile.test.ts`.) */
+/**
+ * Hostile programs in Python. (Every single refusal of the embedded sandbox:
+ * `test/sandbox/wasm/python/hostile.test.ts`.)
+ */
 import type { Verdict } from "../../../src/model/verdict.ts";
 import type { HostileProgram, HostileRow } from "./program.ts";
 

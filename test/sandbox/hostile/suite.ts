@@ -1,6 +1,6 @@
 /**
- * Every hostile program on one sandbox: the right verdict, the same result twice, no file and no process left, the next submission
- * judged normally.
+ * Every hostile program on one sandbox: the right verdict, the same result twice, no file and no process left, the next
+ * submission judged normally.
  */
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";

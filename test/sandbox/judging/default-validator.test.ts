@@ -11,7 +11,9 @@ function verdict(args: string, output: string, answer: string): "AC" | "WA" | "J
 
 type Row = readonly [id: string, args: string, output: string, answer: string, verdict: "AC" | "WA" | "JE"];
 
-/** After formats legacy and 2025-09, "Default output validator specification", and the reference where they are silent. */
+/**
+ * After formats legacy and 2025-09, "Default output validator specification", and the reference where they are silent.
+ */
 const TABLE: readonly Row[] = [
   ["equal", "", "1 2\n", "1 2\n", "AC"],
   ["both empty", "", "", "", "AC"],

@@ -1,4 +1,6 @@
-/** Multi-pass problems (format 2025-09, "Multi-pass Validation"): the submission runs again on what the validator wrote. */
+/**
+ * Multi-pass problems (format 2025-09, "Multi-pass Validation"): the submission runs again on what the validator wrote.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { FakeSandbox } from "../../../sandbox/fake/index.ts";

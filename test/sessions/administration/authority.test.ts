@@ -1,4 +1,7 @@
-/** Who orders after a seat has changed hands (protocol.md §2 "Authority transfer"): the log says it, so all nodes count the same orders. */
+/**
+ * Who orders after a seat has changed hands (protocol.md §2 "Authority transfer"): the log says it, so all nodes count
+ * the same orders.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { applyBlock } from "../../../src/ledger/fold.ts";

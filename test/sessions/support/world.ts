@@ -1,4 +1,6 @@
-/** Nodes of one small contest in the simulator's world: a message takes a millisecond, disks are quick, clocks agree. */
+/**
+ * Nodes of one small contest in the simulator's world: a message takes a millisecond, disks are quick, clocks agree.
+ */
 import type { SageConfig } from "../../../sage/index.ts";
 import type {
   Notice,

@@ -1,4 +1,6 @@
-/** What nodes hold grows with what the log says and with nothing else: `node bench/simulator/day.ts` runs a whole day. */
+/**
+ * What nodes hold grows with what the log says and with nothing else: `node bench/simulator/day.ts` runs a whole day.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { longContest, stateBoundOf } from "../../../bench/simulator/long-contest.ts";

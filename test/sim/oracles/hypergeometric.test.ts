@@ -34,7 +34,7 @@ describe("simulator: wrong majority in a drawn cluster", () => {
   const bad = new Set(members.slice(0, BAD).map((member) => member.id));
 
   for (const size of [3, 5, 7]) {
-    it(`draw of clusters: size ${size}, ${CONTESTS} beacons: the formula lies in the 99.9 % interval`, () => {
+    it(`draw of clusters: size ${size}, ${CONTESTS} beacons: the formula is within the 99.9 % interval`, () => {
       let wrong = 0;
       let drawn = 0;
       for (let contest = 0; contest < CONTESTS / size; contest += 1) {

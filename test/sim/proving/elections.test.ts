@@ -1,4 +1,7 @@
-/** A network of one cluster, in which one node alone may lead the contest, and a session that no run outlasts (protocol.md §4). */
+/**
+ * A network of one cluster, in which one node alone may lead the contest, and a session that no run outlasts
+ * (protocol.md §4).
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Fault, plainScenario, runScenario } from "../../../sim/index.ts";

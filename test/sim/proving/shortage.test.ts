@@ -1,4 +1,7 @@
-/** Too few machines (protocol.md §6): a submission waits, its submitter is told why, and it is judged when they are back. */
+/**
+ * Too few machines (protocol.md §6): a submission waits, its submitter is told why, and it is judged when they are
+ * back.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Notice, statusOf, submissionOf } from "../../../sessions/index.ts";

@@ -1,4 +1,7 @@
-/** In a contest of many clusters most have no work: their hearts beat slowly, and nothing is lost or late for it (protocol.md §8). */
+/**
+ * In a contest of many clusters most have no work: their hearts beat slowly, and nothing is lost or late for it
+ * (protocol.md §8).
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Notice } from "../../../sessions/index.ts";

@@ -31,7 +31,9 @@ export type Reaction = readonly Effect[] | StepResult;
 
 const ACCEPTED: Validity = { outcome: "accept", code: "ok" };
 
-/** Reacts to each event with the given function; hears into `heard`, which survives crashes because the test owns it. */
+/**
+ * Reacts to each event with the given function; hears into `heard`, which survives crashes because the test owns it.
+ */
 export function toy(
   signer: Signer,
   heard: Heard[],
