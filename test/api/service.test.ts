@@ -166,7 +166,7 @@ describe("service", () => {
     ]);
     assert.deepEqual(csv, again);
     const written = readFileSync((await sage.service.download(csv.file)) ?? "", "utf8");
-    assert.match(written, /^rank,team,id,solved/);
+    assert.match(written, /^\uFEFFrank,team,id,solved/);
     const archive = await sage.service.ask("download", { what: "archive" });
     assert.deepEqual([archive.missing, archive.bytes > 1000], [[], true]);
     assert.equal(await sage.service.download("../contest.json"), undefined);
