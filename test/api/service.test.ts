@@ -127,6 +127,10 @@ describe("service", () => {
     const own = await ann.service.ask("source", { submission: id });
     assert.deepEqual(own.files, [{ filename: "a.py", text: RIGHT, bytes: RIGHT.length }]);
     await eventually("judged", () => ann.verdictOf(id) === "AC");
+    await eventually("the other node has the verdict, too", async () => {
+      const reply = await bob.service.ask("proof", { submission: id }).catch(() => undefined);
+      return reply?.proof.certificate != null;
+    });
     assert.deepEqual((await ann.service.ask("source", { submission: id })).files, own.files);
     await assert.rejects(bob.service.ask("source", { submission: id }), { code: "DIKAST_NOT_YOURS" });
     const { proof } = await bob.service.ask("proof", { submission: id });
