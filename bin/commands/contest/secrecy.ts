@@ -67,7 +67,7 @@ Example:
         await giveOrder(options, { type: "publish-keys" }, "the keys are published; anyone can audit and upsolve");
         return;
       }
-      const { keys } = await withApi(options, async (api) => await api.call("root-keys", {}));
+      const { keys } = await withApi(options, async (api) => await api.request({ type: "root-keys" }));
       const { saveKeys } = await import("../../../src/node/packing/index.ts");
       await saveKeys(out, new Map(Object.entries(keys).map(([problem, key]) => [problem, fromHex(key)])));
       if (options.json === true) printJson({ type: "keys-saved", out, problems: Object.keys(keys).length });
