@@ -67,7 +67,9 @@ Example:
         await giveOrder(options, { type: "publish-keys" }, "the keys are published; anyone can audit and upsolve");
         return;
       }
-      const { keys } = await withApi(options, async (api) => await api.request({ type: "root-keys" }));
+      const reply = await withApi(options, async (api) => await api.request({ type: "root-keys" }));
+      if (reply.type === "failed") throw new CommandError("DIKAST_NOT_A_SAGE", reply.reason);
+      const { keys } = reply;
       const { saveKeys } = await import("../../../src/node/packing/index.ts");
       await saveKeys(out, new Map(Object.entries(keys).map(([problem, key]) => [problem, fromHex(key)])));
       if (options.json === true) printJson({ type: "keys-saved", out, problems: Object.keys(keys).length });
