@@ -301,7 +301,7 @@ export const MESSAGES = {
     "normal",
     "node that serves guests",
     "any node",
-    "where guests open the page, for those whose host has gone",
+    "where guests open the page (since protocol 3 also under a sub-path), so that they can fail over",
   ),
   submission: row(submission, SUBMISSION_BYTES_MAX, "normal", "submitter", "central leader", "a program to be judged"),
   refusal: row(refusal, 512, "normal", "central leader", "submitter", "not taken now, and when to try again"),
