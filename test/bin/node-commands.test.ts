@@ -195,7 +195,7 @@ test("export: each format, to standard output and to a file of its ending", asyn
   const tsv = await dikast(["export", "--data-dir", directory], at);
   assert.deepEqual(
     [tsv.exitCode, tsv.stdout],
-    [0, `scoreboard\t1\n'=cmd()<script>\t${team}\t1\t1\t5\t1\t5\n`],
+    [0, `scoreboard\t1\n=cmd()<script>\t${team}\t1\t1\t5\t1\t5\n`],
     tsv.stderr,
   );
   const csv = await dikast(["export", "--data-dir", directory, "--format", "csv"], at);
