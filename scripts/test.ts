@@ -71,7 +71,13 @@ async function run(chosen: readonly string[], concurrency: number): Promise<numb
     {
       cwd: ROOT,
       stdio: "inherit",
-      env: { ...process.env, DIKAST_NEARBY: "off", DIKAST_KEEP_WARM: "off", DIKAST_KEEP_AWAKE: "off", DIKAST_PRIORITY: "normal" },
+      env: {
+        ...process.env,
+        DIKAST_NEARBY: "off",
+        DIKAST_KEEP_WARM: "off",
+        DIKAST_KEEP_AWAKE: "off",
+        DIKAST_PRIORITY: "normal",
+      },
     },
   );
   const { promise, resolve } = Promise.withResolvers<number>();

@@ -18,7 +18,9 @@ export class Prepared {
 
   constructor(wasm: Uint8Array, metered: boolean, costs?: CostTable) {
     this.#metered = metered;
-    this.#module = new WebAssembly.Module((metered ? meterModule(wasm, costs && { costs }).bytes : wasm) as Uint8Array<ArrayBuffer>);
+    this.#module = new WebAssembly.Module(
+      (metered ? meterModule(wasm, costs && { costs }).bytes : wasm) as Uint8Array<ArrayBuffer>,
+    );
   }
 
   run(stdin: string): Executed {

@@ -73,7 +73,10 @@ export function withDaemonOptions(command: Command): Command {
     .option("--websocket <address>", "also accept WebSocket connections on PORT or ADDRESS:PORT, usually 443 or 80")
     .option("--websocket-url <url>", "the public URL of a reverse proxy in front of --websocket")
     .option("--relay <when>", "accept connections through relays: auto (if this node is unreachable), always or never")
-    .option("--relay-limit <mbit>", "the most to relay for others in Mbit/s, or none (default: 10; none for an organizer)")
+    .option(
+      "--relay-limit <mbit>",
+      "the most to relay for others in Mbit/s, or none (default: 10; none for an organizer)",
+    )
     .option("--stun <addresses>", "STUN servers (HOST:PORT) to use besides the contest's own nodes")
     .option("--region <hint>", "this machine's region, used to group nearby machines")
     .option("--slots <n>", "how many submissions to judge at a time; 0 turns judging off (default: 1)")

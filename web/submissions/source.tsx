@@ -24,10 +24,7 @@ export function Source({ submission, others }: SourceProps) {
   const source = useMemo(() => resource("source", { submission: id }), [id]);
   const comparable = others.filter((each) => each.problem === submission.problem && each.submission !== id);
   const [other, setOther] = useState<string>("");
-  const before = useMemo(
-    () => (other === "" ? null : resource("source", { submission: other })),
-    [other],
-  );
+  const before = useMemo(() => (other === "" ? null : resource("source", { submission: other })), [other]);
   const files = source.value?.files;
   const beforeFiles = before?.value?.files;
   return (

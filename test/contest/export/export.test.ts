@@ -171,7 +171,10 @@ test("export: HTML: whatever a team is called, the page has the same elements", 
   assert.match(html, /<td class="first" title="first to solve">\+2 \(23\) ★<\/td>/);
   assert.match(html, /<td class="pending"[^>]*>1 \+ 2 \?<\/td>/);
   assert.match(html, /<td class="tried">−4<\/td>/);
-  assert.match(standingsHtml({ contestName: "c", board: { ...boardWith("x"), frozen: true } }), /The scoreboard is frozen/);
+  assert.match(
+    standingsHtml({ contestName: "c", board: { ...boardWith("x"), frozen: true } }),
+    /The scoreboard is frozen/,
+  );
 });
 
 test("export: JSON: parses back, the same bytes every time", () => {
