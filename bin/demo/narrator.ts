@@ -161,6 +161,16 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
       return `returned ${notice.peer} ${minute()}`;
     case "caught-up":
       return notice.to - notice.from > 3 ? `caught-up ${node.name} ${notice.to}` : undefined;
+    case "fork":
+      return `fork ${notice.index}`;
+    case "dead-letter-retried":
+    case "submission-delayed":
+      return `${notice.type} ${notice.submission}`;
+    case "judges-changed":
+    case "keys-received":
+    case "log-replaced":
+    case "submission-attested":
+    case "submission-retimed":
     case "suspected":
     case "keys-released":
     case "roster-signed":

@@ -110,7 +110,7 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "submission-delayed":
       return styled(
         "yellow",
-        `submission ${notice.submission.slice(0, 8)} of ${name(notice.submitter)} arrived ${formatDuration(notice.at - notice.claimedAt)} after the time that it claims, and nobody attested that time; an organizer can accept it with \`dikast contest accept-time\``,
+        `submission ${notice.submission.slice(0, 8)} of ${name(notice.submitter)} arrived ${formatDuration(notice.at - notice.claimedAt)} after the time that it claims, and no one attested that time; an organizer can accept it with \`dikast contest accept-time\``,
       );
     case "council-recovered":
       return styled("cyan", `the log continues with the council that the sages appointed: ${list(notice.council)}`);
@@ -161,6 +161,7 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "block-committed":
     case "board-changed":
     case "dead-letter-retried":
+    case "judges-changed":
     case "keys-received":
     case "log-replaced":
     case "submission-retimed":

@@ -33,7 +33,7 @@ test("real processes: a contest outlives all its contestants, and the organizer 
   await eventually("Eve is off the council", async () => (await status()).council.every((id) => id !== eve), 60_000);
   await network.submit("Bob", "WA");
   await network.settled("sage", 2);
-  assert.ok(!(lastVerdict()?.["voters"] as string[]).includes(eve));
+  assert.doesNotMatch(JSON.stringify(lastVerdict()?.["voters"]), new RegExp(eve));
 
   // Everybody leaves, Ada right after her last submission. It counts at the time when the sage attested it.
   await Promise.all(["Bob", "Cyd", "Eve"].map((name) => network.kill(name)));

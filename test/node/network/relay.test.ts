@@ -98,7 +98,9 @@ test("relay: a node that is not a sage: relays within its limit, and knows who d
   assert.ok(performance.now() - startedMs >= 1_000);
 
   await relay.network.stop();
-  await eventually("the cause is named", () => /^the relay is gone/.test(x.network.connectivity().trouble ?? ""));
+  await eventually("the cause is named", () =>
+    (x.network.connectivity().trouble ?? "").startsWith("the relay is gone"),
+  );
 });
 
 test("relay: a limit of 0: the node is not used as a relay", async (t) => {

@@ -1,6 +1,5 @@
 /** Lists the organizers, and hands the contest over to another machine. */
 import { useState } from "preact/hooks";
-import type { NodeId } from "../../../src/model/index.ts";
 import { call } from "../../node.ts";
 import { go } from "../../router.ts";
 import { t } from "../../texts/index.ts";
@@ -84,7 +83,7 @@ function HandOver() {
           disabled={name === undefined}
           confirm={{ title: words.handOver, text: words.handOverAsks(name ?? ""), yes: words.handOver }}
           onAction={async () => {
-            await call("hand-over", { to: to as NodeId });
+            await call("hand-over", { to });
             go("/");
           }}
         >

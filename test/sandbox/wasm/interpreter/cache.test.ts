@@ -103,5 +103,8 @@ test("slimming: exports and data that are not wanted: are gone, the module stays
   const { exports } = new WebAssembly.Instance(slimmed);
   assert.deepEqual(Object.keys(exports), ["memory"]);
   assert.equal(new Uint8Array((exports["memory"] as WebAssembly.Memory).buffer)[0], 0);
-  assert.throws(() => slim(module.subarray(0, 30), { keepExport: () => true, dropData: false }), RangeError);
+  assert.throws(
+    () => slim(module.subarray(0, 30), { keepExport: () => true, dropData: false }),
+    /malformed WebAssembly/,
+  );
 });
