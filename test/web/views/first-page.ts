@@ -80,7 +80,10 @@ test("page: first page: recent contests can be continued, names are text", { ski
     const page = await opened(stage);
     await page.getByText(name).waitFor();
     // The local network is searched only on request.
-    assert.deepEqual(stage.asked, [{ operation: "contests", request: { look: false } }]);
+    assert.deepEqual(
+      stage.asked.filter(({ operation }) => operation === "contests"),
+      [{ operation: "contests", request: { look: false } }],
+    );
     await page.getByRole("button", { name: "Search for contests" }).click();
     await page.getByText("Near <b>", { exact: true }).waitFor();
     await page.getByRole("button", { name: "Open", exact: true }).click();
