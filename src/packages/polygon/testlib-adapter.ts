@@ -83,8 +83,11 @@ function systemHeaders(sources: readonly string[]): string {
 }
 
 const SYSTEM_INCLUDE = /^[ \t]*#[ \t]*include[ \t]*<([\w./+-]+)>/gm;
-/** What of testlib.h a program does not use is then not compiled: half of the time is won. */
-const UNNAMED_TESTLIB = 'namespace {\n#include "testlib.h"\n}  // namespace\n';
+/**
+ * In an unnamed namespace, the unused parts of testlib.h are not compiled, which halves the time. `#import` makes the
+ * program's own `#include` a no-op: the IOI's testlib.h has code after its include guard.
+ */
+const UNNAMED_TESTLIB = 'namespace {\n#import "testlib.h"\n}  // namespace\n';
 
 function programs(program: TestlibProgram, names: readonly string[], sources: readonly string[]): string[] {
   const alone = sources.some((source) => IN_STD.test(source)) ? includedAlone : included;
