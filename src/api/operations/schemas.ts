@@ -36,7 +36,8 @@ const EXPECTED: Readonly<Record<string, string>> = {
 
 export const nothing = v.object({});
 
-export const flag = v.nullish(v.boolean(), false);
+/** Released versions read every value other than `true` as false. */
+export const flag = v.fallback(v.nullish(v.boolean(), false), false);
 
 export function integer(min: number, max = Number.MAX_SAFE_INTEGER) {
   return v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
