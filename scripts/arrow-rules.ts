@@ -89,7 +89,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
     packages: "any",
     pure: false,
   },
-  "src/contest-making": {
+  "src/setup": {
     folders: [
       "src/model",
       "src/contest",
@@ -181,7 +181,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/node",
       "src/api",
       "src/servers",
-      "src/contest-making",
+      "src/setup",
       "src/archive",
       "sessions",
       "sage",

@@ -9,7 +9,8 @@ const ROOT = path.resolve(import.meta.dirname, "..");
 export const REFERENCE_FILE = path.join(ROOT, "docs", "errors.md");
 
 /** The types that list the state machines' refusals, whose codes are derived: `not-joined` is `DIKAST_NOT_JOINED`. */
-const REFUSAL_TYPE = /^export type (?:\w+Failure|(?:Secrecy)?OrderError|QuestionError|DisputeError) =([^;{]*);/gm;
+const REFUSAL_TYPE =
+  /^export type (?:\w+Failure|(?:Secrecy)?AdminCommandError|QuestionError|DisputeError) =([^;{]*);/gm;
 const REFUSAL = /type: "failed"[,;]\s*(?:readonly )?code: ((?:[\s|]*"[a-z-]+")+)/g;
 const LITERAL = /"DIKAST_([A-Z_]*[A-Z])"/g;
 /** Environment variables have the same prefix. */

@@ -64,7 +64,7 @@ export {
   restoreParticipant,
   step,
 } from "./machine.ts";
-export { readableQuestionsOf, ordersOf, type OrderView, type MemberView, membersOf } from "./organizing-view.ts";
+export { readableQuestionsOf, ordersOf, type AdminCommandView, type MemberView, membersOf } from "./organizing-view.ts";
 export { mayRead } from "./submissions/freeze.ts";
 export { type AttemptView, type CertificateFinding, checkVerdict, type ProofView, proofView } from "./proof-view.ts";
 export { standingsChange, standingsView, type StandingsView } from "./standings-view.ts";

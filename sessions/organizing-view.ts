@@ -1,6 +1,6 @@
 /** The organizers' view of the contest: the audit log and the members with their machines, as plain data. */
 import type { Action, Hash, Instant, NodeId, RegisteredRole } from "../src/model/index.ts";
-import type { LoggedOrder } from "../src/ledger/administration/state.ts";
+import type { LoggedAdminCommand } from "../src/ledger/administration/state.ts";
 import { displayNameOf } from "../src/ledger/clusters/history.ts";
 import { workOf } from "../src/ledger/scheduling/work.ts";
 import type { Ledger } from "../src/ledger/state.ts";
@@ -8,7 +8,7 @@ import type { QuestionView } from "./administration/commands.ts";
 import { questionsOf } from "./administration/view.ts";
 import type { Machine } from "./state.ts";
 
-export interface OrderView {
+export interface AdminCommandView {
   readonly id: Hash;
   readonly by: NodeId;
   readonly at: Instant;
@@ -37,19 +37,19 @@ export interface MemberView {
   readonly workUsedMs?: number;
 }
 
-const ORDERS_SHOWN_MAX = 500;
+const COMMANDS_SHOWN_MAX = 500;
 
 /** In force, newest first. */
-export function ordersOf({ live }: Machine): readonly OrderView[] {
+export function ordersOf({ live }: Machine): readonly AdminCommandView[] {
   if (live === null) return [];
   return live.ledger.administration.orders
     .filter(({ action }) => action.type !== "open-verdicts")
-    .slice(-ORDERS_SHOWN_MAX)
+    .slice(-COMMANDS_SHOWN_MAX)
     .toReversed()
-    .map((order) => orderView(live.ledger, order));
+    .map((order) => adminCommandView(live.ledger, order));
 }
 
-function orderView(ledger: Ledger, { id, by, at, action }: LoggedOrder): OrderView {
+function adminCommandView(ledger: Ledger, { id, by, at, action }: LoggedAdminCommand): AdminCommandView {
   return {
     id,
     by,

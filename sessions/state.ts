@@ -250,7 +250,7 @@ export interface Live {
   /** On the central leader: the nodes that cluster leaders reported dead, and when. */
   readonly reportedDead: Map<NodeId, Instant>;
   /** When each cluster leader last reported its silent members. */
-  readonly clusterTold: Map<NodeId, Instant>;
+  readonly clusterNotified: Map<NodeId, Instant>;
   /** Reveals of sessions to come, as gossiped by the sages. */
   readonly reveals: Map<string, Reveal>;
   /** One submission of each submitter that showed it to this council member because the leader did not answer. */

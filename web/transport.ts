@@ -4,7 +4,7 @@ import type { GuestServingOperations } from "../src/api/operations/guests.ts";
 import type {
   FirstPageOperations,
   HelperOperations,
-  MakingOperations,
+  SetupOperations,
   Operations,
   PageEvent,
 } from "../src/api/operations/index.ts";
@@ -14,7 +14,7 @@ export type AllOperations = Operations &
   FirstPageOperations &
   GuestServingOperations &
   HelperOperations &
-  MakingOperations & {
+  SetupOperations & {
     /** Expires the page's cookie. */
     readonly "sign-out": { readonly request: object; readonly reply: { readonly type: "signed-out" } };
   };

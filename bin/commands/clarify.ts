@@ -4,7 +4,7 @@ import type { AdministrationReply, QuestionView } from "../../sessions/index.ts"
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { byPrefix, deliver, textFrom } from "../support/orders.ts";
+import { byPrefix, deliver, textFrom } from "../support/admin-commands.ts";
 import { print, printable, printJson, styled } from "../support/output.ts";
 
 type Clarifications = Extract<AdministrationReply, { readonly type: "clarifications" }>;

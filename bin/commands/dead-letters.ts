@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import type { AdministrationView } from "../../sessions/index.ts";
 import { ask, checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { byPrefix, deliver } from "../support/orders.ts";
+import { byPrefix, deliver } from "../support/admin-commands.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, table } from "../support/output.ts";
 
 export function registerDeadLetters(program: Command): void {

@@ -4,7 +4,7 @@ import type { DisputeReply, DisputeView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { byPrefix, deliver } from "../support/orders.ts";
+import { byPrefix, deliver } from "../support/admin-commands.ts";
 import { counted, print, printable, printJson, shortId, styled, table, verdictText } from "../support/output.ts";
 
 type Disputes = Extract<DisputeReply, { readonly type: "disputes" }>;

@@ -135,7 +135,7 @@ async function exportFeed(options: ExportOptions, file: string): Promise<void> {
     return;
   }
   print(`${file}: event feed of the Contest API ${apiVersion}`);
-  tellState(frozen, finalized);
+  printState(frozen, finalized);
 }
 
 async function exportPackage(options: ExportOptions, directory: string): Promise<void> {
@@ -154,10 +154,10 @@ async function exportPackage(options: ExportOptions, directory: string): Promise
     return;
   }
   print(`${directory}: contest package of the Contest API ${apiVersion}, sources of ${counted(sources, "submission")}`);
-  tellState(frozen, finalized);
+  printState(frozen, finalized);
 }
 
-function tellState(frozen: boolean, finalized: boolean): void {
+function printState(frozen: boolean, finalized: boolean): void {
   if (frozen)
     print(styled("yellow", "the scoreboard is frozen: only a sage's export has the hidden verdicts (--data-dir)"));
   else if (!finalized)

@@ -14,7 +14,7 @@ import { type Membership, type Prepared, runDaemon, type Served } from "../suppo
 import type { Follow } from "../support/follow.ts";
 import { inviteText, openInvite } from "../support/invites.ts";
 import { printGuests } from "../support/guests-address.ts";
-import { NodeConsole } from "../support/window/index.ts";
+import { NodeConsole } from "../support/console/index.ts";
 import { type DaemonOptions, settingsOf, withDaemonOptions } from "../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, Progress, styled } from "../support/output.ts";
 import { isJudgeToken } from "../../src/model/secrecy.ts";

@@ -5,7 +5,7 @@ import { parseNodeId } from "../../src/model/ids.ts";
 import { commandLine } from "../../src/platform/index.ts";
 import { withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { giveOrder } from "../support/orders.ts";
+import { sendAdminCommand } from "../support/admin-commands.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, shortId, styled, table } from "../support/output.ts";
 
 const STATES: Readonly<Record<JudgeView["state"], string>> = {
@@ -79,5 +79,5 @@ async function setTrust(options: SharedOptions, named: string, trusted: boolean)
     throw new CommandError("DIKAST_USAGE", "a sage is always a trusted judge; see dikast sage transfer", EXIT_USAGE);
   const name = known?.name ?? `judge ${shortId(node)}`;
   const done = `${printable(name)} is ${trusted ? "now" : "no longer"} a trusted judge`;
-  await giveOrder(options, { type: "judge", node, trusted, name }, done);
+  await sendAdminCommand(options, { type: "judge", node, trusted, name }, done);
 }

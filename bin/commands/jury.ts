@@ -5,7 +5,7 @@ import type { ReplyOf, RequestOf } from "../../src/api/operations/index.ts";
 import { formatBytes, formatMs } from "../../src/model/format.ts";
 import { withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { byPrefix } from "../support/orders.ts";
+import { byPrefix } from "../support/admin-commands.ts";
 import { print, printable, printJson, styled, table, verdictText } from "../support/output.ts";
 import { phaseText } from "../support/submissions.ts";
 

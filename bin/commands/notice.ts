@@ -1,7 +1,7 @@
 /** `dikast notice`: posts an announcement. */
 import type { Command } from "commander";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { giveOrder, textFrom } from "../support/orders.ts";
+import { sendAdminCommand, textFrom } from "../support/admin-commands.ts";
 
 export function registerNotice(program: Command): void {
   withSharedOptions(program.command("notice"))
@@ -11,6 +11,10 @@ export function registerNotice(program: Command): void {
     .addHelpText("after", '\nExample:\n  dikast notice --problem C "The third sample was wrong; it is 7."\n')
     .action(async (words: readonly string[], options: SharedOptions & { readonly problem?: string }) => {
       const text = await textFrom(words);
-      await giveOrder(options, { type: "notice", problem: options.problem ?? null, text }, "announcement posted");
+      await sendAdminCommand(
+        options,
+        { type: "notice", problem: options.problem ?? null, text },
+        "announcement posted",
+      );
     });
 }

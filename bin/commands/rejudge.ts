@@ -7,7 +7,7 @@ import type { ApiClient } from "../../src/api/client/index.ts";
 import { isLanguage, LANGUAGES, parseHash, type Selection, VERDICTS, type Verdict } from "../../src/model/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { byPrefix, deliver } from "../support/orders.ts";
+import { byPrefix, deliver } from "../support/admin-commands.ts";
 import {
   CommandError,
   counted,

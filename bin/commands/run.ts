@@ -19,7 +19,7 @@ import {
   withInterrupt,
   withWarmSandbox,
 } from "./judging/sandbox-choice.ts";
-import { type Program, runningNode, tryInNode } from "./judging/trial.ts";
+import { type Program, runningNode, tryInNode } from "./judging/test-run.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 
 interface RunOptions extends SharedOptions {

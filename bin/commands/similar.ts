@@ -3,7 +3,7 @@ import { createReadStream, globSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { type Command, InvalidArgumentError } from "commander";
-import { auditArchive, auditDirectory, type KeptSubmission } from "../../src/archive/index.ts";
+import { auditArchive, auditDirectory, type StoredSubmission } from "../../src/archive/index.ts";
 import { writeAtomic } from "../../src/files/index.ts";
 import { decodeText, languageOfFile } from "../../src/model/index.ts";
 import { fastVerifier } from "../../src/node/identity/index.ts";
@@ -127,7 +127,7 @@ async function solutionsOf(archive: string, keyFile: string | undefined): Promis
         "DIKAST_KEYS_MISSING",
         "the sources are encrypted; name the organizer's key file with --keys",
       );
-    const last = new Map<string, KeptSubmission>();
+    const last = new Map<string, StoredSubmission>();
     for (const each of kept)
       if (each.submission.statement?.verdict === "AC")
         last.set(`${each.submission.submitter}/${each.submission.problem}`, each);

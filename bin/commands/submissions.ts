@@ -5,7 +5,7 @@ import type { SubmissionView } from "../../sessions/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { byPrefix } from "../support/orders.ts";
+import { byPrefix } from "../support/admin-commands.ts";
 import { print, printJson, table, verdictText } from "../support/output.ts";
 import { phaseText, pointsText, timeText, verdictLines } from "../support/submissions.ts";
 

@@ -21,8 +21,15 @@ import {
   withWarmSandbox,
 } from "./judging/sandbox-choice.ts";
 import { interactByHand, interactFromFile } from "./judging/talk.ts";
-import { printTried, printTriedJson } from "./judging/tried.ts";
-import { runningNode, type Tried, tryInNode, tryInSandbox, type Program, type TrialHooks } from "./judging/trial.ts";
+import { printTestRun, printTestRunJson } from "./judging/tried.ts";
+import {
+  runningNode,
+  type TestRunResult,
+  tryInNode,
+  tryInSandbox,
+  type Program,
+  type TestRunHooks,
+} from "./judging/test-run.ts";
 
 interface TestOptions extends SharedOptions {
   readonly problem?: string;
@@ -119,7 +126,7 @@ async function isFolderOnly(problem: string): Promise<boolean> {
 }
 
 interface Tested {
-  readonly tried: Tried;
+  readonly tried: TestRunResult;
   readonly isInteractive: () => Promise<boolean>;
 }
 
@@ -128,7 +135,7 @@ async function testInNode(
   api: ApiClient,
   program: Program,
   problem: string,
-  hooks: TrialHooks,
+  hooks: TestRunHooks,
 ): Promise<Tested | undefined> {
   try {
     const tried = await tryInNode(api, program, { problem, input: null }, hooks);
@@ -139,7 +146,7 @@ async function testInNode(
   }
 }
 
-async function testFolder(program: Program, options: SampleOptions, hooks: TrialHooks): Promise<Tested> {
+async function testFolder(program: Program, options: SampleOptions, hooks: TestRunHooks): Promise<Tested> {
   const { problem: folder, sandbox: kind } = options;
   if (!existsSync(folder))
     throw new CommandError(
@@ -154,13 +161,17 @@ async function testFolder(program: Program, options: SampleOptions, hooks: Trial
   return { tried, isInteractive: () => Promise.resolve(found.problem.validator.type === "interactive") };
 }
 
-async function report(tried: Tried, options: TestOptions, isInteractive: () => Promise<boolean>): Promise<void> {
+async function report(
+  tried: TestRunResult,
+  options: TestOptions,
+  isInteractive: () => Promise<boolean>,
+): Promise<void> {
   if (tried.runs.length === 0 && tried.verdict !== "CE" && tried.verdict !== "JE") {
     const way = (await isInteractive()) ? "; it is interactive, so play the interactor yourself with --jury" : "";
     throw new CommandError("DIKAST_NO_SAMPLES", `"${options.problem ?? ""}" has no samples to run${way}`);
   }
-  if (options.json === true) printTriedJson(tried);
-  else printTried(tried);
+  if (options.json === true) printTestRunJson(tried);
+  else printTestRun(tried);
   if (tried.verdict !== "AC") process.exitCode = EXIT_NOT_ACCEPTED;
 }
 

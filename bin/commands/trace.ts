@@ -4,7 +4,7 @@ import type { Trace, TraceSpan } from "../../src/api/operations/index.ts";
 import { formatMs } from "../../src/model/format.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { byPrefix } from "../support/orders.ts";
+import { byPrefix } from "../support/admin-commands.ts";
 import { counted, print, printable, printJson, shortId, styled, table, verdictText } from "../support/output.ts";
 import { phaseText } from "../support/submissions.ts";
 

@@ -12,7 +12,7 @@ import {
   openBrowser,
   type PageServer,
 } from "../../src/servers/page/index.ts";
-import { looksNearby } from "../support/nearby.ts";
+import { discoversNearby } from "../support/nearby.ts";
 import { openInvite } from "../support/invites.ts";
 import { type DaemonOptions, dataDirectory, rootDirectory, settingsOf, withDaemonOptions } from "../support/options.ts";
 import { CommandError, print, printJson, styled } from "../support/output.ts";
@@ -20,7 +20,7 @@ import { keepPage, showPage, startPage } from "../support/page.ts";
 import { version } from "../support/version.ts";
 import { registerJoin } from "./join.ts";
 import { registerSage } from "./sage.ts";
-import { makerFor, makingPage } from "./web/making.ts";
+import { setupFor, setupPage } from "./web/setup.ts";
 
 export function registerWeb(program: Command): void {
   withDaemonOptions(program.command("web"))
@@ -100,7 +100,7 @@ async function firstPage(
   settings: Settings,
 ): Promise<{ readonly server: PageServer; readonly choice: Promise<Choice> }> {
   const { web, nearby } = settings;
-  const maker = makerFor(root, settings, (registration) => backend.choose({ type: "serve", ...registration }));
+  const maker = setupFor(root, settings, (registration) => backend.choose({ type: "serve", ...registration }));
   const backend: FirstPage = new FirstPage({
     version: version(),
     open: (text) => {
@@ -112,8 +112,8 @@ async function firstPage(
     },
     earlier: () => contestsIn(root).map(earlierOf),
     directoryUrl: settings.directoryUrl,
-    making: makingPage(maker),
-    ...looksNearby(nearby),
+    making: setupPage(maker),
+    ...discoversNearby(nearby),
   });
   // Once the user has chosen a contest, editing is over.
   const choice = backend.choice.then(async (chosen) => {

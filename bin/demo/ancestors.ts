@@ -14,7 +14,7 @@ export interface ProcessFacts {
   readonly command: string;
 }
 
-type Look = (pid: number) => ProcessFacts | undefined;
+type ReadProcess = (pid: number) => ProcessFacts | undefined;
 
 /** npm, a shell, and the launcher that finds the right Node. */
 const LINKS_MAX = 6;
@@ -42,7 +42,7 @@ export function factsOf(pid: number): ProcessFacts | undefined {
 }
 
 /** From the parent of `pid` up to npm; empty where npm did not start it. */
-export function chainToNpm(pid: number, look: Look = factsOf): ReadonlyMap<number, string> {
+export function chainToNpm(pid: number, look: ReadProcess = factsOf): ReadonlyMap<number, string> {
   const chain = new Map<number, string>();
   let next = look(pid)?.parent ?? 0;
   while (next > 1 && chain.size < LINKS_MAX) {

@@ -1,6 +1,6 @@
 /** Participants that start in one process, each behind the interface of a separate process. */
 import type { Child } from "./child.ts";
-import type { NodeLife } from "./node-process.ts";
+import type { ProcessHandle } from "./node-process.ts";
 
 export class Crowd {
   readonly #names: readonly string[];
@@ -17,7 +17,7 @@ export class Crowd {
     return (this.#child ??= this.#start());
   }
 
-  member(name: string): NodeLife {
+  member(name: string): ProcessHandle {
     const { child } = this;
     const index = this.#names.indexOf(name);
     return {

@@ -8,14 +8,14 @@ import type { Child } from "./child.ts";
 export type AnyNotice = Notice | SageNotice;
 
 /** What the demo needs of a node's process. */
-export type NodeLife = Pick<Child, "pid" | "hasExited" | "exited" | "ready" | "stop" | "kill">;
+export type ProcessHandle = Pick<Child, "pid" | "hasExited" | "exited" | "ready" | "stop" | "kill">;
 
 export interface NodeProcessOptions {
   /** The name on the scoreboard. */
   readonly name: string;
   readonly dataDirectory: string;
   /** Starts a process: the first, or another one after a death. */
-  readonly spawn: (restart: boolean) => NodeLife;
+  readonly spawn: (restart: boolean) => ProcessHandle;
   /** If omitted, the node is not subscribed to, which saves it some work. */
   readonly onNotice?: (node: NodeProcess, notice: AnyNotice) => void;
   /** A node that never came up is not restarted, because it would fail in the same way. */
@@ -30,8 +30,8 @@ export class NodeProcess {
   /** Known when it is ready for the first time. */
   id: NodeId | undefined;
   readonly #options: NodeProcessOptions;
-  readonly #first = Promise.withResolvers<NodeLife>();
-  #child: NodeLife | undefined;
+  readonly #first = Promise.withResolvers<ProcessHandle>();
+  #child: ProcessHandle | undefined;
   #api: Promise<ApiClient>;
   #restarts = 0;
   #stopping = false;
@@ -92,7 +92,7 @@ export class NodeProcess {
   }
 
   /** Connects to a new process and restarts it when it dies. */
-  #follow(child: NodeLife): Promise<ApiClient> {
+  #follow(child: ProcessHandle): Promise<ApiClient> {
     const api = this.#connect(child);
     api.catch(() => undefined);
     void child.exited.then((reason) => {
@@ -107,7 +107,7 @@ export class NodeProcess {
     return api;
   }
 
-  async #connect(child: NodeLife): Promise<ApiClient> {
+  async #connect(child: ProcessHandle): Promise<ApiClient> {
     const { node } = await child.ready;
     this.id = node as NodeId;
     const api = await connectApi(this.dataDirectory);

@@ -11,7 +11,7 @@ import { type ApiServer, serveApi } from "../../src/servers/socket/index.ts";
 import { InvariantError, type Signer } from "../../src/model/index.ts";
 import { type Membership, membershipIn, saveMembership, type Settings } from "../../src/node/config/index.ts";
 import { fastSigner, loadOrCreateKey } from "../../src/node/identity/index.ts";
-import type { Telling } from "../../src/node/nearby/index.ts";
+import type { MdnsResponder } from "../../src/node/nearby/index.ts";
 import type { OrganizedContest } from "../../src/node/organizer/index.ts";
 import { type Log, openLog, openSandbox, type RunningNode, startNode } from "../../src/node/runtime/index.ts";
 import { type Lock, lockDirectory, openStore, type Store } from "../../src/node/store/index.ts";
@@ -22,7 +22,7 @@ import type { PageServer } from "../../src/servers/page/index.ts";
 import { type Follow, keepNotices } from "./follow.ts";
 import { keepAwake } from "./keep-awake.ts";
 import { reportError } from "./output.ts";
-import { startTelling } from "./nearby.ts";
+import { startMdnsResponder } from "./nearby.ts";
 import type { ToolsOptions } from "./tools.ts";
 import { StartupFiles } from "./startup-files.ts";
 import { version } from "./version.ts";
@@ -129,7 +129,7 @@ interface Parts {
   sandbox?: Promise<Sandbox>;
   node?: RunningNode;
   api?: ApiServer;
-  telling?: Telling | undefined;
+  telling?: MdnsResponder | undefined;
   allowSleep?: () => void;
   page?: PageServer;
   tools?: ToolsServer;
@@ -191,7 +191,7 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
     const { startTraces } = await import("./tools.ts");
     parts.stopTraces = startTraces(parts.node, parts.api.service, logger);
   }
-  parts.telling = await startTelling(parts.node, settings, logger);
+  parts.telling = await startMdnsResponder(parts.node, settings, logger);
   if (settings.keepAwake === "on") parts.allowSleep = keepAwake(parts.node, logger);
   logger.info({ cpuMs: cpuMs() }, "the node is up");
   const served = {

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
 import { GuestService } from "../../src/api/service/index.ts";
 import type { ServiceOptions } from "../../src/api/service/index.ts";
-import { GUESTS_PORT, type GuestsPlace, type Settings } from "../../src/node/config/index.ts";
+import { GUESTS_PORT, type GuestsAddress, type Settings } from "../../src/node/config/index.ts";
 import { Guests } from "../../src/servers/guests/index.ts";
 import type { PageBackend } from "../../src/servers/page/index.ts";
 import { CommandError } from "./output.ts";
@@ -42,7 +42,7 @@ export async function openGuests(
   }
 }
 
-function nameOf(place: GuestsPlace): string {
+function nameOf(place: GuestsAddress): string {
   return place.address === null ? `port ${place.port ?? GUESTS_PORT}` : `${place.address}:${place.port}`;
 }
 

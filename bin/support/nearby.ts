@@ -2,7 +2,7 @@
 import process from "node:process";
 import { protocolOf } from "../../src/model/index.ts";
 import type { Settings } from "../../src/node/config/index.ts";
-import type { Telling } from "../../src/node/nearby/index.ts";
+import type { MdnsResponder } from "../../src/node/nearby/index.ts";
 import type { Log, RunningNode } from "../../src/node/runtime/index.ts";
 import type { FirstPageOptions } from "../../src/servers/page/index.ts";
 
@@ -10,16 +10,16 @@ import type { FirstPageOptions } from "../../src/servers/page/index.ts";
  * Undefined if this is not a sage or advertising is off. By default, services and scripts do not advertise, because
  * they often run where there are no contestants.
  */
-export async function startTelling(
+export async function startMdnsResponder(
   node: RunningNode,
   { nearby }: Settings,
   logger: Log["logger"],
   isTerminal: boolean = process.stdout.isTTY,
-): Promise<Telling | undefined> {
+): Promise<MdnsResponder | undefined> {
   const { organized } = node;
   if (organized === undefined || nearby === "off" || (nearby === "auto" && !isTerminal)) return undefined;
-  const { Telling } = await import("../../src/node/nearby/index.ts");
-  return new Telling({
+  const { MdnsResponder } = await import("../../src/node/nearby/index.ts");
+  return new MdnsResponder({
     listen: organized.listen,
     contest: () => {
       const { name, phase } = node.status();
@@ -32,7 +32,7 @@ export async function startTelling(
 }
 
 /** For the first page's button. */
-export function looksNearby(nearby: Settings["nearby"]): Pick<FirstPageOptions, "look"> {
+export function discoversNearby(nearby: Settings["nearby"]): Pick<FirstPageOptions, "look"> {
   if (nearby === "off") return {};
-  return { look: async () => await (await import("../../src/node/nearby/index.ts")).lookNearby() };
+  return { look: async () => await (await import("../../src/node/nearby/index.ts")).discoverNearby() };
 }

@@ -6,11 +6,11 @@ import { readersOf } from "../../src/ledger/administration/authority.ts";
 import { displayNameOf, takesPart } from "../../src/ledger/clusters/history.ts";
 import type { AdministrationCommand, AdministrationReply, AdminCommand } from "./commands.ts";
 import { type Failed, failed, faulty } from "./faults.ts";
-import { letterFor, REQUESTS_WAITING_MAX, submitRequest, signOrder, signQuestion, textOf } from "./requests.ts";
-import { boardHashOf, validateOrder } from "../../src/ledger/administration/orders.ts";
+import { letterFor, REQUESTS_WAITING_MAX, submitRequest, signAdminCommand, signQuestion, textOf } from "./requests.ts";
+import { boardHashOf, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
 import { validateQuestion } from "../../src/ledger/administration/questions.ts";
 import { notBegun } from "../submissions/outbox.ts";
-import { mayOrderSoon } from "./transfers.ts";
+import { mayAdministerSoon } from "./transfers.ts";
 import { administrationView, noticesOf, previewOf, questionsOf, rejudgingView } from "./view.ts";
 import { planJudge } from "../secrecy/approval.ts";
 import { publication } from "../secrecy/automatic-orders.ts";
@@ -91,7 +91,7 @@ function ask(
 }
 
 function give(m: Machine, live: Live, request: string, wish: AdminCommand, reply: Reply): void {
-  if (!mayOrderSoon(m, live, m.self)) {
+  if (!mayAdministerSoon(m, live, m.self)) {
     reply(notOrganizer(m), true);
     return;
   }
@@ -105,10 +105,10 @@ function give(m: Machine, live: Live, request: string, wish: AdminCommand, reply
     return;
   }
   const action = actionOf(m, live, wish);
-  const fault = action === undefined ? "unknown-question" : validateOrder(live.ledger, action, m.now);
+  const fault = action === undefined ? "unknown-question" : validateAdminCommand(live.ledger, action, m.now);
   if (action === undefined || fault !== undefined) reply(faulty(live.ledger, fault ?? "unknown-question", m.now), true);
   else if (isFull(m)) reply(faulty(live.ledger, "too-many", m.now), true);
-  else reply({ type: "sent", id: submitRequest(m, signOrder(m, action), request) }, false);
+  else reply({ type: "sent", id: submitRequest(m, signAdminCommand(m, action), request) }, false);
 }
 
 /** The reply tells a former sage who holds its seat now. */

@@ -2,7 +2,7 @@
 import type { Board } from "../../src/contest/index.ts";
 import type { Action, Hash, Instant, NodeId, Selection, Verdict } from "../../src/model/index.ts";
 import type { Unfinished } from "../../src/ledger/administration/orders.ts";
-import type { OrderError, Freeze, Rejudging } from "../../src/ledger/administration/state.ts";
+import type { AdminCommandError, Freeze, Rejudging } from "../../src/ledger/administration/state.ts";
 import type { QuestionError } from "../../src/ledger/administration/questions.ts";
 
 /** An action in plain words: the node seals answers and computes the hash of the board. */
@@ -42,7 +42,7 @@ export type AdministrationCommand =
   | { readonly type: "life" };
 
 export type AdministrationFailure =
-  | OrderError
+  | AdminCommandError
   | QuestionError
   | "not-joined"
   | "not-an-organizer"

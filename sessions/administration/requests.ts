@@ -28,10 +28,10 @@ import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import type { AdministrationFailure } from "./commands.ts";
 import { type Failed, faulty } from "./faults.ts";
-import { openOrder, validateOrder } from "../../src/ledger/administration/orders.ts";
+import { openOrder, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
 import { openQuestion, validateQuestion } from "../../src/ledger/administration/questions.ts";
 import { watchRequest } from "../council/ignored.ts";
-import { logTransfers, mayOrderSoon, sendTransfers } from "./transfers.ts";
+import { logTransfers, mayAdministerSoon, sendTransfers } from "./transfers.ts";
 
 export const REQUESTS_TIMER = "letters";
 export const REQUEST_KEY_PREFIX = STORED.letter;
@@ -41,7 +41,7 @@ const NONCE_BYTES = 16;
 /** After this many unanswered tries an order also goes to the council, since the leader may be ignoring it. */
 const TRIES_ALONE = 3;
 
-export function signOrder(m: Machine, action: Action): SignedMessage {
+export function signAdminCommand(m: Machine, action: Action): SignedMessage {
   return signed(m, ORDER_KIND, { nonce: m.config.secretBytes(NONCE_BYTES), at: m.now, action });
 }
 
@@ -128,12 +128,12 @@ function faultOf(m: Machine, live: Live, message: SignedMessage): Failed | Dispu
   }
   const asked = openQuestion(message);
   const fault =
-    asked === undefined ? validateOrderRight(m, live, message) : validateQuestion(ledger, message.signer, asked);
+    asked === undefined ? validateAuthority(m, live, message) : validateQuestion(ledger, message.signer, asked);
   return fault === undefined ? undefined : faulty(ledger, fault, m.now);
 }
 
-function validateOrderRight(m: Machine, live: Live, message: SignedMessage): AdministrationFailure | undefined {
-  return mayOrderSoon(m, live, message.signer) ? undefined : "not-an-organizer";
+function validateAuthority(m: Machine, live: Live, message: SignedMessage): AdministrationFailure | undefined {
+  return mayAdministerSoon(m, live, message.signer) ? undefined : "not-an-organizer";
 }
 
 /** At the leader, and at former ones, which pass it on. The signature was checked. */
@@ -150,11 +150,11 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
   if (message.kind === ORDER_KIND) {
     const body = openOrder(message);
     if (body === undefined) return reject("malformed");
-    if (!mayOrderSoon(m, live, signer)) return ignore("not-entitled");
+    if (!mayAdministerSoon(m, live, signer)) return ignore("not-entitled");
     // Ahead of it in the log.
     logTransfers(m, live);
     // A void command is logged too, so that its sender learns why. Commands that anyone could repeat forever are not.
-    if (validateOrder(ledger, body.action, m.now) === "too-many") return ignore("too-many");
+    if (validateAdminCommand(ledger, body.action, m.now) === "too-many") return ignore("too-many");
     leading.queued.add(id);
     enqueue(m, live, { type: "entry", entry: { type: "order", message } });
     return ACCEPT;

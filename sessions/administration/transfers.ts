@@ -13,7 +13,7 @@ import type { Live, Machine } from "../state.ts";
 import { mayOrder, speaksFor } from "../../src/ledger/administration/authority.ts";
 
 /** By everything that this node knows, logged or not. */
-export function mayOrderSoon(m: Machine, live: Live, node: NodeId): boolean {
+export function mayAdministerSoon(m: Machine, live: Live, node: NodeId): boolean {
   const { seats } = m.joining;
   return seats === null ? mayOrder(live.ledger, node) : speaksFor(seats, live.basis.manifest, node);
 }
@@ -40,7 +40,7 @@ export function logTransfers(m: Machine, live: Live): void {
 export function onSeatPassed(m: Machine, live: Live): void {
   const leader = live.leader?.leader;
   if (leader === m.self) logTransfers(m, live);
-  else if (leader !== undefined && mayOrderSoon(m, live, m.self) && !mayOrder(live.ledger, m.self))
+  else if (leader !== undefined && mayAdministerSoon(m, live, m.self) && !mayOrder(live.ledger, m.self))
     sendTransfers(m, leader);
 }
 

@@ -61,7 +61,8 @@ export function keepBodies(m: Machine, live: Live, messages: readonly SignedMess
   for (const message of messages) {
     if (message.kind !== SUBMISSION_KIND) continue;
     const id = submissionIdOf(message);
-    if (live.bodies.has(id) || (live.ledger.submissions.get(id)?.phase === "settled" && !isInDoubt(live, id))) continue;
+    if (live.bodies.has(id) || (live.ledger.submissions.get(id)?.phase === "settled" && !isDisputed(live, id)))
+      continue;
     live.bodies.set(id, message);
     writes.push({ key: BODY_KEY_PREFIX + id, value: encodeMessage(message) });
     emit(m, { type: "body-kept", submission: id });
@@ -80,13 +81,13 @@ export function onBodies(m: Machine, live: Live, messages: readonly SignedMessag
 function isWanted(live: Live, id: Hash): boolean {
   return (
     live.ledger.pending.has(id) ||
-    isInDoubt(live, id) ||
+    isDisputed(live, id) ||
     (!live.ledger.submissions.has(id) && live.bodies.size < UNLOGGED_MAX)
   );
 }
 
 /** Its verdict is disputed: a jury runs it again. */
-function isInDoubt(live: Live, id: Hash): boolean {
+function isDisputed(live: Live, id: Hash): boolean {
   return live.ledger.disputes.open.has(id);
 }
 

@@ -109,7 +109,7 @@ function begin(
   const usual = Math.max(majority, live.basis.manifest.redundancy ?? majority);
   const first = buggify(m, "ask-everybody") ? view.members.length : usual;
   askMore(m, live, held, first, false);
-  askOnTrial(m, live, held);
+  askProbationers(m, live, held);
   setTimer(m, TASK_TIMER_PREFIX + taskId(task), m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }
 
@@ -154,7 +154,7 @@ function electorsIn(live: Live, { task, members, message }: CoordinatedTask): re
 }
 
 /** Quarantined members judge too: so they may prove themselves (§9). */
-function askOnTrial(m: Machine, live: Live, held: CoordinatedTask): void {
+function askProbationers(m: Machine, live: Live, held: CoordinatedTask): void {
   const electors = electorsIn(live, held);
   const tried = held.order.filter(
     (member) =>
@@ -396,9 +396,9 @@ export function dropTask(m: Machine, live: Live, submission: LedgerSubmission): 
     const id = `${submission.id}/${attempt}`;
     const held = live.tasks.get(id);
     for (const [signer, result] of held?.results ?? []) {
-      const isTried = live.ledger.quarantine.trials.has(signer);
+      const isOnProbation = live.ledger.quarantine.trials.has(signer);
       // The result almost always agrees with the verdict.
-      if (!isTried && submission.verdict !== null && sameFinding(submission.verdict.statement, result.statement))
+      if (!isOnProbation && submission.verdict !== null && sameFinding(submission.verdict.statement, result.statement))
         continue;
       const message = resultMessage(signer, result);
       challengeVerdict(m, live, submission, { ...result, message });

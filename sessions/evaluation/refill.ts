@@ -12,7 +12,7 @@ import type { Live, Machine } from "../state.ts";
 import { leftOut } from "./stand-ins.ts";
 
 /** A node without a cluster says hello to the leader twice in `deadMs`. */
-const HEARD_WITHIN = 2;
+const HELLO_TIMEOUT_FACTOR = 2;
 
 export function refillCluster(m: Machine, live: Live): void {
   const { ledger, leading, roster } = live;
@@ -39,5 +39,5 @@ export function refillCluster(m: Machine, live: Live): void {
 function isThere(m: Machine, node: NodeId): boolean {
   if (node === m.self) return true;
   const heardAt = lastHeardAt(m, node);
-  return heardAt !== null && m.now - heardAt <= HEARD_WITHIN * m.timing.deadMs;
+  return heardAt !== null && m.now - heardAt <= HELLO_TIMEOUT_FACTOR * m.timing.deadMs;
 }

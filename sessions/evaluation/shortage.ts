@@ -18,14 +18,14 @@ import { canJudge } from "./task.ts";
 
 export const SHORTAGE_TIMER = "shortage";
 /** Waiting submissions are checked, and their submitters notified, after this many `deadMs` periods. */
-const LOOK = 2;
+const CHECK_PERIODS = 2;
 /** Only the submitters of the oldest waiting submissions are notified. */
-const TOLD_MAX = 256;
+const NOTIFIED_MAX = 256;
 /** A shortage report expires after this many checks. */
 const SERVES = 4;
 
 export function lookAgainMs(m: Machine): number {
-  return LOOK * m.timing.deadMs;
+  return CHECK_PERIODS * m.timing.deadMs;
 }
 
 /** At the leader, from its first assignment on until nothing is at work. */
@@ -52,7 +52,7 @@ export function onShortageTimer(m: Machine, live: Live): void {
     if (!waits && looked === 0 && deadNodes(m, live).size === 0) break;
     lacks ||= waits;
     looked += 1;
-    if (looked >= TOLD_MAX) break;
+    if (looked >= NOTIFIED_MAX) break;
   }
   if (lacks && versionOf(live.basis.manifest) < 3) refillCluster(m, live);
   if (live.ledger.pending.size > 0) watchMachines(m, live);

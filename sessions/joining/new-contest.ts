@@ -97,7 +97,7 @@ export function newLive(
     dead: new Set(),
     heardLeaderAt: 0 as Instant,
     reportedDead: new Map(),
-    clusterTold: new Map(),
+    clusterNotified: new Map(),
     reportedAt: 0 as Instant,
     reveals: new Map(),
     presented: new Map(),

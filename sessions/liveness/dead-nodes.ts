@@ -25,8 +25,8 @@ function isSpokenFor(m: Machine, live: Live, node: NodeId): boolean {
   const cluster = view?.drawn.map.clusterOf.get(node);
   const leader = cluster === undefined ? undefined : view?.leaders.get(cluster)?.leader;
   if (leader === undefined || leader === node || leader === m.self) return false;
-  const toldAt = live.clusterTold.get(leader);
-  return toldAt !== undefined && m.now - toldAt <= m.timing.deadMs;
+  const notifiedAt = live.clusterNotified.get(leader);
+  return notifiedAt !== undefined && m.now - notifiedAt <= m.timing.deadMs;
 }
 
 export function isHeardWithin(m: Machine, node: NodeId, ms: number): boolean {
@@ -37,9 +37,9 @@ export function isHeardWithin(m: Machine, node: NodeId, ms: number): boolean {
 const LOST_AFTER = 3;
 
 /** At the central leader: the cluster has had no leader for a while, so no one reports on its members. */
-export function isClusterLost(m: Machine, { ledger, leading, clusterTold }: Live, cluster: number): boolean {
+export function isClusterLost(m: Machine, { ledger, leading, clusterNotified }: Live, cluster: number): boolean {
   const leader = ledger.leaders.get(cluster)?.leader;
   if (leading === null || leader === m.self) return false;
-  const heardAt = leader === undefined ? 0 : (clusterTold.get(leader) ?? lastHeardAt(m, leader) ?? 0);
+  const heardAt = leader === undefined ? 0 : (clusterNotified.get(leader) ?? lastHeardAt(m, leader) ?? 0);
   return m.now - Math.max(heardAt, leading.openedAt, ledger.scheduler.drawn.at) > LOST_AFTER * m.timing.deadMs;
 }

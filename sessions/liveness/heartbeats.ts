@@ -252,7 +252,7 @@ function noteDead(m: Machine, live: Live, dead: readonly NodeId[], signer: NodeI
   const view = live.sessions[0];
   const cluster = view?.drawn.map.clusterOf.get(signer);
   if (view === undefined || cluster === undefined || view.leaders.get(cluster)?.leader !== signer) return;
-  live.clusterTold.set(signer, m.now);
+  live.clusterNotified.set(signer, m.now);
   const said = new Set(dead);
   for (const member of view.drawn.map.clusters[cluster] ?? []) {
     if (said.has(member)) live.reportedDead.set(member, m.now);
@@ -263,7 +263,8 @@ function noteDead(m: Machine, live: Live, dead: readonly NodeId[], signer: NodeI
 /** A node that hears no leader, or has none, asks a peer that should know. */
 export function onDiscoveryTimer(m: Machine, live: Live): void {
   const isIdle = hasNoCluster(m, live);
-  const lostAt = live.heardLeaderAt + (isIdle ? HEARS_NO_HEART * m.timing.deadMs : clusterTiming(m, live).deadMs);
+  const lostAt =
+    live.heardLeaderAt + (isIdle ? UNCLUSTERED_TIMEOUT_FACTOR * m.timing.deadMs : clusterTiming(m, live).deadMs);
   const isLost = m.now > lostAt;
   const near = isIdle && !mayBeDrawn(m, live) ? connectedMembers(m, live) : [];
   if (isLost && (near.length === 0 || nextInteger(m.random, 4) === 0)) {
@@ -285,7 +286,7 @@ export function onDiscoveryTimer(m: Machine, live: Live): void {
 /** One time request in this many turns is enough for a clock that agrees with the others. */
 const CALM_ASKS = 3;
 /** No leader sends heartbeats to a member without a cluster: it asks. */
-const HEARS_NO_HEART = 2;
+const UNCLUSTERED_TIMEOUT_FACTOR = 2;
 /**
  * A node that does not evaluate has no cluster to return to. It asks less often, and asks a neighbor, or the leader
  * would be busy with connections from all of them.

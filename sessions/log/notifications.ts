@@ -13,11 +13,11 @@ import { openedVerdict } from "../../src/ledger/submission.ts";
 
 export type ChangeOf<Type extends LedgerChange["type"]> = Extract<LedgerChange, { readonly type: Type }>;
 /** The ordinary changes in a submission's life. */
-type Told = ChangeOf<"received" | "assigned" | "settled">;
+type StatusChange = ChangeOf<"received" | "assigned" | "settled">;
 
-const effects = memo<Told, readonly ParticipantEffect[]>();
+const effects = memo<StatusChange, readonly ParticipantEffect[]>();
 
-export function tell(m: Machine, change: Told, index: number): void {
+export function tell(m: Machine, change: StatusChange, index: number): void {
   if (m.config.isUnattended === true && change.submission.submitter !== m.self) return;
   const verdict = change.type === "settled" ? readableVerdict(m, change.submission, change.verdict) : undefined;
   const read =
@@ -25,7 +25,7 @@ export function tell(m: Machine, change: Told, index: number): void {
   for (const effect of effectsOf(read, index)) m.effects.push(effect);
 }
 
-function effectsOf(change: Told, index: number): readonly ParticipantEffect[] {
+function effectsOf(change: StatusChange, index: number): readonly ParticipantEffect[] {
   const known = effects.get(change);
   if (known !== undefined) return known;
   const made = noticesOf(change, index).map((notice): ParticipantEffect => ({ type: "notify", notice }));
@@ -33,7 +33,7 @@ function effectsOf(change: Told, index: number): readonly ParticipantEffect[] {
   return made;
 }
 
-function noticesOf(change: Told, index: number): readonly Notice[] {
+function noticesOf(change: StatusChange, index: number): readonly Notice[] {
   const { submission } = change;
   const { id, submitter, problem, at } = submission;
   switch (change.type) {
@@ -88,7 +88,7 @@ function outlineOf(changes: readonly LedgerChange[], index: number): Outline | n
   return outline;
 }
 
-function isTold(change: LedgerChange): change is Told {
+function isTold(change: LedgerChange): change is StatusChange {
   return change.type === "received" || change.type === "assigned" || change.type === "settled";
 }
 

@@ -37,7 +37,7 @@ import { look, lookMs, troubleOf } from "./trouble.ts";
 
 export const RECOVERY_TIMER = "recovery";
 /** Looks in one time-out. */
-const LOOKS = 8;
+const CHECKS_PER_TIMEOUT = 8;
 /** Nodes asked at each look whether they are there, beside the council. */
 const ASKED_MAX = 16;
 /** A sage signs another statement for the same head after this many timeouts. */
@@ -52,7 +52,7 @@ export function startWatching(m: Machine, live: Live): void {
 }
 
 function intervalMs(m: Machine, live: Live): number {
-  return versionOf(live.basis.manifest) >= 3 ? lookMs(m) : m.timing.recoveryMs / LOOKS;
+  return versionOf(live.basis.manifest) >= 3 ? lookMs(m) : m.timing.recoveryMs / CHECKS_PER_TIMEOUT;
 }
 
 export function onRecoveryTimer(m: Machine, live: Live): void {
@@ -71,17 +71,17 @@ export function onRecoveryTimer(m: Machine, live: Live): void {
     if (proposal !== undefined) propose(m, live, proposal);
     return;
   }
-  lookAround(m, live);
+  checkLiveness(m, live);
   if (!isCouncilLost(m, live) || live.catchUp.target > live.chain.committed.head.index) return;
   const turn = sagesOf(m).indexOf(m.self);
   const lostMs = m.now - Math.max(live.recovery.watchedSince, live.recovery.councilHeardAt);
-  if (lostMs < m.timing.recoveryMs * (1 + turn / LOOKS)) return;
+  if (lostMs < m.timing.recoveryMs * (1 + turn / CHECKS_PER_TIMEOUT)) return;
   const council = compose(m, live);
   if (council.length >= Math.min(COUNCIL_MIN, live.roster.members.length)) propose(m, live, { council });
 }
 
 /** Members that are there answer, and show how far their logs go. */
-function lookAround(m: Machine, live: Live): void {
+function checkLiveness(m: Machine, live: Live): void {
   const { members } = live.roster;
   const asked = new Set<NodeId>(live.chain.committed.councils.flat());
   for (let count = 0; count < ASKED_MAX && members.length > 0; count += 1) {

@@ -14,14 +14,14 @@ import { councilsInForce } from "./councils.ts";
 /** silent: no majority of the council answers. failing: it answers, but the contest does not move as it should. */
 export type Trouble = "silent" | "failing";
 
-const LOOK_MAX_MS = 5000;
+const CHECK_INTERVAL_MAX_MS = 5000;
 /** Random members greeted at each look. If the log has forked, one of them will say so. */
 const SAMPLED = 4;
 /** A council that misses this many looks was out of reach, which is not its failure. */
-const MISSED_LOOKS = 3;
+const MISSED_CHECKS = 3;
 
 export function lookMs({ timing }: Machine): number {
-  return Math.min(LOOK_MAX_MS, timing.recoveryMs / 8);
+  return Math.min(CHECK_INTERVAL_MAX_MS, timing.recoveryMs / 8);
 }
 
 /** One look at the contest. Returns what this sage proposes, once a roll call has confirmed the trouble. */
@@ -32,9 +32,9 @@ export function look(
 ): Omit<RecoveryStatement, "attempt" | "base"> | undefined {
   const { recovery, ledger, chain } = live;
   // A sage that was asleep has heard nothing for its own reasons.
-  if (m.now - recovery.lookedAt > MISSED_LOOKS * lookMs(m)) recovery.watchedSince = m.now;
+  if (m.now - recovery.lookedAt > MISSED_CHECKS * lookMs(m)) recovery.watchedSince = m.now;
   recovery.lookedAt = m.now;
-  if (m.now - councilHeardAt(m, live) > MISSED_LOOKS * lookMs(m)) recovery.unreachableAt = m.now;
+  if (m.now - councilHeardAt(m, live) > MISSED_CHECKS * lookMs(m)) recovery.unreachableAt = m.now;
   if (councilByLot(ledger).join() === ledger.council.join()) recovery.lotFollowedAt = m.now;
   const leader = live.leader === null ? [] : [live.leader.leader];
   greet(m, live, new Set([...councilsInForce(live).flat(), ...leader, ...sages, ...sample(m, live, SAMPLED)]));

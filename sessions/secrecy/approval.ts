@@ -2,7 +2,7 @@
 import type { Action, BodyOf, Hash, NodeId } from "../../src/model/index.ts";
 import { isJudgeToken, judgeProofOf, judgeTokenOf } from "../../src/model/secrecy.ts";
 import { openOrder } from "../../src/ledger/administration/orders.ts";
-import { dropRequest, REQUESTS_WAITING_MAX, signOrder, submitRequest } from "../administration/requests.ts";
+import { dropRequest, REQUESTS_WAITING_MAX, signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { notify, send } from "../effects.ts";
 import { sagesOf } from "../joining/joining.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
@@ -36,7 +36,7 @@ export function onJudgeRequest(m: Machine, { name, proof }: BodyOf<"judge-reques
   if (ledger?.maps.members.get(signer)?.role === "participant") return ignore("contestant");
   // Half of the room is left for the organizer's own orders.
   if (m.requests.size >= REQUESTS_WAITING_MAX / 2) return ignore("too-many");
-  submitRequest(m, signOrder(m, { type: "judge", node: signer, trusted: true, name }));
+  submitRequest(m, signAdminCommand(m, { type: "judge", node: signer, trusted: true, name }));
   notify(m, { type: "judges-changed" });
   return ACCEPT;
 }
@@ -59,5 +59,5 @@ export function planJudge(m: Machine, action: JudgeAction): Hash | undefined {
   const planned = plannedJudges(m).get(action.node);
   if (planned !== undefined) dropRequest(m, planned.id);
   notify(m, { type: "judges-changed" });
-  return submitRequest(m, signOrder(m, action));
+  return submitRequest(m, signAdminCommand(m, action));
 }

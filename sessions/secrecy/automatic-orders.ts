@@ -4,10 +4,10 @@ import { type Action, ORDER_KIND } from "../../src/model/index.ts";
 import { OPENED_VERDICTS_MAX } from "../../src/model/messages/secrecy.ts";
 import { resultKeyOf } from "../../src/model/sealed-verdict.ts";
 import { isSecretLevel } from "../../src/model/secrecy.ts";
-import { hiddenFrom, validateOrder } from "../../src/ledger/administration/orders.ts";
+import { hiddenFrom, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
 import { problemsWithPretests } from "../../src/ledger/secrecy/final-tests.ts";
 import { testsAt } from "../../src/ledger/secrecy/tests.ts";
-import { signOrder, submitRequest } from "../administration/requests.ts";
+import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import type { Live, Machine } from "../state.ts";
 import { channelFor, testsKeyFor } from "./keyring.ts";
 
@@ -16,15 +16,15 @@ const FINAL_TESTS_DELAY_MS = 60_000;
 /** Each sage waits this many `deadMs` longer than the one before it, so that they do not all give the same order. */
 const STAGGER = 2;
 
-export function giveAutomaticOrder(m: Machine, live: Live): void {
+export function sendAutomaticCommand(m: Machine, live: Live): void {
   const rank = live.ledger.administration.seats.holders().indexOf(m.self);
   if (rank < 0 || m.secrets.rootKeys.size === 0) return;
   if ([...m.requests.values()].some(({ message }) => message.kind === ORDER_KIND)) return;
-  const action = dueActions(m, live).find((each) => validateOrder(live.ledger, each, m.now) === undefined);
+  const action = dueActions(m, live).find((each) => validateAdminCommand(live.ledger, each, m.now) === undefined);
   m.secrets.orderDueSince = action === undefined ? null : (m.secrets.orderDueSince ?? m.now);
   if (action === undefined || m.now - (m.secrets.orderDueSince ?? m.now) < rank * STAGGER * m.timing.deadMs) return;
   if (action.type === "final-tests") m.secrets.finalTestsOrderedAt.set(action.problem, m.now);
-  submitRequest(m, signOrder(m, action));
+  submitRequest(m, signAdminCommand(m, action));
 }
 
 function dueActions(m: Machine, live: Live): readonly Action[] {

@@ -7,7 +7,7 @@ import type { LedgerChange } from "../../src/ledger/state.ts";
 import { sendAll, setTimer } from "../effects.ts";
 import type { InternalEvent, Live, Machine } from "../state.ts";
 import { requestApproval } from "./approval.ts";
-import { giveAutomaticOrder } from "./automatic-orders.ts";
+import { sendAutomaticCommand } from "./automatic-orders.ts";
 import { expireJudges, feedJudges, watchJudges } from "./judge-queue.ts";
 import { lockedProblems, requestKeys } from "./key-exchange.ts";
 import { coordinatePanel, watchPanels } from "./panels.ts";
@@ -27,7 +27,7 @@ function duties(m: Machine, live: Live): readonly boolean[] {
   if (versionOf(basis.manifest) < 3) return [];
   const hasLocks = basis.manifest.problems.some(({ rootKeyHash }) => rootKeyHash !== undefined);
   const isSage = hasLocks && ledger.administration.seats.isHolder(m.self);
-  if (isSage) giveAutomaticOrder(m, live);
+  if (isSage) sendAutomaticCommand(m, live);
   expireJudges(m, live);
   const isLeading = live.leading !== null && keepsSecrets(ledger);
   return [isSage, isLeading, requestKeys(m, live), reportStatus(m, live), watchJudges(m, live), watchPanels(m, live)];

@@ -15,7 +15,7 @@ export function mayRead(m: Machine, notice: Notice): boolean {
 }
 
 /** Notices that reveal the verdict of their `submission`. */
-const TELLING: ReadonlySet<Notice["type"]> = new Set([
+const REVEALS_VERDICT: ReadonlySet<Notice["type"]> = new Set([
   "verdict-settled",
   "evaluation-finished",
   "result-received",
@@ -25,7 +25,7 @@ const TELLING: ReadonlySet<Notice["type"]> = new Set([
 ]);
 
 function verdictIn(notice: Notice): Hash | undefined {
-  if (!TELLING.has(notice.type) || !("submission" in notice)) return undefined;
+  if (!REVEALS_VERDICT.has(notice.type) || !("submission" in notice)) return undefined;
   // The reason why this node could not judge is not a verdict, and its owner needs to know it.
   return notice.type === "evaluation-finished" && notice.verdict === "abstained" ? undefined : notice.submission;
 }

@@ -30,9 +30,9 @@ export interface ModelSubmission {
   readonly attempts: { readonly session: number; readonly cluster: number }[][];
   settled: "no" | "verdict" | "dead-letter";
   /** In force. */
-  verdict: Said | undefined;
+  verdict: Statement | undefined;
   /** The cluster's, whatever a jury said later. */
-  first: Said | undefined;
+  first: Statement | undefined;
   /** What a dispute panel found. */
   heard?: EntryOf<"verdict">["certificate"]["statement"];
   /** Whose signatures are on the first verdict. */
@@ -43,7 +43,7 @@ export interface ModelSubmission {
   perjurers: readonly NodeId[];
 }
 
-type Said = EntryOf<"verdict">["certificate"]["statement"];
+type Statement = EntryOf<"verdict">["certificate"]["statement"];
 
 export type ModelChange =
   | { readonly type: "received"; readonly submission: ModelSubmission }

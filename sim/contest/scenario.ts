@@ -40,7 +40,7 @@ export interface PlannedGuest {
   readonly submissions: readonly { readonly atMs: number; readonly verdict: Verdict; readonly costMs: number }[];
 }
 
-export interface PlannedOrder {
+export interface PlannedAdminCommand {
   readonly atMs: number;
   readonly order:
     | { readonly type: "freeze" }
@@ -74,7 +74,7 @@ export interface Scenario {
   /** Whether every problem has final tests. */
   readonly finalTests?: boolean;
   /** Given by the first sage, in this order. */
-  readonly orders?: readonly PlannedOrder[];
+  readonly orders?: readonly PlannedAdminCommand[];
   /** Whether contestants keep asking for keys that they are not entitled to. */
   readonly prying?: boolean;
   /**

@@ -52,7 +52,7 @@ export class FaultInjector {
   /** A message leaves its node. */
   sent(host: Host, message: SignedMessage): void {
     if (this.#over || this.#listening.length === 0 || message.signer !== host.id) return;
-    for (const listening of this.#listening.filter(({ fault: { word } }) => isSaid(word, message))) {
+    for (const listening of this.#listening.filter(({ fault: { word } }) => matchesMessage(word, message))) {
       const { fault } = listening;
       listening.left -= 1;
       if (listening.left >= 0) continue;
@@ -203,7 +203,7 @@ export class FaultInjector {
 }
 
 /** Elections of both scopes speak the same words. */
-function isSaid({ kind, central }: Word, { kind: said, body }: SignedMessage): boolean {
+function matchesMessage({ kind, central }: Word, { kind: said, body }: SignedMessage): boolean {
   if (said !== kind) return false;
   if (kind !== "vote-request" && kind !== "vote" && kind !== "leader") return central;
   const shape = kind === "vote" ? vote : kind === "leader" ? leaderCertificate : voteRequest;

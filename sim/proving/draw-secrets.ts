@@ -1,5 +1,11 @@
 /** Some seeds become contests at a secret level, with the same faults and liars as any other. */
-import { hasLots, nodesFrom, type PlannedOrder, type PlannedSubmission, type Scenario } from "../contest/scenario.ts";
+import {
+  hasLots,
+  nodesFrom,
+  type PlannedAdminCommand,
+  type PlannedSubmission,
+  type Scenario,
+} from "../contest/scenario.ts";
 import { Randomness } from "../engine/random.ts";
 
 const SECRET_SHARE = 0.2;
@@ -12,7 +18,7 @@ export function withDrawnSecrets(scenario: Scenario): Scenario {
 export function withSecrets(scenario: Scenario): Scenario {
   const random = new Randomness(scenario.seed).stream(-1, "draw/secrets");
   const { sages, participants, jurors, safetyMs, evaluatorRoles } = scenario;
-  const orders: PlannedOrder[] = [];
+  const orders: PlannedAdminCommand[] = [];
   const [from = 0, until = 0] = [random.integer(safetyMs), random.integer(safetyMs)].sort((a, b) => a - b);
   if (random.chance(0.6))
     orders.push({ atMs: from, order: { type: "freeze" } }, { atMs: until, order: { type: "unfreeze" } });

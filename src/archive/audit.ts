@@ -78,12 +78,12 @@ export interface AuditedArchive {
   /** Observations that do not make the archive invalid. */
   readonly remarks: readonly string[];
   /** The submissions chosen for re-execution. */
-  readonly kept: readonly KeptSubmission[];
+  readonly kept: readonly StoredSubmission[];
   readonly materials: readonly StoredMaterial[];
   readonly ledger: LogAudit["ledger"];
 }
 
-export interface KeptSubmission {
+export interface StoredSubmission {
   readonly submission: AuditedSubmission;
   /** The submitted names and the paths on disk, the main file first. */
   readonly files: readonly { readonly name: string; readonly file: string }[];
@@ -168,7 +168,7 @@ class ArchiveAudit {
   #bundles: BundleAudit | undefined;
   readonly #materials: MaterialAudit;
   #secrets: ContestSecrets | undefined;
-  readonly #kept: KeptSubmission[] = [];
+  readonly #kept: StoredSubmission[] = [];
   readonly #remarks: string[] = [];
 
   constructor(options: AuditOptions) {

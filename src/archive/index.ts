@@ -15,7 +15,7 @@ export {
   auditDirectory,
   type AuditOptions,
   type AuditResult,
-  type KeptSubmission,
+  type StoredSubmission,
 } from "./audit.ts";
 export { problemDirectory } from "./bundle-audit.ts";
 export {
@@ -34,3 +34,4 @@ export { MATERIAL_FILE_BYTES_MAX, setMaterials, type StoredMaterial } from "./ma
 export { pastIn, type PastContest } from "./past.ts";
 export { type Comparison, reexecute, type Reexecuted, type ReexecutionOutcome } from "./reexecution.ts";
 export type { SourceOpener } from "./secrets.ts";
+export * from "../compat/archive.ts";

@@ -7,7 +7,7 @@ import path from "node:path";
 import type { JudgeTask, Sandbox } from "../../sandbox/index.ts";
 import type { JudgeResult, Problem, Statement } from "../model/index.ts";
 import { PROBLEM_FILE } from "../node/packing/index.ts";
-import type { KeptSubmission } from "./audit.ts";
+import type { StoredSubmission } from "./audit.ts";
 import { keyedDigest } from "../model/sealed-verdict.ts";
 
 export type Comparison = "bits" | "verdicts";
@@ -19,7 +19,7 @@ export type Comparison = "bits" | "verdicts";
 export type ReexecutionOutcome = "equal" | "near-limit" | "different" | "not-judged";
 
 export interface Reexecuted {
-  readonly kept: KeptSubmission;
+  readonly kept: StoredSubmission;
   /** `verdict score digest` as certified and as found now, without the digest if verdicts are compared. */
   readonly certified: string;
   readonly found: string;
@@ -34,7 +34,7 @@ const NEAR = { time: 2, memory: 1.25 };
 /** @throws SandboxError, or the signal's reason. */
 export async function* reexecute(
   sandbox: Sandbox,
-  kept: readonly KeptSubmission[],
+  kept: readonly StoredSubmission[],
   signal?: AbortSignal,
   comparison: Comparison = "bits",
 ): AsyncGenerator<Reexecuted> {
@@ -57,7 +57,7 @@ export async function* reexecute(
   }
 }
 
-async function taskOf({ submission, files, directory }: KeptSubmission): Promise<JudgeTask> {
+async function taskOf({ submission, files, directory }: StoredSubmission): Promise<JudgeTask> {
   const text = await readFile(path.join(directory, ...PROBLEM_FILE.split("/")), "utf8");
   const sources = await Promise.all(
     files.map(async ({ name, file }) => ({ name, bytes: new Uint8Array(await readFile(file)) })),

@@ -11,3 +11,4 @@ export type {
   AdministrationReply as LifeReply,
   AdministrationView as LifeView,
 } from "../../sessions/administration/commands.ts";
+export type { AdminCommandView as OrderView } from "../../sessions/organizing-view.ts";

@@ -28,7 +28,7 @@ import { judgesOf, participantIn } from "./clusters/history.ts";
 import { majorityOf } from "./certificates/quorum.ts";
 import { applyAdmission } from "./administration/late-admission.ts";
 import { applyAuthority } from "./administration/authority.ts";
-import { applyOrder, hiddenFrom } from "./administration/orders.ts";
+import { applyAdminCommand, hiddenFrom } from "./administration/orders.ts";
 import { applyQuestion } from "./administration/questions.ts";
 import { recordRejudged } from "./administration/rejudging.ts";
 import { applyAttested } from "./attestation.ts";
@@ -137,7 +137,7 @@ function applyPlainEntry(
     case "evidence":
       return applyEvidence(ledger, entry, block, verifier);
     case "order":
-      return applyOrder(ledger, entry, block, verifier);
+      return applyAdminCommand(ledger, entry, block, verifier);
     case "question":
       return applyQuestion(ledger, entry, block, verifier);
     case "authority":

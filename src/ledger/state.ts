@@ -27,8 +27,8 @@ import {
 import { expectedCost, newScheduler, type Scheduler } from "./scheduling/scheduler.ts";
 import { type MapHistory, newMapHistory } from "./clusters/history.ts";
 import {
-  type LoggedOrder,
-  type OrderError,
+  type LoggedAdminCommand,
+  type AdminCommandError,
   type ContestAdministration,
   type LoggedQuestion,
   newAdministration,
@@ -141,7 +141,7 @@ export type LedgerChange =
       readonly verdict: LedgerVerdict | null;
     }
   /** `fault`: it is void. */
-  | { readonly type: "ordered"; readonly order: LoggedOrder; readonly fault: OrderError | null }
+  | { readonly type: "ordered"; readonly order: LoggedAdminCommand; readonly fault: AdminCommandError | null }
   | { readonly type: "asked"; readonly question: LoggedQuestion }
   /** An open question can be read by the present holders of seats. */
   | { readonly type: "resealed"; readonly request: Hash }

@@ -20,7 +20,7 @@ export async function readLibraries(root: string, setting: YamlValue): Promise<r
   return await readLibraryFolder({ folder, name, root }, (reason) => setting.fail(reason));
 }
 
-interface LibraryPlace {
+interface LibraryLocation {
   readonly folder: string;
   /** The folder as the user wrote it. */
   readonly name: string;
@@ -29,7 +29,7 @@ interface LibraryPlace {
 }
 
 export async function readLibraryFolder(
-  { folder, name, root }: LibraryPlace,
+  { folder, name, root }: LibraryLocation,
   fail: (reason: string) => never,
 ): Promise<readonly LibraryFile[]> {
   try {

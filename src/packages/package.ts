@@ -62,7 +62,7 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
   if (statements.length === 0)
     warn({ file: statementFolders[0] ?? "", message: "the package has no problem statement" });
   const data = await readTestData(tree, yaml, warn);
-  await tellLineEnds(tree, warn);
+  await warnOfLineEnds(tree, warn);
   const stated = yaml.read.timeMs ?? (await readTimeLimitFile(tree, ini, warn));
   const { resolutionMs } = yaml.read.multipliers;
   if (yaml.format === "2025-09" && yaml.read.timeMs !== undefined && yaml.read.timeMs % resolutionMs !== 0)
@@ -116,7 +116,7 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
 }
 
 /** Git on Windows makes them of all tests at once, so the first sample tells. */
-async function tellLineEnds(tree: PackageTree, warn: (warning: Warning) => void): Promise<void> {
+async function warnOfLineEnds(tree: PackageTree, warn: (warning: Warning) => void): Promise<void> {
   const sample = tree.list("data/sample").find(({ name }) => name.endsWith(".in"));
   if (sample !== undefined && (await tree.readHead(sample.path, SAMPLE_HEAD_BYTES)).includes("\r\n"))
     warn({

@@ -5,7 +5,7 @@ import path from "node:path";
 import { after, before, describe, test } from "node:test";
 import { FakeSandbox } from "../../sandbox/index.ts";
 import { NodeService } from "../../src/api/service/index.ts";
-import type { NewsOf, PageEvent, Standings } from "../../src/api/operations/index.ts";
+import type { ProgressOf, PageEvent, Standings } from "../../src/api/operations/index.ts";
 import { boardOf, newStandings, record, unpacked } from "../../src/contest/index.ts";
 import type { Hash } from "../../src/model/index.ts";
 import { eventually } from "../support/eventually.ts";
@@ -199,7 +199,7 @@ describe("service", () => {
   });
 
   test("try: samples with output and the right answer, custom input, a program that does not compile", async () => {
-    const news: NewsOf<"try">[] = [];
+    const news: ProgressOf<"try">[] = [];
     const files = [{ filename: "a.py", source: base64(WRONG) }];
     const request = { problem: "A", language: "python3", files, input: null } as const;
     const tried = await ann.service.ask("try", request, { onNews: (each) => news.push(each) });

@@ -4,7 +4,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { FakeSandbox } from "../../sandbox/fake/index.ts";
-import { type KeptSubmission, reexecute } from "../../src/archive/index.ts";
+import { type StoredSubmission, reexecute } from "../../src/archive/index.ts";
 import { PROBLEM_FILE } from "../../src/node/packing/index.ts";
 import { readPackage } from "../../src/packages/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -39,7 +39,7 @@ for (const { certified, script, outcome } of CASES) {
     const file = path.join(directory, "a.py");
     await writeFile(file, script.map((line) => `# @FAKE@ ${line}\n`).join(""));
     const statement = { verdict: certified, scoreMicros: certified === "AC" ? 1_000_000 : 0, digest: "other" };
-    const submission = { language: "python3", statement } as unknown as KeptSubmission["submission"];
+    const submission = { language: "python3", statement } as unknown as StoredSubmission["submission"];
     const kept = [{ submission, directory, files: [{ name: "a.py", file }] }];
     const { value: byVerdict } = await reexecute(new FakeSandbox(), kept, undefined, "verdicts").next();
     assert.equal(byVerdict?.outcome, outcome);

@@ -1,9 +1,9 @@
 /** Which nodes tell their contest on the local network. Without addresses to listen on, so that no socket is opened. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { looksNearby, startTelling } from "../../bin/support/nearby.ts";
+import { discoversNearby, startMdnsResponder } from "../../bin/support/nearby.ts";
 
-type Told = Parameters<typeof startTelling>;
+type Told = Parameters<typeof startMdnsResponder>;
 const SETTINGS: readonly (readonly [
   nearby: "auto" | "on" | "off",
   isTerminal: boolean,
@@ -20,13 +20,13 @@ for (const [nearby, isTerminal, isSage, tells] of SETTINGS) {
   const who = `${isSage ? "a sage" : "a participant"} ${isTerminal ? "in a terminal" : "that a script starts"}`;
   test(`nearby: ${nearby}: ${who} ${tells ? "tells" : "tells nothing"}`, async () => {
     const node = (isSage ? { organized: { listen: [], token: null } } : {}) as unknown as Told[0];
-    const telling = await startTelling(node, { nearby } as Told[1], {} as Told[2], isTerminal);
+    const telling = await startMdnsResponder(node, { nearby } as Told[1], {} as Told[2], isTerminal);
     telling?.close();
     assert.equal(telling !== undefined, tells);
   });
 }
 
 test("nearby: off: the first page does not ask either", () => {
-  assert.equal(looksNearby("off").look, undefined);
-  assert.notEqual(looksNearby("auto").look, undefined);
+  assert.equal(discoversNearby("off").look, undefined);
+  assert.notEqual(discoversNearby("auto").look, undefined);
 });

@@ -15,7 +15,7 @@ const ROOT = path.resolve(import.meta.dirname, "../..");
 const STEP_MS_MAX = 12 * 60 * 1000;
 const NPM_FLAGS = ["--no-audit", "--no-fund", "--loglevel=error"];
 
-interface Place {
+interface Installation {
   readonly directory: string;
   /** Points to this test's own npm, folders and caches instead of the checkout's. */
   readonly environment: NodeJS.ProcessEnv;
@@ -49,7 +49,7 @@ function plainEnvironment(): NodeJS.ProcessEnv {
 }
 
 /** An empty place with a Node of that major version and an npm that supports it. */
-function placeWithNode(directory: string, major: string): Place {
+function placeWithNode(directory: string, major: string): Installation {
   const environment = plainEnvironment();
   const node = path.join(directory, "node");
   mkdirSync(node);

@@ -65,6 +65,6 @@ test("liveness: a member that the central leader does not hear: dead, unless its
   live.reportedDead.set(member, m.now);
   assert.ok(deadNodes(m, live).has(member));
   live.reportedDead.delete(member);
-  live.clusterTold.set(leader, (m.now - m.timing.deadMs - 1) as Instant);
+  live.clusterNotified.set(leader, (m.now - m.timing.deadMs - 1) as Instant);
   assert.ok(deadNodes(m, live).has(member), "its leader has fallen silent too");
 });

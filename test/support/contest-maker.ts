@@ -84,7 +84,7 @@ export interface MakeOptions {
   readonly verdict?: (index: number) => Verdict;
 }
 
-export class ContestMaker {
+export class ContestSetup {
   readonly writes: StoreWrite[] = [];
   readonly contest: Hash;
   readonly audit: LogAudit;

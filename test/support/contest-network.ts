@@ -85,8 +85,8 @@ export class ContestNetwork {
 
   async said(name: string, type: string): Promise<Line> {
     let found: Line | undefined;
-    const isSaid = (): boolean => (found = this.lines(name).find((line) => line.type === type)) !== undefined;
-    await eventually(`${name} says ${type}`, isSaid, LONG_MS);
+    const matchesMessage = (): boolean => (found = this.lines(name).find((line) => line.type === type)) !== undefined;
+    await eventually(`${name} says ${type}`, matchesMessage, LONG_MS);
     return found as Line;
   }
 

@@ -5,14 +5,14 @@
 import { createSocket } from "node:dgram";
 import { setTimeout as delay } from "node:timers/promises";
 import { MDNS_PORT } from "../../src/node/nearby/records.ts";
-import { Telling } from "../../src/node/nearby/telling.ts";
+import { MdnsResponder } from "../../src/node/nearby/responder.ts";
 
 const EVERY_MS = 20;
 
 const other = createSocket("udp4");
 await new Promise<void>((resolve) => other.bind({ port: MDNS_PORT, address: "0.0.0.0", exclusive: true }, resolve));
 const faults: string[] = [];
-const telling = new Telling({
+const telling = new MdnsResponder({
   listen: ["/ip4/0.0.0.0/tcp/4000"],
   contest: () => undefined,
   onFault: ({ message }) => faults.push(message),

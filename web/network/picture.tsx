@@ -48,7 +48,7 @@ export function Picture({ label, leader, groups, moves = [], signers }: PictureP
             </text>
           </Machine>
           {moves.map((move) => (
-            <Parcel key={move.id} move={move} leader={places.leader} groups={places.groups} />
+            <Packet key={move.id} move={move} leader={places.leader} groups={places.groups} />
           ))}
         </svg>
       )}
@@ -148,14 +148,14 @@ function shortened(name: string, room: number): string {
   return name.length > most ? `${name.slice(0, most - 1).toWellFormed()}…` : name;
 }
 
-interface ParcelProps {
+interface PacketProps {
   readonly move: Move;
   readonly leader: Point;
   readonly groups: readonly PositionedGroup[];
 }
 
 /** Animates a submission or a verdict once. */
-function Parcel({ move, leader, groups }: ParcelProps) {
+function Packet({ move, leader, groups }: PacketProps) {
   const element = useRef<SVGCircleElement>(null);
   const group = groups.find(({ index }) => index === move.group);
   const home = placeOf(move.submitter, groups);

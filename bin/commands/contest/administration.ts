@@ -6,7 +6,7 @@ import type { AdministrationView, PeerView } from "../../../sessions/index.ts";
 import { ask, withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { signedDuration } from "../../support/durations.ts";
-import { byPrefix, giveOrder } from "../../support/orders.ts";
+import { byPrefix, sendAdminCommand } from "../../support/admin-commands.ts";
 import { counted, print, printable, printJson, shortId, styled, table } from "../../support/output.ts";
 
 export function registerAdministration(contest: Command): void {
@@ -27,13 +27,13 @@ export function registerAdministration(contest: Command): void {
         const { endsAt } = (await ask(options, { type: "life" })).life;
         return endsAt === null ? "the contest's length has changed" : `the contest now ends at ${clock(endsAt)}`;
       };
-      await giveOrder(options, { type: "extend", byMs: signedDuration(text) }, done);
+      await sendAdminCommand(options, { type: "extend", byMs: signedDuration(text) }, done);
     });
   withSharedOptions(contest.command("pause"))
     .description("stop the contest's clock: no submissions until you resume; the end moves by the length of the pause")
     .option("--reason <text>", "shown to all participants", "")
     .action(async (options: SharedOptions & { readonly reason: string }) => {
-      await giveOrder(options, { type: "pause", reason: options.reason }, "the contest is paused");
+      await sendAdminCommand(options, { type: "pause", reason: options.reason }, "the contest is paused");
     });
   simple(contest, "resume", "resume a paused contest", "the contest is resumed");
   simple(contest, "freeze", "freeze the public scoreboard now", "the scoreboard is frozen");
@@ -52,7 +52,7 @@ export function registerAdministration(contest: Command): void {
       const { node, displayName } = await participant(options, named);
       const out = options.undo !== true;
       const done = `${printable(displayName)} is ${out ? "disqualified" : "ranked again"}`;
-      await giveOrder(options, { type: "disqualify", node, out, reason: options.reason }, done);
+      await sendAdminCommand(options, { type: "disqualify", node, out, reason: options.reason }, done);
     });
   withSharedOptions(contest.command("accept-time"))
     .description("count a delayed submission at the time that its submitter claims; without an id, list them")
@@ -63,13 +63,13 @@ export function registerAdministration(contest: Command): void {
       if (named === undefined) return listDelayed(delayed, options);
       const { submission, claimedAt } = byPrefix(delayed, (each) => each.submission, named, "delayed submission");
       const done = `submission ${submission.slice(0, 8)} now counts at ${new Date(claimedAt).toISOString()}`;
-      await giveOrder(options, { type: "accept-time", submission, at: claimedAt, reason: options.reason }, done);
+      await sendAdminCommand(options, { type: "accept-time", submission, at: claimedAt, reason: options.reason }, done);
     });
   withSharedOptions(contest.command("finalize"))
     .description("declare the results final and sign the scoreboard; everything must be judged and answered")
     .option("--withhold-keys", "keep hidden tests and sources secret, for instance to reuse the problems")
     .action(async (options: SharedOptions & { readonly withholdKeys?: true }) => {
-      await giveOrder(
+      await sendAdminCommand(
         options,
         { type: "finalize", withholdKeys: options.withholdKeys === true },
         "the results are final; dikast export --archive FILE keeps them",
@@ -85,7 +85,7 @@ function simple(contest: Command, type: "resume" | "freeze" | "unfreeze", what: 
   withSharedOptions(contest.command(type))
     .description(what)
     .action(async (options: SharedOptions) => {
-      await giveOrder(options, { type }, done);
+      await sendAdminCommand(options, { type }, done);
     });
 }
 

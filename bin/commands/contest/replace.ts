@@ -2,7 +2,7 @@
 import path from "node:path";
 import type { Command } from "commander";
 import { dataDirectory, type SharedOptions, withSharedOptions } from "../../support/options.ts";
-import { giveOrder } from "../../support/orders.ts";
+import { sendAdminCommand } from "../../support/admin-commands.ts";
 import { CommandError, EXIT_USAGE } from "../../support/output.ts";
 
 export function registerReplace(contest: Command): void {
@@ -39,7 +39,7 @@ Example:
         throw new CommandError(error.code, error.message, MISTAKES.has(error.code) ? EXIT_USAGE : undefined);
       });
       const done = `${label} is judged with the new data from now on; dikast rejudge --problem ${label}`;
-      await giveOrder(options, wish, done);
+      await sendAdminCommand(options, wish, done);
     });
 }
 

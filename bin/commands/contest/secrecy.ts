@@ -6,7 +6,7 @@ import { testsOf } from "../../../src/model/problem.ts";
 import type { Contest, ContestProblem } from "../../../src/packages/index.ts";
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
-import { giveOrder } from "../../support/orders.ts";
+import { sendAdminCommand } from "../../support/admin-commands.ts";
 import { CommandError, EXIT_USAGE, print, printJson } from "../../support/output.ts";
 import { CONTEST_SETTINGS } from "../../../src/contest/settings/index.ts";
 
@@ -64,7 +64,11 @@ Example:
       if ((out === undefined) === (publish === undefined))
         throw new CommandError("DIKAST_USAGE", "give either --out FILE or --publish", EXIT_USAGE);
       if (out === undefined) {
-        await giveOrder(options, { type: "publish-keys" }, "the keys are published; anyone can audit and upsolve");
+        await sendAdminCommand(
+          options,
+          { type: "publish-keys" },
+          "the keys are published; anyone can audit and upsolve",
+        );
         return;
       }
       const reply = await withApi(options, async (api) => await api.request({ type: "root-keys" }));

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import type { Sandbox, TestReport } from "../../../sandbox/index.ts";
 import { readPackage } from "../../../src/packages/index.ts";
-import type { Program } from "./trial.ts";
+import type { Program } from "./test-run.ts";
 
 /**
  * In a file formatted like an `.interaction` sample, a `<` line is sent and a `>` line waits for a line from the

@@ -5,7 +5,7 @@ import type { Sandbox } from "../../../sandbox/index.ts";
 import { EXIT_NOT_ACCEPTED, print, printable, verdictText } from "../../support/output.ts";
 import { ScriptedInteractor, type Interaction } from "./interactor.ts";
 import { readInput } from "./sandbox-choice.ts";
-import type { Program } from "./trial.ts";
+import type { Program } from "./test-run.ts";
 import { printTurns, INTERACTION_LEGEND } from "./tried.ts";
 
 const TALK_BYTES_MAX = 1024 * 1024;

@@ -1,15 +1,15 @@
 /** Prints the result of a test run, as text or as JSON Lines. */
 import process from "node:process";
 import { formatBytes, formatMs } from "../../../src/model/format.ts";
-import type { TriedRun } from "../../../src/api/operations/index.ts";
+import type { TestRun } from "../../../src/api/operations/index.ts";
 import { type Column, formatHeader, formatRow } from "../../support/figures.ts";
 import { print, printable, printJson, styled } from "../../support/output.ts";
-import type { Tried } from "./trial.ts";
+import type { TestRunResult } from "./test-run.ts";
 
 const LINES_SHOWN_MAX = 20;
 const TURNS_SHOWN_MAX = 40;
 
-export function printTriedJson({ verdict, compileLog, runs, costPerVirtualMs }: Tried): void {
+export function printTestRunJson({ verdict, compileLog, runs, costPerVirtualMs }: TestRunResult): void {
   for (const { sample, verdict: found, virtualMs, memoryBytes } of runs) {
     const cost = Math.round(virtualMs * costPerVirtualMs);
     printJson({ type: "test", id: idOf(sample), verdict: found, cost, virtualMs, memoryBytes });
@@ -18,7 +18,7 @@ export function printTriedJson({ verdict, compileLog, runs, costPerVirtualMs }: 
   printJson({ type: "summary", verdict, tests: runs.length, right, compileLog });
 }
 
-export function printTried({ verdict, compileLog, runs }: Tried): void {
+export function printTestRun({ verdict, compileLog, runs }: TestRunResult): void {
   if (compileLog !== "") process.stderr.write(`${printable(compileLog).trimEnd()}\n`);
   if (runs.length === 0) return print(verdict);
   const columns: readonly Column[] = [
@@ -34,7 +34,7 @@ export function printTried({ verdict, compileLog, runs }: Tried): void {
   if (failed !== undefined) printFailed(failed);
 }
 
-function printFailed({ sample, output, errors, expected, turns, remark }: TriedRun): void {
+function printFailed({ sample, output, errors, expected, turns, remark }: TestRun): void {
   const id = idOf(sample);
   if (turns !== null) {
     print(`\n${id}: interaction (${INTERACTION_LEGEND})`);

@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import process from "node:process";
 import { createInterface } from "node:readline";
-import type { RehearsalHooks, RehearsalNews } from "../../../src/contest-making/index.ts";
+import type { RehearsalHooks, RehearsalEvent } from "../../../src/setup/index.ts";
 import { entry } from "../../demo/child.ts";
 
 const COMPLAINT_CHARACTERS_MAX = 2_000;
@@ -43,7 +43,7 @@ export async function rehearse(
   createInterface({ input: child.stdout }).on("line", (text) => {
     const line = text.startsWith("{") ? (JSON.parse(text) as Line) : {};
     if (line["type"] === "summary") summary = line;
-    const news = newsOf(line);
+    const news = eventOf(line);
     if (news !== undefined) onNews(news);
   });
   try {
@@ -58,11 +58,11 @@ export async function rehearse(
   }
 }
 
-function said(text: string): RehearsalNews {
+function said(text: string): RehearsalEvent {
   return { type: "said", text };
 }
 
-function newsOf(line: Line): RehearsalNews | undefined {
+function eventOf(line: Line): RehearsalEvent | undefined {
   switch (line["type"]) {
     case "contest":
       return said("starting the participants' nodes");

@@ -8,7 +8,7 @@ const LAYOUT_BYTES = 16;
  * The most that one check adds. If the watcher is much later than this, the whole machine was suspended, and that time
  * does not count.
  */
-export const LOOK_MS_MAX = 1_000;
+export const POLL_INTERVAL_MS_MAX = 1_000;
 
 export class RunWatch {
   readonly shared: SharedArrayBuffer;
@@ -42,7 +42,7 @@ export class RunWatch {
   look(nowMs: number): { readonly forMs: number; readonly costMax: number } | undefined {
     const begun = Atomics.load(this.#begun, BEGUN);
     const costMax = this.#costMax[0] ?? 0;
-    this.#forMs = begun === this.#seen ? this.#forMs + Math.min(nowMs - this.#lastMs, LOOK_MS_MAX) : 0;
+    this.#forMs = begun === this.#seen ? this.#forMs + Math.min(nowMs - this.#lastMs, POLL_INTERVAL_MS_MAX) : 0;
     this.#seen = begun;
     this.#lastMs = nowMs;
     return costMax === 0 ? undefined : { forMs: this.#forMs, costMax };

@@ -41,7 +41,7 @@ const COUNT_BYTES = 4;
 /** Less is not worth writing megabytes. */
 const GROWTH_MIN = 1.03;
 /** The last one comes 256 times later than the first. */
-const LOOKS_MAX = 9;
+const POLLS_MAX = 9;
 
 /**
  * A module that starts with what V8 learnt about it in processes before, and leaves to later ones what it learns here.
@@ -87,7 +87,7 @@ export class LearningModule {
     this.#uses += 1;
     const { keptAfter, lookAgainMs } = this.#learning;
     if (keptAfter.has(this.#uses) && hasOptimizedCode(instance)) this.#save(0);
-    if (lookAgainMs === undefined || this.#keptBytes === 0 || this.#isLookDue || this.#looks === LOOKS_MAX) return;
+    if (lookAgainMs === undefined || this.#keptBytes === 0 || this.#isLookDue || this.#looks === POLLS_MAX) return;
     this.#isLookDue = true;
     setTimeout(() => this.#lookAgain(), lookAgainMs * 2 ** this.#looks).unref();
   }

@@ -13,7 +13,7 @@ import { pointsOf } from "../handlers/node-info.ts";
 import { rulesOf } from "../handlers/rules.ts";
 import { sourceReply } from "../handlers/source.ts";
 import { testDetailOf, testsHidden } from "../handlers/upsolving.ts";
-import type { NewsOf, OperationName, ReplyOf } from "../operations/index.ts";
+import type { ProgressOf, OperationName, ReplyOf } from "../operations/index.ts";
 import { DONE } from "../operations/operation.ts";
 import { name, nothing, problem, text } from "../operations/schemas.ts";
 import { OPERATIONS } from "../operations/table.ts";
@@ -52,7 +52,7 @@ type Handlers = {
   readonly [Name in OperationName]?: ArchiveOperation<
     (typeof OPERATIONS)[Name]["request"],
     ReplyOf<Name>,
-    NewsOf<Name>
+    ProgressOf<Name>
   >["run"];
 };
 

@@ -1,6 +1,6 @@
 /** Talks to a running node over its socket. */
 import { connect, type Socket } from "node:net";
-import type { NewsOf, OperationName, ReplyOf, RequestOf } from "../operations/index.ts";
+import type { ProgressOf, OperationName, ReplyOf, RequestOf } from "../operations/index.ts";
 import { ApiError } from "./errors.ts";
 import { socketPathOf } from "./socket-path.ts";
 import {
@@ -64,11 +64,11 @@ export class ApiClient {
   async call<Name extends OperationName>(
     operation: Name,
     request: RequestOf<Name>,
-    { signal, onNews }: OperationHooks<NewsOf<Name>> = {},
+    { signal, onNews }: OperationHooks<ProgressOf<Name>> = {},
   ): Promise<ReplyOf<Name>> {
     for await (const { body, final } of this.#answers({ type: "call", operation, request }, signal)) {
       if (final) return body as ReplyOf<Name>;
-      onNews?.(body as NewsOf<Name>);
+      onNews?.(body as ProgressOf<Name>);
     }
     throw new ApiError("DIKAST_API_CLOSED", "the node stopped before it answered");
   }

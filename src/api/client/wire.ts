@@ -5,7 +5,7 @@
 import type { SageNotice } from "../../../sage/index.ts";
 import type { Notice } from "../../../sessions/index.ts";
 import type { NodeNotice } from "../../node/runtime/index.ts";
-import type { NewsOf, OperationName, PageEvent, ReplyOf, RequestOf } from "../operations/index.ts";
+import type { ProgressOf, OperationName, PageEvent, ReplyOf, RequestOf } from "../operations/index.ts";
 import type { Failed } from "./errors.ts";
 
 /** Commands that concern the connection or the process. Every other command is an operation. */
@@ -52,7 +52,7 @@ type Infallible =
 export type AnswerTo<Command extends ApiCommand, Name = Command["type"]> = Name extends keyof SocketCommands
   ? SocketCommands[Name]
   : Name extends CommandName
-    ? ReplyOf<OperationOf<Name>> | NewsOf<OperationOf<Name>> | (Name extends Infallible ? never : Failed)
+    ? ReplyOf<OperationOf<Name>> | ProgressOf<OperationOf<Name>> | (Name extends Infallible ? never : Failed)
     : unknown;
 
 export type ApiRequest =

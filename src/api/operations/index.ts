@@ -2,12 +2,12 @@
 import type { Notice, Status, SubmissionView } from "../../../sessions/index.ts";
 import type { JudgedSubmission } from "../../contest/index.ts";
 import type { Instant, NodeId } from "../../model/index.ts";
-import type { MakingOperations } from "./making.ts";
+import type { SetupOperations } from "./setup.ts";
 import type { TypesOf } from "./operation.ts";
 import type { OPERATIONS, OperationName } from "./table.ts";
 
 export type * from "../views/index.ts";
-export type * from "./making.ts";
+export type * from "./setup.ts";
 export type * from "./page-servers.ts";
 export type { OperationName };
 
@@ -15,7 +15,7 @@ export type Operations = TypesOf<typeof OPERATIONS>;
 export type RequestOf<Name extends OperationName> = Operations[Name]["request"];
 export type ReplyOf<Name extends OperationName> = Operations[Name]["reply"];
 /** The progress updates that precede the reply; `never` if there are none. */
-export type NewsOf<Name extends OperationName> = Operations[Name]["news"];
+export type ProgressOf<Name extends OperationName> = Operations[Name]["news"];
 
 /** What open pages receive from the event stream. */
 export type PageEvent =
@@ -25,7 +25,7 @@ export type PageEvent =
       /**
        * - `contest`: all {@link Operations} are available.
        * - `starting`: none is available yet. `starting` events report progress, then `hello` comes again.
-       * - `first-page`: the node has no contest, and offers `FirstPageOperations` and {@link MakingOperations}.
+       * - `first-page`: the node has no contest, and offers `FirstPageOperations` and {@link SetupOperations}.
        * - `helper`: the page was opened with a helper's link.
        */
       readonly state: "contest" | "starting" | "first-page" | "helper";
@@ -53,4 +53,4 @@ export type PageEvent =
       readonly submissions: readonly JudgedSubmission[];
     }
   /** The replies of these operations are stale. */
-  | { readonly type: "changed"; readonly what: readonly (OperationName | keyof MakingOperations)[] };
+  | { readonly type: "changed"; readonly what: readonly (OperationName | keyof SetupOperations)[] };

@@ -4,7 +4,7 @@
  * them.
  */
 import { CONTEST_OPERATIONS } from "./contest.ts";
-import { HALL_OPERATIONS } from "./hall.ts";
+import { VENUE_OPERATIONS } from "./venue.ts";
 import { JURY_OPERATIONS } from "./jury.ts";
 import { NODE_OPERATIONS } from "./node.ts";
 import type { AnyOperation, Role, Trigger } from "./operation.ts";
@@ -20,7 +20,7 @@ export const OPERATIONS = {
   ...SUBMISSION_OPERATIONS,
   ...PRACTICE_OPERATIONS,
   ...ORGANIZER_OPERATIONS,
-  ...HALL_OPERATIONS,
+  ...VENUE_OPERATIONS,
   ...SECRECY_OPERATIONS,
 };
 

@@ -4,7 +4,7 @@ import type { NodeId } from "../../model/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
-import type { NewsOf, OperationName, PageEvent, ReplyOf, RequestOf } from "../operations/index.ts";
+import type { ProgressOf, OperationName, PageEvent, ReplyOf, RequestOf } from "../operations/index.ts";
 import type { Context, Role } from "../operations/operation.ts";
 import { parseRequest } from "../operations/schemas.ts";
 import { allows, operationNamed } from "../operations/table.ts";
@@ -34,7 +34,7 @@ export class NodeService {
   async ask<Name extends OperationName>(
     name: Name,
     request: RequestOf<Name>,
-    hooks: OperationHooks<NewsOf<Name>> = {},
+    hooks: OperationHooks<ProgressOf<Name>> = {},
   ): Promise<ReplyOf<Name>> {
     return (await this.call(name, request, hooks as OperationHooks)) as ReplyOf<Name>;
   }

@@ -8,7 +8,7 @@ export interface SourceText {
 }
 
 /** One run of the operation `try`. */
-export interface TriedRun {
+export interface TestRun {
   /** The sample's name. Null for custom input. */
   readonly sample: string | null;
   readonly verdict: Verdict;
@@ -33,13 +33,13 @@ export type TryProgress =
       readonly done: number;
       readonly total: number;
     }
-  | { readonly type: "try-run"; readonly run: TriedRun };
+  | { readonly type: "try-run"; readonly run: TestRun };
 
 export interface TryResult {
   readonly type: "tried";
   readonly verdict: Verdict;
   readonly compileLog: string;
-  readonly runs: readonly TriedRun[];
+  readonly runs: readonly TestRun[];
 }
 
 /**

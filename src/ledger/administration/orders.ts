@@ -40,15 +40,20 @@ import { mayHaveJury } from "../disputes/jury.ts";
 import { suspendVotes } from "../disputes/quarantine.ts";
 import { mayOrder } from "./authority.ts";
 import { applyRejudging, cancelRejudging, replayable, requeue, revive, startRejudging } from "./rejudging.ts";
-import { type LoggedOrder, type OrderError, REQUESTS_MAX, unansweredOf } from "./state.ts";
-import { carryOutSecrecyOrder, validateAgainstSecrecy, validateSecrecyOrder } from "../secrecy/orders.ts";
+import { type LoggedAdminCommand, type AdminCommandError, REQUESTS_MAX, unansweredOf } from "./state.ts";
+import { applySecrecyCommand, validateAgainstSecrecy, validateSecrecyCommand } from "../secrecy/orders.ts";
 
 /** The order in a message of the right kind; neither its signature nor its signer's right is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
   return message.kind === ORDER_KIND ? codec.decode(orderShape, message.body, ORDER_BYTES_MAX) : undefined;
 }
 
-export function applyOrder(ledger: Ledger, entry: EntryOf<"order">, block: Block, verifier: Verifier): LedgerChange {
+export function applyAdminCommand(
+  ledger: Ledger,
+  entry: EntryOf<"order">,
+  block: Block,
+  verifier: Verifier,
+): LedgerChange {
   const { message } = entry;
   const { contest } = ledger.basis;
   const body = mayOrder(ledger, message.signer) ? openOrder(message) : undefined;
@@ -57,9 +62,9 @@ export function applyOrder(ledger: Ledger, entry: EntryOf<"order">, block: Block
   if (ledger.administration.requests.has(id)) return { type: "void", entry: "order", fault: "duplicate" };
   if (!verifyMessage(verifier, contest, message)) return { type: "void", entry: "order", fault: "forged" };
   const at = block.at as Instant;
-  const fault = validateOrder(ledger, body.action, at);
+  const fault = validateAdminCommand(ledger, body.action, at);
   ledger.administration.requests.add(id);
-  const order: LoggedOrder = { id, by: message.signer, at, action: body.action };
+  const order: LoggedAdminCommand = { id, by: message.signer, at, action: body.action };
   if (fault === undefined) {
     ledger.administration.orders.push(order);
     carryOut(ledger, order);
@@ -68,7 +73,7 @@ export function applyOrder(ledger: Ledger, entry: EntryOf<"order">, block: Block
 }
 
 /** Why an order would be void now. The order's own node asks before it sends it, every node when it is logged. */
-export function validateOrder(ledger: Ledger, action: Action, at: number): OrderError | undefined {
+export function validateAdminCommand(ledger: Ledger, action: Action, at: number): AdminCommandError | undefined {
   const { administration } = ledger;
   if (administration.requests.size >= REQUESTS_MAX) return "too-many";
   if (administration.finalized !== null && !AFTER_FINALIZING.has(action.type)) return "finalized";
@@ -77,14 +82,14 @@ export function validateOrder(ledger: Ledger, action: Action, at: number): Order
 
 const AFTER_FINALIZING = new Set<Action["type"]>(["notice", "freeze", "unfreeze", "open-verdicts", "publish-keys"]);
 
-function validateAction(ledger: Ledger, action: Action, at: number): OrderError | undefined {
+function validateAction(ledger: Ledger, action: Action, at: number): AdminCommandError | undefined {
   const { administration } = ledger;
   switch (action.type) {
     case "judge":
     case "open-verdicts":
     case "final-tests":
     case "publish-keys":
-      return validateSecrecyOrder(ledger, action, at, hiddenFrom(ledger, at));
+      return validateSecrecyCommand(ledger, action, at, hiddenFrom(ledger, at));
     case "notice":
       return action.problem !== null && !isProblem(ledger, action.problem) ? "unknown-problem" : undefined;
     case "answer":
@@ -132,13 +137,13 @@ function isProblem(ledger: Ledger, problem: string): boolean {
 }
 
 /** The contest may be opened again after its end, but what is over cannot be cut away. */
-function validateExtension(ledger: Ledger, byMs: number, at: number): OrderError | undefined {
+function validateExtension(ledger: Ledger, byMs: number, at: number): AdminCommandError | undefined {
   const { timeline } = ledger.administration;
   const durationMs = timeline.durationMs + byMs;
   return durationMs < 1000 || (byMs < 0 && durationMs < elapsedMs(timeline, at)) ? "too-short" : undefined;
 }
 
-function validateUnfreeze(ledger: Ledger, at: number): OrderError | undefined {
+function validateUnfreeze(ledger: Ledger, at: number): AdminCommandError | undefined {
   const { administration } = ledger;
   if (hiddenFrom(ledger, at) === null) return "not-frozen";
   // Unfreezing during the contest would show some contestants what others cannot see, so only a manual freeze may end
@@ -146,7 +151,11 @@ function validateUnfreeze(ledger: Ledger, at: number): OrderError | undefined {
   return administration.freeze.type === "auto" && !isOver(administration.timeline, at) ? "not-over" : undefined;
 }
 
-function validateRejudging(ledger: Ledger, id: Hash, type: "rejudge-apply" | "rejudge-cancel"): OrderError | undefined {
+function validateRejudging(
+  ledger: Ledger,
+  id: Hash,
+  type: "rejudge-apply" | "rejudge-cancel",
+): AdminCommandError | undefined {
   const rejudging = ledger.administration.rejudgings.get(id);
   if (rejudging === undefined) return "unknown-rejudging";
   if (rejudging.status === "applied" || rejudging.status === "cancelled") return "rejudging-ended";
@@ -182,7 +191,7 @@ export function unfinished(ledger: Ledger, at: number): Unfinished {
   };
 }
 
-function validateFinalize(ledger: Ledger, board: Hash, at: number): OrderError | undefined {
+function validateFinalize(ledger: Ledger, board: Hash, at: number): AdminCommandError | undefined {
   const open = unfinished(ledger, at);
   if (open.isRunning) return "not-over";
   if (open.unjudged + open.deadLetters + open.rejudgings + open.disputes > 0) return "unjudged";
@@ -217,7 +226,7 @@ export function hiddenFrom(ledger: Ledger, at: number): Instant | null {
   }
 }
 
-function carryOut(ledger: Ledger, order: LoggedOrder): void {
+function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
   const { id, by, at, action } = order;
   const { administration } = ledger;
   switch (action.type) {
@@ -225,7 +234,7 @@ function carryOut(ledger: Ledger, order: LoggedOrder): void {
     case "open-verdicts":
     case "final-tests":
     case "publish-keys":
-      carryOutSecrecyOrder(ledger, order, action);
+      applySecrecyCommand(ledger, order, action);
       return;
     case "notice":
       administration.notices.push({ id, by, at, problem: action.problem, text: action.text });

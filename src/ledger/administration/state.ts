@@ -11,7 +11,7 @@ import {
   type Selection,
 } from "../../model/index.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
-import type { SecrecyOrderError } from "../secrecy/state.ts";
+import type { SecrecyCommandError } from "../secrecy/state.ts";
 import type { LockedBundle } from "../../model/messages/manifest.ts";
 
 /** Orders and questions of a contest; later ones are void. */
@@ -102,7 +102,7 @@ export interface ContestAdministration {
   readonly requests: Set<Hash>;
   readonly notices: LoggedNotice[];
   /** Those that took effect; each names who gave it. */
-  readonly orders: LoggedOrder[];
+  readonly orders: LoggedAdminCommand[];
   readonly questions: Map<Hash, LoggedQuestion>;
   readonly rejudgings: Map<Hash, Rejudging>;
   readonly deadLetters: Map<Hash, LedgerSubmission>;
@@ -148,8 +148,8 @@ export function unansweredOf(administration: ContestAdministration): readonly Lo
   return [...administration.questions.values()].filter((question) => question.answers.length === 0);
 }
 
-export type OrderError =
-  | SecrecyOrderError
+export type AdminCommandError =
+  | SecrecyCommandError
   | "finalized"
   | "not-started"
   | "over"
@@ -174,7 +174,7 @@ export type OrderError =
   | "not-earlier"
   | "too-many";
 
-export interface LoggedOrder {
+export interface LoggedAdminCommand {
   readonly id: Hash;
   readonly by: NodeId;
   readonly at: Instant;

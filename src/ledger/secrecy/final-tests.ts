@@ -3,7 +3,7 @@ import { isOver } from "../../contest/index.ts";
 import { type Action, hashOf } from "../../model/index.ts";
 import { isSecretLevel } from "../../model/secrecy.ts";
 import { requeue } from "../administration/rejudging.ts";
-import type { LoggedOrder, OrderError } from "../administration/state.ts";
+import type { LoggedAdminCommand, AdminCommandError } from "../administration/state.ts";
 import type { Ledger } from "../state.ts";
 import { isSealed, type LedgerSubmission } from "../submission.ts";
 import { isPretested, problemOf, testRevisions, testsAt } from "./tests.ts";
@@ -30,7 +30,11 @@ export function problemsWithPretests(ledger: Ledger): readonly string[] {
     .filter((id) => testsAt(ledger, id).finalTests !== undefined || pretested(ledger, id).length > 0);
 }
 
-export function validateFinalTests(ledger: Ledger, { problem, key }: FinalTests, at: number): OrderError | undefined {
+export function validateFinalTests(
+  ledger: Ledger,
+  { problem, key }: FinalTests,
+  at: number,
+): AdminCommandError | undefined {
   if (problemOf(ledger, problem) === undefined) return "unknown-problem";
   if (!isOver(ledger.administration.timeline, at)) return "not-over";
   if (!problemsWithPretests(ledger).includes(problem)) return "nothing-selected";
@@ -50,7 +54,11 @@ function hasOpenWork({ pending, disputes, administration }: Ledger, problem: str
 }
 
 /** The order may be repeated, for instance when a dispute has turned a rejection into a pretest pass. */
-export function startFinalTests(ledger: Ledger, { id, by, at }: LoggedOrder, { problem, key }: FinalTests): void {
+export function startFinalTests(
+  ledger: Ledger,
+  { id, by, at }: LoggedAdminCommand,
+  { problem, key }: FinalTests,
+): void {
   const { administration, secrecy } = ledger;
   const { finalTests } = testsAt(ledger, problem);
   if (finalTests !== undefined) {

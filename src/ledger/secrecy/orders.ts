@@ -1,7 +1,7 @@
 /** Orders about trusted judges and keys, and what secrecy demands of the other orders. */
 import { type Action, hashOf, unreachable, versionOf } from "../../model/index.ts";
 import { isSecretLevel } from "../../model/secrecy.ts";
-import type { LoggedOrder, OrderError } from "../administration/state.ts";
+import type { LoggedAdminCommand, AdminCommandError } from "../administration/state.ts";
 import type { Ledger } from "../state.ts";
 import { problemsWithPretests, startFinalTests, validateFinalTests } from "./final-tests.ts";
 import { openVerdicts } from "./freeze.ts";
@@ -16,12 +16,12 @@ export type SecrecyAction = Extract<
 const JUDGES_MAX = 1000;
 
 /** `hiddenFrom` is the start of the freeze, or null if there is none now. */
-export function validateSecrecyOrder(
+export function validateSecrecyCommand(
   ledger: Ledger,
   action: SecrecyAction,
   at: number,
   hiddenFrom: number | null,
-): OrderError | undefined {
+): AdminCommandError | undefined {
   switch (action.type) {
     case "judge":
       return validateJudge(ledger, action);
@@ -45,7 +45,7 @@ export function validateSecrecyOrder(
 function validateJudge(
   { basis, maps, secrecy }: Ledger,
   { node, trusted }: Extract<SecrecyAction, { readonly type: "judge" }>,
-): OrderError | undefined {
+): AdminCommandError | undefined {
   if (versionOf(basis.manifest) < 3) return "no-secrets";
   // Removing a machine that was never added bars it from using the judges' invite.
   if (secrecy.judges.get(node)?.trusted === trusted) return "unknown-judge";
@@ -57,7 +57,7 @@ function validatePublication(
   ledger: Ledger,
   keys: Extract<SecrecyAction, { readonly type: "publish-keys" }>["keys"],
   hiddenFrom: number | null,
-): OrderError | undefined {
+): AdminCommandError | undefined {
   const { basis, administration, secrecy } = ledger;
   if (!isSecretLevel(basis.manifest)) return "no-secrets";
   if (secrecy.rootKeys.size > 0) return "published";
@@ -70,7 +70,7 @@ function validatePublication(
 }
 
 /** Why secrecy forbids one of the ordinary orders. */
-export function validateAgainstSecrecy(ledger: Ledger, action: Action): OrderError | undefined {
+export function validateAgainstSecrecy(ledger: Ledger, action: Action): AdminCommandError | undefined {
   const isSecret = isSecretLevel(ledger.basis.manifest);
   if (action.type === "extend") return ledger.secrecy.finalRuns.size > 0 ? "final-tests-begun" : undefined;
   if (action.type === "finalize") {
@@ -83,7 +83,7 @@ export function validateAgainstSecrecy(ledger: Ledger, action: Action): OrderErr
   return action.finalTests === undefined || hasRootKey ? undefined : "no-secrets";
 }
 
-export function carryOutSecrecyOrder(ledger: Ledger, order: LoggedOrder, action: SecrecyAction): void {
+export function applySecrecyCommand(ledger: Ledger, order: LoggedAdminCommand, action: SecrecyAction): void {
   switch (action.type) {
     case "judge":
       ledger.secrecy.judges.set(action.node, { name: action.name, trusted: action.trusted });

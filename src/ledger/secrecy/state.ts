@@ -50,7 +50,7 @@ export function copyOfSecrecyBook(book: SecrecyBook): SecrecyBook {
   };
 }
 
-export type SecrecyOrderError =
+export type SecrecyCommandError =
   | "no-secrets"
   | "wrong-key"
   | "contestant"

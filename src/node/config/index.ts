@@ -21,7 +21,7 @@ export { dashed, dataDirectoryOf, loadSettings, LOG_FILE, type SettingsSources }
 export { formatInvite, type Invite, parseInvite } from "./invite.ts";
 export {
   GUESTS_PORT,
-  type GuestsPlace,
+  type GuestsAddress,
   LOG_LEVELS,
   type LogLevel,
   type Settings,
@@ -31,3 +31,4 @@ export {
   type ToolsAddress,
   webPort,
 } from "./settings.ts";
+export * from "../../compat/node-config.ts";

@@ -31,7 +31,7 @@ export interface Settings {
   readonly sandbox: "wasm" | "docker" | "fake";
   readonly web: number | "off";
   readonly api: ToolsAddress | "off";
-  readonly guests: GuestsPlace | "off";
+  readonly guests: GuestsAddress | "off";
   readonly guestsUrl: string;
   readonly tlsCert: string;
   readonly tlsKey: string;
@@ -54,7 +54,7 @@ export interface ToolsAddress {
   readonly port: number;
 }
 
-export interface GuestsPlace {
+export interface GuestsAddress {
   /** An IP address; null means all addresses of this machine. */
   readonly address: string | null;
   /** 0 takes any free port. Null takes the last one used, or else {@link GUESTS_PORT}, or else any free one. */
@@ -159,7 +159,7 @@ function toolsAddress(text: string): ToolsAddress | "off" | undefined {
 /** Short to type on a phone. */
 export const GUESTS_PORT = 8080;
 
-function guestsPlace(text: string): GuestsPlace | "off" | undefined {
+function guestsPlace(text: string): GuestsAddress | "off" | undefined {
   if (text === "on") return { address: null, port: null };
   const place = toolsAddress(text);
   return place === undefined || place === "off" || !isPort(text) ? place : { address: null, port: place.port };

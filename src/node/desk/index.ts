@@ -6,5 +6,6 @@
  * desk.get("balloon/16Uiu…/sum")?.by;
  * ```
  */
-export { Desk, DESK_NAME_CHARACTERS_MAX, type DeskEntry } from "./desk.ts";
-export { DeskSharing } from "./sharing.ts";
+export { LwwMap, AUTHOR_CHARACTERS_MAX, type LwwEntry } from "./lww-map.ts";
+export { LwwMapSync } from "./sync.ts";
+export * from "../../compat/node-desk.ts";

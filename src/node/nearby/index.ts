@@ -3,10 +3,11 @@
  * page sends one when the user presses its button.
  *
  * ```ts
- * const telling = new Telling({ listen, contest: () => ({ contest, name, sage, isOpen }), onFault });
- * const contests = await lookNearby();
+ * const telling = new MdnsResponder({ listen, contest: () => ({ contest, name, sage, isOpen }), onFault });
+ * const contests = await discoverNearby();
  * ```
  */
-export { lookNearby } from "./looking.ts";
+export { discoverNearby } from "./discovery.ts";
 export type { NearbyContest } from "./records.ts";
-export { Telling } from "./telling.ts";
+export { MdnsResponder } from "./responder.ts";
+export * from "../../compat/node-nearby.ts";

@@ -8,7 +8,7 @@ import { formatInvite, parseInvite } from "../config/index.ts";
 
 export const MDNS_PORT = 5353;
 
-export interface ToldContest {
+export interface AdvertisedContest {
   readonly contest: ContestId;
   readonly name: string;
   readonly sage: NodeId;
@@ -56,7 +56,7 @@ export function questionFor(id: number): Uint8Array {
 }
 
 /** A sage's reply to a message; undefined if there is none. */
-export function answerTo(message: Uint8Array, fromPort: number, told: ToldContest): Reply | undefined {
+export function answerTo(message: Uint8Array, fromPort: number, told: AdvertisedContest): Reply | undefined {
   const asked = decoded(message);
   if (asked?.type !== "query") return undefined;
   const once = fromPort !== MDNS_PORT;
@@ -124,7 +124,7 @@ function contestOf(strings: readonly (string | Uint8Array)[]): NearbyContest | u
 }
 
 function recordsOf(
-  { contest, name, sage, address, port, isOpen, protocol = 1 }: ToldContest,
+  { contest, name, sage, address, port, isOpen, protocol = 1 }: AdvertisedContest,
   once: boolean,
 ): readonly Answer[] {
   const ttl = once ? TTL_SECONDS_ONCE : TTL_SECONDS;

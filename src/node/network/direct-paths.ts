@@ -73,8 +73,8 @@ export class DirectPaths {
   #mayTry(connection: Connection, { peer }: Relayed): boolean {
     const hasRoom = this.#attempts.size < ATTEMPTS_MAX && !this.#attempts.has(peer);
     // Until the peer says whether it can be dialled, a hole might be punched where TCP works, which is better.
-    const hasSaid = this.#view.addressesOf(peer).some((address) => isPublic(address) || isRelayed(address));
-    if (!hasSaid && Date.now() - connection.timeline.open < REACH_KNOWN_MS) return false;
+    const isReachabilityKnown = this.#view.addressesOf(peer).some((address) => isPublic(address) || isRelayed(address));
+    if (!isReachabilityKnown && Date.now() - connection.timeline.open < REACH_KNOWN_MS) return false;
     return hasRoom && !isSilent(connection) && bestConnection(this.#host, peer) === connection;
   }
 

@@ -19,12 +19,12 @@ import {
   TABLE_PEERS_MIN,
 } from "./limits.ts";
 import type { Network, NetworkCounters, NetworkHandlers, PeerStatus } from "./network.ts";
-import { answerPeerRequests, askForPeers, type ToldPeers } from "./peer-exchange.ts";
+import { answerPeerRequests, askForPeers, type PeerList } from "./peer-exchange.ts";
 import { nodeIdOf } from "./peer-ids.ts";
 import { PeerManager } from "./peer-manager.ts";
 import { libp2pPrivateKey } from "./private-key.ts";
 import type { ReachStatus } from "./reach.ts";
-import { type ClockReading, readClockOf, tellTime } from "./time-exchange.ts";
+import { type ClockReading, readClockOf, serveTime } from "./time-exchange.ts";
 import { Traversal, type TraversalOptions } from "./traversal.ts";
 
 export interface Libp2pNetworkOptions extends TraversalOptions {
@@ -114,9 +114,9 @@ export class Libp2pNetwork implements Network {
     await answerPeerRequests(
       this.host,
       (peer, addresses) => this.#learn(peer, addresses, false, "itself"),
-      () => this.#peersToTell(),
+      () => this.#peersToShare(),
     );
-    await tellTime(this.host);
+    await serveTime(this.host);
     await this.#traversal.handleProtocols();
     await startHost(this.host, this.#options.listen);
     this.#gossip.start({
@@ -291,7 +291,7 @@ export class Libp2pNetwork implements Network {
   }
 
   /** Connected ones first, then others that were not found dead; a random start spreads a large network. */
-  #peersToTell(): ToldPeers {
+  #peersToShare(): PeerList {
     const known = this.#book.all().filter(({ addresses }) => addresses.length > 0);
     const alive = known.filter(({ id, failures }) => this.#peers.isConnected(id) || failures < 3);
     const start = Math.floor(Math.random() * alive.length);

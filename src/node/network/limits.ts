@@ -60,9 +60,9 @@ export const PEERS_KNOWN_MAX = 10_000;
 export const ADDRESSES_PER_PEER_MAX = 8;
 export const ADDRESS_CHARACTERS_MAX = 200;
 /** The peers listed in one answer. */
-export const PEERS_TOLD_MAX = 128;
+export const PEER_LIST_MAX = 128;
 /** In a smaller network one answer lists every peer, so the DHT would find no more. */
-export const TABLE_PEERS_MIN = PEERS_TOLD_MAX;
+export const TABLE_PEERS_MIN = PEER_LIST_MAX;
 
 /** How often a random connected peer is asked whom it knows. */
 export const ASK_AGAIN_MS = 20_000;
@@ -86,7 +86,7 @@ export const DIAL_COURTESY_MS = 400;
  * Connections that nothing waits for are opened one after the other at this pace: a node that starts first talks to
  * those it needs.
  */
-export const DIAL_PACE_MS = 1_500;
+export const DIAL_INTERVAL_MS = 1_500;
 
 /** How often the peer manager looks at its peers. */
 export const PEER_CHECK_MS = 250;

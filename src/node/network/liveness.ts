@@ -53,7 +53,7 @@ export class Liveness {
   }
 
   /** Checks every connection now, after this node's address has changed. */
-  doubtAll(): void {
+  checkAll(): void {
     for (const connection of this.#watched.keys()) this.#doubt(connection);
   }
 

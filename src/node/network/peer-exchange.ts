@@ -7,17 +7,17 @@ import type { Connection, Stream } from "@libp2p/interface";
 import { codec, type NodeId } from "../../model/index.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
-import { ADDRESS_CHARACTERS_MAX, ADDRESSES_PER_PEER_MAX, PEERS_TOLD_MAX } from "./limits.ts";
+import { ADDRESS_CHARACTERS_MAX, ADDRESSES_PER_PEER_MAX, PEER_LIST_MAX } from "./limits.ts";
 import { bestConnection } from "./paths.ts";
 import { nodeIdOf } from "./peer-ids.ts";
 
 export const PEERS_PROTOCOL = "/dikast/peers/1";
 
 const addressList = codec.list(codec.text(ADDRESS_CHARACTERS_MAX), ADDRESSES_PER_PEER_MAX);
-const peerList = codec.list(codec.struct({ id: codec.nodeId, addresses: addressList }), PEERS_TOLD_MAX);
-export type ToldPeers = codec.ShapeOf<typeof peerList>;
+const peerList = codec.list(codec.struct({ id: codec.nodeId, addresses: addressList }), PEER_LIST_MAX);
+export type PeerList = codec.ShapeOf<typeof peerList>;
 
-const ANSWER_BYTES_MAX = PEERS_TOLD_MAX * (100 + ADDRESSES_PER_PEER_MAX * (ADDRESS_CHARACTERS_MAX + 4));
+const ANSWER_BYTES_MAX = PEER_LIST_MAX * (100 + ADDRESSES_PER_PEER_MAX * (ADDRESS_CHARACTERS_MAX + 4));
 const ASK_BYTES_MAX = 16 + ADDRESSES_PER_PEER_MAX * (ADDRESS_CHARACTERS_MAX + 4);
 const ASK_TIMEOUT_MS = 5_000;
 
@@ -25,7 +25,7 @@ const ASK_TIMEOUT_MS = 5_000;
 export async function answerPeerRequests(
   host: Host,
   learn: (client: NodeId, addresses: readonly string[]) => void,
-  tell: () => ToldPeers,
+  tell: () => PeerList,
 ): Promise<void> {
   const answer = async (stream: Stream, connection: Connection): Promise<void> => {
     try {
@@ -35,7 +35,7 @@ export async function answerPeerRequests(
       const client = nodeIdOf(connection.remotePeer);
       if (client === undefined || question === undefined) throw new Error("malformed question");
       learn(client, question);
-      await frames.write(codec.encode(peerList, tell().slice(0, PEERS_TOLD_MAX)), { signal });
+      await frames.write(codec.encode(peerList, tell().slice(0, PEER_LIST_MAX)), { signal });
       await stream.close({ signal });
     } catch (error) {
       stream.abort(error as Error);
@@ -49,7 +49,7 @@ export async function answerPeerRequests(
 }
 
 /** Returns an empty list if the peer does not answer properly. `own` lists this node's addresses. */
-export async function askForPeers(host: Host, peer: NodeId, own: readonly string[]): Promise<ToldPeers> {
+export async function askForPeers(host: Host, peer: NodeId, own: readonly string[]): Promise<PeerList> {
   const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
   const connection = bestConnection(host, peer);
   if (connection === undefined) return [];

@@ -14,7 +14,7 @@ import {
   CONNECTIONS_TAKEN_SHARE,
   CONNECTIONS_WANTED,
   DIAL_COURTESY_MS,
-  DIAL_PACE_MS,
+  DIAL_INTERVAL_MS,
   DIALS_MAX,
   FULL_MESH_PEERS_MAX,
   GOSSIP_STREAM_GRACE_MS,
@@ -178,7 +178,7 @@ export class PeerManager {
       if (this.#dialling.size >= DIALS_MAX) return;
       if (!peer.keep && !wanted.has(peer.id) && !this.#connected.has(peer.id)) {
         if ((!smallNetwork && room <= 0) || nowMs < this.#nextUnneededMs) continue;
-        this.#nextUnneededMs = nowMs + DIAL_PACE_MS * (0.5 + Math.random());
+        this.#nextUnneededMs = nowMs + DIAL_INTERVAL_MS * (0.5 + Math.random());
         room -= 1;
       }
       void this.#dial(peer);

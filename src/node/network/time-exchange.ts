@@ -13,7 +13,7 @@ const TIMEOUT_MS = 3_000;
 const QUESTION = new Uint8Array([1]);
 const ANSWER_BYTES = 8;
 
-export async function tellTime(host: Host, now: () => number = Date.now): Promise<void> {
+export async function serveTime(host: Host, now: () => number = Date.now): Promise<void> {
   const answer = async (stream: Stream): Promise<void> => {
     try {
       const signal = AbortSignal.timeout(TIMEOUT_MS);

@@ -203,7 +203,7 @@ export class Traversal {
   }
 
   #onMoved(): void {
-    this.#liveness.doubtAll();
+    this.#liveness.checkAll();
     this.#book.forgetFailures(Date.now());
     this.#directPaths.retrySoon();
   }

@@ -13,7 +13,7 @@ import {
   signMessage,
   type Signer,
 } from "../../model/index.ts";
-import type { Desk } from "../desk/index.ts";
+import type { LwwMap } from "../desk/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import type { Host } from "../network/host.ts";
 import {
@@ -45,7 +45,7 @@ export interface AuthorityOptions {
   readonly hasBundles: () => Promise<boolean>;
   /** This node has become a sage. */
   readonly onAttached: () => void;
-  readonly desk: Desk;
+  readonly desk: LwwMap;
   readonly condition: () => MachineCondition;
 }
 
@@ -227,7 +227,7 @@ export class Authority implements SageSource {
     return reply.type === "transferred" ? (machine.seats()?.chain ?? null) : null;
   }
 
-  deskFor(requester: NodeId): Desk | null {
+  deskFor(requester: NodeId): LwwMap | null {
     return speaksForContest(this.#options.machine, requester) ? this.#options.desk : null;
   }
 

@@ -1,7 +1,7 @@
 /** Reports changes in how the node is connected, and puts the network's own cause into "too few machines". */
 import type { Connectivity } from "../network/index.ts";
 
-const LOOK_MS = 2_000;
+const POLL_INTERVAL_MS = 2_000;
 const SHORTAGE = "too few machines";
 
 export interface NetworkChanged {
@@ -29,7 +29,7 @@ export class NetworkWatch {
       if (JSON.stringify(state) !== last) onChanged({ type: "network-changed", ...state });
       last = JSON.stringify(state);
     };
-    this.#timer = setInterval(look, LOOK_MS).unref();
+    this.#timer = setInterval(look, POLL_INTERVAL_MS).unref();
   }
 
   stop(): void {

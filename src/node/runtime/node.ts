@@ -34,7 +34,7 @@ import type { Appearance } from "../../contest/index.ts";
 import { appearanceIn } from "../organizer/appearance.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import { openProblem, type ProblemText, type ProblemView, readProblemText } from "./problem-text.ts";
-import { type Trial, type TrialHooks, tryProgram } from "./trying.ts";
+import { type Trial, type TestRunHooks, tryProgram } from "./test-runs.ts";
 import { ContestProblems, type ReleasedKey, type ReplacedNotice } from "./contest-problems.ts";
 import { type ProblemInUse, ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
 import { BUNDLE_CHUNK_BYTES } from "../network/limits.ts";
@@ -380,7 +380,7 @@ export class RunningNode {
   }
 
   /** Nothing is submitted. @throws StatementError, SandboxError, or the signal's reason */
-  async tryProgram(trial: Trial, hooks: TrialHooks): Promise<TryResult> {
+  async tryProgram(trial: Trial, hooks: TestRunHooks): Promise<TryResult> {
     const place = { library: this.library, sandbox: this.#sandbox };
     if (trial.problem === null) return await tryProgram(place, trial, hooks);
     const { id } = openProblem(this.problems(), this.problemNamed(trial.problem) ?? trial.problem);

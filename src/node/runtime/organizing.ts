@@ -2,7 +2,7 @@
 import { hostname } from "node:os";
 import type { ContestId, NodeId } from "../../model/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
-import { Desk, DeskSharing } from "../desk/index.ts";
+import { LwwMap, LwwMapSync } from "../desk/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
 import { type OtherMachine, OtherMachines } from "../readiness/others.ts";
 import type { Store } from "../store/index.ts";
@@ -26,18 +26,18 @@ export function nameKeyOf(node: NodeId): string {
 }
 
 export class Organizing {
-  readonly desk: Desk;
+  readonly desk: LwwMap;
   readonly #options: OrganizingOptions;
-  readonly #sharing: DeskSharing;
+  readonly #sharing: LwwMapSync;
   readonly #machines: OtherMachines;
 
   constructor(options: OrganizingOptions) {
     const { machine, network, contest } = options;
     this.#options = options;
-    this.desk = new Desk(options.store, options.onDeskChanged);
+    this.desk = new LwwMap(options.store, options.onDeskChanged);
     const connected = (): readonly NodeId[] =>
       network.peers().flatMap((peer) => (peer.connected && peer.id !== network.id ? [peer.id] : []));
-    this.#sharing = new DeskSharing({
+    this.#sharing = new LwwMapSync({
       desk: this.desk,
       host: network.host,
       contest,

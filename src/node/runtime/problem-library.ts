@@ -73,7 +73,7 @@ interface Entry extends LibraryEntry {
   chunksDone: number;
   chunksTotal: number;
   fault: string | null;
-  toldMs: number;
+  notifiedMs: number;
   /** Unpacked on disk: its size, and who uses it. */
   unpacked: (ProblemOnDisk & { readonly bytes: number }) | null;
   users: number;
@@ -105,7 +105,7 @@ export class ProblemLibrary {
         chunksDone: 0,
         chunksTotal: 0,
         fault: null,
-        toldMs: 0,
+        notifiedMs: 0,
         unpacked: null,
         users: 0,
         usedAt: 0,
@@ -298,11 +298,11 @@ export class ProblemLibrary {
   }
 
   #change(entry: Entry, change: Partial<Pick<Entry, "state" | "chunksDone" | "chunksTotal" | "fault">>): void {
-    const isNews = change.state !== entry.state || change.fault !== entry.fault;
+    const hasChanged = change.state !== entry.state || change.fault !== entry.fault;
     Object.assign(entry, change);
     const nowMs = Date.now();
-    if (!isNews && nowMs - entry.toldMs < PROGRESS_EVERY_MS && entry.chunksDone < entry.chunksTotal) return;
-    entry.toldMs = nowMs;
+    if (!hasChanged && nowMs - entry.notifiedMs < PROGRESS_EVERY_MS && entry.chunksDone < entry.chunksTotal) return;
+    entry.notifiedMs = nowMs;
     this.#options.onChanged?.(statusOf(entry));
   }
 

@@ -17,7 +17,7 @@ export interface ValidatorWarmupOptions {
   readonly onFailed: (problem: string, error: unknown) => void;
 }
 
-const LOOK_MS = 250;
+const POLL_INTERVAL_MS = 250;
 
 /** One problem after another, while nothing else is to be done. */
 export class ValidatorWarmup {
@@ -72,7 +72,7 @@ export class ValidatorWarmup {
   async #quiet(): Promise<void> {
     const { isBusy, quietMs } = this.#options;
     for (let quietFrom = performance.now(); performance.now() - quietFrom < quietMs; ) {
-      await delay(LOOK_MS, undefined, { signal: this.#abort.signal });
+      await delay(POLL_INTERVAL_MS, undefined, { signal: this.#abort.signal });
       if (isBusy()) quietFrom = performance.now();
     }
   }

@@ -14,7 +14,7 @@ import {
   type SignedMessage,
   signedMessage,
 } from "../../model/index.ts";
-import { type Desk, DESK_BYTES_MAX, type DeskEntry, deskShape } from "../desk/desk.ts";
+import { type LwwMap, LWW_BYTES_MAX, type LwwEntry, lwwEntriesShape } from "../desk/lww-map.ts";
 import { framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { bestConnection } from "../network/paths.ts";
@@ -68,7 +68,7 @@ export interface SageSource {
   giveBackTo(client: NodeId): Promise<readonly SignedMessage[] | null>;
   status(): Promise<SageStatus>;
   /** Null unless the client speaks for the contest. */
-  deskFor(client: NodeId): Desk | null;
+  deskFor(client: NodeId): LwwMap | null;
   /** Null unless the client speaks for the contest. */
   conditionFor(client: NodeId): MachineCondition | null;
 }
@@ -107,7 +107,7 @@ async function answerTo(ask: Ask, client: NodeId, source: SageSource): Promise<U
   if (ask === "desk" || ask === "desk-digest") {
     const desk = source.deskFor(client);
     if (desk === null) return undefined;
-    return ask === "desk" ? codec.encode(deskShape, desk.entries()) : codec.encode(codec.hash, desk.digest());
+    return ask === "desk" ? codec.encode(lwwEntriesShape, desk.entries()) : codec.encode(codec.hash, desk.digest());
   }
   if (ask === "condition") {
     const told = source.conditionFor(client);
@@ -139,7 +139,11 @@ export async function askForStatus(host: Host, contest: ContestId, sage: NodeId)
 }
 
 /** Whether another organizer's machine remembers the same (`src/node/desk`). */
-export async function askForDeskDigest(host: Host, contest: ContestId, peer: NodeId): Promise<Hash | undefined> {
+export async function requestSharedNotesDigest(
+  host: Host,
+  contest: ContestId,
+  peer: NodeId,
+): Promise<Hash | undefined> {
   return await ask(host, contest, peer, "desk-digest", codec.hash);
 }
 
@@ -152,12 +156,12 @@ export async function askForCondition(
   return await ask(host, contest, peer, "condition", condition);
 }
 
-export async function askForDesk(
+export async function requestSharedNotes(
   host: Host,
   contest: ContestId,
   peer: NodeId,
-): Promise<readonly DeskEntry[] | undefined> {
-  return await ask(host, contest, peer, "desk", deskShape, DESK_BYTES_MAX);
+): Promise<readonly LwwEntry[] | undefined> {
+  return await ask(host, contest, peer, "desk", lwwEntriesShape, LWW_BYTES_MAX);
 }
 
 async function ask<T>(

@@ -11,8 +11,8 @@ export { askAsNewcomer } from "./newcomer.ts";
 export {
   askForCondition,
   askForCredentials,
-  askForDesk,
-  askForDeskDigest,
+  requestSharedNotes,
+  requestSharedNotesDigest,
   askForStatus,
   askToGiveBack,
   type Credentials,
@@ -20,3 +20,4 @@ export {
   type SageSource,
   serveSages,
 } from "./exchange.ts";
+export * from "../../compat/node-sages.ts";

@@ -22,7 +22,7 @@ const answerShape = codec.list(
 );
 
 /** `stepsFor`: undefined for those whom it does not concern. */
-export async function tellSteps(
+export async function serveSteps(
   host: Host,
   contest: ContestId,
   stepsFor: (client: NodeId, submission: Hash) => readonly Step[] | undefined,

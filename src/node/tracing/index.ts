@@ -10,7 +10,7 @@ import { type Notice, submissionOf } from "../../../sessions/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
 import type { ContestId, Hash, NodeId } from "../../model/index.ts";
 import type { Host } from "../network/host.ts";
-import { askForSteps, tellSteps } from "./exchange.ts";
+import { askForSteps, serveSteps } from "./exchange.ts";
 import { type Step, StepBook } from "./steps.ts";
 
 export type { Step } from "./steps.ts";
@@ -40,7 +40,7 @@ export class Tracing {
 
   async serve(): Promise<void> {
     const { network, contest, machine, isOrganizer } = this.#options;
-    await tellSteps(network.host, contest, (client, id) => {
+    await serveSteps(network.host, contest, (client, id) => {
       const submitter = submissionOf(machine.participant, id)?.submitter;
       return client === submitter || isOrganizer(client) ? this.#own(id) : undefined;
     });

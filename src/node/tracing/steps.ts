@@ -16,16 +16,16 @@ export interface Step {
   readonly at: number;
 }
 
-const TOLD_BY = {
+const STEP_OF_NOTICE = {
   "evaluation-started": "began",
   "evaluation-finished": "ended",
   "verdict-settled": "shown",
 } as const satisfies Partial<Record<Notice["type"], Step["what"]>>;
 
-type OfAttempt = Extract<Notice, { readonly type: keyof typeof TOLD_BY }>;
+type OfAttempt = Extract<Notice, { readonly type: keyof typeof STEP_OF_NOTICE }>;
 
 function isOfAttempt(notice: Notice): notice is OfAttempt {
-  return Object.hasOwn(TOLD_BY, notice.type);
+  return Object.hasOwn(STEP_OF_NOTICE, notice.type);
 }
 
 const SUBMISSIONS_MAX = 2_000;
@@ -42,7 +42,7 @@ export class StepBook {
       if (sent !== null) this.#add(notice.submission, { what: "sent", attempt: 0, at: sent });
       this.#add(notice.submission, { what: "logged", attempt: 0, at });
     } else if (isOfAttempt(notice)) {
-      this.#add(notice.submission, { what: TOLD_BY[notice.type], attempt: notice.attempt, at });
+      this.#add(notice.submission, { what: STEP_OF_NOTICE[notice.type], attempt: notice.attempt, at });
     }
   }
 

@@ -39,7 +39,7 @@ export interface CheckedPackage {
 }
 
 /** What our own rules say better; told once. */
-const SAID_BETTER = /^(?:the package has no problem statement$|has Windows line ends)/;
+const DUPLICATE_WARNINGS = /^(?:the package has no problem statement$|has Windows line ends)/;
 
 /**
  * Checks a contest folder, or a single package, as a careful judge would. Faults are findings, not errors; a package
@@ -88,7 +88,7 @@ export async function checkPackage(
   const read = await attempt(async () => await readPackage(directory), report);
   if (read !== undefined) {
     reportWarnings(
-      read.warnings.filter(({ message }) => !SAID_BETTER.test(message) && message !== reasonOf(read)),
+      read.warnings.filter(({ message }) => !DUPLICATE_WARNINGS.test(message) && message !== reasonOf(read)),
       report,
     );
     const subject = await subjectOf(await scanPackage(directory), read, options);

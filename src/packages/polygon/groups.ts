@@ -3,7 +3,7 @@ import { stringify } from "yaml";
 import { POINTS_ARGUMENT } from "./testlib-adapter.ts";
 import type { PolygonGroup, PolygonProblem, PolygonTest } from "./problem-xml.ts";
 
-export interface TestPlace {
+export interface TestAssignment {
   readonly test: PolygonTest;
   /** Relative to `data/`, without an extension. */
   readonly stem: string;
@@ -11,7 +11,7 @@ export interface TestPlace {
 
 export interface TestLayout {
   readonly scoring: boolean;
-  readonly places: readonly TestPlace[];
+  readonly places: readonly TestAssignment[];
   /** `test_group.yaml` files, and those of single tests, by path below `data/`. */
   readonly settings: ReadonlyMap<string, string>;
   readonly warnings: readonly string[];
@@ -55,7 +55,7 @@ export function testLayout(problem: PolygonProblem, traits: ProgramTraits): Test
 }
 
 /** Tests outside of their group's folder tell the programs their group themselves. */
-function settingsOfTests(places: readonly TestPlace[], traits: ProgramTraits): Map<string, string> {
+function settingsOfTests(places: readonly TestAssignment[], traits: ProgramTraits): Map<string, string> {
   return new Map(
     places.flatMap(({ test, stem }) => {
       const settings = groupArguments(test.group, [], traits);
@@ -77,13 +77,17 @@ function groupArguments(
   };
 }
 
-function scoringLayout(problem: PolygonProblem, sampleTests: readonly TestPlace[], traits: ProgramTraits): TestLayout {
+function scoringLayout(
+  problem: PolygonProblem,
+  sampleTests: readonly TestAssignment[],
+  traits: ProgramTraits,
+): TestLayout {
   const warnings: string[] = [];
   const groups = new Map(problem.groups.map((group) => [group.name, group]));
   const folders = orderedGroups(problem, warnings).flatMap((name) =>
     foldersOf(problem, groups.get(name), name, warnings),
   );
-  const places: TestPlace[] = [...sampleTests];
+  const places: TestAssignment[] = [...sampleTests];
   const settings = settingsOfTests(sampleTests, traits);
   const names = new Map<string, string[]>();
   let total = 0;
@@ -115,7 +119,7 @@ function scoringLayout(problem: PolygonProblem, sampleTests: readonly TestPlace[
 }
 
 /** A group whose every test is a sample without points is stored only in `sample`. */
-function sampleIf(sampleTests: readonly TestPlace[], group: string): string[] {
+function sampleIf(sampleTests: readonly TestAssignment[], group: string): string[] {
   return sampleTests.some(({ test }) => test.group === group) ? ["sample"] : [];
 }
 

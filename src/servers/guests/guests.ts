@@ -6,7 +6,7 @@ import { parseRequest } from "../../api/operations/schemas.ts";
 import type { GuestService } from "../../api/service/index.ts";
 import type { GuestServingOperations } from "../../api/operations/index.ts";
 import { writeAtomic } from "../../files/index.ts";
-import { GUESTS_PORT, type GuestsPlace } from "../../node/config/index.ts";
+import { GUESTS_PORT, type GuestsAddress } from "../../node/config/index.ts";
 import { isPort } from "../page/access.ts";
 import { OrganizerBackend, type PageBackend } from "../page/backend.ts";
 import { addressesOf, certificateWarning } from "./addresses.ts";
@@ -21,7 +21,7 @@ export interface GuestsOptions extends Pick<GuestServerOptions, "client" | "limi
   readonly token: string | null;
   /** Stores the switch and the port, so that guests' links survive a restart. */
   readonly directory: string;
-  readonly place: GuestsPlace;
+  readonly place: GuestsAddress;
   /** True if the command line asks for it. Otherwise the stored switch decides. */
   readonly isAsked: boolean;
 }

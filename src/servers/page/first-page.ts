@@ -10,7 +10,7 @@ export type NearbyContest = Operations["contests"]["reply"]["nearby"][number];
 export type EarlierContest = Operations["contests"]["reply"]["earlier"][number];
 
 /** Contest setup, whose operations this page only forwards. */
-export interface MakingPage {
+export interface SetupPage {
   readonly answers: (operation: string) => boolean;
   readonly call: (operation: string, request: Fields) => Promise<unknown>;
   readonly file: PageBackend["file"];
@@ -28,7 +28,7 @@ export interface FirstPageOptions {
   /** The directory that is listed unless the user enters another. */
   readonly directoryUrl?: string;
   /** Absent if this page cannot create contests. */
-  readonly making?: MakingPage;
+  readonly making?: SetupPage;
 }
 
 export type Choice =

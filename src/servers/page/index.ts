@@ -18,6 +18,6 @@ export {
   type EarlierContest,
   FirstPage,
   type FirstPageOptions,
-  type MakingPage,
+  type SetupPage,
   type NearbyContest,
 } from "./first-page.ts";

@@ -2,10 +2,10 @@
 import { BREAK, element, formatted, type Html, lineOf, paragraphs, plainText } from "../html.ts";
 import { linkTo } from "../links.ts";
 import { textOf } from "../text.ts";
-import type { LatexParser, Place } from "./parser.ts";
+import type { LatexParser, SourcePosition } from "./parser.ts";
 import { imageAttributes, share, widthAttributes } from "./sizes.ts";
 
-type Command = (latex: LatexParser, place: Place) => Html[];
+type Command = (latex: LatexParser, place: SourcePosition) => Html[];
 
 /** Commands of layout only, with the number of their arguments; an option before those is dropped too. */
 export const IGNORED: Readonly<Record<string, number>> = {

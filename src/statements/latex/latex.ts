@@ -12,7 +12,7 @@ import type { Words } from "../words.ts";
 import { commands, IGNORED } from "./commands.ts";
 import { environments } from "./environments.ts";
 import { Macros } from "./macros.ts";
-import type { LatexParser, Place } from "./parser.ts";
+import type { LatexParser, SourcePosition } from "./parser.ts";
 import { Reader } from "./reader.ts";
 import { ACCENTS, accented, SYMBOLS } from "./symbols.ts";
 
@@ -89,7 +89,7 @@ export class Latex implements LatexParser {
   }
 
   /** Everything up to what ends `place`, which stays unread. */
-  content(place: Place): Html[] {
+  content(place: SourcePosition): Html[] {
     return this.budget.nested(() => this.#content(place), []);
   }
 
@@ -121,7 +121,7 @@ export class Latex implements LatexParser {
   }
 
   /** Text up to `\end{…}`, which is read. */
-  body(place: Place = {}): Html[] {
+  body(place: SourcePosition = {}): Html[] {
     const nodes = this.content({ ...place, environment: true });
     if (this.takeHeld() === "end") this.reader.argument();
     return nodes;
@@ -136,7 +136,7 @@ export class Latex implements LatexParser {
     return this.equations.formula(this.macros.inFormula(source), display);
   }
 
-  #content(place: Place): Html[] {
+  #content(place: SourcePosition): Html[] {
     const nodes: Html[] = [];
     let text = "";
     const flush = (): void => {
@@ -185,13 +185,13 @@ export class Latex implements LatexParser {
     return isOwn;
   }
 
-  #ends(place: Place, name: string): boolean {
+  #ends(place: SourcePosition, name: string): boolean {
     if (name === "end") return place.environment === true;
     if (name === "item") return place.list === true;
     return place.row === true && ROW_COMMANDS.has(name);
   }
 
-  #group(place: Place): Html[] {
+  #group(place: SourcePosition): Html[] {
     this.reader.next();
     const nodes = this.content({ group: true, environment: place.environment ?? false });
     if (this.reader.peek() === "}") this.reader.next();
@@ -240,7 +240,7 @@ export class Latex implements LatexParser {
     return this.formula(parts.join(""), display);
   }
 
-  #command(name: string, place: Place): Html[] {
+  #command(name: string, place: SourcePosition): Html[] {
     if (this.macros.has(name)) {
       this.reader.spaces();
       this.macros.expand(name, this.reader);
@@ -273,7 +273,7 @@ export class Latex implements LatexParser {
     return [];
   }
 
-  #environment(name: string, place: Place): Html[] {
+  #environment(name: string, place: SourcePosition): Html[] {
     const bare = name.replace(/\*$/, "");
     const read = Object.hasOwn(environments, bare) ? environments[bare] : undefined;
     if (read !== undefined) return read(this, name, place);

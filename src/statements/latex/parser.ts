@@ -9,7 +9,7 @@ import type { Macros } from "./macros.ts";
 import type { Reader } from "./reader.ts";
 
 /** What ends the text that is being read. */
-export interface Place {
+export interface SourcePosition {
   readonly group?: boolean;
   readonly environment?: boolean;
   readonly list?: boolean;
@@ -37,7 +37,7 @@ export interface LatexParser {
   /** What `\multicolumn` and `\multirow` say about the cell that is being read. */
   cell: { columns?: number; rows?: number; align?: string };
   /** Everything up to what ends `place`, which stays unread. */
-  content(place: Place): Html[];
+  content(place: SourcePosition): Html[];
   /** `{…}` or one character or command, as text with its commands. */
   argument(): Html[];
   /** Quotes and dashes stay as they are typed while `read` runs. */
@@ -47,7 +47,7 @@ export interface LatexParser {
   /** A command that belongs to whatever is read next. */
   hold(command: string): void;
   /** Text up to `\end{…}`, which is read. */
-  body(place?: Place): Html[];
+  body(place?: SourcePosition): Html[];
   figureNumber(kind: "figure" | "table"): string;
   formula(source: string, display: boolean): Html;
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type ContestId, hashOf, type NodeId } from "../../../src/model/index.ts";
-import { Desk, DeskSharing } from "../../../src/node/desk/index.ts";
+import { LwwMap, LwwMapSync } from "../../../src/node/desk/index.ts";
 import { createLibp2pNetwork } from "../../../src/node/network/index.ts";
 import { type SageSource, serveSages } from "../../../src/node/sages/index.ts";
 import { Recorder } from "../../compliance/network.ts";
@@ -10,8 +10,8 @@ import { eventually, within } from "../../support/eventually.ts";
 import { secretKeyFor } from "../../support/keys.ts";
 import { MemoryStore } from "../../support/memory-store.ts";
 
-function desk(now = 1000): Desk {
-  return new Desk(
+function desk(now = 1000): LwwMap {
+  return new LwwMap(
     new MemoryStore(),
     () => undefined,
     () => now,
@@ -42,10 +42,10 @@ test("desk: who writes last wins, with a clock that is behind, too", async () =>
 
 test("desk: it is there after a restart; what is too long is refused", async () => {
   const store = new MemoryStore();
-  const before = new Desk(store, () => undefined);
+  const before = new LwwMap(store, () => undefined);
   await before.write("x", "kept", "Laura");
   await assert.rejects(before.write("x", "y".repeat(1000), "Laura"), RangeError);
-  const after = new Desk(store, () => undefined);
+  const after = new LwwMap(store, () => undefined);
   await after.load();
   assert.equal(after.get("x")?.value, "kept");
   assert.equal(after.digest(), before.digest());
@@ -61,7 +61,7 @@ async function organizer(name: string, entitled: Set<NodeId>) {
     listen: ["/ip4/127.0.0.1/tcp/0"],
   });
   const told = Promise.withResolvers<void>();
-  const own = new Desk(new MemoryStore(), () => told.resolve());
+  const own = new LwwMap(new MemoryStore(), () => told.resolve());
   const source: SageSource = {
     credentialsFor: () => null,
     giveBackTo: async () => null,
@@ -72,7 +72,7 @@ async function organizer(name: string, entitled: Set<NodeId>) {
   await serveSages(network.host, contest, source);
   await network.start(new Recorder());
   const others = (): readonly NodeId[] => network.peers().flatMap((peer) => (peer.connected ? [peer.id] : []));
-  const sharing = new DeskSharing({ desk: own, host: network.host, contest, others });
+  const sharing = new LwwMapSync({ desk: own, host: network.host, contest, others });
   return { network, own, sharing, told: told.promise };
 }
 

@@ -5,13 +5,13 @@ import { decode, encode, type Packet } from "dns-packet";
 import { fc } from "../../support/properties.ts";
 import { type ContestId, hashOf, nobleSigner } from "../../../src/model/index.ts";
 import { formatInvite, parseInvite } from "../../../src/node/config/index.ts";
-import { listeningPlaces } from "../../../src/node/nearby/places.ts";
-import { answerTo, contestsIn, questionFor, type ToldContest } from "../../../src/node/nearby/records.ts";
+import { listeningPlaces } from "../../../src/node/nearby/endpoints.ts";
+import { answerTo, contestsIn, questionFor, type AdvertisedContest } from "../../../src/node/nearby/records.ts";
 import { secretKeyFor } from "../../support/keys.ts";
 
 const SAGE = nobleSigner(secretKeyFor("sage")).id;
 const CONTEST = hashOf(Buffer.from("spring")) as unknown as ContestId;
-const TOLD: ToldContest = {
+const TOLD: AdvertisedContest = {
   contest: CONTEST,
   name: "Spring Contest",
   sage: SAGE,
@@ -21,7 +21,7 @@ const TOLD: ToldContest = {
 };
 const SERVICE = "_dikast._tcp.local";
 
-function answered(told: ToldContest): Uint8Array {
+function answered(told: AdvertisedContest): Uint8Array {
   const reply = answerTo(questionFor(7), 40_000, told);
   assert.ok(reply !== undefined);
   assert.equal(reply.toAll, false);

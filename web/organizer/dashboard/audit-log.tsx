@@ -1,5 +1,5 @@
 /** The audit log: every admin command and its author. */
-import type { OrderView } from "../../../sessions/index.ts";
+import type { AdminCommandView } from "../../../sessions/index.ts";
 import { Table } from "../../parts/table.tsx";
 import { ContestTime } from "../../parts/time.tsx";
 import { labelOf } from "../../state/contest.ts";
@@ -33,7 +33,7 @@ export function AuditLogTab() {
   );
 }
 
-function wordsOf({ order, flag, byMs }: OrderView): string {
+function wordsOf({ order, flag, byMs }: AdminCommandView): string {
   const words = t().dashboard.auditLog;
   if (order === "disqualify" && !flag) return words.disqualifyBack;
   if (order === "judge" && !flag) return words.judgeRemoved;
@@ -41,7 +41,7 @@ function wordsOf({ order, flag, byMs }: OrderView): string {
   return words.orders[order];
 }
 
-function aboutOf({ team, problem, text }: OrderView): string {
+function aboutOf({ team, problem, text }: AdminCommandView): string {
   return [team, problem === null ? null : t().questions.problem(labelOf(problem)), text]
     .filter((part) => part !== null && part !== "")
     .join(" · ");

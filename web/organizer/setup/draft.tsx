@@ -1,6 +1,6 @@
 /** The draft contest: problems, settings, rehearsal and registration. */
 import { useEffect } from "preact/hooks";
-import type { Making } from "../../../src/api/operations/index.ts";
+import type { Setup } from "../../../src/api/operations/index.ts";
 import { Findings } from "./findings.tsx";
 import { Registration } from "./registration.tsx";
 import { Problems } from "./problems.tsx";
@@ -10,7 +10,7 @@ import { Settings } from "./settings.tsx";
 import { countFixable, isChoosing, applyFix, reloadFromDisk } from "./state.ts";
 import { words } from "./texts/index.ts";
 
-export function Draft({ making }: { readonly making: Making }) {
+export function Draft({ making }: { readonly making: Setup }) {
   const text = words();
   useEffect(() => {
     const update = (): void => void reloadFromDisk();

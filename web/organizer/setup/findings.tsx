@@ -1,17 +1,17 @@
 /** The findings of the package check, each with its fix. */
 import { useState } from "preact/hooks";
-import type { MakingFinding } from "../../../src/api/operations/index.ts";
+import type { SetupFinding } from "../../../src/api/operations/index.ts";
 import { applyFix, fixOf } from "./state.ts";
 import { words } from "./texts/index.ts";
 import { base64Of } from "./upload.ts";
 
 interface Group {
-  readonly first: MakingFinding;
+  readonly first: SetupFinding;
   readonly more: number;
 }
 
 /** Groups findings of the same rule, because one click fixes them all. */
-function grouped(findings: readonly MakingFinding[]): readonly Group[] {
+function grouped(findings: readonly SetupFinding[]): readonly Group[] {
   const groups = new Map<string, Group>();
   for (const finding of findings) {
     const key = `${finding.severity} ${finding.rule} ${fixOf(finding) === null ? finding.message : ""}`;
@@ -26,7 +26,7 @@ export function Findings({
   findings,
 }: {
   readonly problem: string | null;
-  readonly findings: readonly MakingFinding[];
+  readonly findings: readonly SetupFinding[];
 }) {
   return (
     <ul class="setup-findings">
@@ -48,7 +48,7 @@ export function Findings({
 const PREDICATE =
   /^(?:is|are|was|were|has|have|had|holds?|must|needs?|got|ends?|cannot|can|would|does|do|names?|says?|lacks?|takes?) /;
 
-function wholeSentence({ message, file, line }: MakingFinding, problem: string | null): string {
+function wholeSentence({ message, file, line }: SetupFinding, problem: string | null): string {
   const place = problem !== null && file.startsWith(`${problem}/`) ? file.slice(problem.length + 1) : file;
   const where = line === null ? place : `${place}:${line}`;
   return PREDICATE.test(message) ? `${where} ${message}.` : `${sentence(message)} (${where}).`;
@@ -58,7 +58,7 @@ function sentence(text: string): string {
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 }
 
-function FixInput({ problem, finding }: { readonly problem: string | null; readonly finding: MakingFinding }) {
+function FixInput({ problem, finding }: { readonly problem: string | null; readonly finding: SetupFinding }) {
   const text = words().findings;
   const { rule } = finding;
   const fix = fixOf(finding);

@@ -1,6 +1,6 @@
 /** Dialogs that preview a problem and edit its overrides. */
 import { useEffect, useState } from "preact/hooks";
-import type { MakingProblem, ProblemPage } from "../../../src/api/operations/index.ts";
+import type { SetupProblem, ProblemPage } from "../../../src/api/operations/index.ts";
 import { call, type RequestOf } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { lazy } from "../../parts/lazy.tsx";
@@ -38,7 +38,7 @@ function numberIn(text: string): number | null {
   return text.trim() === "" ? null : Number(text.replace(",", "."));
 }
 
-export function ChangeProblem({ problem, onClose }: { readonly problem: MakingProblem; readonly onClose: () => void }) {
+export function ChangeProblem({ problem, onClose }: { readonly problem: SetupProblem; readonly onClose: () => void }) {
   const text = words().problems;
   const { id, label, isLabelled, name, package: found } = problem;
   const before = {

@@ -1,6 +1,6 @@
 /** The draft's problems, with the findings for each package. */
 import { useState } from "preact/hooks";
-import type { Making, MakingProblem } from "../../../src/api/operations/index.ts";
+import type { Setup, SetupProblem } from "../../../src/api/operations/index.ts";
 import { Icon } from "../../parts/icon.tsx";
 import { bytes, milliseconds } from "../../parts/quantity.ts";
 import { Drop } from "./drop.tsx";
@@ -12,7 +12,7 @@ import { words } from "./texts/index.ts";
 const MIB = 1024 * 1024;
 const NO_COLOR = "#b0b7bf";
 
-export function Problems({ making: { problems, beside } }: { readonly making: Making }) {
+export function Problems({ making: { problems, beside } }: { readonly making: Setup }) {
   const text = words().problems;
   return (
     <section class="card padded setup-problems">
@@ -46,7 +46,7 @@ function Problem({
   at,
   count,
 }: {
-  readonly problem: MakingProblem;
+  readonly problem: SetupProblem;
   readonly at: number;
   readonly count: number;
 }) {
@@ -124,7 +124,7 @@ function Problem({
 }
 
 /** Summarizes a package. */
-function Found({ problem }: { readonly problem: MakingProblem }) {
+function Found({ problem }: { readonly problem: SetupProblem }) {
   const text = words().problems;
   const { package: found, judging, findings } = problem;
   if (found === null) return <p class="tone-bad setup-state">{text.unread}</p>;
@@ -157,7 +157,7 @@ function Judging({
   isRight,
   count,
 }: {
-  readonly judging: MakingProblem["judging"];
+  readonly judging: SetupProblem["judging"];
   readonly isRight: boolean;
   readonly count: number;
 }) {

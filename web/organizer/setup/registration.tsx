@@ -1,6 +1,6 @@
 /** Opens registration, which makes this node the contest's sage. */
 import { useState } from "preact/hooks";
-import type { Making } from "../../../src/api/operations/index.ts";
+import type { Setup } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { attempt } from "./state.ts";
@@ -8,7 +8,7 @@ import { words } from "./texts/index.ts";
 
 const PORT = 9000;
 
-export function Registration({ making }: { readonly making: Making }) {
+export function Registration({ making }: { readonly making: Setup }) {
   const text = words().opening;
   const [isOpen, setOpen] = useState(false);
   const errors = [making, ...making.problems]

@@ -1,6 +1,6 @@
 /** Starts a rehearsal and shows its progress. */
 import { useState } from "preact/hooks";
-import type { Making } from "../../../src/api/operations/index.ts";
+import type { Setup } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
 import { withToast } from "./state.ts";
 import { words } from "./texts/index.ts";
@@ -8,7 +8,7 @@ import { words } from "./texts/index.ts";
 const PARTICIPANTS = [3, 5, 9, 15];
 const TONES = { running: "pending", good: "good", bad: "bad", stopped: "quiet" } as const;
 
-export function Rehearsal({ making: { rehearsal, problems } }: { readonly making: Making }) {
+export function Rehearsal({ making: { rehearsal, problems } }: { readonly making: Setup }) {
   const text = words().rehearsal;
   const [participants, setParticipants] = useState(PARTICIPANTS[0] ?? 3);
   const isRunning = rehearsal?.state === "running";

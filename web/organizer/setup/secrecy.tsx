@@ -1,11 +1,11 @@
 /** The choice of who judges, and therefore of who can see tests and solutions. */
 import { useState } from "preact/hooks";
-import type { Making } from "../../../src/api/operations/index.ts";
+import type { Setup } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
 import { secrecyTexts } from "../../texts/secrecy.ts";
 import { attempt } from "./state.ts";
 
-export function SecrecyChoice({ making }: { readonly making: Making }) {
+export function SecrecyChoice({ making }: { readonly making: Setup }) {
   const text = secrecyTexts();
   const [error, setError] = useState<string | null>(null);
   const chosen = making.settings["evaluators"] ?? "all";

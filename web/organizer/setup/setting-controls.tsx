@@ -1,6 +1,6 @@
 /** The form controls for contest settings. */
 import { useEffect, useState } from "preact/hooks";
-import type { Making } from "../../../src/api/operations/index.ts";
+import type { Setup } from "../../../src/api/operations/index.ts";
 import { controlOf, defaultText, type Setting } from "../../../src/contest/settings/index.ts";
 import { EMBEDDED_LANGUAGES as EMBEDDED, LANGUAGES } from "../../../src/model/language-table.ts";
 import { t } from "../../texts/index.ts";
@@ -16,7 +16,7 @@ export type Value = string | readonly string[] | null;
 interface ControlProps {
   readonly label: string;
   readonly row: Setting;
-  readonly making: Making;
+  readonly making: Setup;
   readonly onChange: (value: Value) => Promise<void>;
 }
 

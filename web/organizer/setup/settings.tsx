@@ -2,7 +2,7 @@
 import { signal } from "@preact/signals";
 import { Fragment } from "preact";
 import { useId, useState } from "preact/hooks";
-import type { Making } from "../../../src/api/operations/index.ts";
+import type { Setup } from "../../../src/api/operations/index.ts";
 import { controlOf, type Section, SECTIONS, type Setting, settingsIn } from "../../../src/contest/settings/index.ts";
 import { call } from "../../node.ts";
 import { Control, type Value } from "./setting-controls.tsx";
@@ -16,7 +16,7 @@ const MORE_SECTIONS = (Object.keys(SECTIONS) as Section[]).filter(
 /** "allow-list" was chosen but cannot be saved yet, because the file is invalid without a list. */
 const wantsList = signal(false);
 
-export function Settings({ making }: { readonly making: Making }) {
+export function Settings({ making }: { readonly making: Setup }) {
   const text = words().settings;
   return (
     <section class="card padded setup-section">
@@ -36,7 +36,7 @@ export function Settings({ making }: { readonly making: Making }) {
   );
 }
 
-function Table({ section, making }: { readonly section: Section; readonly making: Making }) {
+function Table({ section, making }: { readonly section: Section; readonly making: Setup }) {
   const isListed = wantsList.value || making.settings["registration"] === "allow-list";
   return (
     <div class="setup-settings">
@@ -49,7 +49,7 @@ function Table({ section, making }: { readonly section: Section; readonly making
   );
 }
 
-function Field({ row, making }: { readonly row: Setting; readonly making: Making }) {
+function Field({ row, making }: { readonly row: Setting; readonly making: Setup }) {
   const [name] = row.keys;
   const help = row.ifOmitted === undefined ? row.help : `${row.help} Default: ${row.ifOmitted}.`;
   const text = words().settings.keys[name] ?? { name: row.label, more: help };

@@ -1,6 +1,6 @@
 /** The draft contest. The node reloads its folder before it answers a change. */
 import { computed, signal } from "@preact/signals";
-import type { Making } from "../../../src/api/operations/index.ts";
+import type { Setup } from "../../../src/api/operations/index.ts";
 import { call, type RequestOf } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { resource } from "../../resource.ts";
@@ -11,7 +11,7 @@ const reply = resource("making", {});
 export const isChoosing = signal(false);
 
 /** Undefined while loading, and null if no draft is open. */
-export const making = computed<Making | null | undefined>(() => reply.value?.making);
+export const making = computed<Setup | null | undefined>(() => reply.value?.making);
 
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
@@ -48,7 +48,7 @@ export async function withToast(work: () => Promise<unknown>): Promise<boolean> 
 // tidy-allow: the released name of the operation and of the field
 const FIX = "mend";
 
-export function fixOf(finding: Making["findings"][number]) {
+export function fixOf(finding: Setup["findings"][number]) {
   return finding[FIX];
 }
 
@@ -61,10 +61,10 @@ export async function change(problem: string, change: RequestOf<"change-problem"
 }
 
 /** Counts the automatic fixes, once per rule and problem. */
-export function countFixable({ problems, findings }: Making): number {
+export function countFixable({ problems, findings }: Setup): number {
   return problems.reduce((sum, problem) => sum + rulesOf(problem.findings), rulesOf(findings));
 }
 
-function rulesOf(findings: Making["findings"]): number {
+function rulesOf(findings: Setup["findings"]): number {
   return new Set(findings.flatMap((each) => (fixOf(each)?.type === "button" ? [each.rule] : []))).size;
 }

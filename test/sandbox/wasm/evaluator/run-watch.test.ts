@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LOOK_MS_MAX, RunWatch } from "../../../../sandbox/wasm/evaluator/run-watch.ts";
+import { POLL_INTERVAL_MS_MAX, RunWatch } from "../../../../sandbox/wasm/evaluator/run-watch.ts";
 
 test("run watch: a run that lasts: seen from the first look on, until another begins", () => {
   const watcher = new RunWatch();
@@ -30,6 +30,6 @@ test("run watch: the machine slept for an hour: that time is not the run's", () 
   runner.begin(500);
   watcher.look(0);
   watcher.look(250);
-  assert.deepEqual(watcher.look(3_600_000), { forMs: 250 + LOOK_MS_MAX, costMax: 500 });
-  assert.deepEqual(watcher.look(3_600_250), { forMs: 500 + LOOK_MS_MAX, costMax: 500 });
+  assert.deepEqual(watcher.look(3_600_000), { forMs: 250 + POLL_INTERVAL_MS_MAX, costMax: 500 });
+  assert.deepEqual(watcher.look(3_600_250), { forMs: 500 + POLL_INTERVAL_MS_MAX, costMax: 500 });
 });

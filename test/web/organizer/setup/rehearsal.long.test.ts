@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rehearse } from "../../../../bin/commands/web/rehearsal.ts";
-import type { RehearsalNews } from "../../../../src/contest-making/index.ts";
+import type { RehearsalEvent } from "../../../../src/setup/index.ts";
 import { packageFiles, writeFolder } from "../../../support/folders.ts";
 
 test("rehearsal: the authors' solutions go through a network: one that is in the wrong folder is told", async () => {
@@ -14,7 +14,7 @@ test("rehearsal: the authors' solutions go through a network: one that is in the
     Object.fromEntries(Object.entries(sum).map(([name, text]) => [`sum/${name}`, text])),
     "contest",
   );
-  const judged: RehearsalNews[] = [];
+  const judged: RehearsalEvent[] = [];
   const isGood = await rehearse(folder.directory, "fake", {
     participants: 3,
     signal: new AbortController().signal,

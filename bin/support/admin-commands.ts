@@ -1,0 +1,77 @@
+/** Sends organizer commands, questions and disputes to the contest log. */
+import process from "node:process";
+import type { ApiClient, ApiCommand } from "../../src/api/client/index.ts";
+import type { Hash } from "../../src/model/index.ts";
+import type { AdminCommand } from "../../sessions/index.ts";
+import { checked, withApi } from "./api.ts";
+import type { SharedOptions } from "./options.ts";
+import { CommandError, EXIT_USAGE, print, printJson } from "./output.ts";
+
+/** With a leader this takes milliseconds. Without one, the node keeps trying after the command has exited. */
+const DELIVERY_TIMEOUT_MS = 20_000;
+
+interface Delivered {
+  readonly type: string;
+  readonly id: Hash;
+}
+
+/** The message to print once it has taken effect. */
+type Done = string | (() => Promise<string>);
+
+/** Sends an organizer command and reports the result. @throws CommandError with the node's reason if it is invalid. */
+export async function sendAdminCommand(options: SharedOptions, wish: AdminCommand, done: Done): Promise<Hash> {
+  return await withApi(options, async (api) => await deliver(api, options, { type: "order", wish }, done));
+}
+
+export async function deliver(
+  api: ApiClient,
+  options: SharedOptions,
+  command: Extract<ApiCommand, { readonly type: "ask" | "order" | "dispute" }>,
+  done: Done,
+): Promise<Hash> {
+  let last: Delivered | undefined;
+  const timer = setTimeout(() => {
+    process.stderr.write("signed and queued; it takes effect as soon as the network has logged it\n");
+    api.close();
+  }, DELIVERY_TIMEOUT_MS);
+  try {
+    for await (const body of api.stream(command)) last = checked(body);
+  } catch (error) {
+    if (last === undefined || (error as { code?: string }).code !== "DIKAST_API_CLOSED") throw error;
+  } finally {
+    clearTimeout(timer);
+  }
+  if (last === undefined) throw new CommandError("DIKAST_FAILURE", "the node did not answer");
+  if (options.json === true) printJson({ ...last, type: last.type });
+  else if (last.type !== "sent") print(typeof done === "string" ? done : await done());
+  return last.id;
+}
+
+/** The one id that begins with `prefix`. */
+export function byPrefix<T>(items: readonly T[], idOf: (item: T) => string, prefix: string, what: string): T {
+  const found = items.filter((item) => idOf(item).startsWith(prefix.toLowerCase()));
+  const [first] = found;
+  if (first !== undefined && found.length === 1) return first;
+  throw new CommandError(
+    found.length === 0 ? "DIKAST_NOT_FOUND" : "DIKAST_AMBIGUOUS",
+    found.length === 0
+      ? `there is no ${what} ${prefix}`
+      : `${found.length} ids start with ${prefix}; give more characters`,
+    EXIT_USAGE,
+  );
+}
+
+/** The words themselves, or standard input for `-`. */
+export async function textFrom(words: readonly string[]): Promise<string> {
+  if (words.length !== 1 || words[0] !== "-") return words.join(" ").trim();
+  const parts: Buffer[] = [];
+  let bytes = 0;
+  for await (const part of process.stdin as AsyncIterable<Buffer>) {
+    bytes += part.length;
+    if (bytes > TEXT_BYTES_MAX) throw new CommandError("DIKAST_TOO_LONG", "the text is too long", EXIT_USAGE);
+    parts.push(part);
+  }
+  return Buffer.concat(parts).toString("utf8").trim();
+}
+
+const TEXT_BYTES_MAX = 64 * 1024;

@@ -1,0 +1,8 @@
+/** Released names of src/contest-making/index.ts. */
+export { SetupError as MakingError } from "../setup/errors.ts";
+export type { SetupTools as MakingTools } from "../setup/tools.ts";
+export { ContestSetup as ContestMaker } from "../setup/contest-setup.ts";
+export { callSetupOperation as answerMaking } from "../setup/service.ts";
+export { isSetupOperation as isMakingOperation } from "../setup/service.ts";
+export type { RehearsalEvent as RehearsalNews } from "../setup/tools.ts";
+export * from "../setup/index.ts";

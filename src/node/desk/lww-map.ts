@@ -1,0 +1,97 @@
+/**
+ * A last-writer-wins map that the organizers' machines share beside the log: delivered balloons, their colours, and
+ * seats. Machines converge after a partition. Nothing that affects results is stored here.
+ */
+import { codec, type Hash, hashOf } from "../../model/index.ts";
+import { KEY_END, type Store } from "../store/index.ts";
+
+export const LWW_ENTRIES_MAX = 20_000;
+const KEY_CHARACTERS_MAX = 140;
+const VALUE_CHARACTERS_MAX = 120;
+export const AUTHOR_CHARACTERS_MAX = 60;
+const AT_MAX = 8_640_000_000_000_000;
+
+const entryShape = codec.struct({
+  key: codec.text(KEY_CHARACTERS_MAX, /\S/),
+  value: codec.text(VALUE_CHARACTERS_MAX),
+  /** Milliseconds since 1970 by the writer's clock, and always later than the entry that it replaces. */
+  at: codec.integer(0, AT_MAX),
+  /** The writer's name. */
+  by: codec.text(AUTHOR_CHARACTERS_MAX),
+});
+export type LwwEntry = codec.ShapeOf<typeof entryShape>;
+export const lwwEntriesShape = codec.list(entryShape, LWW_ENTRIES_MAX);
+export const LWW_BYTES_MAX = 4 * 1024 * 1024;
+const ENTRY_BYTES_MAX = 2_048;
+
+export class LwwMap {
+  readonly #store: Store;
+  readonly #onChanged: () => void;
+  readonly #now: () => number;
+  readonly #entries = new Map<string, LwwEntry>();
+  #digest: Hash | undefined;
+
+  constructor(store: Store, onChanged: () => void, now: () => number = Date.now) {
+    this.#store = store;
+    this.#onChanged = onChanged;
+    this.#now = now;
+  }
+
+  /** Call this once, before any other method. */
+  async load(): Promise<void> {
+    for (const { value } of await this.#store.read({ from: "", to: KEY_END })) {
+      const entry = codec.decode(entryShape, value, ENTRY_BYTES_MAX);
+      if (entry !== undefined) this.#entries.set(entry.key, entry);
+    }
+  }
+
+  get(key: string): LwwEntry | undefined {
+    return this.#entries.get(key);
+  }
+
+  entries(): readonly LwwEntry[] {
+    return [...this.#entries.values()];
+  }
+
+  /** Equal on two machines if their entries are equal. */
+  digest(): Hash {
+    this.#digest ??= hashOf(
+      codec.encode(
+        lwwEntriesShape,
+        this.entries().toSorted((one, other) => (one.key < other.key ? -1 : 1)),
+      ),
+    );
+    return this.#digest;
+  }
+
+  /** The entry is durable when this resolves. @throws RangeError if the map is full or the entry is too large */
+  async write(key: string, value: string, by: string): Promise<void> {
+    const before = this.#entries.get(key);
+    if (before === undefined && this.#entries.size >= LWW_ENTRIES_MAX)
+      throw new RangeError("the organizers' shared map is full");
+    const at = Math.max(this.#now(), (before?.at ?? 0) + 1);
+    const entry = { key, value, at, by: by.slice(0, AUTHOR_CHARACTERS_MAX).toWellFormed() };
+    if (!entryShape.accepts(entry)) throw new RangeError("the entry is too long for the organizers' shared map");
+    await this.#take([entry]);
+  }
+
+  /** Merges the entries of another organizer's machine. */
+  async merge(entries: readonly LwwEntry[]): Promise<void> {
+    await this.#take(entries.filter((entry) => wins(entry, this.#entries.get(entry.key))));
+  }
+
+  async #take(entries: readonly LwwEntry[]): Promise<void> {
+    const taken = entries.filter(({ key }) => this.#entries.has(key) || this.#entries.size < LWW_ENTRIES_MAX);
+    if (taken.length === 0) return;
+    for (const entry of taken) this.#entries.set(entry.key, entry);
+    this.#digest = undefined;
+    this.#onChanged();
+    await this.#store.write(taken.map((entry) => ({ key: entry.key, value: codec.encode(entryShape, entry) })));
+  }
+}
+
+/** Every machine picks the same winner, even for equal times. */
+function wins(entry: LwwEntry, before: LwwEntry | undefined): boolean {
+  if (before === undefined || entry.at !== before.at) return entry.at > (before?.at ?? -1);
+  return `${entry.value}\0${entry.by}` > `${before.value}\0${before.by}`;
+}

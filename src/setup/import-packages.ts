@@ -1,0 +1,72 @@
+/** Turns uploaded files into packages of the contest. */
+import { copyFile, mkdtemp, rename, rm, stat } from "node:fs/promises";
+import path from "node:path";
+import { replaceFile } from "../files/index.ts";
+import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
+import { findProblems, ImportError } from "../packages/import/index.ts";
+import { CONTEST_PROBLEMS_MAX } from "../packages/index.ts";
+import { SetupError } from "./errors.ts";
+import { editSettings } from "./settings.ts";
+import { withValue, writtenIn } from "./yaml-edit.ts";
+
+/** The contest's own settings, beside its packages. */
+const CONTEST_FILES = ["contest.yaml", "problems.yaml", "problemset.yaml"];
+
+export interface Found {
+  /** The folder of each package, by short name. */
+  readonly packages: ReadonlyMap<string, string>;
+  /** A folder with its own contest.yaml, if one was uploaded. */
+  readonly contest: string | undefined;
+  readonly remarks: readonly string[];
+}
+
+/** @throws SetupError if there is no usable problem. */
+export async function findPackages(directory: string): Promise<Found> {
+  const work = await mkdtemp(path.join(directory, ".work-"));
+  const { problems, contest, leftOut } = await findProblems(directory, work, "problem").catch((error: unknown) => {
+    throw error instanceof ImportError ? new SetupError(error.code, error.message, { cause: error }) : error;
+  });
+  if (problems.length > CONTEST_PROBLEMS_MAX) {
+    const advice = 'convert them with "dikast contest import FILE FOLDER" and choose some';
+    const reason = `there are ${problems.length} problems, but a contest has at most ${CONTEST_PROBLEMS_MAX}; ${advice}`;
+    throw new SetupError("DIKAST_UPLOAD", reason);
+  }
+  const remarks = [
+    ...problems.flatMap(({ id, warnings }) => warnings.map((warning) => `${id}: ${warning}`)),
+    ...leftOut.map(({ message }) => `left out: ${message}`),
+  ];
+  return { packages: new Map(problems.map((problem) => [problem.id, problem.directory])), contest, remarks };
+}
+
+/** Puts the packages beside contest.yaml; one of the same name goes. Each is there whole or not at all. */
+export async function placePackages(found: Found, contest: string): Promise<void> {
+  for (const [name, from] of found.packages) {
+    const to = await placeOf(contest, name);
+    const old = `${from}.old`;
+    const isThere = (await stat(to).catch(() => undefined)) !== undefined;
+    if (isThere) await rename(to, old);
+    await replaceFile(from, to).catch(async (error: unknown) => {
+      if (isThere) await rename(old, to);
+      throw error;
+    });
+    await rm(old, { recursive: true, force: true });
+  }
+}
+
+/** Some contests keep their packages below `problems/`. */
+export async function placeOf(contest: string, name: string): Promise<string> {
+  const below = path.join(contest, "problems", name);
+  return (await stat(below).catch(() => undefined))?.isDirectory() === true ? below : path.join(contest, name);
+}
+
+/**
+ * The settings that came along, for a contest that has none of its own yet but the name that it was given: `before` has
+ * it.
+ */
+export async function adoptSettings(from: string, contest: string, before: string): Promise<void> {
+  for (const name of CONTEST_FILES)
+    if ((await stat(path.join(from, name)).catch(() => undefined))?.isFile() === true)
+      await copyFile(path.join(from, name), path.join(contest, name));
+  const given = writtenIn(before, CONTEST_KEYS.name);
+  if (given !== undefined) await editSettings(contest, (text) => withValue(text, CONTEST_KEYS.name, given));
+}

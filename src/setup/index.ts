@@ -1,0 +1,16 @@
+/**
+ * Contest setup for the page: imports packages, edits `contest.yaml` without losing its comments, reports and fixes
+ * mistakes, judges the reference solutions, and runs a rehearsal.
+ *
+ * ```ts
+ * const setup = new ContestSetup(tools);
+ * await setup.make({ name: "Spring Contest" });
+ * await callSetupOperation(setup, "making", {});
+ * ```
+ *
+ * The commands work on the same folder. Packages are checked and converted by `src/packages`, and judged by `sandbox`.
+ */
+export { SetupError } from "./errors.ts";
+export { ContestSetup } from "./contest-setup.ts";
+export { callSetupOperation, isSetupOperation } from "./service.ts";
+export type { JudgingHooks, SetupTools, Registration, RehearsalHooks, RehearsalEvent } from "./tools.ts";

@@ -1,0 +1,186 @@
+/** The problems of contest.yaml, changed entry by entry: what else people wrote there stays. */
+import { type Document, isMap, isScalar, isSeq, type Scalar, type YAMLMap, type YAMLSeq } from "yaml";
+import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
+import type { ProblemChange } from "../api/operations/index.ts";
+import { editedYaml, entryIn } from "./yaml-edit.ts";
+import { SetupError } from "./errors.ts";
+
+/** Balloons that are told apart from afar; in the order in which problems get them. */
+export const BALLOONS: readonly (readonly [name: string, rgb: string])[] = [
+  ["red", "#e6194b"],
+  ["blue", "#1f5fd0"],
+  ["yellow", "#ffd700"],
+  ["green", "#2ca02c"],
+  ["orange", "#ff7f0e"],
+  ["purple", "#8e44ad"],
+  ["pink", "#ff8fc7"],
+  ["white", "#f5f5f5"],
+  ["black", "#202020"],
+  ["turquoise", "#17becf"],
+  ["lime", "#a6d609"],
+  ["brown", "#8c564b"],
+  ["silver", "#b0b7bf"],
+  ["navy", "#14296b"],
+];
+
+/** How an entry names its package's folder. */
+const ID_KEYS = ["id", "short_name", "short-name", "name"];
+export interface NamedProblem {
+  readonly id: string;
+  readonly label?: string;
+  readonly name?: string;
+  readonly rgb?: string;
+  readonly hasTime?: boolean;
+  readonly points?: number;
+  readonly submissionsMax?: number;
+}
+
+/** As far as they can be read, also where something is wrong with them; undefined: contest.yaml names none. */
+export function namedProblems(text: string): readonly NamedProblem[] | undefined {
+  const list = entryIn(text, CONTEST_KEYS.problems);
+  if (!Array.isArray(list) || list.length === 0) return undefined;
+  return list.map((item: unknown): NamedProblem => {
+    if (typeof item !== "object" || item === null) return { id: wordOf(item) };
+    const entry = item as Readonly<Record<string, unknown>>;
+    const textAt = (key: string): object => (entry[key] == null ? {} : { [key]: wordOf(entry[key]) });
+    const numberAt = (key: string, name = key): object =>
+      typeof entry[key] === "number" ? { [name]: entry[key] } : {};
+    const id = ID_KEYS.map((key) => entry[key]).find((value) => value != null);
+    return {
+      id: wordOf(id),
+      ...textAt("label"),
+      ...textAt("name"),
+      ...textAt("rgb"),
+      ...numberAt("points"),
+      ...numberAt("max_submissions", "submissionsMax"),
+      hasTime: entry["time_limit"] != null,
+    };
+  });
+}
+
+/** `known`: the packages that the contest has now, in their order; a file that names none gets them all. */
+export function withProblems(text: string, known: readonly string[], edit: (list: ProblemList) => void): string {
+  return editedYaml(text, CONTEST_KEYS.problems, (entry, key) => {
+    const old = entry.get(key, true);
+    if (!isSeq(old) || old.items.length === 0) entry.set(key, entry.createNode(known.map((id) => ({ id }))));
+    const items = entry.get(key, true) as YAMLSeq;
+    items.flow = false;
+    edit(new ProblemList(entry, items));
+    if (items.items.length === 0) items.flow = true;
+  });
+}
+
+export class ProblemList {
+  readonly #document: Document;
+  readonly #items: YAMLSeq;
+
+  constructor(document: Document, items: YAMLSeq) {
+    this.#document = document;
+    this.#items = items;
+  }
+
+  get ids(): readonly string[] {
+    return this.#items.items.map(idOf);
+  }
+
+  add(id: string): void {
+    if (this.ids.includes(id)) return;
+    const [color, rgb] = this.#freeBalloon() ?? [];
+    this.#items.items.push(this.#document.createNode({ id, ...(rgb === undefined ? {} : { color, rgb }) }));
+  }
+
+  /** Where two problems have one colour, the later one gets another. */
+  makeColoursDistinct(): void {
+    const taken = new Set<string>();
+    for (const item of this.#items.items) {
+      const color = colorOf(item);
+      if (color !== undefined && taken.has(color)) paint(item as YAMLMap, this.#freeBalloon()?.[1] ?? null);
+      taken.add(colorOf(item) ?? "");
+    }
+  }
+
+  #freeBalloon(): (typeof BALLOONS)[number] | undefined {
+    const taken = new Set(this.#items.items.map(colorOf));
+    return BALLOONS.find(([name, rgb]) => !taken.has(rgb) && !taken.has(name));
+  }
+
+  change(id: string, change: ProblemChange): void {
+    const at = this.ids.indexOf(id);
+    if (change.type === "take-in") return this.add(id);
+    if (at < 0) throw new SetupError("DIKAST_MAKING_PROBLEM", `the contest has no problem "${id}"`);
+    const entry = this.#mapAt(at, id);
+    switch (change.type) {
+      case "move": {
+        this.#items.items.splice(at, 1);
+        this.#items.items.splice(Math.max(0, Math.min(this.#items.items.length, change.to)), 0, entry);
+        // What counts is the order from now on.
+        for (const item of this.#items.items) if (isMap(item)) item.delete("ordinal");
+        break;
+      }
+      case "leave-out":
+        this.#items.items.splice(at, 1);
+        break;
+      case "label":
+        set(entry, "label", change.label === "" ? null : change.label);
+        entry.delete("letter");
+        break;
+      case "name":
+        set(entry, "name", change.name === "" ? null : change.name);
+        break;
+      case "time":
+        set(entry, "time_limit", change.timeMs === null ? null : change.timeMs / 1000);
+        break;
+      case "points":
+        set(entry, "points", change.count);
+        break;
+      case "submissions":
+        entry.delete("max-submissions");
+        set(entry, "max_submissions", change.count);
+        break;
+      case "color":
+        paint(entry, change.rgb.toLowerCase());
+        break;
+    }
+  }
+
+  /** `- sum` becomes `- id: sum`, so that there is room for more. */
+  #mapAt(at: number, id: string): YAMLMap {
+    const item = this.#items.items[at];
+    if (isMap(item)) return item;
+    const named = this.#document.createNode(id) as Scalar;
+    if (isScalar(item) && item.comment != null) named.comment = item.comment;
+    const map = this.#document.createNode({}) as unknown as YAMLMap;
+    map.flow = false;
+    map.set("id", named);
+    this.#items.items[at] = map;
+    return map;
+  }
+}
+
+/** The same for `gold`, `#FFD700` and both of them. */
+function colorOf(item: unknown): string | undefined {
+  if (!isMap(item)) return undefined;
+  return wordOf(item.get("rgb") ?? item.get("color")).toLowerCase() || undefined;
+}
+
+function paint(entry: YAMLMap, rgb: string | null): void {
+  set(entry, "color", rgb === null ? null : (BALLOONS.find((balloon) => balloon[1] === rgb)?.[0] ?? rgb));
+  set(entry, "rgb", rgb);
+}
+
+function set(entry: YAMLMap, key: string, value: string | number | null): void {
+  if (value === null) entry.delete(key);
+  else entry.set(key, value);
+}
+
+function idOf(item: unknown): string {
+  if (isScalar(item)) return String(item.value);
+  if (!isMap(item)) return "";
+  const named = ID_KEYS.map((key) => item.get(key)).find((value) => value !== undefined && value !== null);
+  return wordOf(named);
+}
+
+/** A list or a map where a word belongs is none. */
+function wordOf(value: unknown): string {
+  return typeof value === "string" || typeof value === "number" || typeof value === "boolean" ? String(value) : "";
+}

@@ -1,0 +1,139 @@
+/**
+ * Judges the packages' own solutions in the background, one package after the other; what is known of an unchanged one
+ * is kept.
+ */
+import type { Sandbox } from "../../sandbox/index.ts";
+import type { Finding } from "../packages/check/index.ts";
+import type { ProblemPackage } from "../packages/index.ts";
+import type { SetupTools } from "./tools.ts";
+
+export interface Judged {
+  readonly state: "waiting" | "running" | "done" | "failed";
+  readonly text: string;
+  readonly findings: readonly Finding[];
+  readonly proposal: { readonly timeMs: number; readonly slowestMs: number } | null;
+}
+
+const WAITING: Judged = { state: "waiting", text: "", findings: [], proposal: null };
+/** Packages of a contest, some of them in several versions. */
+const KEPT_MAX = 1_000;
+
+export interface JuryTask {
+  readonly read: ProblemPackage;
+  /** Changes with the package's files. */
+  readonly fingerprint: string;
+}
+
+export class Jury {
+  readonly #tools: SetupTools;
+  readonly #onChange: () => void;
+  readonly #known = new Map<string, Judged>();
+  readonly #proposals = new Map<string, Judged["proposal"]>();
+  #tasks: readonly JuryTask[] = [];
+  #working: Promise<void> | undefined;
+  #left = new AbortController();
+  #sandbox: Promise<Sandbox> | undefined;
+
+  constructor(tools: SetupTools, onChange: () => void) {
+    this.#tools = tools;
+    this.#onChange = onChange;
+  }
+
+  of(task: JuryTask): Judged {
+    return (
+      this.#known.get(this.#keyOf(task)) ?? { ...WAITING, proposal: this.#proposals.get(task.fingerprint) ?? null }
+    );
+  }
+
+  get isBusy(): boolean {
+    return this.#working !== undefined;
+  }
+
+  /** What the contest has now; what has gone is not judged any more. */
+  judge(tasks: readonly JuryTask[]): void {
+    this.#tasks = tasks;
+    if (this.#working !== undefined || this.#next() === undefined) return;
+    this.#left = new AbortController();
+    this.#working = this.#work(this.#left.signal).finally(() => {
+      this.#working = undefined;
+      this.#onChange();
+      // What came while it ended.
+      if (!this.#left.signal.aborted) this.judge(this.#tasks);
+    });
+  }
+
+  async close(): Promise<void> {
+    this.#tasks = [];
+    this.#left.abort(new Error("the contest is not being made any more"));
+    await this.#working;
+    const sandbox = await this.#sandbox?.catch(() => undefined);
+    this.#sandbox = undefined;
+    await sandbox?.close();
+  }
+
+  #next(): JuryTask | undefined {
+    return this.#tasks.find((task) => !this.#known.has(this.#keyOf(task)));
+  }
+
+  /** Another limit is another judging. */
+  #keyOf({ read, fingerprint }: JuryTask): string {
+    const measured = this.#proposals.get(fingerprint);
+    const { timeMs } = read.problem.limits;
+    return `${fingerprint} ${read.timeLimitSource === "default" ? (measured?.timeMs ?? timeMs) : timeMs}`;
+  }
+
+  async #work(signal: AbortSignal): Promise<void> {
+    for (let task = this.#next(); task !== undefined && !signal.aborted; task = this.#next()) {
+      if (this.#known.size >= KEPT_MAX) this.#known.clear();
+      try {
+        await this.#judgeOne(task, signal);
+      } catch (error) {
+        if (signal.aborted) return;
+        const text = error instanceof Error ? error.message : String(error);
+        this.#tell(task, { ...this.of(task), state: "failed", text });
+      }
+    }
+  }
+
+  async #judgeOne(task: JuryTask, signal: AbortSignal): Promise<void> {
+    const { read, fingerprint } = task;
+    this.#sandbox ??= this.#tools.openSandbox();
+    // The next one tries again.
+    this.#sandbox.catch(() => (this.#sandbox = undefined));
+    const sandbox = await this.#sandbox;
+    const findings: Finding[] = [];
+    const running = (text: string): void =>
+      this.#tell(task, {
+        state: "running",
+        text,
+        findings: [...findings],
+        proposal: this.#proposals.get(fingerprint) ?? null,
+      });
+    if (!this.#proposals.has(fingerprint)) {
+      running("");
+      const proposal = (await this.#tools.measure(read, sandbox, signal)) ?? null;
+      // The key changes with it.
+      this.#known.delete(this.#keyOf(task));
+      this.#proposals.set(fingerprint, proposal);
+    }
+    const proposal = this.#proposals.get(fingerprint) ?? null;
+    await this.#tools.verify(limited(read, proposal?.timeMs), sandbox, {
+      signal,
+      onFinding: (finding) => findings.push(finding),
+      onProgress: running,
+    });
+    this.#tell(task, { state: "done", text: "", findings, proposal });
+  }
+
+  #tell(task: JuryTask, judged: Judged): void {
+    this.#known.set(this.#keyOf(task), judged);
+    this.#onChange();
+  }
+}
+
+/** Measured once is enough. */
+function limited(read: ProblemPackage, timeMs: number | undefined): ProblemPackage {
+  if (read.timeLimitSource === "package" || timeMs === undefined) return read;
+  const { problem } = read;
+  return { ...read, timeLimitSource: "package", problem: { ...problem, limits: { ...problem.limits, timeMs } } };
+}

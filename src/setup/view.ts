@@ -1,0 +1,141 @@
+/** The folder as the page shows it: each problem with its findings and their fixes. */
+import path from "node:path";
+import type { Setup, SetupFinding, SetupProblem, Rehearsal } from "../api/operations/index.ts";
+import { counted } from "../model/words.ts";
+import { testsOf } from "../model/problem.ts";
+import type { Finding } from "../packages/check/index.ts";
+import { CONTEST_DURATION_DEFAULT_MS, CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
+import { type ContestProblem, parseInstantMs, type ProblemPackage } from "../packages/index.ts";
+import { adviceFor, fixOf } from "./advice.ts";
+import type { Judged, Jury } from "./solution-checks.ts";
+import { type NamedProblem, namedProblems } from "./problem-list.ts";
+import type { Reading } from "./reading.ts";
+import { settingsIn } from "./settings.ts";
+import { writtenIn } from "./yaml-edit.ts";
+
+const NOT_READ: Judged = { state: "done", text: "", findings: [], proposal: null };
+/** Told where the packages are shown: they are there to be dropped. */
+const OF_AN_EMPTY_FOLDER = new Set(["no-problems"]);
+
+export interface Seen {
+  readonly folder: string;
+  readonly reading: Reading;
+  readonly jury: Pick<Jury, "of" | "isBusy">;
+  readonly rehearsal: Rehearsal | null;
+  readonly served: string | null;
+}
+
+export function viewOf({ folder, reading, jury, rehearsal, served }: Seen): Setup {
+  const { text, contest, findings, packages } = reading;
+  const settings: Record<string, string | readonly string[]> = {};
+  for (const keys of Object.values(CONTEST_KEYS)) {
+    const written = keys === CONTEST_KEYS.problems ? undefined : writtenIn(text, keys);
+    if (written !== undefined) settings[keys[0]] = written;
+  }
+  // The form shows the ranking in effect, which depends on the problems if the file does not state it.
+  if (contest !== undefined) settings[CONTEST_KEYS.rules[0]] = contest.rules === "ioi" ? "score" : "pass-fail";
+  const moments = Object.keys(settings).flatMap((key) => {
+    const at = parseInstantMs(String(settings[key] ?? ""));
+    return at === undefined ? [] : [[key, at] as const];
+  });
+  const [[durationKey], [freezeKey]] = [CONTEST_KEYS.duration, CONTEST_KEYS.freezeDuration];
+  // The contest cannot be read while it has no problems, but its settings can.
+  const stated = contest ?? settingsIn(text);
+  const named =
+    namedProblems(text) ??
+    contest?.problems.map(({ id }) => ({ id })) ??
+    packages.map(({ problem }) => ({ id: problem.id }));
+  const problems = named.map((entry, index): SetupProblem => {
+    const read = packages.find(({ directory }) => path.basename(directory) === entry.id);
+    const judged =
+      read === undefined ? NOT_READ : jury.of({ read, fingerprint: reading.fingerprints.get(read.directory) ?? "" });
+    return problemOf({
+      entry,
+      index,
+      read,
+      judged,
+      ofContest: contest?.problems.find(({ id }) => id === entry.id),
+      findings,
+    });
+  });
+  const ids = new Set(problems.map(({ id }) => id));
+  return {
+    folder,
+    name: contest?.name ?? String(settings[CONTEST_KEYS.name[0]] ?? path.basename(folder)),
+    settings,
+    moments: Object.fromEntries(moments),
+    durations: {
+      [durationKey]: stated?.durationMs ?? CONTEST_DURATION_DEFAULT_MS,
+      [freezeKey]: stated?.freezeDurationMs ?? 0,
+    },
+    problems,
+    beside: findings.flatMap(({ rule, file }) => (rule === "package-unused" ? [file] : [])),
+    findings: findings
+      .filter(
+        ({ file, rule }) =>
+          !ids.has(file.split("/")[0] ?? "") &&
+          !(problems.length === 0 && OF_AN_EMPTY_FOLDER.has(rule)) &&
+          rule !== "package-unused",
+      )
+      .map((finding) => shown(finding, null)),
+    isBusy: jury.isBusy,
+    rehearsal,
+    served,
+  };
+}
+
+interface Known {
+  readonly entry: NamedProblem;
+  readonly index: number;
+  readonly read: ProblemPackage | undefined;
+  readonly judged: Judged;
+  readonly ofContest: ContestProblem | undefined;
+  readonly findings: readonly Finding[];
+}
+
+function problemOf({ entry, index, read, judged, ofContest, findings }: Known): SetupProblem {
+  const { id } = entry;
+  const { problem } = read ?? {};
+  const own = [...findings, ...judged.findings].filter(({ file }) => file === id || file.startsWith(`${id}/`));
+  return {
+    id,
+    label: ofContest?.label ?? entry.label ?? String.fromCodePoint(65 + (index % 26)),
+    isLabelled: entry.label !== undefined,
+    name: ofContest?.name ?? entry.name ?? problem?.name ?? id,
+    rgb: ofContest?.rgb ?? entry.rgb ?? null,
+    points: entry.points ?? null,
+    submissionsMax: entry.submissionsMax ?? null,
+    package:
+      read === undefined || problem === undefined
+        ? null
+        : {
+            timeMs: problem.limits.timeMs,
+            timeFrom: entry.hasTime === true ? "contest" : read.timeLimitSource === "default" ? "none" : "package",
+            memoryMiB: problem.limits.memoryMiB,
+            tests: testsOf(problem.root).length,
+            samples: read.samples.length,
+            submissions: read.submissions.length,
+            interactive: problem.validator.type === "interactive",
+            scoring: problem.type === "scoring",
+          },
+    findings: own.map((finding) => shown(finding, judged.proposal)),
+    judging: { state: judged.state, text: judged.text, proposal: judged.proposal },
+  };
+}
+
+function shown({ severity, rule, message, file, line }: Finding, proposal: Judged["proposal"]): SetupFinding {
+  const isMissingLimit = rule === "time-limit-missing" && proposal !== null;
+  return {
+    severity,
+    rule,
+    // There is a better number than the default; commands are of no use here.
+    message: isMissingLimit
+      ? `no time limit is stated; the slowest reference solution takes ${counted(Math.round(proposal.slowestMs), "millisecond")}, so the proposed limit is ${proposal.timeMs / 1000} s`
+      : message.replace(/; "dikast [^;]*$/, ""),
+    file,
+    line: line ?? null,
+    // tidy-allow: a released name.
+    mend: fixOf(rule),
+    advice: adviceFor({ rule, severity }),
+  };
+}

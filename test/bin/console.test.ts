@@ -1,0 +1,123 @@
+/** What a contestant's window says: of the contest's clock, and of this contestant's own things. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { NodeConsole } from "../../bin/support/console/index.ts";
+import { type ClockStatus, milestones } from "../../bin/support/console/milestones.ts";
+import { NodeNames, type ConsoleNode } from "../../bin/support/console/names.ts";
+import { personalLine } from "../../bin/support/console/people.ts";
+import type { Notice } from "../../sessions/index.ts";
+import { hashOf, type Instant, type NodeId } from "../../src/model/index.ts";
+
+const START = 1_800_000_000_000;
+const MINUTE = 60_000;
+const WAITING: ClockStatus = {
+  name: "Spring",
+  phase: "waiting",
+  startsAt: START as Instant,
+  endsAt: null,
+  paused: false,
+  frozen: false,
+  final: false,
+  registered: 4,
+};
+const RUNNING: ClockStatus = { ...WAITING, phase: "running", endsAt: (START + 120 * MINUTE) as Instant };
+
+/** One look after the other, each with its minute. */
+function told(...looks: readonly (readonly [number, ClockStatus])[]): readonly string[] {
+  return looks.flatMap(([minute, status], index) => {
+    const [lastMinute, last] = looks[index - 1] ?? [];
+    const before = last === undefined ? undefined : { status: last, atMs: START + (lastMinute ?? 0) * MINUTE };
+    return milestones(before, { status, atMs: START + minute * MINUTE });
+  });
+}
+
+test("window: start, freeze, pause, time left and end are told, each once", () => {
+  const lines = told(
+    [-90, WAITING],
+    [-89, WAITING],
+    [0, RUNNING],
+    [59, RUNNING],
+    [60, RUNNING],
+    [61, { ...RUNNING, frozen: true }],
+    [62, { ...RUNNING, frozen: true, paused: true, endsAt: null }],
+    [70, { ...RUNNING, frozen: true, endsAt: (START + 128 * MINUTE) as Instant }],
+    [71, { ...RUNNING, frozen: true, endsAt: (START + 140 * MINUTE) as Instant }],
+    // The laptop slept.
+    [132, { ...RUNNING, frozen: true, endsAt: (START + 140 * MINUTE) as Instant }],
+    [140, { ...RUNNING, phase: "ended", frozen: true }],
+    [150, { ...RUNNING, phase: "ended", final: true }],
+  );
+  const expected = [
+    /^Spring starts at .*, in 1 h 30 min$/,
+    /^Spring has started; it ends at .* \(2 h left\)$/,
+    /^60 min left$/,
+    /^the scoreboard is frozen/,
+    /^the contest is paused/,
+    /^the contest has resumed; it ends at .* \(58 min left\)$/,
+    /^the schedule has changed; it ends at .* \(1 h 9 min left\)$/,
+    /^10 min left$/,
+    /^Spring is over; .* practice$/,
+    /^the scoreboard is unfrozen$/,
+    /^the results are final/,
+  ];
+  assert.equal(lines.length, expected.length, lines.join("\n"));
+  for (const [index, pattern] of expected.entries()) assert.match(lines[index] ?? "", pattern);
+});
+
+const [ME, BOB] = ["me", "bob"] as unknown as readonly [NodeId, NodeId];
+const SUBMISSION = hashOf(new Uint8Array());
+
+/** Answers as a contestant's machine does. */
+const node: ConsoleNode = {
+  id: ME,
+  status: () => assert.fail(),
+  problems: () => [{ id: "sum", label: "A", name: "Sum" }] as unknown as ReturnType<ConsoleNode["problems"]>,
+  command: ({ type }, reply) => {
+    if (type === "peers") reply({ type: "peers", peers: [{ peer: BOB, displayName: "Bob" }] }, true);
+    if (type === "clarifications")
+      reply(
+        {
+          type: "clarifications",
+          notices: [],
+          questions: [
+            {
+              id: SUBMISSION,
+              asker: ME,
+              displayName: "Me",
+              problem: "sum",
+              text: "May n be 0?\u001b[2J",
+              answers: [{ toAll: false, asked: null, text: "No." }],
+            },
+          ],
+        },
+        true,
+      );
+    return () => undefined;
+  },
+};
+
+test("window: own verdicts and answers with their words; nothing of others, of leaders and votes", async () => {
+  const names = new NodeNames(node);
+  const line = async (notice: object): Promise<string | undefined> => await personalLine(node, names, notice as Notice);
+  const verdict = { type: "verdict-settled", submission: SUBMISSION, problem: "sum", verdict: "WA" };
+  assert.match((await line({ ...verdict, submitter: ME })) ?? "", /^A \(Sum\): WA {2}\(dikast submissions \w{8}\)$/);
+  assert.equal(await line({ ...verdict, submitter: BOB }), undefined);
+  const answered = await line({ type: "question-answered", question: SUBMISSION, toAll: false });
+  assert.match(answered ?? "", /^you asked about A \(Sum\): May n be 0\?.*\n {2}answer: No\.$/);
+  assert.equal(answered?.includes("\u001b[2J"), false);
+  const others = ["leader-elected", "vote-cast", "session-started", "assigned", "evaluation-finished", "suspected"];
+  for (const type of others) assert.equal(await line({ type, submission: SUBMISSION }), undefined, type);
+  assert.equal(names.node(BOB), "Bob");
+  assert.equal(names.node(ME), "you");
+});
+
+test("window: a peer that misses a heartbeat is not reported; one that goes offline and returns is", async () => {
+  const output = new NodeConsole({ node: { ...node, status: () => RUNNING as never }, verbose: true });
+  const lines: string[] = [];
+  output.say = (text) => void lines.push(text);
+  for (const type of ["suspected", "returned", "suspected", "died", "returned"])
+    output.onNotice({ type, peer: BOB, scope: "cluster" } as never);
+  await new Promise((resolve) => setImmediate(resolve));
+  assert.equal(lines.length, 2, lines.join("\n"));
+  assert.match(lines[0] ?? "", /is offline/);
+});
