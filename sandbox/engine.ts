@@ -12,6 +12,8 @@ export type Program =
   | { readonly type: "wasi"; readonly module: Uint8Array }
   | { readonly type: "python"; readonly sources: readonly SourceFile[] }
   | { readonly type: "javascript"; readonly sources: readonly SourceFile[] }
+  /** What the toolchain of a language pack made. Only the engine of the pack with the hash `pack` can run it. */
+  | { readonly type: "pack"; readonly language: Language; readonly pack: string; readonly files: readonly SourceFile[] }
   /** Docker sandbox: what its compiler made, or the sources of an interpreted program. */
   | {
       readonly type: "native";

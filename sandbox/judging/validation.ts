@@ -31,6 +31,7 @@ export const WORKING_DIRECTORIES: Readonly<Record<Program["type"], string | unde
   wasi: "/",
   python: "/program/",
   javascript: "/program/",
+  pack: "/",
   native: undefined,
 };
 const ACCEPTED = 42;

@@ -12,8 +12,8 @@ export interface LanguageInfo {
   readonly aliases: readonly string[];
   /** Names of included files that are run in place of the submission, which they then call. */
   readonly entryPoints: readonly string[];
-  /** `wasm` if the embedded sandbox has the language, `docker` if it needs a container. */
-  readonly sandbox: "wasm" | "docker";
+  /** `wasm` if the embedded sandbox has the language, `pack` if it needs a language pack, `docker` if a container. */
+  readonly sandbox: "wasm" | "pack" | "docker";
 }
 
 const TABLE = {
@@ -57,10 +57,10 @@ const TABLE = {
     extensions: ["java"],
     aliases: ["java", "openjdk"],
     entryPoints: ["Main.java"],
-    sandbox: "docker",
+    sandbox: "pack",
   },
-  kotlin: { name: "Kotlin", extensions: ["kt"], aliases: ["kotlin", "kt"], entryPoints: [], sandbox: "docker" },
-  go: { name: "Go", extensions: ["go"], aliases: ["go", "golang"], entryPoints: [], sandbox: "docker" },
+  kotlin: { name: "Kotlin", extensions: ["kt"], aliases: ["kotlin", "kt"], entryPoints: [], sandbox: "pack" },
+  go: { name: "Go", extensions: ["go"], aliases: ["go", "golang"], entryPoints: [], sandbox: "pack" },
   rust: { name: "Rust", extensions: ["rs"], aliases: ["rust", "rs"], entryPoints: ["main.rs"], sandbox: "docker" },
 } as const satisfies Readonly<Record<string, LanguageInfo>>;
 
@@ -75,6 +75,15 @@ export const LANGUAGE_NAMES = Object.fromEntries(
 
 /** The languages of the embedded sandbox. */
 export const EMBEDDED_LANGUAGES: readonly Language[] = LANGUAGES.filter((id) => TABLE[id].sandbox === "wasm");
+
+export type PackLanguageId = { [Id in Language]: (typeof TABLE)[Id]["sandbox"] extends "pack" ? Id : never }[Language];
+
+export function isPackLanguage(language: Language): language is PackLanguageId {
+  return TABLE[language].sandbox === "pack";
+}
+
+/** The languages that the embedded sandbox has once their pack is there. The Docker sandbox has them too. */
+export const PACK_LANGUAGES: readonly PackLanguageId[] = LANGUAGES.filter(isPackLanguage);
 
 /** What to tell a user who names an implementation that dikast replaces with another one. */
 export function substitutionNote(typed: string): string | undefined {

@@ -46,6 +46,8 @@ export function runWith(
       return engines.python().run(program, input, limits, io);
     case "javascript":
       return engines.javascript().run(program, input, limits, io);
+    case "pack":
+      throw new TypeError("no language pack is open");
     case "native":
       throw new TypeError("a native program is not for the embedded sandbox");
   }
