@@ -87,7 +87,7 @@ async function measure(count: number): Promise<Measured> {
     for (let update = 0; update < UPDATES; update += 1) {
       const submission = made.another();
       const before = await busyMs(session);
-      stage.tell({ type: "standings", blocks: 421 + update, hiddenFrom: null, submissions: [submission] });
+      stage.emit({ type: "standings", blocks: 421 + update, hiddenFrom: null, submissions: [submission] });
       await page.waitForTimeout(100);
       busy.push((await busyMs(session)) - before);
     }

@@ -22,7 +22,7 @@ import { learnAuthorities } from "./joining/joining.ts";
 import { onAssignmentLogged, onSettledAtEvaluator } from "./evaluation/evaluator.ts";
 import { onContradicted, onDisputed, onHeard, onJury } from "./disputes/logged.ts";
 import { forget } from "./forgetting.ts";
-import { type ChangeOf, passBy, tell } from "./log/notifications.ts";
+import { type ChangeOf, passBy, notifyOfChange } from "./log/notifications.ts";
 import { askTime } from "./liveness/clock.ts";
 import { greetNextCluster, DISCOVERY_TIMER, followWork, startBeating } from "./liveness/heartbeats.ts";
 import { onBackgroundBody, pumpBackground } from "./administration/background.ts";
@@ -295,19 +295,19 @@ function onReceived(m: Machine, change: ChangeOf<"received">, index: number): vo
   if (claimedAt !== undefined && (m.outbox.has(id) || collects(m))) {
     notify(m, { type: "submission-delayed", submission: id, submitter, claimedAt, at: change.submission.at });
   }
-  tell(m, change, index);
+  notifyOfChange(m, change, index);
   notifyWatchers(m, id);
 }
 
 function onAssigned(m: Machine, change: ChangeOf<"assigned">, index: number): void {
-  tell(m, change, index);
+  notifyOfChange(m, change, index);
   notifyWatchers(m, change.submission.id);
 }
 
 function onSettled(m: Machine, live: Live, change: ChangeOf<"settled">, index: number): void {
   const { submission, verdict } = change;
   const { id } = submission;
-  tell(m, change, index);
+  notifyOfChange(m, change, index);
   settleDetail(m, id, verdict.voters);
   forget(m, live, submission);
   onSettledAtEvaluator(m, live, submission, verdict);

@@ -19,7 +19,7 @@ import { announceKeys } from "./joining/keys.ts";
 import { continueJoining, learnManifest, learnRoster } from "./joining/joining.ts";
 import { notifyFormerSage } from "./joining/reclaim.ts";
 import { newClock, readClock } from "./liveness/clock.ts";
-import { hear, onLeaderConnection } from "./liveness/heartbeats.ts";
+import { recordContact, onLeaderConnection } from "./liveness/heartbeats.ts";
 import { onBodiesRead } from "./administration/background.ts";
 import { onRecordsRead } from "./log/catch-up.ts";
 import type { Machine, ParticipantEffect, ParticipantEvent } from "./state.ts";
@@ -168,7 +168,7 @@ function onMessageReceived(
   const validity = receive(m, event.from, event.message);
   // Other nodes keep and repeat some messages long after their signer has gone.
   const isFresh = event.via === "gossip" || event.from === event.message.signer;
-  if (validity.outcome === "accept" && isFresh) hear(m, event.message.signer, m.now);
+  if (validity.outcome === "accept" && isFresh) recordContact(m, event.message.signer, m.now);
   return validity;
 }
 

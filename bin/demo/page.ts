@@ -60,6 +60,6 @@ export class DemoPage {
   #report(text: string): void {
     if (this.#seen.has(text)) return;
     this.#seen.add(text);
-    this.#starting.tell({ text, done: this.#seen.size - 1, total: this.#total });
+    this.#starting.report({ text, done: this.#seen.size - 1, total: this.#total });
   }
 }

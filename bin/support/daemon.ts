@@ -242,7 +242,7 @@ async function showStarting(parts: Parts, { dataDirectory, web }: Settings, open
   const { StartingBackend } = await import("../../src/servers/page/index.ts");
   const { showPage, startPage } = await import("./page.ts");
   const backend = new StartingBackend(version());
-  backend.tell({ text: "starting the node", done: 0, total: 1 });
+  backend.report({ text: "starting the node", done: 0, total: 1 });
   parts.page = await startPage({ dataDirectory, port: web === "off" ? 0 : web, backend });
   if (opens) await showPage(parts.page, dataDirectory);
 }

@@ -16,8 +16,8 @@ import { dropRequest, letterFor, submitRequest, signQuestion, textOf } from "./r
 export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, { readonly type: "ordered" }>): void {
   const { order, fault } = change;
   const { id, by, at, action } = order;
-  if (fault === null) tell(m, { type: "ordered", id, at, action: action.type }, id);
-  else tell(m, faulty(live.ledger, fault, m.now), id);
+  if (fault === null) notifyRequester(m, { type: "ordered", id, at, action: action.type }, id);
+  else notifyRequester(m, faulty(live.ledger, fault, m.now), id);
   if (fault !== null) {
     notify(m, { type: "order-void", order: id, by, action: action.type, fault });
     return;
@@ -55,7 +55,7 @@ export function announceRevisions(m: Machine, live: Live, only?: string): void {
 
 export function onQuestionLogged(m: Machine, { question }: Extract<LedgerChange, { readonly type: "asked" }>): void {
   const { id, asker, at, problem } = question;
-  tell(m, { type: "asked", id, at }, id);
+  notifyRequester(m, { type: "asked", id, at }, id);
   notify(m, { type: "question-asked", question: id, asker, problem });
 }
 
@@ -73,7 +73,7 @@ export function onTransferLogged(m: Machine, live: Live, message: SignedMessage)
   }
 }
 
-function tell(m: Machine, body: AdministrationReply | Failed, id: Hash): void {
+function notifyRequester(m: Machine, body: AdministrationReply | Failed, id: Hash): void {
   for (const request of dropRequest(m, id)) m.effects.push({ type: "reply", request, body, final: true });
 }
 

@@ -40,26 +40,26 @@ function failed(code: CommandFailure, reason: string): Failed {
 
 /** Answers `sent` when it is stored; `submitted` at once, `asked` or `disputed` when the log has it. */
 export function presentForGuest(m: Machine, request: string, message: SignedMessage): void {
-  const tell = (body: ParticipantReply, final: boolean): void => reply(m, request, body, final);
+  const respond = (body: ParticipantReply, final: boolean): void => reply(m, request, body, final);
   const { live } = m;
-  if (live === null) return tell(failed("not-joined", notBegun(m)), true);
+  if (live === null) return respond(failed("not-joined", notBegun(m)), true);
   if (!live.ledger.maps.guests.has(message.signer))
-    return tell(failed("not-registered", "this key does not belong to a guest of this contest"), true);
+    return respond(failed("not-registered", "this key does not belong to a guest of this contest"), true);
   if (!verifyMessage(m.config.verifier, m.contest, message))
-    return tell(failed("not-a-guest", "this message was not signed by the guest it names"), true);
-  if (message.kind === SUBMISSION_KIND) return tell(submitForGuest(m, live, message), true);
+    return respond(failed("not-a-guest", "this message was not signed by the guest it names"), true);
+  if (message.kind === SUBMISSION_KIND) return respond(submitForGuest(m, live, message), true);
   if (message.kind !== QUESTION_KIND && message.kind !== DISPUTE_KIND)
-    return tell(failed("not-a-guest", "guests can only submit, ask and dispute"), true);
+    return respond(failed("not-a-guest", "guests can only submit, ask and dispute"), true);
   const done = doneWith(live, message);
-  if (done !== undefined) return tell(done, true);
+  if (done !== undefined) return respond(done, true);
   const id = requestIdOf(message);
   const waiting = m.requests.get(id);
   const fault = waiting === undefined ? validateRequest(m, live, message) : undefined;
-  if (fault !== undefined) return tell(fault, true);
+  if (fault !== undefined) return respond(fault, true);
   // The same one again, from a page that was reloaded.
   if (waiting === undefined) submitRequest(m, message, request);
   else waiting.waitingCommands.push(request);
-  tell({ type: "sent", id }, false);
+  respond({ type: "sent", id }, false);
 }
 
 function submitForGuest(m: Machine, live: Live, message: SignedMessage): ParticipantReply {

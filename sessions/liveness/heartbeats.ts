@@ -353,7 +353,7 @@ export function onHello(m: Machine, live: Live, body: codec.ShapeOf<typeof hello
 }
 
 /** Any message proves that its signer is alive. */
-export function hear(m: Machine, peer: NodeId, at: Instant): void {
+export function recordContact(m: Machine, peer: NodeId, at: Instant): void {
   const known = m.peers.get(peer);
   if (known !== undefined) known.heardAt = at;
   else if (isKnown(m, peer)) peerOf(m, peer).heardAt = at;

@@ -17,7 +17,7 @@ type StatusChange = ChangeOf<"received" | "assigned" | "settled">;
 
 const effects = memo<StatusChange, readonly ParticipantEffect[]>();
 
-export function tell(m: Machine, change: StatusChange, index: number): void {
+export function notifyOfChange(m: Machine, change: StatusChange, index: number): void {
   if (m.config.isUnattended === true && change.submission.submitter !== m.self) return;
   const verdict = change.type === "settled" ? readableVerdict(m, change.submission, change.verdict) : undefined;
   const read =

@@ -121,7 +121,7 @@ export class LogModel {
   #settle(entry: EntryOf<"verdict">): ModelChange {
     const { statement } = entry.certificate;
     const submission = this.submissions.get(statement.submission);
-    if (statement.cluster === JURY) return this.#hear(entry, submission);
+    if (statement.cluster === JURY) return this.#recordPanelVerdict(entry, submission);
     const { session } = statement;
     // The fold passes some assignments for trusted judges on to panels.
     const cluster = statement.cluster === PANEL ? TRUSTED : statement.cluster;
@@ -140,7 +140,7 @@ export class LogModel {
   }
 
   /** The first certificate of a jury decides. */
-  #hear(entry: EntryOf<"verdict">, submission: ModelSubmission | undefined): ModelChange {
+  #recordPanelVerdict(entry: EntryOf<"verdict">, submission: ModelSubmission | undefined): ModelChange {
     const { first } = submission ?? {};
     if (
       submission === undefined ||

@@ -19,7 +19,7 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
   /** Dead letters that the log took up again, and submissions whose time an attestation may have moved. */
   const retried = new Set<Hash>();
   const attested = new Set<Hash>();
-  const tell = (life: string, submission: Hash, outcome: string): void => {
+  const record = (life: string, submission: Hash, outcome: string): void => {
     if (retried.has(submission)) {
       outcomes.delete(submission);
       return;
@@ -54,8 +54,8 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
         receipts.set(notice.submission, notice.at);
       } else if (notice.type === "verdict-settled") {
         // A verdict that this node cannot decrypt yet looks like a judge error, which no evaluator signs.
-        if (notice.verdict !== "JE") tell(life, notice.submission, `${notice.verdict} of attempt ${notice.attempt}`);
-      } else if (notice.type === "dead-letter") tell(life, notice.submission, "a dead letter");
+        if (notice.verdict !== "JE") record(life, notice.submission, `${notice.verdict} of attempt ${notice.attempt}`);
+      } else if (notice.type === "dead-letter") record(life, notice.submission, "a dead letter");
     },
     settled() {
       for (const [id, at] of receipts) {

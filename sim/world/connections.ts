@@ -40,7 +40,7 @@ export class Connections {
   crashed(node: number): void {
     for (const peer of this.#overlay[node] as Int32Array) {
       if (!this.#connected.delete(this.#pair(node, peer))) continue;
-      this.#world.after(RESET_MICROS, () => this.#tell(peer, "peer-disconnected", node));
+      this.#world.after(RESET_MICROS, () => this.#notify(peer, "peer-disconnected", node));
     }
   }
 
@@ -67,11 +67,11 @@ export class Connections {
       network.disconnect(a, b);
     }
     const type = alive ? "peer-connected" : "peer-disconnected";
-    this.#tell(a, type, b);
-    this.#tell(b, type, a);
+    this.#notify(a, type, b);
+    this.#notify(b, type, a);
   }
 
-  #tell(node: number, type: "peer-connected" | "peer-disconnected", peer: number): void {
+  #notify(node: number, type: "peer-connected" | "peer-disconnected", peer: number): void {
     const host = this.#host(node);
     host.handle(() => ({ type, at: host.clock.read(this.#world.now), peer: this.#host(peer).id }));
   }

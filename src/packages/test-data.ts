@@ -199,18 +199,18 @@ function checkGroups({ warn }: TestDataContext, roles: readonly TestNode[]): voi
   const secret = roles.flatMap((each) => (each.type === "group" && each.group.id === "secret" ? [each.group] : []))[0];
   if (secret?.scoring.type !== "points") return;
   const { scoring: whole } = secret;
-  const tell = (id: string, message: string): void => warn({ file: `data/${id}/test_group.yaml`, message });
+  const report = (id: string, message: string): void => warn({ file: `data/${id}/test_group.yaml`, message });
   if (whole.aggregation === "pass-fail" && whole.maxScoreMicros === "unbounded")
-    tell(secret.id, "a pass-fail group needs a max_score: it gives no points");
+    report(secret.id, "a pass-fail group needs a max_score: it gives no points");
   for (const child of secret.children) {
     if (child.type !== "group" || child.group.scoring.type !== "points") continue;
     const { id, scoring } = child.group;
     if (scoring.maxScoreMicros === "unbounded" && whole.maxScoreMicros !== "unbounded")
-      tell(id, "the group needs a max_score: only where secret has none may a group go without");
+      report(id, "the group needs a max_score: only where secret has none may a group go without");
     else if (scoring.maxScoreMicros === "unbounded" && scoring.aggregation === "pass-fail")
-      tell(id, "a pass-fail group needs a max_score: it gives no points");
+      report(id, "a pass-fail group needs a max_score: it gives no points");
     if (whole.aggregation === "pass-fail" && scoring.aggregation !== "pass-fail")
-      tell(id, "must be pass-fail, because secret is");
+      report(id, "must be pass-fail, because secret is");
   }
 }
 

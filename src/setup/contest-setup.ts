@@ -49,8 +49,8 @@ export class ContestSetup {
   constructor(tools: SetupTools) {
     this.#tools = tools;
     this.#reader = new FolderReader(tools.rules);
-    this.#jury = new Jury(tools, () => this.#tell());
-    this.#rehearsal = new RehearsalRun(tools, () => this.#tell());
+    this.#jury = new Jury(tools, () => this.#notify());
+    this.#rehearsal = new RehearsalRun(tools, () => this.#notify());
   }
 
   /** Hears that {@link view} has changed. */
@@ -268,7 +268,7 @@ export class ContestSetup {
       return await work();
     } finally {
       resolve();
-      this.#tell();
+      this.#notify();
     }
   }
 
@@ -306,7 +306,7 @@ export class ContestSetup {
     await upload.remove();
   }
 
-  #tell(): void {
+  #notify(): void {
     this.#telling ??= setTimeout(() => {
       this.#telling = undefined;
       for (const listener of this.#listeners) listener();

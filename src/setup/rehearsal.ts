@@ -76,18 +76,18 @@ export class RehearsalRun {
       await cp(folder, copy, { recursive: true, filter: isWanted });
       await editSettings(copy, (text) => LEFT_OUT.reduce((rest, keys) => withValue(rest, keys, null), text));
       signal.throwIfAborted();
-      const isGood = await this.#tools.rehearse(copy, { participants, signal, onNews: (news) => this.#hear(news) });
+      const isGood = await this.#tools.rehearse(copy, { participants, signal, onNews: (news) => this.#record(news) });
       return isGood ? "good" : "bad";
     } catch (error) {
       if (signal.aborted) return "stopped";
-      this.#hear({ type: "said", text: error instanceof Error ? error.message : String(error) });
+      this.#record({ type: "said", text: error instanceof Error ? error.message : String(error) });
       return "bad";
     } finally {
       if (copy !== undefined) await rm(copy, { recursive: true, force: true }).catch(() => undefined);
     }
   }
 
-  #hear(news: RehearsalEvent): void {
+  #record(news: RehearsalEvent): void {
     if (this.#view === null) return;
     const { submissions, asExpected } = this.#view;
     const isJudged = news.type === "judged";

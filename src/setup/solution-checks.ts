@@ -90,7 +90,7 @@ export class Jury {
       } catch (error) {
         if (signal.aborted) return;
         const text = error instanceof Error ? error.message : String(error);
-        this.#tell(task, { ...this.of(task), state: "failed", text });
+        this.#update(task, { ...this.of(task), state: "failed", text });
       }
     }
   }
@@ -103,7 +103,7 @@ export class Jury {
     const sandbox = await this.#sandbox;
     const findings: Finding[] = [];
     const running = (text: string): void =>
-      this.#tell(task, {
+      this.#update(task, {
         state: "running",
         text,
         findings: [...findings],
@@ -122,10 +122,10 @@ export class Jury {
       onFinding: (finding) => findings.push(finding),
       onProgress: running,
     });
-    this.#tell(task, { state: "done", text: "", findings, proposal });
+    this.#update(task, { state: "done", text: "", findings, proposal });
   }
 
-  #tell(task: JuryTask, judged: Judged): void {
+  #update(task: JuryTask, judged: Judged): void {
     this.#known.set(this.#keyOf(task), judged);
     this.#onChange();
   }

@@ -47,3 +47,18 @@ test("released: every exported name is still exported from where it was", async 
   }
   assert.deepEqual(missing, []);
 });
+
+test("released: renamed methods answer to their old names", async () => {
+  const { RunningNode } = await import("../../src/node/runtime/index.ts");
+  const { ContestMaker } = await import("../../src/contest-making/index.ts");
+  const { StartingBackend } = await import("../../src/web/index.ts");
+  for (const [{ prototype }, released, current] of [
+    [RunningNode, "hearAll", "subscribeUnfiltered"],
+    [RunningNode, "tell", "emit"],
+    [ContestMaker, "mend", "fix"],
+    [StartingBackend, "tell", "report"],
+  ]) {
+    assert.equal(typeof prototype[released], "function", released);
+    assert.equal(prototype[released], prototype[current]);
+  }
+});

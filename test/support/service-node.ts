@@ -32,7 +32,7 @@ export function serviceNode(given: Partial<ServiceNode> = {}): ServiceNode {
     counters: () => ({}) as ReturnType<ServiceNode["counters"]>,
     problemNamed: () => undefined,
     organizing: {
-      isEntitled: false,
+      isOrganizer: false,
       watch: () => () => undefined,
     } as ServiceNode["organizing"],
     ...given,

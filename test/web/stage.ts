@@ -12,7 +12,7 @@ export interface Stage {
   /** Includes the access token. */
   readonly address: string;
   readonly server: PageServer;
-  readonly tell: (event: PageEvent) => void;
+  readonly emit: (event: PageEvent) => void;
   /** The page's requests, in order. */
   readonly asked: { readonly operation: string; readonly request: unknown }[];
   readonly close: () => Promise<void>;
@@ -54,7 +54,7 @@ export async function openStage(
     address: server.addressWithToken,
     server,
     asked,
-    tell: (event) => {
+    emit: (event) => {
       for (const listener of listeners) listener(event);
     },
     close: async () => await server.close(),

@@ -135,10 +135,10 @@ async function verifyOutput(
   { prefix, sandbox, signal, onFinding }: VerificationOptions,
 ): Promise<void> {
   const file = `${prefix}${outputFile ?? test.inputFile}`;
-  const tell = (message: string): void => onFinding({ severity: "error", rule: kind.replace("_", "-"), file, message });
-  if (outputFile === undefined) return tell("has no .out file beside it");
+  const warn = (message: string): void => onFinding({ severity: "error", rule: kind.replace("_", "-"), file, message });
+  if (outputFile === undefined) return warn("has no .out file beside it");
   if (problem.validator.type === "interactive" || problem.passesMax !== undefined)
-    return tell("is not allowed in interactive and multi-pass problems");
+    return warn("is not allowed in interactive and multi-pass problems");
   const name = outputFile.slice(outputFile.lastIndexOf("/") + 1);
   const { includes: _includes, fileIo: _fileIo, languages: _languages, ...rest } = problem;
   const printed = { ...test, args: [name], extraFiles: [outputFile] };
@@ -156,8 +156,8 @@ async function verifyOutput(
   const wanted = kind === "valid_output" ? "AC" : "WA";
   if (result.verdict === wanted) return;
   if (result.verdict !== "AC" && result.verdict !== "WA")
-    return tell(`cannot be validated: ${firstError(result.compileLog) || result.verdict}`);
-  tell(
+    return warn(`cannot be validated: ${firstError(result.compileLog) || result.verdict}`);
+  warn(
     wanted === "AC"
       ? "must be valid, but the output validator rejects it"
       : "must be invalid, but the output validator accepts it",

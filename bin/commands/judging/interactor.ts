@@ -19,7 +19,7 @@ const lines = fs.readFileSync(process.argv[2], "utf8").split("\\n");
 if (lines.at(-1) === "") lines.pop();
 const buffer = Buffer.alloc(4096);
 let heard = "";
-function hear() {
+function readLine() {
   for (;;) {
     const end = heard.indexOf("\\n");
     if (end >= 0) { heard = heard.slice(end + 1); return true; }
@@ -32,9 +32,9 @@ const isScript = lines.length > 0 && lines.every((line) => /^[<>]|^-*$/.test(lin
 for (const line of lines) {
   if (!isScript) fs.writeSync(1, line + "\\n");
   else if (line[0] === "<") fs.writeSync(1, line.slice(1) + "\\n");
-  else if (line[0] === ">" && !hear()) break;
+  else if (line[0] === ">" && !readLine()) break;
 }
-while (hear());
+while (readLine());
 process.exit(42);
 `;
 

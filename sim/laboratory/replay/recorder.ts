@@ -82,7 +82,7 @@ export class Recorder {
     this.#contest = contest;
     this.#roles = new Map([...cast].flatMap(([role, nodes]) => nodes.map((node) => [node, role] as const)));
     const { world } = contest;
-    const narrator = narrate((line) => this.#tell(line));
+    const narrator = narrate((line) => this.#record(line));
     world.observers.push({
       sent: (_host, message) => {
         if (SHOWN.has(message.kind) && !this.#sentMs.has(message)) this.#sentMs.set(message, this.#now());
@@ -128,7 +128,7 @@ export class Recorder {
     return Math.round(this.#contest.world.now) / 1000;
   }
 
-  #tell(line: string): void {
+  #record(line: string): void {
     const [, atMs = "0", node = "0", text = ""] = /^\s*([\d.]+)\s+n(\d+)\s+(.*)$/su.exec(line) ?? [];
     if (DULL.test(text)) return;
     if (text.startsWith("! ")) {

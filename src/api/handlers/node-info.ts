@@ -38,7 +38,7 @@ export type ServiceNode = Pick<
   readonly withTests?: RunningNode["withTests"];
   readonly practice?: RunningNode["practice"];
   readonly settings?: Pick<RunningNode["settings"], "editorPorts">;
-  readonly hearAll?: RunningNode["hearAll"];
+  readonly subscribeUnfiltered?: RunningNode["subscribeUnfiltered"];
   readonly tracing?: Pick<RunningNode["tracing"], "stepsAt">;
 };
 

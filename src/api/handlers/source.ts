@@ -16,7 +16,7 @@ export interface SourceReply {
 export async function sourceOf(node: ServiceNode, id: Hash, guest: NodeId | null): Promise<SourceReply> {
   const submitter = submitterOf(node, id);
   if (submitter === undefined) throw new ApiError("DIKAST_UNKNOWN_SUBMISSION", "there is no such submission");
-  if (submitter !== (guest ?? node.id) && !(guest === null && node.organizing.isEntitled))
+  if (submitter !== (guest ?? node.id) && !(guest === null && node.organizing.isOrganizer))
     throw new ApiError("DIKAST_NOT_YOURS", "only the submitter and the organizers can read this source");
   const body = guest === null ? undefined : await submissionIn(node, id);
   if (body !== undefined && programOf(node.state, submitter, body) === undefined) {

@@ -16,7 +16,7 @@ export async function traceOf(node: ServiceNode, id: Hash): Promise<Trace> {
   const { submission } = proof;
   const { submitter } = submission;
   // Other nodes answer only the submitter and the organizers.
-  const mayAsk = submitter === node.id || node.organizing.isEntitled;
+  const mayAsk = submitter === node.id || node.organizing.isOrganizer;
   const involved = [
     node.id,
     submitter,

@@ -6,7 +6,7 @@ import type { Role, Trigger } from "../operations/operation.ts";
 import { ANYONE, type Audience } from "./events.ts";
 
 export function ownerRoles(node: ServiceNode): readonly Role[] {
-  return node.organizing.isEntitled ? ["owner", "organizer"] : ["owner"];
+  return node.organizing.isOrganizer ? ["owner", "organizer"] : ["owner"];
 }
 
 /** These notices are too frequent, or contain keys or verdicts that do not count yet. */
@@ -39,7 +39,7 @@ export function ownerAudience({ node, version }: ServiceOptions): Audience {
       node: node.id,
       version,
       at: Date.now(),
-      ...(node.organizing.isEntitled ? { organizes: true } : {}),
+      ...(node.organizing.isOrganizer ? { organizes: true } : {}),
     }),
     status: () => node.status(),
     volatile: { clock: null },
@@ -63,7 +63,7 @@ export function guestAudience({ node, version }: ServiceOptions): Audience {
   return {
     roles: () => ["guest"],
     // A guest may see its own verdicts during the freeze, even though the host's owner may not.
-    subscribe: (listener) => node.hearAll?.(listener) ?? node.subscribe(listener),
+    subscribe: (listener) => node.subscribeUnfiltered?.(listener) ?? node.subscribe(listener),
     stateOf: (guest) => seenBy(node.state, guest),
     hello: (guest) => ({ node: guest, version, at: node.state.now }),
     // Later updates are shared by all guests, whose browsers fill in their own id.

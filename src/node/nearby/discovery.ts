@@ -53,7 +53,7 @@ class Found {
     return [...this.#contests.values()];
   }
 
-  hear(message: Uint8Array, from: string): void {
+  record(message: Uint8Array, from: string): void {
     this.#messages += 1;
     if (this.#messages > MESSAGES_MAX) return;
     for (const contest of contestsIn(message, this.#id)) {
@@ -78,7 +78,7 @@ async function openSocket({ address, isNear }: MdnsEndpoint, found: Found): Prom
     resolve(undefined);
   });
   socket.on("message", (message, from) => {
-    if (from.port === MDNS_PORT && isNear(from.address)) found.hear(message, from.address);
+    if (from.port === MDNS_PORT && isNear(from.address)) found.record(message, from.address);
   });
   // A private port receives only the answers to this query, and conflicts with no other program.
   socket.bind({ port: 0, address }, () => {

@@ -25,7 +25,7 @@ const ASK_TIMEOUT_MS = 5_000;
 export async function answerPeerRequests(
   host: Host,
   learn: (client: NodeId, addresses: readonly string[]) => void,
-  tell: () => PeerList,
+  listPeers: () => PeerList,
 ): Promise<void> {
   const answer = async (stream: Stream, connection: Connection): Promise<void> => {
     try {
@@ -35,7 +35,7 @@ export async function answerPeerRequests(
       const client = nodeIdOf(connection.remotePeer);
       if (client === undefined || question === undefined) throw new Error("malformed question");
       learn(client, question);
-      await frames.write(codec.encode(peerList, tell().slice(0, PEER_LIST_MAX)), { signal });
+      await frames.write(codec.encode(peerList, listPeers().slice(0, PEER_LIST_MAX)), { signal });
       await stream.close({ signal });
     } catch (error) {
       stream.abort(error as Error);

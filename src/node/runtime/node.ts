@@ -123,7 +123,7 @@ export class RunningNode {
   readonly #sandbox: () => Promise<Sandbox>;
   readonly #problems: ContestProblems;
   readonly #listeners = new Set<NoticeListener>();
-  readonly #hearers = new Set<NoticeListener>();
+  readonly #unfilteredListeners = new Set<NoticeListener>();
   readonly #logger: Logger;
   readonly #onArrival: NodeOptions["onMessage"];
   #rejection: string | null = null;
@@ -186,7 +186,7 @@ export class RunningNode {
       directory: options.settings.dataDirectory,
       onChange: (level, text) => {
         this.#logger[level === "roomy" ? "info" : "warn"]({ level }, text);
-        this.tell({ type: "disk-changed", level, text } as NodeNotice);
+        this.emit({ type: "disk-changed", level, text } as NodeNotice);
       },
     });
     this.organizing = new Organizing({
@@ -196,7 +196,7 @@ export class RunningNode {
       store: section(options.store, "desk/"),
       name: options.settings.name,
       problems: () => this.problems(),
-      onDeskChanged: () => this.tell({ type: "desk-changed" }),
+      onNotesChanged: () => this.emit({ type: "desk-changed" }),
     });
     this.tracing = new Tracing({
       contest: options.contest,
@@ -250,7 +250,7 @@ export class RunningNode {
     await this.organizing.start();
     this.#driver.start();
     this.#disk.start();
-    this.#networkWatch.start((notice) => this.tell(notice));
+    this.#networkWatch.start((notice) => this.emit(notice));
     await this.#network.start({
       onMessage: (from, message) => this.#onMessage(from, message),
       onGossip: (from, message) => {
@@ -388,9 +388,9 @@ export class RunningNode {
   }
 
   /** Whatever the freeze hides from the people here: for guests, who may know their own verdicts. */
-  hearAll(listener: NoticeListener): () => void {
-    this.#hearers.add(listener);
-    return () => this.#hearers.delete(listener);
+  subscribeUnfiltered(listener: NoticeListener): () => void {
+    this.#unfilteredListeners.add(listener);
+    return () => this.#unfilteredListeners.delete(listener);
   }
 
   subscribe(listener: NoticeListener): () => void {
@@ -408,7 +408,7 @@ export class RunningNode {
 
   /** Receives the library's progress. */
   problemChanged(status: ProblemStatus): void {
-    if (!status.problem.startsWith("#")) this.tell({ type: "problem-changed", ...status });
+    if (!status.problem.startsWith("#")) this.emit({ type: "problem-changed", ...status });
     if (status.state === "open") this.#problems.opened(status.problem);
   }
 
@@ -462,7 +462,7 @@ export class RunningNode {
   }
 
   #onNotice(notice: NodeNotice): void {
-    this.tracing.hear(notice);
+    this.tracing.record(notice);
     if (notice.type === "contest-known" || notice.type === "registered" || notice.type === "roster") {
       this.#rememberSages();
       this.#problems.expect();
@@ -482,7 +482,7 @@ export class RunningNode {
     }
     if (notice.type === "keys-received" || notice.type === "contest-changed") this.#problems.unlock();
     if (notice.type === "problem-replaced") this.#problems.replace(notice as ReplacedNotice);
-    for (const listener of this.#hearers) listener(notice);
+    for (const listener of this.#unfilteredListeners) listener(notice);
     // Frozen results are neither logged nor sent, because this machine's user could read them.
     if (!this.#machine.mayRead(notice)) return;
     this.#logger[QUIET.has(notice.type) ? "debug" : "info"](notice, notice.type);
@@ -491,8 +491,8 @@ export class RunningNode {
   }
 
   /** Sends a notice that comes from the node rather than from its state machines. */
-  tell(notice: NodeNotice): void {
-    for (const listener of this.#hearers) listener(notice);
+  emit(notice: NodeNotice): void {
+    for (const listener of this.#unfilteredListeners) listener(notice);
     for (const listener of this.#listeners) listener(notice);
   }
 }

@@ -17,7 +17,7 @@ export interface OrganizingOptions {
   /** As its owner named it; empty: not at all. */
   readonly name: string;
   readonly problems: () => readonly ProblemView[];
-  readonly onDeskChanged: () => void;
+  readonly onNotesChanged: () => void;
 }
 
 /** The key under which an organizer's display name is stored. */
@@ -34,14 +34,14 @@ export class Organizing {
   constructor(options: OrganizingOptions) {
     const { machine, network, contest } = options;
     this.#options = options;
-    this.desk = new LwwMap(options.store, options.onDeskChanged);
+    this.desk = new LwwMap(options.store, options.onNotesChanged);
     const connected = (): readonly NodeId[] =>
       network.peers().flatMap((peer) => (peer.connected && peer.id !== network.id ? [peer.id] : []));
     this.#sharing = new LwwMapSync({
       desk: this.desk,
       host: network.host,
       contest,
-      others: () => (this.isEntitled ? connected().filter((id) => this.organizers().includes(id)) : []),
+      others: () => (this.isOrganizer ? connected().filter((id) => this.organizers().includes(id)) : []),
     });
     this.#machines = new OtherMachines({
       contest,
@@ -66,7 +66,7 @@ export class Organizing {
   }
 
   /** Whether this node speaks for the contest now. */
-  get isEntitled(): boolean {
+  get isOrganizer(): boolean {
     return speaksForContest(this.#options.machine, this.#options.network.id);
   }
 
@@ -94,7 +94,7 @@ export class Organizing {
   async #introduce(): Promise<void> {
     const { name, network } = this.#options;
     const key = nameKeyOf(network.id);
-    if (!this.isEntitled || this.desk.get(key) !== undefined) return;
+    if (!this.isOrganizer || this.desk.get(key) !== undefined) return;
     const called = name === "" ? hostname() : name;
     await this.desk.write(key, called.slice(0, 60).toWellFormed(), called).catch(() => undefined);
   }

@@ -110,7 +110,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     cacheBytesMax: settings.cacheMib * 2 ** 20,
     logger: options.logger,
     onFetched: (_problem, bundle) => network.announceBundle(bundle),
-    onChanged: (status) => onProblem.forEach((tell) => tell(status)),
+    onChanged: (status) => onProblem.forEach((listener) => listener(status)),
   });
   for (const { key, value } of await section(store, "library/").read({ from: "", to: KEY_END }))
     library.release(key, value);

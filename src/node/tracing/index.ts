@@ -32,10 +32,10 @@ export class Tracing {
   }
 
   /** Gets every notice, including those that the freeze hides. Verdicts are not recorded. */
-  hear(notice: { readonly type: string }): void {
+  record(notice: { readonly type: string }): void {
     const { participant } = this.#options.machine;
     const sentAt = (id: Hash): number | null => submissionOf(participant, id)?.sentAt ?? null;
-    this.#book.hear(notice as Notice, Date.now(), sentAt);
+    this.#book.record(notice as Notice, Date.now(), sentAt);
   }
 
   async serve(): Promise<void> {

@@ -36,7 +36,7 @@ export class StepBook {
   readonly #steps = new Map<Hash, Step[]>();
 
   /** `sentAt` is given for this node's own submissions. */
-  hear(notice: Notice, at: number, sentAt: (submission: Hash) => number | null): void {
+  record(notice: Notice, at: number, sentAt: (submission: Hash) => number | null): void {
     if (notice.type === "submission-accepted") {
       const sent = sentAt(notice.submission);
       if (sent !== null) this.#add(notice.submission, { what: "sent", attempt: 0, at: sent });

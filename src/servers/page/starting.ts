@@ -17,7 +17,7 @@ export class StartingBackend implements PageBackend {
     this.#version = version;
   }
 
-  tell(step: StartingStep): void {
+  report(step: StartingStep): void {
     if (this.#steps.length < STEPS_MAX) this.#steps.push(step);
     for (const listener of this.#listeners) listener({ type: "starting", ...step });
   }

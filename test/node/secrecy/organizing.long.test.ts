@@ -54,7 +54,7 @@ test("secrecy, real nodes: judges come and go, tests are replaced, and the keys 
   await until("the dispute is heard", () => ledger("p1").disputes.heard[0]?.outcome === "upheld");
 
   await api("sage").ask("hand-over", { to: idOf("spare") });
-  await until("the log has the hand-over", () => network.node("spare").organizing.isEntitled);
+  await until("the log has the hand-over", () => network.node("spare").organizing.isOrganizer);
   await api("spare").ask("exchange-tests", { problem: "a", folder: path.join(contest.root, "fixed") });
   await network.stop("sage");
   const selection = { submission: null, problem: "a", language: null, verdict: null };

@@ -53,7 +53,7 @@ test("traces: a collector that fails is told of once, and others' submissions ar
   const listeners = new Set<(notice: NodeNotice) => void>();
   const node = {
     id: NODE as never,
-    organizing: { isEntitled: false },
+    organizing: { isOrganizer: false },
     subscribe: (listener: (notice: NodeNotice) => void) => {
       listeners.add(listener);
       return () => listeners.delete(listener);

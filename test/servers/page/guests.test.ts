@@ -23,7 +23,7 @@ const HELLO: PageEvent = { type: "hello", state: "contest", node: null, version:
 interface Host {
   readonly server: GuestServer;
   readonly asked: (readonly [operation: string, request: unknown, session: string | null])[];
-  readonly tell: (event: PageEvent) => void;
+  readonly emit: (event: PageEvent) => void;
   readonly ask: (
     operation: string,
     headers?: Record<string, string | undefined>,
@@ -74,7 +74,7 @@ async function host(
   return {
     server,
     asked,
-    tell: (event) => listeners.forEach((listener) => listener(event)),
+    emit: (event) => listeners.forEach((listener) => listener(event)),
     ask: async (operation, headers = {}, body = "{}", method = "POST") =>
       await send(server.port, method, `/guest/${operation}`, { ...own, ...headers }, body),
     get: async (target, headers = {}) => await send(server.port, "GET", target, { ...own, ...headers }, ""),
@@ -149,7 +149,7 @@ test("guests: the service gets the session and the request; reading changes noth
 });
 
 test("guests: events: they need a session, and reach every guest", async (t) => {
-  const { ask, server, tell } = await host(t, { streamsOfGuest: 1 });
+  const { ask, server, emit } = await host(t, { streamsOfGuest: 1 });
   const refused = await ask("events", {}, "", "GET");
   assert.match(refused.body, /DIKAST_GUEST_UNKNOWN/);
   const stream = async (session: string): Promise<() => Promise<string>> => {
@@ -160,7 +160,7 @@ test("guests: events: they need a session, and reach every guest", async (t) => 
   };
   const [ada, grace] = [await stream("ada"), await stream("grace")];
   for (const read of [ada, grace]) assert.match(await read(), /"hello"/);
-  tell({ type: "changed", what: ["problems"] });
+  emit({ type: "changed", what: ["problems"] });
   for (const read of [ada, grace]) assert.match(await read(), /"changed","what":\["problems"\]/);
   // A third tab or device: the oldest one ends.
   assert.match(await (await stream("ada"))(), /"hello"/);

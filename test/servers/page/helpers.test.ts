@@ -17,7 +17,7 @@ interface Organizer {
   readonly helpers: Helpers;
   readonly asked: (readonly [operation: string, request: unknown])[];
   readonly invite: (name: string, scopes: readonly HelperScope[]) => Promise<Links>;
-  readonly tell: (event: PageEvent) => void;
+  readonly emit: (event: PageEvent) => void;
   /** As the page behind the link asks. */
   readonly as: (link: Links["links"][number], port: number, operation: string, request?: object) => Promise<Answer>;
   readonly again: () => Promise<Helpers>;
@@ -28,14 +28,14 @@ const BALLOONS = [
   { team: "b", isHidden: true },
 ];
 
-async function organizer(t: TestContext, isEntitled = true): Promise<Organizer> {
+async function organizer(t: TestContext, isOrganizer = true): Promise<Organizer> {
   const directory = await temporaryDirectory(t);
   writeFileSync(path.join(directory, "main-1.js"), "export {};");
   const asked: (readonly [string, unknown])[] = [];
   const listeners = new Set<(event: PageEvent) => void>();
   const node: PageBackend = {
     call: async (operation, request) => {
-      if (!isEntitled) throw Object.assign(new Error("no organizer"), { code: "DIKAST_NOT_AN_ORGANIZER" });
+      if (!isOrganizer) throw Object.assign(new Error("no organizer"), { code: "DIKAST_NOT_AN_ORGANIZER" });
       asked.push([operation, request]);
       return operation === "balloons" ? { type: "balloons", balloons: BALLOONS } : { type: operation };
     },
@@ -59,7 +59,7 @@ async function organizer(t: TestContext, isEntitled = true): Promise<Organizer> 
     helpers,
     asked,
     again: open,
-    tell: (event) => listeners.forEach((listener) => listener(event)),
+    emit: (event) => listeners.forEach((listener) => listener(event)),
     invite: async (name, scopes) =>
       (await helpers.call("invite-helper", { name, scopes, place: "machine" }, HOOKS)) as Links,
     as: async ({ token }, port, operation, request = {}) =>
@@ -136,7 +136,7 @@ test("helpers: each link has its own scopes; a revoked one stops working, and th
 });
 
 test("helpers: their page learns only that something has changed", async (t) => {
-  const { invite, tell } = await organizer(t);
+  const { invite, emit } = await organizer(t);
   const { port, links } = await invite("Ivo", ["balloons"]);
   assert.ok(links[0] !== undefined);
   const stream = await fetch(`http://127.0.0.1:${port}/node/events`, { headers: headersOf(links[0].token, port) });
@@ -147,9 +147,9 @@ test("helpers: their page learns only that something has changed", async (t) => 
     while (!told.includes(text)) told += (await reader.read()).value ?? "";
   };
   await until('"state":"helper"');
-  tell({ type: "ended", code: "secret", message: "secret" });
-  tell({ type: "changed", what: ["life"] });
-  tell({ type: "changed", what: ["standings", "balloons"] });
+  emit({ type: "ended", code: "secret", message: "secret" });
+  emit({ type: "changed", what: ["life"] });
+  emit({ type: "changed", what: ["standings", "balloons"] });
   await until('"changed"');
   await reader.cancel();
   assert.ok(told.includes('{"type":"changed","what":["balloons"]}'), told);

@@ -30,7 +30,7 @@ test("page: an operation with progress: lines as they come, the reply last", asy
   const opening = open(page, "POST", "/node/waits");
   await eventually("asked", () => page.asked.length === 1);
   const [asked] = page.asked;
-  asked?.tell({ type: "one", bytes: new Uint8Array([1, 2]) });
+  asked?.emit({ type: "one", bytes: new Uint8Array([1, 2]) });
   const { response, text } = await opening;
   assert.match(String(response.headers["content-type"]), /^application\/x-ndjson/);
   await eventually("the first line", () => text() === '{"type":"one","bytes":"AQI="}\n');
@@ -43,7 +43,7 @@ test("page: leaving an operation ends what the node does for it", async (t) => {
   const page = await rig(t);
   const opening = open(page, "POST", "/node/waits");
   await eventually("asked", () => page.asked.length === 1);
-  page.asked[0]?.tell({ type: "one" });
+  page.asked[0]?.emit({ type: "one" });
   const { response } = await opening;
   assert.equal(page.asked[0]?.signal.aborted, false);
   response.destroy();

@@ -24,7 +24,7 @@ export interface Asked {
   readonly operation: string;
   readonly request: unknown;
   readonly signal: AbortSignal;
-  readonly tell: (news: unknown) => void;
+  readonly emit: (news: unknown) => void;
   readonly reply: (reply: unknown) => void;
 }
 
@@ -51,7 +51,7 @@ export async function rig(context: TestContext, options: Partial<PageServerOptio
   const backend: PageBackend = {
     call: async (operation, body, { signal, onNews }) => {
       const { promise, resolve } = Promise.withResolvers<unknown>();
-      asked.push({ operation, request: body, signal, tell: onNews, reply: resolve });
+      asked.push({ operation, request: body, signal, emit: onNews, reply: resolve });
       return operation === "waits" ? await promise : { type: operation };
     },
     listen: (listener) => {

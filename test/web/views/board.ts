@@ -59,7 +59,7 @@ test("page: board: a verdict moves its team, without asking for everything again
     scoreMicros: 100_000_000,
   }));
   for (const each of submissions) record(fold, each);
-  stage.tell({ type: "standings", blocks: 421, hiddenFrom: null, submissions });
+  stage.emit({ type: "standings", blocks: 421, hiddenFrom: null, submissions });
   const first = page.locator(".board-rows .board-row", { hasText: last.displayName });
   await first.waitFor();
   assert.match((await first.textContent()) ?? "", /^1/);

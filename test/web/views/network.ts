@@ -93,7 +93,7 @@ test("page: network: activity is listed; a proof names the signers and reports a
       voters: members,
       tookMs: 1,
     };
-    stage.tell({ type: "notice", at, notice: { type: "verdict-settled", ...settled } as never });
+    stage.emit({ type: "notice", at, notice: { type: "verdict-settled", ...settled } as never });
     await page.getByText("Cluster 2, problem B: Wrong answer, signed by 3").click();
     await page.getByText("2 of 3 machines signed the same result; 2 are needed").waitFor();
     await page.getByText("Your machine verified every signature.").waitFor();

@@ -26,6 +26,6 @@ test("page: dashboard: its old path, recent activity, Enter in a dialog, and the
   await eventually("the command is sent", () => sent() !== undefined);
   assert.deepEqual(sent(), { wish: { type: "extend", byMs: -420_000 } });
 
-  stage.tell({ type: "status", status: { ...stage.status, phase: "ended" } as never });
+  stage.emit({ type: "status", status: { ...stage.status, phase: "ended" } as never });
   assert.equal(await page.locator(".toast-text").innerText(), "The contest is over");
 });

@@ -79,7 +79,7 @@ test("page: an accepted run with 42.5 of 100 points is a partial solution everyw
   });
   await page.getByRole("tab", { name: "Submissions (1)" }).click();
   for (const fields of [{}, { phase: "settled", verdict: "AC", scoreMicros: 85_000_000 }])
-    stage.tell({ type: "submission", submission: submissionView(1, fields) as never });
+    stage.emit({ type: "submission", submission: submissionView(1, fields) as never });
   for (const place of [".mine", ".toast"])
     await page.locator(place).getByText("Partially correct · 42.5/100").waitFor();
   await page.locator(".letters .letter.partial").waitFor();
@@ -118,7 +118,7 @@ test("page: on Android, where the Notification constructor throws, the page keep
   await page.locator(".cm-content").waitFor();
   for (let number = 1; number <= 7; number += 1) {
     const notice = { type: "notice-posted", id: hashOf(number), problem: null, text: `**Number** ${number}` };
-    stage.tell({ type: "notice", at: Date.now(), notice: notice as never });
+    stage.emit({ type: "notice", at: Date.now(), notice: notice as never });
   }
   await page.locator(".toast").getByText("Announcement: Number 7").waitFor();
   assert.deepEqual(errors, []);
@@ -138,7 +138,7 @@ test("page: a second tab gets events while the first one is suspended", options,
   await eventually(
     "the second tab hears a submission",
     async () => {
-      stage.tell({ type: "submission", submission: submissionView(1) as never });
+      stage.emit({ type: "submission", submission: submissionView(1) as never });
       return await second.getByRole("tab", { name: "Submissions (1)" }).isVisible();
     },
     60_000,

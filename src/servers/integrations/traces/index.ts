@@ -50,7 +50,7 @@ function decoded(text: string): string {
 export interface TraceExportOptions {
   readonly node: {
     readonly id: NodeId;
-    readonly organizing: { readonly isEntitled: boolean };
+    readonly organizing: { readonly isOrganizer: boolean };
     subscribe(listener: (notice: NodeNotice) => void): () => void;
   };
   readonly service: Pick<NodeService, "ask">;
@@ -83,7 +83,7 @@ export function exportTraces(options: TraceExportOptions): () => void {
   };
   const unsubscribe = node.subscribe((notice) => {
     const { type, submission, submitter } = notice as Extract<Notice, { readonly type: "verdict-settled" }>;
-    if (type !== "verdict-settled" || (submitter !== node.id && !node.organizing.isEntitled)) return;
+    if (type !== "verdict-settled" || (submitter !== node.id && !node.organizing.isOrganizer)) return;
     if (waiting.size >= WAITING_MAX || waiting.has(submission)) return;
     waiting.add(submission);
     // Traces are built one at a time, because each queries several nodes.
