@@ -51,6 +51,7 @@ import {
   mayAskDirectly,
   mayReportProgress,
   protectDetail,
+  NO_KEY,
   protectStatement,
   publicReason,
 } from "../secrecy/judging.ts";
@@ -271,6 +272,10 @@ function conclude(
   }
   const found = statementOf(job.task, result, digest, live.basis.manifest.deterministic);
   const said = protectStatement(m, live, found, limits);
+  if (said === undefined) {
+    abstain(m, job, NO_KEY);
+    return;
+  }
   if (wouldConvictUnfairly(m, live, said)) {
     abstain(m, job, "the verdict may come from the contest's earlier judge profile");
     return;

@@ -46,7 +46,7 @@ function opening(m: Machine, { ledger }: Live): readonly Action[] {
     const submission = ledger.submissions.get(id);
     // They are in the order of their receipts, so the rest are frozen too.
     if (submission === undefined || submission.at >= from || keys.length >= OPENED_VERDICTS_MAX) break;
-    const channel = channelFor(m, submission.problem, submission.submitter);
+    const channel = channelFor(m, submission);
     if (channel !== undefined) keys.push({ submission: id, key: resultKeyOf(channel, id) });
   }
   return keys.length === 0 ? [] : [{ type: "open-verdicts", keys }];

@@ -13,6 +13,7 @@ import { blurStatement, type MeterLimits, resultKeyOf, sealStatement } from "../
 import {
   type Detail,
   isSecretLevel,
+  keyIndexOf,
   openProgram,
   type Program,
   sealDetail,
@@ -20,6 +21,7 @@ import {
 } from "../../src/model/secrecy.ts";
 import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
 import { isSolver } from "../../src/ledger/secrecy/solvers.ts";
+import { currentSourceKey } from "../../src/ledger/secrecy/source-keys.ts";
 import { testsAt } from "../../src/ledger/secrecy/tests.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import { ignore, type Validity } from "../routing.ts";
@@ -28,15 +30,17 @@ import { channelFor, entryOf, sourceKeyFor, testsKeyFor } from "./keyring.ts";
 
 /** This node's own submission as it travels: encrypted for the problem's judges, if it has any. */
 export function sealOwnSubmission(m: Machine, plain: Submission): Submission {
-  const channel = channelFor(m, plain.problem, m.self);
-  return channel === undefined ? plain : { ...plain, ...sealProgram(channel, plain.nonce, plain) };
+  const { problem, nonce } = plain;
+  const keyIndex = m.live === null ? 0 : currentSourceKey(m.live.ledger, problem);
+  const channel = channelFor(m, { problem, submitter: m.self, keyIndex });
+  return channel === undefined ? plain : { ...plain, ...sealProgram(channel, nonce, plain, keyIndex) };
 }
 
 /** The files of a submission. Undefined if this node has no key for it, or it does not decrypt. */
 export function programOf(m: Machine, submitter: NodeId, body: Submission): Program | undefined {
   const entry = entryOf(m, body.problem);
   if (entry?.sourceKey === undefined) return body;
-  const channel = channelFor(m, body.problem, submitter);
+  const channel = channelFor(m, { problem: entry.id, submitter, keyIndex: keyIndexOf(body) });
   return channel && openProgram(channel, body, entry.sourceBytesMax);
 }
 
@@ -70,7 +74,8 @@ export function evaluationOf(
   const { secretTests } = testsAt(ledger, problem, revision);
   if (isSecretLevel(basis.manifest)) {
     const hasTests = secretTests !== undefined && testsKeyFor(m, problem, secretTests) !== undefined;
-    if (!hasTests || sourceKeyFor(m, problem) === undefined) return { type: "abstained", reason: NO_KEY };
+    const hasSource = sourceKeyFor(m, problem, keyIndexOf(submission) ?? 0) !== undefined;
+    if (!hasTests || !hasSource) return { type: "abstained", reason: NO_KEY };
   }
   const program = programOf(m, submitter, submission);
   if (program === undefined) return { type: "judged", result: UNREADABLE_SOURCE };
@@ -78,20 +83,21 @@ export function evaluationOf(
   return { task, problem, revision, language, files: sourceFilesOf(program), ...bundle };
 }
 
-const NO_KEY = "this machine does not have the problem's keys yet";
+export const NO_KEY = "this machine does not have the problem's keys yet";
 
-/** The statement as it may be signed and logged. */
+/** The statement as it may be signed and logged. Undefined if this node lacks the key that protects it. */
 export function protectStatement(
   m: Machine,
   { ledger, basis }: Live,
   statement: Statement,
   limits: MeterLimits | undefined,
-): Statement {
+): Statement | undefined {
+  if (!isSecretLevel(basis.manifest)) return statement;
   const logged = ledger.submissions.get(statement.submission);
-  const sourceKey = logged && sourceKeyFor(m, logged.problem);
-  if (logged === undefined || sourceKey === undefined) return statement;
+  const sourceKey = logged && sourceKeyFor(m, logged.problem, logged.keyIndex ?? 0);
+  if (logged === undefined || sourceKey === undefined) return undefined;
   const blurred = blurStatement(statement, sourceKey, limits);
-  const channel = logged.sealed === true ? channelFor(m, logged.problem, logged.submitter) : undefined;
+  const channel = logged.sealed === true ? channelFor(m, logged) : undefined;
   if (channel === undefined) return blurred;
   return sealStatement(blurred, resultKeyOf(channel, logged.id), basis.manifest.rules.type);
 }
@@ -107,7 +113,7 @@ export function mayReportProgress({ ledger }: Live, { task, submitter }: Evaluat
 
 /** At a secret level the submitter gets the results of the samples only. */
 export function protectDetail(m: Machine, { ledger }: Live, logged: LedgerSubmission, detail: Detail): Detail {
-  const channel = channelFor(m, logged.problem, logged.submitter);
+  const channel = channelFor(m, logged);
   if (channel === undefined) return detail;
   const samples = { ...detail, tests: detail.tests.filter(({ id }) => id.startsWith("sample/")).slice(0, SAMPLES_MAX) };
   return ledger.maps.guests.has(logged.submitter) ? sealDetail(channel, samples) : samples;

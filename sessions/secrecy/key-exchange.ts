@@ -4,9 +4,10 @@
  */
 import { type BodyOf, concat, type Hash, hashOf, type NodeId, STORED, toHex } from "../../src/model/index.ts";
 import { KEYS_SENT_MAX } from "../../src/model/messages/secrecy.ts";
-import { decryptOnce, deriveKey, encryptOnce } from "../../src/model/secrecy.ts";
+import { decryptOnce, deriveKey, encryptOnce, sourceKeysOf } from "../../src/model/secrecy.ts";
 import { isTrustedJudge, trustedJudges } from "../../src/ledger/secrecy/judges.ts";
 import { isSolver, solversOf } from "../../src/ledger/secrecy/solvers.ts";
+import { currentSourceKey } from "../../src/ledger/secrecy/source-keys.ts";
 import { testRevisions, testsAt } from "../../src/ledger/secrecy/tests.ts";
 import { notify, send, store } from "../effects.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
@@ -22,15 +23,15 @@ interface NamedKey {
   readonly key: Uint8Array | undefined;
 }
 
-/** The keys of a problem that `node` may have. Final tests are not among them until they are a revision. */
+/** The keys of a problem that `node` may have. Spare source keys and final tests are not among them until they are in use. */
 function keysDueTo(m: Machine, { ledger }: Live, node: NodeId, problem: string): readonly NamedKey[] {
-  const source = entryOf(m, problem)?.sourceKey;
+  const sourceKeys = sourceKeysOf(entryOf(m, problem)).slice(0, currentSourceKey(ledger, problem) + 1);
   const isTrusted = isTrustedJudge(ledger, node);
-  if (source === undefined || !(isTrusted || isSolver(ledger, node, problem))) return [];
+  if (sourceKeys.length === 0 || !(isTrusted || isSolver(ledger, node, problem))) return [];
   const revisions = isTrusted ? testRevisions(ledger, problem) : [testsAt(ledger, problem)];
   const bundles = revisions.flatMap(({ secretTests }) => secretTests ?? []);
   return [
-    { hash: source.hash, key: sourceKeyFor(m, problem) },
+    ...sourceKeys.map(({ hash }, index) => ({ hash, key: sourceKeyFor(m, problem, index) })),
     ...bundles.map((locked) => ({ hash: locked.keyHash, key: testsKeyFor(m, problem, locked) })),
   ];
 }

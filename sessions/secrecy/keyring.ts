@@ -1,7 +1,7 @@
 /** Looks up the keys that this node holds or can derive. */
 import { type Hash, invariant, type NodeId, type ProblemEntry } from "../../src/model/index.ts";
 import type { LockedBundle } from "../../src/model/messages/manifest.ts";
-import { channelKeyOf, type KeyAgreement, sourceKeyOf, testsKeyOf } from "../../src/model/secrecy.ts";
+import { channelKeyOf, type KeyAgreement, sourceKeyOf, sourceKeysOf, testsKeyOf } from "../../src/model/secrecy.ts";
 import { type LockedTests, testRevisions } from "../../src/ledger/secrecy/tests.ts";
 import type { Machine } from "../state.ts";
 
@@ -22,11 +22,11 @@ function rootKeyFor(m: Machine, problem: string): Uint8Array | undefined {
   return m.secrets.rootKeys.get(problem) ?? m.live?.ledger.secrecy.rootKeys.get(problem);
 }
 
-export function sourceKeyFor(m: Machine, problem: string): Uint8Array | undefined {
-  const named = entryOf(m, problem)?.sourceKey;
+export function sourceKeyFor(m: Machine, problem: string, index: number): Uint8Array | undefined {
+  const named = sourceKeysOf(entryOf(m, problem))[index];
   const root = rootKeyFor(m, problem);
   if (named === undefined) return undefined;
-  return root === undefined ? m.secrets.keys.get(named.hash) : sourceKeyOf(root);
+  return root === undefined ? m.secrets.keys.get(named.hash) : sourceKeyOf(root, index);
 }
 
 export function testsKeyFor(m: Machine, problem: string, { content, keyHash }: LockedBundle): Uint8Array | undefined {
@@ -40,13 +40,19 @@ export function agreementOf({ config }: Machine): KeyAgreement {
   return config.keyAgreement;
 }
 
+interface ChannelName {
+  readonly problem: string;
+  readonly submitter: NodeId;
+  readonly keyIndex?: number | undefined;
+}
+
 /** The key that a submitter shares with a problem's judges. Undefined if this node is neither. */
-export function channelFor(m: Machine, problem: string, submitter: NodeId): Uint8Array | undefined {
-  const named = entryOf(m, problem)?.sourceKey;
+export function channelFor(m: Machine, { problem, submitter, keyIndex = 0 }: ChannelName): Uint8Array | undefined {
+  const named = sourceKeysOf(entryOf(m, problem))[keyIndex];
   if (named === undefined) return undefined;
   // A guest's view of this node has another `self`, but the same signer.
   const isOwn = submitter === m.config.signer.id;
-  const key = isOwn ? undefined : sourceKeyFor(m, problem);
+  const key = isOwn ? undefined : sourceKeyFor(m, problem, keyIndex);
   if (!isOwn && key === undefined) return undefined;
   const shared = key === undefined ? agreementOf(m).own(named.id) : agreementOf(m).of(key, submitter);
   return channelKeyOf(shared, m.contest, problem, submitter);

@@ -29,10 +29,10 @@ export function readableVerdict(m: Machine, submission: LedgerSubmission, verdic
   return opened;
 }
 
-function resultKeyFor(m: Machine, { id, problem, submitter, resultKey }: LedgerSubmission): Uint8Array | undefined {
-  if (resultKey !== undefined) return resultKey;
-  const channel = channelFor(m, problem, submitter);
-  return channel && resultKeyOf(channel, id);
+function resultKeyFor(m: Machine, submission: LedgerSubmission): Uint8Array | undefined {
+  if (submission.resultKey !== undefined) return submission.resultKey;
+  const channel = channelFor(m, submission);
+  return channel && resultKeyOf(channel, submission.id);
 }
 
 /** `isSealed` is false for the result if this node could decrypt the verdict. */

@@ -2,7 +2,7 @@
 import { isOver, isPaused } from "../../src/contest/index.ts";
 import { limitFault } from "../../src/ledger/scheduling/limits.ts";
 import { hasDistinctNames, type NodeId, type Refusal, sourceBytesOf, type Submission } from "../../src/model/index.ts";
-import { SEALED_FILENAME, sentBytesMax } from "../../src/model/secrecy.ts";
+import { keyIndexOf, sentBytesMax, sourceKeysOf } from "../../src/model/secrecy.ts";
 import type { Live, Machine } from "../state.ts";
 
 /** Receipts without a verdict, and submissions waiting for one. Beyond it the answer is to come back later. */
@@ -40,7 +40,8 @@ function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId): Re
   if (problem === undefined) return "unknown-problem";
   if (!(problem.languages ?? manifest.languages).includes(body.language)) return "language-not-allowed";
   if (sourceBytesOf(body) > sentBytesMax(problem)) return "source-too-large";
-  if (problem.sourceKey !== undefined && body.filename !== SEALED_FILENAME) return "malformed";
+  if (problem.sourceKey !== undefined && sourceKeysOf(problem)[keyIndexOf(body) ?? -1] === undefined)
+    return "malformed";
   if (!hasDistinctNames(body)) return "malformed";
   if (live.ledger.pending.size + (live.leading?.queue.length ?? 0) >= PENDING_MAX) return "overloaded";
   return undefined;

@@ -9,6 +9,7 @@ import { committedOrder } from "./committed-order.ts";
 import { disputes } from "./disputes.ts";
 import { electionsEnd } from "./elections-end.ts";
 import { equalBoards } from "./equal-boards.ts";
+import { finalTests } from "./final-tests.ts";
 import { guestsApart } from "./guests-apart.ts";
 import { keptPromises } from "./kept-promises.ts";
 import { liveness } from "./liveness.ts";
@@ -45,6 +46,7 @@ export const CHECKERS: readonly CheckerMaker[] = [
   steadyLeader,
   guestsApart,
   secrecy,
+  finalTests,
   lots,
   oneLog,
   liveness,

@@ -2,6 +2,7 @@
  * Invariant 11: no node receives anything while it can still improve its own result (docs/secrecy.md). Who is entitled
  * follows from the committed blocks alone, not from the production fold.
  */
+import type { ParticipantReply } from "../../sessions/index.ts";
 import {
   decodeBody,
   type EntryOf,
@@ -11,14 +12,14 @@ import {
   type NodeId,
   ORDER_KIND,
   PANEL,
+  type ProblemEntry,
   type SignedMessage,
-  toHex,
   TRUSTED,
 } from "../../src/model/index.ts";
-import { decryptOnce, deriveKey, isSecretLevel, sourceKeyOf } from "../../src/model/secrecy.ts";
+import { isSecretLevel, keyIndexOf, sourceKeysOf } from "../../src/model/secrecy.ts";
 import { claimOf, METER_LIMITS } from "../contest/judge.ts";
 import { nodesFrom } from "../contest/scenario.ts";
-import { idealAgreement, openedStatement, rootKeysOf, secretsOfProblem } from "../contest/secrets.ts";
+import { keysIn, openedStatement, rootKeysOf, secretsOfProblem } from "../contest/secrets.ts";
 import type { Host } from "../world/host.ts";
 import { type Checker, type CheckerMaker, Violation } from "./checker.ts";
 
@@ -39,12 +40,20 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
   const { scenario } = contest;
   if (!isSecretLevel(scenario)) return { name: NAME };
   const roots = rootKeysOf(scenario);
-  const problemOfKey = new Map<Hash | undefined, string>(
-    roots.flatMap(({ problem, key }, index) => [
-      [hashOf(sourceKeyOf(key)), problem],
-      [secretsOfProblem(scenario, index).secretTests?.keyHash, problem],
-    ]),
+  const entries = new Map(
+    roots.map(({ problem }, index) => [problem, secretsOfProblem(scenario, index) as ProblemEntry]),
   );
+  const problemOfKey = new Map(
+    [...entries].flatMap(([problem, entry]) =>
+      [...sourceKeysOf(entry).map(({ hash }) => hash), entry.secretTests?.keyHash, entry.finalTests?.keyHash].map(
+        (hash) => [hash, problem] as const,
+      ),
+    ),
+  );
+  /** Every key that was sent, as `node/hash`. */
+  const delivered = new Set<string>();
+  /** The source key of each submission, and how many blocks its submitter had when it chose the key. */
+  const encrypted: { readonly key: Hash | undefined; readonly blocks: number }[] = [];
   /** The block from which a node is entitled, by `node/problem`; `node/*` for trusted judges. */
   const entitled = new Map(nodesFrom(0, scenario.sages).map((sage) => [`${contest.keys.signer(sage).id}/*`, -1]));
   const removed = new Map<NodeId, number>();
@@ -90,12 +99,9 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
   };
 
   const onKeys = (host: Host, to: NodeId, message: SignedMessage): void => {
-    const body = decodeBody("keys", message.body);
-    if (body === undefined) return;
-    const key = deriveKey(idealAgreement(host.id).own(to), "keys", `${contest.contest}/${toHex(body.nonce)}`);
-    const plain = decryptOnce(key, body.box) ?? new Uint8Array();
-    for (let from = 0; from < plain.length; from += 32) {
-      const problem = problemOfKey.get(hashOf(plain.subarray(from, from + 32))) ?? fail("an unknown key was sent");
+    for (const hash of keysIn(contest.contest, host.id, to, message).map((key) => hashOf(key))) {
+      const problem = problemOfKey.get(hash) ?? fail("an unknown key was sent");
+      delivered.add(`${to}/${hash}`);
       accesses.push({ node: to, problem, blocks: blocksAt(host), what: "was sent a key" });
     }
   };
@@ -112,7 +118,17 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
       fail(`node ${host.index} reports the figures of a hidden test`);
   };
 
+  const onReply = (host: Host, reply: ParticipantReply): void => {
+    const item = reply.type === "submitted" ? contest.stateOf(host)?.outbox.get(reply.submission) : undefined;
+    if (item?.message.signer !== host.id) return;
+    const key = sourceKeysOf(entries.get(item.submission.problem))[keyIndexOf(item.submission) ?? 0]?.hash;
+    encrypted.push({ key, blocks: blocksAt(host) });
+  };
+
   const checkAccesses = (): void => {
+    for (const [judge, index] of removed)
+      if (encrypted.some(({ key, blocks: then }) => index < then && delivered.has(`${judge}/${key}`)))
+        fail(`node ${contest.nodeOf.get(judge)} can decrypt a source that was submitted after its removal`);
     for (const { node, problem, blocks: then, what } of accesses.filter((each) => each.blocks <= blocks)) {
       const since = Math.min(entitled.get(`${node}/*`) ?? then, entitled.get(`${node}/${problem}`) ?? then);
       if (since >= then) fail(`node ${contest.nodeOf.get(node)} ${what} of ${problem} without being entitled`);
@@ -127,6 +143,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
       if (!isHonest(host.index)) return;
       for (const effect of effects) {
         if (effect.type === "send") onSend(host, effect.to, effect.message);
+        if (effect.type === "reply") onReply(host, effect.body as ParticipantReply);
         if (effect.type !== "evaluate") continue;
         const { request } = effect;
         for (const verdict of ["AC", "WA", "TLE", "RE"] as const)

@@ -171,11 +171,12 @@ class Browser {
     const nonce = new Uint8Array(16);
     new DataView(nonce.buffer).setUint32(0, serial);
     const program = { filename: "main.cpp", source: sourceOf(planned.verdict, planned.costMs, serial), companions: [] };
-    const channel = channelIn(scenario, contest, problemId(0), this.#signer.id);
+    const keyIndex = state.live.ledger.secrecy.sourceKeys.get(problemId(0));
+    const channel = channelIn(scenario, contest, problemId(0), this.#signer.id, keyIndex);
     const body = encodeBody("submission", {
       problem: problemId(0),
       language: "cpp",
-      ...(channel === undefined ? program : sealProgram(channel, nonce, program)),
+      ...(channel === undefined ? program : sealProgram(channel, nonce, program, keyIndex)),
       nonce,
       at: state.now,
     });

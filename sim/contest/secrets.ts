@@ -3,6 +3,7 @@ import type { AdminCommand, ParticipantReply } from "../../sessions/index.ts";
 import {
   concat,
   type ContestId,
+  decodeBody,
   encodeBody,
   hashBytesOf,
   hashOf,
@@ -10,11 +11,23 @@ import {
   type NodeId,
   nodeIdOfPublicKey,
   type ProblemEntry,
+  type SignedMessage,
   signMessage,
   type Statement,
+  toHex,
 } from "../../src/model/index.ts";
+import { SPARE_SOURCE_KEYS } from "../../src/model/messages/manifest.ts";
 import { openFinding, resultKeyOf } from "../../src/model/sealed-verdict.ts";
-import { channelKeyOf, isSecretLevel, type KeyAgreement, sourceKeyOf, testsKeyOf } from "../../src/model/secrecy.ts";
+import {
+  channelKeyOf,
+  decryptOnce,
+  deriveKey,
+  isSecretLevel,
+  type KeyAgreement,
+  namedSourceKeys,
+  sourceKeyOf,
+  testsKeyOf,
+} from "../../src/model/secrecy.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import { Randomness } from "../engine/random.ts";
 import type { World } from "../world/world.ts";
@@ -50,6 +63,14 @@ export function idealAgreement(self: NodeId): KeyAgreement {
   return { own: (peer) => sharedBy(self, peer), of: (secretKey, peer) => sharedBy(idealIdOf(secretKey), peer) };
 }
 
+/** The keys in a `keys` message. */
+export function keysIn(contest: ContestId, from: NodeId, to: NodeId, message: SignedMessage): readonly Uint8Array[] {
+  const body = decodeBody("keys", message.body);
+  const key = body && deriveKey(sharedBy(from, to), "keys", `${contest}/${toHex(body.nonce)}`);
+  const plain = (body && key && decryptOnce(key, body.box)) ?? new Uint8Array();
+  return nodesFrom(0, plain.length / 32).map((index) => plain.subarray(32 * index, 32 * index + 32));
+}
+
 /** What the manifest says about a problem's secrets. */
 export function secretsOfProblem(scenario: Scenario, index: number): Partial<ProblemEntry> {
   const root = rootKeysOf(scenario)[index]?.key;
@@ -58,8 +79,7 @@ export function secretsOfProblem(scenario: Scenario, index: number): Partial<Pro
     const content = hashOfText(`${index}/${name}`);
     return { bundle: hashOfText(`${content}/bundle`), content, keyHash: hashOf(testsKeyOf(root, content)) };
   };
-  const source = sourceKeyOf(root);
-  const secret = { sourceKey: { id: idealIdOf(source), hash: hashOf(source) }, secretTests: locked("secret") };
+  const secret = { ...namedSourceKeys(root, idealIdOf), secretTests: locked("secret") };
   return {
     rootKeyHash: hashOf(root),
     ...(isSecretLevel(scenario) ? secret : {}),
@@ -68,9 +88,11 @@ export function secretsOfProblem(scenario: Scenario, index: number): Partial<Pro
 }
 
 /** The key that a submitter shares with a problem's judges, or undefined if sources are not encrypted. */
-export function channelIn(scenario: Scenario, contest: ContestId, problem: string, submitter: NodeId) {
+export function channelIn(scenario: Scenario, contest: ContestId, problem: string, submitter: NodeId, keyIndex = 0) {
   const root = isSecretLevel(scenario) ? rootKeysOf(scenario).find((each) => each.problem === problem) : undefined;
-  return root && channelKeyOf(sharedBy(idealIdOf(sourceKeyOf(root.key)), submitter), contest, problem, submitter);
+  return (
+    root && channelKeyOf(sharedBy(idealIdOf(sourceKeyOf(root.key, keyIndex)), submitter), contest, problem, submitter)
+  );
 }
 
 /** Checkers see through the freeze. */
@@ -79,9 +101,12 @@ export function openedStatement(
   { problem, submitter }: { readonly problem: string; readonly submitter: NodeId },
   statement: Statement,
 ): Statement {
-  const channel = statement.sealed && channelIn(scenario, contest, problem, submitter);
-  if (statement.sealed === undefined || channel === undefined) return statement;
-  return { ...statement, ...openFinding(statement.sealed, resultKeyOf(channel, statement.submission)) };
+  for (let keyIndex = 0; statement.sealed !== undefined && keyIndex <= SPARE_SOURCE_KEYS; keyIndex += 1) {
+    const channel = channelIn(scenario, contest, problem, submitter, keyIndex);
+    const finding = channel && openFinding(statement.sealed, resultKeyOf(channel, statement.submission));
+    if (finding !== undefined) return { ...statement, ...finding };
+  }
+  return statement;
 }
 
 const RETRY_MICROS = 500_000;

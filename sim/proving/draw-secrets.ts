@@ -9,10 +9,17 @@ import {
 import { Randomness } from "../engine/random.ts";
 
 const SECRET_SHARE = 0.2;
+/** Of the secret contests. */
+const FINAL_TESTS_SHARE = 0.25;
 
 export function withDrawnSecrets(scenario: Scenario): Scenario {
   const isSecret = new Randomness(scenario.seed).stream(-1, "draw/secret").chance(SECRET_SHARE);
-  return isSecret && hasLots(scenario) ? withSecrets(scenario) : scenario;
+  if (!isSecret || !hasLots(scenario)) return scenario;
+  const secret = withSecrets(scenario);
+  const random = new Randomness(scenario.seed).stream(-1, "draw/final-tests");
+  if (!random.chance(FINAL_TESTS_SHARE)) return secret;
+  // The contest ends while faults still happen, so guests could come too late to register.
+  return { ...secret, guests: [], finalTests: true, durationMs: Math.max(1000, Math.round(0.6 * scenario.safetyMs)) };
 }
 
 export function withSecrets(scenario: Scenario): Scenario {

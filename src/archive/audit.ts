@@ -403,7 +403,7 @@ class ArchiveAudit {
       submission,
       files,
       directory: problemDirectory(this.#options.directory, submission.problem, submission.revision),
-      sourceKey: this.#secrets?.sourceKey(submission.problem),
+      sourceKey: this.#secrets?.sourceKey(submission.problem, submission.keyIndex),
     });
   }
 

@@ -40,7 +40,7 @@ import { fastVerifier } from "../node/identity/index.ts";
 import { KEY_END, type Store } from "../node/store/index.ts";
 import { ArchiveError, type ArchiveRecord } from "./format.ts";
 import type { LockedBundle } from "../model/messages/manifest.ts";
-import { SEALED_FILENAME } from "../model/secrecy.ts";
+import { keyIndexOf } from "../model/secrecy.ts";
 import type { ProblemKeys } from "../node/packing/index.ts";
 import { ContestSecrets, type SourceOpener } from "./secrets.ts";
 
@@ -180,7 +180,7 @@ export async function storedSubmission(
   return message && body && { submitter: message.signer, body };
 }
 
-const unlessEncrypted: SourceOpener = (_submitter, body) => (body.filename === SEALED_FILENAME ? undefined : body);
+const unlessEncrypted: SourceOpener = (_submitter, body) => (keyIndexOf(body) === undefined ? body : undefined);
 
 /** Committed groups, each without blocks that an earlier one holds. */
 async function* logOf(store: Store, audit: LogAudit): AsyncGenerator<Uint8Array> {

@@ -5,7 +5,15 @@ import type { Ledger } from "../ledger/state.ts";
 import { type Hash, hashOf, type NodeId, type Submission } from "../model/index.ts";
 import type { LockedBundle } from "../model/messages/manifest.ts";
 import { resultKeyOf } from "../model/sealed-verdict.ts";
-import { channelKeyOf, openProgram, type Program, sharedSecret, sourceKeyOf, testsKeyOf } from "../model/secrecy.ts";
+import {
+  channelKeyOf,
+  keyIndexOf,
+  openProgram,
+  type Program,
+  sharedSecret,
+  sourceKeyOf,
+  testsKeyOf,
+} from "../model/secrecy.ts";
 import { fastSharedPoint } from "../node/identity/index.ts";
 import type { ProblemKeys } from "../node/packing/index.ts";
 
@@ -31,9 +39,9 @@ export class ContestSecrets {
   }
 
   /** Undefined if the problem's sources are not encrypted, or its key is not known. */
-  sourceKey(problem: string): Uint8Array | undefined {
+  sourceKey(problem: string, index = 0): Uint8Array | undefined {
     const root = this.#roots.get(problem);
-    return root === undefined || !this.isEncrypted(problem) ? undefined : sourceKeyOf(root);
+    return root === undefined || !this.isEncrypted(problem) ? undefined : sourceKeyOf(root, index);
   }
 
   isEncrypted(problem: string): boolean {
@@ -48,7 +56,7 @@ export class ContestSecrets {
   readonly open: SourceOpener = (submitter, submission) => {
     const entry = problemOf(this.#ledger, submission.problem);
     if (entry?.sourceKey === undefined) return submission;
-    const channel = this.#channel(entry.id, submitter);
+    const channel = this.#channel(entry.id, submitter, keyIndexOf(submission));
     return channel && openProgram(channel, submission, entry.sourceBytesMax);
   };
 
@@ -57,14 +65,14 @@ export class ContestSecrets {
     const { secrecy, submissions } = this.#ledger;
     const keys = [...secrecy.sealed].flatMap((id: Hash) => {
       const logged = submissions.get(id);
-      const channel = logged && this.#channel(logged.problem, logged.submitter);
+      const channel = logged && this.#channel(logged.problem, logged.submitter, logged.keyIndex);
       return channel === undefined ? [] : [{ submission: id, key: resultKeyOf(channel, id) }];
     });
     openVerdicts(this.#ledger, keys);
   }
 
-  #channel(problem: string, submitter: NodeId): Uint8Array | undefined {
-    const key = this.sourceKey(problem);
+  #channel(problem: string, submitter: NodeId, keyIndex = 0): Uint8Array | undefined {
+    const key = this.sourceKey(problem, keyIndex);
     if (key === undefined) return undefined;
     return channelKeyOf(sharedSecret(key, submitter, fastSharedPoint), this.#ledger.basis.contest, problem, submitter);
   }

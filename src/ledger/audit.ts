@@ -161,6 +161,8 @@ export interface AuditedSubmission {
   readonly voters: readonly NodeId[];
   /** Revision of the test data behind the verdict in force. */
   readonly revision: number;
+  /** The source key that its digest is keyed with, unless it is the first. */
+  readonly keyIndex?: number;
 }
 
 /** The final state of an audited log. */
@@ -211,6 +213,7 @@ export function auditedContest({ ledger, chain }: LogAudit): AuditedContest {
       statement: submission.verdict?.statement ?? null,
       voters: submission.verdict?.voters ?? [],
       revision: submission.assignments[(submission.verdict?.statement.attempt ?? 0) - 1]?.revision ?? 0,
+      ...(submission.keyIndex === undefined ? {} : { keyIndex: submission.keyIndex }),
     })),
     names: new Map(
       [...ledger.maps.members.values(), ...ledger.maps.guests.values()].map(({ id, displayName }) => [id, displayName]),

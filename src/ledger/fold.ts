@@ -42,7 +42,7 @@ import { recordWork } from "./scheduling/work.ts";
 import { applyClusterLeader, applyMap, applyRecovery, enterSession, refit } from "./session.ts";
 import { costOf, firstGuess, type Ledger, type LedgerChange, voided } from "./state.ts";
 
-import { isSealedAsRequired, sealIfFrozen } from "./secrecy/freeze.ts";
+import { isSealedAsRequired, protectReceipt } from "./secrecy/freeze.ts";
 import { delegationOf, isReservedCluster, signersOf, validateReservedVerdict } from "./secrecy/route.ts";
 import { recordSolves } from "./secrecy/solvers.ts";
 
@@ -192,7 +192,7 @@ function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: Block): 
     noVerdictReason: "",
     retries: 0,
   };
-  sealIfFrozen(ledger, submission, hiddenFrom(ledger, block.at));
+  protectReceipt(ledger, submission, hiddenFrom(ledger, block.at));
   ledger.lastReceipts.set(submission.submitter, ledger.receipts);
   ledger.receipts += 1;
   if (entry.claimedAt !== undefined) administration.claims.add(submission.id);

@@ -64,6 +64,8 @@ export interface LedgerSubmission {
   retries: number;
   /** It was received during a freeze at a secret level, so evaluators encrypt its results. */
   sealed?: boolean;
+  /** The problem's source key at the time of the receipt, unless it was the first. It protects the results. */
+  keyIndex?: number;
   /** Opens those results. It is logged when the freeze ends. */
   resultKey?: Uint8Array;
 }

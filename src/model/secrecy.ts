@@ -22,7 +22,7 @@ import {
   sourceBytesOf,
   type Submission,
 } from "./messages/evaluation.ts";
-import type { Manifest, ProblemEntry } from "./messages/manifest.ts";
+import { type Manifest, type ProblemEntry, type SourceKey, SPARE_SOURCE_KEYS } from "./messages/manifest.ts";
 import type { SharedPoint } from "./sealed-box.ts";
 
 const encoder = new TextEncoder();
@@ -53,8 +53,25 @@ export function testsKeyOf(root: Uint8Array, content: Hash): Uint8Array {
 }
 
 /** The secp256k1 secret key for which a problem's sources are encrypted. */
-export function sourceKeyOf(root: Uint8Array): Uint8Array {
-  return deriveKey(root, "source");
+export function sourceKeyOf(root: Uint8Array, index = 0): Uint8Array {
+  return deriveKey(root, "source", index === 0 ? "" : `${index}`);
+}
+
+/** What the manifest says about the source keys. The simulator passes its own `idOf`. */
+export function namedSourceKeys(
+  root: Uint8Array,
+  idOf = publicIdOf,
+): Required<Pick<ProblemEntry, "sourceKey" | "spareSourceKeys">> {
+  const named = (index: number): SourceKey => {
+    const key = sourceKeyOf(root, index);
+    return { id: idOf(key), hash: hashOf(key) };
+  };
+  return { sourceKey: named(0), spareSourceKeys: Array.from({ length: SPARE_SOURCE_KEYS }, (_, at) => named(at + 1)) };
+}
+
+/** A problem's source keys by index. Empty if its sources are not encrypted. */
+export function sourceKeysOf(problem: ProblemEntry | undefined): readonly SourceKey[] {
+  return problem?.sourceKey === undefined ? [] : [problem.sourceKey, ...(problem.spareSourceKeys ?? [])];
 }
 
 export function publicIdOf(secretKey: Uint8Array): NodeId {
@@ -147,8 +164,17 @@ export type Program = Pick<Submission, "filename" | "source" | "companions">;
 const sourceFile = { filename: text(100, FILENAME), source: bytes(SOURCE_BYTES_MAX) };
 const program = struct({ ...sourceFile, companions: list(struct(sourceFile), COMPANIONS_MAX) });
 
-/** The file name of every encrypted submission. The real names are inside the ciphertext. */
-export const SEALED_FILENAME = "sealed";
+/** The file name of an encrypted submission names its source key. The real names are inside the ciphertext. */
+function sealedFilename(keyIndex: number): string {
+  return keyIndex === 0 ? "sealed" : `sealed.${keyIndex}`;
+}
+
+/** The index of the source key that a submission is encrypted for, or undefined if it names none. */
+export function keyIndexOf({ filename }: Pick<Submission, "filename">): number | undefined {
+  for (let index = 0; index <= SPARE_SOURCE_KEYS; index += 1) if (filename === sealedFilename(index)) return index;
+  return undefined;
+}
+
 /** Room for 32 file names, their encoding and the cipher's tag. */
 export const SEALING_OVERHEAD_BYTES = 5 * 1024;
 
@@ -162,9 +188,14 @@ export function sealProgram(
   channel: Uint8Array,
   nonce: Uint8Array,
   { filename, source, companions }: Program,
+  keyIndex = 0,
 ): Program {
   const plain = encode(program, { filename, source, companions });
-  return { filename: SEALED_FILENAME, source: encryptOnce(programKeyOf(channel, nonce), plain), companions: [] };
+  return {
+    filename: sealedFilename(keyIndex),
+    source: encryptOnce(programKeyOf(channel, nonce), plain),
+    companions: [],
+  };
 }
 
 /** Undefined if it does not decrypt, or breaks a limit that the leader could not check. */

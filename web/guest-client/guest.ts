@@ -269,6 +269,7 @@ class BrowserGuest implements Guest {
   }
 
   #status(status: ReplyOf<"status">["status"], { offsetMs }: HostConnection): ReplyOf<"status">["status"] {
+    this.#outbox.useSourceKeys(status.secrecy?.sourceKeys);
     return { ...status, node: this.id, clock: { offsetMs, uncertaintyMs: null } };
   }
 

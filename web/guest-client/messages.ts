@@ -24,6 +24,8 @@ export interface SigningContext {
   readonly key: GuestKey;
   readonly contest: ContestId;
   readonly manifest: Manifest;
+  /** The index of each problem's current source key, unless it is the first. */
+  readonly sourceKeys?: ReadonlyMap<string, number>;
   /** The time on the contest clock. */
   readonly at: number;
 }
@@ -74,7 +76,7 @@ export function submissionOf(
     nonce: secretBytes(NONCE_BYTES),
     at,
   };
-  const body = sealedSubmission(context, plain);
+  const body = sealedSubmission(context, plain, context.sourceKeys?.get(plain.problem) ?? 0);
   return {
     message: signMessage(
       key.signer,

@@ -38,6 +38,7 @@ export class GuestOutbox {
   readonly #hosts: Hosts;
   readonly #store: GuestStore;
   readonly #sealedAgain = new Set<string>();
+  readonly #sourceKeys = new Map<string, number>();
   #isWatching = false;
   #resendMs = RESEND_MS;
 
@@ -99,7 +100,19 @@ export class GuestOutbox {
 
   contextAt({ contest, offsetMs }: HostConnection): SigningContext {
     const at = Math.round(Date.now() + offsetMs);
-    return { key: this.#store.key(), contest: contest.id, manifest: contest.manifest, at };
+    return {
+      key: this.#store.key(),
+      contest: contest.id,
+      manifest: contest.manifest,
+      sourceKeys: this.#sourceKeys,
+      at,
+    };
+  }
+
+  /** A host that lags behind the log does not bring an old key back. */
+  useSourceKeys(named: Readonly<Record<string, number>> = {}): void {
+    for (const [problem, index] of Object.entries(named))
+      if (index > (this.#sourceKeys.get(problem) ?? 0)) this.#sourceKeys.set(problem, index);
   }
 
   /** Resolves when the message is logged. */

@@ -5,7 +5,14 @@ import type { ContestId } from "../../src/model/ids.ts";
 import { sourceBytesOf, sourceFilesOf, type Submission } from "../../src/model/messages/evaluation.ts";
 import type { Manifest } from "../../src/model/messages/manifest.ts";
 import { openFinding, resultKeyOf } from "../../src/model/sealed-verdict.ts";
-import { channelKeyOf, openDetail, openProgram, sealProgram, sharedSecret } from "../../src/model/secrecy.ts";
+import {
+  channelKeyOf,
+  openDetail,
+  openProgram,
+  sealProgram,
+  sharedSecret,
+  sourceKeysOf,
+} from "../../src/model/secrecy.ts";
 import { NodeError, type ReplyOf } from "../transport.ts";
 import type { GuestKey } from "./key.ts";
 import type { JudgedSubmission } from "../../src/contest/index.ts";
@@ -20,41 +27,58 @@ export interface SecretContext {
 const channels = new WeakMap<GuestKey, Map<string, Uint8Array>>();
 
 /** Undefined if the contest does not encrypt sources. */
-function channelOf({ key, contest, manifest }: SecretContext, problem: string): Uint8Array | undefined {
-  const reader = manifest.problems.find(({ id }) => id === problem)?.sourceKey?.id;
+function channelOf({ key, contest, manifest }: SecretContext, problem: string, index: number): Uint8Array | undefined {
+  const reader = sourceKeysOf(manifest.problems.find(({ id }) => id === problem))[index]?.id;
   if (reader === undefined) return undefined;
   const known = channels.get(key) ?? new Map<string, Uint8Array>();
   channels.set(key, known);
-  const name = `${contest}/${problem}`;
+  const name = `${contest}/${problem}/${index}`;
   const channel =
     known.get(name) ?? channelKeyOf(sharedSecret(fromHex(key.text), reader), contest, problem, key.signer.id);
   known.set(name, channel);
   return channel;
 }
 
+/** Tries the problem's source keys in turn. A ciphertext opens under one of them only. */
+function firstOpened<T>(
+  context: SecretContext,
+  problem: string,
+  open: (channel: Uint8Array) => T | undefined,
+): T | undefined {
+  for (let index = 0; ; index += 1) {
+    const channel = channelOf(context, problem, index);
+    const opened = channel && open(channel);
+    if (channel === undefined || opened !== undefined) return opened;
+  }
+}
+
 /** @throws NodeError for what the host would refuse if it could read the submission */
-export function sealedSubmission(context: SecretContext, plain: Submission): Submission {
+export function sealedSubmission(context: SecretContext, plain: Submission, keyIndex: number): Submission {
   const { problems } = context.manifest;
   const problem = problems.find(({ id }) => id === plain.problem);
   if (problem === undefined && problems.some(({ sourceKey }) => sourceKey !== undefined))
     throw new NodeError("DIKAST_UNKNOWN_PROBLEM", `there is no problem ${plain.problem}`);
-  const channel = channelOf(context, plain.problem);
+  // A host that names a key which does not exist must not get the source unencrypted.
+  const index = sourceKeysOf(problem)[keyIndex] === undefined ? 0 : keyIndex;
+  const channel = channelOf(context, plain.problem, index);
   if (problem === undefined || channel === undefined) return plain;
   if (sourceBytesOf(plain) > problem.sourceBytesMax)
     throw new NodeError("DIKAST_SOURCE_TOO_LARGE", `at most ${problem.sourceBytesMax} bytes are allowed`);
   const names = sourceFilesOf(plain).map(({ filename }) => filename);
   if (new Set(names).size !== names.length) throw new NodeError("DIKAST_BAD_FILENAME", "two files have the same name");
-  return { ...plain, ...sealProgram(channel, plain.nonce, plain) };
+  return { ...plain, ...sealProgram(channel, plain.nonce, plain, index) };
 }
 
 /** Fills in the frozen verdict and the sample results, which the host passes on encrypted. */
 export function openedView(context: SecretContext, view: SubmissionView): SubmissionView {
   const { sealedVerdict, sealedDetail, ...shown } = view;
-  const channel = (sealedVerdict ?? sealedDetail) === undefined ? undefined : channelOf(context, view.problem);
-  if (channel === undefined) return view;
-  const { submission } = view;
-  const finding = sealedVerdict ? openFinding(fromHex(sealedVerdict), resultKeyOf(channel, submission)) : undefined;
-  const detail = sealedDetail && openDetail(channel, submission, fromHex(sealedDetail));
+  if ((sealedVerdict ?? sealedDetail) === undefined) return view;
+  const { submission, problem } = view;
+  const finding = sealedVerdict
+    ? firstOpened(context, problem, (channel) => openFinding(fromHex(sealedVerdict), resultKeyOf(channel, submission)))
+    : undefined;
+  const detail =
+    sealedDetail && firstOpened(context, problem, (channel) => openDetail(channel, submission, fromHex(sealedDetail)));
   return {
     ...shown,
     ...finding,
@@ -77,9 +101,10 @@ type Source = ReplyOf<"source">;
 
 /** The guest's own files, from the encrypted submission that the host has stored. @throws NodeError */
 export function openedFiles(context: SecretContext, sealed: NonNullable<Source["encrypted"]>): Source["files"] {
-  const channel = channelOf(context, sealed.problem);
   const body = { source: fromHex(sealed.source), nonce: fromHex(sealed.nonce) };
-  const program = channel && openProgram(channel, body, Number.POSITIVE_INFINITY);
+  const program = firstOpened(context, sealed.problem, (channel) =>
+    openProgram(channel, body, Number.POSITIVE_INFINITY),
+  );
   if (program === undefined) throw new NodeError("DIKAST_NO_SOURCE", "the source from the host could not be decrypted");
   return sourceFilesOf(program).map(({ filename, source }) => ({
     filename,

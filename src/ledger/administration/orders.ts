@@ -42,6 +42,7 @@ import { mayOrder } from "./authority.ts";
 import { applyRejudging, cancelRejudging, replayable, requeue, revive, startRejudging } from "./rejudging.ts";
 import { type LoggedAdminCommand, type AdminCommandError, REQUESTS_MAX, unansweredOf } from "./state.ts";
 import { applySecrecyCommand, validateAgainstSecrecy, validateSecrecyCommand } from "../secrecy/orders.ts";
+import { rotateSourceKey } from "../secrecy/source-keys.ts";
 
 /** The order in a message of the right kind; neither its signature nor its signer's right is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -292,6 +293,7 @@ function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       const { type: _type, reason: _reason, problem, ...bundles } = action;
       const revision = { ...bundles, at };
       administration.revisions.set(problem, [...(administration.revisions.get(problem) ?? []), revision]);
+      if (ledger.secrecy.solves.has(problem)) rotateSourceKey(ledger, problem);
       return;
     }
     case "disqualify":

@@ -7,9 +7,12 @@ import { isConcealed } from "../../model/sealed-verdict.ts";
 import type { Ledger } from "../state.ts";
 import { type LedgerSubmission, openedVerdict, rescore } from "../submission.ts";
 import { keepsSecrets } from "./judges.ts";
+import { currentSourceKey } from "./source-keys.ts";
 
 /** Called for each receipt. `hiddenFrom` is the start of the freeze, or null if there is none now. */
-export function sealIfFrozen(ledger: Ledger, submission: LedgerSubmission, hiddenFrom: number | null): void {
+export function protectReceipt(ledger: Ledger, submission: LedgerSubmission, hiddenFrom: number | null): void {
+  const keyIndex = currentSourceKey(ledger, submission.problem);
+  if (keyIndex > 0) submission.keyIndex = keyIndex;
   if (hiddenFrom === null || submission.at < hiddenFrom || !keepsSecrets(ledger)) return;
   submission.sealed = true;
   ledger.secrecy.sealed.add(submission.id);

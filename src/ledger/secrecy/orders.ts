@@ -5,6 +5,7 @@ import type { LoggedAdminCommand, AdminCommandError } from "../administration/st
 import type { Ledger } from "../state.ts";
 import { problemsWithPretests, startFinalTests, validateFinalTests } from "./final-tests.ts";
 import { openVerdicts } from "./freeze.ts";
+import { rotateSourceKey } from "./source-keys.ts";
 import { problemOf } from "./tests.ts";
 
 export type SecrecyAction = Extract<
@@ -86,6 +87,8 @@ export function validateAgainstSecrecy(ledger: Ledger, action: Action): AdminCom
 export function applySecrecyCommand(ledger: Ledger, order: LoggedAdminCommand, action: SecrecyAction): void {
   switch (action.type) {
     case "judge":
+      if (ledger.secrecy.judges.get(action.node)?.trusted === true)
+        for (const { id } of ledger.basis.manifest.problems) rotateSourceKey(ledger, id);
       ledger.secrecy.judges.set(action.node, { name: action.name, trusted: action.trusted });
       return;
     case "open-verdicts":

@@ -18,6 +18,8 @@ export interface SecrecyBook {
   readonly judges: Map<NodeId, NamedJudge>;
   /** By problem and member, in the order of the log. */
   readonly solves: Map<string, Map<NodeId, Solve>>;
+  /** The index of each problem's current source key, unless it is the first. */
+  readonly sourceKeys: Map<string, number>;
   /** Submissions of the freeze whose result key is not in the log yet. */
   readonly sealed: Set<Hash>;
   /** Rejudgings that run final tests. */
@@ -32,6 +34,7 @@ export function newSecrecyBook(): SecrecyBook {
   return {
     judges: new Map(),
     solves: new Map(),
+    sourceKeys: new Map(),
     sealed: new Set(),
     finalRuns: new Set(),
     publicKeys: new Map(),
@@ -43,6 +46,7 @@ export function copyOfSecrecyBook(book: SecrecyBook): SecrecyBook {
   return {
     judges: new Map(book.judges),
     solves: new Map([...book.solves].map(([problem, solves]) => [problem, new Map(solves)])),
+    sourceKeys: new Map(book.sourceKeys),
     sealed: new Set(book.sealed),
     finalRuns: new Set(book.finalRuns),
     publicKeys: new Map(book.publicKeys),

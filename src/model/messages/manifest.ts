@@ -29,6 +29,7 @@ export const INSTANT_MAX = 253_402_300_799_000;
 export const DURATION_MS_MAX = 366 * 24 * 3_600_000;
 /** Short names are safe as file names and store keys. */
 export const SHORT_NAME = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
+export const BALLOON_COLOUR = /^(?:#[\da-f]{6}|[a-z]{3,20})$/i;
 export const MULTIADDR_CHARACTERS_MAX = 256;
 
 /** Submissions of one participant to one problem. */
@@ -38,12 +39,20 @@ export const SUBMISSIONS_MAX = 10_000;
 export const lockedBundle = struct({ bundle: hash, content: hash, keyHash: hash });
 export type LockedBundle = ShapeOf<typeof lockedBundle>;
 
+/** The public half of a key for which sources are encrypted, and the hash of its secret half. */
+const sourceKey = struct({ id: nodeId, hash });
+export type SourceKey = ShapeOf<typeof sourceKey>;
+/** With the most problems, these take less than half of the manifest. */
+export const SPARE_SOURCE_KEYS = 7;
+
 export const problemEntry = struct({
   /** The package's short name. */
   id: text(60, SHORT_NAME),
   /** `A`, `B`, …: what the board shows. */
   label: text(8),
   name: text(200),
+  /** The colour of its balloon: `#rrggbb` or a name. */
+  balloon: optional(text(20, BALLOON_COLOUR)),
   /** Bundles by content hash (§2 "Bundles"); null where the files are handed out otherwise. */
   openBundle: nullable(hash),
   sealedBundle: nullable(hash),
@@ -70,8 +79,10 @@ export const problemEntry = struct({
   expectedCostMs: integer(1, 3_600_000),
   /** Present if the problem has secrets (docs/secrecy.md). All its keys derive from the key with this hash. */
   rootKeyHash: optional(hash),
-  /** At a secret level: the public half of the key for which sources are encrypted, and the hash of its secret half. */
-  sourceKey: optional(struct({ id: nodeId, hash })),
+  /** Present at a secret level. */
+  sourceKey: optional(sourceKey),
+  /** The next of these replaces `sourceKey` whenever one of its holders loses the right to it. */
+  spareSourceKeys: optional(list(sourceKey, SPARE_SOURCE_KEYS, 1)),
   /** At a secret level: the tests that judges use. `sealedBundle` then holds only the statement and the samples. */
   secretTests: optional(lockedBundle),
   /** All tests, including those that run only after the end. */
@@ -197,10 +208,10 @@ export function validateManifest(value: Manifest): string | undefined {
 
 function validateSecrets(value: Manifest): string | undefined {
   const isSecret = value.evaluators === "organizers" || value.evaluators === "solvers";
-  for (const { label, rootKeyHash, sourceKey, secretTests, finalTests } of value.problems) {
+  for (const { label, rootKeyHash, sourceKey: firstKey, secretTests, finalTests } of value.problems) {
     const hasSecrets = isSecret || finalTests !== undefined;
     if (hasSecrets && versionOf(value) < 3) return "secret tests need version 3 of the protocol";
-    const fits = (rootKeyHash !== undefined) === hasSecrets && (sourceKey !== undefined) === isSecret;
+    const fits = (rootKeyHash !== undefined) === hasSecrets && (firstKey !== undefined) === isSecret;
     if (!fits || (secretTests !== undefined) !== isSecret)
       return `problem ${label} was not packed for "evaluators: ${value.evaluators}"`;
   }

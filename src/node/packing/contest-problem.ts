@@ -6,7 +6,7 @@ import { NO_WORST_SCORE, PackageError } from "../../packages/bundle/index.ts";
 import type { ContestProblem } from "../../packages/index.ts";
 import { type BundleSink, packLocked, type PackOptions, packProblem } from "./packing.ts";
 import { hashOf } from "../../model/hashing.ts";
-import { isSecretLevel, publicIdOf, SEALING_OVERHEAD_BYTES, sourceKeyOf, statementKeyOf } from "../../model/secrecy.ts";
+import { isSecretLevel, namedSourceKeys, SEALING_OVERHEAD_BYTES, statementKeyOf } from "../../model/secrecy.ts";
 import { pretestsOf, type ProblemPart, statementPartOf, wholeProblem } from "./secret-parts.ts";
 
 /**
@@ -49,10 +49,9 @@ export async function packContestProblem(
   });
   const isSecret = isSecretLevel({ evaluators });
   const judged = pretestsOf(read.problem, finalTests);
-  const sourceKey = sourceKeyOf(key);
   const secrets = {
     ...(isSecret || finalTests.length > 0 ? { rootKeyHash: hashOf(key) } : {}),
-    ...(isSecret ? { sourceKey: { id: publicIdOf(sourceKey), hash: hashOf(sourceKey) } } : {}),
+    ...(isSecret ? namedSourceKeys(key) : {}),
     ...(isSecret ? { secretTests: await packLocked(packing(judged), sink) } : {}),
     ...(finalTests.length > 0 ? { finalTests: await packLocked(packing(wholeProblem(read.problem)), sink) } : {}),
   };

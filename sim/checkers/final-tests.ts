@@ -1,0 +1,57 @@
+/**
+ * Part of invariant 11: the key of the final tests reaches no node before the end, and afterwards those tests decide
+ * every submission that passed the pretests.
+ */
+import { decodeBody, type Hash, hashOf, type NodeId, ORDER_KIND, type SignedMessage } from "../../src/model/index.ts";
+import { nodesFrom } from "../contest/scenario.ts";
+import { keysIn, secretsOfProblem } from "../contest/secrets.ts";
+import type { Host } from "../world/host.ts";
+import { type CheckerMaker, Violation } from "./checker.ts";
+
+const NAME = "11-final-tests";
+/** The end is logged by the leader's clock, and the node's own may be behind. */
+const CLOCK_ERROR_MS = 500;
+
+export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
+  const { scenario } = contest;
+  if (scenario.finalTests !== true) return { name: NAME, kinds: [] };
+  const locked = nodesFrom(0, scenario.problems).flatMap((index) => secretsOfProblem(scenario, index).finalTests ?? []);
+  const keyHashes = new Set<Hash>(locked.map(({ keyHash }) => keyHash));
+  const bundles = new Set<Hash | undefined>(locked.map(({ bundle }) => bundle));
+  const assertOver = (host: Host, what: string): void => {
+    const state = contest.stateOf(host);
+    const end = (state?.live?.basis.startsAt ?? Number.POSITIVE_INFINITY) + scenario.durationMs;
+    if ((state?.now ?? 0) < end - CLOCK_ERROR_MS - 2 * scenario.clockOffsetMsMax)
+      throw new Violation(NAME, `node ${host.index} ${what} before the end`);
+  };
+  const keysOf = (from: NodeId, to: NodeId, message: SignedMessage): readonly Uint8Array[] => {
+    if (message.kind === "keys") return keysIn(contest.contest, from, to, message);
+    const action = message.kind === ORDER_KIND ? decodeBody(ORDER_KIND, message.body)?.action : undefined;
+    return action?.type === "final-tests" && action.key !== null ? [action.key] : [];
+  };
+  return {
+    name: NAME,
+    kinds: ["keys", ORDER_KIND],
+    stepped(host, _event, effects) {
+      if (!isHonest(host.index)) return;
+      for (const effect of effects) {
+        if (effect.type === "evaluate" && bundles.has(effect.request.bundle)) assertOver(host, "runs the final tests");
+        if (
+          effect.type === "send" &&
+          keysOf(host.id, effect.to, effect.message).some((key) => keyHashes.has(hashOf(key)))
+        )
+          assertOver(host, "sends the key of the final tests");
+      }
+    },
+    settled() {
+      for (const host of contest.world.hosts) {
+        const ledger = host.status === "up" && isHonest(host.index) ? contest.stateOf(host)?.live?.ledger : undefined;
+        for (const { verdict, assignments, practice } of ledger?.submissions.values() ?? []) {
+          const isPretested = verdict !== null && assignments[verdict.statement.attempt - 1]?.revision === 0;
+          if (isPretested && !practice && verdict.statement.verdict === "AC")
+            throw new Violation(NAME, `node ${host.index} counts a submission that passed only the pretests`);
+        }
+      }
+    },
+  };
+};
