@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { build, type Plugin } from "esbuild";
-import { BUNDLED, stampOf } from "../bin/launch/bundles.cjs";
+import { BUNDLED, PORTABLE, stampOf } from "../bin/launch/bundles.cjs";
 import { writeAtomic } from "../src/files/index.ts";
 
 export interface BundleOptions {
@@ -34,7 +34,7 @@ export async function makeBundle(name: string, { root, extension, directory }: B
     metafile: true,
     format: "cjs",
     platform: "node",
-    target: "node24",
+    target: PORTABLE.has(name) ? "node20.12" : "node24",
     // `import()` does not work in code from V8's cache, and `require` loads ES modules too.
     supported: { "dynamic-import": false },
     minifyWhitespace: true,

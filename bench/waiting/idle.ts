@@ -37,7 +37,7 @@ function usageOf(pid: number): Usage {
 
 /** Per second, for the two judges. The second one unloads its compilers, as it would on a small machine. */
 async function idleUsage(setup: Setup, subject: Subject, file: string): Promise<readonly Usage[]> {
-  await using contest = await startContest(setup, subject, "wasm", { DIKAST_UNLOAD_AFTER: "0.4" });
+  await using contest = await startContest(setup, subject, "wasm", { DIKAST_UNLOAD_AFTER: "0.2" });
   // The program is wrong for this problem, and `submit --watch` then exits with 3.
   await contest.command("submit", file, "--problem", "A", "--watch").catch((error: Error) => {
     if (!error.message.includes("exited with 3")) throw error;

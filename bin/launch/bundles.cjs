@@ -41,6 +41,27 @@ function bundleFor(args) {
   return Object.hasOwn(BUNDLED, name) ? name : undefined;
 }
 
+/**
+ * These commands only talk to a running node, and a second Node process would double their time. Their bundles may use
+ * nothing newer than Node 20.12 and `Promise.withResolvers`; test/bin/bundles.test.ts checks that.
+ */
+const PORTABLE = new Set(["help", "board", "status", "submit"]);
+
+/** True if the bundle for these arguments runs on a Node of this version, although the rest of dikast does not. */
+function isPortable(args, version = process.versions.node) {
+  const [major, minor] = version.split(".").map(Number);
+  if (major < 22 && !(major === 20 && minor >= 12)) return false;
+  // Expanding a wildcard needs `fs.globSync`.
+  if (args.some((arg) => /[*?]/.test(arg))) return false;
+  return args[0] === "help" || args[0]?.startsWith("-") ? args.length === 1 : PORTABLE.has(args[0] ?? "help");
+}
+
+function withResolvers() {
+  const resolvers = {};
+  resolvers.promise = new Promise((resolve, reject) => Object.assign(resolvers, { resolve, reject }));
+  return resolvers;
+}
+
 /** Changes whenever one of the files does. Unlike the modification time, the change time cannot be set back. */
 function stampOf(root, files) {
   return files
@@ -64,12 +85,13 @@ function runBundle(root, directory, name) {
     return false;
   }
   if (stampOf(root, header.inputs) !== header.stamp) return false;
-  const cacheFile = path.join(cacheDirectory(), "commands", `${name}.bin`);
+  const cacheFile = path.join(cacheDirectory(), "commands", `${name}-${process.versions.modules}.bin`);
   const cachedData = readCodeCache(cacheFile, header.id);
   const script = new (require("node:vm").Script)(source, { filename, cachedData });
   // Written at exit, so that it also covers the functions that were compiled on first use.
   if (cachedData === undefined || script.cachedDataRejected)
     process.once("exit", () => writeCodeCache(cacheFile, header.id, script));
+  Promise.withResolvers ??= withResolvers;
   script.runInThisContext()(requireLazily, root);
   return true;
 }
@@ -105,4 +127,4 @@ function writeCodeCache(file, id, script) {
   }
 }
 
-module.exports = { BUNDLED, bundleFor, runBundle, stampOf };
+module.exports = { BUNDLED, bundleFor, isPortable, PORTABLE, runBundle, stampOf };

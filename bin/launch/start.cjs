@@ -18,14 +18,15 @@ function start(args) {
     nodeBinary().then((installed) => runUnder(installed, __filename, args), fail);
     return;
   }
-  const { bundleFor, runBundle } = require("./bundles.cjs");
+  const { bundleFor, isPortable, runBundle } = require("./bundles.cjs");
   const name = bundleFor(args);
+  const bundles = isCheckout ? path.join(ROOT, ".tools", "commands") : path.join(ROOT, "bin", "bundles");
   if (binary !== undefined && binary !== process.execPath) {
+    if (isPortable(args) && runBundle(ROOT, bundles, name)) return;
     const isShort = name !== undefined && !args.some((arg) => /^(--watch$|-\w*w)/.test(arg));
     runUnder(binary, __filename, args, { isShort });
     return;
   }
-  const bundles = isCheckout ? path.join(ROOT, ".tools", "commands") : path.join(ROOT, "bin", "bundles");
   if (binary !== undefined && name !== undefined && runBundle(ROOT, bundles, name)) return;
   if (!isCheckout) {
     void import("../main.js");

@@ -3,7 +3,7 @@ import { readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { test } from "node:test";
-import { BUNDLED, bundleFor, runBundle } from "../../bin/launch/bundles.cjs";
+import { BUNDLED, bundleFor, isPortable, PORTABLE, runBundle } from "../../bin/launch/bundles.cjs";
 import { makeBundle } from "../../scripts/make-bundle.ts";
 import { start } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -15,6 +15,22 @@ const ROOT = path.resolve(import.meta.dirname, "../..");
 test("bundles: arguments choose the bundle, and long-running commands have none", () => {
   const chosen = [[], ["--help"], ["help", "run"], ["status", "--json"], ["join"], ["constructor"]].map(bundleFor);
   assert.deepEqual(chosen, ["help", "help", "run", "status", undefined, undefined]);
+});
+
+/** What Node 20.12 lacks. `Promise.withResolvers` is supplied by the launcher. */
+const NEWER_THAN_NODE_20 =
+  /\.(groupBy|fromAsync|toArray|union|intersection|difference|isSubsetOf|getBuiltinModule)\(|\b(Promise\.try|RegExp\.escape|Iterator\.|DisposableStack)|\.(keys|values|entries)\(\)\.(map|filter|flatMap|some|every|find|take|reduce)\(|require\("\.\.\/(?!commands\/)/;
+
+test("bundles: an older Node runs only the portable commands itself", () => {
+  const portable = [[], ["--help"], ["help"], ["status", "--json"], ["submit", "a.cpp"]];
+  const others = [["help", "run"], ["run", "a.cpp"], ["submit", "*.cpp"], ["--data-dir", "board", "join"], ["join"]];
+  for (const args of portable) assert.equal(isPortable(args, "20.12.0"), true, args.join(" "));
+  for (const args of others) assert.equal(isPortable(args, "20.12.0"), false, args.join(" "));
+  const versions = ["18.20.0", "20.11.1", "21.7.0", "22.0.0", "24.3.0"];
+  assert.deepEqual(
+    versions.filter((version) => isPortable(["status"], version)),
+    ["22.0.0", "24.3.0"],
+  );
 });
 
 test("bundles: an edited source never runs from the old bundle", async (t) => {
@@ -61,7 +77,9 @@ test("bundles: every short command can be bundled, and pulls in nothing heavy", 
   const directory = await temporaryDirectory(t);
   for (const name of Object.keys(BUNDLED)) {
     await makeBundle(name, { root: ROOT, extension: "ts", directory });
-    const kilobytes = readFileSync(path.join(directory, `${name}.cjs`)).length / 1000;
+    const code = readFileSync(path.join(directory, `${name}.cjs`), "latin1");
+    if (PORTABLE.has(name)) assert.equal(NEWER_THAN_NODE_20.exec(code)?.[0], undefined, name);
+    const kilobytes = code.length / 1000;
     // `test` reads problem packages.
     const limit = name === "test" ? 700 : 260;
     assert.ok(kilobytes < limit, `${name} has ${kilobytes} kB: load its large imports with await import()`);
@@ -80,6 +98,6 @@ test("launcher: a bundled command behaves like its sources, with and without the
   await makeBundle("status", { root: ROOT, extension: "ts", directory: path.join(ROOT, ".tools", "commands") });
   const launcher = path.join(ROOT, "bin", "dikast");
   assert.deepEqual(await outcomeOf(launcher), expected);
-  assert.ok(statSync(path.join(directory, "dikast", "commands", "status.bin")).size > 0);
+  assert.ok(statSync(path.join(directory, "dikast", "commands", `status-${process.versions.modules}.bin`)).size > 0);
   assert.deepEqual(await outcomeOf(launcher), expected);
 });

@@ -1,10 +1,13 @@
 /** Commands that ask the running node, against the real socket and a node that answers as it is told. */
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
+import { execFile, spawnSync } from "node:child_process";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
+import { isPortable } from "../../bin/launch/bundles.cjs";
+import { isNewEnough } from "../../bin/launch/runtime.cjs";
+import { makeBundle } from "../../scripts/make-bundle.ts";
 import { FakeSandbox } from "../../sandbox/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { serveApi } from "../../src/servers/socket/index.ts";
@@ -403,3 +406,37 @@ test("hook: a commit in a repository with the hook: the node gets the solution",
   const other = await dikast(["hook", "run", "--data-dir", data, "--contest", "ffff", "--json"], { cwd: repository });
   assert.deepEqual([other.exitCode, other.json.at(-1)?.["code"]], [1, "DIKAST_HOOK_OTHER_CONTEST"]);
 });
+
+const OLDER_NODE = (process.env["PATH"] ?? "")
+  .split(path.delimiter)
+  .map((folder) => path.join(folder, "node"))
+  .find((binary) => {
+    const version = spawnSync(binary, ["--version"], { encoding: "utf8" }).stdout?.trim().slice(1);
+    return version && !isNewEnough(version) && isPortable([], version);
+  });
+
+test(
+  "status, board, submit: an older Node runs them in one process, with the same output",
+  { skip: OLDER_NODE === undefined && "there is no Node between 20.12 and 24.11 on the PATH" },
+  async (t) => {
+    const root = path.resolve(import.meta.dirname, "../..");
+    const directory = await temporaryDirectory(t);
+    await nodeIn(t, directory, BOARD, SLOW);
+    await writeTree(directory, {
+      "sum.py": "print(1)\n",
+      "alone.cjs": 'require("node:child_process").spawn = () => { throw new Error("a second process"); };',
+    });
+    const outcomeOf = async (binary: string, args: string[]) => {
+      const launch = ["--require", "./alone.cjs", path.join(root, "bin/dikast"), ...args, "--data-dir", directory];
+      const options = { cwd: directory, env: { ...process.env, XDG_CACHE_HOME: directory } };
+      const { code, stdout, stderr } = await promisify(execFile)(binary, launch, options).catch((error) => error);
+      return { code, stdout, stderr };
+    };
+    for (const args of [["status"], ["board"], ["submit", "sum.py", "--problem", "sum", "--watch"]]) {
+      await makeBundle(args[0], { root, extension: "ts", directory: path.join(root, ".tools", "commands") });
+      const expected = await outcomeOf(process.execPath, args);
+      assert.notEqual(expected.stdout, "", expected.stderr);
+      assert.deepEqual(await outcomeOf(OLDER_NODE, args), expected);
+    }
+  },
+);
