@@ -32,6 +32,7 @@ import {
   ADMISSION_KEY_PREFIX,
   answerContest,
   ban,
+  enroll,
   merge,
   showOwn,
   onRegister,
@@ -313,6 +314,10 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
       return giveBack(s, command.seat, command.addresses);
     case "reclaim":
       return takeOwnSeatBack(s, command.addresses);
+    case "enroll":
+      if (!isSage(s)) return NO_AUTHORITY;
+      enroll(s, command.teams);
+      return { type: "done" };
     case "ban":
       if (!isSage(s)) return NO_AUTHORITY;
       if (ban(s, command.node, command.reason)) return { type: "done" };

@@ -8,7 +8,9 @@ import {
   ADMISSIONS_GOSSIPED_MAX,
   AUTHORITIES_KIND,
   codec,
+  type Hash,
   hashOf,
+  lookAlikeKeys,
   nameKey,
   type NodeId,
   PEERS_IN_WELCOME_MAX,
@@ -24,6 +26,7 @@ import {
   encodeMessage,
   verifyMessage,
   utcText,
+  versionOf,
 } from "../src/model/index.ts";
 import { upgradedFrom } from "../src/model/judge-profile.ts";
 import { expiryOf } from "./expiring-token.ts";
@@ -101,6 +104,8 @@ function isUnchanged(known: Admission, request: Register): boolean {
 
 /** Nothing new is to be signed for it. */
 function isSettled(s: Sage, { admission: known, message }: Admitted, request: Register): boolean {
+  // Only an organizer can rename a team of the roster.
+  if (known.role === "guest" && known.region === ENROLLED) return true;
   if (!s.closed) return isUnchanged(known, request);
   const { roster } = s;
   const isKnown = ({ id }: { readonly id: NodeId }): boolean => id === known.node;
@@ -160,15 +165,44 @@ function refusalOf(s: Sage, request: Register, node: NodeId): Refused | undefine
   if (registration.policy === "allow-list" && !registration.allowed.includes(node)) {
     return refuse("not-allowed", `this node is not on this contest's allow list; give the organizer its id: ${node}`);
   }
-  const holder = s.names.get(nameKey(request.displayName));
-  if (holder !== undefined && holder !== node)
-    return refuse(
-      "name-taken",
-      `the name ${request.displayName} is taken; choose another one${isGuest ? "" : " with --name"}`,
-    );
+  const conflict = nameConflict(s, request.displayName, node);
+  if (conflict !== undefined)
+    return refuse("name-taken", `${conflict}; choose another one${isGuest ? "" : " with --name"}`);
   const most = s.manifest.protocol === undefined ? ROSTER_MEMBERS_MAX_1 : ROSTER_MEMBERS_MAX;
   if (s.admitted.size >= most || s.space.isFull) return refuse("full", "the contest is full");
   return undefined;
+}
+
+/** Look-alike names are refused since protocol 3. */
+function nameConflict(s: Sage, name: string, node: NodeId): string | undefined {
+  const keys = versionOf(s.manifest) >= 3 ? lookAlikeKeys(name) : [nameKey(name)];
+  for (const key of keys) {
+    const holder = s.names.get(key);
+    if (holder === undefined || holder === node) continue;
+    if (key === keys[0]) return `the name ${name} is taken`;
+    return `the name ${name} looks too much like ${s.admitted.get(holder)?.admission.displayName}, which is taken`;
+  }
+  return undefined;
+}
+
+/** Guests have no region, so that field marks the admissions that an organizer asked for. */
+const ENROLLED = "roster";
+const NO_CAPABILITIES = { languages: [], judgeProfile: "0".repeat(64) as Hash, slots: 0 };
+
+/** The organizer has checked the names. A removed team stays removed. */
+export function enroll(s: Sage, teams: readonly { readonly id: NodeId; readonly displayName: string }[]): void {
+  const messages: SignedMessage[] = [];
+  for (const { id: node, displayName } of teams) {
+    const known = s.admitted.get(node)?.admission;
+    if (s.removed.has(node) || known?.displayName === displayName) continue;
+    const guest = { role: "guest", capabilities: NO_CAPABILITIES, region: ENROLLED } as const;
+    const { role, capabilities, region } = known === undefined || known.role === "guest" ? guest : known;
+    const at = Math.max(s.now, (known?.at ?? 0) + 1);
+    const message = signed(s, ADMISSION_KIND, { node, at, displayName, role, capabilities, region });
+    merge(s, message);
+    messages.push(message);
+  }
+  for (const sage of othersOf(s)) sendInParts(s, sage, messages);
 }
 
 /** The plain token, or one that expires (made from it). */
@@ -258,8 +292,8 @@ function mergeAdmission(s: Sage, message: SignedMessage): boolean {
   s.admitted.set(value.node, { admission: value, message });
   if (value.role === "guest") s.guests.add(value.node);
   else s.guests.delete(value.node);
-  const key = nameKey(value.displayName);
-  if (!s.names.has(key) && !s.removed.has(value.node)) s.names.set(key, value.node);
+  for (const key of lookAlikeKeys(value.displayName))
+    if (!s.names.has(key) && !s.removed.has(value.node)) s.names.set(key, value.node);
   store(s, { key: ADMISSION_KEY_PREFIX + value.node, value: encodeMessage(message) });
   if (known === undefined) {
     s.space.add(value);
@@ -270,8 +304,7 @@ function mergeAdmission(s: Sage, message: SignedMessage): boolean {
 }
 
 function freeName(s: Sage, { displayName, node }: Admission): void {
-  const key = nameKey(displayName);
-  if (s.names.get(key) === node) s.names.delete(key);
+  for (const key of lookAlikeKeys(displayName)) if (s.names.get(key) === node) s.names.delete(key);
 }
 
 /** Later ones win; between equal times the smaller hash, so that all sages choose alike. */
@@ -313,7 +346,14 @@ function notifyRemoved(s: Sage, node: NodeId): void {
 
 /** Everything this sage knows, to another one, in messages of bounded size. */
 export function sendAdmissions(s: Sage, to: NodeId): void {
-  const all = [...s.admitted.values(), ...s.removed.values()].map((entry) => entry.message);
+  sendInParts(
+    s,
+    to,
+    [...s.admitted.values(), ...s.removed.values()].map((entry) => entry.message),
+  );
+}
+
+function sendInParts(s: Sage, to: NodeId, all: readonly SignedMessage[]): void {
   for (let from = 0; from < all.length; from += ADMISSIONS_GOSSIPED_MAX) {
     send(s, to, "admissions", { messages: all.slice(from, from + ADMISSIONS_GOSSIPED_MAX) });
   }

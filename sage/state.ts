@@ -71,7 +71,7 @@ export interface Sage {
   /** Those of them who take part from a browser. */
   readonly guests: Set<NodeId>;
   readonly removed: Map<NodeId, { readonly removal: Removal; readonly message: SignedMessage }>;
-  /** Display names taken, in lower case. */
+  /** The names that are taken, by each of their `lookAlikeKeys`. */
   readonly names: Map<string, NodeId>;
   /** The addresses of registered nodes, and when each was last heard. */
   readonly addresses: Map<NodeId, readonly string[]>;

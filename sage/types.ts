@@ -67,6 +67,8 @@ export type SageCommand =
   | { readonly type: "give-back"; readonly seat: NodeId; readonly addresses: readonly string[] }
   /** Takes this sage's own seat back without its holder. Answer: `transferred` or `failed`. */
   | { readonly type: "reclaim"; readonly addresses: readonly string[] }
+  /** Admits teams of the organizer's roster as guests, whatever the registration policy, or renames known teams. */
+  | { readonly type: "enroll"; readonly teams: readonly { readonly id: NodeId; readonly displayName: string }[] }
   | { readonly type: "ban"; readonly node: NodeId; readonly reason: string };
 
 export type SageReply =

@@ -38,6 +38,7 @@ export interface MemberView {
 }
 
 const COMMANDS_SHOWN_MAX = 500;
+const TEAMS_NAMED_MAX = 3;
 
 /** In force, newest first. */
 export function ordersOf({ live }: Machine): readonly AdminCommandView[] {
@@ -68,6 +69,10 @@ function adminCommandView(ledger: Ledger, { id, by, at, action }: LoggedAdminCom
 
 function teamOf(ledger: Ledger, action: Action): string | null {
   if (action.type === "judge") return action.name;
+  if (action.type === "teams") {
+    const names = action.teams.map(({ displayName }) => displayName);
+    return names.slice(0, TEAMS_NAMED_MAX).join(", ") + (names.length > TEAMS_NAMED_MAX ? ", …" : "");
+  }
   const node =
     action.type === "disqualify"
       ? action.node

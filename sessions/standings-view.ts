@@ -2,7 +2,7 @@
  * The data from which a page computes the scoreboard of any moment: the logged submissions, without the verdicts that
  * the freeze hides from this node.
  */
-import type { JudgedSubmission, ScoringRules, Team } from "../src/contest/index.ts";
+import { type JudgedSubmission, type ScoringRules, type Team, teamDetailsOf } from "../src/contest/index.ts";
 import { hiddenFrom } from "../src/ledger/administration/orders.ts";
 import { judged, type LedgerSubmission } from "../src/ledger/submission.ts";
 import type { Hash, Instant } from "../src/model/index.ts";
@@ -27,7 +27,7 @@ export function standingsView(m: Machine): StandingsView | null {
   const { rules, teams } = live.ledger.standings;
   return {
     rules,
-    teams: [...teams.values()].map(({ id, displayName }) => ({ id, displayName })),
+    teams: [...teams.values()].map((team) => ({ id: team.id, displayName: team.displayName, ...teamDetailsOf(team) })),
     submissions: [...live.ledger.submissions.values()].filter(isCounted).map((each) => shown(m, each)),
     ...hiddenAndBlocks(m),
   };

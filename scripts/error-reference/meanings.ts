@@ -37,6 +37,8 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   CONTESTANT: "The node is a contestant's, so it cannot take this role.",
   DIRECTORY: "The contest directory could not be read or refused the request.",
   DISK_FULL: "The disk is full. Existing data is intact.",
+  LOGIN_RESET: "The organizers have reset the team's login. Sign in with the new password.",
+  NO_ROSTERS: "The contest was created by a version of dikast without rosters.",
   DISQUALIFIED: "The team has been disqualified.",
   EMPTY: "The text is empty.",
   ENDED: "The contest is over.",

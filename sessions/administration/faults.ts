@@ -3,6 +3,7 @@ import { counted } from "../../src/model/index.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import type { AdministrationFailure } from "./commands.ts";
 import { unfinished } from "../../src/ledger/administration/orders.ts";
+import { LOGIN_RESET } from "../../src/ledger/administration/teams.ts";
 
 export interface Failed {
   readonly type: "failed";
@@ -20,6 +21,8 @@ const SENTENCES: Readonly<Record<Exclude<AdministrationFailure, "unjudged" | "un
   "not-a-member": "only members of the contest may do this",
   "not-in-roster": "only members of the contest may ask",
   disqualified: "the organizers have disqualified this participant",
+  "login-reset": LOGIN_RESET,
+  "no-rosters": "this contest was created by a version of dikast without rosters",
   empty: "the text is empty",
   "too-long": "the text is too long",
   finalized: "the contest is final: its results cannot change",

@@ -32,6 +32,7 @@ import { openOrder, validateAdminCommand } from "../../src/ledger/administration
 import { openQuestion, validateQuestion } from "../../src/ledger/administration/questions.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { logTransfers, mayAdministerSoon, sendTransfers } from "./transfers.ts";
+import { isCountersigned } from "../../src/ledger/administration/teams.ts";
 
 export const REQUESTS_TIMER = "letters";
 export const REQUEST_KEY_PREFIX = STORED.letter;
@@ -163,6 +164,7 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
   if (body === undefined) return reject("malformed");
   const fault = validateQuestion(ledger, signer, body);
   if (fault !== undefined) return ignore(fault);
+  if (!isCountersigned(m.config.verifier, ledger, message)) return ignore("forged");
   leading.queued.add(id);
   enqueue(m, live, { type: "entry", entry: { type: "question", message } });
   return ACCEPT;

@@ -163,7 +163,18 @@ function addReceipt(m: Machine, live: Live, cut: Cut, proposal: Extract<Proposal
   if (!isPractice) cut.undo.push(countReceipt(live.ledger.limits, { submitter, problem, at }));
   const sourceBytes = sourceBytesOf(submission);
   const claim = isNew && at - submission.at >= CLAIM_MIN_MS ? { claimedAt: submission.at } : {};
-  cut.entries.push({ type: "receipt", submission: id, submitter, problem, language, at, sourceBytes, ...claim });
+  const login = submission.login === undefined ? {} : { login: submission.login.key };
+  cut.entries.push({
+    type: "receipt",
+    submission: id,
+    submitter,
+    problem,
+    language,
+    at,
+    sourceBytes,
+    ...claim,
+    ...login,
+  });
   addAttested(live, cut, id, at);
   cut.bodies.push(message);
   cut.bytes += ENTRY_BYTES_GUESS;

@@ -3,11 +3,13 @@ import { compareHeads, type LinkedBlock } from "../../src/ledger/linked-block.ts
 import { endOf } from "../../src/ledger/chain.ts";
 import {
   codec,
+  countersignatureHolds,
   decodeBody,
   type EntryOf,
   type LogHead,
   type SignedMessage,
   STORED,
+  submission,
   submissionIdOf,
   verifyMessage,
   versionOf,
@@ -50,6 +52,8 @@ function isReceiptOf(m: Machine, receipt: EntryOf<"receipt">, message: SignedMes
   if (message?.kind !== "submission" || message.signer !== receipt.submitter) return false;
   const body = decodeBody("submission", message.body);
   if (body?.problem !== receipt.problem || body.language !== receipt.language) return false;
+  if (body.login?.key !== receipt.login || !countersignatureHolds(rememberingOf(m), m.contest, submission, body))
+    return false;
   return (receipt.claimedAt ?? body.at) === body.at && verifyMessage(rememberingOf(m), m.contest, message);
 }
 

@@ -4,6 +4,7 @@
  */
 import { DISPUTE_KIND, type Hash, requestIdOf, type SignedMessage, type Statement } from "../../src/model/index.ts";
 import { signed } from "../effects.ts";
+import { isCountersigned } from "../../src/ledger/administration/teams.ts";
 import { enqueue } from "../council/leading.ts";
 import { REQUESTS_WAITING_MAX, submitRequest } from "../administration/requests.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
@@ -41,6 +42,7 @@ export function onChallenge(m: Machine, live: Live, message: SignedMessage): Val
   if (ledger.administration.requests.has(doubt.id) || leading.queued.has(doubt.id)) return ignore("known");
   const fault = validateChallenge(ledger, doubt);
   if (fault !== undefined) return ignore(fault);
+  if (!isCountersigned(m.config.verifier, ledger, message)) return ignore("forged");
   leading.queued.add(doubt.id);
   enqueue(m, live, { type: "entry", entry: { type: "dispute", message } });
   return ACCEPT;

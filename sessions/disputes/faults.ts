@@ -2,6 +2,7 @@
 import { DISPUTE_REASON_CHARACTERS_MAX } from "../../src/model/index.ts";
 import type { DisputeFailure } from "./commands.ts";
 import { DISPUTES_LOST_MAX } from "../../src/ledger/disputes/state.ts";
+import { LOGIN_RESET } from "../../src/ledger/administration/teams.ts";
 
 export interface DisputeFailed {
   readonly type: "failed";
@@ -12,6 +13,7 @@ export interface DisputeFailed {
 const SENTENCES: Readonly<Record<DisputeFailed["code"], string>> = {
   "not-joined": "the contest has not started, or this node has not heard that it has",
   "not-in-roster": "only registered members can dispute a verdict",
+  "login-reset": LOGIN_RESET,
   excluded: "this node is excluded: its disputes do not count",
   "not-deterministic":
     "this contest judges with native tools: another run proves nothing. Ask the organizers to rejudge",

@@ -23,6 +23,7 @@ import { disputeFailed } from "../disputes/faults.ts";
 import type { Live, Machine } from "../state.ts";
 import { failureOf, keepSubmission, notBegun } from "../submissions/outbox.ts";
 import { reply } from "../submissions/watches.ts";
+import { isCountersigned, isCurrentLogin, LOGIN_RESET } from "../../src/ledger/administration/teams.ts";
 
 /** Submissions without a verdict, of one guest and of all at this host, and the memory for them. */
 const GUEST_SUBMISSIONS_MAX = 32;
@@ -67,6 +68,11 @@ function submitForGuest(m: Machine, live: Live, message: SignedMessage): Partici
   if (body === undefined) return failed("not-a-guest", "this is no submission");
   const submission = submissionIdOf(message);
   if (m.outbox.has(submission) || live.ledger.submissions.has(submission)) return { type: "submitted", submission };
+  if (
+    !isCurrentLogin(live.ledger, message.signer, body.login?.key) ||
+    !isCountersigned(m.config.verifier, live.ledger, message)
+  )
+    return failed("login-reset", LOGIN_RESET);
   const failure = failureOf(m, live, body, message.signer) ?? roomFailure(m, message);
   if (failure !== undefined) return { type: "failed", ...failure };
   keepSubmission(m, submission, message, body);
@@ -105,6 +111,8 @@ function doneWith({ ledger }: Live, message: SignedMessage): ParticipantReply | 
 function validateRequest(m: Machine, live: Live, message: SignedMessage): ParticipantReply | undefined {
   const { signer, kind } = message;
   if (isFull(m, signer)) return faulty(live.ledger, "too-many", m.now);
+  if (!isCountersigned(m.config.verifier, live.ledger, message))
+    return failed("not-a-guest", "this message is malformed or wrongly countersigned");
   if (kind === QUESTION_KIND) {
     const body = decodeBody(QUESTION_KIND, message.body);
     const fault = body === undefined ? "unknown-question" : validateQuestion(live.ledger, signer, body);

@@ -1,9 +1,19 @@
 /** Whether the contest takes a submission now. The leader, the council and the sages all apply the same rules. */
 import { isOver, isPaused } from "../../src/contest/index.ts";
 import { limitFault } from "../../src/ledger/scheduling/limits.ts";
-import { hasDistinctNames, type NodeId, type Refusal, sourceBytesOf, type Submission } from "../../src/model/index.ts";
+import {
+  countersignatureHolds,
+  submission,
+  hasDistinctNames,
+  type NodeId,
+  type Refusal,
+  sourceBytesOf,
+  type Submission,
+} from "../../src/model/index.ts";
 import { keyIndexOf, sentBytesMax, sourceKeysOf } from "../../src/model/secrecy.ts";
 import type { Live, Machine } from "../state.ts";
+import { isCurrentLogin } from "../../src/ledger/administration/teams.ts";
+import { rememberingOf } from "../routing.ts";
 
 /** Receipts without a verdict, and submissions waiting for one. Beyond it the answer is to come back later. */
 export const PENDING_MAX = 20_000;
@@ -33,6 +43,8 @@ function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId): Re
   const { administration } = live.ledger;
   if (isPaused(administration.timeline, m.now)) return "paused";
   if (administration.disqualified.has(signer)) return "disqualified";
+  if (!isCurrentLogin(live.ledger, signer, body.login?.key)) return "login-reset";
+  if (!countersignatureHolds(rememberingOf(m), m.contest, submission, body)) return "malformed";
   if (isOver(administration.timeline, m.now) && administration.waiting.size >= PRACTICE_MAX) return "overloaded";
   const { members, guests } = live.ledger.maps;
   if (members.get(signer)?.role !== "participant" && !guests.has(signer)) return "not-in-roster";

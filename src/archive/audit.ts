@@ -21,6 +21,7 @@ import {
   committed,
   type ContestId,
   contestIdOf,
+  countersignatureHolds,
   decodeMessage,
   type Hash,
   LOG_RANGE_BYTES_MAX,
@@ -367,6 +368,11 @@ class ArchiveAudit {
     const isSame =
       wanted.submitter === message.signer && wanted.problem === body.problem && wanted.language === body.language;
     if (!isSame) throw new Fault("source", `submission ${id} does not match its receipt`);
+    if (
+      body.login?.key !== wanted.login ||
+      !countersignatureHolds(this.#verifier, this.#contestId(), submissionShape, body)
+    )
+      throw new Fault("source", `submission ${id} was not countersigned by its team's current login`);
     if (this.#chosen.has(id)) await this.#keep(wanted, body, message);
   }
 

@@ -31,6 +31,7 @@ export function awardsOf(
 ): ReadonlyMap<NodeId, readonly Award[]> {
   const awards = new Map<NodeId, readonly Award[]>();
   for (const row of rows) {
+    if (row.unofficial) continue;
     const medal = hasScored(row) ? medalOf(row.rank, medals) : undefined;
     const all: readonly Award[] = [
       ...(row.rank === 1 && hasScored(row) ? [{ type: "winner" } as const] : []),

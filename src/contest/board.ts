@@ -1,5 +1,6 @@
 /** The board: plain, JSON-able data made by the folds. */
 import type { NodeId } from "../model/index.ts";
+import type { TeamDetails } from "./team-details.ts";
 
 export interface BoardCell {
   readonly problem: string;
@@ -21,8 +22,8 @@ export interface BoardCell {
   readonly pointsMicros: number;
 }
 
-export interface BoardRow {
-  /** 1-based; ties share a rank. */
+export interface BoardRow extends TeamDetails {
+  /** Counts from 1, and ties share a rank. An unofficial team has 0. */
   readonly rank: number;
   readonly team: NodeId;
   readonly displayName: string;

@@ -72,7 +72,7 @@ export function ceremonyOf(frozen: Board, whole: Board, awards: ReadonlyMap<Node
 export function firstStage({ type, frozen }: Ceremony): Stage {
   const places = placesOf(
     type,
-    frozen.rows.map(({ team, displayName, cells }) => summed({ id: team, displayName }, cells)),
+    frozen.rows.map((row) => summed({ ...row, id: row.team }, row.cells)),
   );
   const { rows } = places.board;
   return { rows, place: rows.length, happened: { type: "begun" }, next: null, places };
@@ -90,10 +90,11 @@ export function nextStage(ceremony: Ceremony, stage: Stage): Stage | null {
   return inTurn(ceremony, { ...stage, place: place - 1, happened: { type: "turn" } });
 }
 
-function revealed(ceremony: Ceremony, stage: Stage, { team, displayName, cells }: BoardRow, problem: number): Stage {
+function revealed(ceremony: Ceremony, stage: Stage, row: BoardRow, problem: number): Stage {
+  const { team, cells } = row;
   const cell = ceremony.hidden.get(team)?.get(problem);
   if (cell === undefined) return stage;
-  const changed = summed({ id: team, displayName }, cells.with(problem, cell));
+  const changed = summed({ ...row, id: team }, cells.with(problem, cell));
   const before = stage.places;
   const places = placesOf(
     ceremony.type,

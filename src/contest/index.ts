@@ -33,6 +33,7 @@ export {
   type Standings,
   setTeams,
 } from "./standings.ts";
+export { rankText, type TeamDetails, teamDetailsOf } from "./team-details.ts";
 export { elapsedMs, endOf, instantOf, isOver, isPaused, type Pause, type Timeline } from "./timeline.ts";
 export * from "../compat/contest.ts";
 export { coresNeeded, describeCores, describeLevel, type JudgingLoad } from "./secrecy-advice.ts";

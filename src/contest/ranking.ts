@@ -7,6 +7,7 @@ import type { Board, BoardCell, BoardRow } from "./board.ts";
 import { cellOf, isFull, isPending } from "./cell.ts";
 import type { JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
 import { isOver } from "./timeline.ts";
+import { teamDetailsOf } from "./team-details.ts";
 
 /** By team. */
 export type Submissions = ReadonlyMap<NodeId, readonly JudgedSubmission[]>;
@@ -81,10 +82,16 @@ export function placesOf(type: ScoringRules["type"], rows: readonly UnrankedRow[
 function withRanks(type: ScoringRules["type"], rows: readonly UnrankedRow[], before?: Places): BoardRow[] {
   const known = new Map(before?.rows.map((row, index) => [row, before.board.rows[index]]));
   const result: BoardRow[] = [];
-  for (const [position, unranked] of rows.entries()) {
-    const above = rows[position - 1];
-    const isTied = above !== undefined && compareRows(type, above, unranked) === 0;
-    const place = isTied ? (result[position - 1]?.rank ?? 1) : position + 1;
+  let above: UnrankedRow | undefined;
+  let officials = 0;
+  let shared = 0;
+  for (const unranked of rows) {
+    if (!unranked.unofficial) {
+      officials += 1;
+      if (above === undefined || compareRows(type, above, unranked) !== 0) shared = officials;
+      above = unranked;
+    }
+    const place = unranked.unofficial ? 0 : shared;
     const same = known.get(unranked);
     if (same?.rank === place) result.push(same);
     else {
@@ -97,10 +104,11 @@ function withRanks(type: ScoringRules["type"], rows: readonly UnrankedRow[], bef
 
 function rowOf(
   { rules, submissions }: Ranked,
-  { id, displayName }: Team,
+  team: Team,
   first: ReadonlyMap<string, NodeId>,
   hiddenFrom: number | null,
 ): UnrankedRow {
+  const { id } = team;
   const mine = submissions.get(id) ?? [];
   const cells = rules.problems.map((problem) => {
     const made = mine.length === 0 ? mine : mine.filter((each) => each.problem === problem.id);
@@ -108,11 +116,12 @@ function rowOf(
       ? untried(problem)
       : { ...cellOf(rules, problem, made, hiddenFrom), first: first.get(problem.id) === id };
   });
-  return summed({ id, displayName }, cells);
+  return summed(team, cells);
 }
 
 /** A row is what its cells add up to. */
-export function summed({ id, displayName }: Team, cells: readonly BoardCell[]): UnrankedRow {
+export function summed(team: Team, cells: readonly BoardCell[]): UnrankedRow {
+  const { id, displayName } = team;
   const row = { team: id, displayName, solved: 0, penaltyMinutes: 0, pointsMicros: 0, lastMinutes: 0 };
   for (const cell of cells) {
     row.penaltyMinutes += cell.penaltyMinutes;
@@ -121,7 +130,7 @@ export function summed({ id, displayName }: Team, cells: readonly BoardCell[]): 
     row.solved += 1;
     row.lastMinutes = Math.max(row.lastMinutes, cell.minutes ?? 0);
   }
-  return { ...row, cells };
+  return { ...row, ...teamDetailsOf(team), cells };
 }
 
 /** Most cells of a board are empty: one object for all of a problem's. */
@@ -168,7 +177,7 @@ function firstSolvers(
   const waiting: (JudgedSubmission | undefined)[] = [];
   const places = new Map(wanted.map(({ id }, index) => [id, index]));
   for (const [team, made] of submissions) {
-    if (!teams.has(team)) continue;
+    if (!teams.has(team) || teams.get(team)?.unofficial) continue;
     for (const each of made) {
       const index = places.get(each.problem);
       if (index === undefined || isBefore(best[index], each)) continue;

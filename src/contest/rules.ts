@@ -1,6 +1,7 @@
 /** The inputs of a contest's folds: rules, problems, teams and each submission's result. */
 import type { Hash, NodeId, Instant, Verdict } from "../model/index.ts";
 import type { Timeline } from "./timeline.ts";
+import type { TeamDetails } from "./team-details.ts";
 
 export interface ScoringRules extends Timeline {
   readonly type: "icpc" | "ioi";
@@ -28,7 +29,7 @@ export interface ScoredProblem {
   readonly worstScoreMicros?: number;
 }
 
-export interface Team {
+export interface Team extends TeamDetails {
   readonly id: NodeId;
   readonly displayName: string;
 }

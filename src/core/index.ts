@@ -53,6 +53,7 @@ const SAGE_COMMANDS: ReadonlySet<string> = new Set([
   "open-contest",
   "registrations",
   "ban",
+  "enroll",
   "transfer",
   "give-back",
   "reclaim",

@@ -151,6 +151,8 @@ function isTimely(audit: LogAudit, block: Block, { at }: EntryOf<"receipt">): bo
 export interface AuditedSubmission {
   readonly id: Hash;
   readonly submitter: NodeId;
+  /** The login key that must have countersigned it. */
+  readonly login?: NodeId;
   readonly problem: string;
   readonly language: Language;
   readonly at: Instant;
@@ -205,6 +207,7 @@ export function auditedContest({ ledger, chain }: LogAudit): AuditedContest {
     submissions: [...ledger.submissions.values()].map((submission) => ({
       id: submission.id,
       submitter: submission.submitter,
+      ...(submission.login === undefined ? {} : { login: submission.login }),
       problem: submission.problem,
       language: submission.language,
       at: submission.at,

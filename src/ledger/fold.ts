@@ -45,6 +45,7 @@ import { costOf, firstGuess, type Ledger, type LedgerChange, voided } from "./st
 import { isSealedAsRequired, protectReceipt } from "./secrecy/freeze.ts";
 import { delegationOf, isReservedCluster, signersOf, validateReservedVerdict } from "./secrecy/route.ts";
 import { recordSolves } from "./secrecy/solvers.ts";
+import { isCurrentLogin } from "./administration/teams.ts";
 
 /**
  * Folds one committed block. `verifier`: how signatures in it are checked; those of the own store were checked before.
@@ -165,6 +166,7 @@ function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: Block): 
   const { administration } = ledger;
   if (isPaused(administration.timeline, entry.at)) return voided("receipt", "paused");
   if (administration.disqualified.has(entry.submitter)) return voided("receipt", "disqualified");
+  if (!isCurrentLogin(ledger, submitter, entry.login)) return voided("receipt", "login-reset");
   const practice = isOver(administration.timeline, entry.at);
   const limit = practice ? undefined : limitFault(ledger.limits, ledger.basis.manifest, entry);
   if (limit !== undefined) return voided("receipt", limit.code);
@@ -178,6 +180,7 @@ function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: Block): 
     at: entry.at as Instant,
     loggedAt: block.at as Instant,
     claimedAt: entry.claimedAt as Instant | undefined,
+    ...(entry.login === undefined ? {} : { login: entry.login }),
     index: ledger.receipts,
     block: block.index,
     phase: "accepted",

@@ -24,6 +24,8 @@ export interface LedgerSubmission {
   readonly loggedAt: Instant;
   /** The submitter's own time, if that is much earlier than the receipt. */
   readonly claimedAt: Instant | undefined;
+  /** The login key that countersigned it, if the team's login was reset before. */
+  readonly login?: NodeId;
   /** Order of receipts in the log. */
   readonly index: number;
   /** The block that holds its receipt. */

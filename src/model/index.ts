@@ -309,6 +309,15 @@ export {
   type Priority,
   priorityOf,
 } from "./messages/table.ts";
+export { countersign, countersignatureHolds } from "./messages/countersignature.ts";
+export {
+  TEAM_LABEL_CHARACTERS_MAX,
+  TEAM_MEMBERS_MAX,
+  type TeamEntry,
+  teamEntry,
+  TEAMS_IN_COMMAND_MAX,
+} from "./messages/teams.ts";
+export { lookAlikeKeys } from "./look-alike.ts";
 export { type Attestation, ATTESTATIONS_MAX, REPORTED_MAX } from "./messages/attendance.ts";
 export { STORED } from "./stored.ts";
 export * from "../compat/model.ts";

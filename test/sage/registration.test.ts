@@ -47,10 +47,10 @@ class OneSage {
   readonly contest: ContestId;
   #now = OPENS_AT;
 
-  constructor(registration: Partial<Registration> = {}, judgeProfile = PROFILE) {
+  constructor(registration: Partial<Registration> = {}, judgeProfile = PROFILE, more = {}) {
     const manifest = signManifest(
       SAGE,
-      manifestOf({ startsAt: STARTS_AT, judgeProfile, registration: { ...OPEN, ...registration } }),
+      manifestOf({ startsAt: STARTS_AT, judgeProfile, registration: { ...OPEN, ...registration }, ...more }),
     );
     this.contest = contestIdOf(manifest);
     this.state = createSage({
@@ -368,4 +368,40 @@ test("registration: a release started the contest: nodes of the upgraded sage's 
   const capabilities = { languages: [], judgeProfile: other, slots: 1 };
   assert.equal(sage.admitted(bea, { capabilities }).capabilities.judgeProfile, other);
   assert.equal(new OneSage({}, other).admitted(ada).capabilities.judgeProfile, PROFILE);
+});
+
+const registerBeside = (taken: string, wanted: string, protocol = 3): string => {
+  const sage = new OneSage({}, PROFILE, { protocol });
+  sage.admitted(ada, { displayName: taken });
+  return sage.refused(bea, { displayName: wanted });
+};
+
+test("names: look-alikes are refused since protocol 3, and different names are not", () => {
+  const alike = [
+    ["Ada", "\u0410da"],
+    ["Ada", "\u0430d\u0430"],
+    ["Bill", "BiII"],
+    ["Team 10", "Team lO"],
+    ["Ada", "Ada\u3164"],
+    ["TOM", "\u03a4\u039f\u039c"],
+    ["Zoë", "Zo\u0451"],
+  ];
+  for (const [taken, wanted] of alike)
+    assert.match(registerBeside(taken, wanted), /^name-taken: .* looks too much like /, wanted);
+  for (const [taken, wanted] of [
+    ["Lia", "Ila"],
+    ["Zoe", "Zoë"],
+    ["Ada", "Ада"],
+    ["Team 1", "Team 7"],
+  ])
+    assert.equal(registerBeside(taken, wanted), "admitted", wanted);
+  assert.equal(registerBeside("Ada", "\u0410da", 2), "admitted");
+});
+
+test("rosters: an enrolled team needs no token, holds its name, and cannot rename itself", () => {
+  const sage = new OneSage({ policy: "allow-list", allowed: [bea.id] }, PROFILE, { protocol: 3 });
+  const command = { type: "enroll", teams: [{ id: ada.id, displayName: "Ada" }] } as const;
+  stepSage(sage.state, { type: "command-received", at: OPENS_AT as Instant, request: "1", command });
+  assert.equal(sage.admitted(ada, { role: "guest", displayName: "Queen" }).displayName, "Ada");
+  assert.match(sage.refused(bea, { displayName: "ada" }), /^name-taken/);
 });

@@ -738,6 +738,7 @@ export const en = {
         "open-verdicts": "Frozen verdicts decrypted",
         "final-tests": "Final tests started",
         "publish-keys": "Keys published",
+        teams: "Teams updated",
         disqualify: "Disqualified",
         finalize: "Finalized",
       },

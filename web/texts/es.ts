@@ -736,6 +736,7 @@ export const es: Texts = {
         "open-verdicts": "Veredictos congelados descifrados",
         "final-tests": "Pruebas finales iniciadas",
         "publish-keys": "Claves publicadas",
+        teams: "Equipos actualizados",
         disqualify: "Descalificado",
         finalize: "Resultado definitivo",
       },

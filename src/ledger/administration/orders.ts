@@ -9,6 +9,7 @@ import {
   setTeams,
   signedBoardOf,
   type Board,
+  type Team,
 } from "../../contest/index.ts";
 import {
   type Action,
@@ -35,7 +36,7 @@ import { retime, validateTime } from "../attestation.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { judged, type LedgerSubmission } from "../submission.ts";
 import { giveBack } from "../scheduling/limits.ts";
-import { rankedOf, takesPart } from "../clusters/history.ts";
+import { takesPart } from "../clusters/history.ts";
 import { mayHaveJury } from "../disputes/jury.ts";
 import { suspendVotes } from "../disputes/quarantine.ts";
 import { mayOrder } from "./authority.ts";
@@ -43,6 +44,7 @@ import { applyRejudging, cancelRejudging, replayable, requeue, revive, startReju
 import { type LoggedAdminCommand, type AdminCommandError, REQUESTS_MAX, unansweredOf } from "./state.ts";
 import { applySecrecyCommand, validateAgainstSecrecy, validateSecrecyCommand } from "../secrecy/orders.ts";
 import { rotateSourceKey } from "../secrecy/source-keys.ts";
+import { applyTeams, describedTeamsOf, validateTeams } from "./teams.ts";
 
 /** The order in a message of the right kind; neither its signature nor its signer's right is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -123,6 +125,8 @@ function validateAction(ledger: Ledger, action: Action, at: number): AdminComman
       if (!isProblem(ledger, action.problem)) return "unknown-problem";
       if (at < ledger.basis.startsAt) return "not-started";
       return (administration.revisions.get(action.problem)?.length ?? 0) >= REVISIONS_MAX ? "too-many" : undefined;
+    case "teams":
+      return validateTeams(ledger, action.teams);
     case "disqualify":
       if (!takesPart(ledger.maps, action.node)) return "unknown-node";
       return administration.disqualified.has(action.node) === action.out ? "unknown-node" : undefined;
@@ -296,6 +300,10 @@ function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       if (ledger.secrecy.solves.has(problem)) rotateSourceKey(ledger, problem);
       return;
     }
+    case "teams":
+      applyTeams(ledger, action.teams);
+      setTeams(ledger.standings, teamsOf(ledger));
+      return;
     case "disqualify":
       if (action.out) administration.disqualified.set(action.node, action.reason);
       else administration.disqualified.delete(action.node);
@@ -327,8 +335,8 @@ function setTimeline(ledger: Ledger, change: Partial<Ledger["administration"]["t
 }
 
 /** The ranked teams. */
-export function teamsOf(ledger: Ledger): readonly { readonly id: NodeId; readonly displayName: string }[] {
-  return rankedOf(ledger.maps).filter(({ id }) => !ledger.administration.disqualified.has(id));
+export function teamsOf(ledger: Ledger): readonly Team[] {
+  return describedTeamsOf(ledger).filter(({ id }) => !ledger.administration.disqualified.has(id));
 }
 
 /** A disqualified node loses every role from the next block on, as a proven liar does. A sage keeps its seat. */

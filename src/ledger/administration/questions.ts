@@ -18,6 +18,7 @@ import {
 import { takesPart } from "../clusters/history.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { REQUESTS_MAX, type LoggedQuestion, QUESTIONS_OPEN_MAX } from "./state.ts";
+import { isCountersigned, isCurrentLogin } from "./teams.ts";
 
 export type QuestionError =
   | "not-in-roster"
@@ -25,6 +26,7 @@ export type QuestionError =
   | "unknown-problem"
   | "finalized"
   | "too-many"
+  | "login-reset"
   | "disqualified";
 
 export function openQuestion(message: SignedMessage): Question | undefined {
@@ -34,11 +36,12 @@ export function openQuestion(message: SignedMessage): Question | undefined {
 export function validateQuestion(
   ledger: Ledger,
   asker: NodeId,
-  question: Pick<Question, "problem" | "again">,
+  question: Pick<Question, "problem" | "again" | "login">,
 ): QuestionError | undefined {
   const { administration, basis, maps } = ledger;
   if (!takesPart(maps, asker)) return "not-in-roster";
   if (administration.disqualified.has(asker)) return "disqualified";
+  if (!isCurrentLogin(ledger, asker, question.login?.key)) return "login-reset";
   if (administration.finalized !== null) return "finalized";
   const { problem } = question;
   if (problem !== null && !basis.manifest.problems.some((each) => each.id === problem)) return "unknown-problem";
@@ -68,7 +71,7 @@ export function applyQuestion(
   if (ledger.administration.requests.has(id)) return { type: "void", entry: "question", fault: "duplicate" };
   const fault = validateQuestion(ledger, message.signer, body);
   if (fault !== undefined) return { type: "void", entry: "question", fault };
-  if (!verifyMessage(verifier, ledger.basis.contest, message))
+  if (!verifyMessage(verifier, ledger.basis.contest, message) || !isCountersigned(verifier, ledger, message))
     return { type: "void", entry: "question", fault: "forged" };
   const { problem, content, again } = body;
   const known = again === null ? undefined : ledger.administration.questions.get(again);

@@ -9,6 +9,7 @@ import {
   type NodeId,
   Seats,
   type Selection,
+  type TeamEntry,
 } from "../../model/index.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 import type { SecrecyCommandError } from "../secrecy/state.ts";
@@ -111,6 +112,8 @@ export interface ContestAdministration {
   /** Submissions whose receipt names an earlier time that the submitter claims. */
   readonly claims: Set<Hash>;
   readonly disqualified: Map<NodeId, string>;
+  /** The latest entry of each team that a `teams` command named. */
+  readonly teams: Map<NodeId, TeamEntry>;
   /** By problem; the n-th is revision n. */
   readonly revisions: Map<string, Revision[]>;
   finalized: Finalized | null;
@@ -137,6 +140,7 @@ export function newAdministration(timeline: Timeline, manifest: Pick<Manifest, "
     toRetry: new Set(),
     claims: new Set(),
     disqualified: new Map(),
+    teams: new Map(),
     revisions: new Map(),
     finalized: null,
     waiting: new Map(),
@@ -167,6 +171,7 @@ export type AdminCommandError =
   | "rejudging-ended"
   | "no-dead-letter"
   | "unknown-node"
+  | "no-rosters"
   | "unjudged"
   | "unanswered"
   | "other-board"

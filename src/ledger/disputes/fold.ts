@@ -38,9 +38,11 @@ import { CHECKS_MAX, DISPUTES_LOST_MAX, type Heard, type Hearing, HEARINGS_MAX, 
 import { isSealedAsRequired } from "../secrecy/freeze.ts";
 import { isTrustedJudge, keepsSecrets, wasTrustedJudge } from "../secrecy/judges.ts";
 import { isSignedByTrustedJudge, needsConfirmation } from "../secrecy/solvers.ts";
+import { isCountersigned, isCurrentLogin } from "../administration/teams.ts";
 
 export type DisputeError =
   | "not-in-roster"
+  | "login-reset"
   | "excluded"
   | "not-deterministic"
   | "unknown-submission"
@@ -58,6 +60,8 @@ export type DisputeError =
 export interface SignedChallenge {
   readonly id: ReturnType<typeof requestIdOf>;
   readonly signer: NodeId;
+  /** The login key that the message names. */
+  readonly login?: NodeId | undefined;
   readonly submission: LedgerSubmission["id"];
   readonly attempt: number;
   readonly reason: string;
@@ -77,7 +81,15 @@ export function openChallenge(message: SignedMessage): SignedChallenge | undefin
   if (message.kind === DISPUTE_KIND) {
     const body = codec.decode(disputeShape, message.body, DISPUTE_BYTES_MAX);
     return (
-      body && { id, signer, submission: body.submission, attempt: body.attempt, reason: body.reason, result: null }
+      body && {
+        id,
+        signer,
+        login: body.login?.key,
+        submission: body.submission,
+        attempt: body.attempt,
+        reason: body.reason,
+        result: null,
+      }
     );
   }
   if (message.kind !== RESULT_KIND) return undefined;
@@ -89,6 +101,7 @@ export function openChallenge(message: SignedMessage): SignedChallenge | undefin
 export function validateChallenge(ledger: Ledger, doubt: SignedChallenge): DisputeError | undefined {
   const { disputes, basis, administration } = ledger;
   if (!takesPart(ledger.maps, doubt.signer)) return "not-in-roster";
+  if (!isCurrentLogin(ledger, doubt.signer, doubt.login)) return "login-reset";
   if (ledger.excluded.has(doubt.signer)) return "excluded";
   if (!basis.manifest.deterministic) return "not-deterministic";
   if (administration.finalized !== null) return "finalized";
@@ -174,7 +187,8 @@ export function applyDispute(
   if (ledger.administration.requests.has(doubt.id)) return voided("duplicate");
   const fault = validateChallenge(ledger, doubt);
   if (fault !== undefined) return voided(fault);
-  if (!verifyMessage(verifier, ledger.basis.contest, message)) return voided("forged");
+  if (!verifyMessage(verifier, ledger.basis.contest, message) || !isCountersigned(verifier, ledger, message))
+    return voided("forged");
   ledger.administration.requests.add(doubt.id);
   const submission = ledger.submissions.get(doubt.submission) as LedgerSubmission;
   const { disputes } = ledger;

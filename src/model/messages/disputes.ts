@@ -5,6 +5,7 @@ import { hash, integer, type ShapeOf, struct, text } from "../codec.ts";
 import { signedMessage } from "../signing.ts";
 import { ATTEMPTS_MAX, COMMITMENT_SET_BYTES_MAX } from "./evaluation.ts";
 import { INSTANT_MAX } from "./manifest.ts";
+import { countersignature } from "./countersignature.ts";
 
 export const DISPUTE_KIND = "dispute";
 export const DISPUTE_BYTES_MAX = 2048;
@@ -21,6 +22,7 @@ export const dispute = struct({
   at: integer(0, INSTANT_MAX),
   /** For people; empty: none given. */
   reason: text(DISPUTE_REASON_CHARACTERS_MAX),
+  login: countersignature,
 });
 export type Dispute = ShapeOf<typeof dispute>;
 

@@ -22,6 +22,7 @@ import { SIGNATURE_BYTES, type SignedMessage, signedMessage } from "../signing.t
 import { SCORED_GROUPS_MAX, VERDICTS } from "../verdict.ts";
 import { INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
 import { CLUSTERS_MAX, SESSIONS_MAX } from "./roster.ts";
+import { countersignature } from "./countersignature.ts";
 
 export const SUBMISSION_KIND = "submission";
 export const RESULT_KIND = "result";
@@ -55,6 +56,7 @@ export const submission = struct({
   /** Makes two submissions of one source differ. */
   nonce: bytes(16, 16),
   at: integer(0, INSTANT_MAX),
+  login: countersignature,
 });
 export type Submission = ShapeOf<typeof submission>;
 
@@ -209,6 +211,7 @@ export const REFUSALS = [
   "paused",
   "disqualified",
   "too-many",
+  "login-reset",
 ] as const;
 export type Refusal = (typeof REFUSALS)[number];
 

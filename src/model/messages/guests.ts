@@ -2,6 +2,7 @@
 import { integer, list, nodeId, nullable, type ShapeOf, struct, text } from "../codec.ts";
 import { signedMessage } from "../signing.ts";
 import { INSTANT_MAX } from "./manifest.ts";
+import { countersignature } from "./countersignature.ts";
 
 export const PAGES_MAX = 8;
 export const PAGE_CHARACTERS_MAX = 200;
@@ -21,4 +22,4 @@ export type Hosting = ShapeOf<typeof hosting>;
 
 export const GUEST_ENTRY_KIND = "guest-entry";
 /** guest → host, signed, over HTTP: this browser has the key. Of no use at another host, nor later. */
-export const guestEntry = struct({ host: nodeId, at: integer(0, INSTANT_MAX) });
+export const guestEntry = struct({ host: nodeId, at: integer(0, INSTANT_MAX), login: countersignature });

@@ -66,6 +66,8 @@ const receiptEntry = struct({
   sourceBytes: integer(0, SOURCE_BYTES_MAX),
   /** Since protocol 3: the submitter's own time, if that is much earlier. It counts only if an organizer accepts it. */
   claimedAt: optional(integer(0, INSTANT_MAX)),
+  /** Since protocol 3: the login key that countersigned the submission. */
+  login: optional(nodeId),
 });
 /** In the session of the block's term (§6.3). */
 const assignmentEntry = struct({

@@ -25,6 +25,8 @@ import type { SignedMessage } from "../signing.ts";
 import { VERDICTS } from "../verdict.ts";
 import { DURATION_MS_MAX, INSTANT_MAX, lockedBundle, SHORT_NAME } from "./manifest.ts";
 import { secrecyActions } from "./secrecy.ts";
+import { countersignature } from "./countersignature.ts";
+import { teamsAction } from "./teams.ts";
 
 export const ORDER_KIND = "order";
 export const QUESTION_KIND = "question";
@@ -99,6 +101,7 @@ export const action = union(
   struct({ type: literal("disqualify"), node: nodeId, out: boolean, reason }),
   /** Nothing counted changes any more; `board` is the hash of the full board. */
   struct({ type: literal("finalize"), board: hash, withholdKeys: optional(literal(true)) }),
+  teamsAction,
   ...secrecyActions,
 );
 export type Action = ShapeOf<typeof action>;
@@ -117,6 +120,7 @@ export const question = struct({
   problem,
   content: letter,
   again: nullable(hash),
+  login: countersignature,
 });
 export type Question = ShapeOf<typeof question>;
 

@@ -50,6 +50,7 @@ export class AdministeredContest extends TestWorld {
   readonly manifest: SignedMessage;
   /** In the roster, without a machine. */
   readonly guests: readonly Signer[];
+  readonly keys: ReturnType<typeof idealKeys>;
 
   /** `strangers`: participants that the roster does not know; they come behind the sage. */
   constructor(size: number, overrides: Partial<Manifest> = {}, strangers = 0, guests = 0) {
@@ -110,6 +111,7 @@ export class AdministeredContest extends TestWorld {
     this.contest = contest;
     this.manifest = manifest;
     this.guests = withoutMachine;
+    this.keys = keys;
     this.startAll();
     this.machines = everybody.map((signer, index) => {
       const { disk } = this.host(index);

@@ -1,0 +1,82 @@
+/**
+ * Folds the `teams` command: names, members, categories and logins.
+ *
+ * Invariant: once a login is reset, nothing that only the old login signed takes effect, and the team keeps its id and
+ * everything that it did before.
+ */
+import { type Team, teamDetailsOf } from "../../contest/index.ts";
+import {
+  type codec,
+  countersignatureHolds,
+  decodeBody,
+  distinctName,
+  isMessageKind,
+  MESSAGES,
+  nameKey,
+  type NodeId,
+  ROSTER_MEMBERS_MAX,
+  type SignedMessage,
+  type TeamEntry,
+  type Verifier,
+  versionOf,
+} from "../../model/index.ts";
+import { rankedOf, takesPart } from "../clusters/history.ts";
+import type { Ledger } from "../state.ts";
+
+export type TeamsError = "no-rosters" | "unknown-node" | "too-many";
+
+export function validateTeams(ledger: Ledger, teams: readonly TeamEntry[]): TeamsError | undefined {
+  const { maps, basis, administration } = ledger;
+  if (versionOf(basis.manifest) < 3) return "no-rosters";
+  for (const { id, enrolled, login } of teams) {
+    // A machine signs with its one key, so it can have no login.
+    const isMachine = maps.members.has(id) || administration.seats.wasSage(id);
+    if (enrolled === true ? isMachine : !takesPart(maps, id) || login !== undefined) return "unknown-node";
+  }
+  return maps.members.size + maps.guests.size + teams.length > ROSTER_MEMBERS_MAX ? "too-many" : undefined;
+}
+
+export function applyTeams({ maps, administration }: Ledger, teams: readonly TeamEntry[]): void {
+  const newer = new Map<NodeId, TeamEntry>();
+  for (const team of teams) {
+    const known = newer.get(team.id) ?? administration.teams.get(team.id);
+    if (team.revision > (known?.revision ?? 0)) newer.set(team.id, team);
+  }
+  // Several ledgers of one process may share these maps.
+  const members = new Map(maps.members);
+  const guests = new Map(maps.guests);
+  const others = [...members.values(), ...guests.values()].filter(({ id }) => !newer.has(id));
+  const taken = new Set(others.map(({ displayName }) => nameKey(displayName)));
+  for (const [id, team] of newer) {
+    const displayName = distinctName(taken, team.displayName);
+    const member = members.get(id);
+    if (member === undefined) guests.set(id, { id, displayName });
+    else members.set(id, { ...member, displayName });
+    administration.teams.set(id, team);
+  }
+  maps.members = members;
+  maps.guests = guests;
+}
+
+/** All competing teams with their details, including disqualified ones. */
+export function describedTeamsOf({ maps, administration }: Ledger): readonly Team[] {
+  return rankedOf(maps).map((team) => {
+    const entry = administration.teams.get(team.id);
+    return entry === undefined ? team : { id: team.id, displayName: team.displayName, ...teamDetailsOf(entry) };
+  });
+}
+
+/** Whether `key` is the key that must countersign the team's messages. Until the first reset there is none. */
+export function isCurrentLogin({ administration }: Ledger, team: NodeId, key: NodeId | undefined): boolean {
+  return administration.teams.get(team)?.login === key;
+}
+
+/** Checks the countersignature of a team's message, if it has one. The body must decode. */
+export function isCountersigned(verifier: Verifier, { basis }: Ledger, { kind, body }: SignedMessage): boolean {
+  if (!isMessageKind(kind)) return false;
+  const shape = MESSAGES[kind].shape as codec.Shape<object>;
+  const decoded = decodeBody(kind, body) as object | undefined;
+  return decoded !== undefined && countersignatureHolds(verifier, basis.contest, shape, decoded);
+}
+
+export const LOGIN_RESET = "the organizers have reset this login; sign in with the new password";

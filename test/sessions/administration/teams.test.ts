@@ -1,0 +1,137 @@
+/** The `teams` command (protocol.md §2 "Rosters"): details, renaming, and logins that were reset. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { objectionTo } from "../../../sessions/council/scrutiny.ts";
+import { awardsOf } from "../../../src/contest/index.ts";
+import { applyBlock } from "../../../src/ledger/fold.ts";
+import { countersign, encodeBody, MESSAGES, signMessage, submissionIdOf } from "../../../src/model/index.ts";
+import { AdministeredContest } from "./network.ts";
+
+function contest(protocol = 3) {
+  const network = new AdministeredContest(3, { protocol, sessionMs: 600_000, clusterSize: 3 }, 0, 2);
+  network.ask(0, { type: "serve-guests", pages: ["http://192.0.2.1:8080"] });
+  const [team] = network.guests;
+  const entry = (revision, more = {}) => ({ id: team.id, revision, displayName: "Ada", enrolled: true, ...more });
+  const sign = (kind, body, login, signer = team) =>
+    signMessage(
+      signer,
+      network.contest,
+      kind,
+      encodeBody(kind, countersign(login, network.contest, MESSAGES[kind].shape, body)),
+    );
+  const submission = (text, login, signer) => {
+    const program = { problem: "hello", language: "cpp", filename: "a.cpp", source: Buffer.from(text), companions: [] };
+    return sign("submission", { ...program, nonce: new Uint8Array(16), at: network.now }, login, signer);
+  };
+  const present = (message) => network.ask(0, { type: "present", message }, 3000).at(-1);
+  const { ledger } = network.machines[1].state.live;
+  const [firstLogin, secondLogin, newcomer] = [2000, 2001, 2002].map((index) => network.keys.signer(index));
+  return { firstLogin, secondLogin, newcomer, network, team, entry, sign, submission, present, ledger };
+}
+
+test("teams: a command renames, describes and admits teams, on every node alike", () => {
+  const { network, entry, firstLogin, newcomer } = contest();
+  const machine = network.machines[2].signer.id;
+  const teams = [
+    entry(1, { members: ["Ada L."], category: "Year 9", organization: "Northfield", country: "GBR" }),
+    { id: machine, revision: 1, displayName: "Bit Flippers" },
+    { id: newcomer.id, revision: 1, displayName: "bit flippers", enrolled: true },
+  ];
+  assert.equal(network.order({ type: "teams", teams }).type, "ordered");
+  const { rows } = network.board(1);
+  assert.deepEqual(network.board(2).rows, rows);
+  const { members, category, organization, country } = rows.find(({ displayName }) => displayName === "Ada");
+  assert.deepEqual([members, category, organization, country], [["Ada L."], "Year 9", "Northfield", "GBR"]);
+  assert.equal(rows.find(({ team }) => team === machine).displayName, "Bit Flippers");
+  assert.equal(rows.find(({ team }) => team === newcomer.id).displayName, "bit flippers (2)");
+  const locksOut = { id: machine, revision: 2, displayName: "x", enrolled: true, login: firstLogin.id };
+  assert.equal(network.order({ type: "teams", teams: [locksOut] }).code, "unknown-node");
+});
+
+test("teams: contests before protocol 3 refuse the command", () => {
+  const { network, entry } = contest(2);
+  assert.equal(network.order({ type: "teams", teams: [entry(1)] }).code, "no-rosters");
+});
+
+test("teams: an unofficial team is shown, but takes no rank, medal or first solve", () => {
+  const { network, team, entry, submission, present } = contest();
+  network.order({ type: "teams", teams: [entry(1, { unofficial: true })] });
+  present(submission("unofficial"));
+  present(submission("official", undefined, network.guests[1]));
+  const board = network.board(1);
+  assert.deepEqual(
+    board.rows.slice(0, 3).map(({ rank, solved, cells }) => [rank, solved, cells[0].first]),
+    [
+      [0, 1, false],
+      [1, 1, true],
+      [2, 0, false],
+    ],
+  );
+  assert.equal(awardsOf(board, { gold: 2, silver: 2, bronze: 2 }).has(team.id), false);
+});
+
+test("teams: after a reset only the new login counts, and the team keeps its submissions", () => {
+  const { network, team, entry, sign, submission, present, ledger, firstLogin, secondLogin } = contest();
+  const before = submission("before");
+  present(before);
+  network.order({ type: "teams", teams: [entry(5, { login: firstLogin.id })] });
+  network.order({ type: "teams", teams: [entry(9, { login: secondLogin.id })] });
+  // A delayed command must not bring the first login back.
+  network.order({ type: "teams", teams: [entry(7, { login: firstLogin.id })] });
+
+  const impostor = { id: secondLogin.id, sign: (digest) => firstLogin.sign(digest) };
+  const question = {
+    nonce: new Uint8Array(16),
+    at: network.now,
+    problem: null,
+    again: null,
+    content: { type: "open", text: "?" },
+  };
+  const dispute = { submission: submissionIdOf(before), attempt: 1, at: network.now, reason: "" };
+  for (const login of [undefined, firstLogin, impostor]) {
+    for (const message of [
+      submission("old", login),
+      sign("question", question, login),
+      sign("dispute", dispute, login),
+    ]) {
+      assert.equal(present(message).type, "failed");
+      // A modified host skips its own check.
+      for (const machine of [0, 1, 2])
+        network.feed(machine, { type: "message-received", at: network.now, from: team.id, via: "direct", message });
+    }
+  }
+  network.wait(3000);
+  assert.deepEqual(
+    [ledger.submissions.size, ledger.administration.questions.size, ledger.disputes.open.size],
+    [1, 0, 0],
+  );
+
+  const after = submission("after", secondLogin);
+  present(after);
+  assert.equal(network.submission(1, submissionIdOf(after)).verdict, "AC");
+  assert.equal(present(sign("question", question, secondLogin)).type, "asked");
+  assert.equal(ledger.standings.submissions.get(team.id).length, 2);
+});
+
+test("teams: a lying leader cannot log an old login's submission", () => {
+  const { network, team, entry, submission, ledger, firstLogin, secondLogin } = contest();
+  network.order({ type: "teams", teams: [entry(1, { login: secondLogin.id })] });
+  const { state } = network.machines[1];
+  const blockWith = (message, login) => {
+    const receipt = { type: "receipt", submission: submissionIdOf(message), submitter: team.id, problem: "hello" };
+    const entries = [{ ...receipt, language: "cpp", at: network.now, sourceBytes: 3, login }];
+    return { index: 999, term: ledger.term, at: network.now, entries };
+  };
+  const objection = (message, login) =>
+    objectionTo(state, state.live, [{ block: blockWith(message, login), hash: "" }], [message]);
+  // The council refuses a receipt that names the new login falsely, and the fold voids one that names the old login.
+  assert.equal(objection(submission("new", secondLogin), secondLogin.id), undefined);
+  assert.equal(objection(submission("old"), secondLogin.id), "false-receipt");
+  assert.equal(
+    objection(submission("old", { id: secondLogin.id, sign: (digest) => firstLogin.sign(digest) }), secondLogin.id),
+    "false-receipt",
+  );
+  assert.deepEqual(applyBlock(ledger, blockWith(submission("old"), undefined), network.keys.verifier), [
+    { type: "void", entry: "receipt", fault: "login-reset" },
+  ]);
+});
