@@ -4,6 +4,8 @@ import path from "node:path/posix";
 interface FolderRule {
   /** Folders of ours, besides the folder itself. */
   readonly folders: readonly string[];
+  /** Folders whose types it may import, but not their code. */
+  readonly types?: readonly string[];
   /** Packages (a trailing `*` stands for any rest) and `node:`; `any` for everything. */
   readonly packages: readonly string[] | "any";
   readonly pure: boolean;
@@ -97,10 +99,11 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/statements",
       "src/files",
       "src/yaml",
+      "src/api/operations",
       "src/api",
       "sandbox",
     ],
-    packages: ["node:*", "yaml"],
+    packages: ["node:*", "yaml", "valibot"],
     pure: false,
   },
   // The listeners that carry the API: the local socket, and HTTP for pages, guests, helpers and other tools.
@@ -125,6 +128,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   // Runs in browsers: types of the API, and the pure folds.
   web: {
     folders: ["src/model", "src/contest", "src/ledger", "src/api/operations", "src/api", "sessions"],
+    types: ["src/servers", "src/setup"],
     packages: [
       "@noble/*",
       "preact*",
@@ -195,6 +199,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
 
 const IMPORT =
   /\b(?:import|export)\s+(?:type\s+)?[\w$*\s{},]+?\s+from\s*["']([^"']+)["']|\bimport\s*\(?\s*["']([^"']+)["']/g;
+const TYPE_IMPORT = /\b(?:import|export)\s+type\s[^;]*;/g;
 /** What a pure machine must get through an event or hand out as an effect. */
 const IMPURE =
   /\b(Date\.now|new Date\(\s*\)|Math\.random|performance\.|setTimeout|setInterval|setImmediate|queueMicrotask|crypto\.getRandomValues|randomBytes|console\.|process\.|async |await |new Promise|globalThis\.)/;
@@ -228,7 +233,7 @@ function importsOf(code: string): readonly string[] {
   return [...code.matchAll(IMPORT)].map((match) => match[1] ?? match[2] ?? "");
 }
 
-/** The files of ours that each file imports; neither order nor text matter. */
+/** The files of ours that each file imports. Aliases are left out, because they may point at a higher layer. */
 export function importGraph(texts: ReadonlyMap<string, string>): ReadonlyMap<string, readonly string[]> {
   return new Map(
     [...texts].map(([file, text]) => [
@@ -236,7 +241,7 @@ export function importGraph(texts: ReadonlyMap<string, string>): ReadonlyMap<str
       importsOf(withoutComments(text))
         .filter((specifier) => specifier.startsWith("."))
         .map((specifier) => path.normalize(path.join(path.dirname(file), specifier)))
-        .filter((target) => texts.has(target)),
+        .filter((target) => texts.has(target) && !within(target, COMPAT)),
     ]),
   );
 }
@@ -267,9 +272,11 @@ export function arrowProblems(file: string, text: string): readonly string[] {
   if (folder === undefined || rule === undefined) return [`${file}: no rule covers its folder`];
   const code = withoutComments(text);
   const problems: string[] = [];
+  const asCode = importsOf(code.replace(TYPE_IMPORT, ""));
   for (const specifier of importsOf(code)) {
+    const folders = asCode.includes(specifier) ? rule.folders : [...rule.folders, ...(rule.types ?? [])];
     const problem = specifier.startsWith(".")
-      ? relativeProblem(file, folder, rule, specifier)
+      ? relativeProblem(file, folder, { ...rule, folders }, specifier)
       : packageProblem(folder, rule, specifier);
     if (problem !== undefined) problems.push(`${file}: ${problem}`);
   }

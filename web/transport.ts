@@ -1,13 +1,10 @@
 /** The interface for requests and events, and the parsing of HTTP replies. Nodes' pages and guests share both. */
 import type { ArchiveOperations } from "../src/api/archive/index.ts";
-import type { GuestServingOperations } from "../src/api/operations/guests.ts";
-import type {
-  FirstPageOperations,
-  HelperOperations,
-  SetupOperations,
-  Operations,
-  PageEvent,
-} from "../src/api/operations/index.ts";
+import type { GuestServingOperations } from "../src/servers/guests/index.ts";
+import type { HelperOperations } from "../src/servers/helpers/index.ts";
+import type { FirstPageOperations } from "../src/servers/page/index.ts";
+import type { SetupOperations } from "../src/setup/index.ts";
+import type { Operations, PageEvent } from "../src/api/operations/index.ts";
 
 export type AllOperations = Operations &
   ArchiveOperations &

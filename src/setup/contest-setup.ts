@@ -1,13 +1,6 @@
 /** A contest that is being made: one folder at a time, changed by one order after the other. */
 import path from "node:path";
-import type {
-  Setup,
-  SetupOperations,
-  ProblemChange,
-  ProblemPage,
-  Taken,
-  UploadPiece,
-} from "../api/operations/index.ts";
+import type { Setup, ProblemChange, ProblemPage, Taken, UploadPiece } from "../api/operations/index.ts";
 import type { ProblemPackage } from "../packages/index.ts";
 import { shownFiles } from "../packages/shown/index.ts";
 import { renderProblem } from "../statements/index.ts";
@@ -59,7 +52,7 @@ export class ContestSetup {
     return () => this.#listeners.delete(listener);
   }
 
-  async drafts(): Promise<SetupOperations["drafts"]["reply"]["drafts"]> {
+  async drafts(): ReturnType<typeof draftsIn> {
     return await draftsIn(this.#tools.home);
   }
 

@@ -12,5 +12,5 @@
  */
 export { SetupError } from "./errors.ts";
 export { ContestSetup } from "./contest-setup.ts";
-export { callSetupOperation, isSetupOperation } from "./service.ts";
+export { callSetupOperation, isSetupOperation, type SetupOperations } from "./operations.ts";
 export type { JudgingHooks, SetupTools, Registration, RehearsalHooks, RehearsalEvent } from "./tools.ts";

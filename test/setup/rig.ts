@@ -1,7 +1,13 @@
 /** A contest being made, asked as the page asks; its solutions are not judged. */
 import type { TestContext } from "node:test";
-import type { Setup, SetupOperations } from "../../src/api/operations/index.ts";
-import { callSetupOperation, ContestSetup, type SetupTools, type Registration } from "../../src/setup/index.ts";
+import type { Setup } from "../../src/api/operations/index.ts";
+import {
+  callSetupOperation,
+  ContestSetup,
+  type SetupOperations,
+  type SetupTools,
+  type Registration,
+} from "../../src/setup/index.ts";
 import { FakeSandbox } from "../../sandbox/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 
@@ -34,7 +40,7 @@ export async function setupRig(t: TestContext, tools: Partial<SetupTools> = {}):
   });
   t.after(async () => await maker.close());
   const ask: Rig["ask"] = async (name, request) =>
-    (await callSetupOperation(maker, name, { ...request })) as SetupOperations[typeof name]["reply"];
+    (await callSetupOperation(maker, name, request)) as SetupOperations[typeof name]["reply"];
   await ask("make", { name: "Spring Contest" });
   return {
     home,

@@ -3,7 +3,6 @@ import type { GUEST_OPERATIONS } from "./guest-table.ts";
 import type { TypesOf } from "./operation.ts";
 
 export type { GuestHost } from "../views/index.ts";
-export type { GuestServingOperations } from "./page-servers.ts";
 
 export type GuestOperations = TypesOf<typeof GUEST_OPERATIONS>;
 export type GuestRequestOf<Name extends keyof GuestOperations> = GuestOperations[Name]["request"];

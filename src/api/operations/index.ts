@@ -2,13 +2,12 @@
 import type { Notice, Status, SubmissionView } from "../../../sessions/index.ts";
 import type { JudgedSubmission } from "../../contest/index.ts";
 import type { Instant, NodeId } from "../../model/index.ts";
-import type { SetupOperations } from "./setup.ts";
 import type { TypesOf } from "./operation.ts";
 import type { OPERATIONS, OperationName } from "./table.ts";
 
 export type * from "../views/index.ts";
 export type * from "./setup.ts";
-export type * from "./page-servers.ts";
+export type * from "../../compat/api-operations.ts";
 export type { OperationName };
 
 export type Operations = TypesOf<typeof OPERATIONS>;
@@ -25,7 +24,7 @@ export type PageEvent =
       /**
        * - `contest`: all {@link Operations} are available.
        * - `starting`: none is available yet. `starting` events report progress, then `hello` comes again.
-       * - `first-page`: the node has no contest, and offers `FirstPageOperations` and {@link SetupOperations}.
+       * - `first-page`: the node has no contest, and offers `FirstPageOperations` and `SetupOperations`.
        * - `helper`: the page was opened with a helper's link.
        */
       readonly state: "contest" | "starting" | "first-page" | "helper";
@@ -53,4 +52,4 @@ export type PageEvent =
       readonly submissions: readonly JudgedSubmission[];
     }
   /** The replies of these operations are stale. */
-  | { readonly type: "changed"; readonly what: readonly (OperationName | keyof SetupOperations)[] };
+  | { readonly type: "changed"; readonly what: readonly (OperationName | "making")[] };

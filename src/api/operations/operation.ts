@@ -3,8 +3,10 @@ import type * as v from "valibot";
 import type { SageNotice } from "../../../sage/index.ts";
 import type { Notice, ParticipantState } from "../../../sessions/index.ts";
 import type { NodeId } from "../../model/index.ts";
+import { ApiError } from "../client/errors.ts";
 import type { ServiceOptions } from "../handlers/node-info.ts";
 import type { HelperScope } from "../views/index.ts";
+import { parseRequest } from "./schemas.ts";
 
 export type Role =
   /** The person who runs the node, through its page, the socket or a token. */
@@ -42,14 +44,21 @@ export interface Context<Progress = never> extends ServiceOptions {
   readonly emit: (progress: Progress) => void;
 }
 
-export interface Operation<Schema extends v.GenericSchema, Reply, Progress, Extra = unknown> {
+/** `Target` is what the handler works on: usually a {@link Context}, but setup and the page servers have their own. */
+export interface Row<Target, Schema extends v.GenericSchema = v.GenericSchema, Reply = unknown> {
   readonly request: Schema;
   readonly allow: readonly Role[];
   /** Open pages are told to read the operation again when one of these happens. */
   readonly invalidatedBy?: readonly Trigger[];
   /** To send progress, annotate the first parameter as `Context<YourProgress>`. @throws ApiError */
-  run(context: Context<Progress> & Extra, request: v.InferOutput<Schema>): Reply | Promise<Reply>;
+  run(target: Target, request: v.InferOutput<Schema>): Reply | Promise<Reply>;
 }
+
+export type Operation<Schema extends v.GenericSchema, Reply, Progress, Extra = unknown> = Row<
+  Context<Progress> & Extra,
+  Schema,
+  Reply
+>;
 
 export type AnyOperation<Extra = unknown> = Operation<v.GenericSchema, unknown, unknown, Extra>;
 
@@ -60,22 +69,36 @@ export function operation<Schema extends v.GenericSchema, const Reply, Progress 
   return row;
 }
 
+/** Returns the equivalent of {@link operation} for rows that work on something other than a contest's node. */
+export function operationOn<Target>() {
+  return <Schema extends v.GenericSchema, const Reply>(row: Row<Target, Schema, Reply>) => row;
+}
+
+/** Checks the caller's roles, validates the request, and runs the handler. @throws ApiError */
+export async function runOperation<Target>(
+  row: Row<Target>,
+  roles: readonly Role[],
+  target: Target,
+  request: unknown,
+): Promise<unknown> {
+  if (!row.allow.some((role) => roles.includes(role)))
+    throw new ApiError("DIKAST_NOT_AN_ORGANIZER", "only organizers can do this");
+  return await row.run(target, parseRequest(row.request, request));
+}
+
 type Frozen<T> = T extends string | number | boolean | null | undefined
   ? T
   : T extends readonly (infer Item)[]
     ? readonly Frozen<Item>[]
     : { readonly [Key in keyof T]: Frozen<Exclude<T[Key], undefined>> };
 
-interface Row {
-  readonly request: v.GenericSchema;
-  run(context: Context, request: never): unknown;
-}
-
 /** The types that a client sees for each row of a table. */
-export type TypesOf<Table extends Readonly<Record<string, Row>>> = {
+export type TypesOf<Table extends Readonly<Record<string, Row<never>>>> = {
   readonly [Name in keyof Table]: {
     readonly request: Frozen<v.InferInput<Table[Name]["request"]>>;
-    readonly news: Parameters<Parameters<Table[Name]["run"]>[0]["emit"]>[0];
+    readonly news: Parameters<Table[Name]["run"]>[0] extends { readonly emit: (progress: infer Progress) => void }
+      ? Progress
+      : never;
     readonly reply: Awaited<ReturnType<Table[Name]["run"]>>;
   };
 };

@@ -1,12 +1,11 @@
 /** The operation table for the node's owner: checks the caller's role, validates the request, and runs the handler. */
 import { seenBy } from "../../../sessions/index.ts";
 import type { NodeId } from "../../model/index.ts";
-import { ApiError, malformed } from "../client/errors.ts";
+import { type ApiError, malformed } from "../client/errors.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
 import type { ProgressOf, OperationName, PageEvent, ReplyOf, RequestOf } from "../operations/index.ts";
-import type { Context, Role } from "../operations/operation.ts";
-import { parseRequest } from "../operations/schemas.ts";
+import { type Context, type Role, runOperation } from "../operations/operation.ts";
 import { allows, operationNamed } from "../operations/table.ts";
 import { ownerAudience, ownerRoles } from "./audiences.ts";
 import { EventHub } from "./events.ts";
@@ -42,11 +41,9 @@ export class NodeService {
   /** `name` and `request` are untrusted. @throws ApiError, or the signal's reason */
   async call(name: string, request: unknown, hooks: OperationHooks = {}, extraRole?: Role): Promise<unknown> {
     const roles = [...ownerRoles(this.#options.node), ...(extraRole === undefined ? [] : [extraRole])];
-    const row = allows(name, roles) ? operationNamed(name) : undefined;
-    if (row !== undefined)
-      return await row.run(contextOf(this.#options, null, hooks), parseRequest(row.request, request));
-    if (allows(name, ["organizer"])) throw new ApiError("DIKAST_NOT_AN_ORGANIZER", "only organizers can do this");
-    throw unknownOperation(name);
+    const row = allows(name, [...roles, "organizer"]) ? operationNamed(name) : undefined;
+    if (row === undefined) throw unknownOperation(name);
+    return await runOperation(row, roles, contextOf(this.#options, null, hooks), request);
   }
 
   async file(problem: string, path: string): Promise<ProblemFile | undefined> {

@@ -2,13 +2,14 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
-import { parseRequest } from "../../api/operations/schemas.ts";
+import type { TypesOf } from "../../api/operations/operation.ts";
+import { nothing } from "../../api/operations/schemas.ts";
 import type { GuestService } from "../../api/service/index.ts";
-import type { GuestServingOperations } from "../../api/operations/index.ts";
+import type { GuestHost } from "../../api/operations/index.ts";
 import { writeAtomic } from "../../files/index.ts";
 import { GUESTS_PORT, type GuestsAddress } from "../../node/config/index.ts";
 import { isPort } from "../page/access.ts";
-import { OrganizerBackend, type PageBackend } from "../page/backend.ts";
+import { backendOperation, OrganizerBackend, type PageBackend } from "../page/backend.ts";
 import { addressesOf, certificateWarning } from "./addresses.ts";
 import { type GuestServer, type GuestServerOptions, serveGuests } from "./server.ts";
 
@@ -31,7 +32,22 @@ interface Saved {
   readonly port: number;
 }
 
-type Reply = GuestServingOperations["guests"]["reply"];
+interface Reply {
+  readonly type: "guests";
+  readonly isOn: boolean;
+  /** Why the last attempt to switch it on failed, or null. */
+  readonly fault: string | null;
+  /** Why browsers will not trust the certificate, or null. */
+  readonly warning: string | null;
+  /** The URLs that guests open, best first. Empty while it is off. */
+  readonly addresses: readonly string[];
+  /** The number of guests that this node has seen recently. */
+  readonly count: number;
+  /** The other nodes that serve guests of this contest. */
+  readonly others: readonly GuestHost[];
+}
+
+export type GuestServingOperations = TypesOf<Guests["operations"]>;
 
 /** Adds the switch to the node's page. */
 export class Guests extends OrganizerBackend {
@@ -40,14 +56,17 @@ export class Guests extends OrganizerBackend {
   #fault: string | null = null;
   #saved: Saved = { isOn: false, port: 0 };
 
-  protected readonly operations = {
-    guests: async (): Promise<Reply> => this.#reply(),
-    "serve-guests": async (request: unknown): Promise<Reply> => {
-      const { isOn } = parseRequest(v.object({ isOn: v.boolean() }), request);
-      await this.#turn(isOn);
-      await this.#save({ ...this.#saved, isOn });
-      return this.#reply();
-    },
+  readonly operations = {
+    guests: backendOperation({ request: nothing, allow: ["organizer"], run: (): Reply => this.#reply() }),
+    "serve-guests": backendOperation({
+      request: v.object({ isOn: v.boolean() }),
+      allow: ["organizer"],
+      run: async (_, { isOn }): Promise<Reply> => {
+        await this.#turn(isOn);
+        await this.#save({ ...this.#saved, isOn });
+        return this.#reply();
+      },
+    }),
   };
 
   /** Use {@link Guests.open}. */

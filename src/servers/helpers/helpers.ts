@@ -7,16 +7,16 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
 import { malformed } from "../../api/client/index.ts";
-import type { HelperOperations } from "../../api/operations/index.ts";
-import { integer, name, parseRequest } from "../../api/operations/schemas.ts";
+import type { TypesOf } from "../../api/operations/operation.ts";
+import { integer, name, nothing } from "../../api/operations/schemas.ts";
 import { HELPER_SCOPES } from "../../api/views/index.ts";
 import { writeAtomic } from "../../files/index.ts";
 import { newAccess, TOKEN } from "../page/access.ts";
-import { OrganizerBackend, type PageBackend, type Visitor } from "../page/backend.ts";
+import { backendOperation, OrganizerBackend, type PageBackend, type Visitor } from "../page/backend.ts";
 import type { Client } from "../page/client-build.ts";
 import { ownAddresses } from "../page/own-addresses.ts";
 import { type PageServer, servePage } from "../page/page-server.ts";
-import { ScopedBackend } from "./scoped-backend.ts";
+import { type LinkOperations, ScopedBackend } from "./scoped-backend.ts";
 
 const FILE = "helpers.json";
 const LINKS_MAX = 20;
@@ -28,7 +28,14 @@ const savedLink = v.object({ id: v.string(), name: v.string(), scopes, token: v.
 const savedFile = v.object({ port: integer(0, 65_535), place: exposure, links: v.array(savedLink) });
 
 type Saved = v.InferOutput<typeof savedFile>;
-type Reply = HelperOperations["helpers"]["reply"];
+
+/** `place` says whether links work only on this machine or in its network. A link is `http://HOST:PORT/?token=TOKEN`. */
+interface Reply extends Readonly<Saved> {
+  readonly type: "helpers";
+  readonly hosts: readonly string[];
+}
+
+export type HelperOperations = TypesOf<Helpers["operations"]> & LinkOperations;
 
 export interface HelpersOptions {
   readonly node: PageBackend;
@@ -43,22 +50,29 @@ export class Helpers extends OrganizerBackend {
   #visitors: readonly (Visitor & { readonly id: string })[] = [];
   #server: PageServer | undefined;
 
-  protected readonly operations = {
-    helpers: async (): Promise<Reply> => this.#reply(),
-    "invite-helper": async (request: unknown): Promise<Reply> => {
-      const { place, ...wanted } = parseRequest(v.object({ name, scopes, place: exposure }), request);
-      const { links } = this.#saved;
-      if (links.length >= LINKS_MAX) throw malformed(`there are already ${LINKS_MAX} links; revoke one first`);
-      const id = randomBytes(ID_BYTES).toString("hex");
-      const link = { id, name: wanted.name, scopes: [...new Set(wanted.scopes)], token: newAccess().token };
-      await this.#apply({ ...this.#saved, place, links: [...links, link] });
-      return this.#reply();
-    },
-    "dismiss-helper": async (request: unknown): Promise<Reply> => {
-      const { id } = parseRequest(v.object({ id: v.string() }), request);
-      await this.#apply({ ...this.#saved, links: this.#saved.links.filter((link) => link.id !== id) });
-      return this.#reply();
-    },
+  readonly operations = {
+    helpers: backendOperation({ request: nothing, allow: ["organizer"], run: (): Reply => this.#reply() }),
+    /** `place` applies to all links from now on. */
+    "invite-helper": backendOperation({
+      request: v.object({ name, scopes, place: exposure }),
+      allow: ["organizer"],
+      run: async (_, { place, ...wanted }): Promise<Reply> => {
+        const { links } = this.#saved;
+        if (links.length >= LINKS_MAX) throw malformed(`there are already ${LINKS_MAX} links; revoke one first`);
+        const id = randomBytes(ID_BYTES).toString("hex");
+        const link = { id, name: wanted.name, scopes: [...new Set(wanted.scopes)], token: newAccess().token };
+        await this.#apply({ ...this.#saved, place, links: [...links, link] });
+        return this.#reply();
+      },
+    }),
+    "dismiss-helper": backendOperation({
+      request: v.object({ id: v.string() }),
+      allow: ["organizer"],
+      run: async (_, { id }): Promise<Reply> => {
+        await this.#apply({ ...this.#saved, links: this.#saved.links.filter((link) => link.id !== id) });
+        return this.#reply();
+      },
+    }),
   };
 
   /** Use {@link Helpers.open}. */

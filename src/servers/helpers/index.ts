@@ -1,1 +1,1 @@
-export { Helpers, type HelpersOptions } from "./helpers.ts";
+export { type HelperOperations, Helpers, type HelpersOptions } from "./helpers.ts";

@@ -1,5 +1,7 @@
 /** The backend of a helper's link: only the operations that allow one of its scopes. */
 import type { BalloonView, HelperScope, PageEvent } from "../../api/operations/index.ts";
+import { operationOn, runOperation, type TypesOf } from "../../api/operations/operation.ts";
+import { nothing } from "../../api/operations/schemas.ts";
 import { allows } from "../../api/operations/table.ts";
 import type { ApiError } from "../../api/client/index.ts";
 import { httpError } from "../http/responses.ts";
@@ -13,6 +15,17 @@ export interface HelperLink {
   readonly scopes: readonly HelperScope[];
 }
 
+const LINK_OPERATIONS = {
+  /** Tells a helper's page whose link it is and what it may do. */
+  helper: operationOn<HelperLink>()({
+    request: nothing,
+    allow: ["visitor"],
+    run: ({ name, scopes }) => ({ type: "helper", name, scopes }),
+  }),
+};
+
+export type LinkOperations = TypesOf<typeof LINK_OPERATIONS>;
+
 export class ScopedBackend implements PageBackend {
   readonly #link: HelperLink;
   readonly #node: PageBackend;
@@ -23,12 +36,11 @@ export class ScopedBackend implements PageBackend {
   }
 
   async call(operation: string, request: unknown, hooks: CallHooks): Promise<unknown> {
-    const { name, scopes } = this.#link;
-    if (operation === "helper") return { type: "helper", name, scopes };
+    if (operation === "helper") return await runOperation(LINK_OPERATIONS.helper, ["visitor"], this.#link, {});
     if (!this.#may(operation)) throw notAllowed();
     const fields = typeof request === "object" ? request : null;
     // The link decides whose name is recorded, not the request.
-    const reply = await this.#node.call(operation, { ...fields, by: name }, hooks);
+    const reply = await this.#node.call(operation, { ...fields, by: this.#link.name }, hooks);
     return operation === "balloons" ? withoutHidden(reply as BalloonsReply) : reply;
   }
 

@@ -1,5 +1,6 @@
 /** What a page shows: a running node, a node that is starting, or the first page. */
 import type { PageEvent } from "../../api/operations/index.ts";
+import { operationOn, type Row, runOperation } from "../../api/operations/operation.ts";
 import type { CallHooks } from "../http/operation-requests.ts";
 
 export type { CallHooks };
@@ -27,23 +28,26 @@ export interface Visitor {
   readonly backend: PageBackend;
 }
 
+/** Defines a row of an {@link OrganizerBackend}. Its handler uses the backend itself, so it has no target. */
+export const backendOperation = operationOn<undefined>();
+
 /** Adds organizer operations to a node's page and forwards everything else. They run one at a time. */
 export abstract class OrganizerBackend implements PageBackend {
   readonly #node: PageBackend;
   #last: Promise<unknown> = Promise.resolve();
 
-  protected abstract readonly operations: Readonly<Record<string, (request: unknown) => Promise<unknown>>>;
+  abstract readonly operations: Readonly<Record<string, Row<undefined>>>;
 
   constructor(node: PageBackend) {
     this.#node = node;
   }
 
   async call(operation: string, request: unknown, hooks: CallHooks): Promise<unknown> {
-    const run = Object.hasOwn(this.operations, operation) ? this.operations[operation] : undefined;
-    if (run === undefined) return await this.#node.call(operation, request, hooks);
+    const row = Object.hasOwn(this.operations, operation) ? this.operations[operation] : undefined;
+    if (row === undefined) return await this.#node.call(operation, request, hooks);
     // The node refuses this unless its owner is an organizer.
     await this.#node.call("contest-folder", {}, hooks);
-    const reply = this.#last.then(async () => await run(request));
+    const reply = this.#last.then(async () => await runOperation(row, ["owner", "organizer"], undefined, request));
     this.#last = reply.catch(() => undefined);
     return await reply;
   }

@@ -1,13 +1,27 @@
 /** The page's backend while the node has no contest. It waits for the user to choose or create one. */
-import type { FirstPageOperations, PageEvent } from "../../api/operations/index.ts";
 import * as v from "valibot";
+import type { PageEvent } from "../../api/operations/index.ts";
+import { operationOn, type Row, runOperation, type TypesOf } from "../../api/operations/operation.ts";
 import { ApiError, malformed } from "../../api/client/index.ts";
-import { name, parseRequest, text } from "../../api/operations/schemas.ts";
+import { flag, name, text } from "../../api/operations/schemas.ts";
 import type { PageBackend } from "./backend.ts";
 
-type Operations = FirstPageOperations;
-export type NearbyContest = Operations["contests"]["reply"]["nearby"][number];
-export type EarlierContest = Operations["contests"]["reply"]["earlier"][number];
+/** A contest on the local network. Its name is untrusted. */
+export interface NearbyContest {
+  readonly contest: string;
+  readonly name: string;
+  readonly invite: string | null;
+}
+
+/** A contest that this data directory has been used for. */
+export interface EarlierContest {
+  readonly contest: string;
+  readonly name: string | null;
+  /** True if this data directory's node is the contest's sage. */
+  readonly organizes: boolean;
+  readonly displayName: string | null;
+  readonly lastUsedAt: number | null;
+}
 
 /** Contest setup, whose operations this page only forwards. */
 export interface SetupPage {
@@ -21,7 +35,11 @@ export interface SetupPage {
 export interface FirstPageOptions {
   readonly version: string;
   /** Decodes an invite. @throws an error with a code if it is invalid or has expired */
-  readonly open: (text: string) => Omit<Operations["invite"]["reply"], "type">;
+  readonly open: (text: string) => {
+    readonly contest: string;
+    readonly sages: readonly string[];
+    readonly needsName: boolean;
+  };
   readonly earlier: () => readonly EarlierContest[];
   /** Searches the local network, where others can see the query. Absent if the settings forbid it. */
   readonly look?: () => Promise<readonly NearbyContest[]>;
@@ -45,8 +63,62 @@ export type Choice =
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const invite = v.object({ text: text(16_384) });
-const join = v.object({ ...invite.entries, name });
+const operation = operationOn<FirstPageOptions & { readonly choose: (choice: Choice) => void }>();
+const invite = text(16_384);
+
+const OPERATIONS = {
+  /** Decodes an invite without using it. */
+  invite: operation({
+    request: v.object({ text: invite }),
+    allow: ["owner"],
+    run: ({ open }, request) => ({ type: "invite", ...open(request.text) }),
+  }),
+  join: operation({
+    request: v.object({ text: invite, name }),
+    allow: ["owner"],
+    run: ({ open, choose }, request) => {
+      open(request.text);
+      choose({ type: "join", ...request });
+      return { type: "joined" };
+    },
+  }),
+  /** Lists this data directory's contests and, with `look`, those on the local network. */
+  contests: operation({
+    request: v.object({ look: flag }),
+    allow: ["owner"],
+    run: async ({ earlier, look }, request) => ({
+      type: "contests",
+      earlier: earlier(),
+      /** False if the settings forbid searching the local network. */
+      looks: look !== undefined,
+      nearby: request.look && look !== undefined ? await look() : [],
+    }),
+  }),
+  /** Downloads a contest directory and returns its verified entries. An empty `url` means the configured one. */
+  directory: operation({
+    request: v.object({ url: text(2_000) }),
+    allow: ["owner"],
+    run: async ({ directoryUrl = "" }, request) => {
+      const url = request.url || directoryUrl;
+      const { downloadDirectory, listContests } = await import("../../node/directory/index.ts");
+      const { fastVerifier } = await import("../../node/identity/index.ts");
+      const listed = url === "" ? undefined : listContests(fastVerifier, await downloadDirectory(url), url);
+      return { type: "directory", url, contests: listed?.contests ?? [], invalid: listed?.invalid.length ?? 0 };
+    },
+  }),
+  continue: operation({
+    request: v.object({ contest: v.string() }),
+    allow: ["owner"],
+    run: ({ earlier, choose }, { contest }) => {
+      if (!earlier().some((each) => each.contest === contest))
+        throw malformed("this data directory has no such contest");
+      choose({ type: "continue", contest });
+      return { type: "joined" };
+    },
+  }),
+};
+
+export type FirstPageOperations = TypesOf<typeof OPERATIONS>;
 
 export class FirstPage implements PageBackend {
   readonly #options: FirstPageOptions;
@@ -62,13 +134,15 @@ export class FirstPage implements PageBackend {
     return this.#choice.promise;
   }
 
-  async call(operation: string, request: unknown): Promise<unknown> {
+  async call(called: string, request: unknown): Promise<unknown> {
     const fields: Fields = { ...(typeof request === "object" ? request : null) };
     const { making } = this.#options;
-    if (making?.answers(operation) === true) return await making.call(operation, fields);
-    if (!Object.hasOwn(ANSWERS, operation))
+    if (making?.answers(called) === true) return await making.call(called, fields);
+    if (!Object.hasOwn(OPERATIONS, called))
       throw new ApiError("DIKAST_NO_CONTEST", "this node has not joined a contest yet", { status: 409 });
-    return await ANSWERS[operation as keyof Operations](this.#options, fields, (choice) => this.choose(choice));
+    const target = { ...this.#options, choose: (choice: Choice): void => this.choose(choice) };
+    const row: Row<typeof target> = OPERATIONS[called as keyof FirstPageOperations];
+    return await runOperation(row, ["owner"], target, fields);
   }
 
   async file(problem: string, file: string): ReturnType<PageBackend["file"]> {
@@ -88,41 +162,3 @@ export class FirstPage implements PageBackend {
     setImmediate(() => this.#choice.resolve(choice));
   }
 }
-
-type Answers = {
-  readonly [Name in keyof Operations]: (
-    options: FirstPageOptions,
-    request: Fields,
-    choose: (choice: Choice) => void,
-  ) => Operations[Name]["reply"] | Promise<Operations[Name]["reply"]>;
-};
-
-const ANSWERS: Answers = {
-  invite: ({ open }, request) => ({ type: "invite", ...open(parseRequest(invite, request).text) }),
-  join: ({ open }, request, choose) => {
-    const parsed = parseRequest(join, request);
-    open(parsed.text);
-    choose({ type: "join", ...parsed });
-    return { type: "joined" };
-  },
-  contests: async ({ earlier, look }, request) => ({
-    type: "contests",
-    earlier: earlier(),
-    looks: look !== undefined,
-    nearby: request["look"] === true && look !== undefined ? await look() : [],
-  }),
-  directory: async ({ directoryUrl = "" }, request) => {
-    const url = parseRequest(v.object({ url: v.pipe(v.string(), v.maxLength(2_000)) }), request).url || directoryUrl;
-    if (url === "") return { type: "directory", url, contests: [], invalid: 0 };
-    const { downloadDirectory, listContests } = await import("../../node/directory/index.ts");
-    const { fastVerifier } = await import("../../node/identity/index.ts");
-    const { contests, invalid } = listContests(fastVerifier, await downloadDirectory(url), url);
-    return { type: "directory", url, contests, invalid: invalid.length };
-  },
-  continue: ({ earlier }, { contest }, choose) => {
-    const known = earlier().find((each) => each.contest === contest);
-    if (known === undefined) throw malformed("this data directory has no such contest");
-    choose({ type: "continue", contest: known.contest });
-    return { type: "joined" };
-  },
-};

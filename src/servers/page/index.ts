@@ -21,3 +21,4 @@ export {
   type SetupPage,
   type NearbyContest,
 } from "./first-page.ts";
+export type { FirstPageOperations } from "./first-page.ts";

@@ -1,0 +1,145 @@
+/** The operations of contest setup. Only a node without a contest offers them, and only to its owner. */
+import * as v from "valibot";
+import { DONE, operationOn, runOperation, type TypesOf } from "../api/operations/operation.ts";
+import { base64, flag, nothing, text } from "../api/operations/schemas.ts";
+import type { ContestSetup } from "./contest-setup.ts";
+
+const PIECES_MAX = 5_000;
+const ITEMS_MAX = 1_000;
+const TIME_MS_MAX = 600_000;
+
+const operation = operationOn<ContestSetup>();
+const allow = ["owner"] as const;
+
+const line = text(4_000);
+const trimmed = v.pipe(line, v.trim());
+/** `ContestSetup` checks the range, and explains it. */
+const whole = v.pipe(v.number(), v.safeInteger("must be a whole number"));
+
+const problemChange = v.variant("type", [
+  v.object({ type: v.literal("move"), to: whole }),
+  v.object({ type: v.literal("label"), label: trimmed }),
+  v.object({ type: v.literal("name"), name: trimmed }),
+  v.object({ type: v.literal("color"), rgb: v.pipe(line, v.regex(/^#[0-9a-f]{6}$/i, "must look like #rrggbb")) }),
+  v.object({
+    type: v.literal("time"),
+    timeMs: v.nullable(
+      v.pipe(
+        whole,
+        v.check((ms) => ms > 0 && ms <= TIME_MS_MAX, `must be between 1 ms and ${TIME_MS_MAX / 1000} s`),
+      ),
+    ),
+  }),
+  v.object({ type: v.picklist(["points", "submissions"]), count: v.nullable(whole) }),
+  v.object({ type: v.literal("leave-out") }),
+  v.object({ type: v.literal("take-in") }),
+]);
+
+const SETUP_OPERATIONS = {
+  /** Lists the contests that were created in this data directory, newest first. */
+  drafts: operation({
+    request: nothing,
+    allow,
+    run: async (setup) => ({ type: "drafts", drafts: await setup.drafts() }),
+  }),
+  /** Creates a contest of that name, or opens a local folder that is empty or holds a contest. */
+  make: operation({
+    request: v.union([v.object({ name: line }), v.object({ folder: line })], "must have a name or a folder"),
+    allow,
+    run: (setup, request) => done(setup.make(request)),
+  }),
+  /** The contest that is being set up, or null. `fresh` reads the folder again, which another program may have changed. */
+  making: operation({
+    request: v.object({ fresh: flag }),
+    allow,
+    run: async (setup, { fresh }) => ({ type: "making", making: await setup.view(fresh) }),
+  }),
+  /** Announces an upload's size. A new upload replaces an unfinished one. */
+  "upload-begin": operation({
+    request: v.object({ files: whole, bytes: whole }),
+    allow,
+    run: async (setup, { files, bytes }) => ({ type: "upload", upload: await setup.beginUpload(files, bytes) }),
+  }),
+  "upload-pieces": operation({
+    request: v.object({
+      upload: line,
+      pieces: v.pipe(v.array(v.object({ path: line, at: whole, bytes: v.string() })), v.maxLength(PIECES_MAX)),
+    }),
+    allow,
+    run: (setup, { upload, pieces }) => done(setup.takePieces(upload, pieces)),
+  }),
+  "upload-end": operation({
+    request: v.object({ upload: line, replace: flag }),
+    allow,
+    run: async (setup, { upload, replace }) => ({ type: "taken", ...(await setup.endUpload(upload, replace)) }),
+  }),
+  /** Null restores the default. */
+  "set-setting": operation({
+    request: v.object({ key: line, value: v.nullable(v.union([line, v.pipe(v.array(line), v.maxLength(ITEMS_MAX))])) }),
+    allow,
+    run: (setup, { key, value }) => done(setup.set(key, value)),
+  }),
+  "change-problem": operation({
+    request: v.object({ problem: line, change: problemChange }),
+    allow,
+    run: (setup, { problem, change }) => done(setup.changeProblem(problem, change)),
+  }),
+  /**
+   * Fixes every finding of a rule. A null `problem` means the contest itself. A null `rule` applies all automatic fixes
+   * everywhere.
+   */
+  // tidy-allow: a released name.
+  mend: operation({
+    request: v.object({
+      problem: v.nullable(line),
+      rule: v.nullable(line),
+      value: v.optional(line),
+      file: v.optional(v.object({ name: line, source: base64 })),
+    }),
+    allow,
+    run: (setup, { problem, rule, value, file }) =>
+      done(setup.fix(problem, rule, { value, file: file && { name: file.name, bytes: file.source } })),
+  }),
+  /** The problem as contestants will read it. */
+  preview: operation({
+    request: v.object({ problem: line }),
+    allow,
+    run: async (setup, { problem }) => ({ type: "preview", page: await setup.preview(problem) }),
+  }),
+  /** Starts a network on this machine that submits the reference solutions. Null `participants` stops it. */
+  rehearse: operation({
+    request: v.object({ participants: v.nullable(whole) }),
+    allow,
+    run: (setup, { participants }) => done(setup.rehearse(participants)),
+  }),
+  /**
+   * Makes this node the contest's sage. Port 0 picks a free port. `announce` is a public address such as
+   * `contest.example.org:9000`, or empty. `isNew` starts another contest even if one was opened from this folder
+   * before.
+   */
+  "open-registration": operation({
+    request: v.object({ port: whole, announce: line, isNew: flag }),
+    allow,
+    run: (setup, { port, announce, isNew }) => done(setup.openRegistration(port, announce, isNew)),
+  }),
+};
+
+export type SetupOperations = TypesOf<typeof SETUP_OPERATIONS>;
+
+async function done(work: Promise<void>): Promise<typeof DONE> {
+  await work;
+  return DONE;
+}
+
+export function isSetupOperation(name: string): name is keyof SetupOperations {
+  return Object.hasOwn(SETUP_OPERATIONS, name);
+}
+
+/** @throws an error with a `DIKAST_*` code */
+export async function callSetupOperation(
+  setup: ContestSetup,
+  name: keyof SetupOperations,
+  request: unknown,
+): Promise<unknown> {
+  return await runOperation(SETUP_OPERATIONS[name], ["owner"], setup, request);
+}
