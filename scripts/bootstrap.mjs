@@ -5,36 +5,64 @@
  * Usage: `node scripts/bootstrap.mjs ENTRY [ARG …]`. Plain JavaScript for Node 18 and newer, without dependencies.
  */
 import { spawnSync } from "node:child_process";
+import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import module from "node:module";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { fail, LaunchError, locked, nodeBinary, npm, readJson, runUnder, say } from "../bin/launch/runtime.cjs";
+import { installPlan, isWanted } from "./install-plan.mjs";
 
 export const ROOT = path.resolve(path.dirname(fileURLToPath(import.meta.url)), "..");
 /** Where a checkout keeps its own Node. Git ignores it, and `npm ci` leaves it alone. */
 const NODE_DIRECTORY = path.join(ROOT, ".tools", "node");
 const COMPILE_CACHE = path.join(ROOT, ".tools", "compile-cache");
+/** These entry points run dikast's commands, which need no development tools. */
+const COMMAND_ENTRIES = ["bin/main.ts", "scripts/rebundle.ts"];
+/** The install scripts would only compile optional add-ons of the Docker client, which takes longer than the rest. */
+const NPM_CI = ["ci", "--ignore-scripts"];
 
 /** Whether node_modules matches the lock file, according to npm's own record of what it installed. */
-function dependenciesInstalled() {
+function dependenciesInstalled(withTools) {
   const wanted = readJson(path.join(ROOT, "package-lock.json"))?.packages;
   if (wanted === undefined)
     throw new LaunchError("package-lock.json is missing or damaged; check the clone with `git status`");
   const installed = readJson(path.join(ROOT, "node_modules", ".package-lock.json"))?.packages;
   if (installed === undefined) return false;
   return Object.entries(wanted).every(
-    ([name, entry]) => name === "" || entry.optional === true || installed[name]?.version === entry.version,
+    ([name, entry]) =>
+      name === "" || entry.optional === true || !isWanted(name, withTools) || installed[name]?.version === entry.version,
   );
 }
 
+/** Installs in a separate folder, so that the committed files stay as they are. Returns whether it worked. */
+async function installPlanned(withTools) {
+  let registry = "";
+  if (!(await npm(["config", "get", "registry"], ROOT, (text) => (registry += text)))) return false;
+  const { manifest, lock } = installPlan(readJson(path.join(ROOT, "package-lock.json")), registry.trim(), withTools);
+  const staging = path.join(ROOT, ".tools", "install");
+  rmSync(staging, { recursive: true, force: true });
+  mkdirSync(staging, { recursive: true });
+  try {
+    writeFileSync(path.join(staging, "package.json"), JSON.stringify(manifest));
+    writeFileSync(path.join(staging, "package-lock.json"), JSON.stringify(lock));
+    if (existsSync(path.join(ROOT, ".npmrc"))) copyFileSync(path.join(ROOT, ".npmrc"), path.join(staging, ".npmrc"));
+    if (!(await npm(NPM_CI, staging))) return false;
+    rmSync(path.join(ROOT, "node_modules"), { recursive: true, force: true });
+    renameSync(path.join(staging, "node_modules"), path.join(ROOT, "node_modules"));
+    return true;
+  } finally {
+    rmSync(staging, { recursive: true, force: true });
+  }
+}
+
 /** Returns whether anything had to be installed. */
-async function installDependencies() {
-  if (dependenciesInstalled()) return false;
+async function installDependencies(withTools) {
+  if (dependenciesInstalled(withTools)) return false;
   await locked(path.join(ROOT, ".tools", "lock"), async () => {
-    if (dependenciesInstalled()) return;
+    if (dependenciesInstalled(withTools)) return;
     say("installing the locked dependencies (once) …");
-    // The install scripts would only compile optional add-ons of the Docker client, which takes longer than the rest.
-    if (!(await npm(["ci", "--ignore-scripts"], ROOT)))
+    // The plan guesses the packages' URLs. A registry that keeps them elsewhere has to be asked.
+    if (!(await installPlanned(withTools).catch(() => false)) && !(await npm(NPM_CI, ROOT)))
       throw new LaunchError("could not install the dependencies (see above); is the npm registry reachable?");
     // The database needs compiling on a system for which it ships no binary.
     const loads = spawnSync(process.execPath, ["-e", "require('classic-level')"], { cwd: ROOT }).status === 0;
@@ -55,8 +83,9 @@ function prepareCompiler(binary) {
  * `isInstalled` means that npm has just installed the dependencies, but has not yet written its record of them.
  */
 export async function bootstrap(entry, args, { nodeDirectory = NODE_DIRECTORY, isInstalled = false } = {}) {
+  const withTools = !COMMAND_ENTRIES.includes(entry);
   // Both are awaited even if one fails, so that no npm keeps running.
-  const steps = await Promise.allSettled([isInstalled ? false : installDependencies(), nodeBinary(nodeDirectory)]);
+  const steps = await Promise.allSettled([isInstalled ? false : installDependencies(withTools), nodeBinary(nodeDirectory)]);
   const [isNew, binary] = steps.map((step) => (step.status === "fulfilled" ? step.value : fail(step.reason)));
   // The demo prepares the compiler while its network starts, and building a package needs no compiler cache.
   if (isNew && nodeDirectory === NODE_DIRECTORY && args[0] !== "demo") prepareCompiler(binary);

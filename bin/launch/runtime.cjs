@@ -53,26 +53,27 @@ function sharedNodeDirectory(environment = process.env) {
   return path.join(cacheDirectory(environment), "node");
 }
 
-/** Runs the npm that started this process, or else the one on the PATH. Its output goes to stderr. */
-function npm(args, cwd) {
+/** Runs the npm that started this process, or else the one on the PATH. Its output goes to `onOutput` or stderr. */
+function npm(args, cwd, onOutput) {
   const cli = process.env.npm_execpath;
   const viaNode = cli !== undefined && /npm-cli\.c?js$/.test(cli) && existsSync(cli);
   const command = viaNode ? process.execPath : process.platform === "win32" ? "npm.cmd" : "npm";
   const environment = { ...process.env };
   // A surrounding `npm start --json` or `npm install --global` must not turn the inner npm's flags on.
   for (const name of Object.keys(environment))
-    if (/^npm_config_(json|once|contest|prefix|global|location|omit|include|save|dry_run)$/i.test(name))
+    if (/^npm_config_(json|once|contest|prefix|local_prefix|global|location|omit|include|save|dry_run)$/i.test(name))
       delete environment[name];
   const flags = ["--no-audit", "--no-fund", "--loglevel=error"];
   const child = require("node:child_process").spawn(command, [...(viaNode ? [cli] : []), ...args, ...flags], {
     cwd,
     env: environment,
-    stdio: ["ignore", 2, 2],
+    stdio: ["ignore", onOutput === undefined ? 2 : "pipe", 2],
     shell: !viaNode && process.platform === "win32",
   });
+  child.stdout?.setEncoding("utf8").on("data", onOutput);
   return new Promise((resolve, reject) => {
     child.on("error", () => reject(new LaunchError("cannot run npm; install Node.js 18 or newer with npm first")));
-    child.on("exit", (code) => resolve(code === 0));
+    child.on("close", (code) => resolve(code === 0));
   });
 }
 

@@ -48,7 +48,7 @@ const SETUP_OPERATIONS = {
     allow,
     run: (setup, request) => done(setup.make(request)),
   }),
-  /** The contest that is being set up, or null. `fresh` reads the folder again, which another program may have changed. */
+  /** The contest that is being set up, or null. `fresh` reads the folder again, to find outside changes. */
   making: operation({
     request: v.object({ fresh: flag }),
     allow,

@@ -55,6 +55,7 @@ test("released: renamed methods answer to their old names", async () => {
   for (const [{ prototype }, released, current] of [
     [RunningNode, "hearAll", "subscribeUnfiltered"],
     [RunningNode, "tell", "emit"],
+    // tidy-allow: a released name.
     [ContestMaker, "mend", "fix"],
     [StartingBackend, "tell", "report"],
   ]) {

@@ -29,7 +29,7 @@ const savedFile = v.object({ port: integer(0, 65_535), place: exposure, links: v
 
 type Saved = v.InferOutput<typeof savedFile>;
 
-/** `place` says whether links work only on this machine or in its network. A link is `http://HOST:PORT/?token=TOKEN`. */
+/** `place` says where links work: on this machine or in its network. A link is `http://HOST:PORT/?token=TOKEN`. */
 interface Reply extends Readonly<Saved> {
   readonly type: "helpers";
   readonly hosts: readonly string[];

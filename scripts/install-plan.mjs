@@ -1,0 +1,31 @@
+/**
+ * Decides what a checkout installs, as a package.json and a lock for `npm ci`. Plain JavaScript for Node 18.
+ *
+ * Given the committed lock, npm downloads three times what the first `npm start` needs: the checkers, a canvas library
+ * that pdf.js uses only outside browsers, and the list of all versions of each package, because the lock has no URLs.
+ */
+
+/** Needed to check, test and build dikast, but not to run it. */
+const DEVELOPMENT_TOOL =
+  /(^|node_modules\/)(@biomejs\/[^/]+|@?oxlint(-tsgolint)?(\/[^/]+)?|@?typescript(\/[^/]+)?|@types\/(?!node$)[^/]+|playwright-core|axe-core|@mdn\/browser-compat-data)$/;
+const UNUSED = /(^|node_modules\/)@napi-rs\/canvas[^/]*$/;
+
+/** Whether a package, given by its name or its key in the lock, is installed. */
+export function isWanted(name, withTools) {
+  return !UNUSED.test(name) && (withTools || !DEVELOPMENT_TOOL.test(name));
+}
+
+export function installPlan(lock, registry, withTools) {
+  const wanted = (record = {}) => Object.entries(record).filter(([name]) => isWanted(name, withTools));
+  const packages = wanted(lock.packages).map(([key, entry]) => {
+    const name = entry.name ?? key.split("node_modules/").at(-1);
+    const resolved = `${registry.replace(/\/$/, "")}/${name}/-/${name.split("/").at(-1)}-${entry.version}.tgz`;
+    const lists = ["dependencies", "devDependencies", "optionalDependencies"]
+      .filter((list) => entry[list] !== undefined)
+      .map((list) => [list, Object.fromEntries(wanted(entry[list]))]);
+    return [key, { ...(key === "" ? {} : { resolved }), ...entry, ...Object.fromEntries(lists) }];
+  });
+  const planned = { ...lock, packages: Object.fromEntries(packages) };
+  const { name, version, dependencies, devDependencies, optionalDependencies } = planned.packages[""];
+  return { manifest: { name, version, dependencies, devDependencies, optionalDependencies }, lock: planned };
+}

@@ -1,0 +1,37 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { installPlan } from "../../scripts/install-plan.mjs";
+
+const committed = JSON.parse(readFileSync(new URL("../../package-lock.json", import.meta.url), "utf8"));
+const REGISTRY = "https://example.org/npm/";
+
+test("install plan: running needs every dependency and the page's sources, but no checker", () => {
+  const { manifest, lock } = installPlan(committed, REGISTRY, false);
+  assert.deepEqual(manifest.dependencies, committed.packages[""].dependencies);
+  for (const name of ["esbuild", "preact", "pdfjs-dist", "@swc/wasm-typescript"])
+    assert.ok(`node_modules/${name}` in lock.packages, name);
+  assert.deepEqual(
+    Object.keys(lock.packages).filter((key) => /biome|oxlint|\/@?typescript|playwright|canvas/.test(key)),
+    [],
+  );
+});
+
+test("install plan: nothing that is installed refers to a package that is left out", () => {
+  for (const withTools of [false, true]) {
+    const { packages } = installPlan(committed, REGISTRY, withTools).lock;
+    const names = new Set(Object.keys(packages).map((key) => key.split("node_modules/").at(-1)));
+    for (const [key, entry] of Object.entries(packages))
+      for (const name of Object.keys({ ...entry.dependencies, ...entry.devDependencies, ...entry.optionalDependencies }))
+        assert.ok(names.has(name), `${key} needs ${name}`);
+    assert.equal(names.has("typescript"), withTools);
+  }
+});
+
+test("install plan: a package gets the registry's URL and keeps its checksum", () => {
+  const entry = committed.packages["node_modules/@noble/hashes"];
+  assert.deepEqual(installPlan(committed, REGISTRY, false).lock.packages["node_modules/@noble/hashes"], {
+    ...entry,
+    resolved: `https://example.org/npm/@noble/hashes/-/hashes-${entry.version}.tgz`,
+  });
+});
