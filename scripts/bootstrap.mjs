@@ -30,7 +30,10 @@ function dependenciesInstalled(withTools) {
   if (installed === undefined) return false;
   return Object.entries(wanted).every(
     ([name, entry]) =>
-      name === "" || entry.optional === true || !isWanted(name, withTools) || installed[name]?.version === entry.version,
+      name === "" ||
+      entry.optional === true ||
+      !isWanted(name, withTools) ||
+      installed[name]?.version === entry.version,
   );
 }
 
@@ -85,7 +88,10 @@ function prepareCompiler(binary) {
 export async function bootstrap(entry, args, { nodeDirectory = NODE_DIRECTORY, isInstalled = false } = {}) {
   const withTools = !COMMAND_ENTRIES.includes(entry);
   // Both are awaited even if one fails, so that no npm keeps running.
-  const steps = await Promise.allSettled([isInstalled ? false : installDependencies(withTools), nodeBinary(nodeDirectory)]);
+  const steps = await Promise.allSettled([
+    isInstalled ? false : installDependencies(withTools),
+    nodeBinary(nodeDirectory),
+  ]);
   const [isNew, binary] = steps.map((step) => (step.status === "fulfilled" ? step.value : fail(step.reason)));
   // The demo prepares the compiler while its network starts, and building a package needs no compiler cache.
   if (isNew && nodeDirectory === NODE_DIRECTORY && args[0] !== "demo") prepareCompiler(binary);

@@ -415,28 +415,26 @@ const OLDER_NODE = (process.env["PATH"] ?? "")
     return version && !isNewEnough(version) && isPortable([], version);
   });
 
-test(
-  "status, board, submit: an older Node runs them in one process, with the same output",
-  { skip: OLDER_NODE === undefined && "there is no Node between 20.12 and 24.11 on the PATH" },
-  async (t) => {
-    const root = path.resolve(import.meta.dirname, "../..");
-    const directory = await temporaryDirectory(t);
-    await nodeIn(t, directory, BOARD, SLOW);
-    await writeTree(directory, {
-      "sum.py": "print(1)\n",
-      "alone.cjs": 'require("node:child_process").spawn = () => { throw new Error("a second process"); };',
-    });
-    const outcomeOf = async (binary: string, args: string[]) => {
-      const launch = ["--require", "./alone.cjs", path.join(root, "bin/dikast"), ...args, "--data-dir", directory];
-      const options = { cwd: directory, env: { ...process.env, XDG_CACHE_HOME: directory } };
-      const { code, stdout, stderr } = await promisify(execFile)(binary, launch, options).catch((error) => error);
-      return { code, stdout, stderr };
-    };
-    for (const args of [["status"], ["board"], ["submit", "sum.py", "--problem", "sum", "--watch"]]) {
-      await makeBundle(args[0], { root, extension: "ts", directory: path.join(root, ".tools", "commands") });
-      const expected = await outcomeOf(process.execPath, args);
-      assert.notEqual(expected.stdout, "", expected.stderr);
-      assert.deepEqual(await outcomeOf(OLDER_NODE, args), expected);
-    }
-  },
-);
+test("status, board, submit: an older Node runs them in one process, with the same output", {
+  skip: OLDER_NODE === undefined && "there is no Node between 20.12 and 24.11 on the PATH",
+}, async (t) => {
+  const root = path.resolve(import.meta.dirname, "../..");
+  const directory = await temporaryDirectory(t);
+  await nodeIn(t, directory, BOARD, SLOW);
+  await writeTree(directory, {
+    "sum.py": "print(1)\n",
+    "alone.cjs": 'require("node:child_process").spawn = () => { throw new Error("a second process"); };',
+  });
+  const outcomeOf = async (binary: string, args: string[]) => {
+    const launch = ["--require", "./alone.cjs", path.join(root, "bin/dikast"), ...args, "--data-dir", directory];
+    const options = { cwd: directory, env: { ...process.env, XDG_CACHE_HOME: directory } };
+    const { code, stdout, stderr } = await promisify(execFile)(binary, launch, options).catch((error) => error);
+    return { code, stdout, stderr };
+  };
+  for (const args of [["status"], ["board"], ["submit", "sum.py", "--problem", "sum", "--watch"]]) {
+    await makeBundle(args[0], { root, extension: "ts", directory: path.join(root, ".tools", "commands") });
+    const expected = await outcomeOf(process.execPath, args);
+    assert.notEqual(expected.stdout, "", expected.stderr);
+    assert.deepEqual(await outcomeOf(OLDER_NODE, args), expected);
+  }
+});

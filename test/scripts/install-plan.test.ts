@@ -22,7 +22,11 @@ test("install plan: nothing that is installed refers to a package that is left o
     const { packages } = installPlan(committed, REGISTRY, withTools).lock;
     const names = new Set(Object.keys(packages).map((key) => key.split("node_modules/").at(-1)));
     for (const [key, entry] of Object.entries(packages))
-      for (const name of Object.keys({ ...entry.dependencies, ...entry.devDependencies, ...entry.optionalDependencies }))
+      for (const name of Object.keys({
+        ...entry.dependencies,
+        ...entry.devDependencies,
+        ...entry.optionalDependencies,
+      }))
         assert.ok(names.has(name), `${key} needs ${name}`);
     assert.equal(names.has("typescript"), withTools);
   }
