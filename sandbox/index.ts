@@ -14,6 +14,7 @@ export {
   type JudgeProfile,
   type JudgeProgress,
   type JudgeTask,
+  type PackReference,
   type RunResult,
   type RunTask,
   type Sandbox,
@@ -29,3 +30,4 @@ export {
   serveEvaluator,
   type WasmSandboxOptions,
 } from "./wasm/index.ts";
+export { packLanguagesOf, packProfileOf, withPacks } from "./with-packs.ts";

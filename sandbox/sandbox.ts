@@ -60,7 +60,16 @@ export interface TestReport {
   readonly judgeMessage?: string;
 }
 
+/** A language pack on this machine's disk. */
+export interface PackReference {
+  readonly language: Language;
+  readonly hash: string;
+  readonly path: string;
+}
+
 export interface JudgeOptions {
+  /** The language packs that the submission and the package's programs may use. `withPacks` sets them. */
+  readonly packs?: readonly PackReference[] | undefined;
   /** Cancels at once: the promise rejects with the signal's reason and nothing of the run is left. */
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: JudgeProgress) => void;
@@ -110,6 +119,10 @@ export interface JudgeProfile {
   readonly costPerVirtualMs: number;
   /** Named parts and their versions or hashes: compilers, runtimes, flags, cost table, system interface. */
   readonly parts: Readonly<Record<string, string>>;
+  /** The versions of the code behind each language that this sandbox can judge with a pack. Not covered by `hash`. */
+  readonly packParts?: Readonly<Partial<Record<Language, Readonly<Record<string, string>>>>>;
+  /** The packs in use, whose languages are among `languages`. Not covered by `hash`. */
+  readonly packs?: readonly PackReference[];
 }
 
 export interface Sandbox {
@@ -128,7 +141,7 @@ export interface Sandbox {
    */
   prepare(problem: Problem, packageDirectory: string, options?: JudgeOptions): Promise<void>;
   /** Gets compilers and runtimes ready, so that the first submission is not slower than the others. */
-  warm(languages: readonly Language[]): Promise<void>;
+  warm(languages: readonly Language[], options?: JudgeOptions): Promise<void>;
   /** Ends every process and file of the sandbox; idempotent. */
   close(): Promise<void>;
 }

@@ -1,5 +1,5 @@
 /** The languages of the embedded sandbox that need a pack. A language without a row cannot be used yet. */
-import type { PackLanguageId } from "../../src/model/language-table.ts";
+import type { Language } from "../../src/model/language-table.ts";
 import type { PackLanguage } from "./runner/pack-language.ts";
 
-export const PACK_LANGUAGE_TABLE: Readonly<Partial<Record<PackLanguageId, PackLanguage>>> = {};
+export const PACK_LANGUAGE_TABLE: Readonly<Partial<Record<Language, PackLanguage>>> = {};

@@ -23,6 +23,31 @@ export function profileHash({ sandbox, languages, costPerVirtualMs, parts }: Pro
   return hashOf(new TextEncoder().encode(JSON.stringify(hashed)));
 }
 
+/** The prefixes of the parts that belong to one built-in toolchain. All other parts affect every language. */
+const TOOLCHAIN_PARTS: Readonly<Record<string, readonly string[]>> = {
+  clang: ["c", "cpp"],
+  python: ["python3"],
+  javascript: ["javascript", "typescript"],
+  typescript: ["typescript"],
+};
+
+/**
+ * The hash of what decides the runs of one language: the common parts, its own, and `packParts` if it comes from a
+ * pack. Two sandboxes that agree on it give the same results in that language, whatever their other languages are.
+ */
+export function languageProfileHash(
+  { sandbox, costPerVirtualMs, parts }: Omit<ProfileContents, "languages">,
+  language: string,
+  packParts: Readonly<Record<string, string>> = {},
+): Hash {
+  const affects = ([name]: readonly [string, string]): boolean =>
+    Object.entries(TOOLCHAIN_PARTS).every(([prefix, users]) => !name.startsWith(prefix) || users.includes(language));
+  const own = [...Object.entries(parts).filter(affects), ...Object.entries(packParts)];
+  const sorted = own.sort(([a], [b]) => (a < b ? -1 : 1));
+  const hashed = ["dikast/language-profile/1", sandbox, language, costPerVirtualMs, sorted];
+  return hashOf(new TextEncoder().encode(JSON.stringify(hashed)));
+}
+
 /** A profile's parts and the build of dikast that had them, as nodes store them and archives carry them. */
 export const judgeRecord = struct({
   /** Version and commit. Unlike the other fields, it is not covered by the hash in the manifest. */

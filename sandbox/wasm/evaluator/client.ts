@@ -78,8 +78,8 @@ class RemoteSandbox implements Sandbox {
     await this.#ask({ type: "prepare", problem, packageDirectory }, options);
   }
 
-  async warm(languages: readonly Language[]): Promise<void> {
-    await this.#ask({ type: "warm", languages }, {});
+  async warm(languages: readonly Language[], options: JudgeOptions = {}): Promise<void> {
+    await this.#ask({ type: "warm", languages }, options);
   }
 
   async close(): Promise<void> {
@@ -90,7 +90,7 @@ class RemoteSandbox implements Sandbox {
     });
   }
 
-  async #ask(request: Unnumbered, { signal, onProgress, onTest }: JudgeOptions): Promise<unknown> {
+  async #ask(request: Unnumbered, { signal, onProgress, onTest, packs }: JudgeOptions): Promise<unknown> {
     signal?.throwIfAborted();
     if (this.#socket.destroyed) throw new SandboxError("DIKAST_SANDBOX_LOST", "the evaluator has stopped");
     const id = this.#nextId++;
@@ -104,7 +104,7 @@ class RemoteSandbox implements Sandbox {
           reject(signal?.reason as Error);
         };
         signal?.addEventListener("abort", onAbort, { once: true });
-        sendFrame(this.#socket, { ...request, id });
+        sendFrame(this.#socket, { ...request, id, packs });
       });
     } finally {
       if (onAbort !== undefined) signal?.removeEventListener("abort", onAbort);

@@ -3,6 +3,8 @@
  */
 import { createHash } from "node:crypto";
 import type { Language } from "../../../src/model/language.ts";
+import type { Program } from "../../engine.ts";
+import type { PackReference } from "../../sandbox.ts";
 import { Child } from "./child.ts";
 import type { CompileReply, CompileRequest, FromCompileProcess, ToCompileProcess } from "./messages.ts";
 
@@ -65,10 +67,10 @@ export class CompileService {
     }
   }
 
-  async warm(languages: readonly Language[]): Promise<void> {
+  async warm(languages: readonly Language[], packs: readonly PackReference[] = []): Promise<void> {
     const warm = async (): Promise<void> => {
       for (let step = 0, more = true; more && !this.#closed; step += 1) {
-        const answer = await this.#ask({ type: "warm", languages, step }, WALL_EXTRA_MS);
+        const answer = await this.#ask({ type: "warm", languages, packs, step }, WALL_EXTRA_MS);
         more = answer.type === "warmed" && answer.more;
       }
     };
@@ -78,8 +80,9 @@ export class CompileService {
   }
 
   /** Starts a compiler if there is none, so that it loads while a run process starts. */
-  preload(language: Language): void {
-    if (this.#all.size === 0) void this.#ask({ type: "warm", languages: [language], step: LOAD_ONLY }, WALL_EXTRA_MS);
+  preload(language: Language, packs: readonly PackReference[] = []): void {
+    if (this.#all.size === 0)
+      void this.#ask({ type: "warm", languages: [language], packs, step: LOAD_ONLY }, WALL_EXTRA_MS);
   }
 
   /** Ends the idle compilers. The next compilation starts a new one. */
@@ -108,9 +111,7 @@ export class CompileService {
 
   #keep(key: string, reply: CompileReply & { readonly type: "outcome" }): void {
     const { outcome } = reply;
-    const programBytes =
-      outcome.type === "compiled" && outcome.program.type === "wasi" ? outcome.program.module.length : 0;
-    const sizeBytes = programBytes + outcome.log.length;
+    const sizeBytes = (outcome.type === "compiled" ? sizeOf(outcome.program) : 0) + outcome.log.length;
     this.#cache.set(key, { reply, sizeBytes });
     this.#cacheBytes += sizeBytes;
     for (const [oldest, entry] of this.#cache) {
@@ -178,6 +179,11 @@ export class CompileService {
   }
 }
 
+function sizeOf(program: Program): number {
+  if (program.type === "pack") return program.files.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  return program.type === "wasi" ? program.module.length : 0;
+}
+
 function failure(reason: string): FromCompileProcess {
   return { type: "compiled", reply: { type: "failed", reason } };
 }
@@ -200,8 +206,8 @@ async function exchange(
   return answer;
 }
 
-function keyOf({ language, sources, limits }: CompileRequest): string {
-  const hash = createHash("sha256").update(`${language}\0${limits.timeMs}\0${limits.memoryMiB}\0`);
+function keyOf({ language, sources, limits, pack }: CompileRequest): string {
+  const hash = createHash("sha256").update(`${language}\0${limits.timeMs}\0${limits.memoryMiB}\0${pack?.hash}\0`);
   for (const { name, bytes } of sources) hash.update(`${name.length}\0${name}\0${bytes.length}\0`).update(bytes);
   return hash.digest("hex");
 }

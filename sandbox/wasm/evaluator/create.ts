@@ -1,5 +1,7 @@
 /** Puts an evaluator together. */
+import { openPack } from "../../packs/format.ts";
 import type { JudgeProfile, Sandbox } from "../../sandbox.ts";
+import { withPacks } from "../../with-packs.ts";
 import { Evaluator } from "./evaluator.ts";
 import { LocalSandbox } from "./local-sandbox.ts";
 import { evaluatorOptions, type WasmSandboxOptions } from "./options.ts";
@@ -27,6 +29,7 @@ export async function createEvaluator(
  * @throws SandboxError when it cannot start.
  */
 export async function createWasmSandbox(options: WasmSandboxOptions = {}): Promise<Sandbox> {
+  const packs = (options.packs ?? []).map(openPack);
   const { evaluator, profile } = await createEvaluator(options);
-  return new LocalSandbox(evaluator, profile, "local", () => evaluator.close());
+  return withPacks(new LocalSandbox(evaluator, profile, "local", () => evaluator.close()), packs);
 }

@@ -3,7 +3,7 @@ import { availableParallelism } from "node:os";
 import { isMemoryShort } from "../../../src/platform/index.ts";
 import type { Language } from "../../../src/model/language.ts";
 import { SandboxError } from "../../sandbox.ts";
-import type { JudgeOptions } from "../../sandbox.ts";
+import type { JudgeOptions, PackReference } from "../../sandbox.ts";
 import { Child } from "./child.ts";
 import { CompileService } from "./compile-service.ts";
 import { FairQueue } from "./fair-queue.ts";
@@ -84,8 +84,8 @@ export class Evaluator {
     this.#scheduleRelease();
   }
 
-  preload(language: Language): void {
-    if (sampleOf(language) !== undefined) this.#compiler.preload(language);
+  preload(language: Language, packs?: readonly PackReference[]): void {
+    if (sampleOf(language) !== undefined) this.#compiler.preload(language, packs);
   }
 
   /** Starts the run processes that are missing. @throws SandboxError when they do not start. */
@@ -132,7 +132,7 @@ export class Evaluator {
     const compiled = languages.filter((language) => sampleOf(language) !== undefined);
     const interpreted = languages.filter((language) => sampleOf(language) === undefined);
     // Run processes are free for others while a compiler gets ready.
-    await Promise.all([run(interpreted), this.#compiler.warm(compiled).then(() => run(compiled))]);
+    await Promise.all([run(interpreted), this.#compiler.warm(compiled, options.packs).then(() => run(compiled))]);
   }
 
   async close(): Promise<void> {
@@ -236,7 +236,8 @@ export class Evaluator {
 
   async #carryOut(waiting: Waiting): Promise<void> {
     let child: RunChild | undefined;
-    if ("task" in waiting.job && this.#idle.length === 0) this.preload(waiting.job.task.language);
+    if ("task" in waiting.job && this.#idle.length === 0)
+      this.preload(waiting.job.task.language, waiting.options.packs);
     try {
       child = this.#takeIdle(waiting.child) ?? (await this.#spawn());
       const { result, residentBytes } = await this.#converse(child, waiting);
@@ -293,7 +294,7 @@ export class Evaluator {
           },
           (reason) => reject(new JobLost(reason)),
         );
-        child.send({ type: "job", job: waiting.job });
+        child.send({ type: "job", job: waiting.job, packs: waiting.options.packs ?? [] });
       });
     } finally {
       child.hold(false);

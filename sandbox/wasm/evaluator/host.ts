@@ -3,7 +3,7 @@ import { chmod, rm } from "node:fs/promises";
 import { createConnection, createServer, type Server, type Socket } from "node:net";
 import type { Language } from "../../../src/model/language.ts";
 import type { Problem } from "../../../src/model/problem.ts";
-import type { JudgeProgress, JudgeProfile, JudgeTask, RunTask, TestReport } from "../../sandbox.ts";
+import type { JudgeOptions, JudgeProgress, JudgeProfile, JudgeTask, RunTask, TestReport } from "../../sandbox.ts";
 import { SandboxError } from "../../sandbox.ts";
 import { isPipe, socketOf } from "../../../src/platform/index.ts";
 import { createEvaluator } from "./create.ts";
@@ -127,27 +127,29 @@ function serveClient(socket: Socket, evaluator: Evaluator, profile: JudgeProfile
   const reply = (message: HostReply): void => {
     if (!socket.destroyed) sendFrame(socket, message);
   };
-  const carryOut = async (request: Exclude<HostRequest, { readonly type: "cancel" }>): Promise<unknown> => {
+  const carryOut = async (
+    request: Exclude<HostRequest, { readonly type: "cancel" }> & Pick<JudgeOptions, "packs">,
+  ): Promise<unknown> => {
     const controller = new AbortController();
     jobs.set(request.id, controller);
-    const { signal } = controller;
+    const common = { signal: controller.signal, packs: request.packs };
     const onProgress = (progress: JudgeProgress): void => reply({ type: "progress", id: request.id, progress });
     const onTest = (report: TestReport): void => reply({ type: "test", id: request.id, report });
     try {
       switch (request.type) {
         case "judge":
           return await sandbox.judge(request.task, {
-            signal,
+            ...common,
             onProgress,
             isTrial: request.isTrial,
             ...(request.reports ? { onTest } : {}),
           });
         case "run":
-          return await sandbox.run(request.task, { signal, onProgress, isTrial: request.isTrial });
+          return await sandbox.run(request.task, { ...common, onProgress, isTrial: request.isTrial });
         case "prepare":
-          return await sandbox.prepare(request.problem, request.packageDirectory, { signal });
+          return await sandbox.prepare(request.problem, request.packageDirectory, common);
         case "warm":
-          return await sandbox.warm(request.languages);
+          return await sandbox.warm(request.languages, { packs: request.packs });
       }
     } finally {
       jobs.delete(request.id);

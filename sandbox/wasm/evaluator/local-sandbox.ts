@@ -64,8 +64,8 @@ export class LocalSandbox implements Sandbox {
     }
   }
 
-  async warm(languages: readonly Language[]): Promise<void> {
-    await this.#evaluator.warm(this.#client, languages);
+  async warm(languages: readonly Language[], options: JudgeOptions = {}): Promise<void> {
+    await this.#evaluator.warm(this.#client, languages, options);
   }
 
   async close(): Promise<void> {

@@ -5,7 +5,15 @@ import type { Language } from "../../../src/model/language.ts";
 import type { Problem } from "../../../src/model/problem.ts";
 import type { JudgeResult } from "../../../src/model/verdict.ts";
 import type { CompileLimits, CompileOutcome } from "../../engine.ts";
-import type { JudgeProgress, JudgeTask, RunResult, RunTask, SourceFile, TestReport } from "../../sandbox.ts";
+import type {
+  JudgeProgress,
+  JudgeTask,
+  PackReference,
+  RunResult,
+  RunTask,
+  SourceFile,
+  TestReport,
+} from "../../sandbox.ts";
 
 /** What a run process can be asked to do, one at a time. */
 export type Job =
@@ -24,6 +32,7 @@ export interface CompileRequest {
   readonly language: Language;
   readonly sources: readonly SourceFile[];
   readonly limits: CompileLimits;
+  readonly pack?: PackReference | undefined;
 }
 
 export type CompileReply =
@@ -32,7 +41,7 @@ export type CompileReply =
   | { readonly type: "failed"; readonly reason: string };
 
 export type ToRunProcess =
-  | { readonly type: "job"; readonly job: Job }
+  | { readonly type: "job"; readonly job: Job; readonly packs: readonly PackReference[] }
   | { readonly type: "compiled"; readonly id: number; readonly reply: CompileReply };
 
 export type FromRunProcess =
@@ -47,7 +56,12 @@ export type FromRunProcess =
 
 export type ToCompileProcess =
   | { readonly type: "compile"; readonly request: CompileRequest }
-  | { readonly type: "warm"; readonly languages: readonly Language[]; readonly step: number };
+  | {
+      readonly type: "warm";
+      readonly languages: readonly Language[];
+      readonly packs: readonly PackReference[];
+      readonly step: number;
+    };
 
 export type FromCompileProcess =
   | { readonly type: "ready" }

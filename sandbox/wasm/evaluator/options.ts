@@ -15,6 +15,8 @@ export interface WasmSandboxOptions {
   readonly residentMibMax?: number;
   /** Run processes start with the first job that needs them instead of at once. Default false. */
   readonly lazy?: boolean;
+  /** The files of language packs to judge with. */
+  readonly packs?: readonly string[];
   /** Starts loading this language's compiler at once. */
   readonly preload?: Language;
   /** Runs at low priority, so that the machine's owner is not slowed down. Default false. */

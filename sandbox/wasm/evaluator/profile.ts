@@ -12,6 +12,7 @@ import {
   METER_VERSION,
 } from "../meter/index.ts";
 import { JUDGING_VERSION } from "../../judging/index.ts";
+import { PACK_LANGUAGE_TABLE } from "../pack-languages.ts";
 import { STACK_BYTES_MAX, WASI_VERSION } from "../wasi/index.ts";
 
 export const SANDBOX_LANGUAGES: readonly Language[] = EMBEDDED_LANGUAGES;
@@ -33,7 +34,8 @@ export function judgeProfile(toolchainParts: Readonly<Record<string, string>>): 
     costPerVirtualMs: COST_PER_VIRTUAL_MS,
     parts: Object.fromEntries(sorted),
   } as const;
-  return { ...contents, hash: profileHash(contents) };
+  const packParts = Object.fromEntries(Object.entries(PACK_LANGUAGE_TABLE).map(([id, row]) => [id, row.parts]));
+  return { ...contents, hash: profileHash(contents), packParts };
 }
 
 function sha256(text: string): string {

@@ -11,7 +11,7 @@ import {
   prepare,
   runFreely,
 } from "../../judging/index.ts";
-import type { JudgeProgress, TestReport } from "../../sandbox.ts";
+import type { JudgeProgress, PackReference, TestReport } from "../../sandbox.ts";
 import { COST_PER_VIRTUAL_MS } from "../meter/index.ts";
 import { WasmRunner } from "../runner/index.ts";
 import { RunWatch } from "./run-watch.ts";
@@ -32,6 +32,8 @@ const runner = new WasmRunner({ cacheDirectory, onRun: (costMax) => watch.begin(
 const interpreted = createInterpretedToolchains(cacheDirectory, runner.engines);
 const compiling = new Map<number, (reply: CompileReply) => void>();
 let nextCompile = 0;
+/** The language packs of the current job. */
+let packs: readonly PackReference[] = [];
 
 async function compile(request: CompileRequest): Promise<CompileOutcome> {
   const here = interpreted.get(request.language);
@@ -43,7 +45,11 @@ async function compile(request: CompileRequest): Promise<CompileOutcome> {
   const id = nextCompile++;
   const reply = await new Promise<CompileReply>((resolve) => {
     compiling.set(id, resolve);
-    send({ type: "compile", id, request });
+    send({
+      type: "compile",
+      id,
+      request: { ...request, pack: packs.find((pack) => pack.language === request.language) },
+    });
   });
   if (reply.type === "failed") throw new JudgeError(reply.reason);
   return reply.outcome;
@@ -77,7 +83,7 @@ async function carryOut(job: Job): Promise<JobResult> {
       return { type: "run", result: await runFreely(job.task, engine, COST_PER_VIRTUAL_MS) };
     case "prepare": {
       const program = await prepare(job.problem, job.packageDirectory, engine);
-      if (program?.type === "wasi") await runner.warm(program);
+      if (program !== undefined) await runner.warm(program);
       return { type: "prepare" };
     }
     case "warm":
@@ -90,7 +96,7 @@ async function warm(language: Language): Promise<void> {
   const sample = sampleOf(language);
   if (sample === undefined) return await interpreted.get(language)?.warm();
   const compiled = await compile({ language, sources: [sample], limits: FREE_RUN_COMPILE_LIMITS });
-  if (compiled.type === "compiled" && compiled.program.type === "wasi") await runner.warm(compiled.program);
+  if (compiled.type === "compiled") await runner.warm(compiled.program);
 }
 
 async function onJob(job: Job): Promise<void> {
@@ -104,8 +110,11 @@ async function onJob(job: Job): Promise<void> {
 }
 
 parentPort?.on("message", (message: ToRunProcess) => {
-  if (message.type === "job") void onJob(message.job);
-  else {
+  if (message.type === "job") {
+    packs = message.packs;
+    runner.engines.usePacks(packs);
+    void onJob(message.job);
+  } else {
     compiling.get(message.id)?.(message.reply);
     compiling.delete(message.id);
   }

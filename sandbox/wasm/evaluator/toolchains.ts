@@ -4,6 +4,7 @@ import type { Toolchain } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { createClangToolchain, SAMPLES } from "../clang/index.ts";
 import { createJavaScriptToolchains } from "../javascript/index.ts";
+import { PACK_LANGUAGE_TABLE } from "../pack-languages.ts";
 import { createPythonToolchain } from "../python/index.ts";
 import { createEngines, type Engines } from "../runner/index.ts";
 
@@ -17,7 +18,7 @@ export function createToolchains(cacheDirectory: string): ReadonlyMap<Language, 
 
 /** An ordinary program in a language that compile processes compile, to warm up with; undefined for the others. */
 export function sampleOf(language: Language): SourceFile | undefined {
-  return language === "c" || language === "cpp" ? SAMPLES[language][0] : undefined;
+  return language === "c" || language === "cpp" ? SAMPLES[language][0] : PACK_LANGUAGE_TABLE[language]?.sample;
 }
 
 /** The toolchains of interpreted languages: they use the engines of the thread that runs programs. */

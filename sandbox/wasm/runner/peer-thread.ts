@@ -11,6 +11,7 @@ const engines = createEngines(workerData as EngineOptions);
 
 function carryOut(job: PeerJob): PeerReply {
   const side = new ConversationSide(job.conversation, SIDE.interactor);
+  engines.usePacks(job.packs);
   side.begin();
   let settles = false;
   try {

@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import type { Program, RunInput, RunLimits, ValidatorOutcome } from "../../engine.ts";
+import type { PackReference } from "../../sandbox.ts";
 import { threadStackMib } from "../../../src/platform/index.ts";
 import { ENGINE_STACK_MIB } from "../wasi/index.ts";
 import type { EngineOptions } from "./engines.ts";
@@ -9,6 +10,7 @@ import type { EngineOptions } from "./engines.ts";
 export interface PeerJob {
   readonly conversation: SharedArrayBuffer;
   readonly program: Program;
+  readonly packs: readonly PackReference[];
   readonly input: RunInput;
   readonly limits: RunLimits;
 }

@@ -4,7 +4,6 @@ import type { ProgramIo } from "../interpreter/program-io.ts";
 import { ConversationSide, createConversation, SIDE } from "./conversation.ts";
 import { createEngines, type EngineOptions, type Engines, runWith } from "./engines.ts";
 import { runWithFileIo } from "./file-io.ts";
-import { type ProgramOf } from "./program-engine.ts";
 import { warmMeter } from "./module-cache.ts";
 import { Peer } from "./peer.ts";
 
@@ -45,8 +44,9 @@ export class WasmRunner implements Runner {
   }
 
   /** With an ordinary program: the first runs of those that people wait for then take as long as any other. */
-  async warm(program: ProgramOf<"wasi">): Promise<void> {
-    warmMeter(program.module);
+  async warm(program: Program): Promise<void> {
+    if (program.type !== "wasi" && program.type !== "pack") return;
+    if (program.type === "wasi") warmMeter(program.module);
     this.#options.onRun?.(WARMING_LIMITS.costMax);
     // A conversation runs optimized code, which validators and interactors are worth.
     runWith(this.engines, program, NO_INPUT, WARMING_LIMITS, SILENCE);
@@ -65,7 +65,13 @@ export class WasmRunner implements Runner {
     this.#peer ??= new Peer({ cacheDirectory: this.#options.cacheDirectory });
     const conversation = createConversation();
     const side = new ConversationSide(conversation, SIDE.submission);
-    const job = { conversation, program: interactor, input: interactorInput, limits: interactorLimits };
+    const job = {
+      conversation,
+      program: interactor,
+      packs: this.engines.packsInUse(),
+      input: interactorInput,
+      limits: interactorLimits,
+    };
     const { outcome, result } = await this.#peer.converse(job, () => {
       side.begin();
       try {

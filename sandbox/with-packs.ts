@@ -1,0 +1,34 @@
+/** Adds pack languages to a sandbox. The packs go along with each job, so clients of one evaluator may use different ones. */
+import { languageProfileHash } from "../src/model/judge-profile.ts";
+import { type Language, LANGUAGES } from "../src/model/language-table.ts";
+import type { JudgeProfile, PackReference, Sandbox } from "./sandbox.ts";
+
+/** The languages that a sandbox can judge once it has their packs. */
+export function packLanguagesOf(profile: JudgeProfile): readonly Language[] {
+  return LANGUAGES.filter((language) => profile.packParts?.[language] !== undefined);
+}
+
+/** The judge profile of a pack's language in this sandbox, or undefined if the sandbox cannot use the pack. */
+export function packProfileOf(profile: JudgeProfile, pack: Omit<PackReference, "path">): string | undefined {
+  const parts = profile.packParts?.[pack.language];
+  return parts && languageProfileHash(profile, pack.language, { ...parts, pack: pack.hash });
+}
+
+/** Packs that the sandbox cannot use are left out. The profile's hash stays, because no other language is affected. */
+export function withPacks(sandbox: Sandbox, offered: readonly PackReference[]): Sandbox {
+  const usable = packLanguagesOf(sandbox.profile);
+  const packs = offered
+    .filter(({ language }) => usable.includes(language))
+    .map(({ language, hash, path }) => ({ language, hash, path }));
+  if (packs.length === 0) return sandbox;
+  const has = (language: Language): boolean =>
+    sandbox.profile.languages.includes(language) || packs.some((pack) => pack.language === language);
+  return {
+    profile: { ...sandbox.profile, languages: LANGUAGES.filter(has), packs },
+    judge: (task, options) => sandbox.judge(task, { packs, ...options }),
+    run: (task, options) => sandbox.run(task, { packs, ...options }),
+    prepare: (problem, directory, options) => sandbox.prepare(problem, directory, { packs, ...options }),
+    warm: (languages, options) => sandbox.warm(languages, { packs, ...options }),
+    close: () => sandbox.close(),
+  };
+}
