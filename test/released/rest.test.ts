@@ -35,6 +35,20 @@ test("released f2bfc31: its socket commands: each is still an operation", () => 
   );
 });
 
+test("released f2bfc31: a route's answer takes the released argument", async () => {
+  const { ROUTES } = await import("../../src/tools/rest/index.ts");
+  const page = { label: "A", name: "Sum", languages: [], limits: {}, statements: [], samples: [] };
+  const backend = { service: { ask: async (_, { problem }) => ({ page: { ...page, id: problem } }) } };
+  const route = ROUTES.find((each) => each.path === "/problems/{problem}");
+  const { status, body } = await route.answer({
+    backend,
+    response: { on() {} },
+    query: new URLSearchParams(),
+    id: "sum",
+  });
+  assert.deepEqual([status, body.id], [200, "sum"]);
+});
+
 test("released f2bfc31: its token and its REST routes: they work on its data directory", async () => {
   using sample = releasedSample("f2bfc31");
   const { token } = JSON.parse(readFileSync(path.join(sample.directory, "token.json"), "utf8"));

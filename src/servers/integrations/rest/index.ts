@@ -38,21 +38,26 @@ export class Rest {
     requireScope(call.client, route.scope);
     if (this.#calls >= CALLS_MAX) throw tooManyRequests(`${CALLS_MAX} requests are already in progress`, 1);
     this.#calls += 1;
-    await this.#run(route, call)
+    await runRoute(route, this.#backend, call)
+      .then((reply) => reply && sendData(response, reply.status, reply.body))
       .catch(rethrowWithStatus)
       .finally(() => (this.#calls -= 1));
   }
+}
 
-  async #run(route: Route, { path, query, request, response }: Call): Promise<void> {
-    const backend = this.#backend;
-    const fields = route.method === "GET" ? queryFields(route, query) : await bodyOf(request);
-    const parsed = parseRequest(route.request, { ...fields, ...pathFields(route, path) });
-    const closed = new AbortController();
-    response.on("close", () => closed.abort(httpError(400, "the client disconnected")));
-    const ask = backend.service.ask.bind(backend.service);
-    const reply = await route.answer({ backend, ask, response, signal: closed.signal }, parsed);
-    if (route.isStream !== true) sendData(response, route.method === "GET" ? 200 : 201, reply);
-  }
+/** Returns the route's reply, or undefined if it has written a stream itself. */
+export async function runRoute(
+  route: Route,
+  backend: ToolsBackend,
+  { path, query, request, response }: Omit<Call, "client">,
+): Promise<{ readonly status: number; readonly body: unknown } | undefined> {
+  const fields = route.method === "GET" ? queryFields(route, query) : await bodyOf(request);
+  const parsed = parseRequest(route.request, { ...fields, ...pathFields(route, path) });
+  const closed = new AbortController();
+  response.on("close", () => closed.abort(httpError(400, "the client disconnected")));
+  const ask = backend.service.ask.bind(backend.service);
+  const body = await route.answer({ backend, ask, response, signal: closed.signal }, parsed);
+  return route.isStream === true ? undefined : { status: route.method === "GET" ? 200 : 201, body };
 }
 
 /** The values of the route's `{name}` segments, or undefined if the path does not match. */
