@@ -34,7 +34,7 @@ export const NO_AUTHORITY: SageReply = {
   reason: "another node holds this sage's authority; take it back with `dikast sage transfer --back`",
 };
 
-/** Everything that this sage holds, to another sage or a registered node. */
+/** Transfers all of this sage's seats to another sage or to a registered node. */
 export function transfer(s: Sage, to: NodeId, addresses: readonly string[]): SageReply {
   const held = s.seats.heldBy(s.self);
   if (held.length === 0) return NO_AUTHORITY;
@@ -44,7 +44,7 @@ export function transfer(s: Sage, to: NodeId, addresses: readonly string[]): Sag
   return sign(s, held, to, addresses);
 }
 
-/** To the sage whom the manifest gave the seat. */
+/** Returns a seat to the sage that the manifest names for it. */
 export function giveBack(s: Sage, seat: NodeId, addresses: readonly string[]): SageReply {
   if (s.seats.holderOf(seat) !== s.self || seat === s.self) return NO_AUTHORITY;
   return sign(s, [seat], seat, addresses);
@@ -56,7 +56,7 @@ function sign(s: Sage, seats: readonly NodeId[], to: NodeId, addresses: readonly
     return { type: "failed", code: "opening", reason: "the contest is opening; try again in a few seconds" };
   if (seats.some((seat) => s.seats.nextSerial(seat) % EPOCH_SERIALS > TRANSFERS_MAX))
     return { type: "failed", code: "no-authority", reason: "this seat has changed hands too often" };
-  // Ahead of the transfer: afterwards this node has less to say.
+  // Sent before the transfer, while this node still has the authority.
   sendAdmissions(s, to);
   for (const seat of seats) {
     const value = {
@@ -106,10 +106,10 @@ export function beginListening(s: Sage): void {
   if (s.certificate === null) s.listenUntil = later(s.now, s.timing.listenMs);
 }
 
-/** Whether others may know better than this sage who speaks for its seats, or whether the contest is open already. */
+/** Whether this sage may have missed a transfer of its seats, or the opening of the contest. */
 export function mayHaveMissed(s: Sage): boolean {
   const held = s.seats.heldBy(s.self);
-  // A sage that has taken over just now knows no admissions.
+  // A sage that has just taken over does not have the admissions yet.
   return held.some((seat) => (seat === s.self ? s.seats.wasReclaimed(seat) : s.admitted.size > 0));
 }
 
@@ -141,7 +141,7 @@ export function remindFormer(s: Sage): void {
   }
 }
 
-/** Nodes that come later hear of it from the first node that they ask. */
+/** Nodes that join later learn of it from the first node that they ask. */
 export function publishAuthorities(s: Sage): SignedMessage | undefined {
   if (s.seats.chain.length === 0) return undefined;
   const message = signed(s, AUTHORITIES_KIND, { messages: s.seats.chain });
@@ -149,7 +149,7 @@ export function publishAuthorities(s: Sage): SignedMessage | undefined {
   return message;
 }
 
-/** The message proves itself: its sender does not matter. */
+/** The signatures authenticate the message, so its sender does not matter. */
 export function onAuthorities(s: Sage, message: SignedMessage): boolean {
   const body = codec.decode(authorities, message.body, AUTHORITIES_BYTES_MAX);
   if (body === undefined) return false;

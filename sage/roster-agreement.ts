@@ -62,7 +62,7 @@ const storedBallots = codec.struct({
   ),
 });
 
-/** Starts a ballot of its own: each sage has its own numbers, so that no two propose in one ballot. */
+/** Starts a ballot. Each sage has its own ballot numbers, so two never propose in the same one. */
 export function propose(s: Sage): void {
   if (s.certificate !== null || isListening(s)) return;
   const { seats } = s.seats;
@@ -152,7 +152,7 @@ function ownRoster(s: Sage, proposing: Proposing): Roster {
   const guests: RosterGuest[] = [];
   const present = [...s.admitted.values()]
     .filter(({ admission }) => !s.removed.has(admission.node))
-    // Two sages may have given one name away at the same moment: the earlier one keeps it.
+    // Two sages may have given out the same name at once. The earlier admission keeps it.
     .sort((a, b) => a.admission.at - b.admission.at || (a.admission.node < b.admission.node ? -1 : 1));
   for (const { admission } of present) {
     const { node: id, role, capabilities, region } = admission;
@@ -181,7 +181,7 @@ function ownRoster(s: Sage, proposing: Proposing): Roster {
     startsAt: startOf(s),
     members,
     ...(guests.length === 0 ? {} : { guests }),
-    // A sage that hears almost no other node is cut off itself: then everybody is presumed there.
+    // A sage that has heard from almost no one is itself cut off, so everyone is presumed present.
     absent: members.length - absent.length < PRESENT_MIN ? [] : absent,
     reveals,
   };
@@ -194,7 +194,7 @@ function startOf(s: Sage): Instant {
   return (s.manifest.startsAt ?? soonest) as Instant;
 }
 
-/** Accepts unless it promised itself to a higher ballot; the acceptance is its signature under the roster. */
+/** Accepts unless it has promised a higher ballot. The acceptance is its signature on the roster. */
 export function onProposal(s: Sage, body: codec.ShapeOf<typeof rosterProposal>, proposer: NodeId): void {
   const { ballot } = body;
   const value = decodeRoster(body.roster);
@@ -223,7 +223,7 @@ export function onVote(s: Sage, body: codec.ShapeOf<typeof rosterVote>, sage: No
   adoptRoster(s, certificate);
   const message = signed(s, "roster", certificate);
   s.effects.push({ type: "publish", message });
-  // Gossip may lose its first messages: those who wait for it get it directly.
+  // Gossip may lose its first messages, so waiting nodes get it directly.
   for (const node of [
     ...othersOf(s),
     ...[...s.admitted.keys()].filter((each) => isNode(s, each)).slice(0, DIRECT_MAX),
@@ -242,7 +242,7 @@ export function learnRoster(s: Sage, certificate: RosterCertificate): boolean {
     adoptRoster(s, certificate);
     return true;
   }
-  // Later, what a former holder signs is nothing to anybody.
+  // After that, a former holder's signature no longer counts.
   if (!isListening(s) || !isSage(s) || !isGenuine(s, certificate, (voters) => s.seats.areMajority(voters)))
     return false;
   const { ballot } = certificate;
@@ -255,7 +255,7 @@ export function learnRoster(s: Sage, certificate: RosterCertificate): boolean {
   return false;
 }
 
-/** The same roster, signed by those who speak for the seats since a reclaim: newcomers believe only this one. */
+/** Replaces the certificate with one signed by the holders since a reclaim, the only one that newcomers accept. */
 function renew(s: Sage, certificate: RosterCertificate): boolean {
   const { certificate: known } = s;
   if (s.seats.lastReclaimed === null || known === null) return false;
@@ -269,7 +269,7 @@ function renew(s: Sage, certificate: RosterCertificate): boolean {
   return true;
 }
 
-/** Decided: by this sage's ballot or another's. */
+/** Adopts the roster that was decided in this sage's ballot or another's. */
 export function adoptRoster(s: Sage, certificate: codec.ShapeOf<typeof rosterCertificate>): void {
   const value = decodeRoster(certificate.roster);
   if (value === undefined || s.certificate !== null) return;
@@ -301,7 +301,7 @@ export function restoreAgreement(s: Sage, key: string, value: Uint8Array): void 
   }
 }
 
-/** Signed in one ballot by a majority of those who speak for the seats. */
+/** Whether the holders of a majority of the seats signed it in one ballot. */
 function certificateHolds(s: Sage, certificate: RosterCertificate): boolean {
   return isGenuine(s, certificate, (voters) => s.seats.maySign(hashOf(certificate.roster), voters));
 }

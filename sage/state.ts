@@ -28,7 +28,7 @@ export interface Admitted {
 /** Agreement on one epoch's roster (single-decree Paxos among the sages). */
 export interface Ballots {
   readonly epoch: number;
-  /** Nothing of a lower ballot is accepted; −1: none yet. */
+  /** Lower ballots are not accepted. It is −1 before the first promise. */
   promised: number;
   accepted: AcceptedRoster | null;
   /** As proposer of `ballot`. */
@@ -68,7 +68,7 @@ export interface Sage {
   readonly local: SignedMessage[];
   readonly admitted: Map<NodeId, Admitted>;
   readonly space: RosterSpace;
-  /** Those of them who take part from a browser. */
+  /** The admitted ids that take part from a browser. */
   readonly guests: Set<NodeId>;
   readonly removed: Map<NodeId, { readonly removal: Removal; readonly message: SignedMessage }>;
   /** The names that are taken, by each of their `lookAlikeKeys`. */
@@ -76,13 +76,13 @@ export interface Sage {
   /** The addresses of registered nodes, and when each was last heard. */
   readonly addresses: Map<NodeId, readonly string[]>;
   readonly heardAt: Map<NodeId, Instant>;
-  /** Guests cannot be called: the nodes that presented them last. */
+  /** Guests cannot be dialled, so this has the host that last relayed for each. */
   readonly carriers: Map<NodeId, NodeId>;
   /** The registration is closed for epoch 0. */
   closed: boolean;
-  /** Asked for by command or count: the start, counted from the moment when the roster is proposed. */
+  /** The delay from proposing the roster to the start, if a command or the node count opened the contest. */
   openInMs: number | null;
-  /** Until then this sage hears whether others have a roster already, and proposes none. */
+  /** Until this time the sage waits to learn of an existing roster, and does not propose one. */
   listenUntil: Instant;
   ballots: Ballots;
   certificate: RosterCertificate | null;
@@ -107,7 +107,7 @@ export function signed<Kind extends MessageKind>(s: Sage, kind: Kind, body: Body
 export function forward(s: Sage, to: NodeId, message: SignedMessage): void {
   const carrier = s.carriers.get(to) ?? to;
   if (to === s.self) s.local.push(message);
-  // To itself: the session machine of this node serves that guest (`src/core`).
+  // The recipient is a guest of this node's own session machine (`src/core`).
   else s.effects.push({ type: "send", to: carrier, message });
 }
 
@@ -127,19 +127,19 @@ export function jitter(s: Sage, boundMs: number): number {
   return nextFraction(s.random) * boundMs;
 }
 
-/** Admitted, and no guest: a machine of its own, that can be called and counts when a contest opens. */
+/** Whether this is an admitted machine and not a guest. Only machines can be dialled, and count towards opening. */
 export function isNode({ admitted, guests }: Sage, node: NodeId): boolean {
   return admitted.has(node) && !guests.has(node);
 }
 
-/** How many nodes are admitted, and neither banned nor withdrawn. Guests hold no contest. */
+/** The number of admitted machines that are neither banned nor withdrawn. */
 export function presentOf(s: Sage): number {
   let present = s.admitted.size - s.guests.size;
   for (const node of s.removed.keys()) if (isNode(s, node)) present -= 1;
   return present;
 }
 
-/** With guests: what people want to know. */
+/** The same count including guests, for display. */
 export function everybodyOf(s: Sage): number {
   let guests = s.guests.size;
   for (const guest of s.removed.keys()) if (s.guests.has(guest)) guests -= 1;
@@ -155,7 +155,7 @@ export function othersOf(s: Sage): readonly NodeId[] {
   return s.seats.holders().filter((sage) => sage !== s.self);
 }
 
-/** Whether this node speaks as a sage now; a seat may have been signed over. */
+/** Whether this node currently holds a seat, which may have been transferred. */
 export function isSage(s: Sage): boolean {
   return s.seats.heldBy(s.self).length > 0;
 }

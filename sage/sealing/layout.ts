@@ -63,7 +63,7 @@ export function plainChunkBytes(layout: SealedLayout, index: number): number {
   return Math.min(layout.chunkBytes, layout.plainBytes - index * layout.chunkBytes);
 }
 
-/** The header without its tag. */
+/** Encodes the header without its tag. */
 export function encodeFields(fields: HeaderFields): Uint8Array {
   const header = new Uint8Array(HEADER_TAGGED_BYTES);
   const view = new DataView(header.buffer);

@@ -48,7 +48,7 @@ export type Aead = (
 ) => { readonly encrypt: (plain: Uint8Array) => Uint8Array; readonly decrypt: (sealed: Uint8Array) => Uint8Array };
 
 export interface SealerOptions {
-  /** 32 random bytes, used for this one thing. */
+  /** 32 random bytes that are used for nothing else. */
   readonly key: Uint8Array;
   readonly plainBytes: number;
   /** SHA-256 (32 bytes) that changes whenever the plain text does. */
@@ -76,9 +76,9 @@ export interface Opener {
 }
 
 export type OpenError =
-  /** No sealed file of this version. */
+  /** The file is not a sealed file of this version. */
   | "bad-header"
-  /** The header is one, but of another key, or it was altered. */
+  /** The header is well-formed, but belongs to another key or was altered. */
   | "wrong-key";
 
 /** @throws InvariantError when the options are out of bounds. */

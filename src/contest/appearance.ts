@@ -3,7 +3,7 @@ import type { Medals } from "./awards.ts";
 
 export interface Appearance {
   readonly formalName: string | null;
-  /** Null: none are given. */
+  /** Null if the contest awards no medals. */
   readonly medals: Medals | null;
   /** By short name. */
   readonly problems: Readonly<Record<string, ProblemAppearance>>;
@@ -40,7 +40,7 @@ function folded(text: string): string {
   return text.normalize("NFKC").toLowerCase().trim();
 }
 
-/** Without a regular expression, whose time a pattern could stretch. */
+/** Avoids a regular expression, which a hostile pattern could make slow. */
 function matches(pattern: string, name: string): boolean {
   const [first = "", ...others] = pattern.split("*");
   const last = others.pop();

@@ -2,7 +2,7 @@
 import type { NodeId } from "../model/index.ts";
 import type { Board, BoardRow } from "./board.ts";
 
-/** How many ranks each medal is for. */
+/** The number of ranks that get each medal. */
 export interface Medals {
   readonly gold: number;
   readonly silver: number;
@@ -15,14 +15,13 @@ export type Award =
   /** Rank 1. */
   | { readonly type: "winner" }
   | { readonly type: "medal"; readonly medal: Medal }
-  /** Solved a problem before all others; its place in `Board.problems`. */
+  /** First to solve a problem, given by its index in `Board.problems`. */
   | { readonly type: "first"; readonly problem: number };
 
 const MEDALS = ["gold", "silver", "bronze"] as const satisfies readonly Medal[];
 
 /**
- * In this order: winner, medal, first solutions. Teams that share a rank share its medal, and the ranks after them are
- * fewer.
+ * Returns the winner, medals and first solves, in that order. Tied teams share a medal and use up the following ranks.
  */
 export function awardsOf(
   { rows }: Pick<Board, "rows">,

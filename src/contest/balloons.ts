@@ -7,11 +7,11 @@ export interface Balloon {
   readonly problem: string;
   /** When the solution was received. */
   readonly at: Instant;
-  /** No team solved the problem sooner. */
+  /** True if no team solved the problem earlier. */
   readonly isFirst: boolean;
 }
 
-/** Balloons of ranked teams. A verdict that is still to come may name another first one. */
+/** The balloons of ranked teams. A pending verdict may still change who was first. */
 export function balloonsOf(
   submissions: Iterable<JudgedSubmission>,
   teams: ReadonlyMap<NodeId, Team>,

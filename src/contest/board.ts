@@ -1,4 +1,4 @@
-/** The board: plain, JSON-able data made by the folds. */
+/** The scoreboard, as plain data that can be written as JSON. */
 import type { NodeId } from "../model/index.ts";
 import type { TeamDetails } from "./team-details.ts";
 
@@ -12,7 +12,7 @@ export interface BoardCell {
   /** Receipts without a verdict, and frozen ones. */
   readonly pending: number;
   readonly solved: boolean;
-  /** First accepted one of the whole contest. */
+  /** True for the contest's first accepted submission to this problem. */
   readonly first: boolean;
   /** Minutes from the start to the accepted (ICPC) or best (IOI) submission; null unless it scores. */
   readonly minutes: number | null;

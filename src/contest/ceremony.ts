@@ -18,28 +18,28 @@ import { type Places, placesOf, summed } from "./ranking.ts";
 export interface Ceremony {
   readonly type: Board["rules"];
   readonly frozen: Board;
-  /** By team, at the end: until then a rank may be shared with one that will still rise. */
+  /** Each team's final rank. Before the end, a team may be tied with one that will still move up. */
   readonly ranks: ReadonlyMap<NodeId, number>;
   readonly awards: ReadonlyMap<NodeId, readonly Award[]>;
-  /** Cells of the whole board by team; the others are as the frozen board has them. */
+  /** Each team's cells from the unfrozen scoreboard. All other cells are those of the frozen one. */
   readonly hidden: ReadonlyMap<NodeId, ReadonlyMap<number, BoardCell>>;
-  /** Stages after the first one. */
+  /** The number of stages after the first. */
   readonly steps: number;
 }
 
 export interface Stage {
   readonly rows: readonly BoardRow[];
-  /** Whose turn it is, from 0; all below are final. The number of rows: it has not begun; −1: it is over. */
+  /** The index of the current row; all rows below it are final. It starts at the number of rows and ends at −1. */
   readonly place: number;
   readonly happened: Happened;
-  /** The cell that is revealed next, if the row in turn has one. */
+  /** The cell that is revealed next, if the current row has one. */
   readonly next: number | null;
   readonly places: Places;
 }
 
 export type Happened =
   | { readonly type: "begun" }
-  /** The next row's turn. */
+  /** Moves to the next row. */
   | { readonly type: "turn" }
   | {
       readonly type: "revealed";
@@ -51,7 +51,7 @@ export type Happened =
   | { readonly type: "honoured"; readonly team: NodeId }
   | { readonly type: "over" };
 
-/** `frozen` and `whole` are one contest's: with the same teams and problems. */
+/** `frozen` and `whole` must have the same teams and problems. */
 export function ceremonyOf(frozen: Board, whole: Board, awards: ReadonlyMap<NodeId, readonly Award[]>): Ceremony {
   const hidden = new Map<NodeId, ReadonlyMap<number, BoardCell>>();
   const shown = new Map(frozen.rows.map((row) => [row.team, row]));
@@ -107,7 +107,7 @@ function revealed(ceremony: Ceremony, stage: Stage, row: BoardRow, problem: numb
   return inTurn(ceremony, { ...stage, rows, places, happened });
 }
 
-/** With the next hidden cell of the row in turn, from the left. */
+/** Selects the current row's leftmost hidden cell. */
 function inTurn({ hidden }: Ceremony, stage: Omit<Stage, "next">): Stage {
   const row = stage.rows[stage.place];
   const whole = row === undefined ? undefined : hidden.get(row.team);

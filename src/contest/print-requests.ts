@@ -21,7 +21,7 @@ export function encodePrintRequest(request: PrintRequest): string {
   return `${MARK}${title}\n${"text" in request ? request.text : SUBMISSION + request.submission}`;
 }
 
-/** Undefined: an ordinary question. */
+/** Returns undefined for an ordinary question. */
 export function decodePrintRequest(letter: string): PrintRequest | undefined {
   if (!letter.startsWith(MARK)) return undefined;
   const end = letter.indexOf("\n");

@@ -10,13 +10,13 @@ import type { JudgedSubmission, ScoringRules, Team } from "./rules.ts";
 export interface Standings {
   rules: ScoringRules;
   teams: ReadonlyMap<NodeId, Team>;
-  /** By team, in the log's order. Few have many: a list takes a third of what a map does. */
+  /** Each team's submissions in log order. The lists are short, and take a third of the memory of maps. */
   readonly submissions: Map<NodeId, readonly JudgedSubmission[]>;
   /** The last scoreboard and the changes since, one for each value of `hiddenFrom`. */
   shown: Ranking | undefined;
 }
 
-/** Machines of one process that begin with the same list share its table: a simulator runs ten thousand of them. */
+/** Nodes in one process share the table for the same list, because a simulator runs ten thousand of them. */
 const tables = new WeakMap<readonly Team[], ReadonlyMap<NodeId, Team>>();
 
 function tableOf(teams: readonly Team[]): ReadonlyMap<NodeId, Team> {
@@ -34,13 +34,13 @@ export function setTeams(standings: Standings, teams: readonly Team[]): void {
   standings.shown = undefined;
 }
 
-/** The end moved, or a pause began or ended. */
+/** Called when the end moves, or when a pause begins or ends. */
 export function setRules(standings: Standings, rules: ScoringRules): void {
   standings.rules = rules;
   standings.shown = undefined;
 }
 
-/** A submission that counts for nothing from here on. */
+/** Removes a submission from the scoring. */
 export function forget(standings: Standings, submission: JudgedSubmission): void {
   const { submitter, id } = submission;
   const left = standings.submissions.get(submitter)?.filter((each) => each.id !== id) ?? [];
@@ -48,7 +48,7 @@ export function forget(standings: Standings, submission: JudgedSubmission): void
   touch(standings, submission);
 }
 
-/** Adds a submission, or replaces what was known of it. */
+/** Adds or replaces a submission. */
 export function record(standings: Standings, submission: JudgedSubmission): void {
   const { submitter, id } = submission;
   const known = standings.submissions.get(submitter) ?? [];
@@ -68,7 +68,7 @@ function touch({ shown }: Standings, { submitter, problem }: JudgedSubmission): 
   shown?.changedProblems.add(problem);
 }
 
-/** The same object until something changes. `hiddenFrom`: the freeze's instant, null for the whole truth. */
+/** Returns the same object until something changes. `hiddenFrom` is the start of the freeze, or null for no freeze. */
 export function boardOf(standings: Standings, hiddenFrom: number | null): Board {
   const before = standings.shown?.hiddenFrom === hiddenFrom ? standings.shown : undefined;
   if (before !== undefined && before.changedTeams.size === 0) return before.board;
@@ -77,10 +77,9 @@ export function boardOf(standings: Standings, hiddenFrom: number | null): Board 
 }
 
 /**
- * The whole board in the form whose hash organizers sign when they finalize. Every node folds that order and holds it
- * void unless the hash is its own board's, so this form can never change: contests that were finalized before compile
- * errors stopped to count as tries counted them here, and nodes of both versions agree on it. It is computed only for
- * the hash; what people see is {@link boardOf}.
+ * The unfrozen scoreboard in the form whose hash organizers sign when they finalize. Every node rejects that command
+ * unless the hash matches its own scoreboard, so this form can never change. In particular it always counts compile
+ * errors as attempts, as the first release did. It is used only for the hash; people see {@link boardOf}.
  */
 export function signedBoardOf({ rules, teams, submissions }: Standings): Board {
   const signed = { ...rules, signed: true } as const;

@@ -62,14 +62,14 @@ const SAGE_COMMANDS: ReadonlySet<string> = new Set([
 
 export interface NodeMachine {
   readonly participant: ParticipantState;
-  /** The one entry; effects are carried out in order. */
+  /** The only entry point. The effects must be carried out in order. */
   step(event: Event): StepResult;
-  /** @throws InvariantError when something that must always hold does not: our own bug. */
+  /** @throws InvariantError if an invariant is broken, which means a bug in dikast. */
   checkInvariants(): void;
   status(): Status;
   /** Whether a sage has admitted this node, or its owner has withdrawn it. */
   registration(): { readonly registered: boolean; readonly withdrawn: boolean };
-  /** False for what the freeze hides from the people at this node. */
+  /** False for notices that the freeze hides from this node's users. */
   mayRead(notice: { readonly type: string }): boolean;
   /** Null until it is known. */
   manifest(): Manifest | null;
@@ -77,10 +77,7 @@ export interface NodeMachine {
   seats(): Seats | null;
   /** The state of this node's sage, or null if it has none. */
   sage(): SageView | null;
-  /**
-   * From now on this node speaks as a sage as well. The machine must be given the command {@link SAGE_STARTED}
-   * afterwards.
-   */
+  /** Makes this node a sage as well. Afterwards the machine must be given the command {@link SAGE_STARTED}. */
   attachSage(config: SageConfig, records: readonly StoredRecord[]): void;
 }
 
@@ -96,7 +93,7 @@ const NO_SAGE = {
   reason: "this needs a sage's node; run it where the sage runs, or name its data directory with --data-dir",
 } as const;
 
-/** `records`: all that the node stored. */
+/** `records` is everything that the node has stored. */
 export function nodeMachine(
   config: ParticipantConfig,
   sageConfig: SageConfig | null,
@@ -105,7 +102,7 @@ export function nodeMachine(
   return restoredFrom(nodeRestoring(config, sageConfig), records);
 }
 
-/** The same for a driver that reads its store in pieces. `sageConfig`: null for nodes that are no sages (yet). */
+/** Like `nodeMachine`, for a driver that reads its store in pieces. `sageConfig` is null unless the node is a sage. */
 export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig | null): Restoring<NodeMachine> {
   const participant = yield* participantRestoring(config);
   let sage: SageState | null = null;
@@ -218,8 +215,8 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
 }
 
 /**
- * The sage's effects, each publication followed by what the own session machine makes of it. What it sends to its own
- * node is for guests whom that node serves.
+ * Returns the sage's effects, each publication followed by the local session machine's response to it. Messages to its
+ * own node are for the guests that this node serves.
  */
 function withOwnPublications(
   participant: ParticipantState,
@@ -241,7 +238,7 @@ function withOwnPublications(
   });
 }
 
-/** The session machine asks the sage of its own node for the guests that it serves. */
+/** Routes the session machine's requests for its guests to the sage on the same node. */
 function withOwnQuestions(
   participant: ParticipantState,
   sage: SageState,

@@ -32,8 +32,8 @@ export function endOf(chain: Chain): LogView {
 export type ChainError = LinkError | CommitError | "gap" | "stale" | "tail-too-long";
 
 /**
- * The tail with `blocks` put where they belong: what it has already is kept, what differs is replaced. `gap` when
- * blocks are missing before them, `stale` when all of them are committed already.
+ * Merges `blocks` into the tail, replacing those that differ. Returns `gap` if blocks are missing before them, and
+ * `stale` if all of them are already committed.
  */
 export function linkTail(
   rules: LogRules,
@@ -58,13 +58,13 @@ export function linkTail(
   return tail;
 }
 
-/** Whether a tail should replace the chain's own: it is another one and not an older state of it. */
+/** Whether a tail should replace the chain's own: it differs, and is not an older version of it. */
 export function supersedes(chain: Chain, tail: readonly LinkedBlock[]): boolean {
   const end = tail.at(-1);
   return end !== undefined && compareHeads(end.view.head, endOf(chain).head) > 0;
 }
 
-/** A tail of the same term as the chain's own, and no continuation of it: the leader of a term has one log (§9). */
+/** Whether a tail conflicts with the chain's own in the same term, which proves that the leader forked the log (§9). */
 export function forksTerm(chain: Chain, tail: readonly LinkedBlock[]): boolean {
   const own = chain.tail.at(-1);
   const end = tail.at(-1);
@@ -72,7 +72,7 @@ export function forksTerm(chain: Chain, tail: readonly LinkedBlock[]): boolean {
   return !tail.some(({ hash }) => hash === own.hash);
 }
 
-/** Moves the committed end forward. The blocks that became committed, in order, or why not. */
+/** Advances the committed head. Returns the newly committed blocks in order, or an error. */
 export function commit(
   rules: LogRules,
   chain: Chain,
@@ -87,7 +87,7 @@ export function commit(
   return tail;
 }
 
-/** For blocks whose commitment is known: checked before, or from the own store. */
+/** For blocks that are known to be committed, because they were checked before or come from this node's store. */
 export function moveCommitted(chain: Chain, blocks: readonly LinkedBlock[]): void {
   const end = blocks.at(-1);
   if (end === undefined) return;
@@ -96,7 +96,7 @@ export function moveCommitted(chain: Chain, blocks: readonly LinkedBlock[]): voi
     return;
   }
   const after = chain.tail[blocks.length - 1]?.hash === end.hash ? chain.tail.slice(blocks.length) : [];
-  // A recovery from a head that turns out to be older than what was committed is none.
+  // A recovery is void if its head turns out to be older than the committed one.
   const beyond = after.some((each) => each.view.recovered > end.view.recovered) ? [] : after;
   chain.committed = committedView(end.view);
   // The rest of the tail was linked while older councils were also in force. Those are no longer needed.

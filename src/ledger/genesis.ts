@@ -1,4 +1,4 @@
-/** A log before its first block: what every node begins with, and every auditor. */
+/** The state before the first block, from which every node and every auditor starts. */
 import { type Instant, type NodeId, type Recovery, type Verifier, versionOf } from "../model/index.ts";
 import { genesisCouncil } from "./clusters/history.ts";
 import { recoveryHolds, type SageSeats } from "./certificates/recovery.ts";
@@ -50,7 +50,7 @@ export function genesisOf(
   };
 }
 
-/** Distinct members of the roster, sorted, few enough. */
+/** A council must be a sorted list of distinct roster members, within the size limit. */
 function isValidCouncil(ledger: Ledger, council: readonly NodeId[]): boolean {
   return (
     council.length <= Math.max(ledger.basis.manifest.councilSize, 3) &&

@@ -1,11 +1,10 @@
 /**
- * What may follow what in the contest log (protocol.md §5): links, terms, the leader's right to append, and the
- * acknowledgements that commit. Pure: the same checks for council members, candidates and everyone who only follows.
+ * The rules for extending the contest log (protocol.md §5): links, terms, the leader's right to append, and the
+ * acknowledgements that commit. Council members, candidates and followers all use these checks.
  *
- * A block is committed once members of a majority of *every* council in force from the last committed block up to it
- * hold it under its own term. A leader is elected by the same majorities. Any two such sets share a member for the
- * council of the last block that both sides know to be committed, so that a committed block is in every later leader's
- * log.
+ * A block is committed once a majority of *every* council in force between the last committed block and it has stored
+ * it in its own term. A leader is elected by the same majorities. Any two such sets overlap in the council of the last
+ * block that both know to be committed, so a committed block is in every later leader's log.
  */
 import {
   ACK_KIND,
@@ -35,7 +34,7 @@ import {
 import { type CertificateCheck, validateCentralCertificate } from "./certificates/leader.ts";
 import { majorityOfEach } from "./certificates/quorum.ts";
 
-/** A log's end, as far as it decides what may follow. */
+/** The part of a log's head that decides what may follow. */
 export interface LogView {
   readonly head: LogHead;
   /** In force from the last committed block on: its own council first, then each one that an uncommitted block sets. */
@@ -44,14 +43,14 @@ export interface LogView {
   readonly term: number;
   readonly leader: NodeId | null;
   readonly at: Instant;
-  /** The last committed block below: what a recovery must name (§5). */
+  /** The last committed block, which a recovery must name (§5). */
   readonly base: Hash;
-  /** The attempt of the recovery since then; 0: none. */
+  /** The attempt number of the recovery since then, or 0. */
   readonly recovered: number;
 }
 
 export interface LinkedBlock extends ParsedBlock {
-  /** After this block, before it is committed. */
+  /** The view after this block, before it is committed. */
   readonly view: LogView;
 }
 
@@ -84,14 +83,14 @@ export type LinkError =
 /** Room for a term's certificates beside the entries. */
 const BLOCK_MESSAGE_BYTES_MAX = 2 * BLOCK_BYTES_MAX;
 
-/** A block as received, parsed once; nothing about it is checked yet. */
+/** A received block that has been parsed but not validated. */
 export interface ParsedBlock {
   readonly message: SignedMessage;
   readonly block: Block;
   readonly hash: Hash;
 }
 
-/** A block comes to a member several times: proposed, committed, asked for. */
+/** Cached, because a member receives a block several times: proposed, committed and on request. */
 const parsedBlocks = memo<SignedMessage, ParsedBlock>();
 
 export function parseBlock(message: SignedMessage): ParsedBlock | undefined {
@@ -117,7 +116,7 @@ const links = memo<
   { readonly from: LogView; readonly verifier: Verifier; readonly next: LinkedBlock }
 >();
 
-/** The log below decides everything else about its end. */
+/** The other fields follow from the preceding log. */
 function isSameEnd(a: LogView, b: LogView): boolean {
   return a === b || (a.head.hash === b.head.hash && a.base === b.base && a.recovered === b.recovered);
 }
@@ -167,19 +166,19 @@ export function linked(view: LogView, parsed: ParsedBlock): LinkedBlock {
   };
 }
 
-/** In the second place of a term's first block only. */
+/** A recovery can only be the second entry of a term's first block. */
 function recoveryIn(next: Block): Recovery | undefined {
   const [, entry] = next.entries;
   return entry?.type === "recovery" ? entry.recovery : undefined;
 }
 
-/** Councils whose majorities the block needs: a recovery takes the place of all of them. */
+/** The councils whose majorities the block needs. A recovery replaces all of them. */
 function councilsBefore(view: LogView, next: Block): readonly (readonly NodeId[])[] {
   const recovered = recoveryIn(next);
   return recovered === undefined ? view.councils : [recovered.statement.council];
 }
 
-/** The same log end once its last block is committed: only the newest council stays in force. */
+/** The view once its last block is committed, when only the newest council stays in force. */
 export function committedView(view: LogView): LogView {
   const known = committedViews.get(view);
   if (known !== undefined) return known;
@@ -201,7 +200,7 @@ export function ackOf(next: LinkedBlock): Ack {
 
 export type CommitError = "duplicate-member" | "no-majority" | "forged-ack";
 
-/** Undefined when the acknowledgements commit the block; members of no council in force do not count, nor harm. */
+/** Returns undefined if the acknowledgements commit the block. Those from outside the councils are ignored. */
 export function validateCommit(rules: LogRules, end: LinkedBlock, acks: Committed["acks"]): CommitError | undefined {
   const known = commitments.get(acks);
   if (known?.end === end && known.verifier === rules.verifier) return undefined;

@@ -3,7 +3,7 @@ import { type ContestId, hashOf, type Instant, type Manifest, type RosterMember 
 import { INSTANT_MAX } from "../model/messages/manifest.ts";
 import { type Ledger, newLedger } from "./state.ts";
 
-/** The organizer opens it by hand. */
+/** The start of a contest that the organizer opens manually. */
 export const UNKNOWN_START = INSTANT_MAX as Instant;
 
 export function plannedLedger(contest: ContestId, manifest: Manifest, members: readonly RosterMember[]): Ledger {

@@ -1,6 +1,6 @@
 /**
- * Reads the one deterministic form of plain data (`cbor.ts`): as a whole, or piece by piece where a shape says what
- * must come. Both accept exactly the same bytes.
+ * Decodes the deterministic encoding of `cbor.ts`, either as a whole or item by item as a shape directs. Both ways
+ * accept exactly the same bytes.
  */
 import { ARRAY, BYTES, DEPTH_MAX, FALSE, MAP, NEGATIVE, NULL, TEXT, TRUE, TWO_32, UNSIGNED } from "./cbor.ts";
 
@@ -42,7 +42,7 @@ export function decodeBy(reader: () => unknown, encoded: Uint8Array): unknown {
   }
 }
 
-/** Gives up: the bytes are not what they should be. */
+/** Aborts decoding because the bytes are invalid. */
 export function refuse(): never {
   throw malformed;
 }
@@ -51,10 +51,10 @@ export function readPlain(): unknown {
   return read(0);
 }
 
-/** Whether these bytes come next; they are read then. */
+/** Consumes these bytes if they come next, and returns whether they did. */
 export function readIfNext(bytes: Uint8Array): boolean {
   const { length } = bytes;
-  // Beyond the end there is no byte that could be equal.
+  // Reading past the end gives undefined, which never matches.
   for (let index = 0; index < length; index += 1) if (input[position + index] !== bytes[index]) return false;
   position += length;
   return true;
@@ -76,7 +76,7 @@ export function readInteger(): number {
   return value;
 }
 
-/** A copy. */
+/** Returns a copy. */
 export function readByteString(lengthMax: number, lengthMin: number): Uint8Array {
   const end = readEnd(BYTES);
   const length = end - position;
@@ -86,14 +86,14 @@ export function readByteString(lengthMax: number, lengthMin: number): Uint8Array
   return bytes;
 }
 
-/** Followed by as many items. */
+/** Returns the number of items that follow. */
 export function readList(): number {
   const length = readLength(ARRAY);
   if (length > input.length - position) throw malformed;
   return length;
 }
 
-/** Followed by as many keys, each with its value. */
+/** Returns the number of key-value pairs that follow. */
 export function readMap(): number {
   const size = readLength(MAP);
   if (size * 2 > input.length - position) throw malformed;
@@ -104,14 +104,14 @@ export function readText(): string {
   return readTextTo(readEnd(TEXT));
 }
 
-/** Texts of one length that come again and again: the same string is given again, and need not be made or checked. */
+/** Interns frequent strings of a fixed length, so that they are not built and validated again. */
 export interface KnownTexts {
   readonly length: number;
-  /** By a few of their last bytes; a newer one takes the place of an older one. A power of two. */
+  /** Indexed by a hash of the last bytes; a collision replaces the older entry. The length is a power of two. */
   readonly places: (string | undefined)[];
 }
 
-/** The text if it is a known one, and what else it is checked by, before it is kept. */
+/** Returns the interned string, or validates and interns a new one. */
 export function readKnownText({ length, places }: KnownTexts, accepts: (text: string) => boolean): string {
   const end = readEnd(TEXT);
   if (end - position !== length) throw malformed;
@@ -167,7 +167,7 @@ function readWord(): number {
   return word;
 }
 
-/** The argument of a head, in its shortest form. */
+/** Reads the argument of an item's header, which must be in its shortest form. */
 function readArgument(info: number): number {
   if (info < 24) return info;
   let value: number;
@@ -266,7 +266,7 @@ function readPlainMap(depth: number): Record<string, unknown> {
   return map;
 }
 
-/** Whether the encoded key at `b` comes after the one at `a`; the head makes shorter ones come first. */
+/** Whether the encoded key at `b` sorts after the one at `a`. The header makes shorter keys sort first. */
 function follows(a: number, aEnd: number, b: number, bEnd: number): boolean {
   const shared = Math.min(aEnd - a, bEnd - b);
   for (let index = 0; index < shared; index += 1) {

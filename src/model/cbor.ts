@@ -5,10 +5,10 @@
  * again to compare. Checked against an independent implementation in the tests.
  */
 
-/** Deeper nesting than any shape has; bounds the recursion. */
+/** Bounds the recursion. No shape nests this deeply. */
 export const DEPTH_MAX = 32;
 const SCRATCH_BYTES = 4096;
-/** Lists of map keys whose order is remembered: as many as there are structs; it is emptied when full. */
+/** The size of the cache of sorted key lists, one per struct. It is cleared when full. */
 const KEY_ORDERS_MAX = 2000;
 /** Shorter ASCII text is faster to write without an encoder. */
 const SHORT_TEXT_BYTES = 80;
@@ -34,7 +34,7 @@ export function encodePlain(value: unknown): Uint8Array {
   return encodeBy(writePlain, value);
 }
 
-/** Writes one value whose form its caller knows, out of the pieces below; does not nest. */
+/** Encodes one value with the write functions below. It is not reentrant. */
 export function encodeBy(writer: (value: unknown) => void, value: unknown): Uint8Array {
   if (pooled) return encodeIntoPool(writer, value);
   written = 0;
@@ -55,7 +55,7 @@ export function writeList(length: number): void {
   writeHead(ARRAY, length);
 }
 
-/** Followed by as many keys, in their order, each with its value. */
+/** Must be followed by `size` key-value pairs in key order. */
 export function writeMap(size: number): void {
   writeHead(MAP, size);
 }
@@ -70,31 +70,31 @@ export function writeKey(key: Uint8Array): void {
   written = start + length;
 }
 
-/** In the order in which a map has them, each with its encoding. */
+/** Returns the keys in map order, each with its encoding. */
 export function encodedKeys(keys: readonly string[]): readonly (readonly [key: string, encoded: Uint8Array])[] {
   return sortedKeys(keys).map((key) => [key, encodedText(key)] as const);
 }
 
-/** In memory of its own. */
+/** Allocates outside the pool. */
 export function encodedText(text: string): Uint8Array {
   written = 0;
   writeText(text);
   return scratch.slice(0, written);
 }
 
-/** Small arrays with memory of their own are dear to make: eleven times as much as a part of a larger one. */
+/** Allocating a small array costs eleven times as much as slicing a larger one. */
 const POOL_BYTES = 16_384;
 const POOLED_BYTES_MAX = 1024;
 let pooled = false;
 let pool = new Uint8Array(POOL_BYTES);
 let poolUsed = 0;
 
-/** Encodings share memory from now on: a small one that is kept holds 16 KiB. For simulators. */
+/** Makes encodings share memory, for simulators. A small encoding that is retained then keeps 16 KiB alive. */
 export function poolEncodings(on: boolean): void {
   pooled = on;
 }
 
-/** Written where it stays. */
+/** Writes directly into the pool, without a copy. */
 function encodeIntoPool(writer: (value: unknown) => void, value: unknown): Uint8Array {
   if (pool.length - poolUsed < POOLED_BYTES_MAX) {
     pool = new Uint8Array(POOL_BYTES);
@@ -106,7 +106,7 @@ function encodeIntoPool(writer: (value: unknown) => void, value: unknown): Uint8
   try {
     writer(value);
     const length = written - poolUsed;
-    // Too long for the pool: what was written is in memory of its own by now, or is copied there.
+    // A value that is too long for the pool already has its own memory, or is copied now.
     if (scratch !== pool || length > POOLED_BYTES_MAX) return scratch.slice(poolUsed, written);
     const part = pool.subarray(poolUsed, written);
     poolUsed = written;
@@ -206,8 +206,7 @@ export function writeText(text: string): void {
     const start = written;
     writeHead(TEXT, length);
     const out = scratch;
-    // `| 0` keeps it a small integer: where V8 has come to keep `written` as any number, each character allocated
-    // another one.
+    // `| 0` keeps this a small integer. If V8 stores `written` as a double, every character allocates a number.
     const from = written | 0;
     let index = 0;
     for (; index < length; index += 1) {
@@ -238,7 +237,7 @@ function sortedKeys(keys: readonly string[]): readonly string[] {
     .map((key) => ({ key, bytes: encoder.encode(key) }))
     .sort((a, b) => a.bytes.length - b.bytes.length || compare(a.bytes, b.bytes))
     .map(({ key }) => key);
-  // A key with a comma could be mistaken for two: such maps are not remembered.
+  // A key with a comma could be mistaken for two keys, so such maps are not cached.
   if (keys.some((key) => key.includes(","))) return sorted;
   if (keyOrders.size >= KEY_ORDERS_MAX) keyOrders.clear();
   keyOrders.set(name, sorted);

@@ -3,7 +3,7 @@
  * value of problem.yaml.
  */
 
-/** By name, as they are written in problem.yaml; other ways to write one by `name.variant`. */
+/** The values by name, as written in problem.yaml. Variants are stored as `name.variant`. */
 export type Constants = Readonly<Record<string, string>>;
 
 export const CONSTANT_NAME = /^[a-zA-Z_][a-zA-Z0-9_]*$/;

@@ -16,7 +16,7 @@ export interface Memo<K extends object, V> {
   readonly set: (key: K, value: V) => void;
 }
 
-/** Gives back what it is constructed with: a subclass adds its private fields to that. */
+/** Its constructor returns its argument, so a subclass adds its private fields to that object. */
 // oxlint-disable-next-line typescript/no-extraneous-class -- only classes stamp private fields
 export class PrivateFieldHost {
   constructor(key: object) {

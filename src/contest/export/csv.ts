@@ -3,12 +3,12 @@ import { formatExactPoints } from "../../model/format.ts";
 import { type ExportedStandings, lastScoreMinutes, oneLine, triesOf } from "./model.ts";
 
 /**
- * What spreadsheets take for a formula, also in the wide forms of East Asian keyboards and behind spaces (OWASP, "CSV
+ * Prefixes that spreadsheets treat as a formula, including full-width forms and leading spaces (OWASP, "CSV
  * Injection").
  */
 const FORMULA = /^\s*[=+\-@\uff1d\uff0b\uff0d\uff20|%]/u;
 
-/** One line that every spreadsheet takes for text. */
+/** Returns one line that every spreadsheet treats as text. */
 function plainText(value: string): string {
   const line = oneLine(value);
   return FORMULA.test(line) ? `'${line}` : line;

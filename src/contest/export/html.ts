@@ -1,4 +1,4 @@
-/** Standings as one HTML page without scripts, links or anything from elsewhere. */
+/** The standings as one self-contained HTML page without scripts or links. */
 import { formatExactPoints } from "../../model/format.ts";
 import { counted } from "../../model/index.ts";
 import type { BoardCell } from "../board.ts";
@@ -71,7 +71,7 @@ ${rows.join("\n")}
 `;
 }
 
-/** Says in words what the colour says, too. */
+/** The text repeats what the colour means. */
 function cellHtml(cell: BoardCell, icpc: boolean): string {
   const tries = triesOf(cell);
   if (tries === 0) return "<td></td>";

@@ -1,4 +1,4 @@
-/** What the exports are made from, and figures that several of them show. */
+/** The input of the exports, and figures that several of them show. */
 import type { Board, BoardCell, BoardRow } from "../board.ts";
 
 export interface ExportedStandings {
@@ -6,7 +6,7 @@ export interface ExportedStandings {
   readonly board: Board;
 }
 
-/** All submissions of a cell that were ever counted or wait. */
+/** The number of counted and pending submissions in a cell. */
 export function triesOf(cell: BoardCell): number {
   return cell.attempts + cell.pending;
 }

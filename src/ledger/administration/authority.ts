@@ -36,10 +36,7 @@ export function readersOf({ administration, basis }: Ledger): readonly NodeId[] 
   ].sort();
 }
 
-/**
- * A transfer counts once, in its seat's order; a seat's holder may sign two different ones, of which the first in the
- * log holds.
- */
+/** Transfers apply once, in their seat's order. If a holder signs two different ones, the first in the log wins. */
 export function applyAuthority(ledger: Ledger, { message }: EntryOf<"authority">, verifier: Verifier): LedgerChange {
   const entry: LogEntry["type"] = "authority";
   if (!ledger.administration.seats.apply(message, verifier, ledger.basis.contest))

@@ -1,6 +1,5 @@
 /**
- * Judging again: which submissions, and what becomes of the new verdicts. The old ones are in force until the organizer
- * applies them.
+ * Rejudging: selects submissions and collects their new verdicts. The old ones stand until the organizer applies them.
  */
 import type { Hash, Instant, NodeId, Selection, Verdict } from "../../model/index.ts";
 import { recordDone } from "../scheduling/scheduler.ts";
@@ -8,7 +7,7 @@ import type { Ledger } from "../state.ts";
 import { isSealed, type LedgerSubmission, type LedgerVerdict, rescore } from "../submission.ts";
 import type { Rejudging } from "./state.ts";
 
-/** Submissions of one rejudging, so that the queue of the live contest keeps its room. */
+/** The maximum size of a rejudging, which leaves room in the queue for the live contest. */
 const REJUDGED_MAX = 100_000;
 
 /** The settled submissions that a selection means, in the order of their receipts. */
@@ -23,7 +22,7 @@ export function startRejudging(ledger: Ledger, selection: Selection): readonly L
   return found;
 }
 
-/** Every submission that could be judged again, counted by what a selection chooses. */
+/** Counts the submissions that could be rejudged, grouped by the fields that a selection can filter on. */
 export function rejudgeable(
   ledger: Ledger,
 ): readonly (Pick<LedgerSubmission, "problem" | "language"> & { readonly verdict: Verdict; submissions: number })[] {
@@ -83,7 +82,7 @@ export function requeue(
   });
 }
 
-/** A new verdict; null: no cluster could make one. */
+/** Records a new verdict, or null if no cluster could produce one. */
 export function recordRejudged(ledger: Ledger, submission: LedgerSubmission, verdict: LedgerVerdict | null): void {
   const rejudging =
     submission.rejudging === null ? undefined : ledger.administration.rejudgings.get(submission.rejudging);
@@ -121,7 +120,7 @@ export function cancelRejudging(ledger: Ledger, id: Hash): void {
   rejudging.status = "cancelled";
 }
 
-/** How a rejudging would change verdicts; equal ones are left out. */
+/** The verdicts that a rejudging would change. */
 export function changedBy(rejudging: Rejudging): readonly {
   readonly submission: LedgerSubmission;
   readonly before: LedgerVerdict;
@@ -138,7 +137,7 @@ export function changedBy(rejudging: Rejudging): readonly {
   });
 }
 
-/** Dead letters: one, or all. */
+/** Selects one dead letter, or all of them. */
 export function replayable(ledger: Ledger, submission: Hash | null): readonly LedgerSubmission[] {
   const { deadLetters } = ledger.administration;
   if (submission === null) return [...deadLetters.values()];

@@ -1,15 +1,12 @@
-/**
- * Signatures inside certificates come again and again: in announcements, in blocks, in verdicts. Those that held are
- * remembered.
- */
+/** Caches valid signatures, because the same ones recur in announcements, blocks and verdicts. */
 import { type NodeId, type Verifier } from "../../model/index.ts";
 
-/** Less than 1 MB. Emptied half by half: the older half goes. */
+/** Takes less than 1 MB. When the cache is full, the older half is dropped. */
 const REMEMBERED_MAX = 4096;
 const DIGEST_BYTES = 32;
 const ENTRY_BYTES = DIGEST_BYTES + 64;
 
-/** Only what holds is remembered: junk cannot push it out. */
+/** Caches only valid signatures, so that junk cannot evict them. */
 export function rememberingVerifier(verifier: Verifier): Verifier {
   if (verifier.isCheap === true) return verifier;
   let recent = new HeldSignatures();
@@ -34,7 +31,7 @@ export function rememberingVerifier(verifier: Verifier): Verifier {
   };
 }
 
-/** Their bytes lie side by side: an array of its own costs more than what is in it. */
+/** Stores all signatures in one buffer, because an array for each would cost more than its contents. */
 class HeldSignatures {
   readonly #places = new Map<number, number>();
   readonly #signers: NodeId[] = [];
@@ -44,7 +41,7 @@ class HeldSignatures {
     return this.#signers.length;
   }
 
-  /** The whole question: only the very same one is answered from memory. */
+  /** Compares all arguments, so only an identical query is a hit. */
   has(digest: Uint8Array, signature: Uint8Array, signer: NodeId): boolean {
     const place = this.#places.get(keyOf(signature));
     if (place === undefined || this.#signers[place] !== signer) return false;
@@ -67,7 +64,7 @@ class HeldSignatures {
   }
 }
 
-/** 48 bits of it, which differ between any two that hold; a sender that makes them equal only makes us verify again. */
+/** Uses 48 bits of the signature. A sender that causes a collision only makes us verify again. */
 function keyOf(signature: Uint8Array): number {
   let key = 0;
   for (let index = 0; index < 6; index += 1) key = key * 256 + (signature[index] ?? 0);

@@ -26,7 +26,7 @@ import {
 } from "../../model/index.ts";
 import { type CertificateCheck, votesHold } from "./leader.ts";
 
-/** `deterministic`: whether two different results of one task are a lie (§7). */
+/** If `deterministic` is true, two different results for one task prove a lie (§7). */
 export function evidenceHolds(check: CertificateCheck, deterministic: boolean, evidence: Evidence): boolean {
   const { accused, messages } = evidence;
   if (!offends(check, deterministic, evidence)) return false;
@@ -51,7 +51,7 @@ function offends(check: CertificateCheck, deterministic: boolean, evidence: Evid
       return hidesBlock(one, two);
     case "double-ack":
       return isDoubleAck(one, two);
-    // The log's business: a jury's certificate against the accused's (disputes/), a block against the log before it.
+    // Only the fold can check these, because they need a panel's certificate or the preceding log.
     case "wrong-result":
     case "wrong-assignment":
       return false;
@@ -67,10 +67,7 @@ function isDoubleVote(one: SignedMessage, two: SignedMessage): boolean {
   return sameElection && a.candidate !== b.candidate;
 }
 
-/**
- * Only what is false in itself: whether the voters are the right ones depends on the log, and honest nodes may be
- * behind.
- */
+/** Checks only internal consistency. Who may vote depends on the log, and honest nodes may be behind. */
 function isFalseAnnouncement(check: CertificateCheck, message: SignedMessage): boolean {
   const certificate = opened("leader", leaderCertificate, message, ELECTION_BYTES_MAX);
   if (certificate?.leader !== message.signer) return false;

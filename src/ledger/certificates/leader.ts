@@ -1,4 +1,4 @@
-/** Checking what elected a leader (protocol.md §4.4). Every receiver does; certificates that hold are remembered. */
+/** Validates leader certificates (protocol.md §4.4). Every receiver does this, and caches the valid ones. */
 import {
   type ContestId,
   codec,
@@ -20,7 +20,7 @@ export interface CertificateCheck {
 
 export type CertificateError = "duplicate-voter" | "foreign-voter" | "forged-vote" | "no-majority" | "misplaced-head";
 
-/** Undefined when the certificate holds for the one set of voters of a cluster. */
+/** Returns undefined if the certificate is valid for the cluster's voters. */
 export function validateClusterCertificate(
   check: CertificateCheck,
   certificate: LeaderCertificate,
@@ -35,10 +35,7 @@ export function validateClusterCertificate(
   return votesHold(check, certificate) ? undefined : "forged-vote";
 }
 
-/**
- * Undefined when votes of a majority of each council elected the central leader. Members of no council do not count,
- * nor harm.
- */
+/** Returns undefined if a majority of each council voted for the central leader. Other votes are ignored. */
 export function validateCentralCertificate(
   check: CertificateCheck,
   certificate: LeaderCertificate,

@@ -1,4 +1,4 @@
-/** Whether the sages really named another council (protocol.md §5). */
+/** Validates that the sages appointed a new council (protocol.md §5). */
 import {
   codec,
   type ContestId,

@@ -17,12 +17,12 @@ import {
 } from "../../model/index.ts";
 import { revealFits } from "../clusters/beacon.ts";
 
-/** Parsed rosters are shared by all machines of a process that hold the same bytes; so are their hashes and records. */
+/** Nodes in one process share a parsed roster, its hash and its records if they have the same bytes. */
 const parsed = new WeakMap<Uint8Array, Roster>();
 const hashes = new WeakMap<Uint8Array, Hash>();
 const records = new WeakMap<RosterCertificate, Uint8Array>();
 
-/** The roster, or undefined unless those who hold a majority of the seats signed it in one ballot. */
+/** Returns the roster, or undefined unless the holders of a majority of the seats signed it in one ballot. */
 export function openRoster(
   verifier: Verifier,
   contest: ContestId,
@@ -50,7 +50,7 @@ export function rosterHashOf({ roster: bytes }: RosterCertificate): Hash {
   return hash;
 }
 
-/** As it is stored. */
+/** Returns the stored form. */
 export function encodeCertificate(certificate: RosterCertificate): Uint8Array {
   const bytes = records.get(certificate) ?? codec.encode(rosterCertificate, certificate);
   records.set(certificate, bytes);
@@ -65,7 +65,7 @@ export function parseRoster(bytes: Uint8Array): Roster | undefined {
   return value;
 }
 
-/** Sorted, without doubles, with reveals that fit their commitments. */
+/** Checks that it is sorted, has no duplicates, and that its reveals match their commitments. */
 function isWellFormed(manifest: Manifest, value: Roster): boolean {
   const sorted = value.members.every(
     (member, index) => index === 0 || (value.members[index - 1]?.id ?? "") < member.id,

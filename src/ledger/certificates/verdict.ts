@@ -25,7 +25,9 @@ export function validateVerdict(
   certificate: VerdictCertificate,
   cluster: readonly NodeId[],
   submitter: NodeId,
-  /** Equal results that it takes: more than half of a cluster, more of a jury; and whose results count. */
+  /**
+   * The number of matching results needed (a majority of a cluster, more of a dispute panel), and whose results count.
+   */
   {
     quorum = majorityOf(cluster.length),
     electors = cluster,
@@ -39,9 +41,7 @@ export function validateVerdict(
   return isGenuine(check, certificate) ? undefined : "forged-result";
 }
 
-/**
- * A leader looks at a certificate when it comes and again when its block is committed: its signatures are checked once.
- */
+/** Caches the signature check, because a leader sees a certificate on arrival and again when its block is committed. */
 const genuine = memo<VerdictCertificate, CertificateCheck>();
 
 function isGenuine(check: CertificateCheck, certificate: VerdictCertificate): boolean {

@@ -11,7 +11,7 @@ export function nextBeacon(previous: Hash, reveals: readonly Reveal[]): Hash {
   return hashOf(concat(fromHex(previous), ...reveals.map((shown) => fromHex(shown.preimage))));
 }
 
-/** Reveals that fit come again and again, by gossip and in blocks. */
+/** Caches valid reveals, which arrive repeatedly by gossip and in blocks. */
 const fitting = new Map<Hash, string>();
 const FITTING_MAX = 1000;
 

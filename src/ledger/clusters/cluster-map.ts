@@ -33,12 +33,12 @@ export interface ClusterMapInputs {
   readonly judgeProfile: Hash;
 }
 
-/** A node's place in the lot of a session; the lower one comes first. */
+/** A node's rank in a session's draw. Lower ranks come first. */
 export function sortitionRank(beacon: Hash, node: NodeId): Hash {
   return hashOfText(`${beacon}/${node}`);
 }
 
-/** In the order of the session's lot. */
+/** Sorts nodes by their rank in the session's draw. */
 export function bySortition(beacon: Hash, nodes: readonly NodeId[]): readonly NodeId[] {
   const ranked = nodes.map((node) => ({ node, rank: sortitionRank(beacon, node) }));
   ranked.sort((a, b) => compareText(a.rank, b.rank));
@@ -63,7 +63,7 @@ export function drawClusters(inputs: ClusterMapInputs): ClusterMap {
   return { beacon: inputs.beacon, clusters, clusterOf };
 }
 
-/** Sizes that differ by one at most, none below the wanted size unless there are too few nodes. */
+/** Cluster sizes differ by at most one, and are at least `wanted` unless there are too few nodes. */
 export function clusterSizes(nodes: number, wanted: number): readonly number[] {
   if (nodes === 0) return [];
   const count = Math.min(CLUSTERS_MAX, Math.max(1, Math.floor(nodes / Math.max(CLUSTER_SIZE_MIN, wanted))));

@@ -1,7 +1,7 @@
 /** An evaluator's result, without the task that it belongs to. */
 import { equalBytes, type Statement } from "../../model/index.ts";
 
-/** Whether two evaluators found the same. */
+/** Whether two evaluators reached the same result. */
 export function sameFinding(one: Statement, two: Statement): boolean {
   // One of two encrypted statements may have been opened already. Their ciphertexts tell.
   if (one.sealed !== undefined && two.sealed !== undefined)

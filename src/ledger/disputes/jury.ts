@@ -9,7 +9,7 @@ import type { Ledger } from "../state.ts";
 import type { Hearing } from "./state.ts";
 import { keepsSecrets, trustedJudges } from "../secrecy/judges.ts";
 
-/** Fewer would be one evaluator's word against another's. */
+/** With fewer, it would be one evaluator's word against another's. */
 const JURY_MIN = 3;
 
 type Challenge = Pick<Hearing, "submission" | "before" | "by" | "dissents">;
@@ -37,7 +37,7 @@ export function mayHaveJury(ledger: Ledger, doubt: Challenge, among: "all" | "pr
   return others.length >= juryQuorum(0, doubt.before.voters.length);
 }
 
-/** Those of them who may sit in the jury; sorted. */
+/** Returns the evaluators who may sit on the panel, sorted. */
 function withoutInvolved(ledger: Ledger, evaluators: Iterable<NodeId>, doubt: Challenge): readonly NodeId[] {
   const { submission, before, by, dissents } = doubt;
   const { statement, voters } = before;

@@ -1,7 +1,7 @@
 /**
- * Quarantine (protocol.md §9): an evaluator that contradicted verdicts again and again, and that no jury has condemned
- * or vindicated, is asked on trial. Its results count for nothing until enough of them, committed to before anything
- * was revealed, agreed with the verdicts.
+ * Quarantine (protocol.md §9). An evaluator that has repeatedly contradicted verdicts, and that no panel has ruled on,
+ * is put on probation. Its results do not count until enough of them, each committed before any reveal, match the
+ * verdicts.
  */
 import {
   type Block,
@@ -25,22 +25,22 @@ import type { LedgerSubmission } from "../submission.ts";
 import { majorityOf } from "../certificates/quorum.ts";
 import { sameFinding } from "./finding.ts";
 
-/** Contradicted verdicts of different submissions. One may be a liar's cluster. */
+/** The number of contradicted verdicts that leads to quarantine. A single one may come from a dishonest cluster. */
 const FAULTS_MAX = 2;
-/** Right results on trial that end a quarantine. */
+/** The number of correct results on probation that ends a quarantine. */
 const TRIALS_MAX = 3;
 
 export function isQuarantined({ quarantine }: Ledger, node: NodeId): boolean {
   return quarantine.trials.has(node);
 }
 
-/** A signed result that contradicts a verdict. */
+/** Records a signed result that contradicts a verdict. */
 export function addFault(ledger: Ledger, node: NodeId, submission: Hash, index: number): readonly LedgerChange[] {
   const { faults, trials, suspended } = ledger.quarantine;
   let known = faults.get(node);
   if (known === undefined) faults.set(node, (known = new Set()));
   known.add(submission);
-  // Wrong again: what it proved before proves nothing.
+  // Another wrong result resets the probation.
   trials.get(node)?.clear();
   if (known.size < FAULTS_MAX || ledger.excluded.has(node) || trials.has(node)) return [];
   trials.set(node, new Set());
@@ -48,7 +48,7 @@ export function addFault(ledger: Ledger, node: NodeId, submission: Hash, index: 
   return [{ type: "quarantined", node, index }];
 }
 
-/** A jury found what the node had found. */
+/** Called when a panel confirms the node's result. */
 export function clearFault(ledger: Ledger, node: NodeId, submission: Hash, index: number): readonly LedgerChange[] {
   const known = ledger.quarantine.faults.get(node);
   known?.delete(submission);
@@ -64,7 +64,7 @@ function release(ledger: Ledger, node: NodeId, index: number): readonly LedgerCh
   return [{ type: "released", node, index }];
 }
 
-/** Proved to have lied: for good. */
+/** A proven lie suspends the node permanently. */
 export function suspendVotes({ quarantine }: Ledger, node: NodeId, index: number): void {
   quarantine.faults.delete(node);
   quarantine.trials.delete(node);
@@ -86,7 +86,7 @@ export function electorate(
   return free.length >= majorityOf(members.length) ? free : others.filter((member) => !attendance.barred.has(member));
 }
 
-/** The electorate of a task as this node's log knows it; one that is not logged yet is as new as can be. */
+/** The nodes whose results count for a task. A task that is not in the log yet is treated as the newest. */
 export function electorsOf(
   ledger: Ledger,
   submission: Hash,
@@ -100,7 +100,7 @@ export function electorsOf(
 
 type Trial = Pick<EntryOf<"trial">, "set" | "result">;
 
-/** Why results on trial would prove nothing; signatures are not checked here. */
+/** Returns why a probation result proves nothing. Signatures are not checked here. */
 export function validateTrial(ledger: Ledger, { set, result }: Trial): string | undefined {
   const node = result.signer;
   const passed = ledger.quarantine.trials.get(node);
@@ -141,7 +141,7 @@ function validateResult(
   if (!members.includes(node) || !members.includes(set.signer) || set.signer === node) return "not-a-member";
   if (node === submitter || verdict === null || verdict.voters.includes(node)) return "not-on-trial";
   if (verdict.statement.attempt !== said.attempt || !sameFinding(verdict.statement, said)) return "other-result";
-  // Committed to with those whose results made the verdict: it cannot have seen them.
+  // It committed together with the nodes that decided the verdict, so it cannot have seen their results.
   const committed = new Map(frozen.commitments.map((each) => [each.evaluator, each.commitment]));
   const isInTime = verdict.voters.every((voter) => committed.has(voter));
   return isInTime && committed.get(node) === commitmentOf(result) ? undefined : "not-committed";

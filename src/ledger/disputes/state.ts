@@ -2,13 +2,13 @@
 import type { Hash, Instant, NodeId, Statement } from "../../model/index.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 
-/** Disputes that a member may lose: each costs a jury's work, and further ones are refused. */
+/** The number of disputes that a member may lose before further ones are refused. Each costs a panel's work. */
 export const DISPUTES_LOST_MAX = 3;
-/** Hearings that wait or are under way: a jury is some ten evaluations. */
+/** The maximum number of open disputes. Each takes about ten evaluations. */
 export const HEARINGS_OPEN_MAX = 64;
-/** Checks by lot that one session begins with. */
+/** The maximum number of random spot checks per session. */
 export const CHECKS_MAX = 16;
-/** Juries of one dispute, a session each: members may be away, or lie, and the leader that asks them too. */
+/** The maximum number of panels per dispute, one per session. Members may be absent or lie, and so may the leader. */
 export const HEARINGS_MAX = 3;
 
 /** One disputed verdict, from the entry that disputes it to the jury's certificate. */
@@ -22,14 +22,14 @@ export interface Hearing {
    */
   readonly by: NodeId | null;
   readonly reason: string;
-  /** Signed results of the same task that say something else. */
+  /** Signed results for the same task that disagree. */
   readonly dissents: Map<NodeId, Statement>;
   readonly at: Instant;
-  /** The first session whose beacon may draw the jury: it is unknown when the dispute is logged. */
+  /** The first session whose beacon may draw the panel. That beacon is still unknown when the dispute is logged. */
   readonly from: number;
-  /** Juries drawn so far. */
+  /** The number of panels drawn so far. */
   heard: number;
-  /** The jury of the present session; null: none is drawn yet. */
+  /** The current session's panel, or null if none has been drawn. */
   jury: Jury | null;
 }
 
@@ -37,15 +37,14 @@ export interface Jury {
   readonly session: number;
   /** Its number among the submission's assignments. */
   readonly attempt: number;
-  /** Sorted by lot. */
+  /** In the order of the draw. */
   readonly members: readonly NodeId[];
-  /** Equal results that decide. */
+  /** The number of matching results that decides. */
   readonly quorum: number;
 }
 
 /**
- * upheld: the jury found the same · overturned: something else, which is in force now · undecided: no jury came to a
- * result.
+ * `upheld`: the panel agreed. `overturned`: its result replaced the verdict. `undecided`: no panel reached a result.
  */
 export type Outcome = "upheld" | "overturned" | "undecided";
 
@@ -57,7 +56,7 @@ export interface Heard {
   readonly openedAt: Instant;
   readonly at: Instant;
   readonly before: LedgerVerdict;
-  /** The jury's; null when undecided. */
+  /** The panel's verdict, or null if undecided. */
   readonly after: LedgerVerdict | null;
   readonly outcome: Outcome;
   /** Proved to have signed a wrong result. */
@@ -67,11 +66,11 @@ export interface Heard {
 export interface DisputeBook {
   /** By submission. A verdict has at most one open hearing. */
   readonly open: Map<Hash, Hearing>;
-  /** In the order of their ends. */
+  /** Closed disputes, in the order in which they ended. */
   readonly heard: Heard[];
-  /** Verdicts that were heard, or that a jury made: they cannot be disputed again. */
+  /** Verdicts that a panel has reviewed or produced. They cannot be disputed again. */
   readonly decided: WeakMap<LedgerVerdict, Heard>;
-  /** Settled submissions that the lot has not passed over yet, in order. */
+  /** Settled submissions that have not been in a spot-check draw yet, in order. */
   readonly unchecked: Set<LedgerSubmission>;
   /** Disputes that members lost. */
   readonly lost: Map<NodeId, number>;
@@ -82,11 +81,11 @@ export function newDisputeBook(): DisputeBook {
 }
 
 export interface QuarantineBook {
-  /** Submissions whose verdict a node's signed result contradicts, while no jury has said who is right. */
+  /** For each node, the submissions whose verdict it has contradicted and that no panel has ruled on. */
   readonly faults: Map<NodeId, Set<Hash>>;
-  /** Nodes whose votes do not count, with the block from which on: quarantined and excluded ones. */
+  /** Quarantined and excluded nodes, each with the block from which its votes do not count. */
   readonly suspended: Map<NodeId, number>;
-  /** Submissions that quarantined nodes judged right on trial. */
+  /** The submissions that each quarantined node judged correctly on probation. */
   readonly trials: Map<NodeId, Set<Hash>>;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Finds the least loaded of thousands of clusters in a few steps: a tournament over their loads, in which each node of
- * the tree knows the least load below it.
+ * Finds the least loaded of thousands of clusters in logarithmic time, with a tournament tree whose nodes hold the
+ * minimum load below them.
  */
 export class LeastLoaded {
   readonly #leaves: number;
@@ -28,13 +28,13 @@ export class LeastLoaded {
     return this.#least[this.#leaves + index] as number;
   }
 
-  /** The first one with the least load from `from` on, and from the beginning again; undefined when none takes work. */
+  /** The first cluster with the least load at or after `from`, wrapping around. Undefined if none accepts work. */
   find(from: number): number | undefined {
     const least = this.#least[1] as number;
     if (least === Number.POSITIVE_INFINITY) return undefined;
     let at = this.#leaves + from;
     if (this.#least[at] !== least) {
-      // Up until the least load is in a subtree to the right, or else it is to the left of `from`.
+      // Climbs until a subtree to the right has the least load. Otherwise it is to the left of `from`.
       while (at > 1 && (at % 2 === 1 || this.#least[at + 1] !== least)) at >>= 1;
       at = at > 1 ? at + 1 : 1;
     }

@@ -5,9 +5,9 @@
 import type { Instant, Manifest, NodeId } from "../../model/index.ts";
 
 export interface Limits {
-  /** Problems that say how often one participant may submit: the others are not counted. */
+  /** The problems that have a submission limit. Others are not counted. */
   readonly limited: ReadonlySet<string>;
-  /** Receipts that count, by submitter and problem; JE that was dismissed is given back. */
+  /** Counted receipts by submitter and problem. A dismissed JE does not count. */
   readonly counts: Map<string, number>;
   /** The time of each submitter's last receipt that counts. */
   readonly lastAt: Map<NodeId, Instant>;
@@ -28,7 +28,7 @@ export type LimitError =
   | { readonly code: "too-many"; readonly waitMs: null }
   | { readonly code: "too-fast"; readonly waitMs: number };
 
-/** Undefined when it may be received. */
+/** Returns undefined if the submission is within the limits. */
 export function limitFault(
   limits: Limits,
   { problems, rules }: Pick<Manifest, "problems" | "rules">,
@@ -44,7 +44,7 @@ export function countOf({ counts }: Limits, submitter: NodeId, problem: string):
   return counts.get(keyOf(submitter, problem)) ?? 0;
 }
 
-/** @returns takes it back, for who only plans a block. */
+/** @returns a function that undoes it, for a leader that is only planning a block. */
 export function countReceipt(limits: Limits, { submitter, problem, at }: Submitted): () => void {
   const before = limits.lastAt.get(submitter);
   if (limits.limited.has(problem))

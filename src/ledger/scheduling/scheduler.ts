@@ -9,7 +9,7 @@ export interface SchedulerCluster {
   readonly languages: ReadonlySet<string>;
   /** Has a logged leader. */
   led: boolean;
-  /** Enough of its members' results count for a majority (§9). */
+  /** True if enough of its members' results count to form a majority (§9). */
   fit: boolean;
   /** Sum of the expected costs of its unsettled tasks, in ms. */
   load: number;
@@ -17,9 +17,9 @@ export interface SchedulerCluster {
 }
 
 /**
- * Which of equally loaded clusters gets a task. `placed`: the first one from a place on that the submission's hash
- * names. `hashed`, in contests of protocol 1: the one with the least hash of submission and cluster, which takes a hash
- * for each.
+ * How ties between equally loaded clusters are broken. `placed` takes the first cluster at or after the index given by
+ * the submission's hash. `hashed` (protocol 1) takes the least hash of submission and cluster, which costs one hash per
+ * cluster.
  */
 export type Ties = "placed" | "hashed";
 
@@ -32,7 +32,7 @@ export interface Scheduler {
   shares: readonly number[];
   /** Expected cost by problem and language: a running mean of what the log shows. */
   readonly expected: Map<string, number>;
-  /** Tasks assigned and unsettled in this session: what to take off a cluster's load. */
+  /** This session's unsettled tasks, with the cost to subtract from their cluster's load. */
   readonly assigned: Map<Hash, { readonly cluster: number; readonly cost: number }>;
   /** The clusters' loads by language, made when a task first asks for it. */
   readonly byLanguage: Map<string, LeastLoaded>;
@@ -42,7 +42,7 @@ export interface Scheduler {
 const UNFIT = 1_000_000;
 /** Bounds the load's sum to a safe integer for millions of tasks. */
 const COST_MAX = 1_000_000_000;
-/** On top of the load of a cluster that is not fit: above every sum of costs, and still a safe integer. */
+/** Added to the load of an unfit cluster. It exceeds every sum of costs, and is still a safe integer. */
 const UNFIT_LOAD = 2 ** 52;
 
 export function newScheduler(ties: Ties = "placed"): Scheduler {
@@ -58,7 +58,7 @@ export function newScheduler(ties: Ties = "placed"): Scheduler {
   };
 }
 
-/** A new session: other clusters, nothing pending in them. */
+/** Starts a new session, with new clusters that have no load. */
 export function resetClusters(scheduler: Scheduler, session: number, languages: readonly ReadonlySet<string>[]): void {
   scheduler.session = session;
   scheduler.clusters = languages.map((each) => ({ languages: each, led: false, fit: true, load: 0, tasks: 0 }));
@@ -66,9 +66,7 @@ export function resetClusters(scheduler: Scheduler, session: number, languages: 
   scheduler.byLanguage.clear();
 }
 
-/**
- * The same session with more members in its clusters: they keep what they have to do, and elect their leaders again.
- */
+/** Adds members to the current session's clusters, which keep their tasks and elect their leaders again. */
 export function refillClusters(scheduler: Scheduler, languages: readonly ReadonlySet<string>[]): void {
   scheduler.clusters = languages.map((each, index) => {
     const { load = 0, tasks = 0 } = scheduler.clusters[index] ?? {};
@@ -101,8 +99,7 @@ function weightOf({ languages, led, fit, load }: SchedulerCluster, language: str
 }
 
 /**
- * The least loaded cluster; those in `tried` come last: they had it already. Undefined when no cluster with a leader
- * has the language.
+ * The least loaded cluster, preferring those not in `tried`. Undefined if no cluster with a leader has the language.
  */
 export function chooseCluster(
   scheduler: Scheduler,
@@ -138,12 +135,12 @@ export function chooseCluster(
   })[0];
 }
 
-/** 48 bits of it: a place that no cluster is likelier to have than another. */
+/** Uses 48 bits of the hash, so that all clusters are equally likely. */
 function placeOf(submission: Hash, clusters: number): number {
   return Number.parseInt(submission.slice(0, 12), 16) % clusters;
 }
 
-/** As contests of protocol 1 have it. */
+/** The rule of protocol 1. */
 function chooseByHash(
   scheduler: Scheduler,
   submission: Hash,

@@ -17,18 +17,21 @@ export const AUTHORITY_BYTES_MAX = 8 * 1024;
 export const EPOCH_SERIALS = 1000;
 /** The most transfers of one seat in one epoch. */
 export const TRANSFERS_MAX = 100;
-/** Reclaims of one seat. */
+/** The maximum number of times that one seat can be reclaimed. */
 export const RECLAIMS_MAX = 16;
 export const AUTHORITY_SERIAL_MAX = RECLAIMS_MAX * EPOCH_SERIALS + TRANSFERS_MAX;
-/** Transfers of all seats of a contest. */
+/** The maximum number of transfers of all seats in a contest. */
 export const AUTHORITIES_MAX = 256;
-/** The rest is for reclaims: no holder fills the chain to keep its seat. */
+/** The remainder is reserved for reclaims, so that a holder cannot keep its seat by filling the chain. */
 const ALL_TRANSFERS_MAX = 192;
 export const AUTHORITIES_BYTES_MAX = AUTHORITIES_MAX * 1024;
 
-/** Signed by the seat's holder: from now on `to` holds it. Signed by the seat's own key for itself: a reclaim. */
+/**
+ * The seat's holder signs this to pass the seat to `to`. If the seat's original key signs it for itself, it is a
+ * reclaim.
+ */
 export const authority = struct({
-  /** The sage of the manifest whose seat it is. */
+  /** The sage that the manifest names for this seat. */
   seat: nodeId,
   /** 1 for the seat's first transfer; each one counts on. A reclaim's is the next multiple of {@link EPOCH_SERIALS}. */
   serial: integer(1, AUTHORITY_SERIAL_MAX),
@@ -37,14 +40,13 @@ export const authority = struct({
   addresses: list(text(MULTIADDR_CHARACTERS_MAX), 8),
   at: integer(0, INSTANT_MAX),
   /**
-   * A reclaim's: the roster that its signer knows; votes of earlier holders count for no other one. Null: none, or no
-   * reclaim.
+   * In a reclaim, the roster that its signer knows; earlier holders' votes count for no other roster. Otherwise null.
    */
   roster: nullable(hash),
 });
 export type Authority = ShapeOf<typeof authority>;
 
-/** Anyone → anyone: every transfer so far; proves itself. */
+/** Anyone → anyone: all transfers so far. The signatures authenticate it, whatever the sender. */
 export const authorities = struct({ messages: list(signedMessage, AUTHORITIES_MAX) });
 
 /** The seats of a contest and who holds them. */
@@ -55,7 +57,7 @@ export class Seats {
   readonly #addresses = new Map<NodeId, readonly string[]>();
   readonly #chain: SignedMessage[] = [];
   readonly #serials = new Map<NodeId, number>();
-  /** By seat, since it was reclaimed: its holder from then on, and the roster that still counts from before. */
+  /** For each reclaimed seat, its holders since then and the earlier roster that still counts. */
   readonly #reigns = new Map<NodeId, { readonly holders: Set<NodeId>; readonly roster: Hash | null }>();
 
   constructor(manifest: Pick<Manifest, "sages">) {
@@ -91,13 +93,13 @@ export class Seats {
     return this.#seats.filter((seat) => this.#holders.get(seat) === node);
   }
 
-  /** Whether a node speaks as a sage now. */
+  /** Whether a node currently holds a sage's seat. */
   isHolder(node: NodeId): boolean {
     for (const holder of this.#holders.values()) if (holder === node) return true;
     return false;
   }
 
-  /** Whether what a node signed as a sage counts: it is one, or was when it signed. */
+  /** Whether a node's signatures as a sage count, because it holds or once held a seat. */
   wasSage(node: NodeId): boolean {
     return this.#ever.has(node);
   }
@@ -110,7 +112,7 @@ export class Seats {
     return (this.#serials.get(seat) ?? 0) + 1;
   }
 
-  /** The serial with which its own key takes a seat back. */
+  /** The serial number with which the seat's original key reclaims it. */
   nextReclaim(seat: NodeId): number {
     return (Math.floor((this.#serials.get(seat) ?? 0) / EPOCH_SERIALS) + 1) * EPOCH_SERIALS;
   }
@@ -124,8 +126,8 @@ export class Seats {
   }
 
   /**
-   * Whether these signers of a roster speak for more than half of the seats; holders before a reclaim only for the
-   * roster that it names.
+   * Whether these signers represent a majority of the seats. Holders before a reclaim count only for the roster that it
+   * names.
    */
   maySign(roster: Hash, voters: readonly NodeId[]): boolean {
     const seats = this.#seats.filter((seat) => {
@@ -139,15 +141,13 @@ export class Seats {
     return seats.length * 2 > this.#seats.length;
   }
 
-  /** Whether these nodes speak, or spoke, for more than half of the seats. */
+  /** Whether these nodes hold, or once held, a majority of the seats. */
   areMajority(voters: Iterable<NodeId>): boolean {
     const seats = new Set([...voters].flatMap((voter) => [...(this.#ever.get(voter) ?? [])]));
     return seats.size * 2 > this.#seats.length;
   }
 
-  /**
-   * Takes a transfer in. False unless it is the next one of its seat, genuine, and signed by the holder; or a reclaim.
-   */
+  /** Applies a transfer. Returns false unless it is a reclaim, or the seat's next transfer, signed by its holder. */
   apply(message: SignedMessage, verifier: Verifier, contest: ContestId): boolean {
     if (message.kind !== AUTHORITY_KIND) return false;
     const value = decode(authority, message.body, AUTHORITY_BYTES_MAX);
@@ -186,7 +186,7 @@ export class Seats {
   }
 }
 
-/** Whether the seat's own key takes it back without its holder. */
+/** Whether the seat's original key is taking it back without its holder's consent. */
 export function isReclaim({ seat, to }: Authority, signer: NodeId): boolean {
   return seat === signer && to === signer;
 }

@@ -20,7 +20,7 @@ export const dispute = struct({
   /** The attempt whose verdict is disputed. Only the verdict in force can be disputed. */
   attempt: integer(1, ATTEMPTS_MAX),
   at: integer(0, INSTANT_MAX),
-  /** For people; empty: none given. */
+  /** Shown to people. Empty if no reason was given. */
   reason: text(DISPUTE_REASON_CHARACTERS_MAX),
   login: countersignature,
 });
@@ -29,6 +29,8 @@ export type Dispute = ShapeOf<typeof dispute>;
 export const TRIAL_KIND = "trial";
 export const TRIAL_BYTES_MAX = COMMITMENT_SET_BYTES_MAX + 8192;
 
-/** A quarantined evaluator was right: what it committed to, as the cluster's leader froze it, and its result (§9). */
+/**
+ * Proof that a quarantined evaluator was right: the commitment set that the cluster leader froze, and its result (§9).
+ */
 export const trial = struct({ set: signedMessage, result: signedMessage });
 export type Trial = ShapeOf<typeof trial>;

@@ -29,7 +29,7 @@ export function roundOfTerm(term: number): number {
 export const logHead = struct({ index: integer(-1, BLOCKS_MAX), term: integer(0, TERM_MAX), hash });
 export type LogHead = ShapeOf<typeof logHead>;
 
-/** Null: the central scope. */
+/** A cluster's index, or null for the central scope. */
 export const scope = nullable(integer(0, CLUSTERS_MAX));
 
 /**
@@ -67,7 +67,7 @@ export const voteRequest = struct({
   cluster: scope,
   session: integer(0, SESSIONS_MAX),
   round: integer(0, ROUNDS_MAX),
-  /** Central scope: the candidate's right to stand, its own cluster's certificate. */
+  /** In the central scope, the certificate from the candidate's own cluster, which makes it eligible. */
   standing: nullable(leaderCertificate),
 });
 export type VoteRequest = ShapeOf<typeof voteRequest>;

@@ -30,17 +30,17 @@ export const SOURCE_BYTES_MAX = 1024 * 1024;
 export const SUBMISSION_BYTES_MAX = SOURCE_BYTES_MAX + 8192;
 export const FILENAME = /^[A-Za-z0-9_][A-Za-z0-9._+-]*$/;
 export const ATTEMPTS_MAX = 1000;
-/** Exchanges of one problem's test data. */
+/** The maximum number of times that a problem's tests can be replaced. */
 export const REVISIONS_MAX = 100;
 export const EVALUATORS_MAX = 255;
-/** In the place of a cluster's index: the jury of a dispute (§9). No cluster has so high a number. */
+/** Used instead of a cluster index for a dispute panel (§9). No cluster has such a high index. */
 export const JURY = CLUSTERS_MAX;
 /** In place of a cluster's index: any one trusted judge (docs/secrecy.md). */
 export const TRUSTED = CLUSTERS_MAX + 1;
 /** In place of a cluster's index: a panel of members that have solved the problem. */
 export const PANEL = CLUSTERS_MAX + 2;
 
-/** Files beside the main one. */
+/** The maximum number of files besides the main one. */
 export const COMPANIONS_MAX = 31;
 
 const sourceFile = { filename: text(100, FILENAME), source: bytes(SOURCE_BYTES_MAX) };
@@ -50,10 +50,10 @@ export type SourceFile = { readonly filename: string; readonly source: Uint8Arra
 export const submission = struct({
   problem: text(60, SHORT_NAME),
   language: oneOf(LANGUAGES),
-  /** The main file: the one that is run, where the language has such a thing. */
+  /** The main file, which is the entry point in languages that have one. */
   ...sourceFile,
   companions: list(struct(sourceFile), COMPANIONS_MAX),
-  /** Makes two submissions of one source differ. */
+  /** Distinguishes two submissions of the same source. */
   nonce: bytes(16, 16),
   at: integer(0, INSTANT_MAX),
   login: countersignature,
@@ -70,21 +70,21 @@ export function sourceBytesOf(body: Pick<Submission, "source" | "companions">): 
   return body.companions.reduce((sum, { source }) => sum + source.length, body.source.length);
 }
 
-/** The same name twice would leave open which of the files is judged. */
+/** With a duplicate name it would be unclear which file is judged. */
 export function hasDistinctNames(body: Pick<Submission, "filename" | "source" | "companions">): boolean {
   if (body.companions.length === 0) return true;
   const files = sourceFilesOf(body);
   return new Set(files.map(({ filename }) => filename)).size === files.length;
 }
 
-/** The submitter and its words, not the signature: sending it again, however signed, is the same submission. */
+/** Hashes the submitter and the body but not the signature, so a resent submission has the same id. */
 export function submissionIdOf(message: SignedMessage): Hash {
   return remembered(submissionIds, message, () => hashOf(concat(encoder.encode(message.signer), message.body)));
 }
 
 const encoder = new TextEncoder();
 
-/** Asked for at every stop of a message's way. */
+/** Cached, because every stage of processing asks for it. */
 const submissionIds = memo<SignedMessage, Hash>();
 const commitmentHashes = memo<SignedMessage, Hash>();
 
@@ -115,15 +115,15 @@ export const statement = struct({
   ...task,
   verdict: oneOf(VERDICTS),
   scoreMicros: integer(0, SCORE_MICROS_MAX),
-  /** Points of the problem's groups, adding up to `scoreMicros`; empty where points are not added up. */
+  /** The points of each test group, which sum to `scoreMicros`. Empty if the problem does not sum them. */
   groupScoresMicros: list(integer(0, SCORE_MICROS_MAX), SCORED_GROUPS_MAX),
   costMax: integer(0, Number.MAX_SAFE_INTEGER),
   memoryBytesMax: integer(0, Number.MAX_SAFE_INTEGER),
   testsDone: integer(0, 100_000),
   digest: hash,
   /**
-   * In a jury only (§7): a hash of its task and every test's result. The disputed statement is in the log for
-   * everybody; this cannot be made of it.
+   * Only in a dispute panel (§7): a hash of the task and every test's result. It cannot be derived from the disputed
+   * statement, which everyone can read in the log.
    */
   witness: nullable(hash),
   /** During a freeze at a secret level: the encrypted result. The fields above are then constants. */
@@ -140,7 +140,7 @@ export type VerdictCertificate = ShapeOf<typeof verdictCertificate>;
 /** cluster leader → member: judge this. */
 export const assignment = struct({
   ...task,
-  /** Which of the problem's test data: 0 is the manifest's, each exchange counts on. */
+  /** The revision of the problem's tests. The manifest's is 0, and each replacement adds one. */
   revision: integer(0, REVISIONS_MAX),
   message: signedMessage,
 });
@@ -150,13 +150,12 @@ export const ASSIGNMENT_BYTES_MAX = SUBMISSION_BYTES_MAX + 1024;
 export const ASSIGNMENTS_MAX = 64;
 /** central leader → cluster leader: what one block gives to its cluster, under one signature. */
 export const assignments = struct({ assignments: list(assignment, ASSIGNMENTS_MAX, 1) });
-/** A message is full from half of this on. */
+/** A message counts as full once it reaches half of this size. */
 export const ASSIGNMENTS_BYTES_MAX = 2 * ASSIGNMENT_BYTES_MAX;
 
 /**
- * evaluator → cluster leader, before anybody's result is known (§6.5): `H(evaluator ‖ task ‖ statement ‖ signature)`,
- * see {@link commitmentOf}. The evaluator's own signature hides the result: no other node can make it to try results
- * out.
+ * evaluator → cluster leader, before any result is known (§6.5): `H(evaluator ‖ task ‖ statement ‖ signature)`, see
+ * {@link commitmentOf}. The signature hides the result, because no other node can produce it to test a guess.
  */
 export const commitment = struct({ ...task, commitment: hash });
 export const COMMITMENT_KIND = "commitment";
@@ -215,7 +214,7 @@ export const REFUSALS = [
 ] as const;
 export type Refusal = (typeof REFUSALS)[number];
 
-/** central leader → submitter; with a time to retry when it is not for good. */
+/** central leader → submitter. It includes a retry time if the refusal is temporary. */
 export const refusal = struct({ submission: hash, code: oneOf(REFUSALS), retryMs: nullable(integer(0, 3_600_000)) });
 
 /**
@@ -249,7 +248,7 @@ export const detail = struct({
   sealed: optional(bytes(DETAIL_BYTES_MAX / 2)),
 });
 
-/** Council members and leaders hand each other the bodies behind receipts. */
+/** Council members and leaders fetch the submissions that belong to receipts from each other, this many at a time. */
 export const SUBMISSIONS_ASKED_MAX = 256;
 export const submissionRequest = struct({ submissions: list(hash, SUBMISSIONS_ASKED_MAX, 1) });
 export const SUBMISSIONS_BYTES_MAX = 3 * 1024 * 1024;

@@ -6,21 +6,22 @@ import { list, nodeId, oneOf, type ShapeOf, struct } from "../codec.ts";
 import { signedMessage } from "../signing.ts";
 
 export const OFFENCES = [
-  /** Two votes of one (scope, session, round) for two candidates. */
+  /** Two votes for different candidates in the same scope, session and round. */
   "double-vote",
   /** An announcement with invented votes, or one voter twice. */
   "false-announcement",
-  /** Two blocks of one term at one index. */
+  /** Two different blocks with the same term and index. */
   "fork",
-  /** Two results of one task, where judging is deterministic. */
+  /** Two different results for the same task, if judging is deterministic. */
   "double-result",
   /**
-   * A result that a jury's re-execution proved wrong: the log has both certificates, no message of this kind does (§7).
+   * A result that a dispute panel proved wrong. Both certificates are in the log, so it is never sent as a message
+   * (§7).
    */
   "wrong-result",
   /**
-   * A block that gives a task to another cluster than the logged loads say: every node that has the log before it sees
-   * it (§6.3).
+   * A block that assigns a task to a cluster other than the one that the log selects. Any node with the preceding log
+   * can see this (§6.3).
    */
   "wrong-assignment",
   /** Since protocol 3: an acknowledgement, and a vote in a later term that reports a log without that block. */

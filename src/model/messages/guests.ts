@@ -13,7 +13,7 @@ export const HOSTING_BYTES_MAX = 12 * 1024;
 /** host → all: the addresses where guests open the page, so that guests who lose their host can fail over. */
 export const hosting = struct({
   at: integer(0, INSTANT_MAX),
-  /** None: it serves them no more. */
+  /** Empty if the node no longer serves guests. */
   pages: list(text(PAGE_CHARACTERS_MAX, PAGE_ADDRESS), PAGES_MAX),
   /** Until the roster exists: a sage's admission of the signer. */
   admission: nullable(signedMessage),
@@ -21,5 +21,8 @@ export const hosting = struct({
 export type Hosting = ShapeOf<typeof hosting>;
 
 export const GUEST_ENTRY_KIND = "guest-entry";
-/** guest → host, signed, over HTTP: this browser has the key. Of no use at another host, nor later. */
+/**
+ * guest → host, signed, over HTTP: proves that this browser has the key. It cannot be replayed later or at another
+ * host.
+ */
 export const guestEntry = struct({ host: nodeId, at: integer(0, INSTANT_MAX), login: countersignature });

@@ -1,4 +1,4 @@
-/** Heartbeats, echoes and finding the way back (protocol.md §8). */
+/** Heartbeats, their replies, and rejoining (protocol.md §8). */
 import { integer, list, nodeId, nullable, type ShapeOf, struct } from "../codec.ts";
 import { leaderCertificate, logHead, ROUNDS_MAX, scope } from "./election.ts";
 import { INSTANT_MAX } from "./manifest.ts";
@@ -12,9 +12,9 @@ export const heartbeat = struct({
   cluster: scope,
   session: integer(0, SESSIONS_MAX),
   round: integer(0, ROUNDS_MAX),
-  /** The leader's clock, given back by the echo: measures the round trip. */
+  /** The leader's clock. The reply echoes it, which measures the round trip. */
   at: integer(0, INSTANT_MAX),
-  /** Its committed head: who is behind asks for the rest. */
+  /** The leader's committed head. A member that is behind requests the rest. */
   head: logHead,
 });
 export type Heartbeat = ShapeOf<typeof heartbeat>;
@@ -30,8 +30,8 @@ export const echo = struct({
 });
 
 /**
- * A node that came back, or hears no leader, asks who leads. Also tells the central leader that a node thought dead is
- * there.
+ * A node that has returned, or has lost its leader, asks who leads. It also shows the central leader that the node is
+ * alive.
  */
 export const hello = struct({ session: integer(0, SESSIONS_MAX), head: logHead });
 export const leaderHint = struct({

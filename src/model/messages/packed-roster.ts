@@ -1,6 +1,6 @@
 /**
- * The roster as bytes. From protocol 2 on it is packed: keys in place of ids, and what many members have in common
- * once. So 100,000 members take little more than 15,000 took (protocol.md §2).
+ * The roster's encoding. From protocol 2 on it is packed: it has keys instead of ids, and stores shared fields once
+ * (protocol.md §2).
  */
 import {
   bytes,
@@ -52,12 +52,12 @@ const packedRoster = struct({
 });
 type Packed = ShapeOf<typeof packedRoster>;
 
-/** @param protocol the manifest's; contests of version 1 keep their form */
+/** @param protocol the manifest's version; contests of version 1 keep their encoding */
 export function encodeRoster(value: Roster, protocol: number | undefined): Uint8Array {
   return protocol === undefined ? encode(roster, value) : encode(packedRoster, pack(value));
 }
 
-/** In either form; undefined when it is malformed. */
+/** Decodes either encoding. Returns undefined if it is malformed. */
 export function decodeRoster(encoded: Uint8Array): Roster | undefined {
   // A map of nine or ten fields; the plain one has five or six.
   const isPacked = ((encoded[0] ?? 0) & 0x1f) > 6;
@@ -124,7 +124,7 @@ export function markOf(id: NodeId): string {
   return String.fromCharCode(...publicKeyOf(id).subarray(1, 1 + MARK_BYTES));
 }
 
-/** The marks of many ids in one piece, and back. */
+/** Packs the marks of many ids into one byte string, and unpacks them. */
 export const heardMarks = {
   encode(ids: readonly NodeId[]): Uint8Array {
     const marks = new Uint8Array(ids.length * MARK_BYTES);
@@ -157,7 +157,7 @@ export class RosterSpace {
   }
 }
 
-/** Id, mark of its kind, frame of its name; a guest's id is written out. */
+/** A member's key, its kind, and the header of its name. A guest's id is stored in full. */
 const MEMBER_BYTES = 40;
 const KIND_BYTES = 600;
 /** Reveals, votes, and a last member with a long name. */

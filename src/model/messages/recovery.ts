@@ -13,7 +13,7 @@ export const RECOVERY_BYTES_MAX = 128 * 1024;
 
 /** The statement that a sage signs: from this committed head on, the log continues with this council. */
 export const recoveryStatement = struct({
-  /** Higher ones replace lower ones of the same head. */
+  /** A higher attempt replaces a lower one for the same head. */
   attempt: integer(1, RECOVERIES_MAX),
   base: logHead,
   /** Sorted. */

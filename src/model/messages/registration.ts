@@ -13,12 +13,12 @@ export function nameKey(name: string): string {
   return name.normalize("NFKC").toLowerCase().replaceAll(/\s+/g, " ");
 }
 
-/** The name, or the name with a number behind it where its key is taken; takes the key. */
+/** Returns the name, with a number appended if it is taken, and marks it as taken. */
 export function distinctName(taken: Set<string>, name: string): string {
   let distinct = name;
   for (let count = 2; taken.has(nameKey(distinct)); count += 1) {
     const suffix = ` (${count})`;
-    // Whole characters: half of a pair would be no text.
+    // Cuts at code points, because half of a surrogate pair is not valid text.
     const kept = Array.from(name).slice(0, DISPLAY_NAME_CHARACTERS_MAX - suffix.length);
     distinct = kept.join("").trimEnd() + suffix;
   }
@@ -31,10 +31,7 @@ export const SLOTS_MAX = 1024;
 
 export const ROLES = ["participant", "juror"] as const;
 export type Role = (typeof ROLES)[number];
-/**
- * A guest takes part from a browser, through a node that serves it: it judges, votes and leads nothing (protocol.md §2
- * "Guests").
- */
+/** A guest takes part from a browser through a host node. It does not judge, vote or lead (protocol.md §2 "Guests"). */
 export const REGISTERED_ROLES = [...ROLES, "guest"] as const;
 export type RegisteredRole = (typeof REGISTERED_ROLES)[number];
 
@@ -42,7 +39,7 @@ export const capabilities = struct({
   /** Languages this node can evaluate, in the order of `LANGUAGES`; empty: it does not evaluate. */
   languages: list(oneOf(LANGUAGES), LANGUAGES.length),
   judgeProfile: hash,
-  /** Evaluations at a time. */
+  /** The number of concurrent evaluations. */
   slots: integer(0, SLOTS_MAX),
 });
 export type Capabilities = ShapeOf<typeof capabilities>;
@@ -59,7 +56,7 @@ export const register = struct({
 });
 export type Register = ShapeOf<typeof register>;
 
-/** A sage's signed word that a node belongs to the contest; the grow-only set that sages gossip. */
+/** A sage's signed statement that a node belongs to the contest. Sages gossip these as a grow-only set. */
 export const admission = struct({
   node: nodeId,
   at: integer(0, INSTANT_MAX),

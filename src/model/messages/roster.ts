@@ -5,11 +5,14 @@ import { INSTANT_MAX, PROBLEMS_MAX, SAGES_MAX, SHORT_NAME } from "./manifest.ts"
 import { capabilities, DISPLAY_NAME, DISPLAY_NAME_CHARACTERS_MAX, ROLES } from "./registration.ts";
 
 export const ROSTER_MEMBERS_MAX = 100_000;
-/** Contests of protocol 1 have no more. */
+/** The limit in protocol 1. */
 export const ROSTER_MEMBERS_MAX_1 = 15_000;
-/** Above its number is none: {@link JURY} stands there. Clusters of more members take the rest. */
+/** {@link JURY} uses this index, so no cluster can. If more clusters would be needed, they get more members instead. */
 export const CLUSTERS_MAX = 15_000;
-/** Members that are left out of one session; more are drawn, and their clusters do without them. */
+/**
+ * The maximum number of members left out of a session. Further dead nodes are drawn, and their clusters work without
+ * them.
+ */
 export const DEAD_MAX = 15_000;
 export const EPOCHS_MAX = 100_000;
 /** Paxos ballots of one epoch. */
@@ -25,7 +28,7 @@ export const rosterMember = struct({
 });
 export type RosterMember = ShapeOf<typeof rosterMember>;
 
-/** Beside the members: whatever is drawn, elected or counted never sees a guest. */
+/** Guests are listed separately, so that draws, elections and quorums never include one. */
 export const rosterGuest = struct({ id: nodeId, displayName: text(DISPLAY_NAME_CHARACTERS_MAX, DISPLAY_NAME) });
 export type RosterGuest = ShapeOf<typeof rosterGuest>;
 
@@ -35,11 +38,11 @@ export type Reveal = ShapeOf<typeof reveal>;
 export const roster = struct({
   epoch: integer(0, EPOCHS_MAX),
   startsAt: integer(0, INSTANT_MAX),
-  /** Sorted by id; all who ever belonged (a removed node stays out of later epochs). */
+  /** Sorted by id. A removed node stays out of later epochs. */
   members: list(rosterMember, ROSTER_MEMBERS_MAX),
-  /** Sorted by id; absent: none. */
+  /** Sorted by id. Omitted if there are none. */
   guests: optional(list(rosterGuest, ROSTER_MEMBERS_MAX)),
-  /** Members that no sage had heard of for a while: the liveness input of session 0. Sorted. */
+  /** Members that no sage had heard from recently, sorted. They are session 0's liveness input. */
   absent: list(nodeId, ROSTER_MEMBERS_MAX),
   /** Epoch 0: the reveals of session 0, sorted by sage. Empty in later epochs. */
   reveals: list(reveal, SAGES_MAX),
@@ -81,8 +84,8 @@ export const MARK_BYTES = 8;
  */
 export const rosterPrepare = struct({ epoch: integer(0, EPOCHS_MAX), ballot: integer(0, BALLOTS_MAX) });
 /**
- * sage → proposer: nothing of a lower ballot any more; what I accepted before. Admissions come ahead as messages of
- * their own.
+ * sage → proposer: promises to accept no lower ballot, and reports what it accepted before. Admissions are sent first,
+ * as separate messages.
  */
 export const rosterPromise = struct({
   epoch: integer(0, EPOCHS_MAX),
@@ -91,10 +94,11 @@ export const rosterPromise = struct({
   /** The reveal of session 0: registration is closed. */
   reveal: nullable(reveal),
   /**
-   * Registered nodes this sage has heard of lately; sorted. Of more than {@link HEARD_MAX} none: their marks say it.
+   * The registered nodes that this sage has heard from recently, sorted. Empty above {@link HEARD_MAX}, when `marks` is
+   * used.
    */
   heard: list(nodeId, DEAD_MAX),
-  /** {@link markOf} each of them, one after the other. */
+  /** The concatenated {@link markOf} values of those nodes. */
   marks: optional(bytes(ROSTER_MEMBERS_MAX * MARK_BYTES)),
 });
 /** proposer → sages: accept this (Paxos, phase 2). The answer is a signed {@link rosterVote}. */
