@@ -9,23 +9,23 @@ import type { AdministrationCommand, AdministrationFailure, AdministrationReply 
 import type { PeerView, Status, SubmissionView } from "./views.ts";
 
 export type ParticipantCommand =
-  /** Signs and stores the submission, then delivers it for as long as it takes. Answer: `submitted` or `failed`. */
+  /** Signs and stores the submission, then retries its delivery indefinitely. Answer: `submitted` or `failed`. */
   | {
       readonly type: "submit";
       readonly problem: string;
       readonly language: Language;
       readonly filename: string;
       readonly source: Uint8Array;
-      /** Files beside the main one. */
+      /** The files besides the main one. */
       readonly companions?: readonly SourceFile[];
     }
-  /** Running `submission` replies at every change, the last one (`final`) when it is settled. */
+  /** Replies with `submission` at every change. The `final` reply comes when it is settled. */
   | { readonly type: "watch"; readonly submission: Hash }
   /** Answer: `submission`, or `failed` with `unknown-submission`. */
   | { readonly type: "submission"; readonly submission: Hash }
   /** Newest first. Answer: `submissions`. */
   | { readonly type: "submissions"; readonly of: NodeId | null; readonly countMax: number }
-  /** Before the roster only: this node does not want to take part any more. Answer: `withdrawn` or `failed`. */
+  /** Withdraws this node's registration, which is possible only before the roster. Answer: `withdrawn` or `failed`. */
   | { readonly type: "withdraw" }
   /**
    * Announces to the other hosts where guests open this node's page. An empty list stops serving guests. Reply:
@@ -33,8 +33,8 @@ export type ParticipantCommand =
    */
   | { readonly type: "serve-guests"; readonly pages: readonly string[] }
   /**
-   * One try with a guest's signed registration. Answer: `guest-registered`, `guest-rejected`; none, if nothing answers
-   * in time: ask again.
+   * Sends a guest's signed registration once. Answer: `guest-registered` or `guest-rejected`. After a timeout there is
+   * no answer, and the caller retries.
    */
   | { readonly type: "register-guest"; readonly message: SignedMessage }
   /**
@@ -45,7 +45,7 @@ export type ParticipantCommand =
   | AdministrationCommand
   | DisputeCommand
   | { readonly type: "status" }
-  /** `full`: sages see behind the freeze. */
+  /** With `full`, sages get the unfrozen scoreboard. */
   | { readonly type: "board"; readonly full?: boolean }
   | { readonly type: "peers" };
 

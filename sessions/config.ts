@@ -31,7 +31,7 @@ export interface ParticipantConfig {
   readonly role: NodeRole;
   /** At most 60 characters. Unused by observers. */
   readonly displayName: string;
-  /** Whether its owner gave it this name now: before the start a registered node then asks for it. */
+  /** True if the owner has just chosen this name. Before the start, a registered node then requests it. */
   readonly isNameChosen?: boolean;
   /** The invitation's token, for contests that ask for one. */
   readonly token: string | null;
@@ -40,11 +40,11 @@ export interface ParticipantConfig {
   /** This node's multiaddrs, which it sends to the sage. */
   readonly addresses: readonly string[];
   readonly capabilities: Capabilities;
-  /** The sages of the invitation, asked until the manifest (which names all) is known. */
+  /** The invite's sages. They are used until the manifest, which names all sages, is known. */
   readonly sages: readonly NodeId[];
   /** Known from the start by sages and in tests; others receive it with their admission. */
   readonly manifest?: SignedMessage;
-  /** Already agreed roster, for simulations too large to gossip it. Trusted: not verified again. */
+  /** A roster that is already agreed, for simulations that are too large to gossip it. It is not verified. */
   readonly roster?: RosterCertificate;
   readonly timing?: Partial<Timing>;
   /**
@@ -52,14 +52,11 @@ export interface ParticipantConfig {
    * a seeded generator, so runs are repeatable.
    */
   readonly buggify?: (site: string) => boolean;
-  /** For the simulator, whose nodes share ledgers; absent: each node has its own. */
+  /** Lets the simulator's nodes share ledgers. By default each node has its own. */
   readonly folding?: Folding;
-  /**
-   * For the simulator: no observer reads this node's notices of blocks and of other nodes' submissions, so it gives
-   * none.
-   */
+  /** For the simulator: suppresses notices about blocks and other nodes' submissions, which no observer reads. */
   readonly isUnattended?: boolean;
-  /** Seals questions and private answers for their readers; without it they are open in the log. */
+  /** Encrypts questions and private answers for their readers. Without it they are in the log as plain text. */
   readonly letterBox?: LetterBox;
   /** Needed in contests with `evaluators: organizers` or `solvers`. */
   readonly keyAgreement?: KeyAgreement;
@@ -68,6 +65,6 @@ export interface ParticipantConfig {
 export interface LetterBox {
   /** `plain` is at most 16 KiB; at most 40 readers. */
   readonly seal: (readers: readonly NodeId[], plain: Uint8Array) => Uint8Array;
-  /** Undefined when it is not for this node, or damaged. */
+  /** Returns undefined if it is damaged or not for this node. */
   readonly open: (box: Uint8Array) => Uint8Array | undefined;
 }

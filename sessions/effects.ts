@@ -14,7 +14,7 @@ import {
 import type { InternalEvent, Machine, Peer } from "./state.ts";
 import type { Notice } from "./notices.ts";
 
-/** Signs a message of this node. */
+/** Signs a message with this node's key. */
 export function signed<Kind extends MessageKind>(m: Machine, kind: Kind, body: BodyOf<Kind>): SignedMessage {
   return signMessage(m.config.signer, m.contest, kind, encodeBody(kind, body));
 }
@@ -23,7 +23,7 @@ export function send<Kind extends MessageKind>(m: Machine, to: NodeId, kind: Kin
   forward(m, to, signed(m, kind, body));
 }
 
-/** One signature for many receivers. */
+/** Signs once for all receivers. */
 export function sendAll<Kind extends MessageKind>(
   m: Machine,
   to: Iterable<NodeId>,
@@ -36,7 +36,7 @@ export function sendAll<Kind extends MessageKind>(
   for (const receiver of receivers) forward(m, receiver, message);
 }
 
-/** To oneself without the network; to a guest by way of the nodes that serve guests. */
+/** Messages to this node bypass the network. Messages to a guest go through the nodes that serve guests. */
 export function forward(m: Machine, to: NodeId, message: SignedMessage): void {
   if (to === m.self) m.local.push(message);
   else if (m.live?.ledger.maps.guests.has(to) === true) {
@@ -84,7 +84,7 @@ export function randomWait(m: Machine, boundMs: number): number {
   return nextFraction(m.random) * boundMs;
 }
 
-/** Bounded exponential back-off with jitter: what is retried for as long as it takes. */
+/** Bounded exponential back-off with jitter, for everything that is retried indefinitely. */
 export function backOff(m: Machine, attempts: number): number {
   const { retryMinMs, retryMaxMs } = m.timing;
   const bound = Math.min(retryMaxMs, retryMinMs * 2 ** Math.min(attempts, 20));
@@ -92,7 +92,7 @@ export function backOff(m: Machine, attempts: number): number {
 }
 
 /**
- * Before every instant. V8 writes a field that only holds numbers in place; with null it would allocate at every
+ * Earlier than every instant. V8 updates a number-only field in place, whereas null would make it allocate on every
  * message.
  */
 const NEVER = Number.NEGATIVE_INFINITY as Instant;
@@ -102,7 +102,7 @@ export function lastHeardAt(m: Machine, node: NodeId): Instant | null {
   return heardAt === NEVER ? null : heardAt;
 }
 
-/** The record of a peer, made when first needed. Bounded by the roster: strangers get none. */
+/** Returns a peer's record, creating it if needed. Only roster members get one, which bounds their number. */
 export function peerOf(m: Machine, id: NodeId): Peer {
   let peer = m.peers.get(id);
   if (peer === undefined) {

@@ -1,4 +1,4 @@
-/** The machine of one node: its one entry, which only dispatches. */
+/** A node's state machine. This entry point only dispatches. */
 import {
   type Instant,
   randomFrom,
@@ -39,12 +39,12 @@ export type { ParticipantEffect, ParticipantEvent } from "./state.ts";
 /** Opaque to drivers: read it through the views. */
 export type ParticipantState = Machine;
 
-/** A node that never ran. */
+/** Creates the state of a new node. */
 export function createParticipant(config: ParticipantConfig): ParticipantState {
   return restoreParticipant(config, []);
 }
 
-/** A node as its store left it; `records` is everything it stored, in key order. */
+/** Restores a node from `records`, everything that it has stored, in key order. */
 export function restoreParticipant(config: ParticipantConfig, records: Iterable<StoredRecord>): ParticipantState {
   return restoredFrom(participantRestoring(config), records);
 }
@@ -87,8 +87,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
 }
 
 /**
- * Nothing has effects between steps. A list of its own would live until the node's next step, and be moved by the
- * collector.
+ * There are no effects between steps. A separate empty list would live until the next step, and burden the collector.
  */
 const BETWEEN_STEPS: ParticipantEffect[] = [];
 Object.freeze(BETWEEN_STEPS);

@@ -25,7 +25,7 @@ import { isSecretLevel } from "../src/model/secrecy.ts";
 export interface ProofView {
   readonly receipt: { readonly block: number; readonly at: Instant };
   readonly attempts: readonly AttemptView[];
-  /** The block of the verdict in force; null: none yet, or the freeze hides it. */
+  /** The block with the current verdict. Null if there is none yet, or if the freeze hides it. */
   readonly verdictBlock: number | null;
 }
 
@@ -34,16 +34,16 @@ export interface AttemptView {
   readonly attempt: number;
   readonly session: number;
   readonly cluster: number;
-  /** Drawn by lot to hear a dispute, in the place of a cluster. */
+  /** True for a dispute panel that was drawn by lot, and false for a cluster. */
   readonly isJury: boolean;
   readonly at: Instant;
-  /** That logged the assignment. */
+  /** The block that logged the assignment. */
   readonly block: number;
-  /** Empty: the session is too long ago for this node to know its clusters. */
+  /** Empty if the session is too old for this node to know its clusters. */
   readonly members: readonly NodeId[];
 }
 
-/** Undefined: the log has no receipt of it. */
+/** Returns undefined if the log has no receipt for it. */
 export function proofView(m: Machine, id: Hash): ProofView | undefined {
   const { live } = m;
   const logged = live?.ledger.submissions.get(id);
@@ -74,7 +74,7 @@ function clusterOf({ ledger }: Live, session: number, cluster: number): readonly
   return mapOf(ledger.maps, session)?.map.clusters[cluster] ?? [];
 }
 
-/** How many had signed the verdict that this attempt's jury heard. */
+/** The number of signers of the verdict that this attempt's panel reviewed. */
 function suspectedVoters({ ledger }: Live, id: Hash, attempt: number): number {
   const heard = ledger.disputes.heard.find(
     ({ submission, after }) => submission === id && after?.statement.attempt === attempt,
@@ -83,14 +83,14 @@ function suspectedVoters({ ledger }: Live, id: Hash, attempt: number): number {
 }
 
 export interface CertificateFinding {
-  /** Equal results that it takes. */
+  /** The number of matching results needed. */
   readonly quorum: number;
   readonly members: number;
-  /** Undefined: it holds. */
+  /** Undefined if the certificate is valid. */
   readonly fault: string | undefined;
 }
 
-/** Every signature of a verdict, and whether those who signed may. */
+/** Checks every signature of a verdict, and that each signer was eligible. */
 export function checkVerdict(m: Machine, certificate: VerdictCertificate, verifier: Verifier): CertificateFinding {
   const { submission, attempt } = certificate.statement;
   const { live } = m;

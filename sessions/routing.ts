@@ -31,22 +31,22 @@ export interface Route {
 }
 
 export interface RouteOf<T> {
-  /** Proves itself by the signatures inside: the outer one is not checked. */
+  /** The signatures inside authenticate it, so the outer one is not checked. */
   readonly selfCertifying?: boolean;
-  /** Its signature comes again inside other messages, and is checked only once. */
+  /** Its signature recurs inside other messages, and is checked only once. */
   readonly isQuoted?: boolean;
-  /** Cheap reasons not to look further (not for us, known already), before the signature is checked. */
+  /** Cheap checks that run before the signature check, such as for duplicates or another recipient. */
   readonly screen?: (m: Machine, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
-  /** The message is genuine; the signer's right to send it is the handler's to check. */
+  /** The signature is valid. The handler must check the signer's right to send it. */
   readonly handle: (m: Machine, body: T, signer: NodeId, from: NodeId, message: SignedMessage) => Validity;
 }
 
-/** For signatures that come more than once: it remembers those that held, as soon as there is a contest. */
+/** A verifier for recurring signatures. It caches valid ones once the contest is known. */
 export function rememberingOf(m: Machine): Verifier {
   return m.live?.rules.verifier ?? m.config.verifier;
 }
 
-/** Shape and largest size are the table's (`src/model/messages/table.ts`). */
+/** The shape and size limit come from `src/model/messages/table.ts`. */
 export function route<Kind extends MessageKind>(kind: Kind, definition: RouteOf<BodyOf<Kind>>): Route {
   const { screen, handle, selfCertifying = false, isQuoted = false } = definition;
   return {

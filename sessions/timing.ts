@@ -36,7 +36,7 @@ export interface Timing {
   readonly standingClusters: number;
   /** How long before a session its cluster map's inputs are logged (§3). At most a quarter of the session. */
   readonly mapLeadMs: number;
-  /** Bounds of the back-off of everything that is retried for as long as it takes. */
+  /** The bounds of the back-off for everything that is retried indefinitely. */
   readonly retryMinMs: number;
   readonly retryMaxMs: number;
   /** A block without a majority of acknowledgements is sent again. */

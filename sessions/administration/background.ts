@@ -21,11 +21,11 @@ import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { Leading, Live, Machine } from "../state.ts";
 
 export const BACKGROUND_TIMER = "background";
-/** Tasks of this lane for each cluster: enough to keep its members busy while a block is on its way. */
+/** Background tasks per cluster: enough to keep its members busy while a block is in flight. */
 const IN_WORK_PER_CLUSTER = 3;
 const ASKED_BODY_PREFIX = "body/for/";
 
-/** Called when a block was committed, or a source came. */
+/** Called when a block is committed or a source arrives. */
 export function pumpBackground(m: Machine, live: Live): void {
   const { leading, ledger } = live;
   const { waiting, inWork } = ledger.administration;
@@ -41,7 +41,7 @@ export function pumpBackground(m: Machine, live: Live): void {
     room -= 1;
     prepare(m, live, submission);
   }
-  // A leader that took over may lack sources of what is assigned already.
+  // A new leader may lack the sources of tasks that are already assigned.
   for (const id of inWork) {
     const submission = ledger.pending.get(id);
     if (submission !== undefined && !live.bodies.has(id)) fetchBody(m, live, submission);
@@ -49,10 +49,7 @@ export function pumpBackground(m: Machine, live: Live): void {
   setTimer(m, BACKGROUND_TIMER, m.timing.suspectMs);
 }
 
-/**
- * Receipts whose sources none of this leader's voters had: their council may have changed between, or the sages have
- * them.
- */
+/** Fetches sources that none of this leader's voters had. An earlier council or the sages may have them. */
 function fetchMissing(m: Machine, live: Live, leading: Leading): void {
   for (const id of leading.missingBodies) {
     const submission = live.ledger.pending.get(id);
@@ -69,7 +66,7 @@ function prepare(m: Machine, live: Live, submission: LedgerSubmission): void {
     return;
   }
   const queuedAt = leading.backgroundQueued.get(submission.id);
-  // Still waiting though everything queued is logged: there was no cluster for it.
+  // If it still waits after the whole queue was logged, no cluster could take it.
   const isUnderWay = leading.queue.length > 0 || leading.inFlight !== null;
   if (queuedAt !== undefined && (isUnderWay || m.now - queuedAt < m.timing.suspectMs)) return;
   leading.backgroundQueued.set(submission.id, m.now);
@@ -105,7 +102,7 @@ export function answerBodies(m: Machine, live: Live, to: NodeId, ids: readonly H
   }
 }
 
-/** @returns whether the read was one of this module. */
+/** @returns whether this module requested the read. */
 export function onBodiesRead(m: Machine, live: Live, read: string, records: readonly StoredRecord[]): boolean {
   const [record] = records;
   const message = record && decodeMessage(record.value, SUBMISSION_BYTES_MAX + 1024);

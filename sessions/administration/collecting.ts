@@ -1,6 +1,6 @@
 /**
- * Sages gather the sources of all submissions while the contest runs, for rejudgings and for the archive (protocol.md
- * §10). They ask the councils that acknowledged the receipts; what was missed is asked for again, also after a restart.
+ * Sages collect all sources during the contest, for rejudging and the archive (protocol.md §10). They ask the councils
+ * that acknowledged the receipts, and retry what is missing, also after a restart.
  */
 import {
   encodeMessage,
@@ -18,17 +18,17 @@ import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { sourcesOf } from "./sources.ts";
 
 export const COLLECT_TIMER = "collect";
-/** Pause between questions, in ms: sources are needed later, not now. */
+/** The pause between requests. The sources are not needed urgently. */
 const COLLECT_MS = 1500;
-/** Asked for at a time. */
+/** The number of sources per request. */
 const COLLECTED_MAX = 64;
 
-/** Only nodes that speak for the contest collect sources; with its seat a sage gives this away too. */
+/** Only nodes with authority over the contest collect sources, so a sage stops when it transfers its seat. */
 export function collects(m: Machine): boolean {
   return m.live !== null && mayOrder(m.live.ledger, m.self);
 }
 
-/** A receipt was committed, or the node came up. */
+/** Called when a receipt is committed or the node starts. */
 export function scheduleCollecting(m: Machine, live: Live): void {
   if (live.uncollected.size > 0) setTimer(m, COLLECT_TIMER, COLLECT_MS);
 }
@@ -39,9 +39,9 @@ export function onCollectTimer(m: Machine, live: Live): void {
   for (const [id, attempts] of next) {
     const submission = live.ledger.submissions.get(id);
     const sources = submission === undefined ? [] : sourcesOf(m, live, submission);
-    // One node as a rule; where that failed, as many as there is room for.
+    // Asks one node at first, and more after each failure.
     const count = Math.min(sources.length, attempts === 0 ? 1 : Math.floor(COLLECTED_MAX / next.length));
-    // Behind the others, so that a lost source does not hold them up.
+    // Moves it to the back of the queue, so that a lost source does not block the others.
     live.uncollected.delete(id);
     live.uncollected.set(id, attempts + count);
     for (let attempt = attempts; attempt < attempts + count; attempt += 1) {
@@ -54,14 +54,14 @@ export function onCollectTimer(m: Machine, live: Live): void {
   scheduleCollecting(m, live);
 }
 
-/** A copy: a loop over the map itself would meet again what it has put at the end. */
+/** Returns a copy, because iterating over the map would revisit the entries that are moved to its end. */
 function nextInLine({ uncollected }: Live): readonly (readonly [id: Hash, attempts: number])[] {
   const next: (readonly [Hash, number])[] = [];
   for (const entry of uncollected) if (next.push(entry) === COLLECTED_MAX) break;
   return next;
 }
 
-/** Sources that came; only what is missing, and only what its submitter signed. */
+/** Stores the received sources that were missing and are signed by their submitter. */
 export function collect(m: Machine, live: Live, messages: readonly SignedMessage[]): void {
   for (const message of messages) {
     if (message.kind !== SUBMISSION_KIND) continue;
@@ -70,7 +70,7 @@ export function collect(m: Machine, live: Live, messages: readonly SignedMessage
     live.uncollected.delete(id);
     store(m, { key: BODY_KEY_PREFIX + id, value: encodeMessage(message) });
     live.awaitedSources -= 1;
-    // With a pause after each answer a sage would fall behind from 43 submissions a second on.
+    // With a pause after every answer, a sage would fall behind at 43 submissions a second.
     if (live.awaitedSources === 0 && live.uncollected.size >= COLLECTED_MAX) setTimer(m, COLLECT_TIMER, 0);
   }
 }

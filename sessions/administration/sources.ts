@@ -7,7 +7,7 @@ import type { Live, Machine } from "../state.ts";
 
 export const OWN_BODY_PREFIX = "body/own/";
 
-/** From the own store first, then from those who should have it, one at a time. */
+/** Tries this node's store first, and then the nodes that should have it, one at a time. */
 export function fetchBody(m: Machine, live: Live, submission: LedgerSubmission): void {
   const { leading } = live;
   const asked = leading?.bodiesAsked.get(submission.id);
@@ -33,7 +33,7 @@ export function fetchBody(m: Machine, live: Live, submission: LedgerSubmission):
 
 /** The nodes that should have a submission's source. */
 export function sourcesOf(m: Machine, live: Live, submission: LedgerSubmission): readonly NodeId[] {
-  // Former holders of a seat may have gathered it, too.
+  // Former holders of a seat may have collected it too.
   const { seats } = live.ledger.administration;
   const sources = [...submission.council, ...seats.holders(), ...seats.seats, submission.submitter];
   return [...new Set(sources)].filter((node) => node !== m.self);

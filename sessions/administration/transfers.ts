@@ -1,4 +1,4 @@
-/** Transfers of seats on their way into the log (protocol.md §2). */
+/** Gets seat transfers into the log (protocol.md §2). */
 import {
   AUTHORITIES_KIND,
   AUTHORITY_BYTES_MAX,
@@ -12,13 +12,13 @@ import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { mayOrder, speaksFor } from "../../src/ledger/administration/authority.ts";
 
-/** By everything that this node knows, logged or not. */
+/** Considers every transfer that this node knows of, logged or not. */
 export function mayAdministerSoon(m: Machine, live: Live, node: NodeId): boolean {
   const { seats } = m.joining;
   return seats === null ? mayOrder(live.ledger, node) : speaksFor(seats, live.basis.manifest, node);
 }
 
-/** At the leader: transfers that it knows and the log does not, each seat's in order. */
+/** At the leader, proposes the known transfers that are not logged yet, in order for each seat. */
 export function logTransfers(m: Machine, live: Live): void {
   const { leading, ledger } = live;
   if (leading?.status !== "active") return;
@@ -44,7 +44,7 @@ export function onSeatPassed(m: Machine, live: Live): void {
     sendTransfers(m, leader);
 }
 
-/** Everything that this node knows. */
+/** Sends every transfer that this node knows of. */
 export function sendTransfers(m: Machine, to: NodeId): void {
   const messages = m.joining.seats?.chain ?? [];
   if (messages.length > 0) send(m, to, AUTHORITIES_KIND, { messages });

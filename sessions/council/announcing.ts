@@ -10,13 +10,13 @@ import type { Live, Machine } from "../state.ts";
 import { signersOf } from "../../src/ledger/secrecy/route.ts";
 
 export const ANNOUNCE_TIMER = "leading/announce";
-/** As many as are worth a message of their own; a council member keeps 64 that it has not heard to be committed. */
+/** The maximum number of blocks per announcement. A council member keeps up to 64 whose commit it has not seen. */
 const BLOCKS_MAX = 24;
 const BYTES_MAX = 512 * 1024;
-/** More is not sent to anybody alone: the leader of a busy contest would send each block many times. */
+/** Larger batches are not sent directly, or the leader of a busy contest would send each block many times. */
 const AHEAD_BYTES_MAX = 8 * 1024;
 
-/** How long blocks are collected: not at all in contests of a hundred nodes. */
+/** How long blocks are batched. Contests of a hundred nodes do not batch at all. */
 export function announceMs({ timing }: Machine, { ledger }: Live): number {
   const wanted = Math.min(ANNOUNCE_MS_MAX, (ledger.maps.members.size * timing.announcePerThousandMs) / 1000);
   return wanted > ANNOUNCE_MS_MIN ? wanted : 0;
@@ -33,7 +33,7 @@ export function announce(
   body: Committed,
 ): void {
   const { leading } = live;
-  // The proof of a block that changes the council names two of them: it stands for no other block.
+  // The proof for a block that changes the council involves two councils, so it cannot cover other blocks.
   const isAlone = committed.some(({ view }) => view.councils.length > 1);
   const waitMs = announceMs(m, live);
   if (leading === null || isAlone || waitMs === 0) {
@@ -42,7 +42,7 @@ export function announce(
     return;
   }
   const { unsaid } = leading;
-  // One message holds blocks that follow each other.
+  // A message holds only consecutive blocks.
   if (unsaid.end + 1 !== committed[0]?.block.index) announceUnsaid(m, live);
   unsaid.end = committed.at(-1)?.block.index ?? 0;
   if (unsaid.blocks.length === 0) setTimer(m, ANNOUNCE_TIMER, waitMs);
@@ -53,7 +53,7 @@ export function announce(
   else if (unsaid.bytes <= AHEAD_BYTES_MAX) announceAhead(m, live, committed);
 }
 
-/** All that is collected, so that nothing is missing in between. */
+/** Sends the whole batch, so that the receiver has no gap. */
 function announceAhead(m: Machine, live: Live, committed: readonly LinkedBlock[]): void {
   const unsaid = live.leading?.unsaid;
   const waiting = new Set(committed.flatMap(({ block }) => block.entries.flatMap((entry) => whoWaits(live, entry))));
@@ -64,8 +64,8 @@ function announceAhead(m: Machine, live: Live, committed: readonly LinkedBlock[]
 }
 
 /**
- * A contestant for the receipt and the verdict, evaluators for the assignment: they sign nothing that the log does not
- * ask for.
+ * Contestants wait for their receipt and verdict. Evaluators wait for the assignment, because they sign only what the
+ * log asks for.
  */
 function whoWaits({ ledger, sessions }: Live, entry: LogEntry): readonly NodeId[] {
   if (entry.type === "receipt") return [entry.submitter];

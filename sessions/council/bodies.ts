@@ -1,5 +1,5 @@
 /**
- * Bodies of submissions: blocks only name them. A node that acknowledges a block, or continues from it, holds the
+ * Submission bodies, which blocks refer to only by hash. A node that acknowledges a block, or builds on it, holds the
  * bodies of its receipts (protocol.md §5).
  */
 import {
@@ -22,10 +22,10 @@ import type { Live, Machine } from "../state.ts";
 import { ACCEPT, type Validity } from "../routing.ts";
 
 export const BODY_KEY_PREFIX = STORED.body;
-/** Bodies in memory of submissions that are not logged yet: as many as may be pending, and a tail of full blocks. */
+/** The maximum number of unlogged submissions in memory: as many as may be pending, plus a tail of full blocks. */
 const UNLOGGED_MAX = 40_000;
 
-/** Receipts in uncommitted blocks that no committed block brought before. */
+/** The receipts in uncommitted blocks that are not already in a committed one. */
 export function receiptsIn(live: Live, tail: readonly LinkedBlock[]): readonly Hash[] {
   const entries = tail.flatMap(({ block }) => block.entries);
   return entries.flatMap((entry) =>
@@ -33,7 +33,7 @@ export function receiptsIn(live: Live, tail: readonly LinkedBlock[]): readonly H
   );
 }
 
-/** Those that this node cannot vouch for. `coming`: what came along with the blocks. */
+/** The receipts whose body this node lacks. `coming` has the bodies that arrived with the blocks. */
 export function withoutBody(
   live: Live,
   tail: readonly LinkedBlock[],
@@ -53,8 +53,7 @@ export function requestBodies(m: Machine, from: readonly NodeId[], ids: readonly
 }
 
 /**
- * Keeps what it does not have; the writes go with the block that needs them. Bodies are checked by their hash's use:
- * the receipt names it.
+ * Stores missing bodies in the same write as the block that needs them. The hash in the receipt authenticates a body.
  */
 export function keepBodies(m: Machine, live: Live, messages: readonly SignedMessage[]): readonly StoreWrite[] {
   const writes: StoreWrite[] = [];
@@ -77,7 +76,7 @@ export function onBodies(m: Machine, live: Live, messages: readonly SignedMessag
   return ACCEPT;
 }
 
-/** Pending, or about to be: a new council member gets bodies before the block that makes it one. */
+/** True if it is pending or soon will be. A new council member gets bodies before the block that appoints it. */
 function isWanted(live: Live, id: Hash): boolean {
   return (
     live.ledger.pending.has(id) ||
@@ -86,7 +85,7 @@ function isWanted(live: Live, id: Hash): boolean {
   );
 }
 
-/** Its verdict is disputed: a jury runs it again. */
+/** True if its verdict is disputed, so that a panel will rerun it. */
 function isDisputed(live: Live, id: Hash): boolean {
   return live.ledger.disputes.open.has(id);
 }
@@ -94,14 +93,14 @@ function isDisputed(live: Live, id: Hash): boolean {
 export function sendBodies(m: Machine, live: Live, to: NodeId, ids: Iterable<Hash>): void {
   const found: SignedMessage[] = [];
   for (const id of ids) {
-    // The submitter of its own: it keeps it until the verdict.
+    // A submitter keeps its own submission until the verdict.
     const message = live.bodies.get(id) ?? m.outbox.get(id)?.message;
     if (message !== undefined) found.push(message);
   }
   sendMessages(m, to, found);
 }
 
-/** Sources are for leaders, councils, and candidates that this node votes for: others see only their own. */
+/** Only leaders, council members and candidates that this node votes for may read others' sources. */
 export function mayRead(live: Live, node: NodeId): boolean {
   return (
     live.leader?.leader === node ||
@@ -111,7 +110,7 @@ export function mayRead(live: Live, node: NodeId): boolean {
   );
 }
 
-/** In as few messages as their bounds allow. */
+/** Packs them into as few messages as the size limit allows. */
 export function sendMessages(m: Machine, to: NodeId, messages: readonly SignedMessage[]): void {
   let batch: SignedMessage[] = [];
   let bytes = 0;

@@ -16,7 +16,7 @@ export const CENSORSHIP_TIMER = "censorship";
 const REMINDERS_BEFORE_ELECTION = 3;
 
 /**
- * `isRefused`: by this node's own reading of the rules. One submission of each submitter is watched: any receipt clears
+ * `isRefused` is true if this node would refuse it too. One submission per submitter is watched, and any receipt clears
  * the leader.
  */
 export function watchPresented(
@@ -34,10 +34,7 @@ export function watchPresented(
   if (live.presented.size === 1) setTimer(m, CENSORSHIP_TIMER, m.timing.censorshipMs / REMINDERS_BEFORE_ELECTION);
 }
 
-/**
- * A submitter with any receipt since then is limited or refused, not censored; and a member that is behind knows
- * nothing.
- */
+/** A submitter that has had any receipt since then is not being censored. A member that is behind cannot judge this. */
 export function onCensorshipTimer(m: Machine, live: Live): void {
   const term = live.leader === null ? -1 : termOfCertificate(live.leader);
   const isBehind = live.catchUp.target > live.chain.committed.head.index;

@@ -7,7 +7,7 @@ import { bySortition } from "../../src/ledger/clusters/cluster-map.ts";
 import { absentIn, beaconOf } from "../../src/ledger/clusters/history.ts";
 import type { Live, Machine, SessionView } from "../state.ts";
 
-/** Fewer would not survive a single loss. */
+/** A smaller council would not survive a single failure. */
 const COUNCIL_MIN = 3;
 
 export function composeCouncil(
@@ -27,7 +27,7 @@ export function composeCouncil(
     const away = absentIn(live.ledger.maps, view.session);
     const others = roster.members.map((member) => member.id).filter((id) => !away.has(id) && !excluded.has(id));
     fill(council, size, bySortition(beacon, others), dead);
-    // Rather a member that may be dead than a council too small to lose one.
+    // A member that may be dead is better than a council that is too small to lose one.
     fill(council, COUNCIL_MIN, bySortition(beacon, others), new Set());
   }
   return [...council].sort();

@@ -49,7 +49,7 @@ export const BATCH_TIMER = "leading/batch";
 /** With this many entries, a block is cut without waiting. */
 const BATCH_MAX = 512;
 
-/** This node was elected. It first fetches the bodies of pending submissions from its voters. */
+/** Called when this node is elected. It first fetches the bodies of pending submissions from its voters. */
 export function startLeading(m: Machine, live: Live, certificate: LeaderCertificate): void {
   const missing = [...live.ledger.pending.keys()].filter((id) => !live.bodies.has(id) && !isBackground(live, id));
   live.leading = {
@@ -90,7 +90,7 @@ export function startLeading(m: Machine, live: Live, certificate: LeaderCertific
   setTimer(m, PREPARE_TIMER, m.timing.suspectMs);
 }
 
-/** Whether it is in the lane that waits for its sources anyhow. */
+/** Whether it is in the background queue, which fetches its own sources. */
 function isBackground({ ledger: { administration } }: Live, id: Hash): boolean {
   return administration.waiting.has(id) || administration.inWork.has(id);
 }
@@ -102,7 +102,7 @@ export function onBodyKept(m: Machine, live: Live, submission: Hash): void {
   if (leading.status === "preparing" && leading.missingBodies.size === 0) openTerm(m, live, leading);
 }
 
-/** What is still missing comes from its submitter (§5 "re-present"). */
+/** Submitters resend whatever is still missing (§5 "re-present"). */
 export function onPrepareTimer(m: Machine, live: Live): void {
   if (live.leading?.status === "preparing") openTerm(m, live, live.leading);
 }
@@ -129,7 +129,7 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
     (certificate) =>
       isNewSession || (live.ledger.leaders.get(certificate.cluster as number)?.round ?? -1) < certificate.round,
   );
-  // A certificate is as large as its cluster's majority.
+  // A certificate has one vote for each member of its cluster's majority.
   const votes = Math.max(1, ...unlogged.map((certificate) => certificate.votes.length));
   const leaders = unlogged
     .slice(0, hasLots && recovery !== null ? 0 : Math.floor(VOTES_PER_BLOCK_MAX / votes))
@@ -146,7 +146,7 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
 /** The others follow in later blocks. */
 const VOTES_PER_BLOCK_MAX = 3000;
 
-/** A member of the council died: another one takes its seat, so that the next loss is survived too (§5). */
+/** Replaces dead council members, so that the council also survives the next failure (§5). */
 export function replaceDeadMembers(m: Machine, live: Live): void {
   const { leading } = live;
   const [view] = live.sessions;
@@ -179,7 +179,7 @@ export function pump(m: Machine, live: Live): void {
   if (leading?.status !== "active" || leading.inFlight !== null || leading.queue.length === 0) return;
   // It stands down before this step ends.
   if (live.ledger.attendance.barred.has(m.self)) return;
-  // An idle leader cuts at once; a busy one collects for a moment: signatures are per block.
+  // An idle leader builds a block at once. A busy one batches briefly, because each block costs signatures.
   const waitMs = leading.cutAt + batchMs(m, live) - m.now;
   if (waitMs > 0 && leading.queue.length < BATCH_MAX) {
     setTimer(m, BATCH_TIMER, waitMs);
@@ -251,8 +251,7 @@ export function onAck(m: Machine, live: Live, body: Ack, signer: NodeId, signatu
 function commitIfAcknowledged(m: Machine, live: Live, leading: Leading): void {
   const flight = leading.inFlight;
   if (flight === null) return;
-  // An adopted block below it may have been committed by its own leader meanwhile: the rest of the tail is what is
-  // left.
+  // The previous leader may have committed an adopted block meanwhile, so only the remaining tail is committed here.
   const blocks = live.chain.tail;
   const end = blocks.at(-1);
   if (end?.hash !== flight.end.hash || !majorityOfEach(end.view.councils, new Set(flight.acks.keys()))) return;
@@ -327,7 +326,7 @@ function yieldToPromises(m: Machine, live: Live): boolean {
   return true;
 }
 
-/** Another term began. What was queued is handed to the new leader. */
+/** Called when another term begins. The queue is forwarded to the new leader. */
 export function standDown(m: Machine, live: Live): void {
   const { leading } = live;
   if (leading === null) return;
@@ -343,7 +342,7 @@ export function standDown(m: Machine, live: Live): void {
   forwardToNextLeader(m, live);
 }
 
-/** Submissions kept for the next leader; their submitters hold them too. */
+/** The maximum number of submissions kept for the next leader. Their submitters also have them. */
 const FOR_NEXT_LEADER_MAX = 10_000;
 
 export function forwardToNextLeader(m: Machine, live: Live): void {

@@ -21,8 +21,7 @@ import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { CLOCK_SKEW_MAX_MS, contradictsAcknowledged, noteAcknowledged, objectionTo } from "./scrutiny.ts";
 
 export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof append>, signer: NodeId): Validity {
-  // The leader of the promised term itself proves its right by its certificate, even if this node voted for another
-  // one.
+  // The leader of the promised term is accepted on its certificate, even if this node voted for another candidate.
   if (body.term < live.promised) {
     const head = endOf(live.chain).head;
     send(m, signer, "append-refused", { term: body.term, promised: live.promised, head });
@@ -74,7 +73,7 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
   return ACCEPT;
 }
 
-/** Two blocks of one term at one index, one of them held already. */
+/** Finds a block that conflicts with a stored one of the same term and index. */
 function forkIn(live: Live, blocks: readonly ParsedBlock[]): readonly SignedMessage[] | undefined {
   for (const { block, hash, message } of blocks) {
     const held = live.chain.tail.find((each) => each.block.index === block.index);

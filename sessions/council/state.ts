@@ -27,7 +27,7 @@ export interface Leading {
   readonly queued: Set<Hash>;
   /** The assignments made in this step. They are sent when it ends (evaluation/dispatch). */
   readonly assignmentsToSend: { readonly to: NodeId; readonly given: Assignment }[];
-  /** Members of the cluster at work that cannot judge, by submission (evaluation/abstentions). */
+  /** For each submission, the members of its cluster that cannot judge it (evaluation/abstentions). */
   readonly abstained: Map<Hash, Abstained>;
   /** The reasons that cluster leaders reported for missing verdicts, by submission (evaluation/no-verdict-reason). */
   readonly noVerdictReasons: Map<Hash, string>;
@@ -36,16 +36,16 @@ export interface Leading {
   inFlight: InFlight | null;
   /** When the last block was cut. */
   cutAt: Instant;
-  /** Council members that promised themselves to a higher term of this session, and to which. */
+  /** Council members that have promised a higher term in this session, with that term. */
   readonly refusals: Map<NodeId, number>;
   readonly buckets: Map<NodeId, Bucket>;
-  /** The bucket of all submitters together. */
+  /** The rate limit for all submitters together. */
   readonly overall: Bucket;
-  /** evaluation/shortage: its timer runs. */
+  /** True while the timer of evaluation/shortage is running. */
   watchesMachines: boolean;
   /** Submissions that waited for machines. */
   readonly waited: Set<Hash>;
-  /** When this council began: its members are given time from then on. */
+  /** When this council took office. Its members' timeouts count from then. */
   openedAt: Instant;
   /** Sessions whose map inputs were proposed. */
   mapProposed: number;
@@ -53,7 +53,7 @@ export interface Leading {
   beaten: number;
   /** Rounds of the cluster leaders that were queued for the log. */
   readonly leadersQueued: Map<number, number>;
-  /** announcing */
+  /** Maintained by `announcing.ts`. */
   readonly unsaid: Unsaid;
   readonly evidenceQueued: Set<NodeId>;
   /** council/upkeep and liveness/attendance */
@@ -68,7 +68,7 @@ export interface Leading {
   };
   /** Submissions whose cluster reports trouble but still has a member at work on them. */
   readonly stillJudged: Set<Hash>;
-  /** administration/background: when a submission of that lane was queued; sources asked for. */
+  /** When each background submission was queued (administration/background). */
   readonly backgroundQueued: Map<Hash, Instant>;
   readonly bodiesAsked: Map<Hash, { readonly at: Instant; readonly attempt: number }>;
 }
@@ -78,7 +78,7 @@ export interface Unsaid {
   readonly blocks: SignedMessage[];
   acks: Committed["acks"];
   bytes: number;
-  /** The last of them. */
+  /** The index of the last one. */
   end: number;
 }
 
@@ -88,7 +88,7 @@ export interface Abstained {
   readonly members: Map<NodeId, SignedMessage>;
   /** One of them is merely overloaded. */
   isBusy: boolean;
-  /** The task was moved on because of it. */
+  /** True if the task was reassigned because of it. */
   moved: boolean;
 }
 

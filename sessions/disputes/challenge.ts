@@ -22,7 +22,7 @@ export function challengeVerdict(
 ): void {
   const { verdict } = submission;
   if (verdict === null || sameFinding(verdict.statement, result.statement)) return;
-  // Half of the room is left for what people say.
+  // Automatic disputes leave half of the room for people's requests.
   if (m.requests.size >= REQUESTS_WAITING_MAX / 2 || m.requests.has(requestIdOf(result.message))) return;
   const doubt = openChallenge(result.message);
   if (doubt !== undefined && validateChallenge(live.ledger, doubt) === undefined) submitRequest(m, result.message);
@@ -33,7 +33,7 @@ export function signDispute(m: Machine, submission: Hash, attempt: number, reaso
   return signed(m, DISPUTE_KIND, { submission, attempt, at: m.now, reason });
 }
 
-/** At the leader: from the message to the log's queue. The signature was checked. */
+/** At the leader, queues a dispute for the log. The signature has been checked. */
 export function onChallenge(m: Machine, live: Live, message: SignedMessage): Validity {
   const { ledger, leading } = live;
   if (leading === null) return ignore("not-leading");

@@ -1,4 +1,4 @@
-/** Commands about disputes, at the own node. */
+/** Handles local commands for disputes. */
 import {
   DISPUTE_KIND,
   DISPUTE_REASON_CHARACTERS_MAX,

@@ -16,22 +16,22 @@ export interface DisputeView {
   readonly submitter: NodeId;
   readonly displayName: string;
   readonly problem: string;
-  /** Null: evaluators that were outvoted, or the lot. */
+  /** Null if outvoted evaluators or a random spot check started it. */
   readonly by: NodeId | null;
   readonly byName: string | null;
   readonly reason: string;
-  /** Evaluators whose signed results say something else. */
+  /** Evaluators whose signed results disagree with the verdict. */
   readonly dissenters: readonly NodeId[];
   readonly openedAt: Instant;
-  /** waiting: for the next session's lot · hearing: a jury runs it. */
+  /** `waiting`: for the next session's draw. `hearing`: a panel is rerunning it. */
   readonly state: "waiting" | "hearing" | Outcome;
   readonly jury: readonly NodeId[];
-  /** Equal results that decide; 0 while there is no jury. */
+  /** The number of matching results that decides, or 0 while there is no panel. */
   readonly quorum: number;
   readonly endedAt: Instant | null;
   /** Null while the freeze hides it. */
   readonly before: Verdict | null;
-  /** In force after it; null while it is open, or hidden. */
+  /** The resulting verdict. Null while the dispute is open or hidden. */
   readonly after: Verdict | null;
   /** Proved to have signed a wrong result. */
   readonly liars: readonly NodeId[];

@@ -1,7 +1,7 @@
 /**
- * The central leader lets the juries of the session work: it fetches the source, asks every juror, freezes their
- * commitments and gathers their results, as a cluster's leader does (protocol.md §6.5, §7). The next leader begins
- * again; jurors keep their results.
+ * The central leader coordinates the session's dispute panels as a cluster leader would: it fetches the source, asks
+ * every panel member, freezes their commitments and gathers their results (protocol.md §6.5, §7). A new leader starts
+ * over, and the members resend their results.
  */
 import { JURY } from "../../src/model/index.ts";
 import { coordinateJury } from "../evaluation/coordinator.ts";
@@ -11,7 +11,7 @@ import type { Live, Machine } from "../state.ts";
 import type { Hearing } from "../../src/ledger/disputes/state.ts";
 import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 
-/** Called when a term opened, a jury was drawn, a source came. */
+/** Called when a term opens, a panel is drawn, or a source arrives. */
 export function pumpHearings(m: Machine, live: Live): void {
   for (const hearing of live.ledger.disputes.open.values()) hearNow(m, live, hearing);
 }

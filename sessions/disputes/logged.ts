@@ -25,7 +25,7 @@ export function onDisputed(m: Machine, hearing: Hearing, doubt: Hash | null): vo
   });
 }
 
-/** The request that brought it has arrived. */
+/** The request that reported it has reached the log. */
 export function onContradicted(m: Machine, doubt: Hash): void {
   dropRequest(m, doubt);
 }

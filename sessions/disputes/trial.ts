@@ -1,5 +1,5 @@
 /**
- * Results on trial on their way into the log: from the cluster's leader, who froze the commitments (protocol.md §9).
+ * Gets probation results into the log. They come from the cluster leader, which froze the commitments (protocol.md §9).
  */
 import {
   COMMITMENT_SET_KIND,
@@ -15,7 +15,7 @@ import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { validateTrial } from "../../src/ledger/disputes/quarantine.ts";
 
-/** The verdict is logged: a quarantined member's result that agrees with it is shown, best effort. */
+/** After the verdict is logged, reports a quarantined member's matching result, best effort. */
 export function reportTrial(m: Machine, live: Live, frozen: CommitmentSet, result: SignedMessage): void {
   if (live.leader === null || !live.ledger.quarantine.trials.has(result.signer)) return;
   const set = signed(m, COMMITMENT_SET_KIND, frozen);

@@ -56,10 +56,10 @@ export function beginCentralElection(m: Machine, live: Live, session: number): v
 }
 
 /**
- * A node that may stand either follows a leader and watches it, or stands: a timer of its own runs all the time. Called
- * when its right, the leader or its trust in the leader may have changed. A right may come before or after everything
- * else: a member that voted for a candidate which is gone since may be elected by its cluster, as the only one who can
- * stand.
+ * An eligible node always has a timer running: it either watches a leader or stands for election. Call this whenever
+ * its eligibility, the leader, or its trust in the leader may have changed. Eligibility can come at any time: a member
+ * that voted for a candidate that has since failed may be elected by its cluster, and then be the only possible
+ * candidate.
  */
 export function watchOrStand(m: Machine, live: Live): void {
   const election = live.centralElection;
@@ -69,7 +69,7 @@ export function watchOrStand(m: Machine, live: Live): void {
     if (isFollowed(m, live, election.role.certificate)) watchLeader(m, live);
     else nextRound(m, live, "leader-silent");
   }
-  // Otherwise its timer runs: it was set with the role.
+  // Otherwise its timer was started with its role.
 }
 
 function watchLeader(m: Machine, live: Live): void {
@@ -82,8 +82,8 @@ function isFollowed(m: Machine, live: Live, leader: LeaderCertificate): boolean 
 }
 
 /**
- * The election opens when every cluster that stands first has a leader, or after a grace time with a majority of them,
- * or at last without.
+ * The election opens when all first clusters have a leader, after a grace period when a majority have, or eventually
+ * regardless.
  */
 function considerOpening(m: Machine, live: Live): void {
   const election = live.centralElection;
@@ -105,7 +105,7 @@ function considerOpening(m: Machine, live: Live): void {
   }
 }
 
-/** Leaders that stand first do so by lot; the others give them time. */
+/** The first clusters' leaders stand in the order of the draw. The others wait for them. */
 function waitToStand(m: Machine, live: Live, candidates: readonly NodeId[]): number {
   const election = live.centralElection;
   if (isReserve(m, live)) return reserveWait(m, live.sessions[0]?.drawn.map.clusters.length ?? 0, votersOf(live));
@@ -148,7 +148,7 @@ function missLeader(m: Machine, live: Live): void {
   else nextRound(m, live, "leader-silent");
 }
 
-/** The old term is over for this node; it asks for a higher one. */
+/** Abandons the old term and requests votes for a higher one. */
 export function nextRound(m: Machine, live: Live, reason: "timeout" | "leader-silent"): void {
   const election = live.centralElection;
   const { session, role } = election;
@@ -180,7 +180,7 @@ function stand(m: Machine, live: Live): void {
   tryWin(m, live);
 }
 
-/** Requests and answers are lost, and may come before their receiver enters the session or gives its leader up. */
+/** Requests and replies can be lost, or arrive before the receiver has entered the session or abandoned its leader. */
 function retry(m: Machine, live: Live): void {
   const { role } = live.centralElection;
   if (role.type !== "candidate") return;
@@ -217,7 +217,7 @@ export function onCentralVote(m: Machine, live: Live, body: Vote, signer: NodeId
   return ACCEPT;
 }
 
-/** A voter promised itself to a higher round of this session: the next one is above it. */
+/** A voter has promised a higher round in this session, so the next round must exceed it. */
 export function onVoteRefused(
   m: Machine,
   live: Live,
@@ -235,8 +235,8 @@ export function onVoteRefused(
 }
 
 /**
- * Wins with a majority of every council in force at the end of the log it holds, counting only voters whose heads it
- * holds.
+ * A candidate needs a majority of every council in force at the end of its log. Only voters whose log heads it has
+ * count.
  */
 export function tryWin(m: Machine, live: Live): void {
   const election = live.centralElection;
@@ -253,7 +253,7 @@ export function tryWin(m: Machine, live: Live): void {
     !majorityOfEach(councilsInForce(live), new Set([m.self, ...given.map(([voter]) => voter)]))
   )
     return;
-  // Its own vote is the last one it needs: only now it promises.
+  // It promises only now, when its own vote is the last one that it needs.
   const ballot = castFor(m, live, term, m.self);
   const { signature } = signed(m, VOTE_KIND, ballot);
   const usable: (readonly [NodeId, CastVote])[] = [...given, [m.self, { head: ballot.head, signature }]];
@@ -316,7 +316,7 @@ function settle(m: Machine, live: Live, certificate: LeaderCertificate, won: boo
   const election = live.centralElection;
   election.round = certificate.round;
   if (certificate.leader === m.self && !won) {
-    // It led before it was restarted: the term is over.
+    // It led this term before a restart, so the term is over.
     election.round = Math.min(ROUNDS_MAX, election.round + 1);
     election.role = { type: "idle" };
     watchOrStand(m, live);
@@ -329,13 +329,13 @@ function settle(m: Machine, live: Live, certificate: LeaderCertificate, won: boo
   if (standingOf(m, live) !== undefined) watchLeader(m, live);
 }
 
-/** The leader lied or ignores a submitter: a node that may stand asks for votes at once. */
+/** The leader lied or censored a submitter, so an eligible node requests votes at once. */
 export function deposeCentralLeader(m: Machine, live: Live): void {
   live.centralElection.heardAt = 0 as Instant;
   watchOrStand(m, live);
 }
 
-/** Nodes that may stand watch the leader. */
+/** Eligible nodes watch the leader. */
 export function onCentralLeaderHeard(m: Machine, live: Live): void {
   const election = live.centralElection;
   const { leader } = live;

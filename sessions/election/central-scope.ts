@@ -63,7 +63,7 @@ export function votersOf(live: Live): readonly NodeId[] {
   return [...new Set(councilsInForce(live).flat())];
 }
 
-/** It votes or may stand. */
+/** Whether this node is a voter or an eligible candidate. */
 export function decidesCentral(m: Machine, live: Live): boolean {
   return standingOf(m, live) !== undefined || votersOf(live).includes(m.self);
 }
@@ -94,12 +94,12 @@ export function restorePromise(live: Live, key: string, value: Uint8Array): void
   live.castVote = ballot;
 }
 
-/** No proof against the leader is known, and this node has no reason of its own to give it up. */
+/** True if there is no evidence against the leader, and this node has no reason of its own to abandon it. */
 export function isTrusted(live: Live, leader: LeaderCertificate): boolean {
   return !isDistrusted(live, leader.leader) && termOfCertificate(leader) !== live.distrustedTerm;
 }
 
-/** A majority of the council gave it up, and it has no successor yet (council/distrust). */
+/** True if a majority of the council has abandoned the leader, and there is no successor yet (council/distrust). */
 export function isAbandoned({ leader, doubts }: Live, node: NodeId): boolean {
   return leader?.leader === node && termOfCertificate(leader) === doubts.abandonedTerm;
 }

@@ -1,4 +1,4 @@
-/** A member of the council gives its one vote of a term (protocol.md §4, central scope). */
+/** A council member casts at most one vote per term (protocol.md §4, central scope). */
 import { later, type NodeId, sessionOfTerm, termOf, VOTE_KIND, type VoteRequest } from "../../src/model/index.ts";
 import { send, setTimer } from "../effects.ts";
 import { isDistrusted } from "../evidence/accusation.ts";
@@ -54,9 +54,8 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
 }
 
 /**
- * A candidate gives its vote to one of a higher term, or to one that goes before it in its own term; to the latter only
- * once its first requests had time to be answered: the votes that are on their way may be enough, and would be lost
- * with its own.
+ * A candidate yields to one with a higher term, or with a better rank in the same term. In the second case it first
+ * waits for the replies to its own requests, because the votes in flight may be enough and would be wasted.
  */
 function isOvertaken(m: Machine, live: Live, term: number, other: NodeId): boolean {
   const election = live.centralElection;

@@ -20,7 +20,10 @@ import { ballotOf, castFor, CLUSTER_ELECTION_TIMER, mayVote } from "./cluster-sc
 import { candidacyWait, electionTimeout, requestRetry } from "./intervals.ts";
 import { missedIn, noteHeartbeat, noteNewLeader, leaderTimeoutMs, waitOn } from "./timeouts.ts";
 
-/** A node that was there when the session began asks for votes soon; one that came later listens for a leader first. */
+/**
+ * A node that was present when the session began requests votes soon. One that arrived later first listens for a
+ * leader.
+ */
 export function beginClusterElection(m: Machine, live: Live, view: SessionView, listenFirst: boolean): void {
   if (view.cluster === null) {
     live.clusterElection = null;
@@ -75,7 +78,7 @@ export function onClusterElectionTimer(m: Machine, live: Live): void {
   }
 }
 
-/** The leader's heartbeats put it off. */
+/** Each heartbeat from the leader postpones the timer. */
 export function watchClusterLeader(m: Machine, live: Live, election: Election): void {
   election.rests = isResting(m, live);
   setTimer(
@@ -112,7 +115,7 @@ function nextRound(
 
 function standForCluster(m: Machine, live: Live, election: Election, view: SessionView): void {
   if (!mayVote(m, election.session, election.round)) {
-    // Its clock was set back behind its last vote: it follows the leader that is elected without it.
+    // Its clock was set back to before its last vote, so it just follows the leader that the others elect.
     election.role = { type: "idle" };
     return;
   }
@@ -130,7 +133,7 @@ function standForCluster(m: Machine, live: Live, election: Election, view: Sessi
 }
 
 /**
- * Everybody who has not voted for this node yet: requests are lost, and come before their receivers enter the session.
+ * Asks every member that has not voted for this node, because requests can be lost or arrive before the session begins.
  */
 function askVoters(m: Machine, election: Election, view: SessionView): void {
   const { role } = election;
@@ -161,7 +164,7 @@ export function onClusterVote(m: Machine, live: Live, body: Vote, signer: NodeId
   return ACCEPT;
 }
 
-/** With its own vote, given now, it has a majority. */
+/** Wins if its own vote, cast now, completes a majority. */
 function countVotes(m: Machine, live: Live, election: Election, view: SessionView): void {
   const { role } = election;
   if (role.type !== "candidate" || view.cluster === null) return;
@@ -176,8 +179,7 @@ function countVotes(m: Machine, live: Live, election: Election, view: SessionVie
     votes: [...votes].map(([voter, cast]) => ({ voter, ...cast })),
   };
   const announcement = signed(m, "leader", certificate);
-  // Directly to the cluster, which waits for it. Everybody else learns it from the log, and at once who may stand
-  // first.
+  // The cluster is waiting, so it is told directly, as are the first candidates. Everyone else learns it from the log.
   for (const member of view.members) if (member !== m.self) forward(m, member, announcement);
   if (standsFirst(m, view.drawn.map, view.cluster)) publish(m, announcement);
   emit(m, { type: "cluster-led", certificate, won: true });
@@ -244,8 +246,7 @@ function settle(
   // Every node that knows the leader continues from its round. Rounds that one node ran through alone are forgotten.
   election.round = certificate.round;
   if (certificate.leader === m.self && !won) {
-    // It led before it was restarted, and lost what it was doing: a new round makes the central leader hand it out
-    // again.
+    // It led before a restart and has lost its tasks. A new round makes the central leader send them again.
     nextRound(m, live, election, view, "leader-silent");
     return;
   }
@@ -261,8 +262,8 @@ function settle(
 }
 
 /**
- * The leader lives after all: a member that began a round against it alone comes back. Without this a member that
- * missed a few heartbeats would ask for votes, be refused, and belong to no leader until the session's end.
+ * A member that started a round on its own returns to the leader if that is still alive. Otherwise a member that missed
+ * a few heartbeats would request votes, be refused, and have no leader for the rest of the session.
  */
 export function returnToLeader(m: Machine, live: Live, view: SessionView, leader: NodeId, round: number): boolean {
   const election = live.clusterElection;
@@ -293,7 +294,7 @@ export function reportLeadership(m: Machine, live: Live, isNews: boolean): void 
   if (central.leader !== m.self) send(m, central.leader, "leader-known", certificate);
 }
 
-/** The leader was proved to have lied, or given up by the council: its cluster elects another one at once. */
+/** The leader was caught lying or abandoned by the council, so its cluster elects another at once. */
 export function deposeClusterLeader(m: Machine, live: Live, node: NodeId): void {
   const election = live.clusterElection;
   const [view] = live.sessions;
@@ -301,7 +302,7 @@ export function deposeClusterLeader(m: Machine, live: Live, node: NodeId): void 
   nextRound(m, live, election, view, "leader-silent");
 }
 
-/** A heartbeat of the leader keeps the peace. */
+/** A heartbeat from the leader resets the election timer. */
 export function onClusterLeaderHeard(m: Machine, live: Live, election: Election): void {
   noteHeartbeat(m, election, clusterTiming(m, live));
   live.heardLeaderAt = m.now;

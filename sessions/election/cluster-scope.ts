@@ -12,8 +12,8 @@ export function ballotOf(election: Election, view: SessionView): Ballot {
 }
 
 /**
- * One vote for each session and round, however often the node was restarted, its clock was set back, or the session's
- * clusters turned out to be others: votes only ever go up.
+ * A node votes once per session and round, and only in increasing order. This survives restarts, clock changes and
+ * changes of the cluster map.
  */
 export function mayVote(m: Machine, session: number, round: number): boolean {
   const cast = m.castVote;
@@ -21,7 +21,7 @@ export function mayVote(m: Machine, session: number, round: number): boolean {
   return session === cast.session && round > cast.round;
 }
 
-/** Durable before it is sent. */
+/** The vote is stored before it is sent. */
 export function castFor(m: Machine, view: SessionView, round: number, candidate: NodeId): Vote {
   const ballot: Vote = { cluster: view.cluster, session: view.session, round, candidate, head: null };
   m.castVote = ballot;

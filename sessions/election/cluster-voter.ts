@@ -1,4 +1,4 @@
-/** A member of a cluster gives its one vote of a round (protocol.md §4, cluster scope). */
+/** A cluster member casts at most one vote per round (protocol.md §4, cluster scope). */
 import { later, type NodeId, VOTE_KIND, type Vote, type VoteRequest } from "../../src/model/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { send, setTimer } from "../effects.ts";
@@ -45,9 +45,9 @@ export function onClusterVoteRequest(m: Machine, live: Live, body: VoteRequest, 
 }
 
 /**
- * A candidate gives its vote to one of a higher round, or to one that goes before it in its own round. To the latter
- * only once its first requests had time to be answered, if it can win without that one: the votes that are on their way
- * would be lost with its own.
+ * A candidate yields to one with a higher round, or with a better rank in the same round. In the second case, if it
+ * could win without that candidate, it first waits for the replies to its own requests, because the votes in flight
+ * would be wasted.
  */
 function isOvertaken(
   m: Machine,

@@ -7,14 +7,14 @@ import type { LeaderCertificate, NodeId } from "../../src/model/index.ts";
 import type { Live, Machine, SessionView } from "../state.ts";
 import type { Timing } from "../timing.ts";
 
-/** They are spread evenly over all clusters. */
+/** The first clusters, whose leaders stand first, are spread evenly over all clusters. */
 export function standsFirst({ timing }: Machine, { clusters }: ClusterMap, cluster: number | null): boolean {
   const total = clusters.length;
   const first = Math.min(total, timing.standingClusters);
   return cluster !== null && (cluster * first) % total < first;
 }
 
-/** Leaders that stand first, as far as this node knows them. */
+/** The known leaders of the first clusters. */
 export function firstLeaders(m: Machine, view: SessionView | undefined): readonly NodeId[] {
   if (view === undefined) return [];
   const first: NodeId[] = [];
@@ -24,19 +24,19 @@ export function firstLeaders(m: Machine, view: SessionView | undefined): readonl
   return first;
 }
 
-/** This node's cluster is none of the first. */
+/** True if this node's cluster is not one of the first. */
 export function isReserve(m: Machine, { sessions: [view] }: Live): boolean {
   return view !== undefined && view.cluster !== null && !standsFirst(m, view.drawn.map, view.cluster);
 }
 
-/** More clusters than stand first. */
+/** True if there are clusters besides the first ones. */
 function hasReserve({ timing }: Machine, { sessions: [view] }: Live): boolean {
   return view !== undefined && view.drawn.map.clusters.length > timing.standingClusters;
 }
 
 /**
- * Whether this node needs to hear of another cluster's leader: of its own, of those that stand first, and of all while
- * it leads the contest. The log knows the others ({@link leaderOf}).
+ * Whether this node needs a cluster's certificate directly: its own, those of the first clusters, and all while it is
+ * the central leader. The rest come from the log ({@link leaderOf}).
  */
 export function concernsNode(m: Machine, live: Live, { session, cluster }: LeaderCertificate): boolean {
   const [view] = live.sessions;
@@ -50,7 +50,7 @@ export function leaderOf({ ledger, sessions: [view] }: Live, cluster: number): L
   return view?.leaders.get(cluster) ?? (logged?.session === view?.session ? logged : undefined);
 }
 
-/** A central leader gives work to all of them. */
+/** The central leader needs all of them to assign work. */
 export function learnLoggedLeaders({ ledger, sessions: [view] }: Live): void {
   for (const [cluster, certificate] of ledger.leaders) {
     if (view?.session !== certificate.session) return;
@@ -91,7 +91,9 @@ const SLOWER = 3;
 const BEATS_UNTIL_DEAD = 5;
 const SUSPECTED_BEFORE_DEAD = 0.85;
 
-/** The log names its leader and gives it no task: its members learn it there, as its leader does. */
+/**
+ * True if the log shows a leader and no task for this node's cluster. Members and leader both learn this from the log.
+ */
 export function isResting(m: Machine, live: Live): boolean {
   const { scheduler, leaders } = live.ledger;
   const [view] = live.sessions;

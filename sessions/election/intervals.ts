@@ -14,11 +14,11 @@ import type { ElectionScope } from "../notices.ts";
 const SPREAD_ROUND_TRIPS = 6;
 /** Request, vote, announcement, and a missing piece of the log for the central scope. */
 const TIMEOUT_ROUND_TRIPS = 3;
-/** Lost rounds that still widen the spread: 2^4. */
+/** The number of lost rounds that each double the spread. */
 const WIDENINGS_MAX = 4;
-/** By lot: the next candidate comes so much later, as a part of the smallest spread. */
+/** The delay between candidates in the order of the draw, as a fraction of the smallest spread. */
 const STEP_PART = 1 / 3;
-/** An unanswered request is sent again after this part of the shortest election timer, or 5/4 of a round trip. */
+/** An unanswered request is resent after this fraction of the shortest election timeout, or 5/4 of a round trip. */
 const RETRY_PART = 1 / 8;
 const RETRY_ROUND_TRIPS = 5 / 4;
 
@@ -56,10 +56,10 @@ export function reserveWait(m: Machine, clusters: number, voters: readonly NodeI
   return m.timing.centralOpenMs + randomWait(m, Math.max(m.timing.electionSpreadMaxMs, spreadMs));
 }
 
-/** One of them stands in so much time on average, however slow the network was lately. */
+/** The maximum mean interval between reserve candidates, however slow the network has been. */
 const RESERVE_STEP_MS_MAX = 100;
 
-/** Whether another candidate of the same round goes before this one, which then gives it its vote. */
+/** Whether another candidate in the same round outranks this one, which then votes for it. */
 export function goesBefore(m: Machine, live: Live, ballot: Ballot, other: NodeId): boolean {
   if (m.timing.electionOrder === "random") return false;
   return compareText(lotOf(live, ballot, other), lotOf(live, ballot, m.self)) < 0;
@@ -80,7 +80,7 @@ function spread(m: Machine, voters: readonly NodeId[], failures: number): number
   return Math.min(electionSpreadMaxMs, wanted * 2 ** Math.min(failures, WIDENINGS_MAX));
 }
 
-/** The election timer, with jitter: voters of a split round do not start the next one together. */
+/** The election timeout, with jitter so that the voters of a split round do not start the next one together. */
 export function electionTimeout(m: Machine, voters: readonly NodeId[], failures: number): number {
   const { electionTimeoutMinMs, electionTimeoutMaxMs } = m.timing;
   const wanted = Math.max(electionTimeoutMinMs, TIMEOUT_ROUND_TRIPS * roundTrip(m, voters));
@@ -89,8 +89,8 @@ export function electionTimeout(m: Machine, voters: readonly NodeId[], failures:
 }
 
 /**
- * A request or its answer may be lost, or have come before the voter entered the session. Twice as long each time: as
- * long as no round trip is known, a slow network would be given more than it carries.
+ * A request or its reply may be lost, or arrive before the voter enters the session. The delay doubles each time, so
+ * that a slow network is not flooded before a round trip has been measured.
  */
 export function requestRetry(m: Machine, voters: readonly NodeId[], asks: number): number {
   const first = Math.max(m.timing.electionTimeoutMinMs * RETRY_PART, RETRY_ROUND_TRIPS * roundTrip(m, voters));
@@ -108,8 +108,8 @@ export function announcementWait(m: Machine, voters: readonly NodeId[]): number 
 const ANNOUNCEMENT_ROUND_TRIPS = 3 / 2;
 
 /**
- * The highest round that honest nodes can have come to by now: each one takes an election timer, but for a few. Higher
- * ones are made up, to use the rounds of a session up or to make voters promise a round that cannot be won.
+ * The highest round that honest nodes can have reached by now, since almost every round takes an election timeout.
+ * Higher rounds are forged, to exhaust the session's rounds or to make voters promise an unwinnable one.
  */
 export function roundBound(m: Machine, sinceMs: number): number {
   const honest = ROUNDS_SLACK + Math.floor((ROUNDS_PER_TIMEOUT * Math.max(0, sinceMs)) / m.timing.electionTimeoutMinMs);
@@ -120,8 +120,7 @@ const ROUNDS_SLACK = 64;
 const ROUNDS_PER_TIMEOUT = 4;
 
 /**
- * The upper median of what was measured to the voters: a majority is enough, and a few slow or lying ones delay no
- * election.
+ * The upper median of the round trips to the voters. A majority is enough, so a few slow or lying ones cause no delay.
  */
 export function roundTrip(m: Machine, voters: readonly NodeId[]): number {
   const measured = voters.map((voter) => m.peers.get(voter)?.rttMs ?? null).filter((rttMs) => rttMs !== null);

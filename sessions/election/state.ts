@@ -6,19 +6,19 @@ export interface Election {
   session: number;
   round: number;
   role: ElectionRole;
-  /** Rounds lost in a row: widens the spread. */
+  /** The number of consecutive lost rounds, which widens the spread. */
   failures: number;
-  /** When the leader was last heard. */
+  /** When the last message from the leader arrived. */
   heardAt: Instant;
   /** The leader's longest recent silence, in milliseconds (election/timeouts). */
   longestSilenceMs: number;
-  /** When the connection to it ended, if it has none. */
+  /** When the connection to the leader closed, or null while it is open. */
   disconnectedAt: Instant | null;
   /** When this node will suspect the leader if it stays silent. */
   missedAt: Instant;
-  /** When this node last learnt of a leader: members are given time from then on. */
+  /** When this node last learned of a leader. Members' timeouts count from then. */
   settledAt: Instant;
-  /** The leader's next heartbeat comes at the pace of a cluster without work. */
+  /** True if the leader's next heartbeat comes at the slower rate of an idle cluster. */
   rests: boolean;
 }
 
@@ -27,14 +27,14 @@ export type ElectionRole =
   | { readonly type: "idle" }
   /** In the random wait before candidacy. */
   | { readonly type: "waiting" }
-  /** It has not voted yet: its own vote is the last one it needs, so that one doubting node disturbs no other. */
+  /** It has not voted yet. It casts its own vote last, so that one node's false suspicion disturbs no other. */
   | {
       readonly type: "candidate";
       readonly votes: Map<NodeId, CastVote>;
       readonly asked: Set<NodeId>;
-      /** When the round is lost. */
+      /** When the round times out. */
       readonly until: Instant;
-      /** How often it has asked. */
+      /** The number of times that it has sent its requests. */
       asks: number;
       /** The highest round of this session that a voter reports having promised, or −1. */
       refusedBelow: number;

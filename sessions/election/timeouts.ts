@@ -20,7 +20,7 @@ const REMEMBERED = 1 - 1 / 512;
 const TIMER_LAG_BEATS = 1 / 2;
 /** … so it first spends this many heartbeats reading the messages that arrived meanwhile. */
 const READING_BEATS = 1 / 3;
-/** Voters give a leader up a little earlier than a candidate stands: heartbeats reach no two nodes at once. */
+/** Voters abandon a leader slightly before a candidate stands, because a heartbeat reaches nodes at different times. */
 const VOTER_BEATS = 1 / 5;
 
 export function leaderTimeoutMs(
@@ -64,7 +64,7 @@ export function noteHeartbeat(m: Machine, election: Election, { heartbeatMs, sus
     election.disconnectedAt = null;
 }
 
-/** A leader that nothing is known of yet. */
+/** Resets what is known about the leader. */
 export function noteNewLeader(m: Machine, election: Election): void {
   election.heardAt = m.now;
   election.longestSilenceMs = 0;
@@ -91,7 +91,9 @@ export function missedIn(m: Machine, election: Election, timeoutMs: number): num
   return inMs;
 }
 
-/** The timer of {@link missedIn} fired. @returns how long to wait on before the leader is missed; 0: it is. */
+/**
+ * Called when the timer of {@link missedIn} fires. @returns how much longer to wait, or 0 if the leader has timed out.
+ */
 export function waitOn(m: Machine, election: Election, timeoutMs: number, { heartbeatMs }: ClusterTiming): number {
   const leftMs = election.heardAt + timeoutMs - m.now;
   if (leftMs >= 1) return missedIn(m, election, timeoutMs);

@@ -1,7 +1,7 @@
 /** Groups evaluators by the result that they agree on. */
 import { codec, type Hash, hashOf, memo, type NodeId, type Statement, statement } from "../../src/model/index.ts";
 
-/** The largest group of equal statements, compared as they are signed; the first one among equals. */
+/** The largest group of statements with identical signed bytes. The first group wins a tie. */
 export function largestAgreement<R extends { readonly statement: Statement }>(
   results: Iterable<readonly [NodeId, R]>,
 ): readonly (readonly [NodeId, R])[] {

@@ -42,9 +42,11 @@ import { dropStandby, standbysOf } from "./standby.ts";
 import { askingOrder, canJudge, taskId } from "./task.ts";
 
 export const TASK_TIMER_PREFIX = "task/";
-/** Tasks one cluster leader holds: the central leader spreads them, so that more means something is wrong. */
+/**
+ * The maximum number of tasks at one cluster leader. The central leader spreads them, so more would indicate a fault.
+ */
 const TASKS_MAX = 20_000;
-/** How often a waiting leader looks after its task. */
+/** How often a leader checks a waiting task within its timeout. */
 const CHECKS_PER_TIMEOUT = 4;
 
 /** A rejected assignment does not affect the others. */
@@ -128,7 +130,7 @@ function emptyProgress(): Pick<
   };
 }
 
-/** At the central leader: every juror is asked at once (§7). */
+/** At the central leader, asks all members of a dispute panel at once (§7). */
 export function coordinateJury(
   m: Machine,
   live: Live,
@@ -147,13 +149,13 @@ export function coordinateJury(
   setTimer(m, TASK_TIMER_PREFIX + taskId(task), m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }
 
-/** The members whose results count. A jury has no others. */
+/** The members whose results count. In a dispute panel, all do. */
 function electorsIn(live: Live, { task, members, message }: CoordinatedTask): readonly NodeId[] {
   if (task.cluster === JURY) return members;
   return electorsOf(live.ledger, task.submission, task.attempt, members, message.signer);
 }
 
-/** Quarantined members judge too: so they may prove themselves (§9). */
+/** Quarantined members judge too, so that they can prove themselves (§9). */
 function askProbationers(m: Machine, live: Live, held: CoordinatedTask): void {
   const electors = electorsIn(live, held);
   const tried = held.order.filter(
@@ -201,7 +203,7 @@ export function onCommitment(
   asked.heardAt = m.now;
   const known = held.commitments.get(signer);
   if (known?.frozen === true) {
-    // It lost the set, or comes again after a restart.
+    // The evaluator lost the set, or has restarted.
     sendSet(m, live, held, [signer]);
     return ACCEPT;
   }
@@ -238,7 +240,7 @@ function resultMessage(signer: NodeId, { statement: value, signature }: SignedSt
   return { kind: RESULT_KIND, signer, body: codec.encode(statement, value), signature };
 }
 
-/** The central leader hears of it too, and of the reasons in few words. */
+/** Also forwards the abstention, with a short reason, to the central leader. */
 export function onAbstention(
   m: Machine,
   live: Live,
@@ -261,7 +263,8 @@ export function onTaskProgress(m: Machine, live: Live, task: Task, signer: NodeI
 }
 
 /**
- * A verdict when enough agree; a freeze when enough have committed; more members when neither can come of those asked.
+ * Certifies a verdict when enough agree, freezes when enough have committed, and asks more members when neither is
+ * possible.
  */
 function advance(m: Machine, live: Live, held: CoordinatedTask): void {
   if (held.certificate !== null) return;
@@ -286,7 +289,7 @@ function advance(m: Machine, live: Live, held: CoordinatedTask): void {
   else if (possible + working < needed) askMore(m, live, held, needed - possible - working, true);
 }
 
-/** From now on these commitments count, and their evaluators may show what they found. */
+/** From now on only these commitments count, and their evaluators may reveal their results. */
 function freeze(m: Machine, live: Live, held: CoordinatedTask): void {
   for (const [member, committed] of held.commitments) {
     committed.frozen = true;
@@ -343,7 +346,7 @@ function reportNoVerdictReason(m: Machine, live: Live, held: CoordinatedTask): v
     send(m, live.leader.leader, "hindrance", { ...held.task, reason, ...(isBusy ? { busy: true } : {}) });
 }
 
-/** Late members are passed over; a finished verdict is sent until it is in the log. */
+/** Skips late members, and resends a finished verdict until it is in the log. */
 export function onTaskTimer(m: Machine, live: Live, id: string): void {
   const held = live.tasks.get(id);
   if (held === undefined) return;
@@ -365,7 +368,7 @@ export function onTaskTimer(m: Machine, live: Live, id: string): void {
   setTimer(m, TASK_TIMER_PREFIX + id, m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }
 
-/** They may have lost the question, or the set. */
+/** They may have lost the assignment or the commitment set. */
 function remindLate(m: Machine, live: Live, held: CoordinatedTask): void {
   for (const [member, asked] of held.asked) {
     if (held.results.has(member) || held.abstained.has(member)) continue;
@@ -382,14 +385,14 @@ function isLate(m: Machine, live: Live, member: NodeId, heardAt: number): boolea
   return live.suspects.has(member) || m.now - heardAt >= m.timing.evaluationSilentMs;
 }
 
-/** A member died: what it was asked goes to others at once. */
+/** Gives a dead member's tasks to others at once. */
 export function onMemberDied(m: Machine, live: Live, member: NodeId): void {
   for (const held of live.tasks.values()) {
     if (held.certificate === null && held.asked.has(member) && !held.results.has(member)) advance(m, live, held);
   }
 }
 
-/** In the log: done. Evaluators that signed something else than the verdict are remembered by their own signatures. */
+/** Called when the verdict is in the log. Dissenting evaluators' signed results are kept as evidence. */
 export function dropTask(m: Machine, live: Live, submission: LedgerSubmission): void {
   if (live.tasks.size + live.standby.size === 0) return;
   for (let attempt = 1; attempt <= submission.assignments.length; attempt += 1) {

@@ -28,7 +28,7 @@ export function lookAgainMs(m: Machine): number {
   return CHECK_PERIODS * m.timing.deadMs;
 }
 
-/** At the leader, from its first assignment on until nothing is at work. */
+/** Runs at the leader while any task is in progress. */
 export function watchMachines(m: Machine, live: Live): void {
   if (live.leading === null || live.leading.watchesMachines) return;
   live.leading.watchesMachines = true;
@@ -75,7 +75,7 @@ export function shortageOf(m: Machine, live: Live, submission: LedgerSubmission)
   return least;
 }
 
-/** At the leader: whether it waits, and its submitter hears why. */
+/** At the leader, returns whether the submission has to wait for machines, and if so tells its submitter. */
 export function waitsForMachines(m: Machine, live: Live, submission: LedgerSubmission): boolean {
   const found = shortageOf(m, live, submission);
   if (found === null) return false;

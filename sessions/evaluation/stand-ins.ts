@@ -18,7 +18,7 @@ export function leftOut({ maps, excluded }: Ledger, session: number, dead: reado
   const drawn = evaluatorsOf({ ...maps.manifest, members, away: new Set(dead) }).map(({ id }) => id);
   const standIns = drawn.filter((node) => excluded.has(node));
   const needed = CLUSTER_SIZE_MIN - (drawn.length - standIns.length);
-  // By lot, so that one that refuses to judge holds the contest up for a session only.
+  // They are drawn by lot, so that one that refuses to judge delays the contest for only a session.
   const spare = bySortition(beaconOf(maps, session) ?? maps.rosterHash, standIns).slice(needed);
   return [...dead, ...spare].sort();
 }

@@ -19,10 +19,10 @@ import { largestAgreement } from "./agreement.ts";
 
 export const STANDBY_TIMER_PREFIX = "standby/";
 const STANDBYS = 2;
-/** Beyond it the oldest is forgotten: the leader and the other standby have it too. */
+/** Beyond this the oldest task is dropped. The leader and the other standby still have it. */
 const STANDBY_MAX = 2048;
 
-/** The last two in the order of asking: the least likely to be busy with the task itself. */
+/** The standbys are the last two members to be asked, because they are the least likely to be judging the task. */
 export function standbysOf(view: SessionView, task: Task, leader: NodeId): readonly NodeId[] {
   return askingOrder(view, task)
     .filter((member) => member !== leader)

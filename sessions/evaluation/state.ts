@@ -1,4 +1,4 @@
-/** Tasks as their cluster's leader, its standbys and its evaluators see them (protocol.md §6). */
+/** The state of a task at its cluster leader, its standbys and its evaluators (protocol.md §6). */
 import type {
   assignment,
   codec,
@@ -22,16 +22,16 @@ export interface CoordinatedTask {
   readonly message: SignedMessage;
   readonly submission: Submission;
   readonly members: readonly NodeId[];
-  /** Equal results that it takes. */
+  /** The number of matching results needed. */
   readonly quorum: number;
   /** Members in the order in which they are asked. */
   readonly order: readonly NodeId[];
   readonly asked: Map<NodeId, { heardAt: Instant }>;
   /** Commitments received; frozen once they were sent out in a set (§6.5). */
   readonly commitments: Map<NodeId, { readonly commitment: Hash; readonly signature: Uint8Array; frozen: boolean }>;
-  /** Revealed results that fit their commitments. */
+  /** Revealed results that match their commitments. */
   readonly results: Map<NodeId, SignedStatement>;
-  /** And why. */
+  /** The members that abstained, with their reasons. */
   readonly abstained: Map<NodeId, string>;
   /** The last reason for a missing verdict that was reported to the central leader, or an empty string. */
   noVerdictReason: string;
@@ -55,16 +55,19 @@ export interface StandbyTask {
 }
 
 export interface Evaluator {
-  /** Waiting, in the order they came; by task id. */
+  /** Waiting jobs by task id, in order of arrival. */
   readonly queue: Map<string, EvaluationJob>;
   readonly running: Map<string, EvaluationJob>;
-  /** Whose tasks were started, the latest last; at most the roster. */
+  /** The participants whose tasks have started, most recent last. The roster bounds its size. */
   readonly served: Set<NodeId>;
   /** This node's signed results and the details for their submitters. Bounded; the oldest are dropped. */
   readonly done: Map<string, EvaluationDone>;
-  /** Questions to this node as a juror, ahead of the block that names the jury; bounded, oldest dropped. */
+  /**
+   * Requests to judge a dispute that arrived before the block that names the panel. The oldest are dropped when it is
+   * full.
+   */
   readonly summons: Map<string, { readonly signer: NodeId; readonly body: codec.ShapeOf<typeof assignment> }>;
-  /** Results that wait for the log to say what was to be judged; bounded, oldest dropped. */
+  /** Results that are waiting for their assignment to appear in the log. The oldest are dropped when it is full. */
   readonly unsigned: Map<string, UnsignedResult>;
 }
 
@@ -79,7 +82,7 @@ export interface EvaluationJob {
   readonly revision: number;
   readonly submission: Submission;
   readonly submitter: NodeId;
-  /** The leader that asked last: a new one takes over. */
+  /** The leader that asked most recently. */
   leader: NodeId;
   progressAt: Instant;
 }

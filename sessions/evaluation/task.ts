@@ -1,4 +1,4 @@
-/** Names and orders of one evaluation task, the same at every member of the cluster. */
+/** A task's id and member order, which every member of the cluster computes alike. */
 import { type Hash, hashOfText, memo, type NodeId, type Task } from "../../src/model/index.ts";
 import type { Live, SessionView } from "../state.ts";
 
@@ -12,7 +12,7 @@ export function submissionIn(id: string): Hash {
   return id.slice(0, id.indexOf("/")) as Hash;
 }
 
-/** By the members of a cluster in one session, by task. Emptied when full. */
+/** Caches the order by cluster and task. It is cleared when full. */
 const orders = memo<SessionView["members"], Map<string, readonly NodeId[]>>();
 const ORDERS_MAX = 256;
 

@@ -1,4 +1,4 @@
-/** From a contradiction seen to a logged exclusion (protocol.md §9). */
+/** Turns an observed contradiction into a logged exclusion (protocol.md §9). */
 import {
   codec,
   type Evidence,
@@ -20,7 +20,7 @@ import { evidenceHolds } from "../../src/ledger/certificates/evidence.ts";
 /** Accused nodes whose evidence waits for the log. */
 const ACCUSED_MAX = 64;
 
-/** This node saw a contradiction: everybody is shown it. */
+/** Publishes a contradiction that this node has seen. */
 export function accuse(
   m: Machine,
   live: Live,
@@ -53,7 +53,7 @@ function hold(m: Machine, live: Live, found: Evidence): void {
   emit(m, { type: "accused", accused: found.accused });
 }
 
-/** Accused or excluded: no node follows it. */
+/** True if the node is accused or excluded, so that no one follows it. */
 export function isDistrusted(live: Live, node: NodeId): boolean {
   return live.accused.has(node) || live.ledger.excluded.has(node);
 }

@@ -24,7 +24,7 @@ const SILENT_MS_MAX = 4 * REPORT_INTERVAL_MS;
 /** A contest needs only a few hosts, and each receives every guest's messages. */
 const HOSTS_MAX = 32;
 
-/** `pages`: none when it stops. */
+/** `pages` is empty when the node stops serving guests. */
 export function serveGuests(m: Machine, pages: readonly string[]): void {
   const { guests } = m;
   if (pages.length === 0 && guests.pages.length === 0) return;
@@ -59,7 +59,7 @@ export function onHosting(m: Machine, { at, pages, admission: word }: Hosting, s
   forgetSilent(m);
   if (known === undefined && hosts.size >= HOSTS_MAX) return ignore("too-many");
   hosts.set(signer, { pages, at, heardAt: m.now });
-  // A new one hears at once where the others are.
+  // A new host is told at once where the others are.
   if (known === undefined && m.guests.pages.length > 0) announceHosting(m);
   return ACCEPT;
 }

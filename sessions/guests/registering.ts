@@ -17,7 +17,7 @@ import { isSage, sagesOf } from "../joining/joining.ts";
 import type { Machine } from "../state.ts";
 import { reply } from "../submissions/watches.ts";
 
-/** Guests that a host asks a sage for at a time; the others ask again in a moment. */
+/** The maximum number of guest registrations in progress at a host. Other guests retry shortly. */
 const REGISTERING_MAX = 2_000;
 const ADMISSIONS_MAX = 20_000;
 
@@ -42,7 +42,7 @@ export function registerGuest(m: Machine, request: string, message: SignedMessag
   const sages = sagesOf(m);
   const sage = sages[guests.attempt % Math.max(1, sages.length)];
   guests.attempt += 1;
-  // The own sage, too, hears it as a message (`src/core`).
+  // A sage on this same node also receives it as a message (`src/core`).
   if (sage !== undefined) m.effects.push({ type: "send", to: sage, message });
 }
 
@@ -59,7 +59,7 @@ export function onGuestAdmitted(m: Machine, message: SignedMessage): boolean {
   return true;
 }
 
-/** The roster or the log has it. */
+/** Called when a guest appears in the roster or the log. */
 export function onGuestLogged(m: Machine, guest: NodeId, name: string): void {
   m.guests.admissions.delete(guest);
   answer(m, guest, name);
@@ -85,7 +85,7 @@ function answer(m: Machine, guest: NodeId, name: string): void {
   reply(m, request, { type: "guest-registered", guest, name }, true);
 }
 
-/** The name that a guest of this node has; undefined: no sage has admitted it, as far as this node knows. */
+/** A guest's name, or undefined if this node knows of no admission for it. */
 export function guestNameOf(m: Machine, guest: NodeId): string | undefined {
   if (m.live !== null) return m.live.ledger.maps.guests.get(guest)?.displayName;
   const message = m.guests.admissions.get(guest);

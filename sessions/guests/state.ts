@@ -4,7 +4,7 @@ import type { Instant, NodeId, SignedMessage } from "../../src/model/index.ts";
 export interface Guests {
   /** The addresses where guests open this node's page. Empty if it serves no guests. */
   pages: readonly string[];
-  /** Nodes that serve guests, this one aside. */
+  /** The other nodes that serve guests. */
   readonly hosts: Map<NodeId, GuestHost>;
   /** The admissions of guests who registered here, until the log or the roster has them. */
   readonly admissions: Map<NodeId, SignedMessage>;

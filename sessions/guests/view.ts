@@ -1,4 +1,4 @@
-/** The contest through a guest's eyes: what is its own, and what the freeze hides from it. */
+/** The contest as a guest sees it: its own submissions, and the freeze as it applies to that guest. */
 import { readersOf } from "../../src/ledger/administration/authority.ts";
 import { type Hash, type NodeId, toHex } from "../../src/model/index.ts";
 import type { AdministrationView, NoticeView, QuestionView } from "../administration/commands.ts";
@@ -8,7 +8,7 @@ import type { DisputeView } from "../disputes/commands.ts";
 import type { Machine } from "../state.ts";
 import { guestNameOf } from "./registering.ts";
 
-/** Before a text that only the guest's browser can open, in hex. */
+/** The prefix of a hex text that only the guest's browser can decrypt. */
 export const SEALED_TEXT = "sealed:";
 
 /** A read-only view of this node's state from a guest's perspective. */
@@ -21,7 +21,7 @@ export function seenBy(m: Machine, guest: NodeId): Machine {
   return Object.create(m, {
     self: { value: guest },
     config: { value: { ...m.config, role: "participant", letterBox } },
-    // Whether there is one is all that views ask.
+    // Views check only whether there is an admission.
     admission: { value: isKnown ? (m.admission ?? {}) : null },
   }) as Machine;
 }
@@ -29,12 +29,12 @@ export function seenBy(m: Machine, guest: NodeId): Machine {
 export interface GuestClarifications {
   readonly notices: readonly NoticeView[];
   readonly questions: readonly QuestionView[];
-  /** Own open questions that a new holder of a seat cannot read: the browser seals them again for `readers`. */
+  /** The guest's open questions that a new seat holder cannot read. The browser encrypts them again for `readers`. */
   readonly unread: readonly Hash[];
   readonly readers: readonly NodeId[];
 }
 
-/** Sealed texts of others are left out. */
+/** Others' encrypted texts are omitted. */
 export function clarificationsFor(m: Machine, guest: NodeId): GuestClarifications {
   if (m.live === null) return { notices: [], questions: [], unread: [], readers: [] };
   const { ledger } = m.live;

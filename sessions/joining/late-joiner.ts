@@ -10,7 +10,7 @@ import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { validateAdmission, openAdmission } from "../../src/ledger/administration/late-admission.ts";
 
-/** Whether there is anything to become a member of. */
+/** Whether this node can still join as a member. */
 export function mayComeLate({ ledger, basis }: Live, now: number): boolean {
   return (
     basis.manifest.registration.late &&
@@ -19,7 +19,7 @@ export function mayComeLate({ ledger, basis }: Live, now: number): boolean {
   );
 }
 
-/** Shows what a sage signed; false: another admission is needed first. */
+/** Presents this node's signed admission. Returns false if it needs a new one first. */
 export function showAdmission(m: Machine, live: Live): boolean {
   const message = m.joining.admission;
   const own = message === null ? undefined : openAdmission(message);

@@ -1,13 +1,13 @@
 /**
- * A sage took its seat back from a node that is gone (protocol.md §2 "Authority transfer"): what only the other one
- * signed, this node shows to it. Its own admission, and the roster, if it has one.
+ * After a sage has reclaimed its seat from a lost node (protocol.md §2), this node shows it what only the lost node had
+ * signed: its own admission, and the roster if it has one.
  */
 import { AUTHORITIES_KIND, type Authority, type NodeId, type RosterCertificate } from "../../src/model/index.ts";
 import { notify, send } from "../effects.ts";
 import type { Machine } from "../state.ts";
 import { openRoster, rosterHashOf } from "../../src/ledger/certificates/roster.ts";
 
-/** @returns whether this node has its admission to show now. */
+/** @returns whether this node should now present its admission. */
 export function onReclaimed(m: Machine, { seat, roster }: Authority): boolean {
   const own = m.rosterCertificate;
   if (own !== null && rosterHashOf(own) !== roster && seat !== m.self) send(m, seat, "roster", own);
@@ -24,7 +24,7 @@ export function scheduleAdmissionResend(m: Machine): boolean {
   return true;
 }
 
-/** @returns whether a registration is to follow, which that sage answers. */
+/** @returns whether the node should register again, to get an answer from that sage. */
 export function showAgain(m: Machine): boolean {
   const { resendTo, admission } = m.joining;
   if (resendTo === null || admission === null) return false;
@@ -33,8 +33,8 @@ export function showAgain(m: Machine): boolean {
 }
 
 /**
- * Another certificate than this node's own, after a reclaim.
- * @returns whether it is to be kept in place of the own one: of the same roster, and newcomers believe only this one.
+ * Handles a different roster certificate after a reclaim. @returns whether it replaces this node's own, which it does
+ * if it is for the same roster and is the only one that newcomers accept.
  */
 export function renewRoster(m: Machine, certificate: RosterCertificate): boolean {
   const { rosterCertificate: own, manifest, contest, config } = m;
@@ -44,13 +44,13 @@ export function renewRoster(m: Machine, certificate: RosterCertificate): boolean
     openRoster(config.verifier, contest, manifest, seats, one) !== undefined;
   const isOther = rosterHashOf(own) !== rosterHashOf(certificate);
   if (holds(own) || !holds(certificate)) return false;
-  // Two rosters are two contests: the receipts of one are nothing in the other.
+  // Two rosters are two contests, and the receipts of one mean nothing in the other.
   if (isOther) notify(m, { type: "roster-superseded" });
   else m.rosterCertificate = certificate;
   return !isOther;
 }
 
-/** A former holder that was away when its seat was reclaimed takes itself for the holder still. */
+/** A former holder that was offline during the reclaim still believes that it holds the seat. */
 export function notifyFormerSage(m: Machine, peer: NodeId): void {
   const { seats } = m.joining;
   if (seats === null || seats.lastReclaimed === null || !seats.wasSage(peer)) return;

@@ -18,8 +18,8 @@ import type { ClockState, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 
 /**
- * Longer round trips are smoothed as in TCP (RFC 6298). A shorter one counts at once: busy processes answer late, and
- * never too early.
+ * Longer round trips are smoothed as in TCP (RFC 6298). A shorter one applies at once, because a busy process can
+ * answer late but never early.
  */
 const RTT_WEIGHT = 1 / 8;
 export const CLOCK_SAMPLES_MAX = 64;
@@ -30,14 +30,14 @@ const TOLERATED_MS = 5;
 /** How much slower or faster than the driver's clock the corrected one may run. */
 const SLOW_DOWN = 1 / 20;
 const SPEED_UP = 1 / 4;
-/** A clock so wrong is set at once: its node was in another session than all others anyway. */
+/** A larger error is corrected in one step, because the node is in a different session from all others anyway. */
 const STEP_MS = 10_000;
 
 export function newClock(): ClockState {
   return { localMs: 0, offsetMs: 0, targetMs: 0, samples: new Map(), agreed: 0 };
 }
 
-/** At every event: the corrected clock, which never runs backwards. */
+/** Updates the corrected clock, which never runs backwards. Called on every event. */
 export function readClock(m: Machine, at: Instant): void {
   const { clock } = m;
   const elapsedMs = clock.localMs === 0 ? 0 : Math.max(0, at - clock.localMs);
@@ -48,7 +48,7 @@ export function readClock(m: Machine, at: Instant): void {
   m.now = instant(Math.max(m.now, Math.floor(clock.localMs + clock.offsetMs)));
 }
 
-/** Measures clocks and round trips to these nodes; their answers come when they come. */
+/** Sends clock and round-trip probes to these nodes. */
 export function askTime(m: Machine, nodes: Iterable<NodeId>): void {
   sendAll(
     m,
@@ -71,7 +71,7 @@ export function askSomebody(m: Machine, live: Live): void {
   if (node !== undefined) askTime(m, [node]);
 }
 
-/** Their median is right when one of them is wrong. */
+/** With three samples, the median is right even if one is wrong. */
 const ENOUGH_NEAR = 3;
 
 /** Too few nodes in a row have agreed with this node's clock. */
@@ -115,12 +115,12 @@ export function noteRoundTrip(m: Machine, node: NodeId, rttMs: number): void {
   peer.rttMs = peer.rttMs === null ? rttMs : Math.min(rttMs, peer.rttMs + (rttMs - peer.rttMs) * RTT_WEIGHT);
 }
 
-/** A sage's own clock is what the contest goes by; everybody else follows the median, its own among them. */
+/** A sage's clock is the contest's reference. Other nodes follow the median, including their own clock. */
 function correct(m: Machine, live: Live): void {
   if (live.basis.manifest.sages.some((sage) => sage.id === m.self)) return;
   const { clock } = m;
   const fresh = freshSamples(clock);
-  // One answer alone is followed before the start only, and only a sage's: anybody else may lie.
+  // A single sample is trusted only before the start and only from a sage, because anyone else may lie.
   const isAlone = fresh.length === 1 && (m.now >= live.basis.startsAt || !hasSageSample(clock, live));
   if (isAlone) return;
   const own = fresh.length === 1 ? [] : [{ offsetMs: clock.targetMs, errorMs: 0 }];

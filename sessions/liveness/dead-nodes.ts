@@ -6,7 +6,7 @@ import type { NodeId } from "../../src/model/index.ts";
 import { lastHeardAt } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 
-/** It looks at every peer, of which a leader has thousands: code that asks about a few nodes uses {@link isDead}. */
+/** This scans every peer, and a leader has thousands. To check a few nodes, use {@link isDead}. */
 export function deadNodes(m: Machine, live: Live): ReadonlySet<NodeId> {
   return new Set([...live.reportedDead.keys(), ...m.peers.keys()].filter((node) => isDead(m, live, node)));
 }
@@ -19,7 +19,7 @@ export function isDead(m: Machine, live: Live, node: NodeId): boolean {
   return isSilent && !isSpokenFor(m, live, node);
 }
 
-/** Its cluster's leader hears its members, and reports to this node: no node is connected to all others. */
+/** True if its cluster leader reports on it to this node, because no node is connected to all others. */
 function isSpokenFor(m: Machine, live: Live, node: NodeId): boolean {
   const view = live.sessions[0];
   const cluster = view?.drawn.map.clusterOf.get(node);

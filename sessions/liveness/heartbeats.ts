@@ -1,4 +1,4 @@
-/** Heartbeats, echoes, suspicion and death, and finding the way back (protocol.md §8). */
+/** Heartbeats, failure detection and rejoining (protocol.md §8). */
 import {
   type BodyOf,
   type codec,
@@ -44,7 +44,7 @@ import { greet } from "./greeting.ts";
 export const HEARTBEAT_TIMER = "heartbeat";
 export const DISCOVERY_TIMER = "roam";
 
-/** A new leader is heard at once; a node that leads nothing sends no heartbeats. */
+/** A new leader sends a heartbeat at once. Only leaders send them. */
 export function startBeating(m: Machine): void {
   setTimer(m, HEARTBEAT_TIMER, 0);
 }
@@ -65,7 +65,7 @@ export function onHeartbeatTimer(m: Machine, live: Live): void {
     setTimer(m, HEARTBEAT_TIMER, (live.leading === null ? clusterTiming(m, live) : m.timing).heartbeatMs);
 }
 
-/** After each block: a cluster that rested may have work, or the other way round. */
+/** Called after each block, because a cluster may have changed between idle and busy. */
 export function followWork(m: Machine, live: Live): void {
   const { clusterElection: election } = live;
   if (election?.role.type !== "settled") return;
@@ -73,7 +73,7 @@ export function followWork(m: Machine, live: Live): void {
   if (rests === election.rests) return;
   election.rests = rests;
   if (election.role.certificate.leader !== m.self) {
-    // It beat as a resting one until now.
+    // Until now it used the idle heartbeat rate.
     if (!rests)
       election.heardAt = later(m.now, -Math.min(m.now - election.heardAt, clusterTiming(m, live).heartbeatMs));
     watchClusterLeader(m, live, election);
@@ -147,7 +147,9 @@ function beatCentral(m: Machine, live: Live, view: SessionView | undefined): voi
   });
 }
 
-/** Cluster leaders that do not stand first: all of them within {@link TURN_MS_PART} of `deadMs`. */
+/**
+ * Picks the next leaders outside the first clusters, so that all are covered within {@link TURN_MS_PART} of `deadMs`.
+ */
 function nextInTurn(m: Machine, leading: Leading, view: SessionView | undefined): readonly NodeId[] {
   if (view === undefined || view.drawn.map.clusters.length <= m.timing.standingClusters) return [];
   const clusters = view.drawn.map.clusters.length;
@@ -183,7 +185,7 @@ export function onHeartbeat(m: Machine, live: Live, body: Heartbeat, signer: Nod
   return ACCEPT;
 }
 
-/** Not every heartbeat needs an echo: a leader that misses one still hears the next before it suspects anybody. */
+/** Not every heartbeat needs a reply, because the leader gets the next one before it suspects a member. */
 function isEchoDue(m: Machine, leader: NodeId): boolean {
   const peer = peerOf(m, leader);
   if (m.now - peer.echoedAt < m.timing.suspectMs / ECHOES_PER_SUSPICION) return false;
@@ -193,7 +195,7 @@ function isEchoDue(m: Machine, leader: NodeId): boolean {
 
 const ECHOES_PER_SUSPICION = 4;
 
-/** A certificate of the same scope that this node knows to be above the one a heartbeat speaks for. */
+/** A known certificate for the same scope that supersedes the heartbeat's. */
 function newerLeader(live: Live, body: Heartbeat): LeaderCertificate | undefined {
   const view = live.sessions.find((each) => each.session === body.session);
   const known = body.cluster === null ? live.leader : view?.leaders.get(body.cluster);
@@ -224,7 +226,7 @@ function hearCluster(m: Machine, live: Live, body: Heartbeat, signer: NodeId): b
   return true;
 }
 
-/** The system closes the connections of a process that is gone: what it led is missed sooner. */
+/** The operating system closes a dead process's connections, so a closed connection shortens the leader's timeout. */
 export function onLeaderConnection(m: Machine, live: Live, peer: NodeId, isConnected: boolean): void {
   const { centralElection, clusterElection } = live;
   const ledContest = noteConnection(m, centralElection, peer, isConnected);
@@ -279,13 +281,13 @@ export function onDiscoveryTimer(m: Machine, live: Live): void {
   if (isIdle && asked !== undefined && asked !== m.self) sayHello(m, live, asked);
   const soonMs = m.timing.deadMs / 2;
   const idleMs = mayBeDrawn(m, live) ? soonMs : UNDRAWN_SLOWER * soonMs;
-  // A node that hears its leader looks again when it would be lost.
+  // A node that has a leader checks again when that leader would time out.
   setTimer(m, DISCOVERY_TIMER, isIdle ? idleMs : Math.max(soonMs, lostAt - m.now) + randomWait(m, m.timing.deadMs));
 }
 
 /** One time request in this many turns is enough for a clock that agrees with the others. */
 const CALM_ASKS = 3;
-/** No leader sends heartbeats to a member without a cluster: it asks. */
+/** A member without a cluster gets no heartbeats, so it polls instead. */
 const UNCLUSTERED_TIMEOUT_FACTOR = 2;
 /**
  * A node that does not evaluate has no cluster to return to. It asks less often, and asks a neighbor, or the leader
@@ -317,10 +319,7 @@ export function onStatusReply(m: Machine, live: Live, body: BodyOf<"bearings">, 
   return ACCEPT;
 }
 
-/**
- * Ahead of a session: connections to those who will vote with this node, so that the first votes need not wait for a
- * dial.
- */
+/** Connects to the next session's cluster in advance, so that the first votes do not wait for a dial. */
 export function greetNextCluster(m: Machine, live: Live, session: number): void {
   const map = mapOf(live.ledger.maps, session)?.map;
   const cluster = map?.clusterOf.get(m.self);

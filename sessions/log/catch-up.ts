@@ -28,7 +28,7 @@ const READ_PREFIX = "log/";
 /** The most records in one reply. The requester asks again for more. */
 const RANGE_RECORDS_MAX = 512;
 const RANGE_BYTES_MAX = 1024 * 1024;
-/** Committed messages kept in memory for those who just missed them. */
+/** The number of committed messages kept in memory for nodes that have just missed them. */
 const RECENT_COUNT_MAX = 64;
 const RECENT_BYTES_MAX = 1024 * 1024;
 
@@ -55,10 +55,10 @@ export function expectHead(m: Machine, live: Live, from: NodeId, index: number):
  */
 const TIMEOUT_PERIODS = 4;
 
-/** More blocks than these are not on their way: this node was absent. */
+/** A gap larger than this cannot be blocks in flight, so this node must have been offline. */
 const COMING_MAX = 64;
 
-/** A timer runs for what is missing now; what is heard of meanwhile has a time of its own afterwards. */
+/** Starts a timer for the current gap. A gap that is found later gets its own timer afterwards. */
 export function awaitBlocks(m: Machine, live: Live, index: number): void {
   const { catchUp, chain } = live;
   const known = chain.committed.head.index;
@@ -108,7 +108,7 @@ export function onCatchUpTimer(m: Machine, live: Live): void {
   const claimant = peers.length === 0 || catchUp.attempts % 2 === 0 ? catchUp.claimant : null;
   const peer = claimant ?? peers[nextInteger(m.random, Math.max(1, peers.length))];
   if (peer === undefined) return;
-  // A head that no peer can show is forgotten at last: the one that claimed it may have lied.
+  // A head that no peer can supply is eventually forgotten, because the node that claimed it may have lied.
   if (catchUp.attempts > CLAIM_ATTEMPTS_MAX) {
     catchUp.target = catchUp.awaited = chain.committed.head.index;
     catchUp.asked = null;
@@ -141,7 +141,7 @@ export function onProgress(m: Machine, { catchUp }: Live, index: number): void {
 }
 
 type Group = RecentLog["groups"][number];
-/** All nodes of a simulation remember the same ones. */
+/** Shared by all nodes of a simulation. */
 const groups = memo<Uint8Array, Group>();
 
 function groupOf(first: number, last: number, body: Uint8Array): Group {
@@ -214,10 +214,10 @@ function answer(m: Machine, live: Live, to: NodeId, from: number, bodies: readon
   forward(m, to, signMessage(m.config.signer, m.contest, "log-range", encodedRange(range)));
 }
 
-/** After a failure of the network thousands of nodes ask for the same blocks: they are read and encoded once. */
+/** After a network failure thousands of nodes request the same blocks, which are then read and encoded once. */
 const readGroups = memo<Uint8Array, Committed>();
 const encodedGroups = memo<Committed, Uint8Array>();
-/** The last answers, a megabyte each at the most; forgotten when the log has gone on. */
+/** Caches recent replies, of at most a megabyte each, until the log advances. */
 const ranges: { readonly range: Range; readonly encoded: Uint8Array }[] = [];
 const RANGES_MAX = 4;
 
@@ -233,7 +233,7 @@ function groupIn(body: Uint8Array): Committed | undefined {
   return group;
 }
 
-/** As it was stored where it comes from. */
+/** Reuses the stored encoding if there is one. */
 export function encodingOf(group: Committed): Uint8Array {
   return encodedGroups.get(group) ?? codec.encode(committed, group);
 }

@@ -1,4 +1,4 @@
-/** How a node comes from one ledger to the next: by folding blocks into its own, unless the driver has a better way. */
+/** How a node advances its ledger: by folding blocks into it, unless the driver supplies a faster way. */
 import { applyBlock } from "../../src/ledger/fold.ts";
 import type { LinkedBlock } from "../../src/ledger/linked-block.ts";
 import { type Ledger, type LedgerBasis, type LedgerChange, newLedger } from "../../src/ledger/state.ts";
@@ -13,7 +13,9 @@ export interface Folding {
     blocks: readonly LinkedBlock[],
     verifier: Verifier,
   ) => { readonly ledger: Ledger; readonly changes: readonly (readonly LedgerChange[])[] };
-  /** For a driver that hands over all records at once and has the ledger at their end still. Undefined: it has not. */
+  /**
+   * For a driver that supplies all records at once and still has the resulting ledger. Returns undefined if it has not.
+   */
   readonly resume?: (records: readonly StoredRecord[]) => Resumed | undefined;
 }
 

@@ -40,7 +40,7 @@ interface Group {
   readonly encoded: Uint8Array;
 }
 
-/** A committed message by gossip, or made by this node as leader. It proves itself by its content. */
+/** Handles a committed message from gossip or from this node as leader. Its content authenticates it. */
 export function onCommitted(
   m: Machine,
   live: Live,
@@ -54,7 +54,10 @@ export function onCommitted(
   return validity;
 }
 
-/** `groups`: what is committed and not folded yet; a node that was absent folds all that a peer sends at once. */
+/**
+ * `groups` collects committed blocks that are not folded yet, so that a node that was offline folds a peer's reply at
+ * once.
+ */
 function follow(
   m: Machine,
   live: Live,
@@ -74,7 +77,7 @@ function follow(
   const [first] = blocks ?? [];
   const last = blocks?.at(-1);
   if (blocks === undefined || first === undefined || last === undefined) return reject("malformed-block");
-  // It is kept as it came: with a gap, this node would not find its way through after a restart.
+  // The group is stored unchanged, because a gap would break restoring after a restart.
   if (blocks.some(({ block }, position) => block.index !== first.block.index + position)) return reject("gap");
   const { head } = live.chain.committed;
   if (last.block.index <= head.index) {
@@ -125,7 +128,7 @@ function isSamePlace({ behind, verifier }: Following, { chain, rules }: Live): b
   return chain.committed === behind && chain.tail.length === 0 && rules.verifier === verifier;
 }
 
-/** These blocks are next, and perhaps others that came before them. */
+/** Applies these blocks, and then any that arrived early and follow them. */
 function followOn(
   m: Machine,
   live: Live,
@@ -153,7 +156,7 @@ interface News {
   readonly event: Extract<InternalEvent, { readonly type: "block-committed" }>;
 }
 
-/** The same for all nodes of a simulation. */
+/** Shared by all nodes of a simulation. */
 const news = memo<LinkedBlock, News>();
 
 function newsOf(block: LinkedBlock, changes: readonly LedgerChange[]): News {
@@ -190,7 +193,7 @@ function apply(m: Machine, live: Live, groups: Group[]): void {
   groups.length = 0;
 }
 
-/** `changes`: of all blocks that were folded; those of the group begin at `from`. */
+/** `changes` covers all folded blocks. This group's begin at `from`. */
 function settle(
   m: Machine,
   live: Live,

@@ -94,7 +94,7 @@ function isTold(change: LedgerChange): change is StatusChange {
 
 /** Returns true if this node is not involved in these changes and has reported them. */
 export function passBy(m: Machine, live: Live, changes: readonly LedgerChange[], index: number): boolean {
-  // A leader acts upon every submission; an evaluator with jobs waiting looks whether one can begin.
+  // A leader acts on every submission, and an evaluator with waiting jobs checks whether one can start.
   if (changes.length === 0 || live.leading !== null || live.evaluator.queue.size > 0) return false;
   if (m.guests.pages.length > 0 || collects(m)) return false;
   const outline = outlineOf(changes, index);
@@ -107,7 +107,7 @@ export function passBy(m: Machine, live: Live, changes: readonly LedgerChange[],
 function hasPartIn(m: Machine, live: Live, { submissions, submitters }: Outline): boolean {
   const { running, done, unsigned } = live.evaluator;
   if (submitters.has(m.self)) return true;
-  // In one sum, so that the processor fetches them all from memory at once.
+  // A single sum lets the processor load all these sizes in parallel.
   const kept = m.outbox.size + m.watches.size + live.bodies.size + live.tasks.size + live.standby.size;
   if (kept + running.size + done.size + unsigned.size === 0) return false;
   return (

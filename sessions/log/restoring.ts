@@ -1,4 +1,4 @@
-/** The log as the store has it, at start-up. */
+/** Restores the log from the store at start-up. */
 import {
   type Block,
   codec,
@@ -14,7 +14,7 @@ import { remember } from "./catch-up.ts";
 
 import { storedMessage } from "./following.ts";
 
-/** Checked when it was first received. */
+/** Stored blocks were verified when they were first received. */
 const TRUSTING: Verifier = { verify: () => true };
 
 /** If the driver still has the ledger, nothing is folded again. */
@@ -34,7 +34,7 @@ export function resumeCommitted({ config }: Machine, live: Live, records: readon
 export function restoreCommitted(live: Live, value: Uint8Array, hasVoids: (index: number) => boolean): void {
   const body = codec.decodeOnce(committed, value, LOG_RANGE_BYTES_MAX);
   const known = live.chain.committed.head;
-  // A group is kept as it came: its first blocks may have been committed before, in another one.
+  // A group is stored as it arrived, so its first blocks may also be in an earlier group.
   const blocks = body && parseBlocks(body.blocks)?.filter((each) => each.block.index > known.index);
   const [first] = blocks ?? [];
   if (blocks === undefined || first === undefined) return;
@@ -58,7 +58,7 @@ function isProof(block: Block): boolean {
   return block.entries.some((entry) => entry.type === "evidence");
 }
 
-/** After the committed blocks. */
+/** Call this after restoring the committed blocks. */
 export function restoreTail(live: Live, index: number, value: Uint8Array): void {
   const message = codec.decode(storedMessage, value, LOG_RANGE_BYTES_MAX + 1024);
   const [parsed] = (message && parseBlocks([message])) ?? [];

@@ -1,4 +1,4 @@
-/** Which councils elect and commit, once the sages have named another one (protocol.md §5). */
+/** Which councils elect and commit after the sages have appointed a new one (protocol.md §5). */
 import {
   STORED,
   codec,
@@ -33,7 +33,7 @@ export function councilsInForce(live: Live): readonly (readonly NodeId[])[] {
   return (live.chain.tail.at(-1)?.view ?? live.chain.committed).councils;
 }
 
-/** … and from its committed end on. */
+/** The same from the committed end of the log. */
 export function committedCouncils(live: Live): readonly (readonly NodeId[])[] {
   const { known } = live.recovery;
   return known !== null && isInForce(live, known) ? [known.statement.council] : live.chain.committed.councils;
@@ -43,11 +43,11 @@ export function restoreRecovery(live: Live, key: string, value: Uint8Array): voi
   if (key === RECOVERY_KEY) live.recovery.known = codec.decode(recoveryShape, value, RECOVERY_BYTES_MAX) ?? null;
   if (key !== SIGNED_KEY) return;
   const statement = codec.decode(recoveryStatement, value, RECOVERY_BYTES_MAX);
-  // When it was signed is forgotten: as long as this node runs, from now on.
+  // The time of signing is not stored, so the timeout restarts now.
   if (statement !== undefined) live.recovery.signed = { statement, at: Number.MAX_SAFE_INTEGER as Instant };
 }
 
-/** A node that comes back learns it from any other. */
+/** A returning node can learn of the recovery from any other node. */
 export function answerRecovery(m: Machine, live: Live, to: NodeId): void {
   const { known } = live.recovery;
   if (known !== null && isInForce(live, known)) send(m, to, "recovery", known);

@@ -1,13 +1,12 @@
 /**
- * A majority of a council is gone for good (protocol.md §5): no node can win a term or commit a block any more. Each
- * sage watches the council; when for `recoveryMs` it heard less than a majority of one, it proposes another one, of the
- * members that are left and others that it hears, from the highest committed head that anybody showed it. With the
- * signatures of a majority of the sages that council elects the next leader, whose first block carries them: everybody
- * sees it in the log.
+ * Recovery after a majority of a council is lost (protocol.md §5), when no node can win a term or commit a block.
  *
- * A sage signs one statement for each head, and another one only after four times as long: had the old council, or one
- * recovered before, merely been unreachable for sages all that time, the log would fork. That is what the time-out is
- * for.
+ * Each sage watches the council. If it hears from less than a majority for `recoveryMs`, it proposes a new council of
+ * the remaining members and other live nodes, starting from the highest committed head that it has seen. Once a
+ * majority of the sages has signed, that council elects a leader, whose first block records the signatures.
+ *
+ * A sage signs one statement per head, and another only after four times the timeout. The log would fork if the earlier
+ * council had only been unreachable for the sages all that time.
  */
 import {
   codec,
@@ -36,13 +35,13 @@ import { councilsInForce, isInForce, RECOVERY_KEY, SIGNED_KEY } from "./councils
 import { look, lookMs, troubleOf } from "./trouble.ts";
 
 export const RECOVERY_TIMER = "recovery";
-/** Looks in one time-out. */
+/** The number of liveness checks per timeout. */
 const CHECKS_PER_TIMEOUT = 8;
-/** Nodes asked at each look whether they are there, beside the council. */
+/** The number of nodes besides the council that each check probes. */
 const ASKED_MAX = 16;
 /** A sage signs another statement for the same head after this many timeouts. */
 const SIGN_AGAIN = 4;
-/** Fewer would not survive a single loss. */
+/** A smaller council would not survive a single failure. */
 const COUNCIL_MIN = 3;
 
 export function startWatching(m: Machine, live: Live): void {
@@ -80,7 +79,7 @@ export function onRecoveryTimer(m: Machine, live: Live): void {
   if (council.length >= Math.min(COUNCIL_MIN, live.roster.members.length)) propose(m, live, { council });
 }
 
-/** Members that are there answer, and show how far their logs go. */
+/** Live members answer with their log heads. */
 function checkLiveness(m: Machine, live: Live): void {
   const { members } = live.roster;
   const asked = new Set<NodeId>(live.chain.committed.councils.flat());
@@ -97,7 +96,7 @@ function isHeard(m: Machine, node: NodeId): boolean {
   return heardAt !== null && m.now - heardAt < m.timing.recoveryMs;
 }
 
-/** Less than a majority of a council in force was heard in a whole time-out. */
+/** True if less than a majority of a council in force has answered for a whole timeout. */
 function isCouncilLost(m: Machine, live: Live): boolean {
   const councils = councilsInForce(live);
   const isLost = councils.some(
@@ -112,7 +111,7 @@ function propose(m: Machine, live: Live, proposal: Omit<RecoveryStatement, "atte
   const { head } = live.chain.committed;
   const again = before !== null && before.statement.base.hash === head.hash;
   if (again && m.now - before.at < m.timing.recoveryMs * SIGN_AGAIN) {
-    // Still gathering: the others may have missed it.
+    // The vote is still open, and the others may have missed it.
     sendAll(m, others(m), RECOVERY_VOTE_KIND, before.statement);
     return;
   }
@@ -196,7 +195,7 @@ function conclude(m: Machine, live: Live): void {
   sendAll(m, found.statement.council, "recovery", found);
 }
 
-/** By gossip, or from a sage. It proves itself. */
+/** Arrives by gossip or from a sage. Its signatures authenticate it. */
 export function onRecovery(m: Machine, live: Live, body: Recovery, from: NodeId): Validity {
   const { known } = live.recovery;
   if (known !== null && body.statement.attempt <= known.statement.attempt) return ignore("known");
@@ -221,7 +220,7 @@ function accept(m: Machine, live: Live, found: Recovery): boolean {
   live.recovery.watchedSince = m.now;
   store(m, { key: RECOVERY_KEY, value: codec.encode(recoveryShape, found) });
   notify(m, { type: "recovery", attempt: found.statement.attempt, council: found.statement.council });
-  // There are other voters now.
+  // The set of voters has changed.
   watchOrStand(m, live);
   return true;
 }

@@ -3,23 +3,21 @@ import type { Hash, NodeId } from "../../src/model/index.ts";
 import type { LedgerVerdict } from "../../src/ledger/submission.ts";
 import type { Machine, SubmissionDetail, EvaluatorReport } from "../state.ts";
 
-/**
- * Own submissions whose tests and compiler output are kept, and as many of guests; the log keeps the verdicts of all.
- */
+/** The number of own submissions, and separately of guests', whose test results and compiler output are kept. */
 const DETAILS_MAX = 1000;
 /** Enough for a class's contest on a node that serves guests. */
 const GUEST_DETAILS_MAX = 5000;
-/** Memory for all of one kind; the newest one is kept whatever it takes. */
+/** The memory limit for each of those two groups. The newest submission is always kept. */
 const DETAILS_BYTES_MAX = 16 * 1024 * 1024;
 /** Memory for one test's result: its id, its verdict, two numbers. */
 const TEST_BYTES = 128;
-/** Evaluators of one submission that are heard before its verdict is known. */
+/** The number of evaluators' reports that are buffered per submission before its verdict is known. */
 const EARLY_MAX = 4;
-/** Early reports of all submissions together: half a MiB each at the most. */
+/** The same limit for all submissions together. A report has at most half a MiB. */
 const EARLY_TOTAL_MAX = 32;
 const NONE: ReadonlyMap<NodeId, EvaluatorReport> = new Map();
 
-/** A submission of one's own, or of a guest: neither takes the other's room. */
+/** Own and guests' submissions have separate limits. */
 export function beginDetail(m: Machine, id: Hash, submitter: NodeId): void {
   const isGuests = submitter !== m.self;
   m.details.set(id, { isGuests, shortage: null, progress: null, tests: null, compileLog: null, early: NONE });
@@ -64,7 +62,7 @@ function isFull(m: Machine, own: SubmissionDetail): boolean {
   return total >= EARLY_TOTAL_MAX;
 }
 
-/** The verdict is known, and with it whose word counts. */
+/** The verdict determines whose report counts. */
 export function settleDetail(m: Machine, id: Hash, voters: readonly NodeId[]): void {
   const own = m.details.get(id);
   if (own === undefined || own.early.size === 0) return;

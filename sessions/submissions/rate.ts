@@ -11,8 +11,7 @@ export interface Bucket {
 }
 
 /**
- * Submissions of all submitters together: twice what one core of a leader takes on (`bench/leader.ts`), with two
- * seconds of it at once.
+ * The burst for all submitters together: two seconds' worth, at twice the rate of one leader core (`bench/leader.ts`).
  */
 const OVERALL_BURST = 4000;
 const OVERALL_REFILL_MS = 0.5;
@@ -40,7 +39,7 @@ export function overallBucket(now: Instant): Bucket {
   return { tokens: OVERALL_BURST, refilledAt: now };
 }
 
-/** Whether a leader takes anything on now; each that it takes costs a token of `bucket`. */
+/** Whether the leader can accept another submission now. Each one costs a token from `bucket`. */
 export function hasRoomOverall(bucket: Bucket, now: Instant): boolean {
   refill(bucket, OVERALL_BURST, OVERALL_REFILL_MS, now);
   return bucket.tokens > 0;

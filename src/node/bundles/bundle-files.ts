@@ -13,7 +13,7 @@ import { BUNDLE_BYTES_MAX, BUNDLE_CHUNK_BYTES, BUNDLE_CHUNKS_MAX } from "../netw
 
 const indexShape = codec.struct({
   length: codec.integer(1, BUNDLE_BYTES_MAX + BUNDLE_CHUNK_BYTES),
-  /** SHA-256 of each chunk of `BUNDLE_CHUNK_BYTES`, one after the other. */
+  /** The concatenated SHA-256 hashes of the chunks, each of `BUNDLE_CHUNK_BYTES`. */
   chunks: codec.bytes(32 * (BUNDLE_CHUNKS_MAX + 1), 32),
 });
 export const BUNDLE_INDEX_BYTES_MAX = 32 * (BUNDLE_CHUNKS_MAX + 1) + 64;
@@ -43,7 +43,7 @@ export function chunkLength(index: BundleIndex, chunk: number): number {
 
 export class BundleFiles {
   readonly #directory: string;
-  /** Bundles that are being fetched: what is there of them is given to others already. */
+  /** Bundles that are being fetched. The chunks that have arrived are already served to others. */
   readonly #partials = new Map<Hash, PartialBundle>();
 
   constructor(directory: string) {
@@ -74,7 +74,7 @@ export class BundleFiles {
     };
   }
 
-  /** Takes in a stream (already sealed); answers the bundle's name. */
+  /** Stores an already sealed stream, and returns the bundle's id. */
   async add(source: AsyncIterable<Uint8Array>): Promise<Hash> {
     await mkdir(this.#directory, { recursive: true });
     const temporary = path.join(this.#directory, `new-${randomUUID()}`);
@@ -138,8 +138,8 @@ export class BundleFiles {
   }
 
   /**
-   * The chunks of a complete bundle. A small one is read in one go: at the start of a contest all nodes of a lab open
-   * theirs at once, and with more processes than cores each turn through the thread pool costs tens of milliseconds.
+   * The chunks of a complete bundle. A small one is read synchronously, because all nodes of a lab open theirs at the
+   * start, and with more processes than cores each trip through the thread pool costs tens of milliseconds.
    */
   async *chunks(id: Hash, from = 0, count = Number.POSITIVE_INFINITY): AsyncGenerator<Uint8Array> {
     const whole = this.#readSmall(id);
@@ -165,7 +165,7 @@ export class BundleFiles {
     const index = openIndex(id, encodedIndex);
     if (index === undefined) return undefined;
     await mkdir(this.#directory, { recursive: true });
-    // A full disk must not cost the index that is there.
+    // A full disk must not destroy an existing index.
     if ((await this.index(id)) === undefined) await writeAtomic(this.#index(id), encodedIndex);
     const name = `${this.#data(id)}.partial`;
     const file = await open(name, "a+").then(async (handle) => {
@@ -219,7 +219,7 @@ export interface Holding {
   readonly index: BundleIndex;
   readonly encodedIndex: Uint8Array;
   has(chunk: number): boolean;
-  /** A chunk that is there. */
+  /** Reads a chunk that is present. */
   read(chunk: number): Promise<Uint8Array>;
 }
 
@@ -227,7 +227,7 @@ export interface Holding {
 export class PartialBundle implements Holding {
   readonly index: BundleIndex;
   readonly encodedIndex: Uint8Array;
-  /** Not there yet; a chunk leaves it when it was verified and written. */
+  /** The missing chunks. A chunk is removed once it has been verified and written. */
   readonly missing: Set<number>;
   readonly #file: FileHandle;
   readonly #onClosed: (complete: boolean) => Promise<void>;
@@ -255,7 +255,7 @@ export class PartialBundle implements Holding {
     return await readChunk(this.#file, this.index, chunk);
   }
 
-  /** False when the bytes are not that chunk: nothing is written. */
+  /** Returns false, and writes nothing, if the bytes do not match the chunk's hash. */
   async put(chunk: number, bytes: Uint8Array): Promise<boolean> {
     if (digest("sha256", bytes) !== this.index.chunkHashes[chunk]) return false;
     if (!this.missing.has(chunk) || this.#writing.has(chunk)) return true;
@@ -269,7 +269,7 @@ export class PartialBundle implements Holding {
     return true;
   }
 
-  /** Makes it a complete bundle if nothing is missing; otherwise it stays to be resumed. */
+  /** Completes the bundle if nothing is missing. Otherwise it is left to be resumed. */
   async close(): Promise<void> {
     const complete = this.missing.size === 0;
     if (complete) await this.#file.sync();

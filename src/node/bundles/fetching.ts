@@ -15,7 +15,7 @@ import { answer, ANSWER_BYTES_MAX, BUNDLE_PROTOCOL, CHUNKS_WANTED_MAX, hasBit, q
 
 /** Peers asked at the same time for one bundle. */
 const SOURCES_MAX = 6;
-/** Named in one question, so that several peers can be asked for different ones. */
+/** The number of chunks per request, which leaves others to be requested from other peers. */
 const WANTED_PER_QUESTION = 24;
 /** A peer with nothing new is asked again after this. */
 const AGAIN_MS = 120;
@@ -42,9 +42,7 @@ export interface FetchOptions {
   readonly onProgress?: (chunksDone: number, chunksTotal: number) => void;
 }
 
-/**
- * One try with the peers that are connected; true when the bundle is complete. What was fetched stays for the next try.
- */
+/** Makes one attempt with the connected peers, and returns whether the bundle is complete. Fetched chunks are kept. */
 export async function fetchBundle(id: Hash, options: FetchOptions): Promise<boolean> {
   const { files, signal } = options;
   if (await files.isComplete(id)) return true;
@@ -76,7 +74,7 @@ async function findIndex(
       if (found !== undefined && found.index.length > 0 && openIndex(id, found.index) !== undefined)
         return { encoded: found.index, peer };
     } catch {
-      // Another one may have it.
+      // Another peer may have it.
     } finally {
       source?.close();
     }
@@ -91,11 +89,11 @@ class Fetch {
   /** What each peer had when it last answered; empty if it failed. */
   readonly #lastHave = new Map<NodeId, Uint8Array>();
   readonly #restUntilMs = new Map<NodeId, number>();
-  /** Named in a question that is not answered yet, or under way. */
+  /** Chunks that have been requested and have not arrived. */
   readonly #asked = new Set<number>();
   #progressMs = Date.now();
   #failure: Error | undefined;
-  /** To be asked before others. */
+  /** The peer to ask first. */
   #first: NodeId | undefined;
 
   constructor(partial: PartialBundle, options: FetchOptions, first: NodeId | undefined) {
@@ -143,7 +141,7 @@ class Fetch {
     return relay === undefined ? NOTHING : this.#lastHave.get(relay);
   }
 
-  /** A few chunks are not worth a stream to everybody. */
+  /** A few chunks are not worth opening a stream to every peer. */
   #sourcesMax(): number {
     return Math.min(SOURCES_MAX, this.#partial.missing.size);
   }
@@ -160,7 +158,7 @@ class Fetch {
     return this.#sources().some((peer) => !this.#active.has(peer) && (this.#restUntilMs.get(peer) ?? 0) <= nowMs);
   }
 
-  /** Everybody has failed just now, or is gone. */
+  /** True if every peer has recently failed or disconnected. */
   #nobodyIsLeft(): boolean {
     const soonMs = Date.now() + FAILED_MS / 2;
     return this.#options.sources().every((peer) => (this.#restUntilMs.get(peer) ?? 0) > soonMs);
@@ -185,7 +183,7 @@ class Fetch {
         if (got === "some") fruitless = 0;
         else {
           fruitless += 1;
-          // The first question only asks what there is.
+          // The first request only asks which chunks the peer has.
           if (fruitless > 1) await delay(AGAIN_MS);
           if (this.#givesTooLittle(peer, fruitless) && this.#othersWait()) break;
         }
@@ -227,7 +225,7 @@ class Fetch {
     }
   }
 
-  /** It lies, or has a broken disk: others have it as well. */
+  /** The peer lies or has a broken disk, so others are used for a while. */
   #rest(peer: NodeId): "bad" {
     this.#lastHave.set(peer, NOTHING);
     this.#restUntilMs.set(peer, Date.now() + STALLED_MS);
@@ -235,8 +233,8 @@ class Fetch {
   }
 
   /**
-   * Random ones that the peer has and that no other was asked for; nothing while what it has is unknown, or others can
-   * give enough.
+   * Picks random chunks that the peer has and that no other was asked for. Picks none while its holdings are unknown,
+   * or if others can supply enough.
    */
   #wantedFrom(peer: NodeId): readonly number[] {
     const have = this.#active.get(peer)?.have;
@@ -273,7 +271,7 @@ function isDiskError(error: unknown): error is Error {
   return error instanceof Error && typeof code === "string" && /^(ENOSPC|EDQUOT|EIO|EROFS|EACCES)$/.test(code);
 }
 
-/** One stream to one peer: a question, an answer, its chunks. */
+/** One stream to one peer: a request, its reply, and then the chunks. */
 class Source {
   readonly #stream: Stream;
   readonly #frames: Frames;

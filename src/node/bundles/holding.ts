@@ -1,4 +1,4 @@
-/** How much a peer has of bundles: what it answers to those who fetch, without fetching. */
+/** Asks how much of some bundles a peer has, without fetching them. */
 import type { Stream } from "@libp2p/interface";
 import { codec, type Hash, type NodeId } from "../../model/index.ts";
 import { framesOf } from "../network/frames.ts";

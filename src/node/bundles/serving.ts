@@ -13,7 +13,7 @@ import type { BundleFiles, Holding } from "./bundle-files.ts";
 import { pacerOf } from "./pacing.ts";
 import { answer, bitsOf, BUNDLE_PROTOCOL, CHUNKS_PER_ANSWER, question, QUESTION_BYTES_MAX } from "./wire.ts";
 
-/** Answers with chunks at the same time: a few MiB in memory, and short waits. */
+/** The number of concurrent uploads, which keeps memory to a few MiB and waits short. */
 const UPLOADS_MAX = 6;
 /** Requests that may wait for their turn. Further ones get no chunks and are repeated. */
 const UPLOADS_WAITING_MAX = 256;
@@ -75,7 +75,7 @@ class Serving {
         await this.#answer(frames, upload, asked, holding);
       }
     } catch (error) {
-      // The end of the stream is nothing special.
+      // The end of the stream is expected.
       stream.abort(error as Error);
     }
   }
@@ -92,7 +92,7 @@ class Serving {
     }
     const release = asked.wanted.length === 0 ? undefined : await this.#turn();
     try {
-      // Chosen when it is this peer's turn: what others got meanwhile counts.
+      // Chosen only when it is this peer's turn, to take account of what others have received meanwhile.
       const chunks = release === undefined ? [] : this.#choose(asked, holding);
       const index = asked.index ? holding.encodedIndex : new Uint8Array();
       const have = bitsOf(holding.index.chunkHashes.length, (chunk) => holding.has(chunk));
