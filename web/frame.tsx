@@ -9,17 +9,7 @@ import { lazy } from "./parts/lazy.tsx";
 import { duration } from "./parts/time.tsx";
 import { route } from "./router.ts";
 import { unseen } from "./state/alerts.ts";
-import {
-  clarifications,
-  ended,
-  hello,
-  home,
-  isArchived,
-  isRestarting,
-  life,
-  nodeInfo,
-  status,
-} from "./state/contest.ts";
+import { clarifications, ended, hello, home, isArchived, isRestarting, nodeInfo, status } from "./state/contest.ts";
 import { guest } from "./state/guest.ts";
 import { stored } from "./state/settings.ts";
 import { clock } from "./state/time.ts";
@@ -31,7 +21,7 @@ const Settings = lazy(async () => (await import("./settings.tsx")).Settings);
 const Account = lazy(async () => (await import("./account.tsx")).Account);
 const HostBanner = lazy(async () => (await import("./views/guest.tsx")).HostBanner);
 const WaitingCount = lazy(async () => (await import("./organizer/dashboard/waiting-count.tsx")).WaitingCount);
-const HandedOver = lazy(async () => (await import("./organizer/handed-over.tsx")).HandedOver);
+const Banners = lazy(async () => (await import("./banners.tsx")).Banners);
 
 const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] as const satisfies readonly IconName[];
 
@@ -89,7 +79,6 @@ export function Frame() {
           <SettingsButton />
         </div>
         <Connection />
-        {hasContest && hello.value?.organizes !== true && status.value?.role === "sage" && <HandedOver />}
       </header>
       <main id="content" class="content" tabIndex={-1} ref={main}>
         <Views />
@@ -180,6 +169,8 @@ function SettingsButton() {
 function Connection() {
   const isLost = connection.value === "lost" || isRestarting.value || ended.value !== null;
   const wasLost = useRef(false);
+  const { paused, forks, role } = status.value ?? {};
+  const hasBanners = paused || forks || (role === "sage" && !hello.value?.organizes);
   useEffect(() => {
     if (wasLost.current && !isLost && guest.peek() === null) toast(t().frame.back, { tone: "good" });
     wasLost.current = isLost;
@@ -202,11 +193,7 @@ function Connection() {
           <strong>{t().frame.lost}</strong> <span>{t().frame.lostMore}</span>
         </div>
       )}
-      {!isLost && status.value?.paused === true && (
-        <div class="banner tone-pending">
-          <strong>{t().clock.pausedMore}</strong> {life.value?.pausedFor}
-        </div>
-      )}
+      {hasBanners && <Banners />}
     </div>
   );
 }

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { EditorSettings } from "./editor/settings.tsx";
 import { Choices } from "./parts/choices.tsx";
 import { Dialog } from "./parts/dialog.tsx";
-import { permission, type Permission, turnOn } from "./state/alerts.ts";
+import { permission, type Permission } from "./state/alerts.ts";
 import { status } from "./state/contest.ts";
 import { type Theme, theme } from "./state/settings.ts";
 import { humanLanguage, LANGUAGES, loadTexts, t } from "./texts/index.ts";
@@ -58,6 +58,11 @@ export function Settings({ onClose }: { readonly onClose: () => void }) {
       </div>
     </Dialog>
   );
+}
+
+/** Browsers require a user gesture for this. */
+async function turnOn(): Promise<void> {
+  permission.value = await Notification.requestPermission();
 }
 
 function NotificationChoice({ permission }: { readonly permission: Permission }): ComponentChildren {

@@ -122,6 +122,8 @@ function statusText(info: NodeInfo, status: Status, people: People, network: Con
   if (status.secrecy !== undefined) rows.push(["secrecy", secrecyText(status.secrecy)]);
   if (network != null) rows.push(["network", networkText(network)]);
   if (status.waits !== undefined) rows.push(["waiting", styled("yellow", status.waits)]);
+  if (status.forks !== undefined)
+    rows.push(["forks", styled("yellow", `the log forked at block ${status.forks.join(", ")}`)]);
   if (info.diskWarning !== null) rows.push(["disk", styled("yellow", printable(info.diskWarning))]);
   if (info.invite !== null) rows.push(["invite", info.invite]);
   return table(rows);

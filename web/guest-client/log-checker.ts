@@ -50,6 +50,8 @@ export class LogChecker {
   #audit: LogAudit | undefined;
   #isStrict = true;
   #isThrifty = true;
+  /** The host may have switched to another branch of the log since the last read, which is no lie. */
+  #isResumed = false;
   #fault: string | null = null;
   /** Serializes reads of the log. */
   #reading: Promise<void> = Promise.resolve();
@@ -82,6 +84,7 @@ export class LogChecker {
   }
 
   async #follow(): Promise<void> {
+    this.#isResumed = this.#audit !== undefined;
     for (;;) {
       const next = (this.#audit?.chain.committed.head.index ?? -1) + 1;
       const { roster, groups, isCut } = await this.#read(next);
@@ -116,7 +119,8 @@ export class LogChecker {
       this.#isStrict = isConcerned || index === groups.length - 1 || !this.#isThrifty;
       const fault = body === undefined ? { reason: "a block cannot be decoded" } : auditCommitted(audit, body);
       this.#isStrict = true;
-      if (fault !== undefined && this.#isThrifty) {
+      if (fault !== undefined && (this.#isThrifty || this.#isResumed)) {
+        this.#isResumed = false;
         this.#isThrifty = false;
         this.#audit = undefined;
         return;

@@ -1,11 +1,27 @@
 /** The path from this machine to each connected one. */
+import { useEffect } from "preact/hooks";
+import { milliseconds } from "../parts/quantity.ts";
 import { resource } from "../resource.ts";
+import { status } from "../state/contest.ts";
+import { outageWords } from "./outage-texts.ts";
 import { nameOf } from "./state.ts";
 import { connectionWords } from "./texts.ts";
 
 const SHOWN_MAX = 50;
 
 export const connectionsReply = resource("connections", {});
+
+const lifeReply = resource("life", {});
+
+function OwnWork() {
+  // Verdicts do not mark this reply as stale. In a large contest it is read again only now and then.
+  const { judged = 0, registered = 0 } = status.value ?? {};
+  useEffect(() => void lifeReply.reload(), [Math.floor(judged / Math.max(1, registered / 10))]);
+  const work = lifeReply.value?.life.work;
+  return work === undefined ? null : (
+    <p>{outageWords().ownWork(milliseconds(work.givenMs), milliseconds(work.usedMs))}</p>
+  );
+}
 
 export function Connections() {
   const words = connectionWords();
@@ -20,6 +36,7 @@ export function Connections() {
       <p class="muted">{words.summary(network.directPeers, network.relayedPeers)}</p>
       {network.dependents.length > 0 && <p>{words.dependents(network.dependents.length)}</p>}
       {network.trouble !== null && <p role="status">{words.trouble(network.trouble)}</p>}
+      <OwnWork />
       <ul class="own-proofs">
         {shown.map(({ id, path }) => (
           <li key={id}>

@@ -19,11 +19,6 @@ export type Permission = NotificationPermission | "unsupported";
 
 export const permission = signal<Permission>("Notification" in globalThis ? Notification.permission : "unsupported");
 
-/** Browsers require a user gesture for this. */
-export async function turnOn(): Promise<void> {
-  permission.value = await Notification.requestPermission();
-}
-
 /** The number of alerts while the tab was hidden. The title shows it, because plain HTTP allows no notifications. */
 export const unseen = signal(0);
 

@@ -2,10 +2,11 @@
 import { useState } from "preact/hooks";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { openSourceNext } from "../editor/open-source.ts";
+import { outageWords } from "../network/outage-texts.ts";
 import { toast } from "../parts/announce.tsx";
 import { Icon } from "../parts/icon.tsx";
 import { bytes, milliseconds } from "../parts/quantity.ts";
-import { ContestTime } from "../parts/time.tsx";
+import { ContestTime, wallTime } from "../parts/time.tsx";
 import { toneOf, VerdictBadge } from "../parts/verdict.tsx";
 import { practice } from "../practice/state.ts";
 import { go } from "../router.ts";
@@ -70,6 +71,11 @@ export function Submission({ submission, others }: SubmissionProps) {
       {guest.value !== null && verdict !== null && <Verification submission={submission.submission} />}
       <Progress submission={submission} />
       {delay !== null && <p class="message tone-slow">{delay}</p>}
+      {submission.claimedAt !== undefined && (
+        <p class="message tone-slow">
+          {outageWords().ownDelayed(wallTime(submission.claimedAt), wallTime(submission.receivedAt ?? 0))}
+        </p>
+      )}
       {submission.practice && <p class="message tone-quiet">{t().editor.practice}</p>}
       {submission.rejudging && <p class="message tone-pending">{words.rejudging}</p>}
       {compileLog !== null && compileLog !== "" && <Output title={words.compiler} text={compileLog} />}

@@ -25,6 +25,7 @@ export async function machinesOf(node: ServiceNode): Promise<readonly MachineVie
     const peer = peers.get(id);
     const registration = registered.get(id);
     const { clockOffMs = null, problems = null, condition = null } = reports.get(id) ?? {};
+    const { workGivenMs: givenMs, workUsedMs: usedMs = 0 } = memberOf.get(id) ?? {};
     return {
       node: id,
       displayName,
@@ -44,6 +45,7 @@ export async function machinesOf(node: ServiceNode): Promise<readonly MachineVie
       disk: condition?.disk ?? null,
       isShortOfMemory: condition?.isShortOfMemory ?? null,
       reach: condition?.reach ?? null,
+      ...(givenMs === undefined ? {} : { work: { givenMs, usedMs } }),
     };
   });
 }

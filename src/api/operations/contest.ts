@@ -45,11 +45,13 @@ export const CONTEST_OPERATIONS = {
     allow: ["owner", "guest"],
     invalidatedBy: [
       "caught-up",
-      "log-replaced",
       "contest-changed",
       "question-asked",
       "question-answered",
       "dead-letter",
+      "dead-letter-retried",
+      "submission-delayed",
+      "submission-retimed",
       "phase-changed",
     ],
     run: async (context): Promise<MachineReply<"life">> => {
@@ -120,15 +122,7 @@ export const CONTEST_OPERATIONS = {
   standings: operation({
     request: v.object({ packed: flag }),
     allow: ["owner", "guest"],
-    invalidatedBy: [
-      "roster",
-      "latecomer",
-      "caught-up",
-      "log-replaced",
-      "contest-changed",
-      "freeze-changed",
-      "phase-changed",
-    ],
+    invalidatedBy: ["roster", "latecomer", "caught-up", "contest-changed", "freeze-changed", "phase-changed"],
     run: ({ state }, request): StandingsReply => {
       const standings = standingsView(state);
       if (!request.packed) return { type: "standings", standings };
@@ -170,7 +164,6 @@ export const CONTEST_OPERATIONS = {
     // After `authority-passed`, open questions are encrypted again for the new organizer.
     invalidatedBy: [
       "caught-up",
-      "log-replaced",
       "contest-changed",
       "notice-posted",
       "question-asked",

@@ -18,7 +18,7 @@ export const JURY_OPERATIONS = {
       limit: v.optional(integer(1, 10_000), 100),
     }),
     allow: ["organizer"],
-    invalidatedBy: ["standings-changed", "caught-up", "log-replaced", "contest-changed"],
+    invalidatedBy: ["standings-changed", "caught-up", "contest-changed"],
     run: ({ node }, filter) => ({
       type: "jury-submissions",
       ...listSubmissions(node, { ...filter, problem: filter.problem && problemId(node, filter.problem) }),

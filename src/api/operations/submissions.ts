@@ -90,7 +90,7 @@ export const SUBMISSION_OPERATIONS = {
   submissions: operation({
     request: v.object({ of: v.nullish(nodeId, null), countMax: v.optional(integer(1, 10_000), GUEST_LIST_MAX) }),
     allow: ["owner", "guest"],
-    invalidatedBy: ["caught-up", "log-replaced", "contest-changed", "freeze-changed"],
+    invalidatedBy: ["caught-up", "contest-changed", "freeze-changed"],
     run: async (context, request): Promise<MachineReply<"submissions">> => {
       if (context.guest === null) {
         const logged = await askMachine<"submissions">(context, { type: "submissions", ...request });

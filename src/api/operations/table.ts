@@ -42,5 +42,7 @@ export const STALE_AFTER: ReadonlyMap<string, readonly OperationName[]> = (() =>
   const stale = new Map<Trigger, OperationName[]>();
   for (const [name, { invalidatedBy = [] }] of ROWS)
     for (const trigger of invalidatedBy) stale.set(trigger, [...(stale.get(trigger) ?? []), name as OperationName]);
+  // After a fork, anything that is derived from the log may have changed.
+  stale.set("log-replaced", [...new Set([...stale.values()].flat())]);
   return stale;
 })();

@@ -40,6 +40,7 @@ const DETAILS_TIMEOUT_MS = 5_000;
 
 const CHANGES_STANDINGS: ReadonlySet<string> = new Set<Trigger>([
   "submission-accepted",
+  "submission-retimed",
   "verdict-settled",
   "dead-letter",
   "dispute-heard",

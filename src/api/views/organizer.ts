@@ -24,6 +24,8 @@ export interface MachineView
   readonly isShortOfMemory: boolean | null;
   /** Whether other nodes reach it directly, through a sage's relay, or not at all. */
   readonly reach: "direct" | "relayed" | "none" | null;
+  /** The judging that it has done for others, and that its submissions took. Absent while there is neither. */
+  readonly work?: { readonly givenMs: number; readonly usedMs: number };
 }
 
 /** A machine that may issue admin commands. */

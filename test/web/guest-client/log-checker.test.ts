@@ -56,6 +56,22 @@ test("an honest log: three of five signed", async () => {
   assert.deepEqual(found, { signed: voters, of: 5, fault: null });
 });
 
+test("a host whose log no longer continues what it sent before is read again from the start, every time", async () => {
+  const [first, second, third] = contest.taken.map((each) => each.submission);
+  let end = 0;
+  // Its new branch does not fit the blocks that the browser has.
+  const read: ReadLog = async (from) => ({
+    ...(await reader(groups)(from)),
+    groups: groups.slice(from === 0 ? 0 : end - 1, end).map(base64),
+    isCut: false,
+  });
+  const checker = new LogChecker(told, state.self, read);
+  for (const id of [first, second, third] as Hash[]) {
+    end = groups.findLastIndex((group) => Buffer.from(group).includes(id)) + 1;
+    assert.equal((await checker.check(id))?.fault, null);
+  }
+});
+
 test("a log in which a vote was changed, or a block left out, is invalid", async () => {
   const changed = groups.map((group) => {
     const body = codec.decode(committed, group, 4_000_000) ?? assert.fail();

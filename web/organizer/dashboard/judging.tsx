@@ -1,4 +1,4 @@
-/** Lists judging errors, and replaces a problem's tests. */
+/** Lists delayed submissions and judging errors, and replaces a problem's tests. */
 import { useEffect, useState } from "preact/hooks";
 import type { AdministrationView } from "../../../sessions/index.ts";
 import { call } from "../../node.ts";
@@ -8,6 +8,7 @@ import { labelOf, life, problems } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
+import { DelayedSubmissions } from "./delayed.tsx";
 import { ordersReply, organizerName } from "./state.ts";
 
 export function JudgingTab() {
@@ -16,6 +17,7 @@ export function JudgingTab() {
   return (
     <div class="dashboard-columns">
       <section>
+        <DelayedSubmissions />
         <div class="dashboard-bar">
           <h2>{words.deadLetters}</h2>
           {letters.length > 1 && (

@@ -1,5 +1,6 @@
 /** The dashboard's first tab: pending requests, warnings and the state of the contest. */
 import type { ComponentChildren } from "preact";
+import { outageWords } from "../../network/outage-texts.ts";
 import { connectionWords } from "../../network/texts.ts";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { Icon } from "../../parts/icon.tsx";
@@ -11,7 +12,16 @@ import { t } from "../../texts/index.ts";
 import type { Warning } from "./warnings.ts";
 import { LatestSubmissions, Progress } from "./activity.tsx";
 import { OpenQuestions } from "./question-card.tsx";
-import { deadLetters, machines, nodes, warnings, openQuestions, waitingBalloons, waitingPrints } from "./state.ts";
+import {
+  deadLetters,
+  delayed,
+  machines,
+  nodes,
+  warnings,
+  openQuestions,
+  waitingBalloons,
+  waitingPrints,
+} from "./state.ts";
 
 export function OverviewTab() {
   const words = t().dashboard.now;
@@ -59,6 +69,7 @@ function Waiting() {
     { count: waitingBalloons.value.length, text: words.balloons, href: "/dashboard/balloons" },
     { count: waitingPrints.value.length, text: words.prints, href: "/dashboard/printing" },
     { count: deadLetters.value.length, text: words.deadLetters, href: "/dashboard/judging" },
+    { count: delayed.value.length, text: outageWords().delayedCount, href: "/dashboard/judging" },
     { count: life.value?.unfinished.rejudgings ?? 0, text: words.rejudgings, href: "/rejudging" },
   ].filter(({ count }) => count > 0);
   if (waiting.length === 0 && openQuestions.value.length === 0)
@@ -75,7 +86,7 @@ function Waiting() {
   return (
     <ul class="dashboard-waiting">
       {waiting.map(({ count, text, href }) => (
-        <li key={href}>
+        <li key={text(count)}>
           <a class="card" href={href}>
             <strong>{count}</strong>
             <span>{text(count)}</span>
@@ -147,6 +158,8 @@ function textOf(each: Warning): string {
   switch (each.type) {
     case "leaderless":
       return words.leaderless;
+    case "fork":
+      return outageWords().forkWarning(each.blocks.join(", "));
     case "disk":
       return each.text;
     case "minority":

@@ -1,6 +1,7 @@
 /** The registered teams, the state of their machines, and bans. */
 import { useState } from "preact/hooks";
 import type { MachineView } from "../../../src/api/operations/index.ts";
+import { outageWords } from "../../network/outage-texts.ts";
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { Dialog } from "../../parts/dialog.tsx";
@@ -53,6 +54,8 @@ export function TeamsTab() {
             { label: words.clock },
             { label: words.reach },
             { label: words.group },
+            { label: outageWords().given, isNumber: true },
+            { label: outageWords().used, isNumber: true },
             { label: "" },
           ]}
         >
@@ -128,6 +131,8 @@ function Row({ machine }: { readonly machine: MachineView }) {
         {cluster === null ? "" : cluster + 1}
         {isCentralLeader ? ` · ${words.leader}` : isClusterLeader ? ` · ${words.head}` : ""}
       </td>
+      <td class="number dashboard-well">{machine.work && milliseconds(machine.work.givenMs)}</td>
+      <td class="number dashboard-well">{machine.work && milliseconds(machine.work.usedMs)}</td>
       <td class="number">
         <Removal machine={machine} />
       </td>

@@ -6,7 +6,7 @@ import { route } from "../../router.ts";
 import { t } from "../../texts/index.ts";
 import { ClockControls } from "./clock-controls.tsx";
 import { OverviewTab } from "./overview.tsx";
-import { deadLetters, unanswered, useMachines, waitingBalloons, waitingPrints } from "./state.ts";
+import { deadLetters, delayed, unanswered, useMachines, waitingBalloons, waitingPrints } from "./state.ts";
 
 const TABS = {
   now: OverviewTab,
@@ -26,7 +26,7 @@ function countOf(tab: Tab): number {
   if (tab === "questions") return unanswered.value.length;
   if (tab === "balloons") return waitingBalloons.value.length;
   if (tab === "printing") return waitingPrints.value.length;
-  return tab === "judging" ? deadLetters.value.length : 0;
+  return tab === "judging" ? deadLetters.value.length + delayed.value.length : 0;
 }
 
 export function DashboardView() {

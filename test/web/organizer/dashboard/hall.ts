@@ -10,7 +10,7 @@ import { Client, newAccess, type PageServer, servePage } from "../../../../src/s
 import { Helpers } from "../../../../src/servers/helpers/index.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { type TemporaryFolder, writeFolder } from "../../../support/folders.ts";
-import { LiveNetwork } from "../../../support/live-network.ts";
+import { LiveNetwork, type LiveNetworkOptions } from "../../../support/live-network.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../../../..");
 
@@ -47,7 +47,7 @@ export class Hall {
   }
 
   /** Resolves when all teams are registered. The contest is not started. */
-  static async open(participants = 4): Promise<Hall> {
+  static async open(participants = 4, options: Partial<LiveNetworkOptions> = {}): Promise<Hall> {
     const folder = await writeFolder({
       "contest/contest.yaml": YAML,
       ...problemFiles("sum", "Sum"),
@@ -64,6 +64,7 @@ export class Hall {
       sandbox: new FakeSandbox(),
       hasSecondSage: true,
       isOpenedByHand: true,
+      ...options,
     });
     const hall = new Hall(folder, network);
     const { contest: id } = network.node("sage");

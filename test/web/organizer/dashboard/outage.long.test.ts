@@ -1,0 +1,73 @@
+/** What the pages show after a fork and an outage, with real nodes. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { eventually } from "../../../support/eventually.ts";
+import { NO_BROWSER, startBrowser } from "../../browser.ts";
+import { Hall, RIGHT } from "./hall.ts";
+
+const LONG_MS = 90_000;
+
+test("a fork is shown to all, and the organizer accepts a delayed submission", { skip: NO_BROWSER }, async (t) => {
+  const hall = await Hall.open(4, { hasSecondSage: false, timing: { recoveryMs: 6000 } });
+  t.after(async () => await hall.close());
+  const { network } = hall;
+  const sage = () => hall.service("sage");
+  await sage().ask("open-contest", { inMs: null });
+  await network.elected();
+  await network.verdict("p2", await network.submit("p2", "sum", "python3", RIGHT));
+  await eventually("the sage has the verdict", () => network.node("sage").status().judged === 1, LONG_MS);
+
+  // The teams continue without the sage, and then p1 is all alone.
+  await network.stop("sage");
+  const dropped = await network.verdict("p1", await network.submit("p1", "sum", "python3", RIGHT));
+  for (const name of ["p2", "p3", "p4"]) await network.stop(name);
+  const late = await network.submit("p1", "lamps", "python3", RIGHT);
+  await network.stop("p1");
+
+  // The sage takes over, and the contest ends on its branch.
+  await network.restartSage();
+  await sage().ask("order", { wish: { type: "notice", problem: null, text: "We are back." } });
+  await eventually("the sage leads", () => network.node("sage").status().isCentralLeader, LONG_MS);
+  const byMs = Date.now() + 3000 - network.node("sage").status().endsAt;
+  await sage().ask("order", { wish: { type: "extend", byMs, reason: "" } });
+  await eventually("the contest is over", () => network.node("sage").status().phase === "ended", LONG_MS);
+
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const [organizer, team] = [await browser.newPage(), await browser.newPage()];
+  for (const page of [organizer, team]) page.setDefaultTimeout(LONG_MS);
+  await organizer.goto(await hall.page("sage"));
+  await organizer.getByRole("heading", { name: "Warnings" }).waitFor();
+
+  await network.startParticipant("p1");
+  const stale = new Set();
+  t.after(
+    hall.service("p1").listen((event) => event.type === "changed" && event.what.forEach((name) => stale.add(name))),
+  );
+  await team.goto(await hall.page("p1"));
+  for (const page of [organizer, team]) await page.getByText("split into two versions").waitFor();
+  await organizer.getByText("The log forked at block").waitFor();
+  for (const name of ["standings", "submissions", "orders", "balloons"]) assert.ok(stale.has(name), name);
+  await team.getByRole("button", { name: "Got it" }).click();
+  await team.getByText("split into two versions").waitFor({ state: "detached" });
+
+  await team.goto(new URL(`/submissions/${late}`, team.url()).href);
+  await team.getByText("no one could confirm that time").waitFor();
+  await organizer.getByText("submission was delayed").click();
+  await organizer.getByRole("button", { name: "Accept claimed time" }).click();
+  await organizer.getByRole("dialog").getByRole("button", { name: "Accept claimed time" }).click();
+  await team.getByText("no one could confirm that time").waitFor({ state: "detached" });
+  const solved = async () => (await network.board("p1")).rows.find((row) => row.displayName === "p1").solved;
+  await eventually("both submissions count", async () => (await solved()) === 2, LONG_MS);
+  assert.equal((await network.verdict("p1", dropped.submission)).receivedAt, dropped.receivedAt);
+
+  await organizer.getByRole("link", { name: "Teams" }).click();
+  await organizer.getByRole("columnheader", { name: "Work used" }).waitFor();
+  await organizer.getByRole("row", { name: /p2.* m?s/ }).waitFor();
+  await team.goto(new URL("/network", team.url()).href);
+  await team.getByText("your submissions have used").waitFor();
+
+  await network.stop("p1");
+  await network.startParticipant("p1");
+  assert.equal(network.node("p1").status().forks.length, 1, "a restart does not forget the fork");
+});
