@@ -2,7 +2,8 @@
  * A sage's scheduled work: opening the contest, releasing keys at the start, and one reveal before each session
  * (protocol.md §2, §3).
  */
-import { type Instant, later } from "../src/model/index.ts";
+import { revealLeadMs } from "../src/ledger/clusters/session-clock.ts";
+import { type Instant, later, versionOf } from "../src/model/index.ts";
 import { keysMessage } from "./registration.ts";
 import { isSage, type Sage, setTimer, signed } from "./state.ts";
 
@@ -15,13 +16,17 @@ export function scheduleOpening(s: Sage): void {
   setTimer(s, OPEN_TIMER, s.manifest.startsAt - s.timing.closeLeadMs - s.now);
 }
 
+function leadMsOf({ manifest, timing }: Sage): number {
+  return versionOf(manifest) >= 3 ? revealLeadMs(manifest) : Math.min(timing.revealLeadMs, manifest.sessionMs / 2);
+}
+
 /** Keys at the start; one reveal ahead of each session. */
 export function scheduleContest(s: Sage): void {
   if (s.roster === null) return;
   const { startsAt } = s.roster;
   setTimer(s, KEYS_TIMER, startsAt - s.now);
   const { sessionMs } = s.manifest;
-  const leadMs = Math.min(s.timing.revealLeadMs, sessionMs / 2);
+  const leadMs = leadMsOf(s);
   const next = Math.max(1, Math.floor((s.now + leadMs - startsAt) / sessionMs) + 1);
   s.effects.push({ type: "set-timer", timer: REVEAL_TIMER, at: later(startsAt as Instant, next * sessionMs - leadMs) });
 }
@@ -44,7 +49,7 @@ const KEYS_REPEATED_MS = 4000;
 export function revealNext(s: Sage): void {
   if (s.roster === null) return;
   const { sessionMs } = s.manifest;
-  const leadMs = Math.min(s.timing.revealLeadMs, sessionMs / 2);
+  const leadMs = leadMsOf(s);
   const session = Math.floor((s.now + leadMs - s.roster.startsAt) / sessionMs);
   const preimage = s.config.chain[session + 1];
   const seat = s.config.seat ?? s.self;

@@ -50,7 +50,7 @@ export interface SageTiming {
   readonly ballotMs: number;
   /** No roster is proposed for this long after a reclaim, or after the start of a node that may have missed one. */
   readonly listenMs: number;
-  /** How long before a session its reveal is published. At most half a session. */
+  /** How long before a session its reveal is published, before protocol 3. At most half a session. */
   readonly revealLeadMs: number;
 }
 

@@ -56,6 +56,7 @@ export function* restoring(m: Machine): Restoring<void> {
     restorePromise(live, key, value);
     restoreRecovery(live, key, value);
     restoreAttested(m, live, key, value);
+    if (key.startsWith(STORED.fork)) live.forks.seen.push(Number(key.slice(STORED.fork.length)));
   }
   restoreAcknowledged(live, few.find(({ key }) => key === STORED.acknowledged)?.value);
   // A verdict may have been committed while this node was away.

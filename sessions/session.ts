@@ -4,6 +4,7 @@ import { endOf } from "../src/contest/index.ts";
 import { sessionAt, sessionStart } from "../src/ledger/clusters/session-clock.ts";
 import { mapOf } from "../src/ledger/clusters/history.ts";
 import { clearTimer, emit, notify, setTimerAt } from "./effects.ts";
+import { isRevealDue } from "./council/ignored.ts";
 import { enqueue } from "./council/leading.ts";
 import { leftOut } from "./evaluation/stand-ins.ts";
 import { deadNodes } from "./liveness/dead-nodes.ts";
@@ -79,6 +80,18 @@ export function onMapTimer(m: Machine, live: Live): void {
   const session = (sessionAt(live.basis, m.now) ?? -1) + 1;
   if (leading === null || leading.mapProposed >= session || session < 1) return;
   leading.mapProposed = session;
+  const { nextDraw } = live.ledger;
+  if (nextDraw.session === session && nextDraw.reveals !== null) logReveals(m, live);
+  else proposeMap(m, live, session);
+}
+
+/** From protocol 3 on the leader logs reveals as they come. The council replaces a leader that does not. */
+export function logReveals(m: Machine, live: Live): void {
+  const due = [...live.reveals.values()].find((reveal) => isRevealDue(m, live, reveal));
+  if (due !== undefined) proposeMap(m, live, due.session);
+}
+
+function proposeMap(m: Machine, live: Live, session: number): void {
   const reveals = [...live.reveals.values()]
     .filter((shown) => shown.session === session)
     .sort((a, b) => (a.sage < b.sage ? -1 : 1));

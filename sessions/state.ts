@@ -276,6 +276,8 @@ export interface Distrust {
   readonly by: Map<NodeId, number>;
   /** A majority of a council gave its leader up; −1: none. */
   abandonedTerm: number;
+  /** When to look for overdue verdicts next, and when a leader was last given up over them. */
+  readonly verdicts: { term: number; lookAt: number; blamedAt: number };
   /** When the council was last the one that the lot gives, or this term began. */
   readonly lot: { term: number; followedAt: Instant };
   /** The end of the log that the leader has not committed, and since when this node holds it. */
@@ -329,7 +331,7 @@ export interface Forks {
   /** While this is set the node is switching branches, and its log does not grow. */
   replay: Replay | null;
   dropped: { readonly message: SignedMessage; showings: number } | null;
-  /** The first differing block of each fork that this node has verified since it started. */
+  /** The first differing block of each fork that this node has verified. */
   readonly seen: number[];
 }
 

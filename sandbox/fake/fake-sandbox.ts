@@ -1,4 +1,5 @@
 /** The fake sandbox: the real judge on scripted programs. */
+import { setTimeout } from "node:timers/promises";
 import { profileHash } from "../../src/model/judge-profile.ts";
 import { LANGUAGES, type Language } from "../../src/model/language.ts";
 import type { JudgeResult } from "../../src/model/verdict.ts";
@@ -7,7 +8,7 @@ import type { Problem } from "../../src/model/problem.ts";
 import { judge, type JudgeEngine, JudgeError, prepare, runFreely } from "../judging/index.ts";
 import type { JudgeOptions, JudgeProfile, JudgeTask, RunResult, RunTask, Sandbox, SourceFile } from "../sandbox.ts";
 import { FakeRunner } from "./runner.ts";
-import { parseScript } from "./script.ts";
+import { type Instruction, parseScript } from "./script.ts";
 
 export const FAKE_COST_PER_MS = 1_000;
 
@@ -15,6 +16,10 @@ export interface FakeSandboxOptions {
   readonly languages?: readonly Language[];
   /** Changes the profile's hash, as another version of a compiler would. */
   readonly version?: string;
+}
+
+function scriptOf(sources: readonly SourceFile[]): readonly Instruction[] {
+  return sources.flatMap((source) => parseScript(new TextDecoder().decode(source.bytes)));
 }
 
 /** Judges sources by their `@FAKE@` lines (`script.ts`); a source without one ends at once with no output. */
@@ -38,6 +43,8 @@ export class FakeSandbox implements Sandbox {
 
   async judge(task: JudgeTask, options: JudgeOptions = {}): Promise<JudgeResult> {
     this.#assertOpen();
+    for (const instruction of scriptOf(task.sources))
+      if (instruction.type === "delay") await setTimeout(instruction.amount, undefined, { signal: options.signal });
     return await judge(task, this.#engine, options);
   }
 
@@ -64,8 +71,8 @@ export class FakeSandbox implements Sandbox {
 
   #compile(language: Language, sources: readonly SourceFile[]): CompileOutcome {
     if (!this.profile.languages.includes(language)) throw new JudgeError(`this sandbox has no ${language}`);
-    const script = sources.flatMap((source) => parseScript(new TextDecoder().decode(source.bytes)));
-    if (script.some((instruction) => instruction.type === "reject")) return { type: "rejected", log: "fake: rejected" };
+    if (scriptOf(sources).some((instruction) => instruction.type === "reject"))
+      return { type: "rejected", log: "fake: rejected" };
     // The runner reads the sources as they are, whatever the language.
     return { type: "compiled", program: { type: "python", sources }, log: "" };
   }

@@ -135,6 +135,7 @@ class Execution {
         return { type: "exited", code: this.#equalsAnswer(stdin) ? 42 : 43 };
       case "when":
         return stdin.includes(instruction.text) ? this.#step(instruction.instruction) : undefined;
+      case "delay":
       case "reject":
       case "guess":
       case "answer-guesses":

@@ -10,6 +10,7 @@
  * | `loop`, `allocate`, `flood` | runs into the cost, memory, output limit |
  * | `crash`, `exit N` | traps, ends with a code |
  * | `abstain` | behaves like a machine that cannot judge |
+ * | `delay N` | behaves like a slow machine: judging starts after N milliseconds of real time |
  * | `reject` | does not compile |
  * | `when TEXT: INSTRUCTION` | only if standard input contains TEXT |
  * | `compare`, `feedback NAME TEXT` | a validator: 42 if the input equals the answer, else 43; writes a feedback file |
@@ -31,7 +32,7 @@ export type Instruction =
         | "guess"
         | "answer-guesses";
     }
-  | { readonly type: "cost" | "memory" | "exit"; readonly amount: number }
+  | { readonly type: "cost" | "memory" | "exit" | "delay"; readonly amount: number }
   | { readonly type: "feedback"; readonly name: string; readonly text: string }
   | { readonly type: "when"; readonly text: string; readonly instruction: Instruction };
 
@@ -66,6 +67,7 @@ function parseInstruction(text: string): Instruction {
     case "cost":
     case "memory":
     case "exit":
+    case "delay":
       return { type: name, amount: Number(rest) };
     case "feedback": {
       const [file = "", ...words] = rest.split(" ");

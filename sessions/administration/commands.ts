@@ -164,6 +164,8 @@ export interface AdministrationView {
     readonly receivedAt: Instant;
     readonly practice: boolean;
   }[];
+  /** The judging that this node has done for others, and that its submissions took. */
+  readonly work?: { readonly givenMs: number; readonly usedMs: number };
   /** Whether this node may give orders. */
   readonly mayOrder: boolean;
 }

@@ -25,6 +25,7 @@ import { readableLedger, readableRejudging } from "../secrecy/readable.ts";
 export function administrationView(m: Machine, live: Live): AdministrationView {
   const { ledger } = live;
   const { administration } = ledger;
+  const work = ledger.work.get(m.self);
   return {
     startsAt: administration.timeline.startsAt,
     endsAt: endOf(administration.timeline),
@@ -59,6 +60,7 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
     })),
     uncollected: live.uncollected.size,
     ...(mayOrder(ledger, m.self) ? { delayed: delayedOf(ledger) } : {}),
+    ...(work === undefined ? {} : { work: { givenMs: work.givenMs, usedMs: work.usedMs } }),
     mayOrder: mayOrder(live.ledger, m.self),
   };
 }

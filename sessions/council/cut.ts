@@ -26,7 +26,7 @@ import { countReceipt, limitFault } from "../../src/ledger/scheduling/limits.ts"
 import type { Placed } from "../../src/ledger/scheduling/placement.ts";
 import { reservedClusterFor } from "../../src/ledger/secrecy/route.ts";
 import { clusterFor } from "../evaluation/fallback.ts";
-import { deadLetterFor } from "../evaluation/no-verdict-reason.ts";
+import { deadLetterFor, proofOfDecline } from "../evaluation/no-verdict-reason.ts";
 import { attestedEntry } from "../submissions/attesting.ts";
 
 /** Bodies that travel with one block. */
@@ -202,10 +202,11 @@ function assign(m: Machine, live: Live, cut: Cut, task: Placed & Pick<LedgerSubm
   const { id, problem, language, assignments = [] } = task;
   const { scheduler } = live.ledger;
   const tried = assignments.filter(({ session }) => session === scheduler.session).map(({ cluster }) => cluster);
+  const abstentions = assignments.length === 0 ? undefined : proofOfDecline(live, id);
   const cluster =
     reservedClusterFor(live.ledger) ??
     (versionOf(live.basis.manifest) >= 3
-      ? clusterFor(m, live, task, cut.at)
+      ? clusterFor(m, live, task, cut.at, abstentions !== undefined)
       : chooseCluster(scheduler, id, language, tried));
   // An assignment in the block that draws the clusters again would be void.
   if (cluster === undefined || cut.redraws) return;
@@ -216,11 +217,13 @@ function assign(m: Machine, live: Live, cut: Cut, task: Placed & Pick<LedgerSubm
     if (before !== undefined) recordAssigned(scheduler, id, before.cluster, before.cost);
   });
   cut.assigned.add(id);
+  cut.bytes += 2 * ENTRY_BYTES_GUESS * (abstentions?.length ?? 0);
   cut.entries.push({
     type: "assignment",
     submission: id,
     attempt: assignments.length + 1,
     session: scheduler.session,
+    ...(abstentions === undefined ? {} : { abstentions }),
     cluster,
   });
 }

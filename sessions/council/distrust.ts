@@ -72,6 +72,7 @@ export function watchProgress(m: Machine, live: Live, { head }: Heartbeat): void
   if (leader === null || !councilsInForce(live).some((council) => council.includes(m.self))) return;
   const term = termOfCertificate(leader);
   watchLot(m, live, term);
+  watchVerdicts(m, live, term);
   const end = endOf(chain);
   if (end.term === term && end.head.index <= head.index) {
     doubts.stuck = null;
@@ -98,3 +99,27 @@ function watchLot(m: Machine, live: Live, term: number): void {
 }
 
 const LOT_DEAD_PERIODS = 6;
+
+/** Long enough for a task to time out in two clusters and reach a third. */
+const VERDICT_WAIT_MS = 180_000;
+
+/**
+ * A leader could log receipts and then sit on the tasks or their verdicts. The council cannot tell that from a lack of
+ * evaluators, so it replaces the leader once: tasks that are still waiting afterwards are not held against the next.
+ */
+function watchVerdicts(m: Machine, live: Live, term: number): void {
+  const { verdicts } = live.doubts;
+  const { pending, administration } = live.ledger;
+  const waitMs = Math.max(VERDICT_WAIT_MS, 3 * m.timing.assignmentMs);
+  if (verdicts.term !== term) [verdicts.term, verdicts.lookAt] = [term, m.now + waitMs];
+  if (m.now < verdicts.lookAt || versionOf(live.basis.manifest) < 3) return;
+  for (const { id, loggedAt } of pending.values()) {
+    if (loggedAt <= verdicts.blamedAt || administration.waiting.has(id) || administration.inWork.has(id)) continue;
+    verdicts.lookAt = loggedAt + waitMs;
+    if (m.now < verdicts.lookAt) return;
+    verdicts.blamedAt = m.now;
+    giveUpLeader(m, live);
+    return;
+  }
+  verdicts.lookAt = m.now + waitMs / 2;
+}

@@ -1,12 +1,22 @@
 /**
- * Requests that a leader has a motive to ignore: a member's return, or an order such as its own ban (protocol.md §9).
- * Council members pass them on and give up a leader that does not log them. Sages watch the council in the same way.
+ * Requests that a leader has a motive to ignore: a member's return, a reveal whose draw it dislikes, or an order such
+ * as its own ban (protocol.md §9). Council members pass them on and give up a leader that does not log them. Sages
+ * watch the council in the same way.
  */
 import { validateAdmission, openAdmission } from "../../src/ledger/administration/late-admission.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { REQUESTS_MAX } from "../../src/ledger/administration/state.ts";
 import { endsAbsence } from "../../src/ledger/clusters/attendance.ts";
-import { requestIdOf, type SignedMessage, termOfCertificate, versionOf } from "../../src/model/index.ts";
+import { isRevealLogged } from "../../src/ledger/clusters/next-draw.ts";
+import { sessionAt } from "../../src/ledger/clusters/session-clock.ts";
+import {
+  decodeBody,
+  requestIdOf,
+  type Reveal,
+  type SignedMessage,
+  termOfCertificate,
+  versionOf,
+} from "../../src/model/index.ts";
 import { forward, setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { giveUpLeader } from "./distrust.ts";
@@ -21,18 +31,26 @@ export function watchRequest(m: Machine, live: Live, message: SignedMessage): vo
   const { ledger, watched } = live;
   if (versionOf(live.basis.manifest) < 3 || !(ledger.council.includes(m.self) || mayOrder(ledger, m.self))) return;
   const id = requestIdOf(message);
-  if (watched.has(id) || watched.size >= WATCHED_MAX || !isOpen(m, live, message)) return;
+  // There is at most one reveal for each sage, and other requests must not crowd it out.
+  const isFull = watched.size >= WATCHED_MAX && message.kind !== "reveal";
+  if (watched.has(id) || isFull || !isOpen(m, live, message)) return;
   watched.set(id, { message, since: m.now, term: -1, reminders: 0 });
   if (watched.size === 1) setTimer(m, IGNORED_TIMER, m.timing.censorshipMs / REMINDERS);
 }
 
 /** Whether an honest leader would log it now. */
-function isOpen(m: Machine, { ledger }: Live, message: SignedMessage): boolean {
+function isOpen(m: Machine, live: Live, message: SignedMessage): boolean {
+  const { ledger } = live;
+  if (message.kind === "reveal") return isRevealDue(m, live, decodeBody("reveal", message.body) as Reveal);
   if (message.kind === "presence") return endsAbsence(ledger, message);
   const admission = openAdmission(message);
   if (admission !== undefined) return validateAdmission(ledger, message.signer, admission, m.now) === undefined;
   const { requests } = ledger.administration;
   return mayOrder(ledger, message.signer) && !requests.has(requestIdOf(message)) && requests.size < REQUESTS_MAX;
+}
+
+export function isRevealDue(m: Machine, { basis, ledger }: Live, reveal: Reveal): boolean {
+  return reveal.session - 1 === sessionAt(basis, m.now) && !isRevealLogged(ledger, reveal);
 }
 
 export function onIgnoredTimer(m: Machine, live: Live): void {

@@ -7,6 +7,7 @@ import { assignUnassigned, moveStrandedTasks } from "../evaluation/dispatch.ts";
 import { reportSilentMembers } from "../liveness/attendance.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import { greet } from "../liveness/greeting.ts";
+import { logReveals } from "../session.ts";
 import type { Leading, Live, Machine } from "../state.ts";
 import { sendBodies } from "./bodies.ts";
 import { enqueue } from "./leading.ts";
@@ -20,6 +21,7 @@ export function keepUp(m: Machine, live: Live): void {
   const isStuck = leading.inFlight !== null && m.now - leading.inFlight.since > m.timing.suspectMs;
   if (isStuck || m.now - leading.roll.lookedAt < m.timing.deadMs / 2) return;
   leading.roll.lookedAt = m.now;
+  logReveals(m, live);
   reportSilentMembers(m, live, leading);
   redrawOnlyCluster(m, live);
   moveStrandedTasks(m, live, leading);

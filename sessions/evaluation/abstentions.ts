@@ -58,7 +58,7 @@ function isWorthHurrying(m: Machine, { ledger, basis }: Live, submission: Ledger
   const tried = assignments.filter(({ session }) => session === scheduler.session).map(({ cluster }) => cluster);
   const next =
     versionOf(basis.manifest) >= 3
-      ? placeTask(ledger, submission, m.now)
+      ? placeTask(ledger, submission, m.now, true)
       : chooseCluster(scheduler, id, language, tried);
   return next !== undefined && !tried.includes(next);
 }

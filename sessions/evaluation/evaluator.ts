@@ -160,6 +160,9 @@ function juryIn(live: Live, { submission, attempt }: Task): readonly NodeId[] | 
   return jury?.attempt === attempt ? jury.members : undefined;
 }
 
+/** A submitter that has used more judging than it gave lets contributors go first for this long. */
+const DEBT_WAIT_MAX_MS = 60_000;
+
 /**
  * The live contest's before rejudgings, practice and juries, unless these have waited for long; in a lane the first
  * task of the participant served longest ago: one that sends in many delays no other (§6.2).
@@ -171,7 +174,7 @@ export function fairest(live: Live, now: Instant): readonly [string, EvaluationJ
   let best: readonly [string, EvaluationJob] | undefined;
   let bestTurn = Number.POSITIVE_INFINITY;
   for (const [id, job] of queue) {
-    const owes = isInDebt(live.ledger, job.submitter) && now - job.progressAt < LANE_WAIT_MAX_MS;
+    const owes = isInDebt(live.ledger, job.submitter) && now - job.progressAt < DEBT_WAIT_MAX_MS;
     const lane = isBehind(live, job, now) ? 2 : owes ? 1 : 0;
     const turn = (order.get(job.submitter) ?? -1) + lane * (served.size + 1);
     if (turn < bestTurn) [best, bestTurn] = [[id, job], turn];

@@ -2,13 +2,11 @@
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { hasFallback } from "../../src/ledger/clusters/attendance.ts";
 import { mapOf } from "../../src/ledger/clusters/history.ts";
-import { electorate } from "../../src/ledger/disputes/quarantine.ts";
-import { candidatesOf, type Placed, placeTask } from "../../src/ledger/scheduling/placement.ts";
+import { type Placed, placeTask, presentJudges } from "../../src/ledger/scheduling/placement.ts";
 import { TRUSTED } from "../../src/model/index.ts";
 import { isClusterLost } from "../liveness/dead-nodes.ts";
 import { hasJudgeFor } from "../secrecy/online-judges.ts";
 import type { Live, Machine } from "../state.ts";
-import { canJudge } from "./task.ts";
 
 type Task = Placed & { readonly problem: string };
 
@@ -16,14 +14,10 @@ type Task = Placed & { readonly problem: string };
 const OFFERS_MAX = 2;
 
 /** The cluster that the lot gives, or `TRUSTED` if that cluster is unlikely to deliver. Undefined: the task waits. */
-export function clusterFor(m: Machine, live: Live, task: Task, at: number): number | undefined {
-  const { ledger } = live;
-  const placed = placeTask(ledger, task, at);
+export function clusterFor(m: Machine, live: Live, task: Task, at: number, declined = false): number | undefined {
+  const placed = placeTask(live.ledger, task, at, declined);
   const tries = (task.assignments?.length ?? 0) - (task.triesFrom ?? 0);
-  const isStranded =
-    placed === undefined
-      ? candidatesOf(ledger, task).every((cluster) => isShort(m, live, task, cluster))
-      : isShort(m, live, task, placed) || tries >= live.basis.manifest.attemptsMax;
+  const isStranded = placed === undefined || tries >= live.basis.manifest.attemptsMax || isShort(m, live, task, placed);
   return isStranded && mayFallBack(m, live, task) ? TRUSTED : placed;
 }
 
@@ -38,15 +32,11 @@ export function mayFallBack(m: Machine, live: Live, task: Task): boolean {
 }
 
 /** Whether too few members of a current cluster are there to reach a verdict on this task. */
-export function isShort(m: Machine, live: Live, { submitter, language }: Placed, cluster: number): boolean {
+export function isShort(m: Machine, live: Live, task: Placed, cluster: number): boolean {
   const { ledger } = live;
   const members = mapOf(ledger.maps, ledger.scheduler.session)?.map.clusters[cluster] ?? [];
-  const able = electorate(ledger, members, submitter, Number.POSITIVE_INFINITY).filter(
-    (member) =>
-      canJudge(live, member, language) &&
-      !ledger.attendance.absent.has(member) &&
-      !live.dead.has(member) &&
-      !live.reportedDead.has(member),
+  const able = presentJudges(ledger, members, task).filter(
+    (member) => !live.dead.has(member) && !live.reportedDead.has(member),
   );
   return able.length < majorityOf(members.length) || isClusterLost(m, live, cluster);
 }

@@ -1,6 +1,14 @@
 /** Why a submission has no verdict (protocol.md §6.8). Cluster leaders report the reason, and dead letters show it. */
+import { isDeclined } from "../../src/ledger/scheduling/placement.ts";
 import type { LedgerSubmission } from "../../src/ledger/state.ts";
-import { type abstention, type codec, type EntryOf, type NodeId, versionOf } from "../../src/model/index.ts";
+import {
+  type abstention,
+  type codec,
+  type EntryOf,
+  type NodeId,
+  type SignedMessage,
+  versionOf,
+} from "../../src/model/index.ts";
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 
@@ -40,6 +48,15 @@ export function onNoVerdictReason(
   const [oldest] = noVerdictReasons.keys();
   if (noVerdictReasons.size > REASONS_MAX && oldest !== undefined) noVerdictReasons.delete(oldest);
   return ACCEPT;
+}
+
+/** The abstentions that let a task leave its cluster early, if the fold would accept them. */
+export function proofOfDecline(live: Live, id: LedgerSubmission["id"]): readonly SignedMessage[] | undefined {
+  const abstained = live.leading?.abstained.get(id);
+  const submission = live.ledger.pending.get(id);
+  if (abstained === undefined || submission === undefined || versionOf(live.basis.manifest) < 3) return undefined;
+  const abstentions = [...abstained.members.values()];
+  return isDeclined(live.ledger, submission, abstentions, live.rules.verifier) ? abstentions : undefined;
 }
 
 /** Leaves room below `ATTEMPTS_MAX` for juries and rejudgings. */

@@ -33,6 +33,7 @@ import {
   welcome,
   type MessageKind,
 } from "../../src/model/index.ts";
+import { watchRequest } from "../council/ignored.ts";
 import { revealFits } from "../../src/ledger/clusters/beacon.ts";
 import { takesPart } from "../../src/ledger/clusters/history.ts";
 import { backOff, forward, emit, notify, randomWait, send, setTimer, signed, store } from "../effects.ts";
@@ -361,7 +362,7 @@ export const JOINING_ROUTES = {
   }),
   reveal: route("reveal", {
     screen: (m, body) => (m.live?.reveals.has(`${body.session}/${body.sage}`) ? ignore("known") : undefined),
-    handle(m, body, signer) {
+    handle(m, body, signer, _from, message) {
       const tip = m.manifest?.beacon.find((commitment) => commitment.sage === body.sage)?.tip;
       if (m.live === null) return ignore("no-roster-yet");
       if (tip === undefined || !isSage(m, signer)) return reject("not-a-sage");
@@ -370,6 +371,7 @@ export const JOINING_ROUTES = {
       if (!revealFits(tip, body.session, body.preimage)) return reject("bad-reveal");
       if (m.live.reveals.size >= REVEALS_MAX) m.live.reveals.clear();
       m.live.reveals.set(`${body.session}/${body.sage}`, body);
+      watchRequest(m, m.live, message);
       return ACCEPT;
     },
   }),

@@ -12,9 +12,10 @@ import {
   type Instant,
   type LogHead,
   type NodeId,
+  STORED,
   versionOf,
 } from "../../src/model/index.ts";
-import { emit, notify, send, setTimer } from "../effects.ts";
+import { emit, notify, send, setTimer, store } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { ForkProbe, Live, Machine, Rival } from "../state.ts";
@@ -186,7 +187,10 @@ function salvage(m: Machine, live: Live, rival: Rival): void {
 function report(m: Machine, live: Live, { index, history }: Rival, switched: boolean): void {
   const { forks } = live;
   const isNew = !forks.seen.includes(index);
-  if (isNew && forks.seen.length < REMEMBERED_MAX) forks.seen.push(index);
+  if (isNew && forks.seen.length < REMEMBERED_MAX) {
+    forks.seen.push(index);
+    store(m, { key: STORED.fork + String(index), value: new Uint8Array(1) });
+  }
   const hasRecovery =
     history.recoveries.length > 0 || live.ledger.history.recoveries.some((each) => each.index >= index);
   if (isNew || switched) notify(m, { type: "fork", index, switched, cause: hasRecovery ? "partition" : "lie" });

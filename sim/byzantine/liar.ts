@@ -29,6 +29,7 @@ import type { ParticipantState } from "../../sessions/index.ts";
 import type { Interceptor } from "../world/machine.ts";
 import { defy, grind, hide, impersonate, pack, slander, split } from "./capturing.ts";
 import { favour } from "./favouring.ts";
+import { bias, shelve, steer } from "./steering.ts";
 import { copy, fork, voteTwice } from "./two-faced.ts";
 
 export const LIAR_ROLES = [
@@ -75,6 +76,12 @@ export const LIAR_ROLES = [
   "splitting",
   /** Votes with an old end of its log. */
   "hiding",
+  /** As central leader leaves the sages' reveals out of the log. */
+  "biasing",
+  /** As central leader keeps tasks from their clusters, and assigns them again. */
+  "steering",
+  /** As central leader logs receipts, but no verdicts. */
+  "shelving",
 ] as const;
 export type LiarRole = (typeof LIAR_ROLES)[number];
 
@@ -145,7 +152,12 @@ export function liar(role: LiarRole, context: LiarContext): Interceptor {
       return split(role, context);
     case "hiding":
       return hide(role, context);
-
+    case "biasing":
+      return bias(role);
+    case "steering":
+      return steer(role, context);
+    case "shelving":
+      return shelve(role);
     default:
       return unreachable(role);
   }

@@ -125,8 +125,12 @@ export const certifiedVerdict: CheckerMaker = ({ contest, isHonest, maps, model 
       if (entry.type !== "verdict") continue;
       const submission = model.submissions.get(entry.certificate.statement.submission);
       if (submission === undefined) throw new Violation(NAME, `block ${index} judges an unknown submission`);
-      // A jury's second certificate, or one of a hearing that ended, counts for nothing and is measured by nothing.
-      if (entry.certificate.statement.cluster === JURY && model.isVoid(entry)) continue;
+      // A jury's second certificate, or one of a hearing that ended, counts for nothing.
+      const { statement: said, votes } = entry.certificate;
+      if (said.cluster === JURY && model.isVoid(entry)) {
+        const jury = isSecretLevel(contest.scenario) ? [] : (maps.juryOf(said.submission, said.attempt) ?? []);
+        if (3 * votes.length >= 2 * jury.length) continue;
+      }
       const fault = validateCertificate(contest, maps, entry, submission, false);
       if (fault !== undefined) throw new Violation(NAME, `block ${index}: ${fault}`);
     }

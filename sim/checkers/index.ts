@@ -7,6 +7,7 @@ import { clusterMaps } from "./cluster-maps.ts";
 import { clustersLed } from "./clusters-led.ts";
 import { committedOrder } from "./committed-order.ts";
 import { disputes } from "./disputes.ts";
+import { draws } from "./draws.ts";
 import { electionsEnd } from "./elections-end.ts";
 import { equalBoards } from "./equal-boards.ts";
 import { finalTests } from "./final-tests.ts";
@@ -19,6 +20,7 @@ import { oneLeader } from "./one-leader.ts";
 import { oneLog } from "./one-log.ts";
 import { oneSpeaker } from "./one-speaker.ts";
 import { quarantine } from "./quarantine.ts";
+import { quorums } from "./quorums.ts";
 import { rightVerdict } from "./right-verdict.ts";
 import { settledOnce } from "./settled-once.ts";
 import { sourcesHeld } from "./sources-held.ts";
@@ -48,6 +50,8 @@ export const CHECKERS: readonly CheckerMaker[] = [
   secrecy,
   finalTests,
   lots,
+  draws,
+  quorums,
   oneLog,
   liveness,
 ];

@@ -1,6 +1,7 @@
 /**
  * Invariant 14: no one chooses what the lot should give. The checker keeps its own record of who is absent or banned,
- * and draws each council itself. A submitter's tasks stay within three neighboring clusters, whatever their bytes.
+ * and draws each council itself. A submitter's tasks go to one cluster, whatever their bytes, and leave it only
+ * after a minute or for a reason that others have signed.
  * A banned node signs nothing that counts, and no receipt names a submission that its submitter did not make.
  */
 import { decodeBody, type EntryOf, hashOfText, JURY, type NodeId, sessionOfTerm } from "../../src/model/index.ts";
@@ -10,9 +11,7 @@ import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "14-lots";
 
-/** A task may go further afield only after a minute. */
-const CANDIDATES = 3;
-const WIDEN_MS = 60_000;
+const MOVE_AFTER_MS = 60_000;
 
 export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
   if (!hasLots(contest.scenario)) return { name: NAME, kinds: [] };
@@ -22,12 +21,12 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
   const banned = new Map<NodeId, number>();
 
   const councils: { readonly index: number; readonly session: number; readonly council: readonly NodeId[] }[] = [];
-  /** The clusters that each submitter's tasks went to at once, since the clusters were last drawn. */
-  const homes = new Map<NodeId, Set<number>>();
-  const reached = new Map<NodeId, Set<number>>();
+  /** Each submitter's first cluster and each task's latest, since the clusters or the attendance last changed. */
+  const homes = new Map<NodeId, number>();
+  const stays = new Map<string, { readonly cluster: number; readonly since: number }>();
   const receipts: EntryOf<"receipt">[] = [];
   let session = -1;
-  /** A cluster with too many liars is passed over, which moves a submitter's candidates. */
+  /** A cluster with too many liars is passed over, which moves a submitter's home. */
   let isDisturbed = false;
 
   const confirm = ({ messages }: EntryOf<"absence">): void => {
@@ -40,14 +39,21 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
     for (const node of named)
       if (2 * named.filter((each) => each === node).length > council.length) excusable.add(node);
   };
-  const place = (sets: Map<NodeId, Set<number>>, submitter: NodeId, cluster: number, most: number): void => {
-    const set = (sets.get(submitter) ?? new Set<number>()).add(cluster);
-    sets.set(submitter, set);
-    if (set.size > most && !isDisturbed)
-      throw new Violation(
-        NAME,
-        `tasks of node ${contest.nodeOf.get(submitter)} went to clusters ${[...set].join(", ")} of session ${session}`,
-      );
+  const place = ({ submission, cluster, attempt, abstentions }: EntryOf<"assignment">, at: number): void => {
+    const submitter = model.submissions.get(submission)?.submitter;
+    if (submitter === undefined || isDisturbed) return;
+    if (attempt === 1) {
+      const home = homes.get(submitter) ?? cluster;
+      homes.set(submitter, home);
+      if (home !== cluster)
+        throw new Violation(NAME, `node ${contest.nodeOf.get(submitter)} has two homes in session ${session}`);
+    }
+    const stay = stays.get(submission);
+    if (stay?.cluster === cluster) return;
+    if (stay !== undefined && abstentions === undefined && at - stay.since < MOVE_AFTER_MS)
+      throw new Violation(NAME, `a task leaves cluster ${stay.cluster} after ${at - stay.since} ms`);
+    // After a change, it is unknown since when a cluster has had a task.
+    stays.set(submission, { cluster, since: stay === undefined && attempt > 1 ? 0 : at });
   };
 
   return {
@@ -76,7 +82,7 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
       ) {
         session = sessionOfTerm(block.term);
         homes.clear();
-        reached.clear();
+        stays.clear();
       }
       const isFair = contest.scenario.liars[contest.nodeOf.get(message.signer) ?? -1] !== "favouring";
       for (const entry of block.entries) {
@@ -95,14 +101,13 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
           banned.set(action.node, index);
           excusable.add(action.node);
           isDisturbed = true;
-        } else if (entry.type === "assignment" && entry.cluster < JURY && isFair) {
-          const task = model.submissions.get(entry.submission);
-          if (task === undefined) continue;
-          if (block.entries.some((each) => each.type === "receipt" && each.submission === task.id))
-            place(homes, task.submitter, entry.cluster, 1);
-          if (block.at - task.at < WIDEN_MS) place(reached, task.submitter, entry.cluster, CANDIDATES);
-        }
+        } else if (entry.type === "assignment" && entry.cluster < JURY && isFair) place(entry, block.at);
       }
+      if (block.entries.some(({ type }) => type === "absence" || type === "presence")) {
+        homes.clear();
+        stays.clear();
+      }
+      isDisturbed ||= block.entries.some(({ type }) => type === "dispute" || type === "evidence");
     },
     settled() {
       const ledger = contest.world.hosts

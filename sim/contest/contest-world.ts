@@ -110,7 +110,8 @@ export class ContestWorld {
           evaluatorOf(
             scenario.evaluatorRoles[hosts[node] ?? node] ?? "honest",
             node,
-            1 + 0.5 * (traits.stream(node, "speed").fraction() - 0.5),
+            scenario.machines?.[node]?.speed ?? 1 + 0.5 * (traits.stream(node, "speed").fraction() - 0.5),
+            scenario.machines?.[node]?.slots,
           ),
       },
     );

@@ -67,7 +67,7 @@ export function wrongVerdict(verdict: Verdict): Verdict {
  * @param node makes an independent liar's digests its own
  * @param speed 1 is an ordinary machine, 2 takes half the time
  */
-export function evaluatorOf(role: EvaluatorRole, node: number, speed: number): EvaluatorModel {
+export function evaluatorOf(role: EvaluatorRole, node: number, speed: number, slots = 1): EvaluatorModel {
   const outcome = (request: EvaluationRequest): EvaluationOutcome => {
     const { verdict, serial } = planOf(sourceIn(request));
     switch (role) {
@@ -103,7 +103,7 @@ export function evaluatorOf(role: EvaluatorRole, node: number, speed: number): E
       const found = outcome(request);
       return found.type === "judged" ? { ...found, limits: METER_LIMITS } : found;
     },
-    concurrency: 1,
+    concurrency: slots,
     progressSteps: 2,
   };
 }

@@ -21,6 +21,11 @@ import { problemId, secretsOfProblem } from "./secrets.ts";
 export const JUDGE_PROFILE = hashOf(new TextEncoder().encode("simulated judge"));
 export const CAPABILITIES: Capabilities = { languages: ["cpp"], judgeProfile: JUDGE_PROFILE, slots: 1 };
 
+export function capabilitiesOf({ machines }: Scenario, node: number): Capabilities {
+  const slots = machines?.[node]?.slots;
+  return slots === undefined ? CAPABILITIES : { ...CAPABILITIES, slots };
+}
+
 /** Sessions that a sage's hash chain serves. */
 export function beaconLinks(scenario: Scenario): number {
   return Math.min(10_000, Math.ceil(scenario.durationMs / scenario.sessionMs) + 1);
@@ -82,7 +87,7 @@ export function givenRoster(scenario: Scenario, signerOf: (node: number) => Sign
     id: signerOf(node).id,
     displayName: `node ${node}`,
     role: node < scenario.sages + scenario.participants ? ("participant" as const) : ("juror" as const),
-    capabilities: CAPABILITIES,
+    capabilities: capabilitiesOf(scenario, node),
     region: regionOf(scenario, node),
   }));
   const guests = (scenario.guests ?? []).map((_, guest) => ({

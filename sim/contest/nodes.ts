@@ -24,7 +24,7 @@ import {
 } from "../../src/model/index.ts";
 import { Randomness } from "../engine/random.ts";
 import type { Blueprint, Boot, Machine } from "../world/machine.ts";
-import { beaconLinks, beaconSecret, CAPABILITIES } from "./manifest.ts";
+import { beaconLinks, beaconSecret, capabilitiesOf } from "./manifest.ts";
 import type { SharedLedgers } from "./shared-ledgers.ts";
 import { isSage, nodesFrom, regionOf, type Scenario } from "./scenario.ts";
 import { idealAgreement, rootKeysOf } from "./secrets.ts";
@@ -86,7 +86,7 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
     token: null,
     region: regionOf(scenario, node),
     addresses: [],
-    capabilities: CAPABILITIES,
+    capabilities: capabilitiesOf(scenario, node),
     sages: parts.sageIds,
     ...(role === "sage" || parts.roster !== undefined ? { manifest: parts.manifest } : {}),
     ...(parts.roster === undefined ? {} : { roster: parts.roster }),

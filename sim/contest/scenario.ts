@@ -105,6 +105,8 @@ export interface Scenario {
   readonly clockDriftPpmMax: number;
   /** By node index; absent nodes are honest. */
   readonly evaluatorRoles: Readonly<Record<number, EvaluatorRole>>;
+  /** By node index; absent nodes have one slot and about speed 1. */
+  readonly machines?: Readonly<Record<number, { readonly slots: number; readonly speed: number }>>;
   /** Nodes whose unmodified machines are lied for; by node index. */
   readonly liars: Readonly<Record<number, LiarRole>>;
   /** This node's identity runs a second time, with unmodified code and a disk of its own; null: none does. */

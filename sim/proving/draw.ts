@@ -219,7 +219,15 @@ function drawPlot(random: RandomStream, sages: number, nodes: number): Record<nu
 const LEADING_LIARS: readonly LiarRole[] = ["stalling", "censoring", "mute", "withholding"];
 
 /** Protocol 2 has no defense against these. */
-const NEW_LIARS: readonly LiarRole[] = ["packing", "slandering", "impersonating", "splitting", "hiding"];
+const NEW_LIARS: readonly LiarRole[] = [
+  "packing",
+  "slandering",
+  "impersonating",
+  "splitting",
+  "hiding",
+  "steering",
+  "shelving",
+];
 
 type BadNode =
   | { readonly type: "none" }

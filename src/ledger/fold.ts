@@ -16,7 +16,6 @@ import {
   sessionOfTerm,
   TRUSTED,
   type Verifier,
-  verifyMessage,
   versionOf,
 } from "../model/index.ts";
 import { applyDispute, applyJuryVerdict } from "./disputes/fold.ts";
@@ -25,7 +24,6 @@ import { evidenceHolds } from "./certificates/evidence.ts";
 import { validateVerdict } from "./certificates/verdict.ts";
 import { learnCost, recordAssigned, recordDone } from "./scheduling/scheduler.ts";
 import { judgesOf, participantIn } from "./clusters/history.ts";
-import { majorityOf } from "./certificates/quorum.ts";
 import { applyAdmission } from "./administration/late-admission.ts";
 import { applyAuthority } from "./administration/authority.ts";
 import { applyAdminCommand, hiddenFrom } from "./administration/orders.ts";
@@ -33,11 +31,13 @@ import { applyQuestion } from "./administration/questions.ts";
 import { recordRejudged } from "./administration/rejudging.ts";
 import { applyAttested } from "./attestation.ts";
 import { applyAbsence, applyPresence, councilByLot } from "./clusters/attendance.ts";
+import { closeInputs } from "./clusters/next-draw.ts";
 import { recordBlock } from "./forks.ts";
 import { countReceipt, limitFault } from "./scheduling/limits.ts";
 import { type LedgerSubmission, rescore, verdictOf } from "./submission.ts";
 
 import { biasedAssignments } from "./scheduling/biased-assignments.ts";
+import { isDeclined } from "./scheduling/placement.ts";
 import { recordWork } from "./scheduling/work.ts";
 import { applyClusterLeader, applyMap, applyRecovery, enterSession, refit } from "./session.ts";
 import { costOf, firstGuess, type Ledger, type LedgerChange, voided } from "./state.ts";
@@ -56,6 +56,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
     const { history, basis } = ledger;
     if (block.index === 0) history.councils.push({ index: -1, at: basis.startsAt, council: councilByLot(ledger) });
     recordBlock(history, block);
+    closeInputs(ledger, block.at);
   }
   // The council refuses the blocks of a banned leader, but it may learn of the ban a moment too late.
   const isBanned = block.term === ledger.term && ledger.attendance.barred.has(ledger.central?.leader as NodeId);
@@ -66,7 +67,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
     }
     ledger.term = block.term;
   }
-  const favours = biasedAssignments(ledger, block);
+  const favours = biasedAssignments(ledger, block, verifier);
   const favoured = new Set<LogEntry>(favours.map(({ entry }) => entry));
   for (const entry of block.entries) {
     if (favoured.has(entry)) changes.push(voided("assignment", "not-least-loaded"));
@@ -360,17 +361,10 @@ function provesFailure(
   { abstentions = [] }: EntryOf<"dead-letter">,
   verifier: Verifier,
 ): boolean {
-  const last = submission.assignments.at(-1);
   // The organizer can look at what a trusted judge could not decide.
-  if (isReservedCluster(last?.cluster)) return true;
-  const members = judgesOf(ledger.maps, last) ?? [];
-  const unable = new Set([submission.submitter]);
-  for (const message of abstentions) {
-    const said = message.kind === "abstention" ? decodeBody("abstention", message.body) : undefined;
-    if (said?.submission !== submission.id || said.busy === true) continue;
-    if (verifyMessage(verifier, ledger.basis.contest, message)) unable.add(message.signer);
-  }
-  return unable.size > 1 && members.filter((member) => !unable.has(member)).length < majorityOf(members.length);
+  if (isReservedCluster(submission.assignments.at(-1)?.cluster)) return true;
+  const final = abstentions.filter(({ body }) => decodeBody("abstention", body)?.busy !== true);
+  return isDeclined(ledger, submission, final, verifier);
 }
 
 /** Whether the contest follows the rules from before protocol 3. */

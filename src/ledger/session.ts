@@ -12,6 +12,7 @@ import { validateClusterCertificate } from "./certificates/leader.ts";
 import { majorityOf } from "./certificates/quorum.ts";
 import { applyRollCall, presentCount } from "./clusters/attendance.ts";
 import { mapOf, recordInputs, recordRefill, redraw } from "./clusters/history.ts";
+import { inputsNow, recordDraw } from "./clusters/next-draw.ts";
 import { sessionStart } from "./clusters/session-clock.ts";
 import { drawJuries } from "./disputes/fold.ts";
 import { sharesOf } from "./scheduling/placement.ts";
@@ -30,7 +31,7 @@ function beginClusters(ledger: Ledger, session: number, { index, at }: Block): v
   refit(ledger);
   if (versionOf(ledger.basis.manifest) < 3) return;
   ledger.scheduler.drawn = { index, at };
-  ledger.scheduler.shares = sharesOf(ledger, drawn?.map.clusters ?? []);
+  ledger.scheduler.shares = sharesOf(ledger.maps, ledger.nextDraw.work, drawn?.map.clusters ?? []);
   ledger.attendance.presentAtDraw = presentCount(ledger);
 }
 
@@ -86,13 +87,7 @@ export function applyMap(ledger: Ledger, entry: EntryOf<"map">, block: Block): L
   if (block.at >= sessionStart(basis, entry.session)) return voided("map", "too-late");
   // Only a later map replaces a map, so one for a distant session would be the last.
   if (block.at < sessionStart(basis, entry.session - 1)) return voided("map", "too-early");
-  const fault = recordInputs(
-    maps,
-    entry,
-    council,
-    excluded,
-    hasAttendance ? [...ledger.attendance.absent.keys()] : undefined,
-  );
+  const fault = hasAttendance ? recordDraw(ledger, entry) : recordInputs(maps, entry, council, excluded);
   return fault === undefined ? { type: "map", session: entry.session } : voided("map", fault);
 }
 
@@ -111,6 +106,7 @@ export function applyRecovery(
 function drawAgain(ledger: Ledger, block: Block): LedgerChange {
   const session = sessionOfTerm(block.term);
   redraw(ledger.maps, session, [...ledger.attendance.absent.keys()], ledger.excluded);
+  ledger.nextDraw = { ...ledger.nextDraw, ...inputsNow(ledger) };
   beginClusters(ledger, session, block);
   return { type: "map", session };
 }

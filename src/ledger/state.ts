@@ -10,8 +10,10 @@ import {
   type Manifest,
   type NodeId,
   type Offence,
+  type Reveal,
   type Roster,
   type RosterGuest,
+  type RosterMember,
   type SignedMessage,
   versionOf,
 } from "../model/index.ts";
@@ -78,10 +80,11 @@ export interface Ledger {
   readonly quarantine: QuarantineBook;
   /** secrecy/ */
   readonly secrecy: SecrecyBook;
-  /** The next three stay empty in contests before protocol 3. */
+  /** The next four stay empty in contests before protocol 3. */
   readonly attendance: Attendance;
   readonly work: Map<NodeId, Work>;
   readonly history: LogHistory;
+  nextDraw: NextDraw;
 }
 
 /** See `clusters/attendance.ts`. */
@@ -94,6 +97,16 @@ export interface Attendance {
   presentAtDraw: number;
   /** Nodes that are excluded only because they are disqualified. That can be undone; proof of a lie cannot. */
   readonly barred: Set<NodeId>;
+}
+
+/** See `clusters/next-draw.ts`. */
+export interface NextDraw {
+  readonly session: number;
+  readonly absent: readonly NodeId[];
+  readonly latecomers: readonly RosterMember[];
+  readonly work: ReadonlyMap<NodeId, Work>;
+  /** The reveals logged so far, sorted by sage. Null until a map is logged. */
+  readonly reveals: readonly Reveal[] | null;
 }
 
 /** See `scheduling/work.ts`. Times are expected judging times. */
@@ -191,6 +204,7 @@ export function newLedger(basis: LedgerBasis): Ledger {
     },
     work: new Map(),
     history: newLogHistory(),
+    nextDraw: { session: -1, absent: [], latecomers: [], work: new Map(), reveals: null },
   };
 }
 

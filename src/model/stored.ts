@@ -35,6 +35,8 @@ export const STORED = {
   clusterVote: "session/vote/cluster",
   recovery: "session/recovery",
   recoveryVote: "session/recovery-vote",
+  /** Forks that this node has seen, by their first block. */
+  fork: "session/fork/",
   /** The highest block that this node acknowledged, if its log no longer reaches that far. */
   acknowledged: "session/acknowledged",
   /** Submissions and attestations that this node holds until the log has their time. */

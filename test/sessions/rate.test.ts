@@ -50,7 +50,7 @@ for (const [what, tasks, served, first] of [
   ["the live contest's before a jury's", ["ada/jury 1", "bob/live 2"], [ADA, BOB], "bob/live 2"],
   ["practice that has waited for long", ["bob/live 2", "ada/practice -9990"], [BOB], "ada/practice -9990"],
   ["a contributor before one who has only used", ["cy/live 1", "bob/live 2"], [BOB], "bob/live 2"],
-  ["but not for ever", ["bob/live 2", "cy/live -9990"], [BOB], "cy/live -9990"],
+  ["but not for ever", ["bob/live 2", "cy/live -59990"], [BOB], "cy/live -59990"],
   ["nothing else waits", ["ada/practice 1"], [ADA], "ada/practice 1"],
 ] as const) {
   test(`evaluator: what it begins next: ${what}`, () => {

@@ -118,9 +118,10 @@ export class ContestNetwork {
     return [...this.ids].find(([, known]) => known === id)?.[0];
   }
 
-  async submit(name: string, verdict: string): Promise<void> {
+  /** @param script instructions for the fake sandbox */
+  async submit(name: string, verdict: string, script = ""): Promise<void> {
     const file = path.join(this.#root, `${name}-${verdict}.cpp`);
-    await writeFile(file, `// ${verdict} 50 ${name}\n`);
+    await writeFile(file, `// ${verdict} 50 ${name}\n${script}`);
     const sent = await run("submit", file, "--problem", "hello", "--json", "--data-dir", this.at(name));
     assert.equal(sent.code, 0, sent.stderr);
   }

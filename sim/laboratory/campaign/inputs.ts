@@ -172,9 +172,10 @@ export function roundTripsOf({ study, files }: Inputs): readonly {
 }[] {
   const settings = [study.fixed, ...study.axes.flatMap((axis) => axis.settings)];
   const valuesOf = (key: string): string[] => [...new Set(settings.flatMap((each) => each[key] ?? []).map(String))];
+  const units = valuesOf("unit").length === 0 ? ["us"] : valuesOf("unit");
   return valuesOf("matrix").flatMap((file) => {
     const text = files.get(file);
-    return (text === undefined ? [] : valuesOf("unit")).map((unit) => {
+    return (text === undefined ? [] : units).map((unit) => {
       const medianMs = medianRoundTripMs(readMatrix(text ?? "", unit));
       return { file, unit, medianMs, isPlausible: medianMs >= PLAUSIBLE_MS[0] && medianMs <= PLAUSIBLE_MS[1] };
     });

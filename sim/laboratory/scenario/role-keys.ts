@@ -33,6 +33,9 @@ const LIAR_ABOUT: Readonly<Record<Exclude<LiarRole, "copying">, string>> = {
   defying: "as central leaders ignore the organizer's commands",
   splitting: "as central leaders get two blocks committed for one place",
   hiding: "vote with an old end of their log",
+  biasing: "as central leaders leave the sages' reveals out of the log",
+  steering: "as central leaders keep tasks from their clusters and assign them again",
+  shelving: "as central leaders log receipts but no verdicts",
   stirring: "want elections without end",
   favouring: "as central leaders give tasks to the cluster they like",
 };

@@ -160,9 +160,10 @@ export function recordInputs(
   entry: EntryOf<"map">,
   council: readonly NodeId[],
   excluded: ReadonlySet<NodeId>,
-  /** From protocol 3 on the log says who is absent, and the entry must name no one. */
-  absent?: readonly NodeId[],
+  /** From protocol 3 on the log says who is drawn, and the entry must name no one. */
+  closed?: { readonly absent: readonly NodeId[]; readonly latecomers: readonly RosterMember[] },
 ): string | undefined {
+  const { absent, latecomers = history.latecomers } = closed ?? {};
   const newest = history.anchors.at(-1) as Anchor;
   if (entry.session <= newest.session) return "not-newer";
   if (entry.session - newest.session > SLEEP_SESSIONS_MAX) return "too-far";
@@ -179,7 +180,7 @@ export function recordInputs(
   if (!isSortedSet(entry.reveals.map((shown) => shown.sage))) return "unsorted";
   const beacon = nextBeacon(beaconAt(newest, entry.session - 1), entry.reveals);
   const barred = absent === undefined ? barredFrom(history, entry.dead, excluded) : excluded;
-  history.anchors.push(anchorOf(entry.session, beacon, history.latecomers, absent ?? entry.dead, barred));
+  history.anchors.push(anchorOf(entry.session, beacon, latecomers, absent ?? entry.dead, barred));
   if (history.anchors.length > ANCHORS_MAX) history.anchors.shift();
   return undefined;
 }

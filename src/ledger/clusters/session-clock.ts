@@ -17,3 +17,16 @@ export function sessionAt(clock: SessionClock, at: Instant): number | undefined 
 export function sessionStart(clock: SessionClock, session: number): Instant {
   return later(clock.startsAt, session * clock.manifest.sessionMs);
 }
+
+/**
+ * How long before a session the sages reveal its beacon, from protocol 3 on. That leaves the council time to replace
+ * several leaders in a row that do not log a reveal.
+ */
+export function revealLeadMs({ sessionMs }: SessionClock["manifest"]): number {
+  return Math.min(60_000, sessionMs / 2);
+}
+
+/** How long before a session the other inputs of its draw are closed. A leader can backdate a block by 15 s. */
+export function closingLeadMs({ sessionMs }: SessionClock["manifest"]): number {
+  return Math.min(75_000, sessionMs / 2);
+}

@@ -23,12 +23,14 @@ import {
   TRUSTED,
   type Verifier,
   verifyMessage,
+  versionOf,
 } from "../../model/index.ts";
-import { sessionAt, sessionStart } from "../clusters/session-clock.ts";
+import { closingLeadMs, sessionAt, sessionStart } from "../clusters/session-clock.ts";
 import { beaconOf, judgesOf, mapOf, takesPart } from "../clusters/history.ts";
 import { validateVerdict } from "../certificates/verdict.ts";
 import { hasFallback } from "../clusters/attendance.ts";
 import { CLUSTER_SIZE_MIN } from "../clusters/cluster-map.ts";
+import { wasHeldUp } from "../scheduling/placement.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { type LedgerSubmission, type LedgerVerdict, rescore, verdictOf } from "../submission.ts";
 import { sameFinding } from "./finding.ts";
@@ -74,6 +76,10 @@ const RESULT_BYTES_MAX = 1024;
 const STAND_IN_CHECKS_PERCENT = 20;
 /** Sages show the next session's randomness a few seconds ahead; what is logged so late is heard a session later. */
 const UNKNOWN_LEAD_MS = 30_000;
+
+function unknownLeadMs({ basis: { manifest } }: Ledger): number {
+  return versionOf(manifest) >= 3 ? closingLeadMs(manifest) : Math.min(UNKNOWN_LEAD_MS, manifest.sessionMs / 2);
+}
 
 export function openChallenge(message: SignedMessage): SignedChallenge | undefined {
   const id = requestIdOf(message);
@@ -168,7 +174,7 @@ function currentSession(ledger: Ledger, at: number): number {
 /** The first session whose beacon is still unknown to all. */
 function firstSession(ledger: Ledger, at: number): number {
   const next = currentSession(ledger, at) + 1;
-  const leadMs = Math.min(UNKNOWN_LEAD_MS, ledger.basis.manifest.sessionMs / 2);
+  const leadMs = unknownLeadMs(ledger);
   return at < sessionStart(ledger.basis, next) - leadMs ? next : next + 1;
 }
 
@@ -225,7 +231,7 @@ function openHearing(ledger: Ledger, submission: LedgerSubmission, doubt: Signed
 function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant): readonly LedgerChange[] {
   const { disputes, basis, administration } = ledger;
   const { deterministic, checksPercent } = basis.manifest;
-  const leadMs = Math.min(UNKNOWN_LEAD_MS, basis.manifest.sessionMs / 2);
+  const leadMs = unknownLeadMs(ledger);
   const changes: LedgerChange[] = [];
   let confirmations = 0;
   const hasJurors = (mapOf(ledger.maps, session)?.map.clusterOf.size ?? 0) > CLUSTER_SIZE_MIN;
@@ -236,6 +242,9 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
     // Peers check the organizer's machines when they are back.
     const isStandIn = verdict?.statement.cluster === TRUSTED && !keepsSecrets(ledger);
     if (isStandIn && !hasJurors) continue;
+    const isHeldUp = versionOf(basis.manifest) >= 3 && !keepsSecrets(ledger) && wasHeldUp(ledger, submission);
+    // It is not let off because there are too many. It waits for a later session.
+    if (isHeldUp && (changes.length >= CHECKS_MAX || disputes.open.size >= HEARINGS_OPEN_MAX)) continue;
     disputes.unchecked.delete(submission);
     const isOpen =
       disputes.open.has(id) || submission.rejudging !== null || decisionOn(ledger, submission) !== undefined;
@@ -248,7 +257,7 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
       confirmations += 1;
       continue;
     }
-    const percent = isStandIn ? Math.max(STAND_IN_CHECKS_PERCENT, checksPercent) : checksPercent;
+    const percent = isHeldUp ? 100 : isStandIn ? Math.max(STAND_IN_CHECKS_PERCENT, checksPercent) : checksPercent;
     if (percent === 0 || changes.length - confirmations >= CHECKS_MAX) continue;
     const lot = hashOfText(`${beacon}/check/${id}`);
     if (Number.parseInt(lot.slice(0, 8), 16) % 100 >= percent) continue;

@@ -2,12 +2,12 @@
  * Checks that each task of a block went to the cluster that the logged loads require (protocol.md §6.3, §9). A leader
  * builds a block only from the log before it, so every node with that log can check.
  */
-import { type Block, type EntryOf, TRUSTED, versionOf } from "../../model/index.ts";
+import { type Block, type EntryOf, TRUSTED, type Verifier, versionOf } from "../../model/index.ts";
 import { hasFallback } from "../clusters/attendance.ts";
 import { chooseCluster, recordAssigned, recordDone } from "./scheduler.ts";
 import { costOf, type Ledger } from "../state.ts";
 import { reservedClusterFor } from "../secrecy/route.ts";
-import { placeTask } from "./placement.ts";
+import { isDeclined, placeTask } from "./placement.ts";
 
 type Assignment = EntryOf<"assignment">;
 
@@ -18,7 +18,7 @@ export interface Favour {
 }
 
 /** Those of the block that do not follow from the log before it. Call it ahead of the block's own entries. */
-export function biasedAssignments(ledger: Ledger, block: Block): readonly Favour[] {
+export function biasedAssignments(ledger: Ledger, block: Block, verifier: Verifier): readonly Favour[] {
   const { scheduler } = ledger;
   const undo: (() => void)[] = [];
   const favours: Favour[] = [];
@@ -35,10 +35,14 @@ export function biasedAssignments(ledger: Ledger, block: Block): readonly Favour
     const tried = (pending?.assignments ?? [])
       .filter((assignment) => assignment.session === scheduler.session)
       .map((assignment) => assignment.cluster);
+    const declined =
+      pending !== undefined &&
+      entry.abstentions !== undefined &&
+      isDeclined(ledger, pending, entry.abstentions, verifier);
     const wanted =
       reservedClusterFor(ledger) ??
       (versionOf(ledger.basis.manifest) >= 3
-        ? placeTask(ledger, known, block.at)
+        ? placeTask(ledger, known, block.at, declined)
         : chooseCluster(scheduler, entry.submission, known.language, tried));
     if (wanted !== entry.cluster) {
       favours.push({ entry, wanted });

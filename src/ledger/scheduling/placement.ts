@@ -1,56 +1,110 @@
 /**
  * Which cluster judges a submission, from protocol 3 on (protocol.md §6.3). The session's lot gives every submitter a
- * home cluster. The submission's bytes, its place in the log and the current loads play no part, because a submitter
- * or a leader could vary them until a friendly cluster comes up.
+ * home cluster. The submission's bytes, its place in the log, the current loads and the logged cluster leaders play no
+ * part, because a submitter or a leader could vary them until a friendly cluster comes up.
  */
-import { hashOfText, type NodeId } from "../../model/index.ts";
+import {
+  decodeBody,
+  hashOfText,
+  JURY,
+  type NodeId,
+  type SignedMessage,
+  type Verifier,
+  verifyMessage,
+} from "../../model/index.ts";
 import { majorityOf } from "../certificates/quorum.ts";
 import { hasFallback } from "../clusters/attendance.ts";
 import { CLUSTER_SIZE_MIN, type ClusterMap } from "../clusters/cluster-map.ts";
-import { mapOf } from "../clusters/history.ts";
-import type { Ledger } from "../state.ts";
+import { judgesOf, type MapHistory, mapOf } from "../clusters/history.ts";
+import { sessionStart } from "../clusters/session-clock.ts";
+import { electorate } from "../disputes/quarantine.ts";
+import type { Ledger, Work } from "../state.ts";
 import type { LedgerSubmission } from "../submission.ts";
 import { capacityOf } from "./work.ts";
 
-/** A new task waits this long for its home cluster to have a leader. */
-export const HOME_WAIT_MS = 3000;
-/** After that, and for further attempts, it may go to this many clusters, counted from its home. */
-const CANDIDATES = 3;
-/** They may all be gone, so a task that keeps waiting gains one more each minute. */
-const WIDEN_MS = 60_000;
+/** A cluster keeps a task for this long, unless others than the leader have signed that it cannot judge it. */
+export const MOVE_AFTER_MS = 60_000;
 
 /** The optional fields are absent for a submission whose receipt is in the same block. */
 export type Placed = Pick<LedgerSubmission, "submitter" | "language"> &
-  Partial<Pick<LedgerSubmission, "loggedAt" | "assignments" | "triesFrom">>;
+  Partial<Pick<LedgerSubmission, "assignments" | "triesFrom">>;
 
-/** The only cluster that a block of time `at` may name, or undefined if the task must wait. */
-export function placeTask(ledger: Ledger, task: Placed, at: number): number | undefined {
-  const { clusters, drawn } = ledger.scheduler;
-  const tried = (task.assignments ?? []).filter(({ index }) => index > drawn.index).map(({ cluster }) => cluster);
-  const waitedMs = at - Math.max(task.loggedAt ?? at, drawn.at);
-  const count = tried.length === 0 && waitedMs < HOME_WAIT_MS ? 1 : CANDIDATES + Math.floor(waitedMs / WIDEN_MS);
-  const triesOf = (cluster: number): number => tried.filter((each) => each === cluster).length;
-  let best: number | undefined;
-  for (const cluster of candidatesOf(ledger, task, count)) {
-    if (clusters[cluster]?.led === true && (best === undefined || triesOf(cluster) < triesOf(best))) best = cluster;
-  }
-  return best;
+/**
+ * The only cluster that a block of time `at` may name, or undefined if none has the language.
+ * @param declined whether the cluster of the last attempt has signed that it cannot judge the task
+ */
+export function placeTask(ledger: Ledger, task: Placed, at: number, declined = false): number | undefined {
+  const { clusters, session, shares, drawn } = ledger.scheduler;
+  const map = mapOf(ledger.maps, session)?.map;
+  if (map === undefined || clusters.length === 0 || isTooSmall(ledger, map.clusters[0] ?? [])) return undefined;
+  const tries = (task.assignments ?? [])
+    .slice(task.triesFrom)
+    .filter(({ index, cluster }) => index > drawn.index && cluster < JURY);
+  const current = tries.at(-1)?.cluster;
+  if (current === undefined) return firstAble(ledger, map, task, homeOf(map, shares, task.submitter));
+  const since = tries[tries.findLastIndex(({ cluster }) => cluster !== current) + 1]?.at ?? at;
+  const moves = declined || at - since >= MOVE_AFTER_MS;
+  return firstAble(ledger, map, task, moves ? current + 1 : current);
 }
 
-/** The first clusters from the submitter's home on that can judge the task. Those with too many liars come last. */
-export function candidatesOf(ledger: Ledger, task: Placed, count = CANDIDATES): readonly number[] {
-  const { clusters, session, shares } = ledger.scheduler;
-  const map = mapOf(ledger.maps, session)?.map;
-  if (map === undefined || clusters.length === 0 || isTooSmall(ledger, map.clusters[0] ?? [])) return [];
-  const home = homeOf(map, shares, task.submitter);
-  const fit: number[] = [];
-  const unfit: number[] = [];
-  for (let step = 0; step < clusters.length && fit.length < count; step += 1) {
-    const index = (home + step) % clusters.length;
+/** The first cluster from `start` on that can judge the task. Those with too many liars or absentees come last. */
+function firstAble(ledger: Ledger, map: ClusterMap, task: Placed, start: number): number | undefined {
+  const { clusters } = ledger.scheduler;
+  let [unfit, short]: (number | undefined)[] = [];
+  for (let step = 0; step < clusters.length; step += 1) {
+    const index = (start + step) % clusters.length;
     const cluster = clusters[index];
-    if (cluster?.languages.has(task.language) === true) (cluster.fit ? fit : unfit).push(index);
+    if (cluster?.languages.has(task.language) !== true) continue;
+    const members = map.clusters[index] ?? [];
+    if (presentJudges(ledger, members, task).length < majorityOf(members.length)) short ??= index;
+    else if (cluster.fit) return index;
+    else unfit ??= index;
   }
-  return fit.length > 0 ? fit : unfit.slice(0, count);
+  return unfit ?? short;
+}
+
+/** The members whose results would count for a task that is assigned now, except those that the log has as absent. */
+export function presentJudges(ledger: Ledger, members: readonly NodeId[], task: Placed): readonly NodeId[] {
+  return electorate(ledger, members, task.submitter, Number.POSITIVE_INFINITY).filter(
+    (member) => !ledger.attendance.absent.has(member) && hasLanguage(ledger, member, task),
+  );
+}
+
+function hasLanguage({ maps }: Ledger, member: NodeId, { language }: Placed): boolean {
+  return maps.members.get(member)?.capabilities.languages.includes(language) === true;
+}
+
+/** Whether so many evaluators of the last attempt have abstained that the others cannot reach a verdict. */
+export function isDeclined(
+  ledger: Ledger,
+  submission: LedgerSubmission,
+  abstentions: readonly SignedMessage[],
+  verifier: Verifier,
+): boolean {
+  const { id, assignments, submitter } = submission;
+  const last = assignments.at(-1);
+  const members = judgesOf(ledger.maps, last);
+  if (last === undefined || members === undefined) return false;
+  const declined = new Set<NodeId>();
+  for (const message of abstentions) {
+    const said = message.kind === "abstention" ? decodeBody("abstention", message.body) : undefined;
+    if (said?.submission !== id || said.attempt !== assignments.length || !members.includes(message.signer)) continue;
+    if (verifyMessage(verifier, ledger.basis.contest, message)) declined.add(message.signer);
+  }
+  const left = electorate(ledger, members, submitter, last.index).filter(
+    (member) => !declined.has(member) && hasLanguage(ledger, member, submission),
+  );
+  return declined.size > 0 && left.length < majorityOf(members.length);
+}
+
+/**
+ * Whether a leader could have brought the task to the cluster that judged it, by holding it up for a minute or until
+ * the next session. A dispute panel checks every such verdict.
+ */
+export function wasHeldUp({ basis }: Ledger, { verdict, assignments, loggedAt, practice }: LedgerSubmission): boolean {
+  const assigned = assignments[(verdict?.statement.attempt ?? 0) - 1];
+  if (assigned === undefined || assigned.cluster >= JURY || practice) return false;
+  return loggedAt < sessionStart(basis, assigned.session) || assigned.at - loggedAt >= MOVE_AFTER_MS;
 }
 
 /** One or two contestants must not decide a verdict where the organizer's machines can. Jurors may. */
@@ -87,10 +141,16 @@ function homeOf(map: ClusterMap, shares: readonly number[], submitter: NodeId): 
 /**
  * The running total of the clusters' capacities. A cluster is as fast as the slowest member of its fastest majority.
  */
-export function sharesOf(ledger: Ledger, clusters: ClusterMap["clusters"]): readonly number[] {
+export function sharesOf(
+  maps: MapHistory,
+  work: ReadonlyMap<NodeId, Work>,
+  clusters: ClusterMap["clusters"],
+): readonly number[] {
   let total = 0;
   return clusters.map((members) => {
-    const capacities = members.map((member) => capacityOf(ledger, member)).sort((a, b) => b - a);
+    const capacities = members
+      .map((member) => capacityOf(maps.members.get(member)?.capabilities.slots ?? 1, work.get(member)))
+      .sort((a, b) => b - a);
     total += capacities[majorityOf(members.length) - 1] as number;
     return total;
   });

@@ -18,9 +18,8 @@ export function workOf({ work }: Ledger, node: NodeId): Work {
 }
 
 /** 100 is one slot at the usual speed. */
-export function capacityOf(ledger: Ledger, member: NodeId): number {
-  const slots = ledger.maps.members.get(member)?.capabilities.slots ?? 1;
-  return Math.min(CAPACITY_MAX, Math.max(CAPACITY_MIN, slots * workOf(ledger, member).speedPercent));
+export function capacityOf(slots: number, { speedPercent }: Work = NO_WORK): number {
+  return Math.min(CAPACITY_MAX, Math.max(CAPACITY_MIN, slots * speedPercent));
 }
 
 /** Whether a member has used more judging than it has given. Under load its submissions wait for the others'. */

@@ -76,6 +76,8 @@ const assignmentEntry = struct({
   attempt: integer(1, ATTEMPTS_MAX),
   session: integer(0, SESSIONS_MAX),
   cluster: integer(0, TRUSTED),
+  /** Since protocol 3: the signed abstentions that allow the task to leave the cluster of its last attempt early. */
+  abstentions: optional(list(signedMessage, 255)),
 });
 const verdictEntry = struct({ type: literal("verdict"), certificate: verdictCertificate });
 /** All attempts failed (§6.8). `reason`: what the leader heard of it last, for people; empty: nothing. */

@@ -1,32 +1,29 @@
+/** Every mutant is caught by a world that the unchanged protocol passes. */
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
+import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import path from "node:path";
 import { describe, it } from "node:test";
-import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { runScenario } from "../../../sim/index.ts";
 import { MUTANTS } from "../../../sim/mutants/mutants.ts";
+import { worldFor } from "./hunting-grounds.ts";
 
-const DIKAST = fileURLToPath(new URL("../../../bin/main.ts", import.meta.url));
-const SEEDS_MAX = 1000;
+const HUNT = path.join(import.meta.dirname, "hunt.ts");
+/** That test has scenarios of its own for some mutants. */
+const SECRECY_TEST = readFileSync(path.join(import.meta.dirname, "secrecy.long.test.ts"), "utf8");
+const WORLDS_MAX = 300;
 
-describe("simulator: mutants, hunted", () => {
+describe("simulator: mutants", { concurrency: Math.min(4, availableParallelism()) }, () => {
   for (const { name, what } of MUTANTS) {
-    it(`${name} (${what}): caught within ${SEEDS_MAX} seeds`, (t) => {
-      const args = [
-        "sim",
-        "test",
-        "--seeds",
-        `${SEEDS_MAX}`,
-        "--failures",
-        "1",
-        "--no-shrink",
-        "--mutant",
-        name,
-        "--json",
-      ];
-      const run = spawnSync(process.execPath, [DIKAST, ...args], { encoding: "utf8" });
-      assert.match(run.stdout, /"type":"failure"/, run.stderr);
-      const seeds = /"type":"summary","seeds":(\d+)/.exec(run.stdout)?.[1];
-      t.diagnostic(`${name}: caught by seed ${seeds}`);
-      assert.equal(run.status, 1);
+    if (SECRECY_TEST.includes(`"${name}"`)) continue;
+    it(`${name} (${what}) is caught`, async (t) => {
+      const { stdout } = await promisify(execFile)(process.execPath, [HUNT, name, `${WORLDS_MAX}`]);
+      assert.notEqual(stdout, "", `none of ${WORLDS_MAX} worlds catches it`);
+      const caught = JSON.parse(stdout);
+      t.diagnostic(`world ${caught.world}: ${caught.what}`);
+      assert.equal(runScenario(worldFor(name, caught.world)).failure, undefined, "it fails without the mutant too");
     });
   }
 });

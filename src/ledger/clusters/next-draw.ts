@@ -1,0 +1,38 @@
+/**
+ * The inputs of the next session's draw, from protocol 3 on (protocol.md §3). They are closed before the sages reveal
+ * the beacon. Otherwise members could leave, return or join, and a leader could bend measured speeds, until the
+ * clusters suit them.
+ */
+import type { EntryOf, Instant, Reveal } from "../../model/index.ts";
+import type { Ledger, NextDraw } from "../state.ts";
+import { recordInputs } from "./history.ts";
+import { closingLeadMs, sessionAt } from "./session-clock.ts";
+
+/** Call before the entries of a block are applied. */
+export function closeInputs(ledger: Ledger, blockAt: number): void {
+  const { basis, nextDraw } = ledger;
+  const session = sessionAt(basis, (blockAt + closingLeadMs(basis.manifest)) as Instant) ?? 0;
+  if (session > nextDraw.session) ledger.nextDraw = { ...inputsNow(ledger), session, reveals: null };
+}
+
+export function inputsNow({ attendance, maps, work }: Ledger): Omit<NextDraw, "session" | "reveals"> {
+  return { absent: [...attendance.absent.keys()], latecomers: maps.latecomers, work: new Map(work) };
+}
+
+export function isRevealLogged({ nextDraw }: Ledger, { session, sage }: Reveal): boolean {
+  return nextDraw.session === session && nextDraw.reveals?.some((each) => each.sage === sage) === true;
+}
+
+/** A further map for the same session can only add reveals. Returns the code of what is wrong with the entry. */
+export function recordDraw(ledger: Ledger, entry: EntryOf<"map">): string | undefined {
+  const { nextDraw, maps, council, excluded } = ledger;
+  if (entry.session !== nextDraw.session) return "too-early";
+  const added = entry.reveals.filter((reveal) => !isRevealLogged(ledger, reveal));
+  if (nextDraw.reveals !== null && added.length === 0) return "not-newer";
+  const reveals = [...(nextDraw.reveals ?? []), ...added].sort((a, b) => (a.sage < b.sage ? -1 : 1));
+  const replaced = nextDraw.reveals === null ? undefined : maps.anchors.pop();
+  const fault = recordInputs(maps, { ...entry, reveals }, council, excluded, nextDraw);
+  if (fault === undefined) ledger.nextDraw = { ...nextDraw, reveals };
+  else if (replaced !== undefined) maps.anchors.push(replaced);
+  return fault;
+}

@@ -1,0 +1,158 @@
+/**
+ * For each mutant, a family of small worlds that is made to expose it. Many worlds of a family catch the mutant, so the
+ * search stays short when a change to the protocol shifts the traces. Mutants without a family get random worlds.
+ */
+import { ContestWorld, drawScenario, idealKeys, plainScenario } from "../../../sim/index.ts";
+import { SECRECY_MUTANTS } from "../../../sim/mutants/secrecy.ts";
+
+const range = (from, count) => Array.from({ length: count }, (_, index) => from + index);
+/** Submissions of the participants in turn. */
+const work = (participants, count, fromMs = 4000, everyMs = 500, costMs = 20) =>
+  range(0, count).map((index) => ({
+    atMs: fromMs + index * everyMs,
+    node: 1 + (index % participants),
+    problem: 0,
+    verdict: index % 3 === 0 ? "WA" : "AC",
+    costMs,
+  }));
+const ONE_SESSION = { sessionMs: 600_000 };
+const ONE_CLUSTER = { participants: 5, clusterSize: 5 };
+const SLOW_NETWORK = { latency: { type: "log-normal", medianMicros: 30_000, sigma: 0.8 } };
+
+/** A world whose first central leader has this role. The role must make no difference until it leads. */
+const ledBy = (role, rest) => (seed) => {
+  const contest = new ContestWorld(plainScenario({ ...rest, seed }), idealKeys(seed));
+  const leader = () => contest.world.hosts.find((host) => contest.stateOf(host)?.live?.leading);
+  contest.begin();
+  contest.world.runWhile(() => leader() === undefined, 10_000_000);
+  return { ...rest, liars: { [leader().index]: role } };
+};
+const lying = (role, rest) => (seed) => ({ ...ONE_CLUSTER, liars: { [1 + (seed % 5)]: role }, ...rest });
+const sageCutOff = () => ({
+  participants: 7,
+  ...ONE_SESSION,
+  timing: { recoveryMs: 6000 },
+  faults: [{ type: "partition", atMs: 5000, side: [0, 1], oneWay: false, forMs: 25_000 }],
+  workload: work(2, 8, 6000, 3000),
+  safetyMs: 32_000,
+});
+const plot = () => ({
+  participants: 9,
+  sessionMs: 8000,
+  evaluatorRoles: { 1: "colluding", 2: "colluding" },
+  workload: work(9, 36, 3000, 800),
+  safetyMs: 35_000,
+});
+const restarts = (kind, central, downMs) => () => ({
+  ...ONE_CLUSTER,
+  ...SLOW_NETWORK,
+  sessionMs: 3000,
+  loss: 0.1,
+  detectionMicros: 2_000_000,
+  workload: work(5, 60, 3000, 300),
+  faults: range(0, 24).map((index) => ({
+    type: "crash-speaker",
+    atMs: 2000 + index * 900,
+    word: { kind, central },
+    skip: index % 3,
+    downMs,
+  })),
+  safetyMs: 24_000,
+});
+const leaderCrashes = () => ({
+  ...ONE_CLUSTER,
+  ...ONE_SESSION,
+  faults: [{ type: "crash-leader", atMs: 5000, cluster: null, downMs: 1e9 }],
+  safetyMs: 60_000,
+});
+const returnsLate = () => ({
+  participants: 9,
+  sessionMs: 40_000,
+  faults: [{ type: "crash", atMs: 4000, node: 1, downMs: 24_000 }],
+  safetyMs: 45_000,
+});
+
+const FAMILIES = {
+  "council-not-drawn": () => ({
+    participants: 6,
+    councilSize: 3,
+    sessionMs: 8000,
+    liars: { 1: "packing", 2: "packing", 3: "packing" },
+    safetyMs: 25_000,
+  }),
+  "absence-of-one": ledBy("slandering", ONE_CLUSTER),
+  "presence-unsaid": returnsLate,
+  "late-return-drawn": returnsLate,
+  "reveal-unwatched": ledBy("biasing", { participants: 3, safetyMs: 65_000 }),
+  "leader-moves-task": ledBy("steering", { workload: work(9, 3) }),
+  "held-up-unchecked": ledBy("steering", { fallback: false, workload: work(9, 3), safetyMs: 125_000 }),
+  "verdicts-unwatched": ledBy("shelving", {
+    ...ONE_SESSION,
+    participants: 6,
+    workload: work(6, 6),
+    livenessMs: 240_000,
+  }),
+  "nonce-picks-cluster": () => ({ workload: work(1, 8) }),
+  "leader-favours": () => ({ workload: work(9, 9) }),
+  "receipt-unchecked": ledBy("impersonating", { workload: work(3, 3) }),
+  "ban-ignored": () => ({
+    ...ONE_CLUSTER,
+    orders: [{ atMs: 4000, order: { type: "disqualify", node: 5 } }],
+    workload: work(4, 8, 6000),
+  }),
+  "fork-kept": sageCutOff,
+  "fork-loses-times": sageCutOff,
+  "attestation-ignored": sageCutOff,
+  "guest-among-members": () => ({ participants: 4, guests: range(0, 3).map(() => ({ comesMs: 0, submissions: [] })) }),
+  "cluster-vote-not-stored": restarts("vote", false, 1),
+  "promise-not-stored": restarts("vote", true, 1),
+  "sources-not-awaited": restarts("append", true, 1000),
+  "commit-without-majority": () => ({ workload: work(9, 2) }),
+  "old-council-ignored": () => ({ participants: 15, councilSize: 3, sessionMs: 4000, safetyMs: 20_000 }),
+  "outbox-not-stored": () => ({
+    faults: [
+      { type: "partition", atMs: 5000, side: [1], oneWay: false, forMs: 3000 },
+      { type: "crash", atMs: 7000, node: 1, downMs: 2000 },
+    ],
+    workload: work(1, 1, 6000),
+  }),
+  "certificate-not-checked": lying("forging", { sessionMs: 3000 }),
+  "right-unused": () => ({
+    ...ONE_CLUSTER,
+    ...ONE_SESSION,
+    detectionMicros: 2_000_000,
+    timing: { suspectMs: 2000, deadMs: 5000, suspicion: "fixed" },
+    faults: [{ type: "crash-speaker", atMs: 0, word: { kind: "vote-request", central: true }, skip: 0, downMs: 1e9 }],
+    safetyMs: 20_000,
+  }),
+  "leader-for-ever": leaderCrashes,
+  "distrust-unsaid": ledBy("stalling", { ...ONE_SESSION, participants: 7, clusterSize: 7, councilSize: 3 }),
+  "jury-of-its-own-case": () => ({ sessionMs: 8000, checksPercent: 100, workload: work(9, 4, 3000), safetyMs: 22_000 }),
+  "jury-of-few": () => ({ sessionMs: 8000, checksPercent: 100, workload: work(9, 4, 3000), safetyMs: 22_000 }),
+  "overturned-stands": plot,
+  "liar-stays": plot,
+  "outvoted-unheard": () => ({ ...plot(), participants: 12, redundancy: 3, disputers: "none" }),
+  "barred-counts": () => ({
+    ...ONE_CLUSTER,
+    evaluatorRoles: { 1: "reforming" },
+    workload: work(5, 24),
+    safetyMs: 18_000,
+  }),
+  "refusals-obeyed": lying("stirring", { workload: work(3, 3) }),
+};
+
+/** The `n`th of the random worlds that fit. */
+function drawn(n, fits) {
+  for (let [seed, left] = [1, n]; ; seed += 1) {
+    const scenario = drawScenario(seed);
+    if (fits(scenario) && (left -= 1) === 0) return scenario;
+  }
+}
+
+/** The `n`th world in which to look for a mutant, from 1 on. */
+export function worldFor(mutant, n) {
+  if (mutant in FAMILIES) return plainScenario({ seed: n, ...FAMILIES[mutant](n) });
+  if (mutant.endsWith("-makes-solver")) return drawn(n, ({ evaluators }) => evaluators === "solvers");
+  const isSecret = SECRECY_MUTANTS.some(([name]) => name === mutant);
+  return drawn(n, ({ evaluators }) => (evaluators !== "all") === isSecret);
+}
