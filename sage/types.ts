@@ -19,11 +19,11 @@ export interface SageConfig {
   readonly manifest: SignedMessage;
   /** This sage's multiaddrs, which it sends to admitted nodes. */
   readonly addresses: readonly string[];
-  /** `beaconChain(secret, links)` of the committed tip; empty: this sage reveals nothing. */
+  /** `beaconChain(secret, links)` for the committed tip. Empty if this sage reveals nothing. */
   readonly chain: readonly Hash[];
-  /** Whose commitment the chain is; none: this sage's own. */
+  /** The seat whose commitment the chain belongs to. The default is this sage's own. */
   readonly seat?: NodeId;
-  /** The invitation's token, for invitations that expire; null: only newcomers with the plain token. */
+  /** The invite token, which is needed to check expiring invites. If null, only the plain token is accepted. */
   readonly token?: string | null;
   /**
    * If the manifest has no start time, the contest opens automatically at this many registrations. Null: it opens by
@@ -89,7 +89,7 @@ export interface RegistrationView {
   readonly at: Instant;
   readonly admittedBy: NodeId;
   readonly removed: boolean;
-  /** Why it was removed; null: it was not. */
+  /** Why it was removed, or null. */
   readonly reason: string | null;
 }
 
@@ -99,7 +99,7 @@ export type SageNotice =
   | { readonly type: "removed"; readonly node: NodeId; readonly reason: string }
   | { readonly type: "registration-closed"; readonly registered: number }
   | { readonly type: "roster-signed"; readonly epoch: number; readonly members: number; readonly startsAt: Instant }
-  /** There are two rosters, and the own one counts nowhere else; `Notice` of the session machine. */
+  /** There are two rosters, and no one else accepts this sage's. The session machine has the same notice. */
   | { readonly type: "roster-superseded" }
   | { readonly type: "revealed"; readonly session: number }
   | { readonly type: "keys-released"; readonly problems: number };

@@ -1,7 +1,7 @@
 /**
- * Which folder may import which (docs/ARCHITECTURE.md "Arrows"): anything not listed is forbidden, nothing imports
- * upward or in a circle, outsiders import a folder's face only, and the pure folders reach for no clock, timer, log or
- * global randomness.
+ * Checks which folder may import which (docs/ARCHITECTURE.md). Anything not listed is forbidden, there are no upward
+ * imports or cycles, other folders import only an `index.ts`, and pure folders use no clock, timer, log or global
+ * randomness.
  */
 import { globSync, readFileSync } from "node:fs";
 import path from "node:path";

@@ -1,4 +1,4 @@
-/** Finds files that import each other in a circle, at run time or by types. */
+/** Finds import cycles, including those of types. */
 
 /**
  * One circle for each group of files that reach each other, as short as can be: `a → b → a`.

@@ -24,7 +24,7 @@ export function messageTable(): string {
   return [BEGIN, "", ...head, ...rows, "", END].join("\n");
 }
 
-/** The document with today's table. @throws when it has no place for one */
+/** Returns the document with the current table. @throws if it has no marker for one */
 export function withTable(document: string): string {
   const [begin, end] = [document.indexOf(BEGIN), document.indexOf(END)];
   if (begin < 0 || end < begin) throw new Error(`docs/protocol.md has no "${BEGIN}" … "${END}"`);

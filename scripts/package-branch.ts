@@ -17,7 +17,7 @@ const [branch = "package", repository = ROOT] = process.argv.slice(2);
 const { version } = JSON.parse(readFileSync(path.join(DIST, "package.json"), "utf8")) as { readonly version: string };
 const directory = mkdtempSync(path.join(tmpdir(), "dikast-branch-"));
 try {
-  // An index of its own: what is staged in the clone stays so.
+  // Uses a separate index, to leave the clone's staged changes alone.
   const env = { ...process.env, GIT_INDEX_FILE: path.join(directory, "index") };
   const git = (...args: readonly string[]): string =>
     execFileSync("git", ["-c", "core.autocrlf=false", `--git-dir=${gitDirectory()}`, `--work-tree=${DIST}`, ...args], {

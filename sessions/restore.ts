@@ -1,4 +1,4 @@
-/** A node's state as its store left it (protocol.md §8 "Everything stops"). */
+/** Restores a node's state from its store (protocol.md §8). */
 import {
   decodeMessage,
   type Hash,

@@ -77,11 +77,11 @@ export interface Machine {
   registered: number;
   rosterCertificate: RosterCertificate | null;
   problemKeys: SignedMessage | null;
-  /** liveness/: whom this node has heard of lately. */
+  /** liveness/: the peers that this node has heard from recently. */
   readonly peers: Map<NodeId, Peer>;
   /** submissions/outbox */
   readonly outbox: Map<Hash, OutboxItem>;
-  /** administration/requests: own orders and questions that are not logged yet. */
+  /** administration/requests: this node's admin commands and questions that are not logged yet. */
   readonly requests: Map<Hash, WaitingRequest>;
   /** submissions/watches: requests by submission. */
   readonly watches: Map<Hash, Set<string>>;
@@ -93,7 +93,7 @@ export interface Machine {
   readonly guests: Guests;
   /** secrecy/ */
   readonly secrets: Secrets;
-  /** From the roster on. */
+  /** Null until the roster is known. */
   live: Live | null;
 }
 
@@ -101,29 +101,29 @@ export interface Machine {
 export interface ClockState {
   /** The driver's clock at the last event. */
   localMs: number;
-  /** Added to it. */
+  /** The correction that is added to the driver's clock. */
   offsetMs: number;
   /** Where the offset is moving to. */
   targetMs: number;
-  /** The others' clocks against the driver's, with the bound of the error; at most {@link CLOCK_SAMPLES_MAX}. */
+  /** Other nodes' clock offsets with their error bounds; at most {@link CLOCK_SAMPLES_MAX}. */
   readonly samples: Map<NodeId, { readonly offsetMs: number; readonly errorMs: number; readonly atMs: number }>;
   /** The number of consecutive replies that agreed with this node's clock. */
   agreed: number;
 }
 
 export interface Joining {
-  /** Sages answer in turn. */
+  /** Selects the sage to ask next. */
   attempt: number;
   rejectedBy: Set<NodeId>;
   /** The current holders of the sages' seats. Null until the manifest is known. */
   seats: Seats | null;
-  /** This node's own removal, until the sages have it for sure: its owner does not want to take part. */
+  /** This node's signed withdrawal, kept until the sages have confirmed it. */
   withdrawal: SignedMessage | null;
-  /** A sage that took its seat back and may not know of this node's admission. */
+  /** A sage that reclaimed its seat and may not have this node's admission. */
   resendTo: NodeId | null;
   /** The signed admission, which a late joiner shows to the leader. */
   admission: SignedMessage | null;
-  /** Its owner chose another name, and the sages keep the old one. */
+  /** True if the owner chose a new name and the sages refused it. */
   isNameRefused?: boolean;
 }
 
@@ -186,7 +186,7 @@ export interface EvaluatorReport {
   readonly sealed?: Uint8Array;
 }
 
-/** The contest under way. */
+/** The state of a contest whose roster is known. */
 export interface Live {
   readonly basis: LedgerBasis;
   readonly roster: Roster;
@@ -227,9 +227,9 @@ export interface Live {
   /** The last central vote: one for each term. */
   castVote: Vote | null;
   leading: Leading | null;
-  /** Submissions that reached this node when it no longer led, for the next leader. */
+  /** Submissions that arrived after this node stopped leading, to be forwarded to the next leader. */
   readonly forNextLeader: SignedMessage[];
-  /** Bodies of pending submissions: all at council members, those at work elsewhere. */
+  /** Bodies of pending submissions. Council members have all of them, and other nodes only those that they work on. */
   readonly bodies: Map<Hash, SignedMessage>;
   /** evaluation/coordinator: tasks this node leads. */
   readonly tasks: Map<string, CoordinatedTask>;
@@ -243,7 +243,7 @@ export interface Live {
   readonly suspects: Set<NodeId>;
   /** The members that were silent for so long that their work is reassigned. */
   readonly dead: Set<NodeId>;
-  /** When any leader of this node was last heard. */
+  /** When this node last heard from any of its leaders. */
   heardLeaderAt: Instant;
   /** election/cluster-election: when this node last told the central leader that it leads its cluster. */
   reportedAt: Instant;
@@ -253,18 +253,15 @@ export interface Live {
   readonly clusterNotified: Map<NodeId, Instant>;
   /** Reveals of sessions to come, as gossiped by the sages. */
   readonly reveals: Map<string, Reveal>;
-  /** One submission of each submitter that showed it to this council member because the leader did not answer. */
+  /** For each submitter, one submission that it presented to this council member because the leader did not answer. */
   readonly presented: Map<NodeId, Presented>;
-  /** The term of a leader that this node no longer follows; −1: none. */
+  /** The term of a leader that this node no longer follows, or −1. */
   distrustedTerm: number;
   readonly doubts: Distrust;
-  /** Proofs against nodes, until they are logged. */
+  /** Evidence against nodes that is not logged yet. */
   readonly accused: Map<NodeId, Evidence>;
   ended: boolean;
-  /**
-   * administration/collecting, at sages: submissions whose sources are not in the store, with how often they were asked
-   * for.
-   */
+  /** administration/collecting, at sages: the missing sources, each with the number of requests so far. */
   readonly uncollected: Map<Hash, number>;
   /** How many of the most recently requested sources have not arrived. */
   awaitedSources: number;
@@ -272,9 +269,9 @@ export interface Live {
 
 /** council/distrust */
 export interface Distrust {
-  /** Members of the council, with the last term whose leader they gave up. */
+  /** Council members, each with the last term whose leader it abandoned. */
   readonly by: Map<NodeId, number>;
-  /** A majority of a council gave its leader up; −1: none. */
+  /** The last term whose leader a majority of a council abandoned, or −1. */
   abandonedTerm: number;
   /** When to look for overdue verdicts next, and when a leader was last given up over them. */
   readonly verdicts: { term: number; lookAt: number; blamedAt: number };
@@ -295,13 +292,13 @@ export interface Presented {
 
 /** recovery/ */
 export interface RecoveryState {
-  /** The newest that the sages signed. */
+  /** The newest recovery that the sages signed. */
   known: Recovery | null;
-  /** At a sage: its last own statement, and who agrees. */
+  /** At a sage, its latest statement and the sages that agree. */
   signed: { readonly statement: RecoveryStatement; readonly at: Instant } | null;
   readonly votes: Map<NodeId, Uint8Array>;
   watchedSince: Instant;
-  /** When a majority of each council was last there. */
+  /** When a majority of each council last answered. */
   councilHeardAt: Instant;
   /** The rest belongs to recovery/trouble. Each time is the last one at which it was so. */
   lookedAt: Instant;
@@ -396,15 +393,18 @@ export type InternalEvent =
   | { readonly type: "manifest-known" }
   | { readonly type: "roster-known" }
   | { readonly type: "block-committed"; readonly block: LinkedBlock; readonly changes: readonly LedgerChange[] }
-  /** `won`: by this node, just now; a certificate of its own from before a restart does not make it lead again. */
+  /**
+   * `won` is true if this node has just won. Its own certificate from before a restart does not make it the leader
+   * again.
+   */
   | { readonly type: "cluster-led"; readonly certificate: LeaderCertificate; readonly won: boolean }
   | { readonly type: "own-cluster-led"; readonly certificate: LeaderCertificate }
   | { readonly type: "central-led"; readonly certificate: LeaderCertificate; readonly won: boolean }
-  /** This node gave its central vote: it acknowledges and commits nothing of a lower term. */
+  /** This node cast its central vote, so it acknowledges and commits nothing from a lower term. */
   | { readonly type: "promised"; readonly term: number }
   | { readonly type: "member-died"; readonly member: NodeId; readonly scope: ElectionScope }
   | { readonly type: "term-opened" }
-  /** A proof was seen; it is not logged yet. */
+  /** Evidence was seen, and is not logged yet. */
   | { readonly type: "accused"; readonly accused: NodeId }
   | { readonly type: "tail-adopted" }
   /** The log has forked, and the other branch counts. */

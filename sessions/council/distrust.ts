@@ -24,7 +24,7 @@ import { standDown } from "./leading.ts";
  */
 const TIMEOUT_PERIODS = 2;
 
-/** This member of the council follows the present leader no longer. */
+/** This council member stops following the current leader. */
 export function giveUpLeader(m: Machine, live: Live): void {
   const { leader } = live;
   if (leader === null || leader.leader === m.self) return;

@@ -1,7 +1,7 @@
 /**
- * At the central leader: members of a cluster say that they cannot judge a task. When no majority can come of the
- * others, it moves on before its time is up (protocol.md §6.8). Each abstention carries its member's own signature: the
- * cluster's leader cannot give a task up alone.
+ * The central leader counts abstentions. When the remaining members cannot form a majority, it reassigns the task
+ * before its timeout (protocol.md §6.8). Each abstention is signed by its member, so a cluster leader cannot give up a
+ * task alone.
  */
 import { type BodyOf, type SignedMessage, versionOf } from "../../src/model/index.ts";
 import { judgesOf } from "../../src/ledger/clusters/history.ts";
@@ -15,7 +15,7 @@ import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer } from "./dispatch.ts";
 import { chooseCluster } from "../../src/ledger/scheduling/scheduler.ts";
 import { canJudge } from "./task.ts";
 
-/** Whether it was about a task that is at work. */
+/** Returns whether the abstention was for a task in progress. */
 export function countAbstention(m: Machine, live: Live, task: BodyOf<"abstention">, message: SignedMessage): boolean {
   const member = message.signer;
   const { leading, ledger } = live;
@@ -47,10 +47,7 @@ export function countAbstention(m: Machine, live: Live, task: BodyOf<"abstention
   return true;
 }
 
-/**
- * Another cluster may fare better at once, and after the last attempt none will. The same one is given a moment: its
- * trouble may pass.
- */
+/** Hurries if another cluster could take the task, or after the last attempt. The same cluster gets time to recover. */
 function isWorthHurrying(m: Machine, { ledger, basis }: Live, submission: LedgerSubmission): boolean {
   const { id, assignments, triesFrom, language } = submission;
   if (assignments.length - triesFrom >= basis.manifest.attemptsMax) return true;

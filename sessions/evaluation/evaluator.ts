@@ -58,15 +58,15 @@ import {
 import type { UnsignedResult } from "./state.ts";
 
 export const EVALUATION_TIMER_PREFIX = "evaluation/";
-/** Tasks waiting at one evaluator; beyond them it abstains, and the leader asks others. */
+/** The maximum queue length at one evaluator. Beyond it the evaluator abstains, and the leader asks others. */
 const QUEUE_MAX = 1024;
-/** Own results kept for a leader that took over and asks again, and for the submitter. */
+/** The number of results that are kept for the submitter, and for a new leader that asks again. */
 const DONE_MAX = 512;
 const TESTS_REPORTED_MAX = 2000;
 /** A low-priority task waits at most this long for live tasks. After that it would be reassigned needlessly. */
 const LANE_WAIT_MAX_MS = 10_000;
 
-/** The submission inside an assignment, or the code of what is wrong with it. */
+/** Returns the submission inside an assignment, or an error code. */
 export function openAssignment(m: Machine, body: Assignment): Submission | string {
   const { message } = body;
   if (message.kind !== SUBMISSION_KIND || submissionIdOf(message) !== body.submission) return "other-submission";
@@ -97,7 +97,7 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
   if (cluster !== JURY && live.ledger.submissions.get(submission)?.phase === "settled") return ignore("settled");
   const opened = openAssignment(m, body);
   if (typeof opened === "string") return reject(opened);
-  // The log decides which test data count, if this node has it already.
+  // If this node already has the assignment in its log, that decides which tests are used.
   const assigned = live.ledger.submissions.get(submission)?.assignments[attempt - 1];
   if (assigned !== undefined && assigned.revision !== body.revision) return reject("other-revision");
   const job: EvaluationJob = {
@@ -129,7 +129,7 @@ function mayAskMember(live: Live, { session, cluster }: Task, signer: NodeId): V
   return view.leaders.get(cluster)?.leader === signer ? undefined : ignore("not-the-leader");
 }
 
-/** The log names the jury; the leader asks it. A juror whose log is behind is asked again. */
+/** The log names the panel, and the leader asks it. A member whose log is behind is asked again. */
 function mayAskJuror(m: Machine, live: Live, task: Task, signer: NodeId): Validity | undefined {
   if (live.leader?.leader !== signer) return ignore("not-the-leader");
   if (juryIn(live, task)?.includes(m.self) === true) return undefined;
@@ -146,7 +146,7 @@ function keepSummons(live: Live, task: Task, body: Assignment, signer: NodeId): 
   summons.set(taskId(task), { signer, body });
 }
 
-/** The log names the jury of a dispute: jurors that were asked ahead of it begin. */
+/** When the log names a dispute's panel, members that were asked earlier start to judge. */
 export function onJuryNamed(m: Machine, live: Live, submission: Hash, jury: Jury): void {
   const id = `${submission}/${jury.attempt}`;
   const summoned = live.evaluator.summons.get(id);
@@ -164,8 +164,8 @@ function juryIn(live: Live, { submission, attempt }: Task): readonly NodeId[] | 
 const DEBT_WAIT_MAX_MS = 60_000;
 
 /**
- * The live contest's before rejudgings, practice and juries, unless these have waited for long; in a lane the first
- * task of the participant served longest ago: one that sends in many delays no other (§6.2).
+ * Live tasks go before rejudgings, practice and disputes, unless those have waited long. Within a queue, the least
+ * recently served participant goes first, so one that submits a lot delays no one else (§6.2).
  */
 export function fairest(live: Live, now: Instant): readonly [string, EvaluationJob] | undefined {
   const { queue, served } = live.evaluator;
@@ -183,7 +183,7 @@ export function fairest(live: Live, now: Instant): readonly [string, EvaluationJ
   return best;
 }
 
-/** Whether it is in the lane behind the live contest's; the leader hands out few of it at a time. */
+/** Whether it is a background task, of which the leader assigns only a few at a time. */
 function isBehind(live: Live, { task, progressAt }: EvaluationJob, now: Instant): boolean {
   const isBackground = task.cluster === JURY || live.ledger.administration.inWork.has(task.submission);
   return isBackground && now - progressAt < LANE_WAIT_MAX_MS;
@@ -257,7 +257,7 @@ function conclude(
   limits: MeterLimits | undefined,
 ): void {
   const digest = parseHash(result.digest);
-  // A judge error is this machine's, not the contestant's: it does not vote.
+  // A judge error is this machine's fault and not the contestant's, so the machine abstains.
   if (result.verdict === "JE" || digest === undefined) {
     abstain(m, job, digest === undefined ? "the sandbox gave no digest" : "the judge could not decide");
     return;
@@ -321,7 +321,7 @@ function witnessOf({ submission, attempt }: Task, { tests }: JudgeResult): Hash 
   return hashOf(new TextEncoder().encode(JSON.stringify([submission, attempt, results])));
 }
 
-/** Packages may give points below nothing, or without end; what is signed is bounded. */
+/** Clamps the score, because packages can give negative or unbounded points. */
 function scoreOf({ scoreMicros, groupScoresMicros = [] }: JudgeResult): Pick<Statement, ScoreField> {
   const groups = groupScoresMicros.map(bounded);
   return { scoreMicros: bounded(scoreMicros), groupScoresMicros: groups.length > SCORED_GROUPS_MAX ? [] : groups };
@@ -339,7 +339,7 @@ function isAssigned({ task, revision }: EvaluationJob, assigned: LoggedAssignmen
   return assigned.session === task.session && assigned.cluster === task.cluster && assigned.revision === revision;
 }
 
-/** The block with the assignment is still on its way. */
+/** Waits for the block with the assignment to arrive. */
 function postpone(live: Live, id: string, waiting: UnsignedResult): void {
   const { unsigned } = live.evaluator;
   const [oldest] = unsigned.keys();
@@ -368,8 +368,8 @@ function sendResult(m: Machine, live: Live, done: Pick<EvaluationDone, "message"
 }
 
 /**
- * The leader froze the commitments: the result itself, to the leader and the standbys, if this node's own is among
- * them.
+ * After the leader freezes the commitments, an evaluator that is in the set reveals its result to the leader and the
+ * standbys.
  */
 export function onCommitmentSet(m: Machine, live: Live, body: CommitmentSet, signer: NodeId): Validity {
   const { submission, attempt, session, cluster } = body;
@@ -404,7 +404,7 @@ function onJuryCommitments(m: Machine, live: Live, task: Task, body: CommitmentS
   return ACCEPT;
 }
 
-/** A set too small for a verdict would only show this result to others. */
+/** A set that is too small for a verdict would only leak this result. */
 function reveal(m: Machine, live: Live, set: CommitmentSet, needed: number, to: readonly NodeId[]): void {
   const done = live.evaluator.done.get(taskId(set));
   const own = set.commitments.find((each) => each.evaluator === m.self);
@@ -453,7 +453,7 @@ export function onSettledAtEvaluator(
   verdict: LedgerVerdict | null,
 ): void {
   const { queue, running, done, unsigned } = live.evaluator;
-  // Most verdicts of a large contest are other clusters'.
+  // In a large contest, most verdicts belong to other clusters.
   if (queue.size + running.size + done.size + unsigned.size === 0) return;
   const submission = logged.id;
   for (let attempt = 1; attempt <= logged.assignments.length; attempt += 1) {
@@ -466,7 +466,7 @@ export function onSettledAtEvaluator(
     }
     const own = done.get(id);
     done.delete(id);
-    // Outvoted: a jury is to run it again (§7).
+    // This node was outvoted, so it asks for a panel to rerun the submission (§7).
     if (own !== undefined && own.statement.cluster !== JURY) challengeVerdict(m, live, logged, own);
     if (own !== undefined && attempt === verdict?.statement.attempt && verdict.voters[0] === m.self) {
       const detail = {

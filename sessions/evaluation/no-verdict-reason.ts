@@ -12,7 +12,7 @@ import {
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 
-/** Reasons that are kept, of pending submissions; the oldest go first. */
+/** The maximum number of stored reasons. The oldest are dropped first. */
 const REASONS_MAX = 10_000;
 const CHARACTERS_MAX = 300;
 
@@ -42,7 +42,7 @@ export function onNoVerdictReason(
   if (busy === true) leading.stillJudged.add(submission);
   else leading.stillJudged.delete(submission);
   const { noVerdictReasons } = leading;
-  // The latest last.
+  // Keeps the map in order of recency.
   noVerdictReasons.delete(submission);
   noVerdictReasons.set(submission, reason);
   const [oldest] = noVerdictReasons.keys();

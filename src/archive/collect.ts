@@ -1,4 +1,4 @@
-/** From a node's store and bundles to the records of an archive. */
+/** Turns a node's store and bundles into the records of an archive. */
 import type { Appearance } from "../contest/index.ts";
 import {
   authorities,
@@ -123,7 +123,7 @@ function assertMayExport(audit: LogAudit, { reader, at = Date.now() }: ArchiveSo
     );
 }
 
-/** What a store's log says. @throws ArchiveError when it is damaged, or not for this reader yet. */
+/** The contest according to a store's log. @throws ArchiveError if it is damaged, or this reader may not see it yet. */
 export async function contestIn(
   source: ArchiveSource,
 ): Promise<{ readonly manifest: Manifest; readonly contents: AuditedContest; readonly open: SourceOpener }> {
@@ -229,7 +229,7 @@ async function* bundlesOf(files: BundleFiles, wanted: readonly WantedBundle[]): 
 
 export interface WantedBundle {
   readonly problem: string;
-  /** 0: the manifest's. */
+  /** Revision 0 is the manifest's. */
   readonly revision: number;
   readonly bundle: Hash;
   readonly sealed: boolean;

@@ -24,7 +24,7 @@ import type { ExportedFeed } from "./feed.ts";
 import { ArchiveError } from "./format.ts";
 
 export interface ExportedPackage extends Omit<ExportedFeed, "bytes"> {
-  /** Submissions whose sources are in it; participants' nodes hand out none. */
+  /** The number of submissions whose sources are included. Participants' nodes include none. */
   readonly sources: number;
 }
 
@@ -32,11 +32,11 @@ export interface PackageOptions {
   readonly version: ApiVersion;
   /** Version of this program. */
   readonly programVersion: string;
-  /** Cost of a virtual millisecond in the contest's judge profile, where a running node tells it. */
+  /** The cost of a virtual millisecond in the contest's judge profile, if a running node supplies it. */
   readonly costPerVirtualMs: number | null;
 }
 
-/** `directory` must be new, or empty; it is there whole or not at all. @throws ArchiveError */
+/** `directory` must be new or empty, and is written atomically. @throws ArchiveError */
 export async function exportContestPackage(
   source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "rootKeys">,
   directory: string,

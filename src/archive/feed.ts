@@ -12,8 +12,8 @@ export interface ExportedFeed {
 }
 
 /**
- * Organizers' nodes write the whole truth, participants' what the board shows. @throws ArchiveError when the log is
- * damaged.
+ * Organizers' nodes write everything, and participants' only what the scoreboard shows. @throws ArchiveError if the log
+ * is damaged.
  */
 export async function exportFeed(
   source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "rootKeys">,
@@ -24,7 +24,7 @@ export async function exportFeed(
   const { ledger } = (await readableLogIn(source)).audit;
   const role = reader === undefined || mayOrder(ledger, reader) ? "admin" : "public";
   const knowledge = { ...NO_KNOWLEDGE, appearance: (await appearance?.()) ?? null };
-  // Where this machine's clock is behind, the log knows better.
+  // If this machine's clock is behind, the log's time is used.
   const view = viewOf({ ledger, at: Math.max(at, ledger.blockAt), role, version, knowledge });
   const bytes = await writeStream(file, linesOf(resolverFeedOf(view)));
   return { bytes, frozen: view.hiddenFrom !== null, finalized: ledger.administration.finalized !== null };

@@ -179,7 +179,7 @@ class ByteReader {
     const taken = this.#rest.subarray(0, length);
     this.#rest = this.#rest.subarray(length);
     this.offset += length;
-    // A copy: keeping it must not keep the whole read buffer.
+    // Copies the bytes, so that they do not keep the whole read buffer alive.
     return taken.slice();
   }
 

@@ -1,4 +1,4 @@
-/** The contest as it was: a node's own log, folded up to a block. */
+/** The contest at an earlier point: a node's own log, folded up to a block. */
 import { codec, committed, type Hash, LOG_RANGE_BYTES_MAX, STORED, type Verifier } from "../model/index.ts";
 import { applyBlock } from "../ledger/fold.ts";
 import { parseBlocks } from "../ledger/linked-block.ts";
@@ -9,7 +9,7 @@ import { beginningIn, valuesFrom } from "./collect.ts";
 
 export interface PastContest {
   readonly ledger: Ledger;
-  /** Hash of the last block in it; the roster's where there is none. */
+  /** The hash of its last block, or of the roster if there is none. */
   readonly head: Hash;
 }
 

@@ -1,4 +1,4 @@
-/** For caches and logs of code that cannot wait otherwise: nothing is synced, and the thread blocks between tries. */
+/** Synchronous variants for caches and logs. Nothing is synced to disk, and the thread blocks between attempts. */
 import { renameSync } from "node:fs";
 
 const BUSY: ReadonlySet<string | undefined> = new Set(["EPERM", "EACCES", "EBUSY"]);

@@ -3,11 +3,11 @@
  * possible.
  */
 
-/** Characters that none of the shells takes for something else. */
+/** Characters that are not special in any of these shells. */
 const PLAIN = /^[\w@%+=:,./~…-]+$/u;
 const PLAIN_ON_WINDOWS = /^[\w@+=:./\\~…-]+$/u;
 
-/** One argument, in double quotes where it needs some: single ones quote nothing in cmd.exe. */
+/** Quotes one argument if necessary. It uses double quotes, because single ones do not work in cmd.exe. */
 export function quoted(argument: string, platform: NodeJS.Platform = process.platform): string {
   if (platform === "win32") return PLAIN_ON_WINDOWS.test(argument) ? argument : `"${argument.replaceAll('"', '\\"')}"`;
   return PLAIN.test(argument) ? argument : `"${argument.replaceAll(/["$\\`]/g, "\\$&")}"`;

@@ -1,6 +1,6 @@
 /**
  * What differs between Linux, macOS and Windows. Every function takes the platform as a parameter, so that tests can
- * ask for the others on the machine at hand.
+ * cover all three on any machine.
  */
 export { commandLine, quoted } from "./command-line.ts";
 export { jsonable } from "./json.ts";

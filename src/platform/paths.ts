@@ -1,18 +1,12 @@
-/**
- * Paths as people type them: what a Unix shell expands before a program sees it, cmd.exe and PowerShell hand over as it
- * is.
- */
+/** Expands paths as a Unix shell would, because cmd.exe and PowerShell pass them on unchanged. */
 import { existsSync, globSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
 
-/** More matches are a mistake, not a wish. */
+/** More matches than this are surely a mistake. */
 const MATCHES_MAX = 10_000;
 
-/**
- * `~` and `~/…`, with either slash on Windows; everything else stays. Settings files and variables hold it on every
- * system.
- */
+/** Expands `~` and `~/…`, with either slash on Windows. Settings files and variables need this on every system. */
 export function expandHome(text: string, platform: NodeJS.Platform = process.platform, home = homedir()): string {
   if (text === "~") return home;
   const isBelow = text.startsWith("~/") || (platform === "win32" && text.startsWith("~\\"));

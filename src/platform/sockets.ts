@@ -1,14 +1,11 @@
-/** Where processes of one machine meet: a file on Unix, a named pipe on Windows, where Node cannot listen on files. */
+/** Local sockets: files on Unix, and named pipes on Windows, where Node cannot listen on a file. */
 import { createHash } from "node:crypto";
 import { tmpdir, userInfo } from "node:os";
 import path from "node:path";
 
 const PIPES = "\\\\.\\pipe\\";
 
-/**
- * A pipe's name for what lies at `place`. Windows takes `C:\Ada` and `c:\ada` for the same place, so both give the same
- * name.
- */
+/** The pipe name for a path. Windows treats `C:\Ada` and `c:\ada` as the same path, so both give the same name. */
 export function pipeOf(place: string): string {
   const name = createHash("sha256").update(place.toLowerCase()).digest("hex").slice(0, 24);
   return `${PIPES}dikast-${name}`;
@@ -21,10 +18,7 @@ export function isPipe(address: string): boolean {
 /** Unix takes about 107 bytes, macOS 103. */
 const PATH_BYTES_MAX = 100;
 
-/**
- * The socket `name` of what lives in `directory`; a long path gets a short stand-in that follows from `directory` and
- * `key` alone.
- */
+/** The socket `name` in `directory`. If that path is too long, a short one is derived from `directory` and `key`. */
 export function socketIn(
   directory: string,
   name: string,
@@ -38,7 +32,7 @@ export function socketIn(
   return path.join(tmpdir(), `dikast-${userInfo().uid}-${hash.digest("hex").slice(0, 24)}.sock`);
 }
 
-/** What to listen on and to connect to for the socket file that a person or a program has named. */
+/** The address to listen on or connect to for a socket path that the user gave. */
 export function socketOf(file: string, platform: NodeJS.Platform = process.platform): string {
   return platform !== "win32" || isPipe(file) ? file : pipeOf(path.win32.resolve(file));
 }

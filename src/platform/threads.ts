@@ -2,23 +2,21 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
 
-/** Windows commits a thread's whole stack when it starts: three of a GiB are more than many laptops have to give. */
+/** Windows commits a thread's whole stack at its start, and many laptops cannot spare three stacks of a GiB. */
 const WINDOWS_STACK_MIB_MAX = 256;
 
 /**
- * How much stack to ask for. Where it is less than wanted, a program that goes deeper ends its thread, and this machine
- * abstains from the verdict: what others count is not changed.
+ * The stack size to request. If it is less than wanted, a program that needs more kills its thread and this machine
+ * abstains, so verdicts do not change.
  */
 export function threadStackMib(wantedMib: number, platform: NodeJS.Platform = process.platform): number {
   return platform === "win32" ? Math.min(wantedMib, WINDOWS_STACK_MIB_MAX) : wantedMib;
 }
 
-/** Low, yet with a share of a busy machine. */
+/** Low, but still with some share of a busy machine. */
 const BACKGROUND_NICENESS = 15;
 
-/**
- * V8's background threads of this process give way to other work. Only Linux lets a thread be named as a process is.
- */
+/** Lowers the priority of this process's V8 background threads. Only Linux allows that for single threads. */
 export function lowerBackgroundPriority(platform: NodeJS.Platform = process.platform): void {
   if (platform !== "linux") return;
   try {
@@ -27,7 +25,7 @@ export function lowerBackgroundPriority(platform: NodeJS.Platform = process.plat
       if (name.includes("V8Worker")) setPriority(Number(thread), BACKGROUND_NICENESS);
     }
   } catch {
-    // No /proc, or the process is nicer already: only speed depends on it.
+    // There is no /proc, or the priority is already lower. Only speed is affected.
   }
 }
 

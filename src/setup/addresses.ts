@@ -1,4 +1,4 @@
-/** Where participants from elsewhere reach this machine, as people write it. */
+/** Parses this machine's public address, as people write it. */
 import { SetupError } from "./errors.ts";
 
 const PORT_MAX = 65_535;
@@ -8,7 +8,7 @@ export function checkedPort(port: number): number {
   throw new SetupError("DIKAST_PORT", `a port is a number from 1 to ${PORT_MAX}`);
 }
 
-/** `contest.example.org:9000` → `/dns4/contest.example.org/tcp/9000`; without a port: the one that is listened to. */
+/** `contest.example.org:9000` → `/dns4/contest.example.org/tcp/9000`. The default port is the listening one. */
 export function announced(text: string, port: number): readonly string[] {
   const trimmed = text.trim();
   if (trimmed === "") return [];

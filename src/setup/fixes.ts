@@ -28,7 +28,7 @@ export interface FixInput {
 
 const FILE_BYTES_MAX = 1024 * 1024;
 const VALUE_CHARACTERS_MAX = 200;
-/** A WebAssembly program addresses no more. */
+/** The most that a WebAssembly program can address. */
 const MEMORY_MIB = 4_096;
 const LICENSED_WITHOUT_OWNER = new Set(["public domain"]);
 
@@ -121,7 +121,7 @@ async function setLicense(read: ProblemPackage, input: FixInput): Promise<void> 
   const license = valueOf(input);
   if (!LICENSES.includes(license)) throw cannotFix(`"${license}" is not one of the allowed licenses`);
   await setYaml(read, "license", license);
-  // An owner would contradict it.
+  // These licences cannot have an owner.
   if (LICENSED_WITHOUT_OWNER.has(license)) await setYaml(read, "rights_owner", null);
 }
 
@@ -135,7 +135,7 @@ async function setLimit(read: ProblemPackage, key: string, value: number): Promi
   );
 }
 
-/** A change that the package does not survive is taken back. */
+/** A change that makes the package unreadable is undone. */
 async function editPackageYaml(read: ProblemPackage, edit: (text: string) => string): Promise<void> {
   const file = path.join(read.directory, "problem.yaml");
   const before = await readFile(file);

@@ -1,11 +1,11 @@
-/** The problems of contest.yaml, changed entry by entry: what else people wrote there stays. */
+/** Edits the problem list of contest.yaml entry by entry, and keeps everything else that people wrote there. */
 import { type Document, isMap, isScalar, isSeq, type Scalar, type YAMLMap, type YAMLSeq } from "yaml";
 import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
 import type { ProblemChange } from "../api/operations/index.ts";
 import { editedYaml, entryIn } from "./yaml-edit.ts";
 import { SetupError } from "./errors.ts";
 
-/** Balloons that are told apart from afar; in the order in which problems get them. */
+/** Balloon colours that can be distinguished from a distance, in the order in which problems get them. */
 export const BALLOONS: readonly (readonly [name: string, rgb: string])[] = [
   ["red", "#e6194b"],
   ["blue", "#1f5fd0"],
@@ -35,7 +35,7 @@ export interface NamedProblem {
   readonly submissionsMax?: number;
 }
 
-/** As far as they can be read, also where something is wrong with them; undefined: contest.yaml names none. */
+/** Reads as many entries as possible, even invalid ones. Returns undefined if contest.yaml lists no problems. */
 export function namedProblems(text: string): readonly NamedProblem[] | undefined {
   const list = entryIn(text, CONTEST_KEYS.problems);
   if (!Array.isArray(list) || list.length === 0) return undefined;
@@ -58,7 +58,7 @@ export function namedProblems(text: string): readonly NamedProblem[] | undefined
   });
 }
 
-/** `known`: the packages that the contest has now, in their order; a file that names none gets them all. */
+/** `known` is the contest's current packages in order. A file that lists none gets all of them. */
 export function withProblems(text: string, known: readonly string[], edit: (list: ProblemList) => void): string {
   return editedYaml(text, CONTEST_KEYS.problems, (entry, key) => {
     const old = entry.get(key, true);
@@ -89,7 +89,7 @@ export class ProblemList {
     this.#items.items.push(this.#document.createNode({ id, ...(rgb === undefined ? {} : { color, rgb }) }));
   }
 
-  /** Where two problems have one colour, the later one gets another. */
+  /** If two problems have the same colour, the later one gets another. */
   makeColoursDistinct(): void {
     const taken = new Set<string>();
     for (const item of this.#items.items) {
@@ -113,7 +113,7 @@ export class ProblemList {
       case "move": {
         this.#items.items.splice(at, 1);
         this.#items.items.splice(Math.max(0, Math.min(this.#items.items.length, change.to)), 0, entry);
-        // What counts is the order from now on.
+        // From now on the order determines the labels.
         for (const item of this.#items.items) if (isMap(item)) item.delete("ordinal");
         break;
       }
@@ -143,7 +143,7 @@ export class ProblemList {
     }
   }
 
-  /** `- sum` becomes `- id: sum`, so that there is room for more. */
+  /** Turns `- sum` into `- id: sum`, so that more keys can be added. */
   #mapAt(at: number, id: string): YAMLMap {
     const item = this.#items.items[at];
     if (isMap(item)) return item;
@@ -157,7 +157,7 @@ export class ProblemList {
   }
 }
 
-/** The same for `gold`, `#FFD700` and both of them. */
+/** Normalizes a colour that is given as `gold`, `#FFD700` or both. */
 function colorOf(item: unknown): string | undefined {
   if (!isMap(item)) return undefined;
   return wordOf(item.get("rgb") ?? item.get("color")).toLowerCase() || undefined;
@@ -180,7 +180,7 @@ function idOf(item: unknown): string {
   return wordOf(named);
 }
 
-/** A list or a map where a word belongs is none. */
+/** Returns an empty string for a list or a map. */
 function wordOf(value: unknown): string {
   return typeof value === "string" || typeof value === "number" || typeof value === "boolean" ? String(value) : "";
 }

@@ -1,7 +1,4 @@
-/**
- * A rehearsal of the contest, by simulated participants on this machine: what is told of it, and its own copy of the
- * folder.
- */
+/** A rehearsal with simulated participants on this machine. It keeps a progress log and its own copy of the folder. */
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -16,7 +13,7 @@ const PARTICIPANTS_MIN = 3;
 /** Each is a process of its own. */
 const PARTICIPANTS_MAX = 20;
 const EVENTS_MAX = 8;
-/** What would keep simulated participants out, or waiting. */
+/** Settings that would keep simulated participants out, or make them wait. */
 const LEFT_OUT = [
   CONTEST_KEYS.start,
   CONTEST_KEYS.end,

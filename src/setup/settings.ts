@@ -1,4 +1,4 @@
-/** Changes contest.yaml: nothing is written that `dikast contest check` could not read. */
+/** Edits contest.yaml, and never writes anything that `dikast contest check` could not read. */
 import path from "node:path";
 import { writeAtomic } from "../files/index.ts";
 import type { Finding } from "../packages/check/index.ts";
@@ -11,7 +11,7 @@ const VALUE_CHARACTERS_MAX = 2_000;
 const ITEMS_MAX = 1_000;
 const MINUTE_MS = 60_000;
 const FREEZE_PART = 5;
-/** Numbers and truths stand in the file without quotes. */
+/** Numbers and booleans are written without quotes. */
 const PLAIN = /^(?:true|false|-?\d{1,9}(?:\.\d{1,6})?)$/;
 const NAMES: ReadonlySet<string> = new Set([CONTEST_KEYS.id[0], CONTEST_KEYS.name[0], CONTEST_KEYS.formalName[0]]);
 
@@ -35,7 +35,7 @@ export function withSetting(text: string, key: string, given: Value): string {
   const plain =
     typeof value === "string" && PLAIN.test(value) && !NAMES.has(key) ? (JSON.parse(value) as unknown) : value;
   let changed = withValue(text, keysOf(key), plain);
-  // Two keys that contradict each other: what is said now counts.
+  // These two keys contradict each other, so the new one replaces the other.
   if (key === CONTEST_KEYS.freezeDuration[0]) changed = withValue(changed, CONTEST_KEYS.freezeTime, null);
   if (key === CONTEST_KEYS.duration[0]) changed = withShorterFreeze(withValue(changed, CONTEST_KEYS.end, null), value);
   if (key === CONTEST_KEYS.registration[0] && value !== "allow-list")
@@ -45,7 +45,7 @@ export function withSetting(text: string, key: string, given: Value): string {
   return changed;
 }
 
-/** Where a contest becomes shorter than its freeze, its last fifth is hidden, as the ICPC does it. */
+/** If a contest becomes shorter than its freeze, the freeze becomes its last fifth, as at the ICPC. */
 function withShorterFreeze(text: string, duration: Value): string {
   const durationMs = parseDurationMs(String(duration));
   const freezeMs = parseDurationMs(String(writtenIn(text, CONTEST_KEYS.freezeDuration) ?? ""));

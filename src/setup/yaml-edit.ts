@@ -14,14 +14,14 @@ interface YamlRange {
 
 const LAYOUT = { lineWidth: 0, flowCollectionPadding: false } as const;
 
-/** What stands below the first of these keys that is there; undefined: none is. */
+/** The entry under the first of these keys that is present, or undefined. */
 export function entryIn(text: string, keys: readonly string[]): unknown {
   const place = placeOf(text, keys);
   if (place === undefined) return undefined;
   return (parseDocument(text.slice(place.start, place.end), YAML_OPTIONS).toJS() as Record<string, unknown>)[place.key];
 }
 
-/** As it was written: `5:00:00`, `"07"` without its quotes; lists item by item, other things not at all. */
+/** The value as written, without quotes: `5:00:00`, `07`. Lists are returned item by item, and maps not at all. */
 export function writtenIn(text: string, keys: readonly string[]): string | readonly string[] | undefined {
   const place = placeOf(text, keys);
   if (place === undefined) return undefined;
@@ -36,8 +36,8 @@ function sourceOf(scalar: Scalar): string {
 }
 
 /**
- * `edit` gets a document that holds this entry alone, and the key under which it stands; what it leaves empty goes
- * away. A new entry is put behind a comment that shows it (`# duration: 5:00:00`), else at the end.
+ * `edit` gets a document with only this entry, and its key. An entry that it leaves empty is removed. A new entry goes
+ * after a comment that shows it (`# duration: 5:00:00`), or else at the end.
  */
 export function editedYaml(
   text: string,
@@ -57,7 +57,7 @@ export function editedYaml(
   const written = isEmpty ? "" : entry.toString(LAYOUT);
   if (isWhole) return written;
   if (place !== undefined) {
-    // The line's own end goes with an entry that goes.
+    // A removed entry takes its line break with it.
     const end = isEmpty && clean[place.end] === "\n" ? place.end + 1 : place.end;
     return clean.slice(0, place.start) + written.replace(/\n$/, "") + clean.slice(end);
   }
@@ -67,7 +67,7 @@ export function editedYaml(
   return before + (before === "" || before.endsWith("\n") ? "" : "\n") + written + clean.slice(at);
 }
 
-/** One value; null: the default. A comment behind the old one stays. */
+/** Sets one value, or restores the default if null. A trailing comment is kept. */
 export function withValue(text: string, keys: readonly [string, ...string[]], value: unknown): string {
   return editedYaml(text, keys, (entry, key) => {
     const old = entry.get(key, true);
@@ -103,7 +103,7 @@ function placeOf(text: string, keys: readonly string[]): YamlRange | undefined {
   return undefined;
 }
 
-/** `Start-Time` is `start_time`, as for those who read it. */
+/** Normalizes `Start-Time` to `start_time`, as the parser does. */
 function plain(key: string): string {
   return key.toLowerCase().replaceAll(/[-_ ]/g, "");
 }
@@ -115,13 +115,13 @@ function trimmed(text: string, start: number, end: number): number {
   return start + lines.join("\n").length;
 }
 
-/** Up to the end of the last line, where a comment may stand. */
+/** Extends to the end of the last line, to include a trailing comment. */
 function withComment(text: string, end: number): number {
   const rest = /^[ \t]*(?:#[^\n]*)?/.exec(text.slice(end))?.[0] ?? "";
   return end + rest.length;
 }
 
-/** Behind the comment that shows the key, with what is indented below it. */
+/** After the comment that shows the key, and any lines indented below it. */
 function placeForNew(text: string, keys: readonly string[]): number {
   for (const key of keys) {
     const shown = new RegExp(String.raw`^# ?${key}:.*\n(?:#  .*\n)*`, "m").exec(text);

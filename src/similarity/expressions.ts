@@ -6,7 +6,7 @@
 import type { Parser, SyntaxNode } from "@lezer/common";
 import type { Language } from "../model/index.ts";
 
-/** Loaded for the languages that are there. */
+/** Each is loaded only when needed. */
 const PARSERS: Readonly<Partial<Record<Language, () => Promise<Parser>>>> = {
   c: async () => (await import("@lezer/cpp")).parser,
   cpp: async () => (await import("@lezer/cpp")).parser,
@@ -18,17 +18,17 @@ const PARSERS: Readonly<Partial<Record<Language, () => Promise<Parser>>>> = {
   go: async () => (await import("@lezer/go")).parser,
 };
 
-/** Undefined for languages whose structure cannot be read here. */
+/** Returns undefined for a language without a parser. */
 export async function parserOf(language: Language): Promise<Parser | undefined> {
   return await PARSERS[language]?.();
 }
 
-/** Expressions, each with the lines it first stands in. */
+/** Expressions, each with the lines of its first occurrence. */
 export type Expressions = ReadonlyMap<string, { readonly from: number; readonly to: number }>;
 
 /** Deeper trees are truncated, so a long expression is represented by its parts. */
 const DEPTHS = [1, 2, 3] as const;
-/** Compared expressions of one program; generated code has more, and they say nothing. */
+/** The maximum number of expressions per program. Only generated code has more. */
 const EXPRESSIONS_MAX = 20_000;
 
 const COMMENT = /Comment/;
@@ -51,7 +51,7 @@ const SAME: Readonly<Record<string, string>> = {
   "//": "/",
 };
 const COMMUTATIVE: ReadonlySet<string> = new Set(["+", "*", "==", "and", "or", "&", "|", "^"]);
-/** In nearly every program. */
+/** Literals that occur in nearly every program. */
 const COMMON_LITERAL = /^('|'\\n'|'\s*'|'%.*|0|1|2)$/;
 
 export function expressionsOf(parser: Parser, source: string): Expressions {
@@ -80,7 +80,7 @@ export function expressionsOf(parser: Parser, source: string): Expressions {
   return found;
 }
 
-/** `~`: whatever is deeper than `depth`, or no expression. */
+/** `~` replaces anything that is deeper than `depth` or is not an expression. */
 function canonical(node: SyntaxNode, text: string, depth: number): string {
   const { name } = node;
   const own = (): string => text.slice(node.from, node.to);
@@ -123,7 +123,7 @@ function canonical(node: SyntaxNode, text: string, depth: number): string {
 
 function binary(operator: string, left: string, right: string): string {
   const same = SAME[operator] ?? operator;
-  // One direction; a strict and a loose bound often stand for each other (`i < n`, `i <= n - 1`).
+  // Normalizes the direction and strictness, because `i < n` and `i <= n - 1` are interchangeable.
   if (same === ">" || same === "<=") return `(< ${right} ${left})`;
   if (same === ">=") return `(< ${left} ${right})`;
   if (same === "<<" && left === "1") return `(2^ ${right})`;
@@ -142,7 +142,7 @@ function childrenOf(node: SyntaxNode | undefined): readonly SyntaxNode[] {
   return children;
 }
 
-/** 1-based; asked in any order. */
+/** Returns 1-based line numbers, for offsets in any order. */
 function lineCounter(text: string): (offset: number) => number {
   const starts = [0];
   for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) starts.push(at + 1);

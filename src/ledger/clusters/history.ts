@@ -1,4 +1,4 @@
-/** The cluster maps of a contest: logged inputs, the beacon's course, and each session's map (protocol.md §3). */
+/** A contest's cluster maps: the logged inputs, the beacon's values, and each session's map (protocol.md §3). */
 import {
   type EntryOf,
   type Hash,
@@ -14,14 +14,14 @@ import { majorityOf } from "../certificates/quorum.ts";
 import { beaconBefore, nextBeacon, revealFits } from "./beacon.ts";
 import { bySortition, type ClusterMap, drawClusters } from "./cluster-map.ts";
 
-/** Inputs that were logged for a session; they serve later sessions too until others are logged. */
+/** The logged inputs of a session. Later sessions reuse them until new ones are logged. */
 interface Anchor {
   readonly session: number;
   readonly beacon: Hash;
-  /** Members since the roster that came before this anchor: they are drawn, too. */
+  /** Members who were admitted after the roster and before this anchor. They take part in the draw. */
   readonly latecomers: readonly RosterMember[];
   readonly away: ReadonlySet<NodeId>;
-  /** Names `away`. */
+  /** The hash of `away`. */
   readonly awayHash: Hash;
   readonly excluded: ReadonlySet<NodeId>;
   readonly excludedHash: Hash;
@@ -50,9 +50,7 @@ export interface MapHistory {
   readonly anchors: Anchor[];
 }
 
-/**
- * Verdicts of sessions older than this many logged maps no longer settle; their tasks were given to others long ago.
- */
+/** A verdict from a session older than this many logged maps is void, because its task was reassigned long ago. */
 const ANCHORS_MAX = 64;
 
 const NO_NODES: ReadonlySet<NodeId> = new Set();
@@ -68,7 +66,7 @@ const INPUTS_SERVE = 2;
 const SHARED_MAX = 64;
 const sharedMaps = new Map<string, SessionMap>();
 const sharedMembers = new WeakMap<Roster, ReadonlyMap<NodeId, RosterMember>>();
-/** Most clusters can judge the same; there are no more than combinations of the few languages. */
+/** Interns language sets. Most clusters have the same one, and there are few possible combinations. */
 const languageSets = new Map<string, ReadonlySet<string>>();
 const sharedCouncils = new Map<string, readonly NodeId[]>();
 
@@ -114,16 +112,16 @@ export function admitGuest(history: MapHistory, guest: RosterGuest): void {
   history.guests = new Map([...history.guests, [guest.id, guest]]);
 }
 
-/** A member from here on; drawn into clusters with the next logged inputs. */
+/** Adds a member, who joins a cluster with the next logged inputs. */
 export function admitMember(history: MapHistory, member: RosterMember): void {
   history.members = new Map([...history.members, [member.id, member]]);
   history.latecomers = [...history.latecomers, member];
 }
 
 /**
- * Inputs for the session at hand, where it has one cluster and that lacks members: others take the place of those who
- * are away. The beacon stays, and no more nodes are left out than join, so that a leader can choose no more than with
- * the next session's inputs. The code of what is wrong with them.
+ * Records inputs that refill the current session's only cluster, replacing absent members with others. The beacon stays
+ * the same and no more nodes leave than join, so the leader has no more choice than with the next session's inputs.
+ * Returns an error code if they are invalid.
  */
 export function recordRefill(
   history: MapHistory,
@@ -133,7 +131,7 @@ export function recordRefill(
 ): string | undefined {
   const { session } = entry;
   const before = mapOf(history, session)?.map.clusters;
-  // Otherwise the next session's are logged already: it begins in a moment.
+  // Otherwise the next session's inputs are already logged, and it is about to begin.
   if (before === undefined || anchorFor(history, session) !== history.anchors.at(-1)) return "not-newer";
   if (entry.epoch !== history.roster.epoch || entry.reveals.length > 0) return "not-a-refill";
   const fault = validateDeadList(history, entry.dead, council);
@@ -154,7 +152,7 @@ export function recordRefill(
   return "not-a-refill";
 }
 
-/** Adds logged inputs; the code of what is wrong with them. */
+/** Records logged inputs. Returns an error code if they are invalid. */
 export function recordInputs(
   history: MapHistory,
   entry: EntryOf<"map">,
@@ -186,8 +184,8 @@ export function recordInputs(
 }
 
 /**
- * The council acknowledges this very entry: a leader that calls most of it dead, or nearly everybody, is cut off
- * itself.
+ * The council acknowledges this entry, so a leader that reports most of it, or almost everyone, as dead is itself cut
+ * off.
  */
 function validateDeadList(
   history: MapHistory,
@@ -209,13 +207,13 @@ function barredFrom(history: MapHistory, dead: readonly NodeId[], excluded: Read
   return history.members.size - new Set([...dead, ...excluded]).size < LEFT_MIN ? NO_NODES : excluded;
 }
 
-/** Undefined for a session older than what is remembered, or later than a contest can have slept. */
+/** Returns undefined for a session that is older than the retained history, or implausibly far in the future. */
 export function beaconOf(history: MapHistory, session: number): Hash | undefined {
   const anchor = anchorFor(history, session);
   return anchor === undefined ? undefined : beaconAt(anchor, session);
 }
 
-/** Undefined for a session older than what is remembered, or later than a contest can have slept. */
+/** Returns undefined for a session that is older than the retained history, or implausibly far in the future. */
 export function mapOf(history: MapHistory, session: number): SessionMap | undefined {
   const anchor = anchorFor(history, session);
   if (anchor === undefined) return undefined;
@@ -235,7 +233,7 @@ export function mapOf(history: MapHistory, session: number): SessionMap | undefi
   return drawn;
 }
 
-/** Sorted as a roster is. */
+/** Returns all members in roster order. */
 function withLateJoiners(roster: Roster, latecomers: readonly RosterMember[]): readonly RosterMember[] {
   return [...roster.members, ...latecomers].sort((a, b) => (a.id < b.id ? -1 : 1));
 }
@@ -250,7 +248,9 @@ function absentAt(anchor: Anchor, session: number): ReadonlySet<NodeId> {
   return session - anchor.session < INPUTS_SERVE ? anchor.away : anchor.excluded;
 }
 
-/** The nodes that elect the very first central leader: by lot among all who were present when the roster was signed. */
+/**
+ * The council that elects the first central leader, drawn from the nodes that were present when the roster was signed.
+ */
 export function genesisCouncil(history: MapHistory): readonly NodeId[] {
   const [first] = history.anchors;
   if (first === undefined) return [];
@@ -265,7 +265,7 @@ export function genesisCouncil(history: MapHistory): readonly NodeId[] {
   return council;
 }
 
-/** Without anything logged a contest sleeps no longer; only a clock that is wrong comes to later sessions. */
+/** The maximum number of sessions without logged inputs. Only a wrong clock can exceed it. */
 const SLEEP_SESSIONS_MAX = 100_000;
 
 function anchorFor(history: MapHistory, session: number): Anchor | undefined {
@@ -273,7 +273,7 @@ function anchorFor(history: MapHistory, session: number): Anchor | undefined {
   return found === undefined || session - found.session > SLEEP_SESSIONS_MAX ? undefined : found;
 }
 
-/** Sessions without logged inputs only hash on; how far the last question got is remembered. */
+/** A session without logged inputs hashes the previous beacon. The last result is cached. */
 function beaconAt(anchor: Anchor, session: number): Hash {
   const { reached } = anchor;
   if (session < reached.session) {
@@ -284,7 +284,7 @@ function beaconAt(anchor: Anchor, session: number): Hash {
   return reached.beacon;
 }
 
-/** Excluded nodes are left out for good, dead ones as long as the inputs serve. */
+/** Excluded nodes are left out permanently, and dead ones for as long as these inputs are used. */
 function anchorOf(
   session: number,
   beacon: Hash,

@@ -67,14 +67,17 @@ export interface SignedChallenge {
   readonly submission: LedgerSubmission["id"];
   readonly attempt: number;
   readonly reason: string;
-  /** The signed result of an outvoted evaluator; null: another node disputes. */
+  /** The signed result of an outvoted evaluator, or null if another node disputes. */
   readonly result: Statement | null;
 }
 
 const RESULT_BYTES_MAX = 1024;
 /** A verdict with a single signature deserves a closer look than one of a cluster. */
 const STAND_IN_CHECKS_PERCENT = 20;
-/** Sages show the next session's randomness a few seconds ahead; what is logged so late is heard a session later. */
+/**
+ * Sages reveal the next session's randomness a few seconds early, so a dispute that is logged this late waits a
+ * session.
+ */
 const UNKNOWN_LEAD_MS = 30_000;
 
 function unknownLeadMs({ basis: { manifest } }: Ledger): number {
@@ -117,7 +120,7 @@ export function validateChallenge(ledger: Ledger, doubt: SignedChallenge): Dispu
   if (submission.rejudging !== null) return "being-judged";
   if (submission.phase !== "settled" || verdict === null) return "not-settled";
   if (doubt.result !== null) {
-    // It is logged whether or not a jury can be found: it may be the signer's second one (quarantine).
+    // It is logged even if no panel can be drawn, because a second dissent leads to quarantine.
     return validateDissent(ledger, submission, verdict, doubt.signer, doubt.result);
   }
   if (verdict.statement.attempt !== doubt.attempt) return "other-attempt";
@@ -126,7 +129,7 @@ export function validateChallenge(ledger: Ledger, doubt: SignedChallenge): Dispu
   return validateHearing(ledger, submission, verdict, doubt);
 }
 
-/** Why no jury hears of it. */
+/** Returns why no panel will review it. */
 function validateHearing(
   ledger: Ledger,
   submission: LedgerSubmission,
@@ -143,8 +146,8 @@ function validateHearing(
 }
 
 /**
- * Its own signed result must say something else than the verdict in force, about a task that the log gave to it: the
- * verdict's, another attempt with the same test data, or what a jury heard.
+ * The signed result must differ from the current verdict, and belong to a task that the log assigned to its signer: the
+ * verdict's own, another attempt on the same tests, or a dispute.
  */
 function validateDissent(
   ledger: Ledger,
@@ -162,7 +165,7 @@ function validateDissent(
   return members.includes(signer) ? undefined : "no-dissent";
 }
 
-/** The hearing that confirmed or made the verdict in force, or came to nothing: a verdict is heard once. */
+/** The dispute that confirmed or produced the current verdict, or ended undecided. A verdict can be disputed once. */
 export function decisionOn(ledger: Ledger, submission: LedgerSubmission): Heard | undefined {
   return submission.verdict === null ? undefined : ledger.disputes.decided.get(submission.verdict);
 }
@@ -202,7 +205,7 @@ export function applyDispute(
   const { signer, result } = doubt;
   const contradicted = { type: "contradicted", submission, node: signer, doubt: doubt.id } as const;
   const decision = decisionOn(ledger, submission);
-  // A jury has run it again already, and found something else than this.
+  // A panel has already rerun it and reached a different result.
   if (decision !== undefined && decision.outcome !== "undecided") {
     return [contradicted, ...exclude(ledger, [signer], block.index)];
   }
@@ -237,7 +240,7 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
   const hasJurors = (mapOf(ledger.maps, session)?.map.clusterOf.size ?? 0) > CLUSTER_SIZE_MIN;
   for (const submission of disputes.unchecked) {
     const { verdict, id } = submission;
-    // The beacon may have been known when it was signed: the next lot decides.
+    // The beacon may have been known when it was signed, so the next draw decides.
     if (verdict !== null && verdict.at > sessionStart(basis, session) - leadMs) continue;
     // Peers check the organizer's machines when they are back.
     const isStandIn = verdict?.statement.cluster === TRUSTED && !keepsSecrets(ledger);
@@ -302,7 +305,7 @@ export function drawJuries(ledger: Ledger, session: number, block: Block): reado
   return changes;
 }
 
-/** The jury's certificate. */
+/** Applies the dispute panel's certificate. */
 export function applyJuryVerdict(
   ledger: Ledger,
   { certificate }: EntryOf<"verdict">,
@@ -342,10 +345,7 @@ export function validateJuryVerdict(
   });
 }
 
-/**
- * An evaluator that signed something else than the jury found lied; a disputer that was wrong without a result has one
- * dispute less.
- */
+/** An evaluator whose result differs from the panel's has lied. A disputer who was wrong loses one of its disputes. */
 function close(
   ledger: Ledger,
   hearing: Hearing,
@@ -388,9 +388,7 @@ function close(
   return [{ type: "heard", submission, heard }, ...exclude(ledger, heard.liars, index), ...cleared];
 }
 
-/**
- * Both certificates, or the result and the certificate, are in the log: the proof that anyone can check and run again.
- */
+/** The proof is in the log, where anyone can check and rerun it: two certificates, or a result and a certificate. */
 function exclude(ledger: Ledger, nodes: readonly NodeId[], index: number): readonly LedgerChange[] {
   return (
     nodes

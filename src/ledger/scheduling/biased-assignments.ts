@@ -13,11 +13,11 @@ type Assignment = EntryOf<"assignment">;
 
 export interface Favour {
   readonly entry: Assignment;
-  /** The cluster that should have got it; undefined: none, the task should have waited. */
+  /** The cluster that should have received the task, or undefined if the task should have waited. */
   readonly wanted: number | undefined;
 }
 
-/** Those of the block that do not follow from the log before it. Call it ahead of the block's own entries. */
+/** The block's assignments that do not follow from the preceding log. Call this before folding the block's entries. */
 export function biasedAssignments(ledger: Ledger, block: Block, verifier: Verifier): readonly Favour[] {
   const { scheduler } = ledger;
   const undo: (() => void)[] = [];
@@ -28,7 +28,7 @@ export function biasedAssignments(ledger: Ledger, block: Block, verifier: Verifi
     if (entry.type !== "assignment") continue;
     const pending = ledger.pending.get(entry.submission);
     const known = pending ?? received.get(entry.submission);
-    // Void anyhow.
+    // The entry is void in any case.
     if (known === undefined || entry.session !== scheduler.session) continue;
     // A leader gains nothing by choosing the organizer's machines, so it may do that at any time.
     if (entry.cluster === TRUSTED && hasFallback(ledger.basis.manifest)) continue;

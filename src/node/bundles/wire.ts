@@ -7,17 +7,17 @@ import { BUNDLE_CHUNKS_MAX } from "../network/limits.ts";
 import { BUNDLE_INDEX_BYTES_MAX } from "./bundle-files.ts";
 
 export const BUNDLE_PROTOCOL = "/dikast/bundle/2";
-/** Chunks sent for one question: 1 MiB. */
+/** The number of chunks per reply, which is 1 MiB. */
 export const CHUNKS_PER_ANSWER = 4;
-/** Chunks named in one question, for the other side to choose from. */
+/** The number of chunks that a request may offer the other side to choose from. */
 export const CHUNKS_WANTED_MAX = 64;
 
 export const question = codec.struct({
   bundle: codec.hash,
-  /** Whether the answer shall carry the index. */
+  /** Whether the reply should include the index. */
   index: codec.boolean,
   wanted: codec.list(codec.integer(0, BUNDLE_CHUNKS_MAX), CHUNKS_WANTED_MAX),
-  /** No other peer gave any of them: the other side shall not send this peer to others. */
+  /** True if no other peer supplied any of them, so the other side must not redirect this request. */
   insist: codec.boolean,
 });
 export const QUESTION_BYTES_MAX = 1024;
@@ -25,7 +25,7 @@ export const QUESTION_BYTES_MAX = 1024;
 export const answer = codec.struct({
   /** Empty unless it was asked for. */
   index: codec.bytes(BUNDLE_INDEX_BYTES_MAX),
-  /** One bit a chunk, the first one highest; empty: the peer has nothing of this bundle. */
+  /** One bit per chunk, most significant first. Empty if the peer has none of this bundle. */
   have: codec.bytes(Math.ceil((BUNDLE_CHUNKS_MAX + 8) / 8)),
   /** Chunks that follow, in this order. */
   chunks: codec.list(codec.integer(0, BUNDLE_CHUNKS_MAX), CHUNKS_PER_ANSWER),

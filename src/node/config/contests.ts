@@ -11,7 +11,7 @@ import { holderIn } from "../store/lock.ts";
 const MEMBERSHIP_FILE = "membership.json";
 const CONTESTS_FOLDER = "contests";
 const MEMBERSHIP_BYTES_MAX = 64 * 1024;
-/** Enough of an id to tell a data directory's contests apart. */
+/** Enough digits of an id to distinguish a data directory's contests. */
 const FOLDER_DIGITS = 12;
 const PREFIX_DIGITS_MIN = 4;
 const ROLES = ["participant", "juror", "observer", "sage"] as const;
@@ -22,12 +22,12 @@ export interface Membership {
   readonly contest: ContestId;
   readonly sages: readonly { readonly id: NodeId; readonly addresses: readonly string[] }[];
   readonly token: string | null;
-  /** The contest's; null or absent: not known yet. */
+  /** The contest's name, if it is known yet. */
   readonly name?: string | null;
-  /** The own name on the board. */
+  /** This node's name on the scoreboard. */
   readonly displayName?: string | null;
   readonly usedAt?: number | null;
-  /** Sages: the folder or file that the contest was made from. */
+  /** At a sage, the folder or file that the contest was created from. */
   readonly source?: string | null;
 }
 
@@ -82,7 +82,7 @@ function isSage(value: unknown): value is Membership["sages"][number] {
   );
 }
 
-/** Running ones first, then those that were used last. */
+/** Running contests come first, then the most recently used. */
 export function contestsIn(root: string): readonly KnownContest[] {
   const places = [root, ...foldersIn(path.join(root, CONTESTS_FOLDER))];
   const known = places.flatMap((directory): readonly KnownContest[] => {
@@ -104,7 +104,7 @@ function isRunning(directory: string): boolean {
   return holderIn(directory) !== undefined;
 }
 
-/** Those that people mean by a contest's name, or by the beginning of its id. */
+/** The contests that match a name or an id prefix. */
 export function contestsNamed(root: string, text: string): readonly KnownContest[] {
   const all = contestsIn(root);
   const wanted = text.trim().toLowerCase();
@@ -124,7 +124,7 @@ export function placeOfContest(root: string, contest: string): string {
   );
 }
 
-/** For a contest that is new here: the directory itself where it has none yet. */
+/** Chooses the directory for a new contest: the root itself if it holds none yet. */
 export function freePlace(root: string, name: string): string {
   if (membershipIn(root) === undefined && !existsSync(path.join(root, "contest.json"))) return root;
   const folder =

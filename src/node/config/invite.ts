@@ -13,19 +13,18 @@ export interface Invite {
   readonly sages: readonly { readonly id: NodeId; readonly addresses: readonly string[] }[];
   readonly token: string | null;
   /**
-   * Version of the protocol (docs/protocol.md) that the contest follows; absent: 1. Older nodes say that they do not
-   * speak it.
+   * The contest's protocol version (docs/protocol.md), or 1 if absent. Older nodes report that they do not support it.
    */
   readonly protocol?: number;
 }
 
 const PROTOCOLS: ReadonlySet<string> = new Set(Array.from({ length: PROTOCOL }, (_, index) => String(index + 1)));
 const INVITE_CHARACTERS_MAX = 4_000;
-/** As people send them around: with what they wrote before and after. */
+/** Allows for the text that people put around an invite. */
 const TEXT_CHARACTERS_MAX = 4 * INVITE_CHARACTERS_MAX;
 const SAGE_ADDRESSES_MAX = 32;
 const CHECK_DIGITS = 6;
-/** With these an address begins; what follows each is its value. */
+/** The protocols that start an address. Each is followed by its value. */
 const HOSTS: ReadonlySet<string> = new Set(["ip4", "ip6", "dns", "dns4", "dns6", "dnsaddr"]);
 
 export function formatInvite({ contest, sages, token, protocol = 1 }: Invite): string {
@@ -41,7 +40,7 @@ export function formatInvite({ contest, sages, token, protocol = 1 }: Invite): s
   return `${text}/check/${checkOf(text)}`;
 }
 
-/** Tokens are digits and dots; whatever else may come is written in them, too. */
+/** Percent-encodes anything that a token does not normally contain. */
 function escaped(token: string): string {
   return [...new TextEncoder().encode(token)]
     .map((byte) =>
@@ -54,7 +53,7 @@ function checkOf(text: string): string {
   return hashOf(new TextEncoder().encode(text)).slice(0, CHECK_DIGITS);
 }
 
-/** The invite, or what is wrong with it in words. */
+/** Returns the invite, or a message that says what is wrong with it. */
 export function parseInvite(text: string): Invite | string {
   const found = text.length > TEXT_CHARACTERS_MAX ? undefined : /dikast:\/\/[^]*$/i.exec(text)?.[0];
   if (found === undefined)

@@ -96,7 +96,7 @@ const multiaddrs = (text: string): readonly string[] | undefined => {
     ? addresses
     : undefined;
 };
-/** A port stands for all addresses of this machine. */
+/** A bare port means all of this machine's addresses. */
 const listenAt = (text: string): readonly string[] | undefined =>
   isPort(text.trim()) ? [`/ip4/0.0.0.0/tcp/${Number(text)}`] : multiaddrs(text);
 const oneOf =

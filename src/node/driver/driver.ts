@@ -1,7 +1,7 @@
 /**
- * Runs a machine in the real world: one event at a time, effects in order, nothing after a `store` before it is
- * durable. Timers and the validity of a gossiped message take effect at once; everything else passes through the effect
- * queue.
+ * Connects a state machine to the real world. It handles one event at a time and carries out effects in order, and
+ * nothing that follows a `store` happens before that is durable. Timers and gossip validation take effect at once;
+ * everything else goes through the effect queue.
  */
 import {
   type Effect,
@@ -33,14 +33,14 @@ export interface DriverOptions {
   readonly store: Store;
   readonly network: Network;
   readonly judge: Judge;
-  /** Evaluations at the same time. */
+  /** The number of concurrent evaluations. */
   readonly slots: number;
   readonly now: () => Instant;
   readonly laneOf: (kind: string) => Lane;
   readonly onNotice: (notice: { readonly type: string }) => void;
   /** A refused message; for the log and counters. */
   readonly onRefused?: (from: NodeId, kind: string, outcome: GossipValidity, code: string) => void;
-  /** Our own bug, or a store that cannot be written: the node must stop. Called once. */
+  /** Called once on an internal error or an unwritable store. The node must then stop. */
   readonly onFatal: (error: unknown) => void;
 }
 
@@ -57,7 +57,7 @@ interface Waiting extends Received {
   readonly answer: ((validity: GossipValidity) => void) | undefined;
 }
 
-/** The driver gives the event loop back after so long. */
+/** The driver yields to the event loop after this long. */
 const SLICE_MS = 8;
 /** Commands in progress. Each can send updates for as long as its caller listens. */
 export const COMMANDS_MAX = 1_000;
@@ -118,8 +118,8 @@ export class Driver implements NetworkHandlers {
   }
 
   /**
-   * Gives the machine a command; `onReply` hears every answer, the last one with `final`. Returns a function that stops
-   * listening, or undefined when too many commands are under way.
+   * Sends the machine a command. `onReply` gets every reply, the last with `final`. Returns a function that
+   * unsubscribes, or undefined if too many commands are in progress.
    */
   command(body: { readonly type: string }, onReply: ReplyHandler): (() => void) | undefined {
     if (this.#stopped || this.#commands.size >= COMMANDS_MAX) return undefined;
@@ -134,7 +134,7 @@ export class Driver implements NetworkHandlers {
     return { ...this.#counters };
   }
 
-  /** Nothing is stepped any more; what was decided before is carried out and durable when it resolves. */
+  /** Stops handling events. When it resolves, all earlier effects have been carried out and are durable. */
   async stop(): Promise<void> {
     this.#stopped = true;
     this.#timers.clearAll();
@@ -151,7 +151,7 @@ export class Driver implements NetworkHandlers {
     this.#scheduleDrain();
   }
 
-  /** Handled in a batch after the current I/O, so that what came together is ordered by urgency, not by socket. */
+  /** Handles messages in a batch after the current I/O, so that they are ordered by urgency and not by socket. */
   #scheduleDrain(): void {
     if (this.#drainScheduled) return;
     this.#drainScheduled = true;
@@ -190,7 +190,7 @@ export class Driver implements NetworkHandlers {
     this.#stepLocal();
   }
 
-  /** Events of the node itself: handled at once, one after the other. */
+  /** The node's own events are handled immediately, in order. */
   #handle(event: Event): void {
     this.#local.push(event);
     if (!this.#stepping) this.#stepLocal();

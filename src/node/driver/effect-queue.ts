@@ -1,13 +1,10 @@
 /**
- * Carries effects out in order; nothing that follows a `store` before it is durable. All stores that wait at one moment
- * share one synced write: writing a later store early is harmless (it looks like a crash right after that step),
- * writing an earlier effect late would not be.
+ * Carries out effects in order, and holds back those that follow a `store` until it is durable. All waiting stores
+ * share one synced write. Writing a later store early is harmless, because it looks like a crash just after that step.
  */
 import type { Effect, StoreWrite } from "../../model/index.ts";
 
-/**
- * More than a machine can cause before its stores are durable; the driver stops reading events while it is exceeded.
- */
+/** Above this many waiting effects, the driver stops reading events until the stores are durable. */
 export const EFFECTS_WAITING_MAX = 20_000;
 
 export class EffectQueue {
@@ -20,7 +17,7 @@ export class EffectQueue {
   #failed = false;
 
   /**
-   * `carryOut` does everything but stores and must not throw for reasons outside the program; `onFatal` is told once.
+   * `carryOut` handles every effect except stores, and must not throw on external failures. `onFatal` is called once.
    */
   constructor(
     write: (writes: readonly StoreWrite[]) => Promise<void>,
@@ -47,7 +44,7 @@ export class EffectQueue {
     while (this.#running) await this.#idle;
   }
 
-  /** Without a store to wait for it is done when it returns. */
+  /** Finishes synchronously unless it has to wait for a store. */
   async #run(): Promise<void> {
     this.#running = true;
     try {

@@ -1,11 +1,11 @@
-/** Evaluations of this node: a bounded number at a time, cancellable, progress thinned out. */
+/** Runs this node's evaluations with bounded concurrency, cancellation and throttled progress. */
 import type { EvaluationOutcome, EvaluationRequest, TaskId } from "../../model/index.ts";
 
 export interface EvaluationHooks {
   readonly signal: AbortSignal;
   readonly onProgress: (done: number, total: number) => void;
 }
-/** Decides one submission with a sandbox; answers `abstained` for whatever is not the contestant's doing. */
+/** Judges one submission in a sandbox. Returns `abstained` for any failure that is not the contestant's fault. */
 export type Judge = (request: EvaluationRequest, hooks: EvaluationHooks) => Promise<EvaluationOutcome>;
 
 export interface EvaluatorEvents {
@@ -13,7 +13,7 @@ export interface EvaluatorEvents {
   onFinished(task: TaskId, outcome: EvaluationOutcome): void;
 }
 
-/** The machine has its own queue; this only catches what overlaps for a moment. */
+/** The machine has its own queue, so this only absorbs brief overlaps. */
 export const EVALUATIONS_WAITING_MAX = 1_000;
 const PROGRESS_EVERY_MS = 100;
 /** The sandboxes report a reason only as text. These are the ones that an idle machine would not give. */
@@ -27,7 +27,7 @@ export class Evaluator {
   #waiting: EvaluationRequest[] = [];
   #closed = false;
 
-  /** `slots`: evaluations at the same time, ≥ 1. */
+  /** `slots` is the number of concurrent evaluations, at least 1. */
   constructor(judge: Judge, slots: number, events: EvaluatorEvents) {
     this.#judge = judge;
     this.#slots = slots;

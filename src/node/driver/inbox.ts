@@ -1,6 +1,6 @@
 /**
- * What was received and not yet handled: bounded in number and bytes, per kind and per peer. Urgent kinds overtake
- * others, peers take turns, so that neither a flood of one kind nor one loud peer delays an election.
+ * The queue of received messages, bounded in number and bytes, per kind and per peer. Urgent kinds go first and peers
+ * take turns, so that neither a flood of one kind nor one noisy peer delays an election.
  */
 import type { NodeId, SignedMessage } from "../../model/index.ts";
 
@@ -8,12 +8,12 @@ import type { NodeId, SignedMessage } from "../../model/index.ts";
 export type Lane = "urgent" | "normal" | "bulk";
 const LANES: readonly Lane[] = ["urgent", "normal", "bulk"];
 
-/** A cluster of 99 voting at once, and the same again. */
+/** Room for two rounds of votes from a cluster of 99. */
 export const PER_PEER_AND_LANE_MAX = 256;
-/** Messages of one kind, from all peers: 15,000 registrations come over minutes, not at once. */
+/** The limit for one kind across all peers. Even 15,000 registrations arrive over several minutes. */
 export const PER_KIND_MAX = 4_096;
 export const INBOX_BYTES_MAX = 64 * 1024 * 1024;
-/** Every so many urgent messages one of the lower lanes gets its turn. */
+/** After this many urgent messages, a lower lane gets a turn. */
 const URGENT_IN_A_ROW_MAX = 16;
 
 export interface Received {
@@ -23,7 +23,7 @@ export interface Received {
 }
 
 class LaneQueue<T extends Received> {
-  /** In the order in which the peers' turns come. */
+  /** In round-robin order. */
   readonly #peers = new Map<NodeId, T[]>();
 
   countOf(peer: NodeId): number {
@@ -67,7 +67,7 @@ export class Inbox<T extends Received> {
     return this.#size;
   }
 
-  /** False: no room, dropped. */
+  /** Returns false if the item was dropped for lack of room. */
   push(item: T): boolean {
     const { kind, body } = item.message;
     const lane = this.#lanes[this.#laneOf(kind)];

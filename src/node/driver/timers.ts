@@ -1,18 +1,18 @@
-/** The machine's timers on real time; setting one again moves it. */
+/** The machine's timers in real time. Setting a timer again reschedules it. */
 import type { Instant, TimerKey } from "../../model/index.ts";
 
-/** The longest that `setTimeout` can wait; longer waits are cut and renewed. */
+/** The longest delay that `setTimeout` supports. Longer ones are split. */
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
 /** A machine has a handful per session, cluster and task. */
 export const TIMERS_MAX = 100_000;
 /** A timer that fires this late shows that the process stalled: it was suspended or overloaded. */
 const LATE_MS = 20;
-/** Turns of the event loop until what was waiting in the sockets has reached the machine. */
+/** The number of event loop turns that data waiting in the sockets needs to reach the machine. */
 const READING_TURNS = 3;
 
 export class Timers {
   readonly #handles = new Map<TimerKey, NodeJS.Timeout>();
-  /** Due, but for what others said meanwhile. */
+  /** Timers that are due, but first let waiting messages be read. */
   readonly #late = new Map<TimerKey, NodeJS.Immediate>();
   readonly #now: () => Instant;
   readonly #onFired: (timer: TimerKey) => void;
@@ -51,7 +51,7 @@ export class Timers {
     this.#late.clear();
   }
 
-  /** Node fires timers before it reads: a leader whose heartbeats wait to be read is not silent. */
+  /** Node fires timers before it reads sockets, which would make a leader whose heartbeats are waiting look silent. */
   #fireAfterReading(timer: TimerKey, turns: number): void {
     const next = (): void => {
       if (turns > 1) return this.#fireAfterReading(timer, turns - 1);

@@ -4,7 +4,7 @@
  */
 import { createRequire } from "node:module";
 
-/** As the package `secp256k1` has it. */
+/** The interface of the package `secp256k1`. */
 export interface Binding {
   ecdsaVerify(signature: Uint8Array, digest: Uint8Array, publicKey: Uint8Array): boolean;
   ecdsaSign(digest: Uint8Array, secretKey: Uint8Array): { readonly signature: Uint8Array };
@@ -17,7 +17,9 @@ export interface Binding {
 
 const load = createRequire(import.meta.url);
 
-/** Undefined where the package brings no binary (Intel Macs, Linux and Windows on ARM) and none was compiled. */
+/**
+ * Undefined if the package has no binary for this system (Intel Macs, Linux and Windows on ARM) and none was compiled.
+ */
 export function nativeBinding(): Binding | undefined {
   try {
     return load("secp256k1/bindings.js") as Binding;
@@ -31,7 +33,7 @@ export function wasmBinding(): Binding | undefined {
   try {
     const library = load("tiny-secp256k1") as typeof import("tiny-secp256k1");
     return {
-      // Strict: high-S is refused, as by the native one.
+      // Strict mode rejects high-S signatures, as the native build does.
       ecdsaVerify: (signature, digest, publicKey) => library.verify(digest, publicKey, signature, true),
       ecdsaSign: (digest, secretKey) => ({ signature: library.sign(digest, secretKey) }),
       privateKeyVerify: (secretKey) => library.isPrivate(secretKey),

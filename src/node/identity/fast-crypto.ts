@@ -29,13 +29,15 @@ export interface FastCrypto {
   readonly verifier: Verifier;
   /** Used for sealed boxes. Undefined without a native binding. */
   readonly sharedPoint: SharedPoint | undefined;
-  /** RFC 6979 and low-S every way, so all make the same signature. @throws RangeError as `nobleSigner`. */
+  /**
+   * Every implementation uses RFC 6979 and low-S, so all produce the same signature. @throws RangeError like
+   * `nobleSigner`.
+   */
   readonly signer: (secretKey: Uint8Array) => Signer;
 }
 
 /**
- * A square root is a twentieth of a verification, and the same few nodes sign again and again. Bounded: emptied when
- * full.
+ * Decompressing a key takes a twentieth of a verification, and the same few nodes sign repeatedly. Cleared when full.
  */
 const POINTS_CACHED_MAX = 10_000;
 
@@ -44,7 +46,7 @@ export function cryptoOver(binding: Binding | undefined): FastCrypto {
     return { verify: undefined, verifier: nobleVerifier, signer: nobleSigner, sharedPoint: undefined };
   const points = new Map<NodeId, Uint8Array>();
 
-  /** The whole point of an id, 65 bytes; undefined when it is none of the curve. */
+  /** The uncompressed 65-byte point of an id, or undefined if it is not on the curve. */
   const pointOf = (id: NodeId): Uint8Array | undefined => {
     const known = points.get(id);
     if (known !== undefined) return known;

@@ -13,7 +13,7 @@ export class KeyError extends Error {
   readonly code = "DIKAST_KEY";
 }
 
-/** Reads the key, or makes one when there is none. @throws KeyError when the file is not a key. */
+/** Reads the key, or creates one if there is none. @throws KeyError if the file is not a key. */
 export async function loadOrCreateKey(directory: string): Promise<Uint8Array> {
   return (await loadKey(directory)) ?? (await createKey(directory));
 }

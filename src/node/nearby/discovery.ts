@@ -12,7 +12,7 @@ const QUESTIONS = 3;
 const BETWEEN_QUESTIONS_MS = 500;
 const MESSAGES_MAX = 500;
 const CONTESTS_MAX = 20;
-/** One stranger does not fill the list. */
+/** Stops one host from filling the list. */
 const CONTESTS_FROM_ONE_MAX = 3;
 
 let ongoing: Promise<readonly NearbyContest[]> | undefined;
@@ -61,19 +61,19 @@ class Found {
       this.#from.set(from, told.add(contest.contest));
       const known = this.#contests.get(contest.contest);
       const isNew = known === undefined && this.#contests.size < CONTESTS_MAX && told.size <= CONTESTS_FROM_ONE_MAX;
-      // Several sages may answer: the one that can be joined counts.
+      // Several sages may answer. One that can be joined is preferred.
       if (isNew || (known?.invite === null && contest.invite !== null)) this.#contests.set(contest.contest, contest);
     }
   }
 }
 
-/** Undefined: this network cannot be asked. */
+/** Returns undefined if this network cannot be queried. */
 async function openSocket({ address, isNear }: MdnsEndpoint, found: Found): Promise<Socket | undefined> {
   const socket = createSocket("udp4");
   const { promise, resolve } = Promise.withResolvers<Socket | undefined>();
   let isBound = false;
   socket.on("error", () => {
-    // A socket keeps what it has of the system until it is closed, also one that never worked.
+    // A socket holds system resources until it is closed, even if it never worked.
     if (!isBound) socket.close();
     resolve(undefined);
   });

@@ -5,7 +5,7 @@ import type { NetworkInterfaceInfo } from "node:os";
 export interface MdnsEndpoint {
   /** The interface's IPv4 address. */
   readonly address: string;
-  /** Whether an address is on the interface's network: only neighbours are talked to. */
+  /** Whether an address is on the interface's own network. Other addresses are ignored. */
   readonly isNear: (address: string) => boolean;
 }
 
@@ -30,7 +30,7 @@ export function placesOf(interfaces: Interfaces): readonly MdnsEndpoint[] {
     });
 }
 
-/** Those where others reach what listens on these multiaddrs; none for loopback. */
+/** The interfaces on which others can reach these listening multiaddrs. Loopback is excluded. */
 export function listeningPlaces(listen: readonly string[], interfaces: Interfaces): readonly ListeningEndpoint[] {
   return placesOf(interfaces).flatMap((place) => {
     for (const each of listen) {

@@ -12,12 +12,12 @@ export interface AdvertisedContest {
   readonly contest: ContestId;
   readonly name: string;
   readonly sage: NodeId;
-  /** IPv4, of the interface that the question came through. */
+  /** The IPv4 address of the interface that received the query. */
   readonly address: string;
   readonly port: number;
   /** Whether everybody may register. Only then is the invite advertised. */
   readonly isOpen: boolean;
-  /** Version of the protocol that it follows; absent: 1. */
+  /** The contest's protocol version, or 1 if absent. */
   readonly protocol?: number;
 }
 
@@ -29,26 +29,26 @@ export interface NearbyContest {
 
 export interface Reply {
   readonly message: Uint8Array;
-  /** To all on the network, or only to the one who asks. */
+  /** True to multicast the reply, and false to send it only to the requester. */
   readonly toAll: boolean;
 }
 
 const SERVICE = "_dikast._tcp.local";
 /** Asked by programs that list every kind of service. */
 const SERVICES = "_services._dns-sd._udp.local";
-/** One Ethernet frame: questions and our answers fit. */
+/** One Ethernet frame, which is enough for queries and our replies. */
 const MESSAGE_BYTES_MAX = 1_500;
 const HEADER_BYTES = 12;
 const RECORDS_MAX = 64;
 /** A sage advertises one contest, so a message with many is forged. */
 const CONTESTS_MAX = 4;
 const NAME_CHARACTERS_MAX = 200;
-/** A string of a TXT record has at most 255, with `name=`. */
+/** A TXT string has at most 255 bytes, including `name=`. */
 const NAME_BYTES_MAX = 240;
-/** Joiners stay: emoji and some scripts need them. */
+/** Joiners are allowed, because emoji and some scripts need them. */
 const STEERING = /[\s\p{Cc}\p{Cs}\p{Co}\p{Cn}\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu;
 const TTL_SECONDS = 120;
-/** For those who ask once and keep no cache (RFC 6762, 6.7). */
+/** For one-shot queriers that keep no cache (RFC 6762, 6.7). */
 const TTL_SECONDS_ONCE = 10;
 
 export function questionFor(id: number): Uint8Array {
@@ -157,7 +157,7 @@ function isOurs(records: readonly Answer[], question: Question): boolean {
   return records.some((record) => isAskedFor(record, question));
 }
 
-/** Undefined: too large, malformed, or about other things than contests. */
+/** Returns undefined if it is too large, malformed, or not about contests. */
 function decoded(message: Uint8Array): Packet | undefined {
   if (message.length < HEADER_BYTES || message.length > MESSAGE_BYTES_MAX) return undefined;
   const bytes = Buffer.from(message.buffer, message.byteOffset, message.length);
@@ -170,7 +170,7 @@ function decoded(message: Uint8Array): Packet | undefined {
   }
 }
 
-/** One line without characters that steer how text is shown. */
+/** Returns one line without control or formatting characters. */
 function plain(name: string): string {
   const text = name.slice(0, NAME_CHARACTERS_MAX).replaceAll(STEERING, " ").trim();
   return /[\p{L}\p{N}\p{P}\p{S}]/u.test(text) ? text : "";

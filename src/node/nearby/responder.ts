@@ -5,7 +5,7 @@ import { type ListeningEndpoint, listeningPlaces } from "./endpoints.ts";
 import { answerTo, MDNS_PORT, type AdvertisedContest } from "./records.ts";
 
 export const MDNS_GROUP = "224.0.0.251";
-/** RFC 6762, 11: packets with less have come through a router. */
+/** RFC 6762, 11: a packet with a lower TTL has passed through a router. */
 export const MDNS_HOPS = 255;
 
 export interface MdnsResponderOptions {
@@ -15,13 +15,13 @@ export interface MdnsResponderOptions {
   readonly contest: () => Omit<AdvertisedContest, "address" | "port"> | undefined;
   /** Advertising failed, for example because another program holds the port. Each failure is reported once. */
   readonly onFault: (error: Error) => void;
-  /** How often it looks for networks that have come or gone. */
+  /** How often to check for new or vanished networks. */
   readonly everyMs?: number;
 }
 
-/** Networks come and go: a laptop joins one after its sage has started. */
+/** A laptop may join a network after its sage has started. */
 const NETWORKS_MS = 15_000;
-/** Answers to one network: a hall that opens its first pages at once; a flood gets no more, and costs no more. */
+/** Enough replies per network for a whole room that opens its first pages at once. A flood gets no more. */
 const MESSAGES_PER_SECOND_MAX = 50;
 
 export class MdnsResponder {
@@ -73,7 +73,7 @@ export class MdnsResponder {
     let second = 0;
     let count = 0;
     socket.on("message", (message, from) => {
-      // The system hands every socket what came through any interface.
+      // The operating system delivers packets from every interface to every socket.
       if (!place.isNear(from.address)) return;
       const now = Math.floor(performance.now() / 1_000);
       count = now === second ? count + 1 : 1;
@@ -87,7 +87,7 @@ export class MdnsResponder {
     const reply = contest && answerTo(message, from.port, { ...contest, address, port });
     if (reply === undefined) return;
     const [toPort, to] = reply.toAll ? [MDNS_PORT, MDNS_GROUP] : [from.port, from.address];
-    // A lost answer is asked for again.
+    // If a reply is lost, the query is repeated.
     socket.send(reply.message, toPort, to, () => undefined);
   }
 

@@ -20,14 +20,14 @@ import {
 export interface KnownPeer {
   readonly id: NodeId;
   addresses: readonly string[];
-  /** Always connected to, never forgotten: a sage. */
+  /** True for a sage, which is always kept connected and never forgotten. */
   keep: boolean;
   failures: number;
-  /** Back-off: not dialled before, whatever waits for it. */
+  /** The back-off: the peer is not dialled before this time, even if a message is waiting. */
   nextDialMs: number;
-  /** Politeness: dialled before only when a message waits for it. */
+  /** Before this time the peer is dialled only if a message is waiting. */
   restUntilMs: number;
-  /** Connections in a row that did not last. */
+  /** The number of consecutive short-lived connections. */
   visits: number;
   lastSeenMs: number;
   /** Addresses from the invite or the manifest, which nothing displaces. */
@@ -57,8 +57,8 @@ export class AddressBook {
   }
 
   /**
-   * Adds or renews a peer; new addresses come first. Undefined when nothing usable was given or the book is full of
-   * kept peers.
+   * Adds or updates a peer, with new addresses first. Returns undefined if no address is usable, or if the book is full
+   * of kept peers.
    */
   remember(
     id: NodeId,
@@ -93,7 +93,7 @@ export class AddressBook {
     if (keep) known.pinned = [...new Set([...usable, ...known.pinned])].slice(0, ADDRESSES_PER_PEER_MAX);
     setAddresses(known, keep ? known.addresses : [...usable, ...known.addresses]);
     known.keep ||= keep;
-    // Somewhere new to try: no reason to wait for the old back-off.
+    // There is a new address to try, so the old back-off does not apply.
     if (added && known.failures > 0) {
       known.nextDialMs = Math.min(known.nextDialMs, nowMs);
       known.restUntilMs = restUntilMs;
@@ -125,7 +125,8 @@ export class AddressBook {
   }
 
   /**
-   * A connection ended that had stood for a while: dialled at once if a message waits for it, otherwise a little later.
+   * An established connection has ended. The peer is redialled at once if a message is waiting, and otherwise a little
+   * later.
    */
   broke(id: NodeId, nowMs: number, fraction: number): void {
     const peer = this.#peers.get(id);
@@ -134,7 +135,7 @@ export class AddressBook {
     peer.restUntilMs = nowMs + backoffMs(0, REDIAL_FIRST_MS, REDIAL_MAX_MS, fraction);
   }
 
-  /** A dial failed, or the connection broke at once: try again later, for as long as it takes. */
+  /** A dial failed, or the connection broke immediately. Retries continue indefinitely. */
   failed(id: NodeId, nowMs: number, fraction: number): void {
     const peer = this.#peers.get(id);
     if (peer === undefined) return;
@@ -143,8 +144,8 @@ export class AddressBook {
   }
 
   /**
-   * A sage may have hung up to make room for newcomers, who find no place when those that had one are back at once:
-   * each visit that did not last makes the next rest longer.
+   * A sage may have disconnected to make room for newcomers, who would find none if everyone reconnected at once. So
+   * each short-lived connection lengthens the next pause.
    */
   rest(id: NodeId, nowMs: number, lastedMs: number, fraction: number): void {
     const peer = this.#peers.get(id);
@@ -167,12 +168,12 @@ function setAddresses(peer: KnownPeer, addresses: readonly string[]): void {
   peer.addresses = [...new Set([...[...new Set(addresses)].slice(0, ADDRESSES_PER_PEER_MAX), ...peer.pinned])];
 }
 
-/** The address without its trailing `/p2p/<id>`, or undefined when it is not one to dial. */
+/** The address without its trailing `/p2p/<id>`, or undefined if it cannot be dialled. */
 export function bareAddress(address: string): string | undefined {
   if (address.length > ADDRESS_CHARACTERS_MAX || !address.startsWith("/")) return undefined;
   const bare = withoutPeer(address);
   if (relayIn(bare)?.address === "") return bare;
   if (!/^\/(ip4|ip6|dns|dns4|dns6|dnsaddr)\/[^/]+\//.test(bare)) return undefined;
-  // "Any address" cannot be dialled.
+  // The wildcard address cannot be dialled.
   return /^\/ip4\/0\.0\.0\.0\/|^\/ip6\/::\//.test(bare) ? undefined : bare;
 }

@@ -1,4 +1,4 @@
-/** Bounded exponential back-off with jitter, so that a crowd that lost the same peer does not come back as one. */
+/** Bounded exponential back-off with jitter, so that nodes that lost the same peer do not all reconnect at once. */
 
 /**
  * The wait before the next try, in milliseconds.

@@ -15,15 +15,15 @@ import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
 const START_AFTER_MS = 15_000;
 const FIND_TIMEOUT_MS = 10_000;
 const ANNOUNCE_TIMEOUT_MS = 20_000;
-/** Bundles that wait for the table to run, or are announced again. */
+/** The maximum number of bundles that wait for the DHT to start or are announced repeatedly. */
 const ANNOUNCED_MAX = 256;
 /** Records expire after a day (libp2p Kademlia specification, "Content provider advertisement"). */
 const ANNOUNCE_AGAIN_MS = 8 * 3_600_000;
-/** Between two announcements: each one talks to up to twenty peers. */
+/** The pause between announcements, each of which contacts up to twenty peers. */
 const ANNOUNCE_PAUSE_MS = 1_000;
 const PROVIDERS_MAX = 16;
 const PROTOCOL = "/dikast/kad/1.0.0";
-/** A sage has thousands of connections: others greet it. */
+/** A sage has thousands of connections, so it greets only a few and lets the others greet it. */
 const GREETED_MAX = 32;
 /** multicodec `raw` and `sha2-256`. */
 const RAW = 0x55;
@@ -69,7 +69,7 @@ export class Dht {
     return this.#dht !== undefined;
   }
 
-  /** From now on others find this node when they look for the bundle. */
+  /** Lets others find this node when they search for the bundle. */
   announce(bundle: Hash): void {
     if (this.#held.size < ANNOUNCED_MAX && !this.#held.has(bundle)) this.#held.set(bundle, 0);
   }
@@ -90,7 +90,7 @@ export class Dht {
         if (found.size >= PROVIDERS_MAX) break;
       }
     } catch {
-      // The peers that were found in time.
+      // Returns the peers that were found in time.
     }
     return [...found.values()];
   }
@@ -103,7 +103,7 @@ export class Dht {
       this.#held.set(due, nowMs + ANNOUNCE_AGAIN_MS);
       void provide(this.#dht, due).catch(() => this.#held.set(due, nowMs + ANNOUNCE_TIMEOUT_MS));
     }
-    // Spread out: in a lecture hall everybody starts at once.
+    // Adds jitter, because everyone in a lecture hall starts at once.
     this.#announcing = setTimeout(() => this.#announceNext(), ANNOUNCE_PAUSE_MS * (1 + Math.random()));
     this.#announcing.unref();
   }
@@ -116,7 +116,7 @@ export class Dht {
     await stopService(this.#dht);
   }
 
-  /** Multiaddrs of a peer, or none when the table does not know it or is not running yet. */
+  /** A peer's multiaddrs. Empty if the DHT does not know it or is not running yet. */
   async addressesOf(peer: NodeId): Promise<readonly string[]> {
     if (this.#dht === undefined) return [];
     const signal = AbortSignal.timeout(FIND_TIMEOUT_MS);
@@ -149,7 +149,7 @@ export class Dht {
     await this.#greet();
   }
 
-  /** kad-dht looks only at what peers say when they connect. */
+  /** kad-dht only considers the protocols that peers announce when they connect. */
   readonly #onPeerUpdate = ({ detail: { peer, previous } }: CustomEvent<PeerUpdate>): void => {
     if (!peer.protocols.includes(PROTOCOL) || previous?.protocols.includes(PROTOCOL) === true) return;
     // It may be gone already.
@@ -166,7 +166,7 @@ export class Dht {
         const stream = await connection.newStream(PROTOCOL, { signal });
         await stream.close({ signal });
       } catch {
-        // It has no table yet, and greets when it has.
+        // The peer has no DHT yet, and greets this node once it has.
       }
     }
   }

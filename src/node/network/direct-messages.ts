@@ -25,7 +25,7 @@ export interface DirectMessageEvents {
   /** The peer exceeded a limit or sent a malformed frame. `fatal` is true if it has done so too often. */
   onFault(from: NodeId, fatal: boolean): void;
   onDropped(count: number): void;
-  /** A message waits for a peer that is not connected. */
+  /** Called when a message is waiting for a peer that is not connected. */
   onWanted(peer: NodeId): void;
   /** Kinds that overtake others in the outbox. */
   isUrgent(kind: string): boolean;
@@ -85,7 +85,7 @@ export class DirectMessages {
     this.flush(to);
   }
 
-  /** Writes what waits for a peer if it is connected; called again when it connects. */
+  /** Writes a peer's waiting messages if it is connected. Called again when it connects. */
   flush(peer: NodeId): void {
     const outgoing = this.#outgoing.get(peer);
     if (outgoing === undefined || outgoing.writing || outgoing.outbox.size === 0) return;
@@ -101,7 +101,7 @@ export class DirectMessages {
     this.#faults.delete(peer);
   }
 
-  /** Forgets what has waited too long, and peers that nothing waits for. Called regularly. */
+  /** Drops messages that have waited too long, and empty outboxes. Called periodically. */
   expire(nowMs: number): void {
     let dropped = 0;
     for (const [peer, outgoing] of this.#outgoing) {
@@ -112,7 +112,7 @@ export class DirectMessages {
     if (dropped > 0) this.#events.onDropped(dropped);
   }
 
-  /** Peers that something waits for although they are not connected. */
+  /** The disconnected peers that have messages waiting. */
   wanted(): readonly NodeId[] {
     return [...this.#outgoing]
       .filter(([, { outbox, writer }]) => outbox.size > 0 && writer === undefined)
@@ -125,7 +125,7 @@ export class DirectMessages {
       const writer = await this.#writerTo(peer, outgoing);
       for (let next = outbox.shift(); next !== undefined; next = outbox.shift()) {
         const batch: Waiting[] = [next];
-        // One write for what is there already, up to a muxer frame or so.
+        // Batches the waiting frames into one write of about a muxer frame.
         for (let bytes = next.frame.length; bytes < BATCH_BYTES; bytes += next.frame.length) {
           next = outbox.shift();
           if (next === undefined) break;
@@ -178,7 +178,7 @@ export class DirectMessages {
         else this.#events.onMessage(from, message);
       }
     } catch (error) {
-      // The end of the stream is nothing special; a frame beyond the bound is a fault of the peer.
+      // The end of the stream is expected. An oversized frame is the peer's fault.
       const code = (error as { code?: string }).code;
       if (code === "ERR_MSG_DATA_TOO_LONG" || code === "ERR_MSG_LENGTH_TOO_LONG" || code === "ERR_INVALID_MSG_LENGTH") {
         this.#fault(from);

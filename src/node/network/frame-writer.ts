@@ -11,7 +11,7 @@ import type { Waiting } from "./outbox.ts";
 export class FrameWriter {
   readonly #stream: Stream;
   readonly #frames: Frames;
-  /** Handed to the stream since its buffer was last seen empty. */
+  /** The frames written to the stream since its buffer was last empty. */
   #unsent: Waiting[] = [];
 
   constructor(stream: Stream) {
@@ -40,7 +40,7 @@ export class FrameWriter {
     this.#stream.close(STALL).catch((error: unknown) => this.#stream.abort(error as Error));
   }
 
-  /** Ends the stream; answers the frames that may not have left this machine, oldest first. */
+  /** Aborts the stream, and returns the frames that may not have been sent, oldest first. */
   abort(reason: Error): readonly Waiting[] {
     this.#stream.abort(reason);
     const unsent = this.#unsent;
@@ -54,14 +54,14 @@ export class FrameWriter {
   }
 }
 
-/** libp2p asks for the signal only when the stream is full: one for each message would keep thousands of timers. */
+/** libp2p reads the signal only when the stream is full. Creating one per message would keep thousands of timers. */
 const STALL = {
   get signal(): AbortSignal {
     return AbortSignal.timeout(WRITE_STALL_MS_MAX);
   },
 };
 
-/** `Stream.onDrain` answers at once from the second time on, so this listens itself. */
+/** `Stream.onDrain` resolves immediately on every call after the first, so this listens for the event directly. */
 export async function drained(stream: Stream): Promise<void> {
   const { promise, resolve, reject } = Promise.withResolvers<void>();
   const onClose = (): void => reject(new Error("the stream was closed"));
@@ -72,7 +72,7 @@ export async function drained(stream: Stream): Promise<void> {
   try {
     if (stream.status !== "open") onClose();
     await promise;
-    // The stream hands on its buffer after this event.
+    // The stream flushes its buffer after this event.
     await new Promise((next) => setImmediate(next));
   } finally {
     clearTimeout(timer);

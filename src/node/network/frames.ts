@@ -1,4 +1,4 @@
-/** Frames on a stream: each is its length as a varint, then as many bytes. */
+/** Length-prefixed frames on a stream. The length is a varint. */
 import type { Stream } from "@libp2p/interface";
 import { InvalidDataLengthLengthError, type LengthPrefixedStream, lpStream } from "@libp2p/utils";
 
@@ -13,7 +13,9 @@ export interface FrameLimits {
 
 /** Enough for 32 GiB. */
 const LENGTH_BYTES_MAX = 5;
-/** Asks libp2p for another byte. Made once: nearly every frame needs it, and a stack trace is dear. */
+/**
+ * Makes libp2p wait for another byte. It is created once, because stack traces are expensive and most frames need it.
+ */
 const INCOMPLETE = new RangeError("the frame's length is not complete");
 
 export function framesOf(stream: Stream, limits: FrameLimits): Frames {
@@ -28,7 +30,7 @@ export function framePrefix(length: number): Uint8Array {
   return Uint8Array.of(...bytes, rest);
 }
 
-/** With libp2p's own decoder, a length that never ends is read and kept without bound. */
+/** libp2p's own decoder would buffer an endless length prefix without limit. */
 function decodeLength(bytes: { readonly byteLength: number; get(index: number): number }): number {
   let length = 0;
   for (let index = 0; index < LENGTH_BYTES_MAX; index += 1) {

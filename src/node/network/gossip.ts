@@ -9,7 +9,7 @@ import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
 /** Gossipsub penalizes validation that takes longer than 100 ms; by then a catch-up by range is the better way. */
 const VALIDATION_MS_MAX = 5_000;
 
-/** The copies that other peers send of the same message have come by then. */
+/** By then, other peers' copies of the same message have arrived. */
 const FORGET_AFTER_MS = 250;
 
 /** Private parts of gossipsub; the tests in `test/node/network/` fail if they move. */
@@ -52,7 +52,7 @@ export class Gossip {
         return TopicValidatorResult.Reject;
       }
       const validity = await withDeadline(events.onGossip(from, decoded));
-      // After the validation's end, when gossipsub has noted it for good.
+      // This has to wait until gossipsub has recorded the result of the validation.
       if (validity === "ignore") setTimeout(() => this.#forget(message.data), FORGET_AFTER_MS).unref();
       return RESULTS[validity];
     });
@@ -67,8 +67,8 @@ export class Gossip {
   }
 
   /**
-   * Gossipsub drops what it has seen within two minutes, also what a busy node ignored, and offers no way to take that
-   * back: its own cache is asked (`test/node/network/gossip.test.ts` notices when it moves).
+   * Gossipsub drops anything that it has seen in the last two minutes, even if a busy node ignored it, and has no API
+   * to undo that. So this edits its internal cache; `test/node/network/gossip.test.ts` fails if that changes.
    */
   #forget(data: Uint8Array): void {
     this.#internals.seenCache?.entries.delete(Buffer.from(messageIdOf(data)).toString("base64").replace(/=+$/, ""));

@@ -93,7 +93,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
         Dhi: 8,
         Dlazy: 3,
         gossipFactor: 0.1,
-        // A smaller message costs no more than the word that it is not wanted.
+        // A smaller message costs no more than an IDONTWANT for it.
         idontwantMinDataSize: 8 * 1024,
         maxInboundDataLength: FRAME_BYTES_MAX,
         maxOutboundBufferSize: STREAM_WRITE_BUFFER_BYTES_MAX,
@@ -101,7 +101,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
         maxOutboundStreams: 8,
         msgIdFn: (message) => messageIdOf(message.data),
         scoreParams: {
-          // A lecture hall is one address.
+          // A whole lecture hall may share one address.
           IPColocationFactorWeight: 0,
           behaviourPenaltyThreshold: 6,
           topics: {
@@ -113,7 +113,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
               firstMessageDeliveriesWeight: 0.1,
               firstMessageDeliveriesDecay: 0.9,
               firstMessageDeliveriesCap: 100,
-              // Traffic comes in bursts: silence is no fault.
+              // Traffic comes in bursts, so silence is not penalized.
               meshMessageDeliveriesWeight: 0,
               meshMessageDeliveriesDecay: 0.9,
               meshMessageDeliveriesCap: 100,
@@ -129,7 +129,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
           },
         },
       }),
-      // Wrapped: libp2p starts and stops whatever a service is made of.
+      // Wrapped in a function, because libp2p starts and stops every part of a service.
       components: (components) => () => components,
     },
   });
@@ -140,7 +140,7 @@ export async function startHost(host: Host, listen: readonly string[]): Promise<
   try {
     await host.start();
   } catch (error) {
-    // `start` leaves what already runs running.
+    // A failed `start` does not stop the parts that have already started.
     await Promise.resolve(host.stop()).catch(() => undefined);
     throw listenError(listen.join(", "), error);
   }

@@ -39,11 +39,11 @@ export interface Libp2pNetworkOptions extends TraversalOptions {
   readonly isUrgent?: (kind: string) => boolean;
   /** Whether this node is a sage, which takes more connections and relays without a default limit. */
   readonly serves?: boolean;
-  /** Connections at once. */
+  /** The maximum number of connections. */
   readonly connectionsMax?: number;
   /** When the DHT starts. The default leaves the first seconds to more urgent work. */
   readonly tableAfterMs?: number;
-  /** With fewer known peers it does not. */
+  /** The DHT starts only when this many peers are known. */
   readonly tablePeersMin?: number;
 }
 
@@ -161,7 +161,7 @@ export class Libp2pNetwork implements Network {
     return readings.filter((reading) => reading !== undefined);
   }
 
-  /** Others that look for the bundle find this node. */
+  /** Lets others find this node when they search for the bundle. */
   announceBundle(bundle: Hash): void {
     this.#table.announce(bundle);
   }
@@ -172,7 +172,7 @@ export class Libp2pNetwork implements Network {
       this.#meetSomebody();
       return [];
     }
-    // One look-up of a bundle at a time: a node that misses it asks again and again.
+    // Allows one lookup per bundle at a time, because a node that lacks it asks repeatedly.
     if (this.#finding.has(bundle)) return [];
     this.#finding.add(bundle);
     const found = await this.#table.providersOf(bundle).finally(() => this.#finding.delete(bundle));
@@ -184,7 +184,7 @@ export class Libp2pNetwork implements Network {
     return providers.map(({ id }) => id);
   }
 
-  /** Everybody is known: one after the other is asked. */
+  /** If all peers are already known, they are tried one at a time. */
   #meetSomebody(): void {
     const strangers = this.#book.all().filter(({ id }) => !this.#peers.isConnected(id));
     const chosen = strangers[Math.floor(Math.random() * strangers.length)];
@@ -260,7 +260,7 @@ export class Libp2pNetwork implements Network {
       void this.#ask(id);
   }
 
-  /** A loss-tolerant second chance for whatever the first exchange missed. */
+  /** Repeats the peer exchange, in case the first one missed something. */
   #onTick(nowMs: number): void {
     this.#direct.expire(nowMs);
     this.#findWanted(nowMs);
@@ -290,7 +290,7 @@ export class Libp2pNetwork implements Network {
     if (after.length > 0 && after.join() !== before.join()) this.#options.onPeerLearned?.(id, after);
   }
 
-  /** Connected ones first, then others that were not found dead; a random start spreads a large network. */
+  /** Connected peers first, then others not known to be dead. A random offset spreads the load in a large network. */
   #peersToShare(): PeerList {
     const known = this.#book.all().filter(({ addresses }) => addresses.length > 0);
     const alive = known.filter(({ id, failures }) => this.#peers.isConnected(id) || failures < 3);

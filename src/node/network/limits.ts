@@ -20,23 +20,25 @@ export const OUTBOX_BYTES_MAX = 4 * MESSAGE_BYTES_MAX;
 /** A message to a peer that is not connected waits this long for the dial. */
 export const OUTBOX_AGE_MS_MAX = 10_000;
 
-/** Peers with a non-empty outbox at once; a node speaks to its cluster, the council and the sages. */
+/** The maximum number of peers with waiting messages. A node talks only to its cluster, the council and the sages. */
 export const OUTBOX_PEERS_MAX = 2_000;
 
-/** Frames of one peer that do not parse or break a bound before its connection is closed. */
+/** The number of malformed or oversized frames after which a peer's connection is closed. */
 export const PEER_FAULTS_MAX = 10;
 /** How long a peer is refused after it was disconnected for faults. */
 export const PEER_BAN_MS = 60_000;
 
-/** Connections in all. */
+/** The maximum number of connections. */
 export const CONNECTIONS_MAX = 500;
 /** Connections of a sage: it relays for up to 1,000 nodes, and all participants register with it. */
 export const SAGE_CONNECTIONS_MAX = 2_000;
-/** libp2p refuses everybody once all places are taken: above this share a node hangs up on those it needs least. */
+/**
+ * libp2p refuses everyone at the limit, so above this share of it a node closes the connections that it needs least.
+ */
 export const CONNECTIONS_TAKEN_SHARE = 0.9;
-/** Long enough to register and to learn whom else to connect to. */
+/** Long enough to register and to learn of other peers. */
 export const CONNECTION_STAY_MS = 3_000;
-/** A connection to a sage that ended before was a visit. */
+/** A connection to a sage that ends sooner counts as short-lived. */
 export const CONNECTION_LASTS_MS = 60_000;
 /**
  * A node with this many other connections waits before it redials a sage that hung up, unless it has a message for it.
@@ -50,7 +52,7 @@ export const SAGE_REDIAL_MS = 60_000;
 export const INBOUND_CONNECTIONS_PER_SECOND_MAX = 200;
 export const INBOUND_CONNECTIONS_PENDING_MAX = 100;
 
-/** With so few known peers everybody is connected to everybody (one hop for every vote). */
+/** With up to this many peers, every node connects to every other, so each vote takes one hop. */
 export const FULL_MESH_PEERS_MAX = 24;
 /** The connections that a node keeps open in a large network. Gossip needs about a dozen. */
 export const CONNECTIONS_WANTED = 12;
@@ -64,17 +66,19 @@ export const PEER_LIST_MAX = 128;
 /** In a smaller network one answer lists every peer, so the DHT would find no more. */
 export const TABLE_PEERS_MIN = PEER_LIST_MAX;
 
-/** How often a random connected peer is asked whom it knows. */
+/** How often a random connected peer is asked for its peer list. */
 export const ASK_AGAIN_MS = 20_000;
 
 /** At most one DHT look-up starts in this time. */
 export const FIND_EVERY_MS = 1_000;
 
-/** Dials at the same time. */
+/** The maximum number of concurrent dials. */
 export const DIALS_MAX = 8;
 /** On busy machines a handshake takes seconds, and abandoning it only adds work. */
 export const DIAL_TIMEOUT_MS = 10_000;
-/** The first redial comes soon (a restarted process), then ever more rarely, but it never stops (protocol.md §8). */
+/**
+ * The first redial is quick, in case the process has restarted. Later ones back off, but never stop (protocol.md §8).
+ */
 export const REDIAL_FIRST_MS = 250;
 export const REDIAL_MAX_MS = 30_000;
 /**
@@ -82,13 +86,10 @@ export const REDIAL_MAX_MS = 30_000;
  */
 export const DIAL_COURTESY_MS = 400;
 
-/**
- * Connections that nothing waits for are opened one after the other at this pace: a node that starts first talks to
- * those it needs.
- */
+/** The interval between dials that are not urgent, so that a starting node first reaches the peers that it needs. */
 export const DIAL_INTERVAL_MS = 1_500;
 
-/** How often the peer manager looks at its peers. */
+/** How often the peer manager checks its peers. */
 export const PEER_CHECK_MS = 250;
 /** A missing gossip stream is opened again after this time. */
 export const GOSSIP_STREAM_REPAIR_MS = 3_000;

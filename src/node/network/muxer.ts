@@ -1,7 +1,7 @@
 /**
- * Yamux as a contest uses it: many small messages over connections that live for hours. js-yamux answers each frame
- * with one that renews the sender's window, which doubles what is encrypted, sent and read; here a quarter of the
- * smallest window is read before that. A connection is pinged by its muxer, where libp2p's own ping opens a stream.
+ * Yamux, tuned for many small messages on connections that last for hours. js-yamux answers every frame with a window
+ * update, which doubles the traffic; here the update waits until a quarter of the smallest window has been read. Pings
+ * use the muxer, because libp2p's own ping opens a stream.
  */
 import type { Connection, MessageStream, StreamMuxerFactory } from "@libp2p/interface";
 import type { Ping } from "@libp2p/ping";
@@ -11,14 +11,14 @@ import { STREAM_READ_BUFFER_BYTES_MAX, STREAM_WRITE_BUFFER_BYTES_MAX } from "./l
 type Muxer = ReturnType<ReturnType<ReturnType<typeof yamux>>["createStreamMuxer"]>;
 type MuxedStream = ReturnType<Muxer["onCreateStream"]>;
 
-/** Streams live as long as their connection; own pings find dead ones. Longest delay a timer can have. */
+/** The longest possible timer. Streams live as long as their connection, and our own pings detect dead ones. */
 const NEVER_MS = 2 ** 31 - 1;
 /** A window is 256 KiB at least (Yamux specification, "Flow Control"). */
 const RENEWED_BYTES = 64 * 1024;
 
 export function thriftyYamux(): () => StreamMuxerFactory {
   const make = yamux({
-    // One ping at the start: the window grows by the round trip.
+    // Pings only once, at the start, because window growth depends on the round trip.
     keepAliveInterval: NEVER_MS,
     streamOptions: {
       maxReadBufferLength: STREAM_READ_BUFFER_BYTES_MAX,
@@ -64,7 +64,7 @@ interface NoiseDecoder {
  * This decoder returns 0 for an incomplete length, and Noise still waits for its two bytes.
  */
 function withQuietReads(connection: MessageStream): MessageStream {
-  // Noise keeps it to itself (`test/node/network/muxer.test.ts` notices when it moves).
+  // This field is private to Noise; `test/node/network/muxer.test.ts` fails if it changes.
   const { decoder } = connection as unknown as { readonly decoder?: NoiseDecoder };
   if (decoder !== undefined) decoder.lengthDecoder = (buffer) => (buffer.byteLength < 2 ? 0 : buffer.getUint16(0));
   return connection;
@@ -89,7 +89,7 @@ function withQuietEnd(muxer: Muxer): Muxer {
     try {
       abort(reason);
     } catch {
-      // The goodbye comes last: all streams have ended.
+      // The close frame comes last, when all streams have ended.
     }
   };
   muxer.onCreateStream = () => {
@@ -116,7 +116,7 @@ function renewingLate(stream: MuxedStream): MuxedStream {
     handle(frame);
   };
   stream.sendWindowUpdate = () => {
-    // Before that it also opens the stream, or accepts it.
+    // Before that, the update also opens or accepts the stream.
     if (isEstablished(stream) && unrenewedBytes < RENEWED_BYTES) return;
     renew();
     // A paused stream does not renew its window until it resumes.

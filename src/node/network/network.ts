@@ -10,7 +10,7 @@ export type GossipValidity = "accept" | "ignore" | "reject";
 export interface NetworkHandlers {
   /** A direct message; well-formed and within the size bounds, the signature unchecked. Never throws. */
   onMessage(from: NodeId, message: SignedMessage): void;
-  /** A gossiped message; `from` is the forwarder. Answers within 100 ms, else the message is ignored. */
+  /** A gossiped message; `from` is the forwarder. It must be validated within 100 ms, or it is ignored. */
   onGossip(from: NodeId, message: SignedMessage): GossipValidity | Promise<GossipValidity>;
   /** The first connection to a peer is open. */
   onPeerConnected(peer: NodeId): void;
@@ -41,7 +41,7 @@ export interface PeerStatus {
   readonly failures: number;
 }
 
-/** Counters since the start; all only grow. */
+/** Monotonic counters since the start. */
 export interface NetworkCounters {
   readonly sent: number;
   readonly received: number;
@@ -49,7 +49,7 @@ export interface NetworkCounters {
   readonly gossiped: number;
   /** Dropped because a bounded queue was full or a peer could not be reached in time. */
   readonly dropped: number;
-  /** Frames that did not parse or broke a bound. */
+  /** Frames that were malformed or too large. */
   readonly malformed: number;
 }
 
@@ -66,7 +66,7 @@ export interface Network {
   send(to: NodeId, message: SignedMessage): void;
   /** To every node of the contest by gossip. Never throws. */
   publish(message: SignedMessage): void;
-  /** Adds addresses of a peer; `keep` makes it one that is always connected to (a sage). */
+  /** Adds a peer's addresses. With `keep`, the peer (a sage) is always kept connected. */
   remember(peer: NodeId, addresses: readonly string[], keep?: boolean): void;
   peers(): readonly PeerStatus[];
   counters(): NetworkCounters;

@@ -21,7 +21,9 @@ export class Outbox {
     return this.#bytes;
   }
 
-  /** False when full: the frame was dropped. A quarter of the room is kept for urgent frames. */
+  /**
+   * Returns false if the frame was dropped because the outbox is full. A quarter of it is reserved for urgent frames.
+   */
   push(frame: Uint8Array, urgent: boolean, nowMs: number): boolean {
     const share = urgent ? 1 : 0.75;
     if (this.size >= OUTBOX_MESSAGES_MAX * share || this.#bytes + frame.length > OUTBOX_BYTES_MAX * share) return false;
@@ -37,13 +39,13 @@ export class Outbox {
     return next;
   }
 
-  /** Frames that a broken stream did not take, in their order: they go first, and keep their age. */
+  /** Puts frames that a broken stream did not send back at the front, with their original order and age. */
   putBack(frames: readonly Waiting[]): void {
     this.#lanes[0].unshift(...frames);
     for (const { frame } of frames) this.#bytes += frame.length;
   }
 
-  /** Drops what has waited since before `sinceMs`; answers how many. */
+  /** Drops the frames that were queued before `sinceMs`, and returns their number. */
   expire(sinceMs: number): number {
     let dropped = 0;
     for (const lane of this.#lanes) {
@@ -56,7 +58,7 @@ export class Outbox {
     return dropped;
   }
 
-  /** Empties it; answers how many were dropped. */
+  /** Drops all frames, and returns their number. */
   clear(): number {
     const dropped = this.size;
     this.#lanes[0].length = 0;

@@ -80,7 +80,7 @@ export class PeerManager {
     if (known !== undefined && courtesyMs === 0 && this.#timer !== undefined) this.#dialWhatIsDue(nowMs);
   }
 
-  /** A message waits for this peer: dials it now unless a back-off forbids. */
+  /** Dials a peer that has a message waiting, unless it is in back-off. */
   want(id: NodeId): void {
     const peer = this.#book.get(id);
     if (peer === undefined || this.#timer === undefined || this.#dialling.size >= DIALS_MAX) return;
@@ -126,7 +126,7 @@ export class PeerManager {
     const peer = this.#book.get(id);
     if (peer?.keep !== true) return;
     this.#book.rest(id, nowMs, lastedMs, Math.random());
-    // The log comes from others, too.
+    // Other peers can supply the log too.
     const isLarge = this.#book.all().length > FULL_MESH_PEERS_MAX;
     if (isLarge && this.#connected.size >= CONNECTIONS_ENOUGH)
       peer.restUntilMs = nowMs + SAGE_REDIAL_MS * (0.5 + Math.random());
@@ -150,9 +150,7 @@ export class PeerManager {
     this.#view.onTick(nowMs);
   }
 
-  /**
-   * Hangs up on those that are connected for longest, but for sages, relayed nodes and those that messages wait for.
-   */
+  /** Closes the oldest connections, except those to sages, relayed nodes and peers with waiting messages. */
   #makeRoom(nowMs: number): void {
     const placesMax = this.#host.services.components().connectionManager.getMaxConnections();
     const tooMany = this.#host.getConnections().length - Math.max(1, Math.floor(placesMax * CONNECTIONS_TAKEN_SHARE));
@@ -162,7 +160,7 @@ export class PeerManager {
       ([id, { sinceMs }]) =>
         nowMs - sinceMs >= CONNECTION_STAY_MS && !needed.has(id) && this.#book.get(id)?.keep !== true,
     );
-    // In the order in which they came.
+    // Oldest first.
     for (const [id] of spare.slice(0, tooMany)) this.hangUp(id);
   }
 
@@ -172,7 +170,7 @@ export class PeerManager {
     const smallNetwork = known.length <= FULL_MESH_PEERS_MAX;
     let room = CONNECTIONS_WANTED - this.#connected.size - this.#dialling.size;
     const due = known.filter((peer) => this.#isDue(peer, nowMs, wanted.has(peer.id)));
-    // Those that failed least come first; a large network is sampled by the order of the random back-off.
+    // Peers with the fewest failures come first. In a large network, the random back-off acts as the sampling.
     due.sort((a, b) => Number(b.keep) - Number(a.keep) || a.failures - b.failures || a.nextDialMs - b.nextDialMs);
     for (const peer of due) {
       if (this.#dialling.size >= DIALS_MAX) return;

@@ -1,7 +1,7 @@
 /**
- * Keys as libp2p wants them. libp2p's own classes compute everything with noble; here they sign and verify with the
- * native binding, which every connection does twice (Noise handshake, identify record): a stranger who opens
- * connections costs a tenth of a millisecond instead of several, and ten nodes that start together are ready sooner.
+ * Keys in libp2p's form. libp2p's own classes use noble; these sign and verify with the native binding. Every
+ * connection needs two signatures (the Noise handshake and the identify record), so a stranger's connection costs a
+ * tenth of a millisecond instead of several, and nodes that start together are ready sooner.
  */
 import { hash } from "node:crypto";
 import { publicKeyFromRaw } from "@libp2p/crypto/keys";
@@ -40,8 +40,8 @@ function derInteger(bytes: Uint8Array): Uint8Array {
 const native = new WeakSet<Secp256k1PublicKey>();
 
 /**
- * Lets all secp256k1 keys of libp2p verify with the native binding: libp2p makes the keys of others itself and takes no
- * other implementation. What is not plainly a signature is left to libp2p's own judgement.
+ * Makes all of libp2p's secp256k1 keys verify with the native binding. libp2p creates peers' keys itself and has no
+ * hook for this. Anything that is not a canonical signature is left to libp2p.
  */
 function verifyNatively(prototype: Secp256k1PublicKey): void {
   const verify = nativeVerify;

@@ -46,7 +46,7 @@ export interface Neighbour {
   readonly canRelay: boolean;
 }
 
-/** The first seconds belong to registration and the first elections. */
+/** The first seconds are reserved for registration and the first elections. */
 const FIRST_CHECK_MS = 1_500;
 const CHECK_AGAIN_MS = { unknown: 5_000, unreachable: 60_000, reachable: 10 * 60_000 };
 const REFRESH_MS = 1_000;

@@ -35,9 +35,9 @@ export async function serveTime(host: Host, now: () => number = Date.now): Promi
 }
 
 export interface ClockReading {
-  /** How far the peer's clock is ahead of the own one. */
+  /** How far the peer's clock is ahead of this node's. */
   readonly offsetMs: number;
-  /** The truth lies so far around it at most: half the round trip. */
+  /** The maximum error, which is half the round trip. */
   readonly errorMs: number;
 }
 

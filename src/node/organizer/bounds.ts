@@ -1,2 +1,2 @@
-/** Sessions for which the beacon has preimages; a day of one-minute sessions and more. */
+/** The number of sessions for which the beacon has preimages: more than a day of one-minute sessions. */
 export const BEACON_LINKS = 4_096;

@@ -1,6 +1,6 @@
 /**
- * A sage's card: what another organizer's `contest.yaml` needs of a sage, before there is a contest. The hash chain's
- * secret and the address are made here and kept.
+ * A sage's card has what another organizer's `contest.yaml` needs to name it, before the contest exists. The hash
+ * chain's secret and the address are created and stored here.
  */
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";

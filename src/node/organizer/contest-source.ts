@@ -32,7 +32,7 @@ export type ContestPlan = Pick<
   | "settings"
 >;
 
-/** Sealed already, by `dikast contest pack`. */
+/** A contest that `dikast contest pack` has already sealed. */
 export interface PackedContest extends ContestPlan {
   readonly type: "packed";
   readonly entries: readonly ProblemEntry[];
@@ -50,7 +50,7 @@ const DESCRIPTION_BYTES_MAX = 4 * 1024 * 1024;
 
 /**
  * Archives are unpacked below `work`, which the caller removes.
- * @throws OrganizerError, ZipError or BundleError: one sentence with what to do.
+ * @throws OrganizerError, ZipError or BundleError, with a message that says what to do.
  */
 export async function openContestSource(source: string, work: string, keyFile?: string): Promise<ContestSource> {
   const found = await stat(source).catch(() => undefined);
@@ -73,7 +73,7 @@ export async function openContestSource(source: string, work: string, keyFile?: 
   );
 }
 
-/** The readers of archives say what is wrong; which file it is, and what to do, is known here. */
+/** Adds the file's name and a remedy to an archive reader's error. */
 function naming(source: string, error: unknown): never {
   const { code, message } = error as { readonly code?: unknown; readonly message?: unknown };
   if (typeof code !== "string" || !code.startsWith("DIKAST_BUNDLE_")) throw error;
@@ -114,7 +114,7 @@ async function openFolder(directory: string, keyFile: string): Promise<ContestSo
   return { type: "packed", contest: { ...read, type: "packed", keys, bundles: path.join(directory, "bundles") } };
 }
 
-/** As `dikast contest pack` writes it; made by people's tools as well, so nothing is believed. */
+/** Parses what `dikast contest pack` writes. Other tools may write it too, so every field is validated. */
 function parseDescription(text: string, file: string): Omit<PackedContest, "type" | "keys" | "bundles"> {
   let value: Record<string, unknown>;
   try {
@@ -163,8 +163,8 @@ function damaged(file: string, why: string): OrganizerError {
 }
 
 /**
- * Puts the packed bundles beside the node's own; what is there already is kept. @throws OrganizerError when one is
- * missing or damaged.
+ * Copies the packed bundles into the node's own, keeping existing ones. @throws OrganizerError if one is missing or
+ * damaged.
  */
 export async function adoptBundles(contest: PackedContest, directory: string): Promise<void> {
   await mkdir(directory, { recursive: true });

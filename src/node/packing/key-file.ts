@@ -31,14 +31,14 @@ export async function loadKeys(file: string): Promise<ProblemKeys | undefined> {
   }
 }
 
-/** The keys that are known, and new ones for the problems without. */
+/** Returns the known keys, plus new ones for the problems that have none. */
 export function completedKeys(problems: readonly string[], known: ProblemKeys | undefined): ProblemKeys {
   return new Map(
     problems.map((problem) => [problem, known?.get(problem) ?? new Uint8Array(randomBytes(SEALING_KEY_BYTES))]),
   );
 }
 
-/** Written whole or not at all, readable by its owner only. */
+/** Writes the file atomically, readable only by its owner. */
 export async function saveKeys(file: string, keys: ProblemKeys): Promise<void> {
   const sorted = [...keys].sort(([a], [b]) => (a < b ? -1 : 1));
   const text = JSON.stringify(

@@ -1,4 +1,4 @@
-/** From problem packages to the streams that are distributed, and back. */
+/** Converts problem packages to the streams that are distributed, and back. */
 import { createHash } from "node:crypto";
 import { pipe } from "it-pipe";
 import type { Hash } from "../../model/ids.ts";
@@ -20,7 +20,7 @@ import type { LockedBundle } from "../../model/messages/manifest.ts";
 import { hashOf } from "../../model/hashing.ts";
 import { testsKeyOf } from "../../model/secrecy.ts";
 
-/** Takes a stream in and names it by its content: the store of the transfer (`src/node/bundles`). */
+/** Stores a stream under its content hash (`src/node/bundles`). */
 export interface BundleSink {
   add(source: AsyncIterable<Uint8Array>): Promise<Hash>;
 }
@@ -32,9 +32,9 @@ export interface PackOptions {
   readonly directory: string;
   /** 32 random bytes for this problem only. */
   readonly key: Uint8Array;
-  /** Files that are made and not read: they replace those of the same path. */
+  /** Generated files, which replace the package's files of the same path. */
   readonly extra?: ExtraFiles;
-  /** Files of the package that must be in it, wherever they lie. */
+  /** Files of the package that must be included, wherever they are. */
   readonly needed?: readonly string[];
   /** Selects among the files that are normally distributed. By default all of them are. */
   readonly keeps?: (path: string) => boolean;
@@ -48,7 +48,7 @@ export interface PackedProblem {
   readonly openBundle: Hash;
   readonly sealedBundle: Hash;
   readonly sealedBytes: number;
-  /** Hash of the unsealed content, whatever it is sealed with. */
+  /** The hash of the plain content, which does not depend on the key. */
   readonly contentHash: Hash;
   readonly files: number;
 }
@@ -110,9 +110,9 @@ async function sealBundle(
 }
 
 /**
- * Opens a sealed stream into a folder that must not exist yet; it appears whole or not at all. With `contentHash` only
- * that content is accepted.
- * @throws BundleError with its code, or errors of the source and of the disk.
+ * Unpacks a sealed stream atomically into a folder that must not exist yet. With `contentHash`, only that content is
+ * accepted.
+ * @throws BundleError, or errors of the source or the disk.
  */
 export async function openSealed(
   source: AsyncIterable<Uint8Array>,

@@ -23,14 +23,14 @@ export interface Check {
   /** wait: not settled yet, but it may still become ok. */
   readonly state: "ok" | "warn" | "fail" | "wait";
   readonly text: string;
-  /** What to do about it; empty where nothing is to be done. */
+  /** What to do about it, or empty. */
   readonly fix: string;
 }
 
 export interface Readiness {
-  /** Nothing fails, and nothing is waited for. */
+  /** True if no check has failed or is pending. */
   readonly ready: boolean;
-  /** Nothing fails. */
+  /** True if no check has failed. */
   readonly healthy: boolean;
   readonly checks: readonly Check[];
 }
@@ -47,7 +47,7 @@ export function check(id: Check["id"], state: Check["state"], text: string, fix 
 const NODE_MAJOR_MIN = 24;
 const MEMORY_PER_SLOT_BYTES = 512 * 2 ** 20;
 
-/** macOS fills what is free with caches that it gives back at once: there only the whole memory says something. */
+/** macOS fills free memory with caches that it releases on demand, so only the total is meaningful there. */
 export function usableMemory(
   platform: NodeJS.Platform = process.platform,
   free = freemem(),
@@ -70,7 +70,7 @@ export function runtimeCheck(slots: number, version = process.versions.node, fre
   return check("runtime", "ok", `Node ${version}, ${mib} MiB of memory free`);
 }
 
-/** Room for logs, the store and unpacking, beside what is still to be fetched. */
+/** Room for logs, the store and unpacking, in addition to the bundles that are still to be fetched. */
 export const DISK_FREE_BYTES_MIN = 256 * 2 ** 20;
 export const DISK_WARN_BYTES = 1024 * 2 ** 20;
 
@@ -112,10 +112,10 @@ export async function diskCheck(directory: string, neededBytes: number): Promise
 }
 
 const CLOCK_WARN_MS = 1_000;
-/** As the sages see it: a node that is further off is not registered. */
+/** Sages refuse to register a node whose clock is further off than this. */
 const CLOCK_FAIL_MS = 60_000;
 
-/** The median of what peers' clocks say. */
+/** Uses the median of the peers' clocks. */
 export function clockCheck(readings: readonly ClockReading[]): Check {
   const sorted = readings.toSorted((a, b) => a.offsetMs - b.offsetMs);
   const median = sorted[Math.floor((sorted.length - 1) / 2)];
@@ -133,7 +133,7 @@ function duration(ms: number): string {
   return ms < 10_000 ? `${ms} ms` : ms < 120_000 ? `${Math.round(ms / 1000)} s` : `${Math.round(ms / 60_000)} min`;
 }
 
-/** In one word, for the organizers; null: not known yet. */
+/** A one-word summary for the organizers, or null if it is not known yet. */
 export function reachOf({ direct, relayed }: ReachStatus, isSage: boolean): "direct" | "relayed" | "none" | null {
   if (isSage || direct === true) return "direct";
   if (relayed.length > 0) return "relayed";
@@ -159,9 +159,9 @@ export function reachCheck({ direct, observed, relayed }: ReachStatus, isSage: b
 
 export interface Registration {
   readonly registered: boolean;
-  /** By its own owner. */
+  /** True if its owner has withdrawn it. */
   readonly withdrawn: boolean;
-  /** Why a sage said no; null: none did. */
+  /** Why a sage rejected it, or null. */
   readonly rejection: string | null;
 }
 

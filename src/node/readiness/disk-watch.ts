@@ -1,7 +1,4 @@
-/**
- * Looks at the disk from time to time while a node runs: its owner hears of it before it is full, not when the node
- * stops for it.
- */
+/** Checks the free disk space periodically, so that the owner is warned before the node has to stop. */
 import { statfs } from "node:fs/promises";
 import { formatBytes } from "../../model/format.ts";
 import { DISK_FREE_BYTES_MIN, DISK_WARN_BYTES } from "./checks.ts";
@@ -11,13 +8,13 @@ export type DiskLevel = "roomy" | "low" | "nearly-full";
 export interface DiskWatchOptions {
   readonly directory: string;
   readonly onChange: (level: DiskLevel, text: string) => void;
-  /** For tests; else of the file system. */
+  /** For tests. By default the file system is asked. */
   readonly freeBytes?: () => Promise<number>;
   readonly everyMs?: number;
 }
 
 const EVERY_MS = 20_000;
-/** A level is left for a better one only well above its bound: a disk at the bound is not told of again and again. */
+/** A level improves only well above its threshold, so that a disk near the threshold does not warn repeatedly. */
 const HYSTERESIS = 1.1;
 
 export class DiskWatch {
@@ -34,7 +31,7 @@ export class DiskWatch {
     return this.#level;
   }
 
-  /** What to tell people; null: there is room. */
+  /** The warning to show, or null if there is enough room. */
   get warning(): string | null {
     return this.#level === "roomy" ? null : this.#text;
   }
@@ -51,7 +48,7 @@ export class DiskWatch {
 
   async look(): Promise<void> {
     const { directory, onChange, freeBytes = async () => await freeBytesOf(directory) } = this.#options;
-    // A file system that does not tell is no reason to stop a node.
+    // A file system that cannot report its free space is no reason to stop a node.
     const free = await freeBytes().catch(() => Number.POSITIVE_INFINITY);
     const level = levelOf(free, this.#level);
     this.#text = textOf(level, free, directory);

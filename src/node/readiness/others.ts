@@ -10,9 +10,9 @@ import { readClockOf } from "../network/time-exchange.ts";
 import { askForCondition, type MachineCondition } from "../sages/index.ts";
 
 export interface OtherMachine {
-  /** How far its clock is ahead of this one's, beyond what the measurement leaves open; null: it has not answered. */
+  /** How far its clock is ahead of this one's, beyond the measurement error. Null if it has not answered. */
   readonly clockOffMs: number | null;
-  /** Parts of the contest's problems that it has, from 0 to 1; null: it has not answered. */
+  /** The fraction of the problems' data that it has. Null if it has not answered. */
   readonly problems: number | null;
   /** The machine's own report; null if it has sent none or runs an earlier version. */
   readonly condition: MachineCondition | null;
@@ -21,14 +21,14 @@ export interface OtherMachine {
 export interface OthersOptions {
   readonly contest: ContestId;
   readonly host: Host;
-  /** Connected ones. */
+  /** The connected peers. */
   readonly peers: () => readonly NodeId[];
   /** The bundles that every machine needs, and the number of chunks of each. */
   readonly bundles: () => Promise<readonly { readonly id: Hash; readonly chunks: number }[]>;
 }
 
 const ASKED_AT_A_TIME = 8;
-/** Nodes that fetch problems make progress; clocks stay what they are. */
+/** Downloads make progress, so they are polled. Clocks do not change. */
 const AGAIN_MS = 3_000;
 const SETTLED_MS = 60_000;
 
@@ -76,7 +76,7 @@ export class OtherMachines {
   }
 }
 
-/** A relay takes in a machine that others cannot dial some seconds later. */
+/** A machine that cannot be dialled gets a relay a few seconds later. */
 function isReached({ reach }: MachineCondition): boolean {
   return reach === "direct" || reach === "relayed";
 }

@@ -1,10 +1,10 @@
-/** The sandbox's self-test: whether it is the contest's judge, and whether it judges. */
+/** The sandbox's self-test: whether it matches the contest's judge profile, and whether it works. */
 import { LANGUAGES, type Language } from "../../model/index.ts";
 import { upgradedFrom } from "../../model/judge-profile.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { Check } from "./checks.ts";
 
-/** Reads a number, prints its square; in languages that start fast first. */
+/** Programs that print the square of a number. Languages that start quickly come first. */
 const PROGRAMS: Partial<Record<Language, readonly [string, string]>> = {
   javascript: ["square.js", "const n = Number(require('fs').readFileSync(0, 'utf8'));\nconsole.log(n * n);\n"],
   python3: ["square.py", "print(int(input()) ** 2)\n"],
@@ -16,10 +16,10 @@ const EXPECTED = "2147117569\n";
 const TEST_MS_MAX = 60_000;
 
 export interface SandboxExpectation {
-  /** The contest's profile; null: not known. */
+  /** The contest's profile, or null if it is not known. */
   readonly profile: string | null;
   readonly languages: readonly Language[];
-  /** 0: this node does not evaluate. */
+  /** Zero if this node does not evaluate. */
   readonly slots: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Sages' authority at a running node (protocol.md §2): hands it over, takes it over when it is given, takes it back.
- * The machine signs; what is secret goes over `src/node/sages`.
+ * Transfers, accepts and reclaims a sage's authority at a running node (protocol.md §2). The machine does the signing,
+ * and secrets are sent through `src/node/sages`.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { SageConfig, SageReply } from "../../../sage/index.ts";
@@ -41,9 +41,12 @@ export interface AuthorityOptions {
   readonly command: (body: { readonly type: string }) => Promise<unknown>;
   readonly deliver: (message: ReturnType<typeof signMessage>) => void;
   readonly sageConfig: (organized: OrganizedContest) => SageConfig;
-  /** Whether everything that only a sage may have is here: the former holder may leave, and no other node has it. */
+  /**
+   * Whether this node has all the bundles that only a sage may hold. The former holder may leave, and no other node has
+   * them.
+   */
   readonly hasBundles: () => Promise<boolean>;
-  /** This node has become a sage. */
+  /** Called when this node becomes a sage. */
   readonly onAttached: () => void;
   readonly desk: LwwMap;
   readonly condition: () => MachineCondition;
@@ -51,16 +54,16 @@ export interface AuthorityOptions {
 
 export type AuthorityReply =
   | { readonly type: "transferred"; readonly to: NodeId; readonly seats: readonly NodeId[] }
-  /** `forced`: without the other one, which did not answer. */
+  /** `forced` is true if the holder did not answer. */
   | { readonly type: "taken-back"; readonly from: NodeId; readonly forced: boolean }
   | { readonly type: "failed"; readonly code: string; readonly reason: string };
 
 const HAND_OVER_MS_MAX = 20_000;
-/** A holder that is there answers in this time, and nothing needs to be forced. */
+/** A holder that is online answers within this time, which makes a forced reclaim unnecessary. */
 const ASKED_FIRST_MS = 5_000;
 const PAUSE_MS = 100;
 
-/** By everything that this node knows, also before the contest has a log. */
+/** Considers every transfer that this node knows of, even before the contest has a log. */
 export function speaksForContest(machine: Pick<NodeMachine, "manifest" | "seats">, node: NodeId): boolean {
   const [manifest, seats] = [machine.manifest(), machine.seats()];
   return manifest !== null && seats !== null && speaksFor(seats, manifest, node);
@@ -85,7 +88,7 @@ export class Authority implements SageSource {
     this.#stopped = true;
   }
 
-  /** Signs this node's seats over and waits until the other one serves: then this node may stop. */
+  /** Transfers this node's seats, and waits until the new holder is serving. This node may then stop. */
   async transferTo(to: NodeId): Promise<AuthorityReply> {
     const { command, host, contest, addressesOf } = this.#options;
     if (await this.#wouldLeakTo(to)) {
@@ -156,9 +159,7 @@ export class Authority implements SageSource {
     return reply.type === "transferred" ? { type: "taken-back", from, forced: true } : reply;
   }
 
-  /**
-   * Takes over whatever was signed over to this node, if it has not. Called when a seat has passed, and at the start.
-   */
+  /** Takes over any seats that were transferred to this node. Called at start-up and after each transfer. */
   async takeOver(): Promise<void> {
     const { machine, signer, host, contest, logger } = this.#options;
     const mine = (): boolean => (machine.seats()?.heldBy(signer.id).length ?? 0) > 0;
@@ -179,7 +180,7 @@ export class Authority implements SageSource {
     }
   }
 
-  /** Those of the manifest and everybody who signed a transfer. */
+  /** The manifest's sages, and everyone who has signed a transfer. */
   #whoMayHaveIt(): readonly NodeId[] {
     const seats = this.#options.machine.seats();
     const signers = seats?.chain.map(({ signer }) => signer).toReversed() ?? [];
@@ -241,7 +242,7 @@ export class Authority implements SageSource {
     return { serves: sage?.holdsSeat === true && (await hasBundles()), registered: sage?.registered ?? 0 };
   }
 
-  /** As if it had come by gossip. */
+  /** Delivers it as if it had arrived by gossip. */
   #deliver(chain: Credentials["chain"]): void {
     const { signer, contest, deliver } = this.#options;
     deliver(signMessage(signer, contest, AUTHORITIES_KIND, codec.encode(authorities, { messages: chain })));

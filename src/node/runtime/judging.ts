@@ -41,7 +41,7 @@ export function judgeWith(sandbox: () => Promise<Sandbox>, library: ProblemLibra
     } finally {
       release();
     }
-    // A judge error is this machine's or the package's, never the contestant's.
+    // A judge error is the fault of this machine or of the package, never of the contestant.
     if (result.verdict === "JE")
       return { type: "abstained", reason: result.compileLog || "the judge could not decide" };
     const limits = {

@@ -4,7 +4,7 @@
  */
 import { openSync, write, writeSync } from "node:fs";
 
-/** Lines that wait for the disk; older ones are dropped. */
+/** The limit on lines that are waiting to be written. Older ones are dropped. */
 const WAITING_CHARACTERS_MAX = 1024 * 1024;
 
 export class LogFile {
@@ -22,7 +22,7 @@ export class LogFile {
     if (!this.#writing) this.#writeNext();
   }
 
-  /** Tries once; for every way a process can end. */
+  /** Makes one attempt to write. Safe to call from any exit handler. */
   flushSync(): void {
     const text = this.#waiting;
     this.#waiting = "";
@@ -30,7 +30,7 @@ export class LogFile {
     try {
       writeSync(this.#fd, text);
     } catch {
-      // Lost.
+      // The text is lost.
     }
   }
 
@@ -40,7 +40,7 @@ export class LogFile {
     if (text === "") return;
     this.#writing = true;
     write(this.#fd, text, () => {
-      // With an error the text is lost; the next one may have more luck.
+      // After an error this text is lost, but the next write may succeed.
       this.#writing = false;
       this.#writeNext();
     });

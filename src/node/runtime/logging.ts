@@ -15,7 +15,7 @@ const LOG_BYTES_MAX = 32 * 1024 * 1024;
 
 export interface Log {
   readonly logger: Logger;
-  /** Writes what is buffered; for every way a process can end. */
+  /** Writes the buffered lines. Safe to call from any exit handler. */
   flush(): void;
 }
 

@@ -1,8 +1,7 @@
 /**
- * The contest's problems at this node: fetches the sealed bundles in advance, opens them when the keys are released,
- * and gives the judge a problem with the directory that holds its files. Everything it knows survives a restart.
- * Unpacked problems are a cache: those used least lately make room, and are opened again from their bundles when they
- * are needed.
+ * This node's copy of the contest's problems. It fetches the sealed bundles in advance, opens them when the keys are
+ * released, and gives the judge a problem with its directory. Its state survives a restart. Unpacked problems are an
+ * LRU cache, and are reopened from their bundles when needed.
  */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { readdir, rm, stat } from "node:fs/promises";
@@ -14,10 +13,10 @@ import type { Host } from "../network/host.ts";
 import { openSealed, PROBLEM_FILE } from "../packing/index.ts";
 import type { Logger } from "./logging.ts";
 
-/** Pauses between tries to fetch what no peer could give, or what the disk had no room for. */
+/** The delay before retrying a fetch that no peer could serve, or that did not fit on the disk. */
 const RETRY_FIRST_MS = 100;
 const RETRY_MAX_MS = 5_000;
-/** The first seconds of a node belong to registration and its first elections. */
+/** A node's first seconds are reserved for registration and the first elections. */
 const FIRST_FETCH_MS = 6_000;
 const SETTLED_MS = 1_000;
 const PROBLEM_FILE_BYTES_MAX = 16 * 1024 * 1024;
@@ -27,7 +26,7 @@ const PROGRESS_EVERY_MS = 250;
 export interface LibraryEntry {
   readonly problem: string;
   readonly bundle: Hash;
-  /** Hash of the unsealed content; null: unchecked. */
+  /** The hash of the plain content. Null disables the check. */
   readonly content: Hash | null;
   /** Secret tests. They are fetched like any bundle, but do not count as a problem of their own. */
   readonly isLocked?: boolean;
@@ -47,7 +46,7 @@ export interface ProblemStatus {
   readonly problem: string;
   readonly state: ProblemState;
   readonly chunksDone: number;
-  /** 0: not known yet. */
+  /** Zero if it is not known yet. */
   readonly chunksTotal: number;
   readonly fault: string | null;
 }
@@ -60,7 +59,7 @@ export interface ProblemLibraryOptions {
   readonly find?: (bundle: Hash) => void;
   /** Unpacked packages, one folder per bundle. */
   readonly directory: string;
-  /** Unpacked problems together; the one that is needed next may exceed it. */
+  /** The total size of unpacked problems. The one that is needed next may exceed it. */
   readonly cacheBytesMax: number;
   readonly logger: Logger;
   readonly onFetched?: (problem: string, bundle: Hash) => void;
@@ -74,7 +73,7 @@ interface Entry extends LibraryEntry {
   chunksTotal: number;
   fault: string | null;
   notifiedMs: number;
-  /** Unpacked on disk: its size, and who uses it. */
+  /** Set while it is unpacked on disk, with its size and its number of users. */
   unpacked: (ProblemOnDisk & { readonly bytes: number }) | null;
   users: number;
   usedAt: number;
@@ -122,12 +121,12 @@ export class ProblemLibrary {
     this.#wake();
   }
 
-  /** Something changed that may help a fetch: a new peer. */
+  /** A new peer may be able to serve a stalled fetch. */
   peerConnected(): void {
     this.#wake();
   }
 
-  /** A leader is there: what is more urgent than fetching is soon over everywhere. */
+  /** Called once there is a leader, when the work that is more urgent than fetching is nearly over. */
   settled(): void {
     this.#fetchFromMs = Math.min(this.#fetchFromMs, performance.now() + SETTLED_MS);
     this.#wake();
@@ -172,10 +171,7 @@ export class ProblemLibrary {
     return { problem: entry.unpacked.problem, directory: entry.unpacked.directory, release };
   }
 
-  /**
-   * Bundles that are not needed to judge, but belong to the archive: fetched once `inMs` have passed; the soonest call
-   * counts.
-   */
+  /** Fetches bundles that only the archive needs, after `inMs`. The earliest deadline wins. */
   keep(bundles: readonly Hash[], inMs: number): void {
     const fromMs = performance.now() + inMs;
     for (const bundle of bundles) {
@@ -191,7 +187,7 @@ export class ProblemLibrary {
     this.#wake();
   }
 
-  /** One opening at a time; callers that come meanwhile wait for the same one. */
+  /** Concurrent callers share one attempt to open it. */
   async #open(entry: Entry): Promise<void> {
     entry.work ??= this.#prepare(entry).finally(() => {
       entry.work = null;
@@ -306,7 +302,7 @@ export class ProblemLibrary {
     this.#options.onChanged?.(statusOf(entry));
   }
 
-  /** Folders of problems that were not used for longest go, until the rest fits; their bundles stay. */
+  /** Deletes the least recently used problems' folders until the rest fits. Their bundles are kept. */
   async #makeRoom(kept: Entry): Promise<void> {
     const unpacked = [...this.#entries.values()].filter((entry) => entry.unpacked !== null);
     let bytes = unpacked.reduce((sum, entry) => sum + (entry.unpacked?.bytes ?? 0), 0);
@@ -343,7 +339,7 @@ function backOff(failures: number): number {
   return Math.min(RETRY_MAX_MS, RETRY_FIRST_MS * 2 ** Math.min(failures, 10));
 }
 
-/** In one go, as everything between the key and the open problem: see `BundleFiles.chunks`. */
+/** Synchronous, like every step between the key and the open problem; see `BundleFiles.chunks`. */
 function readProblem(directory: string, problem: string): Problem {
   const file = path.join(directory, ...PROBLEM_FILE.split("/"));
   if (statSync(file).size > PROBLEM_FILE_BYTES_MAX) throw new Error(`${problem}: its description is too large`);

@@ -7,13 +7,12 @@ import { runInNewContext } from "node:vm";
 import type { Restoring } from "../../model/index.ts";
 import type { Store } from "../store/index.ts";
 
-/** A contest that is shorter leaves nothing that is worth the time. */
+/** Restoring a shorter contest leaves too little garbage to be worth collecting. */
 const LONG_BYTES = 512 * 1024;
 
 export async function restored<T>(restoring: Restoring<T>, store: Store): Promise<T> {
   let [bytes, isLong] = [0, false];
-  // V8 lets objects grow to several times what is in use before it looks for garbage, and so much stays with the
-  // process.
+  // By default V8 lets the heap grow to several times its live size, and the process keeps that memory.
   setFlagsFromString("--heap-growing-percent=30");
   setFlagsFromString("--semi-space-growth-factor=1");
   try {
@@ -40,7 +39,7 @@ export async function restored<T>(restoring: Restoring<T>, store: Store): Promis
   }
 }
 
-/** By V8's own collector, which a program gets no other way while it runs. Free pages go back to the system too. */
+/** Forces a collection, which also returns free pages to the operating system. */
 function collect(): void {
   setFlagsFromString("--expose-gc");
   const all = runInNewContext("globalThis.gc") as ((options: object) => void) | undefined;

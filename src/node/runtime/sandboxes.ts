@@ -14,7 +14,7 @@ export async function openSandbox(
     const { createDockerSandbox } = await import("../../../sandbox/docker/index.ts");
     return await createDockerSandbox({ workers: Math.max(1, settings.slots) });
   }
-  // Loaded when needed: a node that shares an evaluator starts faster without the sandbox's own parts.
+  // Imported lazily, so that a node with a shared evaluator starts faster.
   const { connectEvaluator, createWasmSandbox } = await import("../../../sandbox/wasm/index.ts");
   if (settings.evaluator !== "") return await patiently(() => connectEvaluator(settings.evaluator));
   return await createWasmSandbox({

@@ -28,7 +28,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const network = await createLibp2pNetwork({
     secretKey,
     contest: options.contest,
-    // The manifest and invites name where a sage listens.
+    // A sage has to listen where the manifest and the invites say.
     listen: organized !== undefined && organized.listen.length > 0 ? organized.listen : settings.listen,
     announce: settings.announce,
     remembered,

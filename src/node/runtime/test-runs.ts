@@ -9,11 +9,11 @@ import type { ProblemLibrary } from "./problem-library.ts";
 import { COMPARED_WITHOUT_CHECKER, needsSecretValidator, secretInteractorError } from "./secret-validator.ts";
 
 export interface Trial {
-  /** Its short name; the problem is open. Null: no problem, default limits. */
+  /** The short name of an open problem, or null for no problem and the default limits. */
   readonly problem: string | null;
   readonly language: Language;
   readonly sources: readonly SourceFile[];
-  /** Null: every sample. */
+  /** Null runs every sample. */
   readonly input: Uint8Array | null;
 }
 
@@ -27,7 +27,7 @@ export interface TestRunContext {
   readonly sandbox: () => Promise<Sandbox>;
 }
 
-/** `dikast run`'s; a problem has its own. */
+/** The limits of `dikast run` without a problem. */
 const LIMITS = { timeLimitMs: 10_000, memoryLimitMiB: 2_048, outputLimitMiB: 8 } as const;
 const EXPECTED_BYTES_MAX = 64 * 1024;
 
@@ -102,7 +102,7 @@ function testRunOf(
   };
 }
 
-/** Answers of samples that have one right answer. A validator of the package may take others. */
+/** The answers of samples that have only one correct answer. A custom validator may accept others. */
 async function answersOf({ validator, root }: Problem, directory: string): Promise<ReadonlyMap<string, string>> {
   if (validator.type !== "default") return new Map();
   const samples = testsOf(root).filter(({ id }) => id.startsWith("sample/"));
@@ -139,7 +139,7 @@ async function runFreely(sandbox: Sandbox, trial: Trial, { signal, onNews }: Tes
   return { type: "tried", verdict, compileLog, runs: [run] };
 }
 
-/** All that a free run may write: `dikast run` hands it on. */
+/** A run without a problem returns its whole output, which `dikast run` prints. */
 const FREE_BYTES_MAX = LIMITS.outputLimitMiB * 1024 * 1024;
 
 function textOf(bytes: Uint8Array): string {

@@ -1,7 +1,4 @@
-/**
- * Gets a problem's validator compiled before anybody submits: one that is built on testlib takes a compiler ten seconds
- * and more.
- */
+/** Compiles a problem's validator before anyone submits, because one that uses testlib takes ten seconds or more. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
@@ -9,7 +6,7 @@ import type { ProblemLibrary } from "./problem-library.ts";
 export interface ValidatorWarmupOptions {
   readonly library: Pick<ProblemLibrary, "use">;
   readonly sandbox: () => Promise<Pick<Sandbox, "prepare">>;
-  /** Whether evaluations run or wait: they come first. */
+  /** Whether evaluations are running or waiting. They have priority. */
   readonly isBusy: () => boolean;
   /** How long the node must be idle first. */
   readonly quietMs: number;
@@ -19,7 +16,7 @@ export interface ValidatorWarmupOptions {
 
 const POLL_INTERVAL_MS = 250;
 
-/** One problem after another, while nothing else is to be done. */
+/** Compiles one problem's validator at a time, while the node is idle. */
 export class ValidatorWarmup {
   readonly #options: ValidatorWarmupOptions;
   readonly #wanted = new Set<string>();
@@ -31,7 +28,7 @@ export class ValidatorWarmup {
     this.#options = options;
   }
 
-  /** The problem can be read; again and again is harmless. */
+  /** Queues an open problem. Repeated calls are harmless. */
   want(problem: string): void {
     if (this.#done.has(problem) || this.#abort.signal.aborted) return;
     this.#wanted.add(problem);

@@ -27,7 +27,7 @@ const ANSWER_BYTES_MAX = 1024 * 1024;
 
 const question = codec.struct({
   contest: codec.hash,
-  /** Earlier versions take the last ones for malformed, and end the stream. */
+  /** Earlier versions treat the last few of these as malformed, and close the stream. */
   ask: codec.oneOf(["credentials", "give-back", "status", "desk-digest", "desk", "condition"]),
 });
 type Ask = codec.ShapeOf<typeof question>["ask"];
@@ -44,7 +44,7 @@ const credentials = codec.struct({
 export type Credentials = codec.ShapeOf<typeof credentials>;
 
 const status = codec.struct({
-  /** Whether it speaks as a sage, with everything that belongs to it. */
+  /** Whether it acts as a sage and has all of a sage's data. */
   serves: codec.boolean,
   registered: codec.integer(0, 10_000_000),
 });
@@ -52,9 +52,9 @@ export type SageStatus = codec.ShapeOf<typeof status>;
 
 const condition = codec.struct({
   disk: codec.oneOf(["roomy", "low", "nearly-full"]),
-  /** Too little of it is free to judge well. */
+  /** True if there is too little free memory to judge well. */
   isShortOfMemory: codec.boolean,
-  /** Whether others can dial it; null: no sage has tried yet. */
+  /** Whether others can dial it, or null if no sage has tried yet. */
   reach: codec.nullable(codec.oneOf(["direct", "relayed", "none"])),
 });
 /** A machine's report to the organizers. */
@@ -138,7 +138,7 @@ export async function askForStatus(host: Host, contest: ContestId, sage: NodeId)
   return await ask(host, contest, sage, "status", status);
 }
 
-/** Whether another organizer's machine remembers the same (`src/node/desk`). */
+/** A digest of another organizer's shared notes, to compare with this node's (`src/node/desk`). */
 export async function requestSharedNotesDigest(
   host: Host,
   contest: ContestId,
@@ -147,7 +147,7 @@ export async function requestSharedNotesDigest(
   return await ask(host, contest, peer, "desk-digest", codec.hash);
 }
 
-/** Undefined where the machine has an earlier version, too. */
+/** Also returns undefined if the machine runs an earlier version. */
 export async function askForCondition(
   host: Host,
   contest: ContestId,

@@ -1,4 +1,4 @@
-/** A sage's first start beside others: it has its key and the invite, and asks for the rest. */
+/** The first start of an additional sage, which has only its key and the invite, and requests the rest. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ContestId, NodeId } from "../../model/index.ts";
 import { directSteps, race } from "../network/dialer.ts";
@@ -34,7 +34,7 @@ export async function askAsNewcomer(options: NewcomerOptions): Promise<Credentia
         const connection = await race(host, directSteps(host, id, addresses), DIAL_TIMEOUT_MS);
         if (connection === undefined) continue;
         const found = await askForCredentials(host, contest, id);
-        // One that answers and has nothing for this node will not have it later: the manifest is signed.
+        // If a sage has nothing for this node now, it never will, because the manifest is already signed.
         return found ?? "unknown";
       }
       if (signal.aborted) return "unreachable";

@@ -43,7 +43,7 @@ export class LevelStore implements Store {
   }
 
   async read(range: RecordRange): Promise<readonly StoredRecord[]> {
-    // What was asked for before must be seen.
+    // A read must see all earlier writes.
     await this.#flushing;
     const records: StoredRecord[] = [];
     let bytes = 0;

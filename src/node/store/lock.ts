@@ -1,7 +1,7 @@
 /**
- * One node per data directory. The lock file names its holder; a holder that died (killed, power cut) is recognized by
- * process id and start time, so the lock heals itself even when the id was given to another process meanwhile. macOS
- * and Windows tell no start times: there the holder answers on a socket for as long as it lives.
+ * Allows one node per data directory. The lock file names its holder. A dead holder is recognized by its process id and
+ * start time, so a stale lock is detected even if the id has been reused. macOS and Windows do not expose start times,
+ * so there the holder listens on a socket for as long as it lives.
  */
 import { readFileSync, unlinkSync } from "node:fs";
 import { link, open, readFile, stat, unlink, writeFile } from "node:fs/promises";
@@ -20,13 +20,13 @@ interface Holder {
   /** Clock ticks since boot, from /proc; empty where the system has none. */
   readonly started: string;
   readonly boot: string;
-  /** It listens for as long as it lives, on a socket whose name ends so. */
+  /** The suffix of the socket on which the holder listens while it lives. */
   readonly answers?: string | undefined;
 }
 
-/** What the lock asks the operating system for; tests stand in for others. */
+/** The operating system services that the lock uses. Tests substitute other systems. */
 export interface LockSystem {
-  /** Where Linux tells about processes. */
+  /** The path of Linux's process information. */
   readonly processes: string;
   readonly link: (from: string, to: string) => Promise<void>;
 }
@@ -132,7 +132,7 @@ async function linked(own: string, file: string, content: string, system: LockSy
   }
 }
 
-/** Where there are no links, others may see a lock before its text. */
+/** On a file system without hard links, others may see the lock file before its contents. */
 const WRITING_MS_MAX = 1_000;
 
 async function isBeingWritten(file: string): Promise<boolean> {
@@ -140,12 +140,12 @@ async function isBeingWritten(file: string): Promise<boolean> {
   return found !== undefined && Date.now() - found.mtimeMs < WRITING_MS_MAX;
 }
 
-/** A healer that died in between blocks others for so long. */
+/** A process that dies while removing a stale lock blocks others for this long. */
 const HEALING_MS_MAX = 3_000;
 
 /**
- * Only one process at a time may remove a dead lock, and it looks again first: no process removes the lock of its
- * successor.
+ * Only one process at a time may remove a stale lock, and it checks again first, so that it never removes a
+ * successor's.
  */
 async function removeDead(file: string, deadText: string): Promise<void> {
   const guard = `${file}.healing`;
@@ -205,15 +205,15 @@ async function isAlive(holder: Holder, directory: string, system: LockSystem): P
   const started = startOf(holder.pid, system);
   if (started !== undefined && holder.started !== "") return started === holder.started;
   const ageMs = Date.now() - Date.parse(holder.since);
-  // A process that took it before this system started is gone, whatever process has its id now.
+  // A lock from before this system booted is stale, whichever process has its id now.
   if (ageMs > uptime() * 1_000 + CLOCK_STEP_MS) return false;
   return holder.answers === undefined || (await isAnswered(socketOf(directory, holder.answers)));
 }
 
-/** Clocks are set right after a start. */
+/** Clocks are often corrected just after booting. */
 const CLOCK_STEP_MS = 60_000;
 
-/** It becomes a part of a path. */
+/** Validated, because it becomes part of a path. */
 function nameOf(value: unknown): string | undefined {
   return typeof value === "string" && /^\d{1,10}-[0-9a-z]{1,16}$/.test(value) ? value : undefined;
 }
@@ -222,7 +222,7 @@ function socketOf(directory: string, name: string): string {
   return socketIn(directory, `lock-${name}.sock`, `\0lock-${name}`);
 }
 
-/** Undefined when it cannot: then the process id alone says whether the holder lives. */
+/** Returns undefined on failure. The process id alone then shows whether the holder is alive. */
 async function listen(address: string): Promise<Server | undefined> {
   const server = createServer((socket) => socket.destroy());
   return await new Promise((resolve) => {

@@ -4,13 +4,16 @@ import type { RecordRange, StoredRecord, StoreWrite } from "../../model/index.ts
 export type { RecordRange } from "../../model/index.ts";
 
 export interface Store {
-  /** All or nothing, in order, durable when the promise resolves; later writes of one key win. @throws StoreError */
+  /**
+   * Writes atomically and in order, and is durable when the promise resolves. The last write of a key wins. @throws
+   * StoreError
+   */
   write(writes: readonly StoreWrite[]): Promise<void>;
-  /** In key order (bytewise); sees every write that was asked for before. @throws StoreError */
+  /** Returns records in bytewise key order, including all earlier writes. @throws StoreError */
   read(range: RecordRange): Promise<readonly StoredRecord[]>;
-  /** Gives back the memory that long reads took. No read may be under way; writes wait. @throws StoreError */
+  /** Releases the memory that long reads have used. No read may be in progress, and writes wait. @throws StoreError */
   release(): Promise<void>;
-  /** Waits for what was asked for; idempotent. */
+  /** Waits for pending writes. Idempotent. */
   close(): Promise<void>;
 }
 
@@ -24,10 +27,10 @@ export class StoreError extends Error {
   }
 }
 
-/** After every key that begins with an ASCII prefix. */
+/** Sorts after every key with an ASCII prefix. */
 export const KEY_END = "\u007f";
 
-/** Part of a store: keys get `prefix` in front, invisibly. Closing it does not close the whole. */
+/** A view of a store in which every key is prefixed with `prefix`. Closing it does not close the store. */
 export function section(store: Store, prefix: string): Store {
   return {
     write: (writes) => store.write(writes.map(({ key, value }) => ({ key: prefix + key, value }))),

@@ -1,4 +1,7 @@
-/** `/dikast/trace/1`: when did this submission come by? One question and one answer a stream. Noise proves who asks. */
+/**
+ * `/dikast/trace/1` asks when a node handled a submission, with one request and reply per stream. Noise authenticates
+ * the requester.
+ */
 import type { Connection, Stream } from "@libp2p/interface";
 import { codec, type ContestId, type Hash, type NodeId } from "../../model/index.ts";
 import { framesOf } from "../network/frames.ts";
@@ -21,7 +24,7 @@ const answerShape = codec.list(
   STEPS_MAX,
 );
 
-/** `stepsFor`: undefined for those whom it does not concern. */
+/** `stepsFor` returns undefined if the requester may not know. */
 export async function serveSteps(
   host: Host,
   contest: ContestId,

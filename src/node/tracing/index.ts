@@ -19,7 +19,7 @@ export interface TracingOptions {
   readonly contest: ContestId;
   readonly machine: Pick<NodeMachine, "participant" | "status">;
   readonly network: { readonly id: NodeId; readonly host: Host };
-  /** Whether a node gives orders for the contest. */
+  /** Whether a node may issue admin commands. */
   readonly isOrganizer: (node: NodeId) => boolean;
 }
 

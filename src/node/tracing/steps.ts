@@ -10,7 +10,7 @@ export const STEPS = ["sent", "logged", "began", "ended", "shown"] as const;
 
 export interface Step {
   readonly what: (typeof STEPS)[number];
-  /** From 1; 0: of none. */
+  /** Counts from 1. Zero for a step that belongs to no attempt. */
   readonly attempt: number;
   /** By the contest's clock. */
   readonly at: number;
@@ -29,7 +29,7 @@ function isOfAttempt(notice: Notice): notice is OfAttempt {
 }
 
 const SUBMISSIONS_MAX = 2_000;
-/** Steps of one submission: attempts are few. */
+/** The maximum number of steps per submission. */
 export const STEPS_MAX = 64;
 
 export class StepBook {

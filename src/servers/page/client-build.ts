@@ -120,7 +120,7 @@ async function buildInto(root: string, stamp: string): Promise<ClientFiles> {
       replaceFileSync(made, directory);
     } catch (error) {
       rmSync(made, { recursive: true, force: true });
-      // Another process was faster.
+      // Another process may have built it first.
       if (!existsSync(path.join(directory, MANIFEST))) throw error;
     }
     removeOld(folder);
