@@ -28,6 +28,7 @@ import {
   RosterSpace,
 } from "../src/model/index.ts";
 import type { SageCommand, SageConfig, SageEffect, SageEvent, SageReply } from "./types.ts";
+import { hasParticipants } from "./opening.ts";
 import {
   ADMISSION_KEY_PREFIX,
   answerContest,
@@ -78,6 +79,7 @@ import {
   isListening,
   isSage,
   othersOf,
+  everybodyOf,
   presentOf,
   type Sage,
   send,
@@ -241,8 +243,8 @@ function askForAdmissions(s: Sage): void {
 function onTimer(s: Sage, timer: string): void {
   switch (timer) {
     case OPEN_TIMER:
-      // Do not open an empty contest: it could never elect a leader.
-      if (presentOf(s) === 0 || isListening(s)) setTimer(s, OPEN_TIMER, s.timing.syncMs);
+      // A scheduled start waits for the first participant.
+      if (!hasParticipants(s) || isListening(s)) setTimer(s, OPEN_TIMER, s.timing.syncMs);
       else open(s, null);
       return;
     case BALLOT_TIMER:
@@ -292,11 +294,14 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
     case "open-contest":
       if (!isSage(s)) return NO_AUTHORITY;
       if (s.closed) return { type: "failed", code: "already-open", reason: "the contest is already open or opening" };
-      if (presentOf(s) === 0)
+      if (!hasParticipants(s))
         return {
           type: "failed",
           code: "nobody-registered",
-          reason: "no one is registered: an empty contest cannot run",
+          reason:
+            everybodyOf(s) === 0
+              ? "nobody has registered yet"
+              : "only guests are registered, and no machine can judge them",
         };
       if (isListening(s))
         return {

@@ -328,6 +328,20 @@ test("registration: everybody has withdrawn: the contest is not opened for nobod
   assert.deepEqual(open(), { type: "opening" });
 });
 
+function openWithGuest(more: object) {
+  const sage = new OneSage({}, PROFILE, more);
+  sage.admitted(ada, { role: "guest" });
+  const command = { type: "open-contest", inMs: 0 } as const;
+  const effects = stepSage(sage.state, { type: "command-received", at: OPENS_AT as Instant, request: "r", command });
+  return effects.find((effect) => effect.type === "reply").body;
+}
+
+test("registration: guests alone can start a contest, unless the sage may not judge for them", () => {
+  assert.deepEqual(openWithGuest({ protocol: 3 }), { type: "opening" });
+  for (const more of [{ protocol: 3, fallback: false }, { protocol: 2 }])
+    assert.match(openWithGuest(more).reason, /only guests are registered/);
+});
+
 test("registration: nobody is there at the start: open until somebody is, then the contest runs", () => {
   const sage = new OneSage().until(LATE_AT);
   assert.equal(viewOfSage(sage.state).closed, false);
