@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
 import { GuestService } from "../../src/api/service/index.ts";
 import type { ServiceOptions } from "../../src/api/service/index.ts";
+import { isJudgeToken } from "../../src/model/secrecy.ts";
 import { GUESTS_PORT, type GuestsAddress, type Settings } from "../../src/node/config/index.ts";
 import { Guests } from "../../src/servers/guests/index.ts";
 import type { PageBackend } from "../../src/servers/page/index.ts";
@@ -16,8 +17,10 @@ export async function openGuests(
   options: ServiceOptions,
   node: PageBackend,
   settings: Settings,
-  token: string | null,
+  ownToken: string | null,
 ): Promise<Guests> {
+  // Anyone who has the judges' token gets the hidden tests, so it must never be part of the guests' link.
+  const token = isJudgeToken(ownToken) ? null : ownToken;
   const { dataDirectory: directory, guests, guestsUrl } = settings;
   const url = guestsUrl === "" ? undefined : guestsUrl;
   const place = guests === "off" ? { address: null, port: null } : guests;
