@@ -1,4 +1,4 @@
-/** The machine of one sage: its one entry, which only dispatches. */
+/** A sage's state machine. This entry point only dispatches. */
 import {
   AUTHORITIES_KIND,
   contestIdOf,
@@ -96,7 +96,7 @@ export type SageState = Sage;
 export const SAGE_RECORDS = { authorities: AUTHORITIES_KEY, roster: ROSTER_KEY } as const;
 
 export interface SageView {
-  /** Whether it speaks as a sage now. */
+  /** Whether this node currently holds a seat. */
   readonly holdsSeat: boolean;
   readonly registered: number;
   readonly closed: boolean;
@@ -111,8 +111,8 @@ export function createSage(config: SageConfig): SageState {
 }
 
 /**
- * A sage as its store left it; `records` is everything this machine stored. Its keys all begin with `sage/`.
- * @throws InvariantError when the manifest is not genuine or does not name this sage: the driver checks it before.
+ * Restores a sage from `records`, everything that it has stored. All their keys begin with `sage/`.
+ * @throws InvariantError if the manifest is invalid or does not name this sage; the driver checks that first.
  */
 export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>): SageState {
   const contest = contestIdOf(config.manifest);
@@ -147,7 +147,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     keysReleased: false,
   };
   const stored = [...records];
-  // First: who signed what follows may have held a seat only later.
+  // Transfers come first, because the signers of the other records may have received their seats through them.
   for (const { key, value } of stored) if (key === AUTHORITIES_KEY) restoreAuthorities(s, value);
   if (!s.seats.wasSage(s.self)) throw new InvariantError("the manifest does not name this sage");
   for (const { key, value } of stored) {
@@ -201,7 +201,7 @@ function dispatch(s: Sage, event: Exclude<SageEvent, { readonly type: "message-r
       return;
     case "peer-connected":
       if (s.admitted.has(event.peer)) s.heardAt.set(event.peer, s.now);
-      // A former holder that was away may take itself for the holder still.
+      // A former holder that was offline may still believe that it holds the seat.
       if (s.seats.wasSage(event.peer)) sendAuthorities(s, event.peer);
       return;
     case "peer-disconnected":
@@ -232,7 +232,7 @@ function onStarted(s: Sage): void {
 }
 
 /**
- * An empty list asks for what another one has. A node that takes the last seat over while the contest runs asks the
+ * An empty list requests the other side's admissions. A node that takes over the last seat during the contest asks the
  * former holders.
  */
 function askForAdmissions(s: Sage): void {
@@ -270,7 +270,7 @@ function onTimer(s: Sage, timer: string): void {
 /** New admissions are sent at once; this heals what was lost. */
 const SYNC_INTERVALS = 10;
 
-/** Enough are registered, here or with the other sages. */
+/** Opens the contest if enough nodes have registered with all sages together. */
 function openIfFull(s: Sage): void {
   const wanted = s.config.openAtRegistered;
   if (
@@ -354,9 +354,9 @@ function registrationsOf(s: Sage): Extract<SageReply, { readonly type: "registra
 }
 
 interface SageRoute {
-  /** @returns false when it is not for this sage to act upon. */
+  /** @returns false if this sage should not act on the message. */
   readonly handle: (s: Sage, message: SignedMessage) => boolean;
-  /** `past`: also of those who were sages; what they sign for others stays true. */
+  /** `past` also accepts former sages, whose admissions stay valid. */
   readonly from: "anyone" | "sages" | "past";
 }
 
@@ -380,7 +380,7 @@ const BY_KIND = {
   register: route("register", "anyone", onRegister),
   [REMOVAL_KIND]: {
     from: "anyone",
-    // A stranger has nothing to withdraw from, and could fill the store with removals of keys made up by the thousand.
+    // Strangers cannot withdraw, or they could fill the store with removals of thousands of invented keys.
     handle: (s, message) => (s.seats.wasSage(message.signer) || s.admitted.has(message.signer)) && merge(s, message),
   },
   "contest-request": route("contest-request", "anyone", (s, _body, signer) => answerContest(s, signer)),
@@ -397,17 +397,17 @@ const BY_KIND = {
   "roster-promise": route("roster-promise", "sages", onPromise),
   "roster-propose": route("roster-propose", "sages", onProposal),
   [ROSTER_VOTE_KIND]: route(ROSTER_VOTE_KIND, "sages", onVote),
-  // It proves itself: its sender does not matter.
+  // The signatures authenticate it, so its sender does not matter.
   roster: route("roster", "anyone", (s, body) => {
     if (!learnRoster(s, body)) return;
     scheduleContest(s);
-    // The session machine of this node has it from here.
+    // This is how the node's own session machine receives it.
     s.effects.push({ type: "publish", message: signed(s, "roster", body) });
   }),
 } satisfies Partial<Record<MessageKind, SageRoute>> &
   Record<"register" | "removal" | "admissions" | (`roster-${string}` & MessageKind), SageRoute>;
 
-/** By the kind that a stranger wrote. */
+/** Indexed by an untrusted kind. */
 const ROUTES: Readonly<Partial<Record<string, SageRoute>>> = BY_KIND;
 
 /** The kinds of messages that belong to this machine; all others belong to the session machine of the same node. */

@@ -1,4 +1,4 @@
-/** `dikast invite`: how others join. */
+/** `dikast invite`: shows how others can join. */
 import { writeFile } from "node:fs/promises";
 import process from "node:process";
 import type { Command } from "commander";

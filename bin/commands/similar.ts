@@ -20,7 +20,7 @@ interface SimilarOptions {
   readonly json?: true;
 }
 
-/** Pairs grow with the square of it. */
+/** The number of pairs grows with the square of this. */
 const SOLUTIONS_MAX = 5_000;
 const SOURCE_BYTES_MAX = 1024 * 1024;
 const PAIRS_PRINTED = 20;

@@ -1,4 +1,4 @@
-/** `dikast verify PACKAGE…`: every example submission must get what its folder and its tag say. */
+/** `dikast verify PACKAGE…`: checks that every example submission gets the verdict that its folder or tag names. */
 import type { Command } from "commander";
 import { formatBytes, formatMs, formatPoints } from "../../src/model/format.ts";
 import { formatWarning, type ProblemPackage, readContest, readPackage } from "../../src/packages/index.ts";
@@ -102,7 +102,7 @@ async function verify(
   return tally.unreadable > 0 ? EXIT_FAILURE : EXIT_NOT_ACCEPTED;
 }
 
-/** Archives of packages, unpacked for as long as they are judged. */
+/** Package archives, unpacked until they have been judged. */
 class Unpacked implements AsyncDisposable {
   readonly #folders: string[] = [];
 
@@ -117,7 +117,7 @@ class Unpacked implements AsyncDisposable {
   }
 }
 
-/** One unreadable package among several is reported and counted; the others are verified all the same. */
+/** An unreadable package is reported and counted, and the others are still verified. */
 async function packagesIn(
   folder: string,
   unpacked: (file: string) => Promise<string>,
@@ -138,7 +138,7 @@ async function packagesIn(
     if (isPackage) return [await readPackage(folder)];
     return (await readContest(folder)).problems.map((problem) => problem.package);
   } catch (error) {
-    // A bug of ours is not an unreadable package.
+    // An internal error must not be reported as an unreadable package.
     if (!(error instanceof Error && "code" in error)) throw error;
     reportError(error, options.json === true);
     tally.unreadable += 1;
@@ -176,7 +176,7 @@ async function verifyPackage(
         status.show(`${found.problem.id}: ${submission.path}: test ${done} of ${total}`);
       status.show(`${found.problem.id}: ${submission.path}: compiling …`);
       outcomes[index] = await verifySubmission(settled, submission, sandbox, { signal, onProgress });
-      // In the package's order, however the jobs end.
+      // Prints in the package's order, whichever job finishes first.
       while (outcomes[printed] !== undefined) {
         const outcome = outcomes[printed] as Outcome;
         printed += 1;

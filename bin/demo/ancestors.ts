@@ -9,7 +9,7 @@ import { isAlive } from "../../src/platform/index.ts";
 
 export interface ProcessFacts {
   readonly parent: number;
-  /** Tells two processes of one id apart. */
+  /** Distinguishes two processes with the same id. */
   readonly started: string;
   readonly command: string;
 }
@@ -55,7 +55,7 @@ export function chainToNpm(pid: number, look: ReadProcess = factsOf): ReadonlyMa
   return new Map();
 }
 
-/** Calls back once, when npm or something between it and this process has ended. */
+/** Calls back once when npm, or a process between it and this one, has exited. */
 export function watchNpm(onGone: () => void): void {
   if (process.env["npm_lifecycle_event"] === undefined) return;
   const chain = chainToNpm(process.pid);

@@ -31,13 +31,13 @@ const EXTERNAL = [
   "yazl",
   "esbuild",
 ];
-/** In pieces, for this file is bundled too. */
+/** Split up, because this file is bundled too. */
 const META = ["import", "meta"].join(".");
 const REQUIRE = `import { createRequire as dikastRequire } from "node:module"; const require = dikastRequire(${META}.url);`;
 
 /**
- * The bundles of the TypeScript files `sources`, in their order; `sources` themselves outside of a checkout, or when no
- * bundle can be made.
+ * Returns a bundle for each of `sources`, in order. Outside a checkout, or if bundling fails, returns `sources`
+ * unchanged.
  */
 export async function bundled(
   root: string,
@@ -58,15 +58,15 @@ export async function bundled(
     return entries;
   } catch (error) {
     rmSync(made, { recursive: true, force: true });
-    // Another demo was faster.
+    // Another demo may have built them first.
     if (isThere()) return entries;
-    // A full disk, or a bundler that does not run here: slower, but the same program.
+    // The disk is full, or the bundler does not run here. The sources are slower, but behave the same.
     onFailure(error);
     return sources;
   }
 }
 
-/** A running demo may need its bundle to start a node again: the newest ones stay. */
+/** The newest bundles are kept, because a running demo may need its own to restart a node. */
 const KEPT = 4;
 
 function removeOld(folder: string): void {
@@ -105,14 +105,14 @@ async function make(sources: readonly string[], outdir: string): Promise<void> {
   });
 }
 
-/** What a source reads beside itself, and the threads it starts, are found from the bundle too. */
+/** Keeps a source's own path, so that the bundle finds the files and threads next to it. */
 function withItsPath(text: string, file: string): string {
   return text
     .replaceAll(`${META}.url`, JSON.stringify(pathToFileURL(file).href))
     .replaceAll(`${META}.dirname`, JSON.stringify(path.dirname(file)));
 }
 
-/** Changes with every source, every dependency, and the place of the checkout. */
+/** Changes with every source, every dependency, and the checkout's path. */
 function stampOf(root: string): string {
   const hash = createHash("sha256").update(root).update(process.version);
   const sources = globSync(`{${SOURCE_FOLDERS.join(",")}}/**/*.ts`, { cwd: root }).sort();

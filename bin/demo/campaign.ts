@@ -115,7 +115,7 @@ async function judged(attempt: Attempt, node: NodeProcess): Promise<AttemptResul
     } catch (error) {
       const { code } = error as { code?: string };
       if (error instanceof ApiError) {
-        // The node's process died: it is being restarted and has the submission in its store, unless it never got it.
+        // The node's process died and is being restarted. Its store has the submission, unless it never arrived.
         restarts += 1;
         remark = "its node crashed and restarted";
       } else if (code === "DIKAST_UNKNOWN_SUBMISSION") submission = undefined;

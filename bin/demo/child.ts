@@ -1,4 +1,4 @@
-/** A `dikast` process that the demo runs: dies with the demo, whatever happens to either. */
+/** A `dikast` process that the demo runs. It never outlives the demo. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import path from "node:path";
@@ -32,7 +32,7 @@ export class Child {
   #stderr = "";
   #hasExited = false;
 
-  /** `script` is run by this Node; its first JSON line of type `ready` tells that it is up. */
+  /** Runs `script` with this Node. It is up once it prints a JSON line of type `ready`. */
   constructor(
     name: string,
     script: string,
@@ -47,7 +47,7 @@ export class Child {
     const [program = "", ...rest] = [...through, process.execPath, ...NODE_FLAGS, script, ...args];
     this.#process = spawn(program, rest, {
       stdio: ["pipe", "pipe", "pipe"],
-      // A group of its own: Ctrl-C reaches the demo, which ends its children in order.
+      // In its own process group, so that Ctrl-C reaches only the demo, which stops its children in order.
       detached: process.platform !== "win32",
       env: { ...process.env, ...environment },
     });

@@ -31,7 +31,7 @@ export class Crowd {
       get ready() {
         return child.ready.then(({ nodes }) => ({ node: (nodes as readonly string[])[index] }));
       },
-      // The whole network ends together.
+      // The whole network stops together.
       stop: async () => await child.stop(),
       kill: () => child.kill(),
     };

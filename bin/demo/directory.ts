@@ -26,7 +26,7 @@ function removeLeftovers(): void {
       const pid = Number(readFileSync(path.join(directory, "pid"), "utf8"));
       if (!isAlive(pid)) removeDirectory(directory);
     } catch {
-      // Not ours, or just being made or removed by another demo.
+      // It is not ours, or another demo is creating or removing it.
     }
   }
 }

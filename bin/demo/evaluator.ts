@@ -15,7 +15,7 @@ const input = createInterface({ input: process.stdin });
 input.on("line", (line) => {
   if (line === "warm") void warm();
 });
-// The demo has ended, in whichever way.
+// The demo has exited.
 input.on("close", () => void host.close().finally(() => process.exit(0)));
 printJson({ type: "ready", languages: host.profile.languages });
 

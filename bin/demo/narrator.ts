@@ -13,9 +13,9 @@ const SEEN_MAX = 20_000;
 
 export interface NarratorCounts {
   readonly sessions: number;
-  /** Clusters of the session that has the most. */
+  /** The largest number of clusters in any session. */
   readonly clusters: number;
-  /** Certificates of leaders, of clusters and of the whole. */
+  /** The number of leader certificates, for clusters and the central scope. */
   readonly elections: number;
 }
 

@@ -24,16 +24,16 @@ export interface DemoNetworkOptions {
   readonly participants: number;
   readonly clusterSize: number | undefined;
   readonly sessionMs: number | undefined;
-  /** 0: any free one. */
+  /** Zero picks a free port. */
   readonly port: number;
   readonly sandbox: "wasm" | "fake";
-  /** The evaluator is ready for a language. */
+  /** Called when the evaluator is ready for a language. */
   readonly onWarmed: (language: string, tookMs: number) => void;
   readonly onNotice: (node: NodeProcess, notice: AnyNotice) => void;
   readonly onDied: (node: NodeProcess, reason: string, startsAgain: boolean) => void;
 }
 
-/** Athenians; more of them get numbers. */
+/** Athenian names. Further participants get numbers. */
 const NAMES = [
   "Solon",
   "Aspasia",
@@ -191,7 +191,7 @@ function nameOf(index: number): string {
   return index < NAMES.length ? name : `${name} ${Math.floor(index / NAMES.length) + 1}`;
 }
 
-/** Run workers of the shared evaluator: as many as cores, few enough for the demo's memory. */
+/** The shared evaluator's workers: one per core, within the demo's memory budget. */
 function slotsOf(cores: number): number {
   return Math.max(2, Math.min(4, cores));
 }

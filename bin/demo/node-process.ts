@@ -14,7 +14,7 @@ export interface NodeProcessOptions {
   /** The name on the scoreboard. */
   readonly name: string;
   readonly dataDirectory: string;
-  /** Starts a process: the first, or another one after a death. */
+  /** Starts the process, for the first time or after it has died. */
   readonly spawn: (restart: boolean) => ProcessHandle;
   /** If omitted, the node is not subscribed to, which saves it some work. */
   readonly onNotice?: (node: NodeProcess, notice: AnyNotice) => void;
@@ -59,14 +59,14 @@ export class NodeProcess {
     return this.#child?.hasExited === false;
   }
 
-  /** The line it printed when it was up. @throws ChildError */
+  /** The line that it printed when it was ready. @throws ChildError */
   async ready(): Promise<Readonly<Record<string, unknown>>> {
     const line = await (await this.#first.promise).ready;
     await this.#api;
     return line;
   }
 
-  /** One answer, from the process that runs now or after the next restart. @throws ApiError when it died meanwhile */
+  /** Sends one request, waiting for a restart if necessary. @throws ApiError if the process dies meanwhile */
   async request<Command extends ApiCommand>(command: Command): Promise<AnswerTo<Command>> {
     return await (await this.#api).request(command);
   }

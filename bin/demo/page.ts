@@ -44,7 +44,7 @@ export class DemoPage {
 
   /** The network is up. */
   async show(dataDirectory: string): Promise<void> {
-    // Most of a node's modules: loaded after the page is there.
+    // This imports most of a node's modules, so it is loaded only after the page is up.
     const { RemoteService } = await import("../../src/api/client/index.ts");
     this.#remote = new RemoteService({ dataDirectory, version: version() });
     this.server.setBackend(this.#remote);

@@ -1,4 +1,4 @@
-/** What `demo --once` finds: the table, the boards of all nodes side by side, the summary line. */
+/** The results of `demo --once`: the table, the comparison of all nodes' scoreboards, and the summary line. */
 import { formatMs } from "../../src/model/format.ts";
 import type { Board } from "../../src/contest/index.ts";
 import { styled, table, verdictText } from "../support/output.ts";
@@ -76,7 +76,7 @@ export function summaryOf(results: readonly AttemptResult[], boardsEqual: boolea
 
 const BOARDS_MS_MAX = 30_000;
 
-/** The boards of all living nodes, once they are equal or the time is over. */
+/** Waits until all live nodes' scoreboards are equal or the time is up, and returns them. */
 export async function compareBoards(
   nodes: readonly NodeProcess[],
 ): Promise<{ readonly equal: boolean; readonly board: Board | null; readonly different: readonly string[] }> {

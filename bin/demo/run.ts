@@ -175,7 +175,7 @@ async function present(
   return await new Promise<never>(() => {});
 }
 
-/** Every node is in a session with a central leader, and so can take submissions. */
+/** Waits until every node is in a session with a central leader, and so can take submissions. */
 async function leadersElected(network: DemoNetwork): Promise<void> {
   const endMs = performance.now() + READY_MS_MAX;
   for (const node of network.participants) {
@@ -259,7 +259,7 @@ function printSubmitCommand(network: DemoNetwork, narrator: Narrator, contest: C
   narrator.event("submit-command", { command });
 }
 
-/** Prints the board after changes, at most once in a while, and only when it differs from the last one. */
+/** Prints the scoreboard when it has changed, at a limited rate. */
 class BoardPrinter {
   readonly #narrator: Narrator;
   #timer: NodeJS.Timeout | undefined;

@@ -1,4 +1,4 @@
-/** Which committed files are solutions, and of which problem: decided by the path alone. */
+/** Decides from a committed file's path whether it is a solution, and for which problem. */
 import { type Language, languageOfFile } from "../../src/model/index.ts";
 
 export interface HookProblem {

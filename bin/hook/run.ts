@@ -51,7 +51,7 @@ export async function submitCommit(repository: GitRepository, commit: string, no
   }
 }
 
-/** One run at a time: a rebase makes many commits at once. */
+/** Allows one run at a time, because a rebase makes many commits at once. */
 async function locked(file: string): Promise<() => Promise<void>> {
   for (const endMs = Date.now() + LOCK_WAIT_MS; ; ) {
     const handle = await open(file, "wx").catch((error: NodeJS.ErrnoException) => error);
@@ -61,7 +61,7 @@ async function locked(file: string): Promise<() => Promise<void>> {
     }
     if (handle.code !== "EEXIST") throw handle;
     const info = await stat(file).catch(() => undefined);
-    // Left behind by one that was killed.
+    // A killed run left it behind.
     if (info !== undefined && Date.now() - info.mtimeMs > LOCK_STALE_MS) await rm(file, { force: true });
     else if (Date.now() > endMs) throw new Error("another commit is being submitted");
     else await new Promise((resolve) => setTimeout(resolve, 50));

@@ -12,7 +12,7 @@ export async function withApi<T>(options: SharedOptions, use: (api: ApiClient) =
   }
 }
 
-/** @throws CommandError when the node cannot do it, with the node's own reason. */
+/** @throws CommandError with the node's reason if the command fails. */
 export async function ask<Command extends ApiCommand>(
   options: SharedOptions,
   command: Command,

@@ -10,7 +10,7 @@ const PLACE = /^\s*(?:File "(?<python>[^"]+)", line (?<line>\d+)|at (?<script>\S
 /** `SyntaxError: …` */
 const EXCEPTION = /^[A-Z]\w*(?:Error|Exception)\b/;
 
-/** The first error with its file and line, where one can be told; else the log on one line. Empty for an empty log. */
+/** The first error with its file and line if there is one, and otherwise the whole log on one line. */
 export function firstError(log: string): string {
   const said = JUDGE.exec(log)?.[0] ?? "";
   if (said !== "") return `${said}${firstError(log.slice(said.length))}`;

@@ -1,4 +1,4 @@
-/** Guests of a node: contestants who open a link. */
+/** Serves guests: contestants who only open a link. */
 import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
 import { GuestService } from "../../src/api/service/index.ts";

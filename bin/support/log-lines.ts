@@ -27,7 +27,7 @@ export function levelOf({ level }: LogLine): Level {
 }
 
 const STYLES = { trace: "dim", debug: "dim", info: null, warn: "yellow", error: "red", fatal: "red" } as const;
-/** Said already, or the same in every line. */
+/** Fields that are printed already, or are the same in every line. */
 const COMMON: ReadonlySet<string> = new Set(["level", "time", "pid", "node", "msg", "type", "err"]);
 
 /** `10:04:31 warn  message rejected  from=… code=…`. Known notices are printed as sentences. */

@@ -10,7 +10,7 @@ export const EXIT_USAGE = 2;
 export const EXIT_NOT_ACCEPTED = 3;
 export const EXIT_INTERRUPTED = 130;
 
-/** The command cannot do what was asked, for a reason that its user can act upon. */
+/** A failure that the user can act on. */
 export class CommandError extends Error {
   override readonly name = "CommandError";
   readonly code: string;
@@ -72,7 +72,7 @@ export function styled(style: Style, text: string): string {
   return process.stdout.isTTY && process.env["NO_COLOR"] === undefined ? styleText(style, text) : text;
 }
 
-/** Without control characters: names and compiler logs come from others. */
+/** Removes control characters, because names and compiler logs are untrusted. */
 export function printable(text: string): string {
   // eslint-disable-next-line no-control-regex -- removing them is the point
   return text.replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/g, "�");
@@ -151,7 +151,7 @@ export class Progress {
   }
 }
 
-/** The last characters of an id, enough to tell a hundred nodes apart. */
+/** The last characters of an id, which are enough to distinguish a hundred nodes. */
 export function shortId(id: string): string {
   return id.length > 12 ? `…${id.slice(-6)}` : id;
 }

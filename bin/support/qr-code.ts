@@ -1,7 +1,7 @@
 /** QR codes (ISO/IEC 18004) on a terminal. */
 import { encodeQR } from "qr";
 
-/** What the standard asks for; many readers need it. */
+/** The margin that the standard requires, and many readers need. */
 const QUIET_ZONE = 4;
 /** Black on white whatever the terminal's colours are: most readers refuse inverted codes. */
 const BLACK_ON_WHITE = "\u001b[30;107m";
@@ -9,12 +9,12 @@ const PLAIN = "\u001b[0m";
 
 export interface TerminalCode {
   readonly lines: readonly string[];
-  /** Columns that it needs. */
+  /** Its width in columns. */
   readonly width: number;
 }
 
 /**
- * Two rows of modules to a line, as half blocks. Without `color` dark modules are drawn and the paper is the
+ * Draws two rows of modules per line, with half blocks. Without `color`, the light modules are the terminal's
  * background.
  */
 export function qrCode(text: string, color: boolean): TerminalCode {

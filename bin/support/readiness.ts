@@ -1,4 +1,4 @@
-/** Readiness on one screen. */
+/** Prints the readiness checks. */
 import type { Check, Readiness } from "../../src/node/readiness/index.ts";
 import { print, printable, styled } from "./output.ts";
 

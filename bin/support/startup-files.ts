@@ -10,7 +10,7 @@ const OURS =
 
 export class StartupFiles {
   readonly #directory: string;
-  /** The first folder that was missing; undefined: all were there. */
+  /** The first folder that had to be created, if any. */
   readonly #made: string | undefined;
   readonly #before: ReadonlySet<string>;
 
@@ -20,7 +20,7 @@ export class StartupFiles {
     this.#before = new Set(before);
   }
 
-  /** Makes the directory, and remembers what was there. */
+  /** Creates the directory, and records what it already contained. */
   static async in(directory: string): Promise<StartupFiles> {
     const made = await mkdir(directory, { recursive: true, mode: 0o700 });
     return new StartupFiles(directory, made, await readdir(directory));

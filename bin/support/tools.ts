@@ -1,4 +1,4 @@
-/** The server for other tools, where a node's owner has switched it on. */
+/** Starts the server for other tools, if the node's owner has enabled it. */
 import type { NodeService } from "../../src/api/service/index.ts";
 import type { ToolsAddress } from "../../src/node/config/index.ts";
 import type { Logger, RunningNode } from "../../src/node/runtime/index.ts";
@@ -34,8 +34,8 @@ export async function startTools({ node, service, at, root, logger }: ToolsOptio
 }
 
 /**
- * Where the environment names a collector. Its variables are set for other programs, too: what is wrong with them stops
- * no node.
+ * Exports traces if the environment names a collector. Other programs use those variables too, so an invalid one does
+ * not stop the node.
  */
 export function startTraces(node: RunningNode, service: NodeService, logger: Logger): () => void {
   const collector = collectorIn(process.env);

@@ -1,6 +1,6 @@
 /** Suggests the word that a typo probably meant. */
 
-/** The nearest of the known words; undefined when none is near. Case, spaces and hyphens do not count. */
+/** The closest known word, or undefined if none is close. Case, spaces and hyphens are ignored. */
 export function nearestOf(name: string, known: readonly string[]): string | undefined {
   let best: string | undefined;
   let bestDistance = Math.max(1, Math.floor(name.length / 3)) + 1;
@@ -11,7 +11,7 @@ export function nearestOf(name: string, known: readonly string[]): string | unde
   return best;
 }
 
-/** As names are compared: without case, spaces, hyphens and underscores. */
+/** Normalizes a name for comparison by removing case, spaces, hyphens and underscores. */
 export function bareWord(text: string): string {
   return text.toLowerCase().replaceAll(/[-_ ]/g, "");
 }

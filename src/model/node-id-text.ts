@@ -1,6 +1,6 @@
 /**
- * Ids of nodes as base58 and back. All have one length, so that four digits are converted at a time: a general
- * conversion takes thirty times as long, and a roster names up to 100,000.
+ * Converts node ids to and from base58. They all have the same length, so four digits are converted at a time. A
+ * general conversion is thirty times slower, and a roster has up to 100,000 ids.
  */
 const ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 const FOUR = 58 ** 4;
@@ -11,7 +11,7 @@ const LIMBS = 13;
 const BYTES = 39;
 const CHARACTERS = 53;
 
-/** In one piece: text put together from parts takes half as much again for as long as it lives. */
+/** Built in one piece, because a concatenated string takes half as much memory again. */
 const codes = Array.from({ length: CHARACTERS }, () => ALPHABET.charCodeAt(0));
 const DIGITS = new Int8Array(128).fill(-1);
 for (let digit = 0; digit < 58; digit += 1) DIGITS[ALPHABET.charCodeAt(digit)] = digit;
@@ -66,6 +66,6 @@ export function nodeIdBytes(text: string): Uint8Array | undefined {
     bytes[3 * at + 1] = limb >> 8;
     bytes[3 * at + 2] = limb;
   }
-  // One more digit in front would have said zero.
+  // With one more leading digit, that digit would be zero.
   return bytes[0] === 0 && bytes[1] !== 0 ? bytes : undefined;
 }

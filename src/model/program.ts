@@ -44,11 +44,11 @@ export function readProgram(files: readonly [GivenFile, ...GivenFile[]], named: 
   };
 }
 
-/** Why no compiler takes this, as the end of a sentence that begins with the file's name. */
+/** Why no compiler accepts this source, as the end of a sentence that begins with the file's name. */
 function validateSource(source: Uint8Array): string | undefined {
   if (source.every((byte) => byte <= 0x20)) return "is empty; was it saved?";
   const decoded = decodeText(source);
-  // A lone NUL among text is the compiler's business: C++ passes over it.
+  // A stray NUL in text is left to the compiler. C++ ignores it.
   return decoded.type === "refused" && source.includes(0) && !isTextWithFlaws(source)
     ? "is binary data; submit the source code, not the compiled program"
     : undefined;
@@ -72,8 +72,9 @@ function withoutText(filename: string): string {
 }
 
 /**
- * `A .cpp` → `A.cpp`, `SUM.CPP` → `SUM.cpp`, `my solution (1).py` → `my_solution_1.py`: no other file names the main
- * one, so its name may change. Java's must be that of its class and is left alone where it can be kept.
+ * Normalizes the main file's name: `A .cpp` → `A.cpp`, `SUM.CPP` → `SUM.cpp`, `my solution (1).py` →
+ * `my_solution_1.py`. No other file refers to it, so this is safe. Java's must match its class, and is kept if
+ * possible.
  */
 function mainName(filename: string, language: Language): string {
   const plain = languageOfFile(filename) === undefined ? withoutText(filename) : filename;

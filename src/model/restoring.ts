@@ -1,6 +1,6 @@
 /**
- * How a machine gets its stored records back: it asks for one range after the other, so that a driver reads a long
- * contest in pieces and never holds all of it.
+ * How a machine reads its stored records back. It requests one range at a time, so that a driver never holds a long
+ * contest in memory at once.
  */
 import type { StoredRecord } from "./machine.ts";
 
@@ -11,22 +11,22 @@ export interface RecordRange {
   /** End, exclusive. */
   readonly to: string;
   readonly countMax?: number;
-  /** Stops after the record with which this is reached. */
+  /** Stops after the record that reaches this size. */
   readonly bytesMax?: number;
-  /** Values are not read: they are empty. */
+  /** Returns empty values. */
   readonly keysOnly?: true;
 }
 
-/** Yields what it wants to read, is handed the records, and returns what it made of them. */
+/** Yields the ranges that it wants, receives their records, and returns the restored state. */
 export type Restoring<T> = Generator<RecordRange, T, readonly StoredRecord[]>;
 
-/** After every key that begins with an ASCII prefix. */
+/** Sorts after every key with an ASCII prefix. */
 const KEY_END = "\u007f";
 const PIECE = { bytesMax: 256 * 1024 } as const;
-/** As many as take little memory without their values. */
+/** Without their values, this many records take little memory. */
 const PIECE_OF_KEYS = { countMax: 4096, keysOnly: true } as const;
 
-/** All records whose keys begin so, in pieces. */
+/** Reads all records with this prefix, in pieces. */
 export function* recordsBelow(
   prefix: string,
   take: (records: readonly StoredRecord[]) => void,
@@ -38,12 +38,12 @@ export function* recordsBelow(
     const last = records.at(-1);
     if (last === undefined) return;
     take(records);
-    // The key that follows it, whatever else there is.
+    // The smallest key after the last one.
     from = `${last.key}\u0000`;
   }
 }
 
-/** For who holds all records: tests, and simulated disks. */
+/** For callers that have all records in memory: tests and simulated disks. */
 export function restoredFrom<T>(restoring: Restoring<T>, records: Iterable<StoredRecord>): T {
   const all = [...records].sort((a, b) => (a.key < b.key ? -1 : 1));
   for (let next = restoring.next(); ; ) {

@@ -19,7 +19,7 @@ const WRAPPED_BYTES = KEY_BYTES + 16;
 const READERS_MAX = 40;
 const PLAIN_BYTES_MAX = 16 * 1024;
 const HEAD_BYTES = 1 + PUBLIC_BYTES + 1;
-/** Every key seals once only. */
+/** A fixed nonce is safe, because each key is used only once. */
 const NONCE = new Uint8Array(24);
 
 /** Secret randomness: the node's, or the browser's. */
@@ -27,11 +27,11 @@ export type SecretBytes = (length: number) => Uint8Array;
 
 export interface SealingBox {
   seal(readers: readonly NodeId[], plain: Uint8Array): Uint8Array;
-  /** Undefined: it is not for this key. */
+  /** Returns undefined if it is not for this key. */
   open(box: Uint8Array): Uint8Array | undefined;
 }
 
-/** The compressed point that a secret key and another one's public key have in common. @throws where there is none */
+/** The ECDH shared point of a secret key and a public key, compressed. @throws if there is none */
 export type SharedPoint = (secretKey: Uint8Array, publicKey: Uint8Array) => Uint8Array;
 
 const nobleSharedPoint: SharedPoint = (secretKey, publicKey) => secp.getSharedSecret(secretKey, publicKey, true);
@@ -128,7 +128,7 @@ export function sealPayload(reader: NodeId, plain: Uint8Array, secretBytes: Secr
 
 const LETTER_BYTES = HEAD_BYTES + TAG_BYTES + WRAPPED_BYTES + KEY_BYTES + 16;
 
-/** Undefined: it is not for this reader, or damaged. */
+/** Returns undefined if it is damaged or not for this reader. */
 export function openPayload({ open }: Pick<SealingBox, "open">, parcel: Uint8Array): Uint8Array | undefined {
   const letter = parcel.subarray(0, LETTER_BYTES);
   const key = letter.length < LETTER_BYTES ? undefined : open(letter);

@@ -7,9 +7,9 @@ import { PrivateFieldHost } from "./memo.ts";
 
 export interface Shape<T> {
   readonly accepts: (value: unknown) => value is T;
-  /** @throws TypeError unless it accepts the value. How plain data is written gives the same bytes, more slowly. */
+  /** Writes the same bytes as the plain encoder, but faster. @throws TypeError if the value does not match. */
   readonly write: (value: unknown) => void;
-  /** Reads what comes next if it is of the shape, and refuses it otherwise. */
+  /** Reads the next item, and rejects it unless it matches the shape. */
   readonly read: () => T;
   /** The constant value of the field `type`, for a struct that has one. */
   readonly type?: string;
@@ -27,9 +27,9 @@ export function encode<T>(of: Shape<T>, value: T): Uint8Array {
 let shared = false;
 
 /**
- * While on, decoding an encoding made in this process gives the very value that was encoded, as it would be read,
- * and small encodings share memory. For simulators, whose nodes all live in one process and change nothing that they
- * sent; a test compares runs with and without.
+ * While enabled, decoding bytes that this process encoded returns the original value, and small encodings share memory.
+ * It is for simulators, whose nodes share a process and never mutate what they have sent. A test compares runs with and
+ * without it.
  */
 export function shareEncodings(on: boolean): void {
   shared = on;
@@ -50,7 +50,7 @@ class Reading extends PrivateFieldHost {
     this.#value = value;
   }
 
-  /** Undefined when they were not read as this shape; no shape has that value. */
+  /** Returns undefined unless these bytes were decoded with this shape. No shape has that value. */
   static of(encoded: Uint8Array, of: unknown): unknown {
     if (!(#of in encoded)) return undefined;
     const read = encoded as unknown as Reading;
@@ -78,7 +78,7 @@ export function decode<T>(of: Shape<T>, encoded: Uint8Array, bytesMax: number): 
   return value;
 }
 
-/** The same for bytes that stay longer than what they say. */
+/** Like `decode`, but without caching, for bytes that outlive their decoded value. */
 export function decodeOnce<T>(of: Shape<T>, encoded: Uint8Array, bytesMax: number): T | undefined {
   if (encoded.length > bytesMax) return undefined;
   const known = Reading.of(encoded, of);

@@ -1,7 +1,6 @@
 /**
- * Keys of the records that a node's machines store, below `machine/` in its database. They are read by later versions,
- * archives and audits: a key or what lies below it is never given another meaning. Those that end in `/` are followed
- * by an id or a number.
+ * The keys of the records that a node's machines store, below `machine/` in its database. Later versions, archives and
+ * audits read them, so their meaning must never change. A key that ends in `/` is followed by an id or a number.
  */
 export const STORED = {
   /** The contest's signed manifest. */
@@ -23,11 +22,11 @@ export const STORED = {
   log: "session/log/",
   /** Blocks that are stored and not committed. */
   tail: "session/tail/",
-  /** Entries of the log that count for nothing. */
+  /** Void entries of the log. */
   void: "session/void/",
   /** Submissions with their sources. */
   body: "session/body/",
-  /** Own submissions, and own orders, questions and disputes, until they are in the log. */
+  /** This node's submissions, admin commands, questions and disputes, until they are in the log. */
   outbox: "session/outbox/",
   letter: "session/letter/",
   /** This node's promise and vote, which stay binding after a restart. */
@@ -43,7 +42,7 @@ export const STORED = {
   attested: "session/attested/",
   /** The parts of each judge profile that this node has run with, by the profile's hash. */
   judge: "judge/",
-  /** The sage's. */
+  /** The sage's records. */
   sageAdmission: "sage/admission/",
   sageRemoval: "sage/removal/",
   sageAuthorities: "sage/authorities",

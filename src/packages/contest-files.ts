@@ -5,7 +5,7 @@ import { decodeText, plainText } from "../model/text.ts";
 import { YAML_BYTES_MAX } from "./bounds.ts";
 import { ContestError, type Warning } from "./errors.ts";
 
-/** In this order. JSON is YAML, too, and CLICS' packages may have either. */
+/** In order of preference. JSON is valid YAML, and CLICS packages may use either. */
 const ENDINGS: Readonly<Record<"contest" | "problems" | "problemset", readonly string[]>> = {
   contest: [".yaml", ".yml"],
   problems: [".yaml", ".yml", ".json"],
@@ -13,8 +13,8 @@ const ENDINGS: Readonly<Record<"contest" | "problems" | "problemset", readonly s
 };
 
 /**
- * `contest.yaml`, also as `Contest.YML`. Undefined if there is none.
- * @throws ContestError if it is too large, no text, or in an encoding that cannot be told.
+ * Reads `contest.yaml`, in any letter case. Returns undefined if there is none.
+ * @throws ContestError if it is too large, is not text, or has an ambiguous encoding.
  */
 export async function readContestFile(
   root: string,

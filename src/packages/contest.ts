@@ -162,7 +162,9 @@ async function allPackages(root: string, warnings: Warning[]): Promise<ContestPr
   return [];
 }
 
-/** Also one whose `problem.yaml` has another name: reading it says so, where leaving it out would not. */
+/**
+ * Also true if its `problem.yaml` is misnamed, so that reading it reports the mistake instead of skipping it silently.
+ */
 async function isPackage(folder: string): Promise<boolean> {
   if ((await stat(join(folder, "problem.yaml")).catch(() => undefined))?.isFile() === true) return true;
   return misnamedSettings(await readdir(folder).catch(() => [])) !== undefined;
@@ -199,7 +201,7 @@ async function packageIn(root: string, folder: string): Promise<ProblemPackage> 
 
 async function findPackage(root: string, entry: ProblemEntry): Promise<string> {
   const ids = [entry.id, ...entry.otherIds];
-  // As file systems of Windows and macOS find it.
+  // Ignores letter case, as the file systems of Windows and macOS do.
   for (const parent of [root, join(root, "problems")]) {
     const names = await readdir(parent).catch(() => []);
     ids.push(...names.filter((name) => name !== entry.id && name.toLowerCase() === entry.id.toLowerCase()));
@@ -239,7 +241,7 @@ function labelled(read: ProblemPackage, label: string, entry: ProblemEntry | und
   };
 }
 
-/** What the contest says of a limit wins over the package. */
+/** The contest's limits override the package's. */
 function withLimits(read: ProblemPackage, entry: ProblemEntry | undefined): ProblemPackage {
   if (entry === undefined) return read;
   const { timeLimitMs: timeMs, memoryMiB, outputMiB, codeKiB } = entry;

@@ -1,6 +1,6 @@
 /** What is wrong with a package or contest folder: one sentence, with the file and, for YAML, the line. */
 
-/** About a package with `objective: min`: the check says it, and packing says it again. */
+/** The message for a package with `objective: min`, which both the check and packing report. */
 export const NO_WORST_SCORE =
   'fewer points are better here, so the scoreboard needs the best and the worst score: give both with "range"';
 
@@ -39,7 +39,7 @@ export class PackageError extends Error {
     this.position = position;
   }
 
-  /** The same, as seen from a folder above. */
+  /** The same error, with its path relative to a parent folder. */
   within(folder: string): PackageError {
     const file = `${folder}/${this.position.file}`;
     return new PackageError(this.code, this.#sentence, { ...this.position, file }, { cause: this.cause });
@@ -58,5 +58,5 @@ export class ContestError extends Error {
   }
 }
 
-/** A value that does not fit: which of the two error classes it becomes is the reader's choice. */
+/** Reports an invalid value. The reader decides which of the two error classes it becomes. */
 export type Fail = (message: string, position: Position) => never;

@@ -16,7 +16,7 @@ const FOLDERS: Readonly<Record<string, readonly Verdict[]>> = {
   accepted: ["AC"],
   correct: ["AC"],
   partially_accepted: ["AC"],
-  // Too slow for a strict limit, right all the same; the limit is not derived from them.
+  // Correct, but too slow for a strict limit. The limit is not derived from these.
   slow_accepted: ["AC", "TLE"],
   wrong_answer: ["WA"],
   no_output: ["WA"],
@@ -69,7 +69,7 @@ const TAGS: Readonly<Record<string, readonly Verdict[]>> = {
   CE: ["CE"],
 };
 
-/** `undefined` for folders that say nothing (`mixed`) or that are unknown. */
+/** Returns undefined for `mixed` and for unknown folders. */
 export function expectationOfFolder(folder: string): Expectation | undefined {
   const verdicts = lookUp(FOLDERS, folder.toLowerCase().replaceAll("-", "_"));
   if (verdicts === undefined) return undefined;
@@ -78,8 +78,8 @@ export function expectationOfFolder(folder: string): Expectation | undefined {
 }
 
 /**
- * The first tags of the source; unknown names are left out. `undefined` without a tag or a known name. A number behind
- * `@EXPECTED_SCORE@:` is the points; what stands there else is as good as behind the other tag.
+ * Parses the source's first tags, ignoring unknown names. Returns undefined if there is no tag or no known name. A
+ * number after `@EXPECTED_SCORE@:` is the score, and other words there are read as verdicts.
  */
 export function expectationOfTag(source: string): Expectation | undefined {
   const score = valueOfTag(source, "SCORE");
@@ -90,7 +90,7 @@ export function expectationOfTag(source: string): Expectation | undefined {
     .map((name) => name.trim().toUpperCase().replaceAll("_", "-").replaceAll(" ", "-"));
   const verdicts = [...new Set(names.flatMap((name) => TAGS[name] ?? []))];
   if (points === undefined) return verdicts.length === 0 ? undefined : { verdicts, source: "tag @EXPECTED_RESULTS@" };
-  // DOMjudge gives points to what fails a test, and names the failure; here such a submission may be accepted with
+  // DOMjudge gives points to a submission that fails a test, and reports the failure. Here it may be accepted with
   // fewer points.
   const named = verdicts.length === 0 ? JUDGED : verdicts;
   return {
@@ -108,7 +108,7 @@ function valueOfTag(source: string, tag: "RESULTS" | "SCORE"): string | undefine
     .trim();
 }
 
-/** `95.35` stands for all that is rounded to it. */
+/** `95.35` matches every score that rounds to it. */
 function rangeOf(points: string): { readonly min: number; readonly max: number } {
   const decimals = points.includes(".") ? points.length - points.indexOf(".") - 1 : 0;
   const micros = Math.round(Number(points) * 1_000_000);
@@ -116,9 +116,7 @@ function rangeOf(points: string): { readonly min: number; readonly max: number }
   return { min: micros - half, max: micros + half };
 }
 
-/**
- * Both hold where they can; a tag that contradicts its folder is taken alone, because it was written for this one file.
- */
+/** Combines both if they are compatible. Otherwise the tag wins, because it was written for this particular file. */
 export function combinedExpectation(
   folder: Expectation | undefined,
   tag: Expectation | undefined,

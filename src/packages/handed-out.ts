@@ -14,7 +14,7 @@ export const FOLDERS = [
   "data/secret",
 ];
 
-/** Notes of the authors about a test: they tell what it aims at. */
+/** Authors' notes about a test, which reveal its purpose. */
 export const NOTES = /\.(?:hint|desc|png|jpg|jpeg|svg)$/;
 export const SETTINGS = /^data\/(?:testdata|test_group)\.yaml$/;
 /** Whether a file or folder at this path would be part of the bundle. */

@@ -23,13 +23,13 @@ const TEST = /^(.*)\.(in|ans)(?:\.txt)?$/i;
 const GROUP = /^(testdata|test_group)\.ya?ml(?:\.txt)?$/i;
 const STATEMENT = /^problem((?:\.[a-z]{2,3}(?:-[a-z]{2})?)?)\.(tex|md|pdf)(?:\.txt)?$/i;
 
-/** The settings of a package under another name than `problem.yaml`, among the names of its folder. */
+/** Finds a misnamed `problem.yaml` among a folder's names. */
 export function misnamedSettings(names: readonly string[]): string | undefined {
   if (names.includes("problem.yaml")) return undefined;
   return names.find((name) => plain(name) === "problem.yaml");
 }
 
-/** What judging needs is `fail`ed, the rest told. */
+/** A misnamed file is an error if judging needs it, and otherwise a warning. */
 export function checkNames(tree: PackageTree, fail: Fail, warn: (warning: Warning) => void): void {
   const look = (directory: string, rightName: (name: string) => string | undefined, tell: "fail" | "warn"): void => {
     for (const { name, path } of tree.list(directory)) {
@@ -50,7 +50,7 @@ export function checkNames(tree: PackageTree, fail: Fail, warn: (warning: Warnin
   look("submissions", (name) => (plain(name) === "submissions.yaml" ? "submissions.yaml" : undefined), "warn");
 }
 
-/** But for those of a test's own files. */
+/** Excludes the folders that hold a test's own files. */
 function foldersBelow(tree: PackageTree, directory: string): readonly string[] {
   return tree
     .list(directory)

@@ -40,23 +40,23 @@ export interface TimeMultipliers {
   readonly resolutionMs: number;
 }
 
-/** `submissions.yaml` (2025-09): what tests must get, all of them or those that a pattern names. */
+/** A rule from `submissions.yaml` (2025-09) about the verdicts of all tests, or of those that match a pattern. */
 export interface TestRule {
   /** Over ids (`secret/group1/*`); undefined: every test. */
   readonly pattern: string | undefined;
-  /** Only these occur; undefined: anything. */
+  /** The only verdicts that may occur. Undefined allows any. */
   readonly permitted: readonly Verdict[] | undefined;
-  /** One of these occurs. */
+  /** At least one of these must occur. */
   readonly required: readonly Verdict[] | undefined;
-  /** Stands in the judge's message of one of the tests. */
+  /** Text that must occur in the judge message of at least one test. */
   readonly message?: string;
   /** Points of the group that the pattern names, in millionths. */
   readonly scoreMicros?: { readonly min: number; readonly max: number };
 }
 
 /**
- * format 2025-09, "Timelimit inference": what a submission says of the limit, by its slowest test among those of the
- * pattern (undefined: all).
+ * How a submission bounds the time limit, by its slowest test that matches the pattern (format 2025-09, "Timelimit
+ * inference").
  */
 export interface TimeBound {
   readonly type: "lower" | "upper";
@@ -71,12 +71,9 @@ export interface Expectation {
   readonly source: string;
   /** The score is in this range, in millionths (scoring problems). */
   readonly scoreMicros?: { readonly min: number; readonly max: number };
-  /**
-   * Instead of the final verdict: what the tests must get, every one of which is run. Absent where the verdict says it
-   * all.
-   */
+  /** Rules for the individual tests, all of which are then run. Absent if the final verdict is enough. */
   readonly tests?: readonly TestRule[];
-  /** DOMjudge's tags name a failure, and points all the same. */
+  /** True if DOMjudge's tags name both a failure and a score. */
   readonly failsWithPoints?: boolean;
   /** The score is not the best possible one (`partially_accepted`). */
   readonly partial?: boolean;
@@ -91,11 +88,11 @@ export interface PackageSubmission {
   readonly language: Language | undefined;
   /** Undefined where neither folder nor tag says anything (`mixed/` without a tag). */
   readonly expectation: Expectation | undefined;
-  /** Why nothing here can run it, where the language alone does not say so. */
+  /** Why it cannot be run here, if that is not evident from the language. */
   readonly skipped?: string;
   /** The limit must leave room for it (`accepted/`, by default). */
   readonly boundsTimeLimit: boolean;
-  /** Newer formats; none in the legacy one, where `boundsTimeLimit` says it all. */
+  /** Only in newer formats. The legacy one has just `boundsTimeLimit`. */
   readonly timeBounds: readonly TimeBound[];
 }
 
@@ -124,7 +121,8 @@ export interface ProblemPackage {
   readonly inputValidators: readonly string[];
   readonly timeMultipliers: TimeMultipliers;
   /**
-   * Where `problem.limits.timeMs` comes from; `default` = nowhere: measure the accepted submissions (`timeLimitFrom`).
+   * The source of `problem.limits.timeMs`. With `default` there is none, and the accepted submissions should be
+   * measured (`timeLimitFrom`).
    */
   readonly timeLimitSource: "package" | "default";
   readonly warnings: readonly Warning[];

@@ -25,9 +25,9 @@ const badValue: Fail = (message, position) => {
 };
 
 /**
- * Reads a problem package in the Kattis/ICPC format (legacy, 2023-07-draft, 2025-09) from a folder. What can be used in
- * spite of a fault is read, with a warning; what cannot is an error.
- * @throws PackageError with a stable `DIKAST_PACKAGE_*` code; its message begins with file and line.
+ * Reads a problem package in the Kattis/ICPC format (legacy, 2023-07-draft, 2025-09) from a folder. A flaw that does
+ * not prevent judging is a warning.
+ * @throws PackageError with a stable `DIKAST_PACKAGE_*` code. Its message begins with the file and line.
  */
 export async function readPackage(directory: string): Promise<ProblemPackage> {
   const tree = await scanPackage(directory);
@@ -115,7 +115,7 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
   };
 }
 
-/** Git on Windows makes them of all tests at once, so the first sample tells. */
+/** Git on Windows converts all tests at once, so checking the first sample is enough. */
 async function warnOfLineEnds(tree: PackageTree, warn: (warning: Warning) => void): Promise<void> {
   const sample = tree.list("data/sample").find(({ name }) => name.endsWith(".in"));
   if (sample !== undefined && (await tree.readHead(sample.path, SAMPLE_HEAD_BYTES)).includes("\r\n"))

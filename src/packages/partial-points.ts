@@ -1,7 +1,7 @@
 /**
- * Points of submissions that fail a test. By the legacy format they have none, unless their groups say
- * `accept_if_any_accepted`; DOMjudge gives them those of the groups that they pass, without being told. A package was
- * written for that where its own submissions say so.
+ * Points for submissions that fail a test. The legacy format gives none unless their groups have
+ * `accept_if_any_accepted`, but DOMjudge always gives the points of the groups that pass. A package's own submissions
+ * show which behaviour it was written for.
  */
 import type { GroupScoring, TestGroup } from "../model/problem.ts";
 import type { Warning } from "./errors.ts";
@@ -38,7 +38,7 @@ function counting(group: TestGroup): TestGroup {
   };
 }
 
-/** The default grader, told nothing about who is accepted. */
+/** True for the default grader without flags about acceptance. */
 function isPlain(scoring: GroupScoring): boolean {
   return (
     scoring.type === "grader" &&

@@ -1,6 +1,6 @@
 /**
- * File names that come from outside (zip archives, bundles): accepted only where they mean the same on every system,
- * stay below the folder they are unpacked into, and do not collide there.
+ * Validates file names from zip archives and bundles. A name must mean the same on every system, stay inside the target
+ * folder, and not collide with another.
  */
 import { PACKAGE_DEPTH_MAX } from "./bounds.ts";
 
@@ -44,13 +44,13 @@ export function validatePath(path: string): string | undefined {
   return undefined;
 }
 
-/** Paths already taken; tells collisions, also those that only some file systems have. */
+/** A set of paths that detects collisions, including those that occur only on some file systems. */
 export class PathSet {
   readonly #files = new Map<string, string>();
   /** Folded folder to its spelling. */
   readonly #folders = new Map<string, string>();
 
-  /** Adds a file; returns why it cannot stand beside the others, as the end of a sentence that begins with its name. */
+  /** Adds a file, or returns why it collides, as the end of a sentence that begins with its name. */
   add(path: string): string | undefined {
     const folded = fold(path);
     const twin = this.#files.get(folded);

@@ -1,4 +1,4 @@
-/** `problem.yaml` of both families of the format, read into one shape. */
+/** Reads `problem.yaml` in the legacy and the newer formats into one shape. */
 import { CONSTANT_NAME, type Constants } from "../model/constants.ts";
 import { languageNamed } from "../model/language.ts";
 import type { Fail, Warn } from "./errors.ts";
@@ -139,7 +139,7 @@ function readLegacy(map: YamlMap, format: PackageFormat, read: ReadLimits): Prob
     validation?.expected('"custom", followed by "interactive", "multi-pass" and "score" where they apply');
   }
   const url = map.get("source_url")?.string();
-  // Names of one family of the format with values of the other: nothing that judging needs.
+  // Accepts one format's keys with the other's values, because judging does not depend on them.
   const source = readSources(map.get("source"));
   const keywords = map.get("keywords");
   const names = map.get("name");

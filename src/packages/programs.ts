@@ -40,12 +40,12 @@ export function programAt(tree: PackageTree, entry: TreeEntry): FoundProgram | u
   }
   // Files directly in the folder; sub-folders are no part of a program for our compilers.
   const files = tree.list(entry.path).filter((file) => file.type === "file");
-  // With a script beside them they may be one.
+  // With a build script, they may form one program.
   const scripted = files.some((file) => isBuildScript(file.name));
   if (!scripted && files.every((file) => isNoProgram(file.name))) return undefined;
   const code = files.filter((file) => languageOfFile(file.name) !== undefined);
   const languages = new Set(code.map((file) => languageOfFile(file.name)));
-  // C beside C++ is one C++ program.
+  // A mix of C and C++ files is one C++ program.
   if (languages.has("cpp")) languages.delete("c");
   const language = languages.size === 1 ? [...languages][0] : undefined;
   const main = mainOf(code, language);

@@ -12,7 +12,7 @@ import { SCORE_MAX } from "./bounds.ts";
 import type { Warning } from "./errors.ts";
 import type { YamlMap, YamlValue } from "./yaml.ts";
 
-/** What a group hands on to its tests and, in the legacy format, to groups without a file of their own. */
+/** The settings that a group passes to its tests and, in the legacy format, to subgroups without their own file. */
 export interface LegacyGroupConfig {
   readonly scoring: GraderScoring;
   readonly outputValidatorFlags: readonly string[];
@@ -45,7 +45,7 @@ export function scoreMicros(points: number): number {
   return Math.round(points * 1_000_000);
 }
 
-/** `parent`: keys that are missing are taken from it, as problemtools does. */
+/** Missing keys are inherited from `parent`, as in problemtools. */
 export function readLegacyGroup(
   map: YamlMap,
   parent: LegacyGroupConfig,
@@ -162,7 +162,7 @@ function readRange(text: string, bad: () => never): { min: number | undefined; m
   return { min: bound(parts[0] ?? ""), max: bound(parts[1] ?? "") };
 }
 
-/** Words written as one string. */
+/** Splits a string into words. */
 export function words(text: string): string[] {
   return text.split(/\s+/).filter((word) => word !== "");
 }

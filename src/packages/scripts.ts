@@ -1,7 +1,7 @@
 /**
- * `build` and `run` scripts of validators (format 2025-09, "Other programs"). No shell runs here: the usual scripts are
- * read for what they say, which sources are compiled and how the program is called; every other one is refused with the
- * line that is not understood.
+ * Interprets validators' `build` and `run` scripts (format 2025-09, "Other programs") without running a shell. It
+ * extracts which sources are compiled and how the program is called. Any other script is refused, with the line that is
+ * not understood.
  */
 import type { CallArgument } from "../model/problem.ts";
 import { isAssignment, type Part, readCommands, ScriptFault, type ShellCommand, type Word } from "./shell.ts";
@@ -21,13 +21,15 @@ export type ReadScripts =
 const COMPILERS = /^(?:\/usr\/bin\/)?(?:(?:g\+\+|gcc|clang\+\+|clang)(?:-[0-9.]+)?|c\+\+|cc)$/;
 const INTERPRETERS = /^(?:\/usr\/bin\/)?(?:env )?(?:python3?|pypy3?)$/;
 const SOURCE = /\.(?:c|cc|cpp|cxx|c\+\+)$/;
-/** What decides how fast, how strict or how debuggable the program is, but not what it does. */
+/** Flags that affect only speed, warnings or debugging. */
 const HARMLESS_FLAG =
   /^-(?:[OWgfmwl]|std=|ansi$|pedantic|pipe$|static|s$|x$|I|L|D(?:_FORTIFY_SOURCE|NDEBUG|ONLINE_JUDGE|_GNU_SOURCE)\b)/;
-/** Commands without which the program is the same. */
+/** Commands that do not affect the program. */
 const HARMLESS = new Set(["set", "cd", "chmod", "mkdir", "true", ":", "touch", "export", "umask", "ulimit"]);
 
-/** `undefined` where they do not matter. `texts`: of the scripts that are there; `names`: every file of the folder. */
+/**
+ * Returns undefined if the scripts do not matter. `texts` has the scripts, and `names` lists every file in the folder.
+ */
 export function readScripts(
   texts: { readonly build: string | undefined; readonly run: string | undefined },
   names: readonly string[],
@@ -35,7 +37,7 @@ export function readScripts(
   try {
     const built = texts.build === undefined ? new Map<string, Built>() : readBuild(texts.build, names);
     if (texts.run !== undefined) return { type: "program", program: readRun(texts.run, built, names) };
-    // One that makes nothing leaves the sources to those who know what to do with them.
+    // If the script builds nothing, the sources are compiled in the default way.
     if (built.size === 0) return undefined;
     const made = built.get("run") ?? (built.size === 1 ? [...built.values()][0] : undefined);
     if (made === undefined) throw new ScriptFault("build", undefined, "it makes no program that is named run");
@@ -98,7 +100,7 @@ function readCompilation(
   return { output, program: { sources, language: cpp ? "cpp" : "c" } };
 }
 
-/** What the shell knows while the script runs: values of variables, and how many arguments were shifted away. */
+/** The shell's state while the script runs: the variables, and the number of shifted arguments. */
 class ShellState {
   readonly #variables = new Map<string, readonly (string | number)[]>();
   shifted = 0;
@@ -146,7 +148,7 @@ function readRun(text: string, built: ReadonlyMap<string, Built>, names: readonl
   for (const command of readCommands("run", text)) {
     const name = plain(command.words[0] ?? []);
     if (isAssignment(command) || name === "export") {
-      // What follows the call only looks at how it ended.
+      // Commands after the call only inspect its exit status.
       if (program === undefined)
         state.assign(name === "export" ? { ...command, words: command.words.slice(1) } : command);
     } else if (name === "shift") {
@@ -198,7 +200,7 @@ function notUnderstood(command: ShellCommand): ScriptFault {
   return new ScriptFault(command.script, command.line, `"${command.text.slice(0, 80)}" is not understood`);
 }
 
-/** A word without anything to replace; else something that no command is called. */
+/** Returns a literal word. For a word with expansions, returns a string that matches no command. */
 function plain(word: Word): string {
   return word.map((part) => (part.type === "text" ? part.text : part.type === "folder" ? "." : "$")).join("");
 }

@@ -9,7 +9,7 @@ export type Part =
   /** `"$@"`. */
   | { readonly type: "all" }
   | { readonly type: "variable"; readonly name: string }
-  /** A command that tells the script's own folder: `$(dirname "$0")`. */
+  /** A command that prints the script's own folder: `$(dirname "$0")`. */
   | { readonly type: "folder" };
 
 export type Word = readonly Part[];

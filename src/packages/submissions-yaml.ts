@@ -26,7 +26,7 @@ export interface SubmissionRule {
 
 type TimeLimitUse = "lower" | "upper" | "by-verdicts" | "never";
 
-/** A rule that says nothing. */
+/** The empty rule. */
 export const NO_RULE: Omit<SubmissionRule, "pattern"> = {
   permitted: undefined,
   required: undefined,
@@ -38,7 +38,7 @@ export const NO_RULE: Omit<SubmissionRule, "pattern"> = {
   tests: [],
 };
 
-/** The format's four verdicts; its RTE covers what dikast tells apart. */
+/** The format's four verdicts. Its RTE covers several of dikast's. */
 const VERDICTS: Readonly<Record<string, readonly Verdict[]>> = {
   AC: ["AC"],
   WA: ["WA"],
@@ -134,7 +134,7 @@ const FOLDERS: Readonly<Record<string, Pick<SubmissionRule, "permitted" | "requi
   brute_force: { permitted: ["AC", "RE", "MLE", "OLE", "TLE"], required: ["RE", "MLE", "OLE", "TLE"] },
 };
 
-/** A rule that has the name of a default folder replaces that folder's, but for what it leaves out. */
+/** A rule named after a default folder overrides that folder's defaults, key by key. */
 export function withDefaults(rule: SubmissionRule): SubmissionRule {
   const byDefault = lookUp(FOLDERS, rule.pattern);
   if (byDefault === undefined) return rule;
@@ -145,7 +145,7 @@ export function withDefaults(rule: SubmissionRule): SubmissionRule {
   };
 }
 
-/** What the rules that hold for a submission in `folder` say of the time limit. */
+/** The time limit bounds that the rules imply for a submission in `folder`. */
 export function timeBoundsOf(folder: string, rules: readonly SubmissionRule[]): readonly TimeBound[] {
   const own = rules.some(({ pattern }) => pattern === folder);
   const byFolder = lookUp(FOLDERS, folder);
@@ -193,7 +193,7 @@ export function expectationOfRules(
   }
   const score = rules.findLast((rule) => rule.scoreMicros !== undefined)?.scoreMicros;
   const tests = testRules(rules);
-  // Where single tests are all that is said, any verdict may come of it.
+  // If the rules cover only single tests, any final verdict is possible.
   if (allowed === undefined && tests.length > 0) allowed = ANY;
   if (allowed === undefined || allowed.length === 0) return folder;
   const source = rules.length === 0 ? (folder?.source ?? "submissions.yaml") : "submissions.yaml";
@@ -209,8 +209,8 @@ export function expectationOfRules(
 const ANY: readonly Verdict[] = ["AC", "WA", "TLE", "MLE", "OLE", "RE"];
 
 /**
- * What must hold test by test; none where the final verdict, which is that of the first failed test, says the same: no
- * test is named, and what is permitted beside AC is required as well.
+ * The rules that must be checked test by test. There are none if the final verdict implies them, which is when no test
+ * is named and every permitted failure is also required.
  */
 function testRules(rules: readonly SubmissionRule[]): readonly TestRule[] {
   const found = rules.flatMap(({ permitted, required, message, tests: named }): readonly TestRule[] => {
@@ -226,7 +226,7 @@ function testRules(rules: readonly SubmissionRule[]): readonly TestRule[] {
   return plain ? [] : found;
 }
 
-/** A rule about the time limit alone. */
+/** Whether a rule concerns only the time limit. */
 function isSilent({ permitted, required, message, scoreMicros }: TestRule): boolean {
   return [permitted, required, message, scoreMicros].every((each) => each === undefined);
 }
@@ -234,13 +234,13 @@ function isSilent({ permitted, required, message, scoreMicros }: TestRule): bool
 export interface TestFinding {
   readonly id: string;
   readonly verdict: Verdict;
-  /** What the validator told judges; empty where that is not known. */
+  /** The validator's message for judges, or empty if it is not known. */
   readonly message?: string;
 }
 
 /**
- * The first rule that the results of all tests break, for people; undefined if every one holds. `groupMicros`: points
- * of groups by id, where they are known. Of tests that did not run (a group that needs another one) nothing is said.
+ * Describes the first rule that the test results break, or returns undefined. `groupMicros` has the groups' points by
+ * id, if known. Tests that did not run, because their group depends on a failed one, are ignored.
  */
 export function brokenTestRule(
   rules: readonly TestRule[],
@@ -260,7 +260,7 @@ export function brokenTestRule(
     const { min, max } = scoreMicros;
     for (const [id, points] of groupMicros) {
       const above = id.slice(0, Math.max(0, id.lastIndexOf("/")));
-      // The points of what lies below a named group are not meant.
+      // The rule applies to the named group, not to its subgroups.
       if (!globMatches(pattern, id) || globMatches(pattern, above) || (points >= min && points <= max)) continue;
       return `"${id}" got ${points / 1e6} points, not ${min === max ? "" : `${min / 1e6} to `}${max / 1e6}`;
     }

@@ -83,7 +83,7 @@ async function readSubmission(
     warn({ file: program.path, message: "neither its folder nor a tag states its expected verdict" });
   const named = rules.findLast((rule) => rule.language !== undefined)?.language ?? program.language;
   const isOld = named === "python3" && (await isPython2(tree, program.files[0], isLegacy));
-  // Shown as a language that cannot be told, which `skipped` explains.
+  // It is shown with an unknown language, and `skipped` explains why.
   const language = isOld ? undefined : named;
   const entrypoint = rules.findLast((rule) => rule.entrypoint !== undefined)?.entrypoint;
   const timeBounds = isLegacy ? [] : timeBoundsOf(folder, rules);
@@ -102,8 +102,8 @@ async function readSubmission(
 }
 
 /**
- * By its first line, as the legacy format has it; by a `print` without brackets where that says nothing, as older
- * packages were judged by Python 2 then.
+ * Detects Python 2 by the first line, as the legacy format does, or else by a `print` without parentheses, because
+ * older packages were judged with Python 2.
  */
 async function isPython2(tree: PackageTree, file: string | undefined, isLegacy: boolean): Promise<boolean> {
   if (file === undefined) return false;

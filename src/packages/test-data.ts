@@ -28,7 +28,7 @@ import { parseYaml, type YamlMap } from "./yaml.ts";
 export interface TestDataContext {
   readonly tree: PackageTree;
   readonly scoring: boolean;
-  /** Put into `test_group.yaml`. */
+  /** The constants to substitute in `test_group.yaml`. */
   readonly constants: Constants;
   readonly fail: Fail;
   readonly warn: (warning: Warning) => void;
@@ -40,12 +40,12 @@ export interface TestData {
   readonly rangeMicros: { readonly min: number | undefined; readonly max: number | undefined };
 }
 
-/** Legacy grading is meant wherever a `testdata.yaml` lies, also in drafts of the newer format. */
+/** Any `testdata.yaml` selects legacy grading, even in drafts of the newer format. */
 export function hasLegacyGrading(tree: PackageTree): boolean {
   return tree.below("data").some((entry) => entry.name === "testdata.yaml");
 }
 
-/** `validatorFlags`: of problem.yaml, before those of the groups. */
+/** `validatorFlags` come from problem.yaml, and precede those of the groups. */
 export async function readLegacyTestData(
   context: TestDataContext,
   validatorFlags: readonly string[],
@@ -87,8 +87,8 @@ export async function readLegacyTestData(
 }
 
 /**
- * `validatorFlags`: of a draft's problem.yaml, for tests whose groups say nothing. 2025-09: `sample`, and `secret` with
- * either tests or groups, the groups' folders flattened.
+ * Reads format 2025-09: `sample`, and `secret` with either tests or flattened groups. `validatorFlags` come from a
+ * draft's problem.yaml, and apply to tests whose groups set none.
  */
 export async function readModernTestData(
   context: TestDataContext,
@@ -194,7 +194,7 @@ async function testsBelow(context: TestDataContext, directory: string, config: T
   return tests;
 }
 
-/** What the format forbids and a judge would turn into odd points (format 2025-09, "Scoring problems"). */
+/** Warns about settings that the format forbids and that would give odd scores (format 2025-09, "Scoring problems"). */
 function checkGroups({ warn }: TestDataContext, roles: readonly TestNode[]): void {
   const secret = roles.flatMap((each) => (each.type === "group" && each.group.id === "secret" ? [each.group] : []))[0];
   if (secret?.scoring.type !== "points") return;
@@ -312,7 +312,7 @@ function checked(context: TestDataContext, root: TestGroup): TestGroup {
   return root;
 }
 
-/** Packages of BAPCtools are mostly kept without their tests. */
+/** BAPCtools packages are usually stored without their generated tests. */
 export function howToGenerate(tree: PackageTree): string {
   return tree.has("generators/generators.yaml") ? ': run "bt generate" first' : "";
 }

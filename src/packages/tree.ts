@@ -99,17 +99,17 @@ export class PackageTree {
     return await this.#readStart(file, bytesMax);
   }
 
-  /** What people wrote, with plain line ends. @throws PackageError, also for text whose encoding cannot be told. */
+  /** Reads a text file, with line endings normalized. @throws PackageError, also if its encoding is ambiguous. */
   async readText(file: string, bytesMax: number): Promise<string> {
     return textIn(file, await this.read(file, bytesMax), false);
   }
 
-  /** The beginning of such a text, however long it is. */
+  /** Reads the beginning of a text file of any length. */
   async readTextHead(file: string, bytesMax: number): Promise<string> {
     return textIn(file, await this.#readStart(file, bytesMax), (this.#files.get(file)?.sizeBytes ?? 0) > bytesMax);
   }
 
-  /** The file's first bytes, however long it is: as text where it is one, else each byte as a character. */
+  /** Reads a file's first bytes, as text if possible, and otherwise as one character per byte. */
   async readHead(file: string, bytesMax: number): Promise<string> {
     const bytes = await this.#readStart(file, bytesMax);
     const decoded = decodeText(bytes, { cut: true });
@@ -141,10 +141,10 @@ function textIn(file: string, bytes: Uint8Array, cut: boolean): string {
 }
 
 /**
- * Walks the package. Links of what is handed out are followed only inside of the contest's folder or its repository,
- * where packages may share headers; others to any file, as it stays on this machine. Devices, sockets and the like are
- * refused.
- * @throws PackageError if it is no directory, or larger or deeper than the bounds.
+ * Lists the package's files. A link in a distributed folder is followed only within the contest's folder or its
+ * repository, where packages may share headers. Other links may point anywhere, because their targets stay on this
+ * machine. Devices and sockets are refused.
+ * @throws PackageError if it is not a directory, or is too large or too deep.
  */
 export async function scanPackage(directory: string): Promise<PackageTree> {
   const root = await realpath(directory).catch((error: unknown) => {
@@ -164,7 +164,7 @@ export async function scanPackage(directory: string): Promise<PackageTree> {
     for (const name of (await readdir(join(root, path))).sort(compareNames)) {
       const child = path === "" ? name : `${path}/${name}`;
       if (!NAME.test(name) && !(path === "" && DOT_FILES.has(name))) {
-        // 2025-09: behave as if such files were not there; only names that look meant deserve a word.
+        // Format 2025-09 says to ignore such files. Only names that look intentional get a warning.
         if (!name.startsWith("."))
           ignored.push({ file: child, message: "ignored: the format does not allow this name" });
         continue;
@@ -228,7 +228,7 @@ async function mayLeadOut(
   for (const around of [await contestFolderOf(root), await repositoryOf(root)]) {
     if (around === undefined || !target.startsWith(around + sep)) continue;
     const file = relative(around, target).split(sep).join("/");
-    // What a tool hides there (`.git/config`) stays private.
+    // Hidden files such as `.git/config` stay private.
     if (/(?:^|\/)\./.test(file)) continue;
     ignored.push({
       file: child,
@@ -245,7 +245,7 @@ async function mayLeadOut(
 
 const CONTEST_FILE = /^(?:contest|problems|problemset)\.(?:ya?ml|json)$/i;
 
-/** The folder around a package that says that it is a contest's, or that holds another package. */
+/** The package's parent folder, if it has a contest file or another package. */
 async function contestFolderOf(root: string): Promise<string | undefined> {
   const above = dirname(root);
   for (const folder of basename(above) === "problems" ? [above, dirname(above)] : [above]) {
@@ -259,7 +259,7 @@ async function contestFolderOf(root: string): Promise<string | undefined> {
   return undefined;
 }
 
-/** The Git working tree that the package belongs to: the link's author wrote its target, too. */
+/** The Git working tree that contains the package. A link's author also controls any target inside it. */
 async function repositoryOf(root: string): Promise<string | undefined> {
   for (let folder = root; dirname(folder) !== folder; folder = dirname(folder))
     if ((await stat(join(folder, ".git")).catch(() => undefined)) !== undefined) return folder;

@@ -8,7 +8,7 @@ import { type FoundProgram, programAt, programsIn } from "./programs.ts";
 import { readScripts, type ReadScripts, type ScriptedProgram } from "./scripts.ts";
 import type { PackageTree } from "./tree.ts";
 
-/** Length of a `build` or `run` script; a compiled program is told apart by its first bytes. */
+/** The maximum length of a `build` or `run` script. A compiled program is recognized by its first bytes. */
 const SCRIPT_BYTES_MAX = 64 * 1024;
 const HEADER = /\.(?:h|hh|hpp|hxx|h\+\+)$/;
 
@@ -113,7 +113,7 @@ async function readScripted(tree: PackageTree, { path }: FoundProgram): Promise<
   return readScripts(texts, filesIn(tree, path));
 }
 
-/** What its script names, and the files beside them that are no programs of their own. */
+/** The files that its script names, plus neighbouring files that are not programs themselves. */
 function scriptedProgram(tree: PackageTree, { path }: FoundProgram, scripted: ScriptedProgram): PackageProgram {
   const { sources, language, call } = scripted;
   const beside = filesIn(tree, path).filter((name) => {

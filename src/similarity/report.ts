@@ -1,17 +1,17 @@
 /**
- * The comparison as one page that opens offline: groups, pairs ranked, and each pair side by side. What contestants
- * wrote is text.
+ * The comparison as one offline page, with groups, ranked pairs, and each pair side by side. Contestants' code is
+ * escaped.
  */
 import type { Comparison, Lines, SimilarPair } from "./compare.ts";
 
-/** A page with more pairs opens slowly, and is not read so far. */
+/** A page with more pairs would open slowly, and no one reads that far. */
 const PAIRS_MAX = 100;
-/** Shared expressions that are marked; the rarest say most. */
+/** The maximum number of highlighted expressions. The rarest are the most telling. */
 const MARKS_MAX = 60;
 
 export interface ReportOptions {
   readonly title: string;
-  /** Pairs from here on form groups and are shown. */
+  /** The minimum similarity of the pairs that are grouped and shown. */
   readonly least: number;
 }
 
@@ -49,7 +49,7 @@ ${escaped(left.name)} <span>and</span> ${escaped(right.name)}</summary><div clas
 
 function sourceHtml(text: string, marks: readonly Lines[]): string {
   const marked = new Set<number>();
-  // A long statement is marked where it begins: its parts mark themselves.
+  // A long statement is highlighted only at its start, because its parts have their own marks.
   for (const { from, to } of marks) if (to - from < 3) for (let line = from; line <= to; line += 1) marked.add(line);
   return text
     .split(/\r\n?|\n/)

@@ -36,7 +36,7 @@ export class Budget {
     return [...this.#warnings];
   }
 
-  /** The converter sees the end of its text from here on, and closes what is open. */
+  /** Once this is true, the converter sees the end of its input and closes what is open. */
   get stopped(): boolean {
     return this.#stopped;
   }
@@ -52,7 +52,7 @@ export class Budget {
   stop(reason: string): void {
     if (this.#stopped) return;
     this.#stopped = true;
-    // Always told, however many warnings came before.
+    // This warning is always added, even if the limit on warnings has been reached.
     this.#warnings.add(`the rest of the statement is not shown: ${reason}`);
   }
 

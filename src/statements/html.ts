@@ -11,7 +11,7 @@ export interface HtmlElement {
   readonly attributes: Readonly<Record<string, string>>;
   readonly children: readonly Html[];
 }
-/** Written elsewhere in this folder, and checked there: formulas. `text` stands for it in titles. */
+/** Markup that this folder has generated and checked, such as a formula. `text` replaces it in titles. */
 export interface Markup {
   readonly type: "markup";
   readonly html: string;
@@ -59,7 +59,7 @@ function isBlank(node: Html): boolean {
   return typeof node === "string" && node.trim() === "";
 }
 
-/** Gathers what stands between blocks; `each` makes one node of it. */
+/** Groups the inline nodes between blocks. `each` turns a group into one node. */
 function runs(nodes: readonly Html[], each: (run: readonly Html[]) => Html): Html[] {
   const result: Html[] = [];
   let run: Html[] = [];
@@ -79,7 +79,7 @@ function runs(nodes: readonly Html[], each: (run: readonly Html[]) => Html): Htm
   return result;
 }
 
-/** Paragraphs where there are any: a lone line inside a cell or an item stays a line. */
+/** Wraps text in paragraphs, but leaves a single line in a cell or an item unwrapped. */
 export function paragraphs(nodes: readonly Html[], loneLine = false): Html[] {
   if (loneLine && !nodes.some(isBlock)) return trimmed(nodes);
   return runs(nodes, (run) => element("p", run)).filter((node) => typeof node === "string" || node.type !== "break");
@@ -101,9 +101,7 @@ export function lineOf(nodes: readonly Html[]): Html[] {
   return trimmed(nodes.map((node) => (typeof node === "object" && node.type === "break" ? " " : node)));
 }
 
-/**
- * `tag` around text; where there are blocks or paragraphs among it, around what stands between them and inside them.
- */
+/** Wraps text in `tag`. If it contains blocks or paragraphs, wraps the text between and inside them instead. */
 export function formatted(
   nodes: readonly Html[],
   tag: string,

@@ -1,4 +1,4 @@
-/** Images of a package: found as LaTeX finds them, shown from `/files/…` only. */
+/** Resolves a package's images as LaTeX does. They are served only from `/files/…`. */
 import type { Budget } from "./budget.ts";
 import { element, type Html } from "./html.ts";
 import type { PackageFile } from "./model.ts";
@@ -6,7 +6,7 @@ import type { PackageFile } from "./model.ts";
 const SHOWN = /\.(?:png|jpe?g|gif|svg|webp)$/i;
 /** DOMjudge's statements in HTML embed their images. SVG is excluded because it can contain scripts. */
 const EMBEDDED = /^data:image\/(?:png|jpe?g|gif|webp);base64,[\w+/=\s]*$/i;
-/** As LaTeX tries them, what a browser draws first. */
+/** The extensions that LaTeX tries, with those that a browser can draw first. */
 const ENDINGS = ["", ".png", ".jpg", ".jpeg", ".svg", ".gif", ".PNG", ".JPG", ".JPEG", ".pdf", ".PDF"];
 
 export class Images {
@@ -29,7 +29,7 @@ export class Images {
     return path === undefined ? undefined : this.#files.get(path);
   }
 
-  /** `attributes` go to the image; `description` stands for it where it cannot be seen. */
+  /** `attributes` are set on the image, and `description` is its alternative text. */
   image(name: string, description: string, attributes: Readonly<Record<string, string>>): Html {
     if (EMBEDDED.test(name)) return element("img", [], { src: name, alt: description, ...attributes });
     const found = this.#find(name.trim().normalize("NFC"));
@@ -64,7 +64,7 @@ export class Images {
   }
 }
 
-/** Undefined where it leads out of the package or to somewhere else. */
+/** Returns undefined if the path leaves the package or is a URL. */
 function resolved(folder: string, name: string): string | undefined {
   if (/^[a-z][a-z0-9+.-]*:|^\/\//i.test(name)) return undefined;
   const names: string[] = [];

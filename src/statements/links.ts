@@ -1,4 +1,4 @@
-/** Links of a statement: to other pages only, by http or https; any other address stays text. */
+/** Links in a statement. Only http and https addresses become links; any other stays text. */
 import type { Budget } from "./budget.ts";
 import { element, type Html } from "./html.ts";
 

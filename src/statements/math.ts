@@ -6,7 +6,7 @@ import { element, type Html } from "./html.ts";
 /** Temml's own macros. */
 const EXPANSIONS_MAX = 1_000;
 const FORMULA_CHARACTERS_MAX = 20_000;
-/** In em: nothing of a formula leaves its place. */
+/** In em. This keeps a formula from covering other text. */
 const SIZES_MAX: [number, number] = [10, 40];
 
 export const MATHML_TAGS = new Set(
@@ -73,7 +73,7 @@ function messageOf(error: unknown): string {
   return message.replaceAll(/\u0332/g, "").trim();
 }
 
-/** What Temml does not know, in its words. */
+/** Rewrites commands that Temml does not know into ones that it does. */
 function forTemml(tex: string): string {
   return (
     tex

@@ -1,4 +1,4 @@
-/** What is rendered, and what comes out: plain data that fits into `ProblemPage` (src/api/operations). */
+/** The renderer's input and output, as plain data that fits into `ProblemPage` (src/api/operations). */
 
 export interface PackageFile {
   /** Inside the package: `statement/problem.en.tex`, `data/sample/1.in`. */
@@ -7,7 +7,7 @@ export interface PackageFile {
 }
 
 export interface ProblemFiles {
-  /** Stands in the addresses of images: `/files/ID/statement/map.png`. */
+  /** Used in the URLs of images: `/files/ID/statement/map.png`. */
   readonly id: string;
   /** For statements that name no title. */
   readonly name: string;
@@ -39,7 +39,7 @@ export type RenderedSample =
       readonly name: string;
       readonly input: string;
       readonly answer: string;
-      /** Longer than what is shown. */
+      /** True if the text was truncated. */
       readonly cut: boolean;
     }
   | {

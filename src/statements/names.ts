@@ -12,7 +12,7 @@ export function namesOf(files: readonly PackageFile[]): ReadonlyMap<string, stri
   try {
     document = parse(textOf(file.bytes), { logLevel: "silent", uniqueKeys: false });
   } catch {
-    // The package was read before; what it said about names is known to the caller.
+    // The package was read earlier, so the caller has already reported any error.
     return new Map();
   }
   const name = typeof document === "object" && document !== null ? (document as { name?: unknown }).name : undefined;

@@ -1,4 +1,4 @@
-/** Where samples stand inside a statement: an empty element for each, which the page fills. */
+/** Marks the samples' positions in a statement with empty elements, which the page fills. */
 import type { Budget } from "./budget.ts";
 import { element, type Html } from "./html.ts";
 import type { RenderedSample } from "./model.ts";

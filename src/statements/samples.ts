@@ -61,8 +61,8 @@ function startOf(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * Lines with `<` come from the judge, those with `>` from the submission; lines of one side belong together. `---`
- * parts passes.
+ * Lines with `<` come from the judge, and those with `>` from the submission. Consecutive lines from one side form a
+ * turn, and `---` separates passes.
  */
 function turnsOf(text: string): Extract<RenderedSample, { type: "interaction" }>["turns"] {
   const turns: { from: "judge" | "submission"; text: string; pass: number }[] = [];

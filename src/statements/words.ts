@@ -1,4 +1,4 @@
-/** Headings that a statement's environments stand for, in the statement's language. */
+/** The headings of a statement's environments, in the statement's language. */
 export interface Words {
   readonly input: string;
   readonly output: string;

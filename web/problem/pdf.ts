@@ -55,7 +55,7 @@ export async function drawPdf(place: HTMLElement): Promise<void> {
     canvas.setAttribute("aria-label", place.textContent);
     place.replaceChildren(canvas);
   } catch {
-    // The link stays.
+    // The link to the PDF remains as a fallback.
   }
 }
 

@@ -72,7 +72,7 @@ async function checked(directory: string, options: Options): Promise<Contest> {
   return contest ?? (await readContest(directory));
 }
 
-/** Packages without a time limit get one as the sage would measure it. */
+/** Measures a time limit for each package that has none, as the sage would. */
 async function settled(contest: Contest, options: Options): Promise<Contest> {
   if (contest.problems.every((problem) => problem.package.timeLimitSource === "package")) return contest;
   let measured = contest;
@@ -107,7 +107,7 @@ async function pack(contest: Contest, options: Options, signal: AbortSignal): Pr
     contest.problems.map((problem) => problem.id),
     known,
   );
-  // Kept before anything is sealed with them.
+  // The keys are saved before anything is encrypted with them.
   await saveKeys(keyFile, new Map([...(known ?? []), ...keys]));
   const partial = await mkdtemp(join(dirname(out), ".dikast-pack-"));
   try {
@@ -166,7 +166,7 @@ async function packProblems(
   return entries;
 }
 
-/** What a manifest takes from the contest's folder; nothing of it depends on when or where it was packed. */
+/** The manifest's data from the contest's folder. None of it depends on when or where it was packed. */
 function description(contest: Contest, problems: readonly ProblemEntry[]): object {
   const { id, name, start, durationMs, freezeDurationMs, penaltyMs, rules, languages, network } = contest;
   const { compilePenalty, scoreMode, submissionIntervalMs } = contest;
@@ -181,7 +181,7 @@ function description(contest: Contest, problems: readonly ProblemEntry[]): objec
     durationMs,
     freezeDurationMs: freezeDurationMs ?? null,
     penaltyMs,
-    // Only where it is set: what was packed before it was known has the same bytes.
+    // Written only if set, so that contests packed before this setting existed keep their bytes.
     ...(compilePenalty ? { compilePenalty } : {}),
     rules,
     scoreMode,
@@ -195,7 +195,7 @@ function description(contest: Contest, problems: readonly ProblemEntry[]): objec
 
 async function deliver(partial: string, out: string): Promise<void> {
   if (!out.endsWith(".dikast")) {
-    // It is made to be handed out; temporary folders are private.
+    // Temporary folders are private, but this one is meant to be shared.
     await chmod(partial, 0o755);
     return await replaceFile(partial, out);
   }

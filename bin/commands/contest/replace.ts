@@ -1,4 +1,4 @@
-/** `dikast contest replace`: other test data for a problem while the contest runs. */
+/** `dikast contest replace`: replaces a problem's tests during the contest. */
 import path from "node:path";
 import type { Command } from "commander";
 import { dataDirectory, type SharedOptions, withSharedOptions } from "../../support/options.ts";
@@ -43,5 +43,5 @@ Example:
     });
 }
 
-/** Answers of the person who typed the command. */
+/** Error codes that mean a mistake in the command. */
 const MISTAKES: ReadonlySet<string> = new Set(["DIKAST_NO_CONTEST", "DIKAST_NOT_FOUND"]);

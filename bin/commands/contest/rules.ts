@@ -1,4 +1,4 @@
-/** What the sandboxes know, for the check of packages. */
+/** The sandboxes' capabilities, which the package check needs. */
 import { parseComparisonRules } from "../../../sandbox/judging/index.ts";
 import type { CheckOptions } from "../../../src/packages/check/index.ts";
 import { EMBEDDED_LANGUAGES } from "../../../src/model/language-table.ts";

@@ -17,7 +17,7 @@ import { proposeTimeFactors } from "../judging/time-factors.ts";
 import { type Outcome, settleTimeLimit, timeLimitComplaints, verifySubmission } from "../judging/verification.ts";
 
 export interface VerificationOptions {
-  /** Stands before the files of findings: the package's folder in the contest, or nothing. */
+  /** The prefix of findings' file names: the package's folder in the contest, or empty. */
   readonly prefix: string;
   readonly sandbox: Sandbox;
   readonly signal: AbortSignal;
@@ -29,7 +29,7 @@ export interface VerificationOptions {
 const ACCEPTED = 42;
 const MESSAGE_CHARACTERS_MAX = 200;
 
-/** Every submission must get what its folder says, every input must be what the validators accept. */
+/** Checks that every submission gets its expected verdict, and that the validators accept every input. */
 export async function verifyPackage(read: ProblemPackage, options: VerificationOptions): Promise<void> {
   await verifyInputs(read, options);
   const { prefix, sandbox, signal, onFinding, onProgress } = options;
@@ -98,7 +98,7 @@ async function verifyInputs(read: ProblemPackage, options: VerificationOptions):
 
 const BROKEN = Symbol("the validator cannot be run");
 
-/** What a validator says that refuses an input; undefined where it accepts. */
+/** Returns the validator's message if it rejects the input, and otherwise undefined. */
 async function refusalOf(
   { problem: { limits }, directory }: ProblemPackage,
   validator: InputValidator,
@@ -128,7 +128,7 @@ async function refusalOf(
 /** Prints the file that it is given. */
 const PRINTER = 'process.stdout.write(require("fs").readFileSync(process.argv[2]));\n';
 
-/** An output of `valid_output` or `invalid_output`, as if a submission had printed it. */
+/** Validates a file from `valid_output` or `invalid_output` as if a submission had printed it. */
 async function verifyOutput(
   { problem, directory }: ProblemPackage,
   { kind, test, outputFile }: ValidationTest,
@@ -164,7 +164,7 @@ async function verifyOutput(
   );
 }
 
-/** The last line of a Python trace says what was wrong; of other programs there is mostly one. */
+/** The last line of a Python traceback names the error. Other programs usually print only one line. */
 function lastLine(text: string): string {
   const lines = text
     .split("\n")

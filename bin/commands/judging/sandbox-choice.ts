@@ -1,4 +1,4 @@
-/** What `run`, `test` and `verify` have in common: the sandbox, sources from disk. */
+/** What `run`, `test` and `verify` share: opening the sandbox, and reading sources from disk. */
 import { InvalidArgumentError, Option } from "commander";
 import { connectBackgroundEvaluator } from "../../evaluator/connect.ts";
 import { type Language, languageNamed, LANGUAGES } from "../../../src/model/language.ts";
@@ -36,9 +36,8 @@ export async function openSandbox(kind: SandboxKind): Promise<Sandbox> {
 }
 
 /**
- * Opens a sandbox, runs `use`, closes it whatever happens; Ctrl-C cancels at once. What `use` returns becomes the exit
- * code.
- * @throws whatever `use` throws; `DIKAST_INTERRUPTED` when cancelled.
+ * Opens a sandbox, runs `use`, and always closes it. Ctrl-C cancels at once. The result of `use` is the exit code.
+ * @throws whatever `use` throws, or `DIKAST_INTERRUPTED`.
  */
 export async function withSandbox(
   kind: SandboxKind,

@@ -1,4 +1,4 @@
-/** One package's submissions, judged and compared with what they must get. */
+/** Judges one package's submissions, and compares the results with the expected ones. */
 import { firstError } from "../../support/compile-log.ts";
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
@@ -24,11 +24,11 @@ export interface SettledPackage {
   /** The limit that submissions are judged by. */
   readonly timeMs: number;
   readonly timeLimitSource: "package" | "measured" | "default";
-  /** Time of the slowest submission that the limit must leave room for; undefined if it was not measured. */
+  /** The time of the slowest submission that must pass, or undefined if it was not measured. */
   readonly slowestAcceptedMs: number | undefined;
 }
 
-/** The line of `--json`; `null` = does not apply. */
+/** One line of `--json` output. A field is null if it does not apply. */
 export interface SubmissionLine {
   readonly type: "submission";
   readonly package: string;
@@ -45,19 +45,19 @@ export interface SubmissionLine {
   readonly asExpected: boolean | null;
   /** Why it was not judged. */
   readonly skipped?: string;
-  /** What decided: the failed test, or the judge's error. */
+  /** The failed test, or the judge's error. */
   readonly detail?: string;
 }
 
 export interface Outcome {
   readonly line: SubmissionLine;
-  /** For people, behind the row. */
+  /** A remark that is printed after the row. */
   readonly note: string;
 }
 
 /**
- * The package with a time limit: its own, or measured as the format prescribes (slowest accepted × multiplier, rounded
- * up), or the default where nothing can be measured.
+ * Returns the package with a time limit: its own, one measured as the format prescribes (slowest accepted × multiplier,
+ * rounded up), or the default if nothing can be measured.
  */
 export async function settleTimeLimit(
   found: ProblemPackage,
@@ -85,10 +85,7 @@ export async function settleTimeLimit(
   return { package: { ...found, problem }, timeMs, timeLimitSource: "measured", slowestAcceptedMs: slowestMs };
 }
 
-/**
- * Newer formats: every submission that must not be too slow bounds the limit, right or wrong, by the tests that its
- * rule is about.
- */
+/** In newer formats, every submission that must not time out bounds the limit, on the tests that its rule covers. */
 async function lowerBoundMs(
   found: ProblemPackage,
   bounding: readonly PackageSubmission[],
@@ -111,8 +108,8 @@ async function lowerBoundMs(
 }
 
 /**
- * What the package's multipliers demand of the limit and do not get (format 2025-09, "Problem timing"), for people.
- * `outcomes`: of all submissions, judged by this limit.
+ * Describes how the limit violates the package's multipliers (format 2025-09, "Problem timing"). `outcomes` has the
+ * results of all submissions under this limit.
  */
 export async function timeLimitComplaints(
   { package: found, timeMs, timeLimitSource }: SettledPackage,
@@ -152,10 +149,7 @@ export async function timeLimitComplaints(
   return complaints;
 }
 
-/**
- * A contest whose problems all have a time limit: those that state none are measured, one after the other.
- * `onMeasuring` is told before each.
- */
+/** Measures the missing time limits of a contest, one problem at a time. `onMeasuring` is called before each. */
 export async function settleContest(
   contest: Contest,
   sandbox: Sandbox,
@@ -236,7 +230,7 @@ function skipReason(submission: PackageSubmission, sandbox: Sandbox): string | u
   return expectation === undefined ? "nothing says what it must get" : undefined;
 }
 
-/** dikast knows the languages that it can run somewhere; of others it can say what the file ends with. */
+/** For a language that dikast does not know, messages can only name the files' extensions. */
 function endingsOf(files: readonly string[]): string {
   const endings = [...new Set(files.map((file) => /\.[^./]+$/.exec(file)?.[0] ?? ""))].filter((each) => each !== "");
   return endings.length === 0 ? "" : `, or no sandbox has it (${endings.join(", ")})`;
@@ -259,7 +253,7 @@ export async function taskOf(
   return { language, sources, problem: found.problem, packageDirectory: found.directory, tests: "all" };
 }
 
-/** Pass-fail problems stop at the first failed test, unless rules of the package are about the tests after it. */
+/** Pass-fail problems stop at the first failed test, unless the package has rules about later tests. */
 function runningAllTests(found: ProblemPackage): ProblemPackage {
   if (found.problem.type === "scoring") return found;
   const continuing = (group: TestGroup): TestGroup => ({
@@ -272,7 +266,7 @@ function runningAllTests(found: ProblemPackage): ProblemPackage {
   return { ...found, problem: { ...found.problem, root: continuing(found.problem.root) } };
 }
 
-/** Why the result is not what was expected, or undefined. A judge error never is. */
+/** Why the result is not the expected one, or undefined. A judge error is never expected. */
 function complaintAbout(
   result: JudgeResult,
   submission: PackageSubmission,
@@ -291,7 +285,7 @@ function complaintAbout(
     return brokenTestRule(expectation.tests, tests, groupPoints(found, result));
   }
   if (expectation.partial === true && result.verdict !== "JE" && result.verdict !== "CE" && givesPoints(found)) {
-    // 2025-09 knows points, not verdicts, for scoring problems: some, but not all of them.
+    // Format 2025-09 describes scoring problems by points: a partial solution gets some, but not all.
     const max = found.scoreRangeMicros.max ?? Number.POSITIVE_INFINITY;
     return result.scoreMicros > 0 && result.scoreMicros < max ? undefined : "expected some, but not all points";
   }
@@ -305,7 +299,7 @@ function complaintAbout(
   return range === undefined && best !== undefined && score !== best ? `expected ${best / 1e6} points` : undefined;
 }
 
-/** A program that must need too much memory, and was accepted. */
+/** Explains why a program that should exceed the memory limit may have been accepted. */
 function hintAbout({ verdict }: JudgeResult, { expectation, language }: PackageSubmission): string {
   const isCompiled = language === "c" || language === "cpp";
   return verdict === "AC" && isCompiled && expectation?.verdicts.includes("MLE") === true
@@ -313,7 +307,7 @@ function hintAbout({ verdict }: JudgeResult, { expectation, language }: PackageS
     : "";
 }
 
-/** Verdicts of `secret` and its groups, as far as the result tells them apart. */
+/** The results of `secret` and its groups, as far as the result distinguishes them. */
 function groupPoints({ problem }: ProblemPackage, result: JudgeResult): ReadonlyMap<string, number> {
   if (problem.type !== "scoring") return new Map();
   const secret = groupOf(problem.root, "secret")?.children ?? [];

@@ -1,4 +1,4 @@
-/** `dikast sage transfer`: hands the authority of a sage to a registered node, and takes it back. */
+/** `dikast sage transfer`: transfers a sage's authority to a registered node, or takes it back. */
 import type { Command } from "commander";
 import { ask } from "../../support/api.ts";
 import { nodeOrSageNamed } from "../../support/nodes.ts";

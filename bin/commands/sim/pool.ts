@@ -7,16 +7,16 @@ export interface Work<Task, Answer> {
   /** The name of the worker's module in this folder. It sends "ready", then one answer per task. */
   readonly worker: string;
   readonly environment?: Readonly<Record<string, string>>;
-  /** A worker that needs more memory dies; in megabytes. */
+  /** A worker's memory limit, in megabytes. */
   readonly memoryMax: number;
-  /** At most so many workers. */
+  /** The maximum number of workers. */
   readonly jobs: number;
   /**
    * A task that takes longer counts as hung, and its worker is killed. Only seconds in which this process ran are
    * counted, so suspending the machine fails no task.
    */
   readonly secondsMax: number;
-  /** Undefined: there is nothing left to do. */
+  /** Returns undefined if there is nothing left to do. */
   readonly give: () => Task | undefined;
   readonly report: (answer: Answer) => void;
   /** Called when a task kills its worker. The other workers continue. */
@@ -25,7 +25,7 @@ export interface Work<Task, Answer> {
   readonly stop?: AbortSignal;
 }
 
-/** As shells report a process that was interrupted. */
+/** The exit code that shells use for an interrupted process. */
 export const INTERRUPTED_EXIT = 130;
 
 export async function workThrough<Task extends object, Answer>(work: Work<Task, Answer>): Promise<void> {

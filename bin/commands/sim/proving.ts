@@ -66,7 +66,7 @@ function parseSeed(text: string): number {
 
 /** A seed that takes longer counts as hung. It fails, and the campaign continues with a new worker. */
 const SEED_SECONDS_MAX = 180;
-/** A seed that hangs on to memory is a bug; let it show. */
+/** A seed that needs more memory than this has a leak, and should fail. */
 const SEED_MEGABYTES_MAX = 2048;
 
 async function runTest(options: TestOptions): Promise<number> {
@@ -157,7 +157,7 @@ function lostResult(seed: number, how: string): RunResult {
 
 async function replay(seed: number, options: ReplayOptions): Promise<boolean> {
   const applied = options.mutant === undefined ? undefined : await applyMutant(options.mutant);
-  // Imported only now: a mutant is made while its file is loaded.
+  // Imported late, because a mutant is applied while its file is loaded.
   const { drawScenario, narrate, runScenario, shrink } = await import("../../../sim/index.ts");
   if (applied?.() === false) throw new Error("the mutant's file was loaded before it could be changed");
   let scenario = drawScenario(seed);
@@ -184,7 +184,7 @@ async function replay(seed: number, options: ReplayOptions): Promise<boolean> {
   return result.failure === undefined;
 }
 
-/** A line of the transcript as an object: when, at which node, what. */
+/** Parses a transcript line into its time, node and text. */
 function transcriptLine(line: string): object {
   const [, atMs = "0", node = "0", text = line] = /^\s*([\d.]+)\s+n(\d+)\s+(.*)$/su.exec(line) ?? [];
   return { type: "transcript", atMs: Number(atMs), node: Number(node), text };

@@ -1,4 +1,4 @@
-/** A worker of `dikast sim run`: does the runs it is sent, one at a time, until its parent hangs up. */
+/** A worker of `dikast sim run`. It performs the runs that it is sent, one at a time, until its parent disconnects. */
 import type { RunRecord } from "../../../sim/laboratory/index.ts";
 
 export interface StudyTask {

@@ -1,4 +1,4 @@
-/** `dikast sim run` and `dikast sim report`: the runs of a study, and what they say. */
+/** `dikast sim run` and `dikast sim report`: run a study, and report its results. */
 import { availableParallelism, totalmem } from "node:os";
 import path from "node:path";
 import type { Command } from "commander";

@@ -1,4 +1,4 @@
-/** A worker of `dikast sim test`: runs the seeds it is sent, one at a time, until its parent hangs up. */
+/** A worker of `dikast sim test`. It runs the seeds that it is sent, one at a time, until its parent disconnects. */
 import { registerHooks } from "node:module";
 import { fileURLToPath } from "node:url";
 import type { Fault, RunResult } from "../../../sim/index.ts";
@@ -7,7 +7,7 @@ export interface WorkerTask {
   readonly seed: number;
   /** Run it again and compare the trace hashes. */
   readonly twice: boolean;
-  /** A failure is made smaller. */
+  /** Whether to minimize a failing scenario. */
   readonly shrink: boolean;
 }
 
@@ -26,8 +26,8 @@ export interface WorkerAnswer {
 const SHRINK_RUNS_MAX = 120;
 
 /**
- * Breaks one line of the protocol while it is loaded. Must come before the simulator's first import; the function it
- * gives tells whether the file has been loaded, broken.
+ * Breaks one line of the protocol as it is loaded, so it must run before the simulator is imported. The returned
+ * function says whether the mutation has been applied.
  */
 export async function applyMutant(name: string): Promise<() => boolean> {
   const { applyEdit, MUTANTS } = await import("../../../sim/mutants/index.ts");

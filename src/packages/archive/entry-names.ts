@@ -9,8 +9,8 @@ const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 export type EntryName = { readonly name: string } | { readonly fault: string };
 
 /**
- * UTF-8 where the entry says so or where it can be read so, else the code page of old (CP437). A second name in an
- * extra field must be the same one.
+ * Decodes as UTF-8 if the entry says so or the bytes allow it, and otherwise as CP437. A second name in an extra field
+ * must match.
  */
 export function entryNameOf(entry: Entry): EntryName {
   const raw = entry.fileNameRaw;

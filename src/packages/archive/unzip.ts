@@ -11,7 +11,7 @@ import { ZipError } from "./errors.ts";
 import { damaged, listZip, type ZipEntry } from "./zip-listing.ts";
 import { replaceFile } from "../../files/index.ts";
 
-/** Whether a file begins like a zip archive; what people hand over is told apart by content, not by name. */
+/** Whether a file begins like a zip archive. File types are detected by content, not by name. */
 export async function isZipFile(file: string): Promise<boolean> {
   if ((await stat(file).catch(() => undefined))?.isFile() !== true) return false;
   const handle = await open(file);
@@ -25,8 +25,8 @@ export async function isZipFile(file: string): Promise<boolean> {
 }
 
 /**
- * Unpacks into `directory`, which must not exist yet; it appears whole or not at all.
- * @throws ZipError with a `DIKAST_ZIP_*` code; errors of the disk pass through.
+ * Unpacks atomically into `directory`, which must not exist yet. @throws ZipError with a `DIKAST_ZIP_*` code, or a disk
+ * error.
  */
 export async function unpackZip(
   source: string | Uint8Array,
@@ -70,8 +70,8 @@ export async function readZip(
 }
 
 /**
- * Unpacks a package below `parent` and tells its folder. Archives that hold one folder and archives that hold the
- * package's files themselves are both common; the latter take the archive's name.
+ * Unpacks a package below `parent`, and returns its folder. An archive may hold one folder, or the package's files
+ * directly, in which case the folder takes the archive's name.
  */
 export async function unpackPackageZip(file: string, parent: string): Promise<string> {
   const directory = join(parent, packageName(parse(file).name));
@@ -83,14 +83,14 @@ export async function unpackPackageZip(file: string, parent: string): Promise<st
   return join(directory, only.name);
 }
 
-/** Which file it is, and what to do about it. */
+/** Adds the file's name and a remedy to the error. */
 function naming(file: string, { code, message, cause }: ZipError): ZipError {
   const named = /^(?:is|holds|would) /.test(message) ? `${file} ${message}` : `${file}: ${message}`;
   const isBroken = code === "DIKAST_ZIP_NO_ARCHIVE" || code === "DIKAST_ZIP_DAMAGED";
   return new ZipError(code, isBroken ? `${named}; download or create the file again` : named, { cause });
 }
 
-/** A folder's name that may stand for a problem's short name. */
+/** Turns a folder's name into a valid short name. */
 function packageName(stem: string): string {
   return (
     stem
@@ -111,7 +111,7 @@ async function writeEntry(zip: ZipFile, entry: ZipEntry, directory: string): Pro
   }
 }
 
-/** The entry's content; never more than its directory promised. */
+/** Streams the entry's content, never beyond its declared size. */
 async function* contentOf(zip: ZipFile, entry: ZipEntry): AsyncGenerator<Uint8Array> {
   let bytes = 0;
   let checksum = 0;

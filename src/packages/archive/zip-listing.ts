@@ -1,7 +1,7 @@
 /**
- * The directory of a zip archive, read whole and judged before anything is unpacked. What is refused: names that lead
- * out or are absolute, that collide or trick the eye; links and devices; encryption; more than the bounds; bombs by
- * ratio, by overlapping entries, by nesting; and entries that two readers would see differently.
+ * Reads and validates a zip archive's whole directory before anything is unpacked. It rejects names that escape, are
+ * absolute, collide or are deceptive; links and devices; encryption; oversized archives; bombs by ratio, overlap or
+ * nesting; and entries that two readers would interpret differently.
  */
 import { type Entry, fromBufferPromise, openPromise, type ZipFile } from "yauzl";
 import { validatePath, PathSet } from "../paths.ts";
@@ -31,9 +31,9 @@ const FILE_TYPES: Readonly<Record<number, "file" | "directory" | "link">> = {
 const STORED = 0;
 const DEFLATED = 8;
 const STRONG_ENCRYPTION_FLAG = 0x40;
-/** What archivers of desktops add. */
+/** Metadata that desktop archivers add. */
 const LITTER = /^__MACOSX\/|(?:^|\/)(?:\.DS_Store|Thumbs\.db|desktop\.ini)$/;
-/** Tests that were packed once more would be missing; elsewhere an archive is a file like any other, and stays one. */
+/** A nested archive among the tests would hide them. Elsewhere an archive is an ordinary file. */
 const NESTED = /(?:^|\/)data\/.*\.(?:zip|jar|7z|rar|gz|tgz|bz2|xz|zst|tar|cab|iso)$/i;
 
 /** @throws ZipError; the caller closes `zip`. */
@@ -54,7 +54,7 @@ export function damaged(error: unknown): ZipError {
 }
 
 async function openZip(source: string | Uint8Array): Promise<ZipFile> {
-  // Names are decoded and judged here, so that every refusal has the same form.
+  // Names are decoded and validated here, so that all errors have the same form.
   const options = { decodeStrings: false, autoClose: false, lazyEntries: true };
   try {
     return typeof source === "string"
@@ -73,7 +73,7 @@ async function checkedEntries(zip: ZipFile, bounds: ZipBounds): Promise<readonly
   let seen = 0;
   for await (const raw of zip.eachEntry()) {
     seen += 1;
-    // Folders and litter count, too: each costs time.
+    // Folders and metadata files count too, because each costs time.
     if (seen > 2 * bounds.files) throw tooMany(bounds);
     const entry = checkedEntry(raw, bounds);
     if (entry === undefined) continue;
@@ -91,7 +91,7 @@ function tooMany(bounds: ZipBounds): ZipError {
   return new ZipError("DIKAST_ZIP_TOO_LARGE", `contains more than ${bounds.files} files`);
 }
 
-/** Undefined for folders and litter. */
+/** Returns undefined for folders and metadata files. */
 function checkedEntry(raw: Entry, bounds: ZipBounds): ZipEntry | undefined {
   const named = entryNameOf(raw);
   if ("fault" in named) throw new ZipError("DIKAST_ZIP_BAD_NAME", `the entry "${shown(raw)}" ${named.fault}`);
@@ -125,8 +125,8 @@ function checkedEntry(raw: Entry, bounds: ZipBounds): ZipEntry | undefined {
 }
 
 /**
- * As most archivers write it: Windows PowerShell separates folders by `\`, macOS takes accents off their letters, some
- * tools begin with `./`. Judged afterwards, like every other name.
+ * Normalizes a name before validation: PowerShell separates folders with `\`, macOS decomposes accents, and some tools
+ * begin with `./`.
  */
 function portable(name: string): string {
   return name
@@ -151,7 +151,7 @@ function checkSizes(entries: readonly ZipEntry[], bounds: ZipBounds): void {
   }
 }
 
-/** Every entry has its own bytes in the file, and its own header tells the same name. */
+/** Checks that entries do not overlap, and that each local header has the same name as the directory. */
 async function checkPlaces(zip: ZipFile, entries: readonly ZipEntry[]): Promise<void> {
   let end = 0;
   let previous = "";

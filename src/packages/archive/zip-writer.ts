@@ -4,7 +4,7 @@ import { PathSet, validatePath } from "../paths.ts";
 import { ZipError } from "./errors.ts";
 
 export interface ZipInput {
-  /** Relative, `/`-separated; a name on every system. */
+  /** Relative, `/`-separated, and valid on every system. */
   readonly path: string;
   readonly bytes: Uint8Array;
 }
@@ -16,7 +16,7 @@ export interface ZipInput {
 export async function* zipFiles(files: Iterable<ZipInput> | AsyncIterable<ZipInput>): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile();
   const taken = new PathSet();
-  // Any day, in local time as the writer reads it: the same bytes in every zone.
+  // An arbitrary day. The writer uses local time, so this gives the same bytes in every time zone.
   const mtime = new Date(2000, 0, 1);
   for await (const { path, bytes } of files) {
     const fault = validatePath(path) ?? taken.add(path);

@@ -51,7 +51,7 @@ export class ByteSource {
     return false;
   }
 
-  /** Ends the stream before its end; what feeds it may free its resources. */
+  /** Stops reading early, so that the source can free its resources. */
   async stop(): Promise<void> {
     await this.#iterator.return?.();
   }

@@ -1,6 +1,6 @@
 /**
- * Which files of a problem package leave the organizer's machine. A list of what is needed, not of what is secret:
- * whatever else an author keeps beside the problem (`submissions`, `generators`, `solution`, notes) stays at home.
+ * Which files of a problem package leave the organizer's machine. This is an allowlist, so whatever else an author
+ * keeps with the problem (`submissions`, `generators`, `solution`, notes) is not distributed.
  */
 import { FOLDERS, NOTES, ROOT_FILES, SETTINGS } from "../handed-out.ts";
 import type { PackageTree } from "../tree.ts";

@@ -80,7 +80,7 @@ export function contentBytesOf(index: BundleIndex): number {
   return index.files.reduce((sum, file) => sum + file.size, 0);
 }
 
-/** Identifies the content, whatever it is sealed with: the hash of the encoded index. */
+/** The hash of the encoded index, which identifies the content whatever key it is sealed with. */
 export function contentHashOf(index: BundleIndex): Hash {
   return hashOf(encode(bundleIndex, index));
 }

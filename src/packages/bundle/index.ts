@@ -17,8 +17,5 @@ export { type BundleEntry, type BundleIndex, contentHashOf } from "./format.ts";
 export { OPEN_PART_BYTES_MAX, type OpenPart, planOpenBundle, readOpenPart } from "./open-part.ts";
 export { type BundlePlan, type ExtraFiles, packBundle, planBundle, planPackageBundle } from "./pack.ts";
 export { readBundle, unpackBundle } from "./unpack.ts";
-/**
- * Packing refuses packages with it; the readers of packages, which every node would load with `../index.ts`, are not
- * needed for that.
- */
+/** Imported directly, because `../index.ts` would make every node load the package readers. */
 export { NO_WORST_SCORE, PackageError } from "../errors.ts";

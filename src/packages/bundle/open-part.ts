@@ -1,4 +1,4 @@
-/** The open part of a problem: what everybody may know before the start. No statement, no limit, no test. */
+/** The public part of a problem, which everyone may know before the start. It has no statement, limit or test. */
 import { decode, encode, hash, integer, literal, type ShapeOf, struct, text } from "../../model/codec.ts";
 import { BundleError } from "./errors.ts";
 import { type BundlePlan, planBundle } from "./pack.ts";
@@ -12,10 +12,10 @@ export const openPart = struct({
   /** Short name: the package folder's name. */
   id: text(60, /^[A-Za-z0-9][A-Za-z0-9._-]*$/),
   name: text(200),
-  /** Name of the sealed file in the transfer: it binds every chunk of it. */
+  /** The sealed file's id in the transfer, which authenticates every chunk. */
   sealedBundle: hash,
   sealedBytes: integer(0, Number.MAX_SAFE_INTEGER),
-  /** Hash of the unsealed bundle's index: what every node finds when it has opened the sealed part. */
+  /** The hash of the plain bundle's index, which every node checks after decrypting. */
   contentHash: hash,
 });
 export type OpenPart = ShapeOf<typeof openPart>;

@@ -18,13 +18,13 @@ export interface BundlePlan {
   readonly open: (path: string) => AsyncIterable<Uint8Array>;
 }
 
-/** Files that are made, not read: they replace those of the same path. */
+/** Generated files, which replace any of the same path. */
 export type ExtraFiles = Readonly<Record<string, Uint8Array>>;
 
 /**
- * What the bundle of a problem package will hold: the files that contestants and judges need, `extra`, and whatever
- * else is `needed` (paths inside the package). Reads every file once, for its hash.
- * @throws PackageError if the folder is none or breaks its bounds; BundleError if a name is not portable.
+ * Plans a problem's bundle: the files that contestants and judges need, `extra`, and the paths in `needed`. It reads
+ * every file once to hash it.
+ * @throws PackageError if the folder is not a package or is too large; BundleError if a name is not portable.
  */
 export async function planPackageBundle(
   directory: string,
@@ -60,8 +60,8 @@ export async function planBundle(
 }
 
 /**
- * The bundle's bytes. Reads every file again and checks that it is still the one of the plan.
- * @throws BundleError `DIKAST_BUNDLE_CHANGED` if not.
+ * Streams the bundle. It reads every file again. @throws BundleError `DIKAST_BUNDLE_CHANGED` if one differs from the
+ * plan.
  */
 export async function* packBundle(plan: BundlePlan): AsyncGenerator<Uint8Array> {
   yield plan.head;

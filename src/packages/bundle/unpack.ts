@@ -1,4 +1,4 @@
-/** From the bytes of a bundle, which are not trusted, to a folder. */
+/** Unpacks an untrusted bundle into a folder. */
 import { createHash, randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { open, rm } from "node:fs/promises";
@@ -8,14 +8,14 @@ import { BundleError } from "./errors.ts";
 import { type BundleEntry, type BundleIndex, decodeIndex, indexLengthOf, PREAMBLE_BYTES } from "./format.ts";
 import { replaceFileSync } from "../../files/index.ts";
 
-/** Files up to this size are written in one go: a millisecond at most. */
+/** Files up to this size are written synchronously, which takes at most a millisecond. */
 const SMALL_BYTES = 1024 * 1024;
 
 /**
- * Unpacks into `directory`, which must not exist yet; it appears whole or not at all. Every name, size and hash is
- * checked; nothing is written outside, nothing is executable. `accept` may throw before the first file is written.
- * @throws BundleError with a `DIKAST_BUNDLE_*` code if the bundle is damaged or hostile; errors of the source and of
- * the disk pass through.
+ * Unpacks atomically into `directory`, which must not exist yet. Every name, size and hash is checked, nothing is
+ * written outside it, and nothing is executable. `accept` may throw before the first file is written.
+ * @throws BundleError with a `DIKAST_BUNDLE_*` code if the bundle is damaged or hostile, or an error of the source or
+ * the disk.
  */
 export async function unpackBundle(
   source: AsyncIterable<Uint8Array>,
@@ -88,9 +88,8 @@ function makeFolder(folder: string, made: Set<string>): void {
 }
 
 /**
- * A node opens its problems at the start of the contest, while it elects leaders: after each turn of its loop that it
- * waits for a disk, much else is served first, and with hundreds of tests people would wait seconds for their
- * statements.
+ * Writes synchronously. A node opens its problems while it is busy electing leaders, so every asynchronous write would
+ * queue behind other work, and hundreds of tests would delay the statements by seconds.
  */
 async function writeSmall(bytes: ByteSource, entry: BundleEntry, path: string): Promise<void> {
   const content = await bytes.read(entry.size);

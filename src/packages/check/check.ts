@@ -26,9 +26,7 @@ export interface CheckedContest {
 }
 
 export interface ContestCheckOptions extends CheckOptions {
-  /**
-   * Instead of {@link checkPackage}: a caller that checks again and again may remember packages that have not changed.
-   */
+  /** Replaces {@link checkPackage}, so that a caller that checks repeatedly can cache unchanged packages. */
   readonly checkPackage?: typeof checkPackage;
 }
 
@@ -38,13 +36,12 @@ export interface CheckedPackage {
   readonly package: ProblemPackage | undefined;
 }
 
-/** What our own rules say better; told once. */
+/** Reader warnings that our own rules report in more detail. */
 const DUPLICATE_WARNINGS = /^(?:the package has no problem statement$|has Windows line ends)/;
 
 /**
- * Checks a contest folder, or a single package, as a careful judge would. Faults are findings, not errors; a package
- * that cannot be read does not hide the others.
- * @throws only errors of the disk.
+ * Checks a contest folder or a single package. Problems are returned as findings, and an unreadable package does not
+ * hide the others. @throws only disk errors.
  */
 export async function checkContest(
   directory: string,
@@ -77,7 +74,7 @@ export async function checkContest(
   return { findings: sortedFindings([...withoutEchoes(whole.list(), findings), ...findings]), contest: read, packages };
 }
 
-/** `prefix`: stands before the files of the findings. */
+/** `prefix` is prepended to the findings' file names. */
 export async function checkPackage(
   directory: string,
   options: CheckOptions = {},
@@ -137,7 +134,7 @@ function reportWarnings(warnings: readonly Warning[], report: Report): void {
   }
 }
 
-/** Errors that reading the contest met in a package; the package's own check tells them with the package's name. */
+/** Drops errors that the contest reader met inside a package, because the package's own check reports them. */
 function withoutEchoes(whole: readonly Finding[], ofPackages: readonly Finding[]): readonly Finding[] {
   return whole.filter(
     (finding) =>
@@ -148,7 +145,7 @@ function withoutEchoes(whole: readonly Finding[], ofPackages: readonly Finding[]
   );
 }
 
-/** Packages beside the contest that it does not name. */
+/** Reports packages in the folder that contest.yaml does not list. */
 async function checkForgotten(contest: Contest, report: Report): Promise<void> {
   if (!(await isPackage(contest.directory)))
     for (const { file, message } of await unconvertedProblems(contest.directory))

@@ -13,7 +13,10 @@ export interface Finding extends Position {
 
 export type Report = (severity: Severity, rule: string, position: Position, message: string) => void;
 
-/** Findings of one rule in one package that are shown, so that a thousand files with one fault are one story. */
+/**
+ * The number of findings shown per rule and package, so that a thousand files with the same fault do not flood the
+ * report.
+ */
 const SAME_RULE_MAX = 5;
 
 /** `hello/problem.yaml:3: error: … [license-unknown]` */
@@ -21,7 +24,7 @@ export function formatFinding(finding: Finding): string {
   return `${formatPosition(finding)}: ${finding.severity}: ${finding.message} [${finding.rule}]`;
 }
 
-/** Collects findings whose files lie below `prefix`; of each rule the first few, and how many more there are. */
+/** Collects findings for files below `prefix`. It keeps the first few of each rule, and counts the rest. */
 export class Findings {
   readonly #prefix: string;
   readonly #byRule = new Map<string, Finding[]>();
@@ -56,7 +59,7 @@ export class Findings {
   }
 }
 
-/** By file and line; errors before warnings of one place. */
+/** Sorts by file and line, with errors before warnings. */
 export function sortedFindings(findings: readonly Finding[]): Finding[] {
   const rank = (finding: Finding): number => (finding.severity === "error" ? 0 : 1);
   return [...findings].sort((a, b) => {

@@ -16,12 +16,12 @@ export interface InputValidator {
   readonly sources: readonly { readonly name: string; readonly bytes: Uint8Array }[];
 }
 
-/** Written for tools of their own (Checktestdata, VIVA), which dikast does not have. */
+/** Validators for Checktestdata and VIVA, which dikast cannot run. */
 const GRAMMAR = /\.(?:ctd|viva)$/;
 
 /**
- * Those in a known language; `input_format_validators` is the folder's older name. `onUnread`: told of each other one,
- * with the reason.
+ * Reads the validators in known languages, also from the older `input_format_validators`. `onUnread` is called for each
+ * other one, with the reason.
  */
 export async function readInputValidators(
   directory: string,

@@ -1,4 +1,4 @@
-/** What the rules look at. */
+/** The input of the rules. */
 import { isMap, isScalar } from "yaml";
 import type { TestCase } from "../../model/problem.ts";
 import { testsOf } from "../../model/problem.ts";
@@ -18,8 +18,7 @@ export interface PackageSubject {
 
 export interface CheckOptions {
   /**
-   * Whether the default validator takes these arguments; unchecked without it (the sandbox knows, this folder does
-   * not).
+   * Whether the default validator accepts these arguments. The sandbox supplies this; without it they are not checked.
    */
   readonly acceptsValidatorArgs?: (args: readonly string[]) => boolean;
   /** Languages that the embedded sandbox builds; the others need a Docker sandbox. */

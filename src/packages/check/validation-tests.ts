@@ -7,7 +7,7 @@ import { type PackageTree, scanPackage } from "../tree.ts";
 import { parseYaml } from "../yaml.ts";
 
 export interface ValidationTest {
-  /** What must happen: an input validator refuses, the output validator refuses, it accepts. */
+  /** The expected outcome: an input validator rejects, the output validator rejects, or it accepts. */
   readonly kind: "invalid_input" | "invalid_output" | "valid_output";
   readonly test: TestCase;
   /** The output to be validated; undefined where the file is missing, and for inputs. */
@@ -19,7 +19,7 @@ const badValue: Fail = (message, position) => {
   throw new PackageError("DIKAST_PACKAGE_BAD_VALUE", message, position);
 };
 
-/** @throws PackageError for settings that are none. */
+/** @throws PackageError for invalid settings. */
 export async function readValidationTests(directory: string): Promise<readonly ValidationTest[]> {
   const tree = await scanPackage(directory);
   const tests: ValidationTest[] = [];

@@ -30,11 +30,11 @@ export interface ContestYaml {
   readonly durationMs: number | undefined;
   readonly freezeDurationMs: number | undefined;
   readonly penaltyMs: number | undefined;
-  /** Whether compile errors count as tries. */
+  /** Whether compile errors count as attempts. */
   readonly compilePenalty: boolean | undefined;
   readonly rules: "icpc" | "ioi" | undefined;
   readonly scoreMode: "max" | "max_subtask" | undefined;
-  /** Submissions of one participant to one problem, where the problem says nothing else. */
+  /** The default limit on one participant's submissions to one problem. */
   readonly submissionsMax: number | undefined;
   readonly submissionIntervalMs: number | undefined;
   readonly languages: readonly Language[] | undefined;

@@ -1,7 +1,4 @@
-/**
- * `organizations:` and `groups:` of contest.yaml: where teams come from, for tools that show it. Those of other tools
- * name no teams.
- */
+/** Parses `organizations:` and `groups:` in contest.yaml. Other tools' files list no teams under them. */
 import type { Organization, TeamGroup } from "../../contest/index.ts";
 import type { YamlMap, YamlValue } from "../yaml.ts";
 
@@ -34,7 +31,7 @@ function entriesOf(value: YamlValue | undefined, what: string): readonly YamlMap
   });
 }
 
-/** As the Contest API wants identifiers. */
+/** The Contest API's syntax for identifiers. */
 const ID = /^[A-Za-z0-9_](?:[A-Za-z0-9_.-]{0,34}[A-Za-z0-9_-])?$/;
 
 function readGroup(map: YamlMap): TeamGroup {

@@ -46,7 +46,7 @@ const HEADER = /\.(?:h|hh|hpp|hxx|inc)$/;
 const CPP_TYPE = /^(?:cpp|c)\b|^c\+\+/;
 const FULL_PACKAGE =
   'get the full package from Polygon (Packages, "Linux" or "Windows"), in which tests and answers are made';
-/** Only they get `--group`: older versions of testlib.h do not know it. */
+/** Only programs that use it get `--group`, because older versions of testlib.h do not support it. */
 const ASKS_GROUP = /\b(?:checker|validator)\s*\.\s*group\b|\bgetGroup\s*\(|\b__testlib_group\b/;
 /** Enough to see how lines end. */
 const HEAD_BYTES = 64 * 1024;
@@ -136,7 +136,7 @@ class Conversion {
     const kind = scoring ? "scoring" : "pass-fail";
     return stringify({
       problem_format_version: "2025-09",
-      // The same problem has the same one after every import.
+      // The same problem gets the same UUID in every import.
       uuid: uuidOf(url ?? shortName),
       type: interactor === undefined ? kind : [kind, "interactive"],
       name: named.length > 0 ? Object.fromEntries(named) : { en: shortName },
@@ -274,7 +274,7 @@ class Conversion {
     }
   }
 
-  /** A program's source under the name of a header, because the adapter includes it. */
+  /** Copies a program's source as a header, because the adapter includes it. */
   async #source(path: string, to: string): Promise<string> {
     if (!this.#tree.has(path))
       throw new PolygonError("DIKAST_POLYGON_FILE_MISSING", "is named in problem.xml but is not in the package", {
@@ -284,7 +284,10 @@ class Conversion {
     return basename(to);
   }
 
-  /** Copies testlib.h and what else the programs include; `sources`: these and the programs, without testlib.h. */
+  /**
+   * Copies testlib.h and the programs' other includes. The returned `sources` are those and the programs, without
+   * testlib.h.
+   */
   async #headers(folder: string, programs: readonly (string | undefined)[]): Promise<IncludedTexts> {
     const beside = programs.flatMap((path) =>
       path === undefined ? [] : this.#tree.list(path.split("/").slice(0, -1).join("/")).map((entry) => entry.path),
@@ -342,7 +345,7 @@ class Conversion {
   async #write(path: string, text: string | undefined, yaml?: Readonly<Record<string, unknown>>): Promise<void> {
     const file = await this.#target(path);
     if (yaml === undefined) return await writeFile(file, text ?? "");
-    // Settings that join those that are there.
+    // Merges these settings with the existing ones.
     const present = await readFile(file, "utf8").catch(() => "");
     await writeFile(file, present + stringify(yaml));
   }
@@ -351,7 +354,7 @@ class Conversion {
     await copyFile(join(this.#tree.directory, from), await this.#target(to));
   }
 
-  /** Copies a test file; whether Windows line ends were made ordinary ones. */
+  /** Copies a test file, and returns whether it converted Windows line endings. */
   async #copyTest(from: string, to: string): Promise<boolean> {
     const source = join(this.#tree.directory, from);
     if (!(await headOf(source)).includes("\r\n")) {

@@ -18,20 +18,20 @@ export interface TestLayout {
 }
 
 interface Folder {
-  /** In Polygon. */
+  /** The group's name in Polygon. */
   readonly group: string;
   readonly tests: readonly PolygonTest[];
   readonly points: number;
   readonly aggregation: "pass-fail" | "sum";
 }
 
-/** What the programs do, as far as their sources tell. */
+/** What the programs do, as far as their sources show. */
 export interface ProgramTraits {
   /** The checker may give a test a part of its points. */
   readonly pointsByChecker: boolean;
-  /** It wants to know the test's group (`checker.group()`). */
+  /** True if the checker reads the test's group (`checker.group()`). */
   readonly checkerAsksGroup: boolean;
-  /** So does a validator. */
+  /** True if a validator does. */
   readonly validatorAsksGroup: boolean;
 }
 
@@ -43,7 +43,7 @@ export function testLayout(problem: PolygonProblem, traits: ProgramTraits): Test
   const sampleTests = samples.map((test) => ({ test, stem: `sample/${padded(test.number)}` }));
   if (!scoring) {
     const secret = tests.filter((test) => !test.sample);
-    // A problem whose every test is a sample is judged on those all the same.
+    // If every test is a sample, the problem is judged on the samples.
     const places = (secret.length > 0 ? secret : samples).map((test) => ({
       test,
       stem: `secret/${padded(test.number)}`,
@@ -54,7 +54,7 @@ export function testLayout(problem: PolygonProblem, traits: ProgramTraits): Test
   return scoringLayout(problem, sampleTests, traits);
 }
 
-/** Tests outside of their group's folder tell the programs their group themselves. */
+/** A test that is outside its group's folder passes its group to the programs in its own settings. */
 function settingsOfTests(places: readonly TestAssignment[], traits: ProgramTraits): Map<string, string> {
   return new Map(
     places.flatMap(({ test, stem }) => {

@@ -4,7 +4,7 @@ import { PolygonError } from "./errors.ts";
 import { child, children, parseXml, type XmlElement } from "./xml.ts";
 
 export interface PolygonTest {
-  /** From 1: what the path patterns are filled with. */
+  /** The test's number from 1, which fills the path patterns. */
   readonly number: number;
   readonly sample: boolean;
   readonly points: number | undefined;
@@ -160,7 +160,7 @@ function fail(message: string, { line }: XmlElement): never {
   throw new PolygonError("DIKAST_POLYGON_BAD_VALUE", message, { file: FILE, line });
 }
 
-/** Fills `tests/%02d.a` with a number. Undefined for a pattern that is none. */
+/** Fills a pattern like `tests/%02d.a` with a number. Returns undefined if the pattern is invalid. */
 export function filledPattern(pattern: string, value: number): string | undefined {
   const match = /^([^%]*)%(0?)(\d?)d([^%]*)$/.exec(pattern);
   if (match === null) return undefined;

@@ -61,9 +61,7 @@ const LANGUAGES: Readonly<Record<string, string>> = {
   dutch: "nl",
 }; // prettier-ignore
 
-/**
- * Titles are English throughout: statements in other languages read well enough, and the format has no own sections.
- */
+/** The headings are always English, because the format has no section commands that could be translated. */
 const SECTIONS: readonly (readonly [string, string])[] = [
   ["legend", ""],
   ["input", "Input"],

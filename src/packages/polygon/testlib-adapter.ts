@@ -17,7 +17,7 @@
 
 export type TestlibProgram =
   | { readonly type: "checker"; readonly checker: string }
-  /** Talks to the submission; what it wrote is then given to the checker, if there is one. */
+  /** An interactor talks to the submission. Its output then goes to the checker, if there is one. */
   | {
       readonly type: "interactor";
       readonly interactor: string;
@@ -26,15 +26,12 @@ export type TestlibProgram =
   | { readonly type: "validator"; readonly validator: string };
 
 /**
- * Argument of a test group for checkers that give points: `share` and the points of one test, or `all` and the points
- * that a test needs at the least to be accepted.
+ * A test group's argument for checkers that award points: `share` with one test's points, or `all` with the minimum
+ * that a test needs to be accepted.
  */
 export const POINTS_ARGUMENT = "dikast-points";
 
-/**
- * Names of testlib's that the standard library has as well by now: with `using namespace std` a call of them would be
- * ambiguous.
- */
+/** Names that both testlib and the standard library now define, which are ambiguous with `using namespace std`. */
 const CLASHING = ["format", "println"] as const;
 
 /** Those that a testlib.h declares. */
@@ -43,8 +40,9 @@ export function clashingNames(testlib: string): readonly string[] {
 }
 
 /**
- * `checker`, `interactor`, `validator`: names of files beside the adapter, as `#include` takes them. `testlib`: the
- * text of testlib.h; undefined: a checker of its own. `sources`: the texts of the programs and their headers.
+ * `checker`, `interactor` and `validator` are the names of files next to the adapter. `testlib` is the text of
+ * testlib.h, or undefined for a checker that does not use it. `sources` has the texts of the programs and their
+ * headers.
  */
 export function testlibAdapter(
   program: TestlibProgram,
@@ -71,8 +69,8 @@ export function adapterPrelude(
 }
 
 /**
- * Included ahead of everything, because the programs that include them are in namespaces. All of C++'s own are there
- * already, those of other systems are not.
+ * System headers are included first, because the programs that include them are wrapped in namespaces. The C++ standard
+ * headers are already there.
  */
 function systemHeaders(sources: readonly string[]): string {
   const names = sources.flatMap((source) => [...source.matchAll(SYSTEM_INCLUDE)].map(([, name = ""]) => name));
@@ -110,9 +108,8 @@ function programs(program: TestlibProgram, names: readonly string[], sources: re
 }
 
 /**
- * In a namespace of its own, so that two programs may use the same names; testlib.h itself is included before, once.
- * Only the real `main` may end without a `return`, as validators mostly do: the type of this one follows from what it
- * returns.
+ * Includes a program in its own namespace, so that two programs can use the same names; testlib.h is included once,
+ * earlier. Only the real `main` may omit its `return`, as validators usually do, so this one's return type is deduced.
  */
 function included(name: string, file: string, names: readonly string[]): string {
   return [
@@ -125,7 +122,7 @@ function included(name: string, file: string, names: readonly string[]): string 
   ].join("\n");
 }
 
-/** What adds to the standard library (a `std::hash` of its own) cannot do so from within another namespace. */
+/** Code that extends `std`, such as a `std::hash` specialization, cannot be inside another namespace. */
 const IN_STD = /\bnamespace\s+std\s*\{|\b(?:struct|class)\s+std\s*::/;
 
 function includedAlone(name: string, file: string): string {
@@ -194,7 +191,7 @@ template <class Result> static inline int call(Result (*program)(), int, char**)
 }  // namespace dikast
 `;
 
-/** Goes behind the system's headers, which mean themselves. */
+/** Goes after the system headers, so that they are not affected. */
 const CATCH = `
 [[noreturn]] static inline void dikast_exit(int code) { dikast::leave(code); }
 static inline std::FILE* dikast_fopen(const char* name, const char* mode) { return dikast::open_file(name, mode); }
@@ -206,7 +203,7 @@ using ::dikast_fopen;
 #define fopen(name, mode) dikast_fopen(name, mode)
 `;
 
-/** Goes behind the programs, where `exit` and `fopen` mean themselves again. */
+/** Goes after the programs, and restores the real `exit` and `fopen`. */
 const LEAVE = `
 #undef exit
 #undef fopen

@@ -1,4 +1,4 @@
-/** XML as a small tree: bounded, without document types, so that no entity can grow. */
+/** Parses XML into a small, bounded tree. Document types are rejected, which rules out entity expansion. */
 import { SaxesParser } from "saxes";
 import type { Fail } from "../errors.ts";
 import { PolygonError } from "./errors.ts";
@@ -29,9 +29,7 @@ const ELEMENTS_MAX = 100_000;
 
 const DECLARED = /^<\?xml\s[^>]{0,200}?\bencoding\s*=\s*["']([\w-]{1,40})["']/;
 
-/**
- * The text of a file that declares a code page, as XML may; undefined for all others, which are read as any text is.
- */
+/** Decodes a file that declares a code page. Returns undefined for all others, which are read as ordinary text. */
 export function textInDeclaredPage(bytes: Uint8Array): string | undefined {
   const page = DECLARED.exec(Buffer.from(bytes.subarray(0, 300)).toString("latin1"))?.[1];
   if (page === undefined || /^utf-?\d/i.test(page)) return undefined;

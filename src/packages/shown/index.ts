@@ -1,4 +1,7 @@
-/** The files of a package that contestants may see, apart from the readers of its format: every node needs them. */
+/**
+ * The files of a package that contestants may see. This is separate from the format's readers, because every node loads
+ * it.
+ */
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import { type Constants, constantsInFile } from "../../model/constants.ts";
@@ -6,7 +9,7 @@ import type { Problem } from "../../model/problem.ts";
 import { ROOT_STATEMENTS } from "../../model/statement-files.ts";
 import { markedToUtf8, toUtf8 } from "../../model/text.ts";
 
-/** A statement, a sample, an image: what is larger is left out. */
+/** A larger statement, sample or image is omitted. */
 export const SHOWN_LIMITS = "8 MiB per file, and 500 files or 32 MiB in total";
 const FILE_BYTES_MAX = 8 * 1024 * 1024;
 const FILES_MAX = 500;
@@ -15,11 +18,11 @@ const TOTAL_BYTES_MAX = 32 * 1024 * 1024;
 const SHOWN_FILES = ["problem.yaml", ...ROOT_STATEMENTS];
 const SHOWN = ["statement", "problem_statement", "attachments", "data/sample"];
 /**
- * What the interactor of a sample reads: often the very secret. People see the `.interaction` file (formats legacy and
- * 2025-09, "Interactive problems").
+ * A sample's input for the interactor, which is often the secret itself. Contestants see the `.interaction` file
+ * instead (formats legacy and 2025-09, "Interactive problems").
  */
 const OF_THE_JURY = /^data\/sample\/.*\.(?:in|ans|args|files\/.*)$/;
-/** Where constants stand for their values. */
+/** The files in which constants are substituted. */
 const STATEMENT = /^(?:(?:problem_)?statement\/[^/]*|problem)\.(?:md|tex|html|txt)$/;
 
 export interface ShownFile {
@@ -38,7 +41,7 @@ export async function shownFiles(
   return validator.type === "interactive" ? files.filter((file) => !OF_THE_JURY.test(file.path)) : files;
 }
 
-/** What people wrote in whatever encoding, in UTF-8; other files as they are. */
+/** Converts text files to UTF-8, and returns other files unchanged. */
 function textOf(file: string, bytes: Uint8Array, constants: Constants | undefined): Uint8Array {
   if (STATEMENT.test(file)) return constantsInFile(toUtf8(bytes), constants);
   return file.startsWith("data/sample/") ? markedToUtf8(bytes) : bytes;
@@ -51,7 +54,7 @@ async function filesIn(
 ): Promise<ShownFile[]> {
   const files: ShownFile[] = [];
   let total = 0;
-  // With it, the folder that `dikast statement --out` writes is a package that `dikast test` takes.
+  // These make the folder that `dikast statement --out` writes a package that `dikast test` accepts.
   for (const name of SHOWN_FILES) {
     const bytes = await readFile(path.join(directory, name)).catch(() => undefined);
     if (bytes === undefined) continue;

@@ -15,8 +15,8 @@ import { sampleProblem } from "./sample-problem.ts";
 export { contestYaml } from "./contest-yaml.ts";
 
 /**
- * Writes a commented contest.yaml and a sample problem into a folder that is new or empty. Answers the files written.
- * @throws ContestError if there is something in the folder.
+ * Writes a commented contest.yaml and a sample problem into a new or empty folder, and returns the files. @throws
+ * ContestError if the folder is not empty.
  */
 export async function createContest(directory: string): Promise<readonly string[]> {
   const present = await readdir(directory).catch((error: NodeJS.ErrnoException) => {

@@ -1,4 +1,4 @@
-/** Commands in text. Each reads its arguments and returns what it stands for. */
+/** Text-mode commands. Each reads its arguments and returns its output. */
 import { BREAK, element, formatted, type Html, lineOf, paragraphs, plainText } from "../html.ts";
 import { linkTo } from "../links.ts";
 import { textOf } from "../text.ts";
@@ -65,7 +65,7 @@ const texttt: Command = (latex) =>
     "code",
   );
 
-/** TeX's own spelling: what braces hold after `\t`, or else the rest of the group. */
+/** TeX's own form: `\t` applies to its braced argument, or else to the rest of the group. */
 function either(command: Command, rest: Command): Command {
   return (latex, place) => (latex.reader.peek() === "{" ? command(latex, place) : rest(latex, place));
 }
@@ -388,7 +388,7 @@ function skipBranch(latex: LatexParser): Html[] {
   return [];
 }
 
-/** Over text that does not count, to its `\fi`, or its `\else` if that starts a branch that does. */
+/** Skips a false branch, up to its `\fi` or to an `\else` that starts a true one. */
 function skipTo(latex: LatexParser, stopAtElse: boolean): void {
   for (let depth = 0; latex.reader.peek() !== ""; ) {
     if (latex.reader.next() !== "\\") continue;

@@ -13,7 +13,7 @@ function block(tag: string, attributes: Readonly<Record<string, string>> = {}): 
   };
 }
 
-/** Its text as if the environment were not there. */
+/** Renders the contents as if the environment were not there. */
 const transparent: Environment = (latex) => latex.body();
 
 function titled(title: (latex: LatexParser) => string): Environment {
@@ -86,7 +86,7 @@ function itemsOf(latex: LatexParser, counter: number | undefined): Item[] {
   }
   if (counter !== undefined) latex.lastItem = latex.item ?? 0;
   latex.item = outer;
-  // What ended the list was its own \end.
+  // The list ended at its own \end.
   latex.reader.argument();
   return items;
 }
@@ -109,7 +109,7 @@ const verbatim: Environment = (latex, name) => {
   ];
 };
 
-/** Temml reads these as they stand. */
+/** Temml reads these environments directly. */
 const formulas: Environment = (latex, name) => {
   const source = raw(latex, name);
   const bare = /^(?:displaymath|math)$/.test(name);

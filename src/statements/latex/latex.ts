@@ -1,6 +1,6 @@
 /**
- * Reads a LaTeX statement into a tree of HTML. TeX decides what a character means while it reads; so does this: one
- * pass, macros put their text before the rest, and what ends a group, a cell or an item is left for the code that
+ * Converts a LaTeX statement into an HTML tree. Like TeX, it interprets characters as it reads them, in one pass.
+ * Macros push their text in front of the input, and whatever ends a group, cell or item is left for the code that
  * opened it.
  */
 import type { Budget } from "../budget.ts";

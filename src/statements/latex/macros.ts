@@ -1,4 +1,7 @@
-/** Macros of a statement: `\newcommand`, `\def` and their kin, in text and in formulas. */
+/**
+ * A statement's macros, in text and in formulas: `
+ * ewcommand`, `\def` and similar.
+ */
 import type { Budget } from "../budget.ts";
 import { Reader } from "./reader.ts";
 
@@ -110,7 +113,7 @@ export class Macros {
         reader.take("=");
         const meaning = reader.argument();
         const known = this.#macros.get(meaning.replace(/^\\/, ""));
-        // What it means now, whatever that name means later.
+        // Copies the current meaning, which later redefinitions do not affect.
         if (known === undefined) this.set(name, meaning);
         else this.set(name, known.body, known.parameters, known.preset);
         return true;
@@ -120,7 +123,7 @@ export class Macros {
     }
   }
 
-  /** Puts what the macro stands for before the rest; its parameters are read first. */
+  /** Reads the macro's arguments, and pushes its expansion in front of the input. */
   expand(name: string, reader: Reader): void {
     const macro = this.#macros.get(name);
     if (macro === undefined) return;
@@ -149,7 +152,7 @@ export class Macros {
       else if (character !== "\\") parts.push(character);
       else {
         const name = reader.commandName();
-        // It is one already.
+        // The text is already in math mode.
         if (name === "ensuremath") continue;
         if (this.has(name)) {
           this.expand(name, reader);

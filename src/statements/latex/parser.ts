@@ -36,7 +36,7 @@ export interface LatexParser {
   labels: string[];
   /** What `\multicolumn` and `\multirow` say about the cell that is being read. */
   cell: { columns?: number; rows?: number; align?: string };
-  /** Everything up to what ends `place`, which stays unread. */
+  /** Reads up to, but not including, whatever ends `place`. */
   content(place: SourcePosition): Html[];
   /** `{…}` or one character or command, as text with its commands. */
   argument(): Html[];
@@ -44,7 +44,7 @@ export interface LatexParser {
   typewriter(read: () => Html[]): Html[];
   /** The command that ended the last text; it counts as read. */
   takeHeld(): string | undefined;
-  /** A command that belongs to whatever is read next. */
+  /** Leaves a command for whatever is read next. */
   hold(command: string): void;
   /** Text up to `\end{…}`, which is read. */
   body(place?: SourcePosition): Html[];

@@ -1,4 +1,4 @@
-/** The text of a LaTeX statement, character by character; what macros stand for is read before what follows them. */
+/** Reads a LaTeX statement character by character. Macro expansions are read before the text that follows them. */
 import type { Budget } from "../budget.ts";
 
 const LETTER = /^[A-Za-z@]$/;
@@ -36,12 +36,12 @@ export class Reader {
     return character;
   }
 
-  /** Read this first. */
+  /** Pushes text in front of the input. */
   push(text: string): void {
     if (text !== "") this.#frames.push({ text, position: 0 });
   }
 
-  /** Whether exactly this comes next; then it is read. A macro's end ends it too. */
+  /** Consumes this text if it comes next, within the current expansion, and returns whether it did. */
   take(text: string): boolean {
     if (this.peek() !== text[0]) return false;
     const frame = this.#frames.at(-1);
@@ -82,7 +82,7 @@ export class Reader {
       }
       if (!/^\s$/.test(character)) return;
       if (character === "\n" && (lines += 1) > 1) {
-        // The first line's end belongs to the empty line.
+        // The first line break is part of the empty line.
         this.push("\n");
         return;
       }
@@ -90,7 +90,7 @@ export class Reader {
     }
   }
 
-  /** After the backslash. Letters make a long name, which ends with the macro it stands in. */
+  /** Reads the name after a backslash. A name of letters does not continue past the end of an expansion. */
   commandName(): string {
     const first = this.next();
     const frame = this.#frames.at(-1);

@@ -15,7 +15,7 @@ const PIXELS: Readonly<Record<string, number>> = {
 const PIXELS_MAX = 4_000;
 const STEP = 5;
 
-/** `wide-5` … `wide-100`: so many percent of the text; or a width in pixels. */
+/** Returns a class from `wide-5` to `wide-100`, a percentage of the text's width, or else a width in pixels. */
 export function widthAttributes(written: string, macros: Macros): Readonly<Record<string, string>> {
   const text = written.replaceAll(/\s/g, "");
   const match = /^(-?\d*[.,]?\d*)(?:\\?([A-Za-z]+))?$/.exec(text);

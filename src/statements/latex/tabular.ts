@@ -1,4 +1,4 @@
-/** Tables: `tabular` and its kin, with rules, `\multicolumn` and `\multirow`. */
+/** Tables: `tabular` and similar, with rules, `\multicolumn` and `\multirow`. */
 import { element, type Html, paragraphs } from "../html.ts";
 import type { LatexParser } from "./parser.ts";
 
@@ -18,7 +18,7 @@ interface Cell {
 }
 interface Row {
   readonly cells: Cell[];
-  /** A rule above: all of it, or these columns. */
+  /** Whether there is a rule above the whole row, or above these columns. */
   rule: boolean;
   readonly partRules: [number, number][];
 }
@@ -46,7 +46,7 @@ export function columnsOf(spec: string): Column[] {
   return columns;
 }
 
-/** `*{3}{c|}` written out. */
+/** Expands `*{3}{c|}`. */
 function repeated(spec: string): string {
   const text = spec.replaceAll(/\*\s*(?:\{(\d+)\}|(\d))\s*\{((?:[^{}]|\{[^{}]*\})*)\}/g, (_, a, b, inner: string) =>
     inner.length * Number(a ?? b) > 1_000 ? inner : inner.repeat(Number(a ?? b)),

@@ -1,4 +1,4 @@
-/** Limits, validators and example submissions: whether judges can do their work. */
+/** Checks limits, validators and example submissions. */
 import { counted } from "../../../model/words.ts";
 import type { Verdict } from "../../../model/verdict.ts";
 import { NO_WORST_SCORE } from "../../errors.ts";
@@ -7,7 +7,7 @@ import type { Report } from "../finding.ts";
 import type { PackageSubject } from "../subject.ts";
 
 const TIME_MS_LONG = 20_000;
-/** A WebAssembly program addresses no more. */
+/** The most that a WebAssembly program can address. */
 const EMBEDDED_MEMORY_MIB_MAX = 4_096;
 /** One slow submission should not hold a cluster for longer. */
 const WORST_CASE_MS = 300_000;

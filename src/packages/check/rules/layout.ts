@@ -1,4 +1,4 @@
-/** Files and folders: what is left behind, what cannot be distributed. */
+/** Checks for stray files, and files that cannot be distributed. */
 import { bundledFiles } from "../../bundle/contents.ts";
 import { PathSet, validatePath } from "../../paths.ts";
 import { nearestOf } from "../../../model/index.ts";
@@ -33,7 +33,7 @@ const KNOWN = [
   "submissions",
   "generators",
 ];
-/** What authors keep beside a problem; left out in silence. */
+/** Files that authors commonly keep with a problem. They are ignored without a warning. */
 const OWN = /^(?:README|LICENSE|CHANGELOG|COPYING|Makefile)(?:\.[a-z]+)?$|\.(?:md|txt)$/i;
 const DATA_ENDINGS = /\.(?:in|ans|out|yaml|hint|desc|png|jpe?g|svg|files|interaction|args|statement|download)$/;
 /** More takes minutes to reach everybody; protocol.md §2 is designed for 100 MB. */

@@ -1,4 +1,4 @@
-/** The bytes of the tests: what makes honest programs fail. */
+/** Checks the tests' bytes for things that make correct programs fail. */
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { join } from "node:path";
@@ -16,10 +16,10 @@ const BYTE_ORDER_MARK = [0xef, 0xbb, 0xbf];
 interface FileFacts {
   readonly bytes: number;
   readonly sha256: string;
-  /** Line of the first one. */
+  /** The line of the first CRLF. */
   readonly crlfLine: number | undefined;
   readonly nulLine: number | undefined;
-  /** What is said of text that is not in Unicode, and where. */
+  /** Why and where the text is not valid Unicode. */
   readonly foreign: { readonly reason: string; readonly line: number } | undefined;
   readonly hasByteOrderMark: boolean;
   readonly endsWithNewline: boolean;
@@ -50,7 +50,7 @@ export async function checkTests(subject: PackageSubject, report: Report): Promi
       );
     checkAnswerSize(subject, test, answer, report);
     if (!test.id.startsWith("secret/")) continue;
-    // Groups may share tests: only a twin in the same group is wasted.
+    // Groups may share tests, so only a duplicate in the same group is reported.
     const key = `${test.id.slice(0, test.id.lastIndexOf("/"))} ${input.sha256}`;
     const twin = inputs.get(key);
     if (twin === undefined) inputs.set(key, test.id);
