@@ -250,7 +250,7 @@ export function answerContest(s: Sage, node: NodeId): void {
   forward(s, node, s.config.manifest);
   sendAuthorities(s, node);
   if (s.certificate !== null) send(s, node, "roster", s.certificate);
-  if (s.keysReleased) forward(s, node, keysMessage(s));
+  if (s.keysReleased && s.manifest.windowMs === undefined) forward(s, node, keysMessage(s));
 }
 
 export function sendAuthorities(s: Sage, node: NodeId): void {

@@ -38,7 +38,9 @@ export function releaseKeys(s: Sage): void {
     s.effects.push({ type: "notify", notice: { type: "keys-released", problems: length } });
   }
   s.keysReleased = true;
-  s.effects.push({ type: "publish", message: keysMessage(s) });
+  // With individual windows only the own node gets them. It passes them on to those who have started.
+  if (s.manifest.windowMs === undefined) s.effects.push({ type: "publish", message: keysMessage(s) });
+  else s.effects.push({ type: "send", to: s.self, message: keysMessage(s) });
   // Again a few times: gossip may lose its first messages; later ones ask.
   if (s.now - s.roster.startsAt < KEYS_REPEATED_MS) setTimer(s, KEYS_TIMER, KEYS_REPEATED_MS / 4);
 }

@@ -79,6 +79,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/core",
       "src/packages",
       "src/statements",
+      "src/similarity",
       "src/files",
       "src/platform",
       "src/api/views",

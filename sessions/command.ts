@@ -80,6 +80,7 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
       onDisputeCommand(m, request, command, (body, final) => reply(m, request, body, final));
       return;
     case "ask":
+    case "start":
     case "order":
     case "clarifications":
     case "rejudgings":

@@ -27,19 +27,13 @@ import { askTime } from "./liveness/clock.ts";
 import { greetNextCluster, DISCOVERY_TIMER, followWork, startBeating } from "./liveness/heartbeats.ts";
 import { onBackgroundBody, pumpBackground } from "./administration/background.ts";
 import { collects, scheduleCollecting } from "./administration/collecting.ts";
-import {
-  afterBlock,
-  announceRevisions,
-  onOrdered,
-  onQuestionLogged,
-  onTransferLogged,
-} from "./administration/logged.ts";
+import { afterBlock, onOrdered, onQuestionLogged, onTransferLogged } from "./administration/logged.ts";
 import { deliverRequests, deliverRequestsAtOnce, dropRequest } from "./administration/requests.ts";
 import { logTransfers, onSeatPassed } from "./administration/transfers.ts";
 import type { LedgerChange, LedgerSubmission, LedgerVerdict } from "../src/ledger/state.ts";
 import type { InternalEvent, Live, Machine } from "./state.ts";
 import { resumeSigned, startWatching } from "./recovery/recovery.ts";
-import { followClock, onMapLogged, onMapTimer } from "./session.ts";
+import { followClock, followEnd, onMapLogged, onMapTimer } from "./session.ts";
 import { onGuestLogged } from "./guests/registering.ts";
 import { reportPresence } from "./liveness/attendance.ts";
 import { greet } from "./liveness/greeting.ts";
@@ -50,6 +44,8 @@ import { beginDetail, settleDetail } from "./submissions/details.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
 import { readableVerdict } from "./secrecy/readable.ts";
 import { deliverAttested } from "./submissions/attesting.ts";
+import { announceRevisions } from "./joining/keys.ts";
+import { onStartLogged, requestStatements } from "./administration/windows.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
@@ -144,6 +140,7 @@ function onRosterKnown(m: Machine, live: Live): void {
   reportPresence(m, live);
   scheduleCollecting(m, live);
   announceRevisions(m, live);
+  requestStatements(m, live);
 }
 
 function onNewCentralLeader(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): void {
@@ -215,6 +212,10 @@ function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: num
       break;
     case "asked":
       onQuestionLogged(m, change);
+      break;
+    case "started":
+      onStartLogged(m, live, change);
+      if (change.team === m.self) followEnd(m, live);
       break;
     case "resealed":
       dropRequest(m, change.request);

@@ -145,6 +145,10 @@ export type Notice =
     }
   | { readonly type: "dead-letter-retried"; readonly submission: Hash }
   | { readonly type: "contest-ended" }
+  /** A contestant's individual window has opened. */
+  | { readonly type: "window-opened"; readonly team: NodeId; readonly at: Instant }
+  /** The jury has set or removed an override. */
+  | { readonly type: "verdict-overridden"; readonly submission: Hash }
   /** This node has been sent keys of secret tests. The driver reads them with `lockedBundlesOf`. */
   | { readonly type: "keys-received" }
   /** At a sage: a trusted judge was approved before the start, or has begun or ceased to report. */

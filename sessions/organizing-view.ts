@@ -7,6 +7,9 @@ import type { Ledger } from "../src/ledger/state.ts";
 import type { QuestionView } from "./administration/commands.ts";
 import { questionsOf } from "./administration/view.ts";
 import type { Machine } from "./state.ts";
+import type { Ruling } from "../src/model/messages/jury.ts";
+import { openRuling } from "../src/model/sealed-ruling.ts";
+import { resultKeyFor } from "./secrecy/readable.ts";
 
 export interface AdminCommandView {
   readonly id: Hash;
@@ -18,7 +21,9 @@ export interface AdminCommandView {
   readonly problem: string | null;
   /** The reason, or the words of a notice. */
   readonly text: string;
-  /** By how much an extension moves the end. */
+  /** Overrides: the submission, and the ruling if this node can read it. A null verdict removes the override. */
+  readonly override?: { readonly submission: Hash } & Partial<Pick<Ruling, "verdict" | "pointsMicros">>;
+  /** By how much an extension moves the end, or a team's total extra time. */
   readonly byMs: number | null;
   /** Disqualified: false takes it back. Answers: to all. */
   readonly flag: boolean;
@@ -41,13 +46,27 @@ const COMMANDS_SHOWN_MAX = 500;
 const TEAMS_NAMED_MAX = 3;
 
 /** In force, newest first. */
-export function ordersOf({ live }: Machine): readonly AdminCommandView[] {
+export function ordersOf(m: Machine): readonly AdminCommandView[] {
+  const { live } = m;
   if (live === null) return [];
   return live.ledger.administration.orders
     .filter(({ action }) => action.type !== "open-verdicts")
     .slice(-COMMANDS_SHOWN_MAX)
     .toReversed()
-    .map((order) => adminCommandView(live.ledger, order));
+    .map((order) => ({ ...adminCommandView(live.ledger, order), ...overrideIn(m, live.ledger, order.action) }));
+}
+
+function overrideIn(m: Machine, ledger: Ledger, action: Action): Partial<AdminCommandView> {
+  const submission = action.type === "override" ? ledger.submissions.get(action.submission) : undefined;
+  if (action.type !== "override" || submission === undefined) return {};
+  const key = action.ruling.type === "sealed" ? resultKeyFor(m, submission) : undefined;
+  const ruling = action.ruling.type === "open" ? action.ruling : key && openRuling(action.ruling.box, key);
+  const result = ruling && { verdict: ruling.verdict, pointsMicros: ruling.pointsMicros };
+  return {
+    problem: submission.problem,
+    text: ruling?.reason ?? "",
+    override: { submission: submission.id, ...result },
+  };
 }
 
 function adminCommandView(ledger: Ledger, { id, by, at, action }: LoggedAdminCommand): AdminCommandView {
@@ -59,7 +78,7 @@ function adminCommandView(ledger: Ledger, { id, by, at, action }: LoggedAdminCom
     team: teamOf(ledger, action),
     problem: "problem" in action ? action.problem : action.type === "rejudge" ? action.selection.problem : null,
     text: "reason" in action ? action.reason : "text" in action ? action.text : "",
-    byMs: action.type === "extend" ? action.byMs : null,
+    byMs: action.type === "extend" ? action.byMs : action.type === "extra-time" ? action.extraMs : null,
     flag:
       (action.type === "disqualify" && action.out) ||
       (action.type === "answer" && action.toAll) ||
@@ -74,11 +93,11 @@ function teamOf(ledger: Ledger, action: Action): string | null {
     return names.slice(0, TEAMS_NAMED_MAX).join(", ") + (names.length > TEAMS_NAMED_MAX ? ", …" : "");
   }
   const node =
-    action.type === "disqualify"
+    action.type === "disqualify" || action.type === "extra-time"
       ? action.node
       : action.type === "answer"
         ? ledger.administration.questions.get(action.question)?.asker
-        : action.type === "dismiss" || action.type === "accept-time"
+        : action.type === "dismiss" || action.type === "accept-time" || action.type === "override"
           ? ledger.submissions.get(action.submission)?.submitter
           : undefined;
   return node === undefined ? null : (displayNameOf(ledger.maps, node) ?? null);

@@ -64,6 +64,7 @@ import { reportStatus } from "./secrecy/duties.ts";
 import { onJudgeAbstained, onJudgeStatus } from "./secrecy/judge-queue.ts";
 import { onKeyRequest, onKeys } from "./secrecy/key-exchange.ts";
 import { onAttestation } from "./submissions/attesting.ts";
+import { onStatementRequest } from "./administration/windows.ts";
 
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
@@ -266,6 +267,12 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   }),
   [QUESTION_KIND]: participants(QUESTION_KIND, {
     handle: (m, live, _body, signer, from, message) => onRequest(m, live, message, signer, from),
+  }),
+  start: participants("start", {
+    handle: (m, live, _body, signer, from, message) => onRequest(m, live, message, signer, from),
+  }),
+  "statement-request": during("statement-request", {
+    handle: (m, live, _body, signer) => onStatementRequest(m, live, signer),
   }),
   [DISPUTE_KIND]: participants(DISPUTE_KIND, {
     handle: (m, live, _body, _signer, _from, message) => onChallenge(m, live, message),

@@ -12,6 +12,7 @@ import { beginCentralElection } from "./election/central-election.ts";
 import { concernsNode } from "./election/first-clusters.ts";
 import { beginClusterElection } from "./election/cluster-election.ts";
 import type { Live, Machine, SessionView } from "./state.ts";
+import { timelineUntilEnd } from "./administration/windows.ts";
 
 export const SESSION_TIMER = "session";
 export const MAP_TIMER = "map";
@@ -108,7 +109,7 @@ function deadMembers(m: Machine, live: Live): readonly NodeId[] {
 
 /** The end may move, and a pause hides it. */
 export function followEnd(m: Machine, live: Live): void {
-  const end = endOf(live.ledger.administration.timeline);
+  const end = endOf(timelineUntilEnd(m, live));
   if (end !== null && m.now >= end) {
     onContestEnd(m, live);
     return;

@@ -9,6 +9,7 @@ import type { Hash, Instant } from "../src/model/index.ts";
 import type { Machine } from "./state.ts";
 import { isHidden } from "./submissions/view.ts";
 import { readableSubmission } from "./secrecy/readable.ts";
+import { isClosed } from "./administration/windows.ts";
 
 export interface StandingsView {
   readonly rules: ScoringRules;
@@ -25,6 +26,8 @@ export function standingsView(m: Machine): StandingsView | null {
   const { live } = m;
   if (live === null) return null;
   const { rules, teams } = live.ledger.standings;
+  if (isClosed(m))
+    return { rules: { ...rules, starts: {}, extraMs: {} }, teams: [], submissions: [], ...hiddenAndBlocks(m) };
   return {
     rules,
     teams: [...teams.values()].map((team) => ({ id: team.id, displayName: team.displayName, ...teamDetailsOf(team) })),
@@ -38,7 +41,7 @@ export function standingsChange(
   m: Machine,
   changed: Iterable<Hash>,
 ): Pick<StandingsView, "submissions" | "hiddenFrom" | "blocks"> {
-  const known = m.live?.ledger.submissions;
+  const known = isClosed(m) ? undefined : m.live?.ledger.submissions;
   const logged = [...changed].flatMap((id) => known?.get(id) ?? []);
   return { submissions: logged.filter(isCounted).map((each) => shown(m, each)), ...hiddenAndBlocks(m) };
 }

@@ -29,6 +29,7 @@ import { END_TIMER, followClock, MAP_TIMER, onMapTimer, SESSION_TIMER } from "./
 import { deliver, OUTBOX_TIMER } from "./submissions/outbox.ts";
 import { onSecrecyTimer, SECRECY_TIMER } from "./secrecy/duties.ts";
 import { ATTESTED_TIMER, deliverAttested } from "./submissions/attesting.ts";
+import { requestStatements, STATEMENTS_TIMER } from "./administration/windows.ts";
 
 type TimerHandler = (m: Machine, live: Live) => void;
 
@@ -57,6 +58,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [IGNORED_TIMER]: onIgnoredTimer,
   [ATTESTED_TIMER]: (m, live) => deliverAttested(m, live),
   [FORK_TIMER]: endProbe,
+  [STATEMENTS_TIMER]: requestStatements,
   [DROPPED_TIMER]: onDroppedTimer,
 };
 

@@ -1,5 +1,5 @@
 /** Makes the read-only pictures of `views.ts`. */
-import { type Board, boardOf as boardOfStandings, endOf, isOver, isPaused } from "../src/contest/index.ts";
+import { type Board, boardOf as boardOfStandings, endOf, isOver, isPaused, ownTimeline } from "../src/contest/index.ts";
 import { lastHeardAt } from "./effects.ts";
 import {
   type Hash,
@@ -24,6 +24,7 @@ import { submissionView, waitingReason } from "./submissions/view.ts";
 import type { PeerView, Phase, Status, SubmissionView } from "./views.ts";
 import { readableLedger } from "./secrecy/readable.ts";
 import { secrecyStatus } from "./secrecy/view.ts";
+import { isClosed, timelineUntilEnd, windowView } from "./administration/windows.ts";
 
 const SUBMISSIONS_SHOWN_MAX = 10_000;
 
@@ -33,15 +34,18 @@ export function statusOf(m: Machine): Status {
   const waits = waitingReason(m);
   const outbox = ownOutbox(m);
   const secrecy = secrecyStatus(m);
+  const own = live && ownTimeline(live.ledger.administration.timeline, m.self);
+  const window = windowView(m);
   return {
     node: m.self,
     role: m.config.role,
     phase: phaseOf(m),
     contest: m.contest,
     name: m.manifest?.name ?? null,
-    startsAt: live?.basis.startsAt ?? (m.manifest?.startsAt as Instant | null | undefined) ?? null,
-    endsAt: live === null ? plannedEnd(m) : endOf(live.ledger.administration.timeline),
-    durationMs: live?.ledger.administration.timeline.durationMs ?? m.manifest?.durationMs ?? null,
+    startsAt: own?.startsAt ?? (m.manifest?.startsAt as Instant | null | undefined) ?? null,
+    endsAt: own === null ? plannedEnd(m) : endOf(own),
+    durationMs: own?.durationMs ?? m.manifest?.durationMs ?? null,
+    ...(window === undefined ? {} : { window }),
     paused: live !== null && isPaused(live.ledger.administration.timeline, m.now),
     frozen: live !== null && hiddenFrom(live.ledger, m.now) !== null,
     final: (live?.ledger.administration.finalized ?? null) !== null,
@@ -95,16 +99,16 @@ function phaseOf(m: Machine): Phase {
   if (live === null)
     return m.admission === null && m.config.role !== "observer" && m.config.role !== "sage" ? "joining" : "waiting";
   if (m.now < live.basis.startsAt) return "waiting";
-  return isOver(live.ledger.administration.timeline, m.now) ? "ended" : "running";
+  return isOver(timelineUntilEnd(m, live), m.now) ? "ended" : "running";
 }
 
 /**
- * Null before the roster is known. The same object until the board changes. `full`: organizers may look behind the
- * freeze.
+ * Null before the roster is known, and before the viewer's window opens. The same object until the board changes.
+ * With `full`, organizers look behind the freeze.
  */
 export function boardOf(m: Machine, full = false): Board | null {
   const { live } = m;
-  if (live === null) return null;
+  if (live === null || isClosed(m)) return null;
   const isHidden = !full || !mayOrder(live.ledger, m.self);
   const { standings } = isHidden ? live.ledger : readableLedger(m, live);
   return boardOfStandings(standings, isHidden ? hiddenFrom(live.ledger, m.now) : null);
@@ -148,7 +152,7 @@ function standingOf({ ledger }: Live, node: NodeId): PeerView["standing"] {
 export function submissionsOf(m: Machine, of: NodeId | null, countMax: number): readonly SubmissionView[] {
   const found: SubmissionView[] = [];
   const wanted = Math.min(countMax, SUBMISSIONS_SHOWN_MAX);
-  const logged = m.live?.ledger.submissions;
+  const logged = isClosed(m) ? undefined : m.live?.ledger.submissions;
   for (const [id, { message }] of [...m.outbox].reverse()) {
     if (found.length >= wanted) return found;
     const isWanted = message.signer === (of ?? m.self);

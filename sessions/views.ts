@@ -1,10 +1,21 @@
 /** Read-only pictures of a node's state for people and tools: plain, JSON-able data. */
 import type { Hash, Instant, Language, NodeId, TestResult, Verdict } from "../src/model/index.ts";
 import type { NodeRole } from "./config.ts";
+import type { OverrideView } from "../src/contest/index.ts";
 import type { SecrecyStatus } from "./secrecy/status.ts";
 
 /** joining: not admitted yet · waiting: admitted, no roster yet or not started · running · ended. */
 export type Phase = "joining" | "waiting" | "running" | "ended";
+
+export interface WindowView {
+  /** With extra time. After the start it is shorter if the contest closes first. */
+  readonly durationMs: number;
+  /** Null until this contestant has pressed Start. */
+  readonly startedAt: Instant | null;
+  /** Whether statements and the scoreboard are still withheld from this viewer. */
+  readonly isClosed: boolean;
+  readonly mayStart: boolean;
+}
 
 export interface Status {
   readonly node: NodeId;
@@ -19,6 +30,8 @@ export interface Status {
   readonly endsAt: Instant | null;
   /** The contest's length without pauses; null until the manifest is known. */
   readonly durationMs: number | null;
+  /** Present if the contest has individual windows. Once a contestant has started, the times above are its own. */
+  readonly window?: WindowView;
   readonly paused: boolean;
   /** The public board hides the last submissions. */
   readonly frozen: boolean;
@@ -101,6 +114,8 @@ export interface SubmissionView {
   readonly progress: { readonly done: number; readonly total: number } | null;
   readonly verdict: Verdict | null;
   readonly scoreMicros: number | null;
+  /** Present if the jury has overridden the result. `verdict` and `scoreMicros` then follow its ruling. */
+  readonly override?: OverrideView;
   /** Highest of all tests. */
   readonly costMax: number | null;
   readonly memoryBytesMax: number | null;
@@ -116,6 +131,7 @@ export interface SubmissionView {
   /** For a guest at a secret level, in hex: its frozen verdict and its test details. The browser decrypts them. */
   readonly sealedVerdict?: string;
   readonly sealedDetail?: string;
+  readonly sealedOverride?: { readonly at: Instant; readonly box: string };
   /**
    * For this node's submissions, while too few machines are available to receive or judge it: a sentence that says so.
    */

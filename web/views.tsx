@@ -3,7 +3,7 @@ import type { ComponentType } from "preact";
 import { ORGANIZER_VIEWS } from "./organizer/index.tsx";
 import { lazy } from "./parts/lazy.tsx";
 import { route } from "./router.ts";
-import { ended, hello, home, refusal, starting } from "./state/contest.ts";
+import { ended, hello, home, isClosed, refusal, starting } from "./state/contest.ts";
 import { guest } from "./state/guest.ts";
 import { t } from "./texts/index.ts";
 
@@ -20,6 +20,7 @@ const SCRIPTS: Readonly<Record<string, () => Promise<ComponentType>>> = {
 };
 const VIEWS = Object.fromEntries(Object.entries(SCRIPTS).map(([name, load]) => [name, lazy(load)]));
 const HelperPage = lazy(async () => (await import("./organizer/dashboard/helper-view.tsx")).HelperView);
+const StartView = lazy(async () => (await import("./homework/start.tsx")).StartView);
 const SignIn = lazy(async () => (await import("./views/guest.tsx")).SignIn);
 const FirstPage = lazy(async () => (await import("./views/first-page.tsx")).FirstPageView);
 
@@ -63,6 +64,7 @@ export function Views() {
     );
   }
   const name = route.value[0] ?? home.value;
+  if (isClosed.value && name !== "rules" && name !== "questions") return <StartView />;
   const views: Readonly<Record<string, ComponentType>> = {
     ...VIEWS,
     ...(hello.value.organizes === true ? ORGANIZER_VIEWS : {}),

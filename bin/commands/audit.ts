@@ -32,6 +32,7 @@ import {
 } from "../support/output.ts";
 import { openSandbox, type SandboxKind, sandboxOption } from "./judging/sandbox-choice.ts";
 import { keysIn } from "../support/key-file.ts";
+import { formatDuration } from "../../src/model/format.ts";
 
 interface AuditCommandOptions {
   readonly contest?: Hash;
@@ -148,6 +149,8 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
         liars,
       })),
       excluded: log.excluded,
+      overrides: overridesIn(log),
+      extraTime: log.timeline.extraMs ?? {},
       remarks,
       judge: { ...(judge && profileOfRecord(judge)), profile: manifest.judgeProfile, build: buildOf(audited) },
       tookMs,
@@ -168,6 +171,16 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
     const verdicts = [before, outcome === "overturned" ? after : null].flatMap((each) => each?.statement.verdict ?? []);
     print(`  disputed: ${submission.slice(0, 8)} ${verdicts.join(" → ")} (${outcome})`);
   }
+  for (const { submission, judged, verdict, pointsMicros, reason, by } of overridesIn(log)) {
+    const points = pointsMicros === null ? "" : `, ${pointsMicros / 1_000_000} points`;
+    print(
+      `  overridden: ${submission.slice(0, 8)} ${judged} → ${verdict}${points} by ${shortId(by)}: ${printable(reason)}`,
+    );
+  }
+  for (const [team, name] of log.names) {
+    const extraMs = log.timeline.extraMs?.[team] ?? 0;
+    if (extraMs > 0) print(`  extra time: ${printable(name)} ${formatDuration(extraMs)}`);
+  }
   for (const node of log.excluded)
     print(`  ${styled("yellow", `proved to have lied: ${printable(log.names.get(node) ?? "")} ${shortId(node)}`)}`);
   print(`\n${boardText(log.board)}\n`);
@@ -177,6 +190,12 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
       : styled("yellow", "not finalized: these are the standings at the end of the log"),
   );
   print(`${styled(["green", "bold"], "the archive is valid")} (${(tookMs / 1000).toFixed(1)} s)`);
+}
+
+function overridesIn({ submissions }: AuditedArchive["log"]) {
+  return submissions.flatMap(({ id, statement, override }) =>
+    override === undefined ? [] : [{ submission: id, judged: statement?.verdict, ...override }],
+  );
 }
 
 async function executeAgain(audited: AuditedArchive, options: AuditCommandOptions): Promise<void> {

@@ -27,6 +27,7 @@ const NAMES = Object.keys(FORMATS) as Format[];
 interface ExportOptions extends SharedOptions {
   readonly format?: Format;
   readonly out?: string;
+  readonly full?: true;
   readonly archive?: string;
   readonly submissions?: string;
   readonly feed?: string;
@@ -46,6 +47,7 @@ export function registerExport(program: Command): void {
       ),
     )
     .option("-o, --out <file>", "the file, which is replaced (default: standard output)")
+    .option("--full", "the standings with the results that the freeze hides (organizers)")
     .option("--submissions <file>", "all submissions as a zip, with submissions.csv")
     .option("--archive <file>", "the whole contest as one file: `dikast audit` verifies it offline")
     .option("--no-sources", "with --archive: without the submissions' sources")
@@ -77,6 +79,7 @@ node only; the resolver takes it once the contest is finalized.
 Examples:
   dikast export --out standings.html
   dikast export --format csv > standings.csv
+  dikast export --full --out unfrozen.csv --data-dir ~/sage
   dikast export --archive spring.dikast-archive --data-dir ~/sage
   dikast export --submissions spring.zip --data-dir ~/sage
   dikast export --feed spring.ndjson --data-dir ~/sage
@@ -254,8 +257,11 @@ function formatOf({ format, out }: ExportOptions): Format {
 
 async function standings(options: ExportOptions): Promise<ExportedStandings> {
   return await withApi(options, async (api) => {
-    const { board } = checked(await api.request({ type: "board" }));
+    const { board } = checked(await api.request({ type: "board", full: options.full === true }));
     if (board === null) throw new CommandError("DIKAST_NO_BOARD", "the contest has no scoreboard yet");
+    if (board.frozen && options.full === true)
+      throw new CommandError("DIKAST_NOT_AN_ORGANIZER", "only organizers can export results hidden by the freeze");
+    if (board.frozen) process.stderr.write("these standings are frozen; organizers get all results with --full\n");
     const { status } = checked(await api.request({ type: "status" }));
     return { contestName: status.name ?? "Contest", board };
   });

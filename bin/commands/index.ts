@@ -19,6 +19,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     completion: ["print a tab completion script", async () => (await import("./completion.ts")).registerCompletion],
   },
   Contestants: {
+    begin: ["start your individual window", async () => (await import("./homework.ts")).registerBegin],
     problems: ["list the problems", async () => (await import("./problems.ts")).registerProblems],
     statement: ["show a problem's statement", async () => (await import("./problems.ts")).registerStatement],
     run: ["compile and run a program in the sandbox", async () => (await import("./run.ts")).registerRun],

@@ -1,20 +1,43 @@
 /** `dikast jury`: all teams' submissions, with their sources and tests. */
-import { type Command, Option } from "commander";
+import { setTimeout as delay } from "node:timers/promises";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ReplyOf, RequestOf } from "../../src/api/operations/index.ts";
 import { formatBytes, formatMs } from "../../src/model/format.ts";
+import { OVERRIDE_VERDICTS } from "../../src/model/messages/jury.ts";
 import { withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { byPrefix } from "../support/admin-commands.ts";
-import { print, printable, printJson, styled, table, verdictText } from "../support/output.ts";
+import { byPrefix, deliver } from "../support/admin-commands.ts";
+import {
+  CommandError,
+  EXIT_USAGE,
+  print,
+  printable,
+  printJson,
+  styled,
+  table,
+  verdictText,
+} from "../support/output.ts";
 import { phaseText } from "../support/submissions.ts";
+import { showProblem, showSimilar, showTeam } from "./jury-summaries.ts";
 
 type Listed = ReplyOf<"jury-submissions">["submissions"][number];
-type Options = SharedOptions & RequestOf<"jury-submissions"> & { readonly test?: string; readonly diff?: true };
+interface Options extends SharedOptions, Pick<RequestOf<"jury-submissions">, "team" | "problem" | "limit"> {
+  readonly follow?: true;
+  readonly summary?: true;
+  readonly similar?: true;
+  readonly test?: string;
+  readonly diff?: true;
+  readonly rejudge?: true;
+  readonly override?: (typeof OVERRIDE_VERDICTS)[number];
+  readonly points?: number;
+  readonly removeOverride?: true;
+  readonly reason: string;
+}
 
 export function registerJury(program: Command): void {
   withSharedOptions(program.command("jury"))
-    .description("list all teams' submissions, or show one with its source and tests")
+    .description("list all teams' submissions, show one with its source and tests, or change its result")
     .argument("[submission]", "the id of the submission to show, or a prefix of it")
     .option("--team <name>", "list only teams whose name contains this")
     .option("-p, --problem <problem>", "list only this problem")
@@ -23,18 +46,35 @@ export function registerJury(program: Command): void {
       /^pending$/i.test(text) ? "pending" : text.toUpperCase(),
     )
     .option("--limit <count>", "list at most this many", Number, 100)
+    .option("-f, --follow", "keep listing submissions as they arrive and are judged")
+    .option("--summary", "show the results of the --team, or the statistics of the --problem")
+    .option("--similar", "show solutions that resemble the submission, or the most similar pairs of the --problem")
     .option("--test <name>", "show this test's input and output (default: the first failed test)")
     .addOption(new Option("--diff", "show only the changes since the team's previous attempt").conflicts("test"))
+    .option("--rejudge", "rejudge the submission; `dikast rejudge apply` makes the new verdict count")
+    .option("--override <verdict>", `override the verdict: ${OVERRIDE_VERDICTS.join(", ")}`, parseVerdict)
+    .option("--points <number>", "override the points, as they count on the scoreboard", parsePoints)
+    .addOption(
+      new Option("--remove-override", "let the judges' result count again").conflicts([
+        "override",
+        "points",
+        "rejudge",
+      ]),
+    )
+    .option("--reason <text>", "why the result changes; the contestant and the audit show it", "")
     .addHelpText(
       "after",
       `
-To show tests, this node runs the submission again. That does not change its verdict; \`dikast rejudge\` does.
+To show tests, this node runs the submission again. That does not change its verdict.
 
 Examples:
   dikast jury --problem A --verdict WA
   dikast jury 3fa2
   dikast jury 3fa2 --test secret/07
   dikast jury 3fa2 --diff
+  dikast jury 3fa2 --override AC --reason "the checker rejected a valid answer"
+  dikast jury --team ada --summary
+  dikast jury --problem A --similar
 `,
     )
     .action(async (prefix: string | undefined, options: Options) => {
@@ -45,7 +85,39 @@ Examples:
     });
 }
 
+function parseVerdict(text: string): string {
+  const verdict = OVERRIDE_VERDICTS.find((each) => each === text.toUpperCase());
+  if (verdict === undefined) throw new InvalidArgumentError(`Expected one of ${OVERRIDE_VERDICTS.join(", ")}.`);
+  return verdict;
+}
+
+function parsePoints(text: string): number {
+  if (!/^\d{1,6}(\.\d{1,6})?$/.test(text)) throw new InvalidArgumentError("Expected a number such as 40 or 7.5.");
+  return Number(text);
+}
+
+function usage(message: string): CommandError {
+  return new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
+}
+
+function isOverriding({ override, points, removeOverride }: Options): boolean {
+  return (override ?? points ?? removeOverride) !== undefined;
+}
+
 async function list(api: ApiClient, options: Options): Promise<void> {
+  const { team, problem, json = false } = options;
+  if (isOverriding(options) || options.rejudge === true) throw usage("name the submission whose result should change");
+  if (options.similar === true) {
+    if (problem === undefined) throw usage("--similar needs a submission or --problem");
+    return await showSimilar(api, { problem }, json);
+  }
+  if (options.summary === true) {
+    if (team === undefined && problem === undefined) throw usage("--summary needs --team or --problem");
+    if (team !== undefined) await showTeam(api, team, json);
+    if (problem !== undefined) await showProblem(api, problem, json);
+    return;
+  }
+  if (options.follow === true) return await follow(api, options);
   const { total, submissions } = await api.call("jury-submissions", options);
   if (options.json === true) return submissions.forEach((submission) => printJson({ type: "submission", submission }));
   print(total === 0 ? "no submissions match" : table(submissions.map(rowOf)));
@@ -53,15 +125,35 @@ async function list(api: ApiClient, options: Options): Promise<void> {
     print(`${total - submissions.length} older ones are not shown; raise --limit to see them`);
 }
 
+const FOLLOW_INTERVAL_MS = 500;
+/** A verdict is still reported if up to this many submissions have arrived since its receipt. */
+const FOLLOWED_MAX = 1_000;
+
+/** Prints a line, oldest first, whenever a submission appears or its result changes. */
+async function follow(api: ApiClient, options: Options): Promise<never> {
+  for (let known: ReadonlyMap<string, string> | undefined; ; await delay(FOLLOW_INTERVAL_MS)) {
+    const { submissions } = await api.call("jury-submissions", { ...options, limit: FOLLOWED_MAX });
+    const changed = submissions.filter((each) => known?.get(each.submission) !== resultOf(each));
+    for (const submission of (known === undefined ? changed.slice(0, options.limit) : changed).toReversed()) {
+      if (options.json === true) printJson({ type: "submission", submission });
+      else print(rowOf(submission).join("  "));
+    }
+    known = new Map(submissions.map((each) => [each.submission, resultOf(each)]));
+  }
+}
+
 function rowOf(view: Listed): readonly string[] {
   const time = new Date(view.receivedAt ?? 0).toLocaleTimeString("en-GB");
   const outcome = view.verdict === null ? phaseText(view) : verdictText(view.verdict);
-  return [view.submission.slice(0, 8), time, printable(view.displayName), view.problem, view.language, outcome];
+  const note = view.override === undefined ? "" : " (overridden)";
+  return [view.submission.slice(0, 8), time, printable(view.displayName), view.problem, view.language, outcome + note];
 }
 
 async function show(api: ApiClient, prefix: string, options: Options): Promise<void> {
   const { submissions } = await api.call("jury-submissions", { id: prefix.toLowerCase() });
   const { submission } = byPrefix(submissions, (each) => each.submission, prefix, "submission");
+  if (isOverriding(options) || options.rejudge === true) return await change(api, submission, options);
+  if (options.similar === true) return await showSimilar(api, { submission }, options.json === true);
   const details = await api.call("jury-submission", { submission });
   if (options.json === true) printJson(details);
   else if (options.diff === true)
@@ -73,9 +165,26 @@ async function show(api: ApiClient, prefix: string, options: Options): Promise<v
     );
   else {
     print(table([rowOf(details.submission)]));
+    const { override } = details.submission;
+    if (override !== undefined) print(`the judges found ${override.judged.verdict}; ${printable(override.reason)}`);
     for (const { filename, text } of details.files) section(filename, text ?? "(not a text file)");
   }
   if (options.diff !== true) await showTests(api, submission, options);
+}
+
+async function change(api: ApiClient, submission: Listed["submission"], options: Options): Promise<void> {
+  const { override: verdict = null, points, reason } = options;
+  if (!isOverriding(options)) {
+    const selection = { submission, problem: null, language: null, verdict: null };
+    const done = "rejudging; `dikast rejudge show` has the result, and `dikast rejudge apply` makes it count";
+    await deliver(api, options, { type: "order", wish: { type: "rejudge", selection, reason } }, done);
+    return;
+  }
+  if (reason.trim() === "") throw usage("an override needs --reason; the contestant and the audit will show it");
+  const pointsMicros = points === undefined ? null : Math.round(points * 1_000_000);
+  const wish = { type: "override", submission, verdict, pointsMicros, reason } as const;
+  const done = options.removeOverride === true ? "the judges' result counts again" : "the result is overridden";
+  await deliver(api, options, { type: "order", wish }, done);
 }
 
 async function showTests(api: ApiClient, submission: string, { json, test: named }: Options): Promise<void> {
@@ -120,4 +229,8 @@ function differenceOf(output: string, expected: string): string {
 function section(title: string, text: string): void {
   if (text !== "")
     print(`\n${styled("bold", printable(title))}\n${printable(text.replaceAll("\r\n", "\n").trimEnd())}`);
+}
+
+function resultOf({ verdict, scoreMicros }: Listed): string {
+  return `${verdict} ${scoreMicros}`;
 }

@@ -73,6 +73,7 @@ function phaseText(status: Status, { pausedFor }: People): string {
     return styled("yellow", `paused${pausedFor === "" ? "" : `: ${printable(pausedFor)}`}; the clock is stopped`);
   const notes = [
     session === null ? "" : `session ${session}`,
+    status.window?.mayStart === true ? "`dikast begin` starts your time" : "",
     frozen ? "scoreboard frozen" : "",
     final ? "results final" : "",
   ];

@@ -144,6 +144,10 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
       return `question ${notice.question.slice(0, 8)} answered${notice.toAll ? " publicly" : ""}`;
     case "contest-changed":
       return styled("bold", `${name(notice.by)} changed the contest: ${notice.change}`);
+    case "window-opened":
+      return `${name(notice.team)} pressed Start`;
+    case "verdict-overridden":
+      return styled("bold", `the jury changed the result of submission ${notice.submission.slice(0, 8)}`);
     case "order-void":
       return styled("yellow", `a command from ${name(notice.by)} was rejected: ${notice.action} (${notice.fault})`);
     case "rejudged":

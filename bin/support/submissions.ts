@@ -46,7 +46,7 @@ export function phaseText(view: SubmissionView): string {
     case "queued":
       return view.refusal === null ? "sending" : `sending (refused: ${printable(view.refusal)})`;
     case "accepted":
-      return view.practice ? "in queue as practice; the contest is over, so it does not count" : "in queue";
+      return view.practice ? "in queue as practice; your time is over, so it does not count" : "in queue";
     case "assigned":
       return `judging${view.attempt > 1 ? `, attempt ${view.attempt}` : ""}`;
     case "settled":
@@ -62,7 +62,12 @@ export function verdictLines(view: SubmissionView, info: NodeInfo): readonly str
     view.voters.length === 0
       ? "it could not be judged, and does not count unless the organizers rejudge it"
       : `signed by ${counted(view.voters.length, "judge")}`;
-  const lines = [`${verdictText(view.verdict ?? "JE")}  ${signed}`];
+  const { override } = view;
+  const source =
+    override === undefined
+      ? signed
+      : `set by the jury instead of ${override.judged.verdict}: ${printable(override.reason)}`;
+  const lines = [`${verdictText(view.verdict ?? "JE")}  ${source}`];
   const failed = view.tests?.find(({ verdict }) => verdict !== "AC");
   if (failed !== undefined) lines.push(`first failed test: ${printable(failed.id)} (${failed.verdict})`);
   const points = pointsText(view, info);

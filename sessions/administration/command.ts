@@ -4,7 +4,7 @@ import { type Action, fromHex, LETTER_CHARACTERS_MAX, type NodeId, unreachable }
 import type { Live, Machine } from "../state.ts";
 import { readersOf } from "../../src/ledger/administration/authority.ts";
 import { displayNameOf, takesPart } from "../../src/ledger/clusters/history.ts";
-import type { AdministrationCommand, AdministrationReply, AdminCommand } from "./commands.ts";
+import type { AdministrationCommand, AdministrationFailure, AdministrationReply, AdminCommand } from "./commands.ts";
 import { type Failed, failed, faulty } from "./faults.ts";
 import { letterFor, REQUESTS_WAITING_MAX, submitRequest, signAdminCommand, signQuestion, textOf } from "./requests.ts";
 import { boardHashOf, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
@@ -16,6 +16,10 @@ import { planJudge } from "../secrecy/approval.ts";
 import { publication } from "../secrecy/automatic-orders.ts";
 import { readableLedger } from "../secrecy/readable.ts";
 import { awaitingReceipt } from "../submissions/attesting.ts";
+import { validateStart } from "../../src/ledger/administration/windows.ts";
+import { START_KIND } from "../../src/model/messages/jury.ts";
+import { signed } from "../effects.ts";
+import { overrideActionOf } from "./overriding.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
 
@@ -36,6 +40,9 @@ export function onAdministrationCommand(
   switch (command.type) {
     case "ask":
       ask(m, live, request, command, reply);
+      return;
+    case "start":
+      start(m, live, request, reply);
       return;
     case "order":
       give(m, live, request, command.wish, reply);
@@ -90,6 +97,12 @@ function ask(
   }
 }
 
+function start(m: Machine, live: Live, request: string, reply: Reply): void {
+  const fault = validateStart(live.ledger, m.self, m.now) ?? (isFull(m) ? "too-many" : undefined);
+  if (fault !== undefined) reply(faulty(live.ledger, fault, m.now), true);
+  else reply({ type: "sent", id: submitRequest(m, signed(m, START_KIND, { at: m.now }), request) }, false);
+}
+
 function give(m: Machine, live: Live, request: string, wish: AdminCommand, reply: Reply): void {
   if (!mayAdministerSoon(m, live, m.self)) {
     reply(notOrganizer(m), true);
@@ -105,8 +118,9 @@ function give(m: Machine, live: Live, request: string, wish: AdminCommand, reply
     return;
   }
   const action = actionOf(m, live, wish);
-  const fault = action === undefined ? "unknown-question" : validateAdminCommand(live.ledger, action, m.now);
-  if (action === undefined || fault !== undefined) reply(faulty(live.ledger, fault ?? "unknown-question", m.now), true);
+  if (typeof action === "string") return reply(faulty(live.ledger, action, m.now), true);
+  const fault = validateAdminCommand(live.ledger, action, m.now);
+  if (fault !== undefined) reply(faulty(live.ledger, fault, m.now), true);
   else if (isFull(m)) reply(faulty(live.ledger, "too-many", m.now), true);
   else reply({ type: "sent", id: submitRequest(m, signAdminCommand(m, action), request) }, false);
 }
@@ -127,7 +141,8 @@ function nameOf(m: Machine, node: NodeId): string {
   return name === undefined ? node : `${name} (${node})`;
 }
 
-function actionOf(m: Machine, live: Live, wish: AdminCommand): Action | undefined {
+function actionOf(m: Machine, live: Live, wish: AdminCommand): Action | AdministrationFailure {
+  if (wish.type === "override") return overrideActionOf(m, live, wish);
   if (wish.type === "finalize") {
     const board = boardHashOf(signedBoardOf(readableLedger(m, live).standings));
     return { type: "finalize", board, ...(wish.withholdKeys === true ? { withholdKeys: true } : {}) };
@@ -136,7 +151,7 @@ function actionOf(m: Machine, live: Live, wish: AdminCommand): Action | undefine
   if (wish.type === "replace") return { ...wish, key: fromHex(wish.key) };
   if (wish.type !== "answer") return wish;
   const question = live.ledger.administration.questions.get(wish.question);
-  if (question === undefined) return undefined;
+  if (question === undefined) return "unknown-question";
   const readers = [question.asker, ...readersOf(live.ledger)];
   return {
     type: "answer",

@@ -4,12 +4,23 @@ import type { Action, Hash, Instant, NodeId, Selection, Verdict } from "../../sr
 import type { Unfinished } from "../../src/ledger/administration/orders.ts";
 import type { AdminCommandError, Freeze, Rejudging } from "../../src/ledger/administration/state.ts";
 import type { QuestionError } from "../../src/ledger/administration/questions.ts";
+import type { StartError } from "../../src/ledger/administration/windows.ts";
+import type { Ruling } from "../../src/model/messages/jury.ts";
 
 /** An action in plain words: the node seals answers and computes the hash of the board. */
 export type AdminCommand =
   | Exclude<
       Action,
-      { readonly type: "answer" | "finalize" | "replace" | "open-verdicts" | "final-tests" | "publish-keys" }
+      {
+        readonly type:
+          | "answer"
+          | "finalize"
+          | "replace"
+          | "override"
+          | "open-verdicts"
+          | "final-tests"
+          | "publish-keys";
+      }
     >
   | (Omit<Extract<Action, { readonly type: "replace" }>, "key"> & {
       /** Hex. */
@@ -25,13 +36,28 @@ export type AdminCommand =
     }
   /** `withholdKeys`: tests and sources stay secret until `publish-keys`. */
   | { readonly type: "finalize"; readonly withholdKeys?: boolean }
-  | { readonly type: "publish-keys" };
+  | { readonly type: "publish-keys" }
+  | OverrideCommand;
+
+/**
+ * A verdict alone gives all points or none. Points alone keep the verdict, unless they are the maximum. With neither,
+ * the override is removed.
+ */
+export interface OverrideCommand {
+  readonly type: "override";
+  readonly submission: Hash;
+  readonly verdict?: Ruling["verdict"];
+  readonly pointsMicros?: number | null;
+  readonly reason: string;
+}
 
 export type AdministrationCommand =
   /** Replies `sent` at once and `asked` when it is logged, or `failed`. */
   | { readonly type: "ask"; readonly problem: string | null; readonly text: string }
   /** Replies `sent` at once and `ordered` when it is logged, or `failed`. Sages and the organizer only. */
   | { readonly type: "order"; readonly wish: AdminCommand }
+  /** Opens the individual window. Replies `sent` at once and `started` when it is logged, or `failed`. */
+  | { readonly type: "start" }
   /** Answer: `clarifications`. */
   | { readonly type: "clarifications" }
   /** Answer: `rejudgings`. */
@@ -44,10 +70,12 @@ export type AdministrationCommand =
 export type AdministrationFailure =
   | AdminCommandError
   | QuestionError
+  | StartError
   | "not-joined"
   | "not-an-organizer"
   | "not-a-member"
   | "empty"
+  | "no-reason"
   | "too-long";
 
 export interface NoticeView {
@@ -123,6 +151,7 @@ export interface RejudgingPreview extends RejudgingView {
 export type Standing = Pick<Board["rows"][number], "rank" | "solved" | "penaltyMinutes" | "pointsMicros">;
 
 export interface AdministrationView {
+  /** For a contestant, this and the next two fields describe its own time, with its window and extra time. */
   readonly startsAt: Instant;
   /** Null while a pause hides it. */
   readonly endsAt: Instant | null;
@@ -173,6 +202,7 @@ export interface AdministrationView {
 export type AdministrationReply =
   | { readonly type: "sent"; readonly id: Hash }
   | { readonly type: "asked"; readonly id: Hash; readonly at: Instant }
+  | { readonly type: "started"; readonly id: Hash; readonly at: Instant }
   | { readonly type: "ordered"; readonly id: Hash; readonly at: Instant; readonly action: string }
   | {
       readonly type: "clarifications";

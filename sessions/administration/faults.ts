@@ -55,6 +55,15 @@ const SENTENCES: Readonly<Record<Exclude<AdministrationFailure, "unjudged" | "un
   "open-tests": "these tests are not encrypted for trusted judges, and this contest keeps its tests secret",
   "final-tests-begun": "the final tests have begun, so the contest cannot be extended",
   "final-tests-due": "the final tests have not finished; they start automatically a minute after the end",
+  "no-reason": "an override needs a reason; the contestant and the audit will show it",
+  "not-judged": "the submission has no verdict yet",
+  "not-overridden": "the submission has no override to remove; give a verdict or points",
+  "bad-points": "points must be between 0 and the problem's maximum, and only a contest ranked by points has them",
+  "wrongly-sealed": "the freeze has changed meanwhile; try again",
+  "no-window": "this contest has no individual windows; it starts for everyone at once",
+  "not-a-contestant": "only registered contestants can start",
+  "started-already": "you have already started",
+  "start-paused": "the contest is paused; start when it resumes",
   "too-many": "too many requests are waiting; try again later",
 };
 

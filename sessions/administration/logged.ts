@@ -1,5 +1,5 @@
 /** How a node reacts to committed administration entries. */
-import { AUTHORITY_BYTES_MAX, authority, codec, type Hash, type SignedMessage, toHex } from "../../src/model/index.ts";
+import { AUTHORITY_BYTES_MAX, authority, codec, type Hash, type SignedMessage } from "../../src/model/index.ts";
 import { notify } from "../effects.ts";
 import { assignUnassigned } from "../evaluation/dispatch.ts";
 import type { LedgerChange } from "../../src/ledger/state.ts";
@@ -12,6 +12,8 @@ import { readersOf } from "../../src/ledger/administration/authority.ts";
 import type { AdministrationReply } from "./commands.ts";
 import { type Failed, faulty } from "./faults.ts";
 import { dropRequest, letterFor, submitRequest, signQuestion, textOf } from "./requests.ts";
+import { announceRevisions } from "../joining/keys.ts";
+import { requestStatements } from "./windows.ts";
 
 export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, { readonly type: "ordered" }>): void {
   const { order, fault } = change;
@@ -35,22 +37,15 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
   notify(m, { type: "contest-changed", by, at, change: action.type, ...problem });
   notify(m, { type: "board-changed", index: live.chain.committed.head.index });
   followEnd(m, live);
+  requestStatements(m, live);
+  if (action.type === "override") {
+    notify(m, { type: "verdict-overridden", submission: action.submission });
+    notifyWatchers(m, action.submission);
+  }
   const applied =
     action.type === "rejudge-apply" ? live.ledger.administration.rejudgings.get(action.rejudging) : undefined;
   for (const submission of applied?.submissions ?? []) notifyWatchers(m, submission.id);
   if (action.type === "open-verdicts") for (const { submission } of action.keys) notifyWatchers(m, submission);
-}
-
-/** Announces the replaced test data of one problem, or of all problems after a restart. */
-export function announceRevisions(m: Machine, live: Live, only?: string): void {
-  for (const [problem, revisions] of live.ledger.administration.revisions) {
-    if (only !== undefined && only !== problem) continue;
-    for (const [index, { sealedBundle, package: content, key }] of revisions.entries()) {
-      if (sealedBundle === null || key === null) continue;
-      const revision = index + 1;
-      notify(m, { type: "problem-replaced", problem, revision, sealedBundle, package: content, key: toHex(key) });
-    }
-  }
 }
 
 export function onQuestionLogged(m: Machine, { question }: Extract<LedgerChange, { readonly type: "asked" }>): void {

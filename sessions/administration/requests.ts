@@ -33,6 +33,8 @@ import { openQuestion, validateQuestion } from "../../src/ledger/administration/
 import { watchRequest } from "../council/ignored.ts";
 import { logTransfers, mayAdministerSoon, sendTransfers } from "./transfers.ts";
 import { isCountersigned } from "../../src/ledger/administration/teams.ts";
+import { validateStartMessage } from "../../src/ledger/administration/windows.ts";
+import { START_KIND } from "../../src/model/messages/jury.ts";
 
 export const REQUESTS_TIMER = "letters";
 export const REQUEST_KEY_PREFIX = STORED.letter;
@@ -127,6 +129,10 @@ function faultOf(m: Machine, live: Live, message: SignedMessage): Failed | Dispu
     // A temporary error is no reason to give up.
     return fault === undefined || fault === "too-many" ? undefined : disputeFailed(fault);
   }
+  if (message.kind === START_KIND) {
+    const fault = validateStartMessage(ledger, message, m.now);
+    return fault === undefined ? undefined : faulty(ledger, fault, m.now);
+  }
   const asked = openQuestion(message);
   const fault =
     asked === undefined ? validateAuthority(m, live, message) : validateQuestion(ledger, message.signer, asked);
@@ -160,6 +166,7 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
     enqueue(m, live, { type: "entry", entry: { type: "order", message } });
     return ACCEPT;
   }
+  if (message.kind === START_KIND) return onStart(m, live, message);
   const body = openQuestion(message);
   if (body === undefined) return reject("malformed");
   const fault = validateQuestion(ledger, signer, body);
@@ -167,6 +174,18 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
   if (!isCountersigned(m.config.verifier, ledger, message)) return ignore("forged");
   leading.queued.add(id);
   enqueue(m, live, { type: "entry", entry: { type: "question", message } });
+  return ACCEPT;
+}
+
+/** A team has one start in the queue at most, however many it signs. */
+function onStart(m: Machine, live: Live, message: SignedMessage): Validity {
+  const fault = validateStartMessage(live.ledger, message, m.now);
+  if (fault !== undefined) return ignore(fault);
+  if (!isCountersigned(m.config.verifier, live.ledger, message)) return ignore("forged");
+  const isQueued = live.leading?.queue.some(
+    (each) => each.type === "entry" && each.entry.type === "start" && each.entry.message.signer === message.signer,
+  );
+  if (isQueued !== true) enqueue(m, live, { type: "entry", entry: { type: "start", message } });
   return ACCEPT;
 }
 

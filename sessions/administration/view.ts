@@ -1,5 +1,14 @@
 /** Pictures of the contest's administration for people and tools. */
-import { type Board, boardOf, endOf, isOver, isPaused, newStandings, record } from "../../src/contest/index.ts";
+import {
+  type Board,
+  boardOf,
+  endOf,
+  isOver,
+  isPaused,
+  newStandings,
+  ownTimeline,
+  record,
+} from "../../src/contest/index.ts";
 import type { Instant, NodeId, Verdict } from "../../src/model/index.ts";
 import { displayNameOf } from "../../src/ledger/clusters/history.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
@@ -26,13 +35,14 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
   const { ledger } = live;
   const { administration } = ledger;
   const work = ledger.work.get(m.self);
+  const own = ownTimeline(administration.timeline, m.self);
   return {
-    startsAt: administration.timeline.startsAt,
-    endsAt: endOf(administration.timeline),
-    durationMs: administration.timeline.durationMs,
+    startsAt: own.startsAt,
+    endsAt: endOf(own),
+    durationMs: own.durationMs,
     paused: isPaused(administration.timeline, m.now),
     pausedFor: isPaused(administration.timeline, m.now) ? administration.pausedFor : "",
-    over: isOver(administration.timeline, m.now),
+    over: isOver(own, m.now),
     frozenFrom: hiddenFrom(ledger, m.now),
     freeze: administration.freeze.type,
     finalized: administration.finalized,

@@ -16,7 +16,7 @@ import {
   versionOf,
 } from "../../src/model/index.ts";
 import { chooseCluster, recordAssigned, recordDone } from "../../src/ledger/scheduling/scheduler.ts";
-import { isOver } from "../../src/contest/index.ts";
+import { isOverFor } from "../../src/contest/index.ts";
 import { endOf } from "../../src/ledger/chain.ts";
 import { councilByLot } from "../../src/ledger/clusters/attendance.ts";
 import { RECEIPT_AGE_MAX_MS } from "../../src/ledger/fold.ts";
@@ -154,7 +154,7 @@ function addReceipt(m: Machine, live: Live, cut: Cut, proposal: Extract<Proposal
   if (live.ledger.submissions.has(id)) return;
   const { problem, language } = submission;
   const { signer: submitter } = message;
-  const isPractice = isOver(live.ledger.administration.timeline, at);
+  const isPractice = isOverFor(live.ledger.administration.timeline, submitter, at);
   if (!isPractice && limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem, at }) !== undefined) {
     // Those ahead of it in the queue were the last ones allowed: it is refused when it comes again.
     live.leading?.queued.delete(id);

@@ -91,6 +91,7 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
       )
         resumePending(m, live);
       return;
+    case "started":
     case "admitted":
     case "term":
     case "absent":

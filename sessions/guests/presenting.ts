@@ -24,6 +24,8 @@ import type { Live, Machine } from "../state.ts";
 import { failureOf, keepSubmission, notBegun } from "../submissions/outbox.ts";
 import { reply } from "../submissions/watches.ts";
 import { isCountersigned, isCurrentLogin, LOGIN_RESET } from "../../src/ledger/administration/teams.ts";
+import { validateStartMessage } from "../../src/ledger/administration/windows.ts";
+import { START_KIND } from "../../src/model/messages/jury.ts";
 
 /** Submissions without a verdict, of one guest and of all at this host, and the memory for them. */
 const GUEST_SUBMISSIONS_MAX = 32;
@@ -49,8 +51,8 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
   if (!verifyMessage(m.config.verifier, m.contest, message))
     return respond(failed("not-a-guest", "this message was not signed by the guest it names"), true);
   if (message.kind === SUBMISSION_KIND) return respond(submitForGuest(m, live, message), true);
-  if (message.kind !== QUESTION_KIND && message.kind !== DISPUTE_KIND)
-    return respond(failed("not-a-guest", "guests can only submit, ask and dispute"), true);
+  if (message.kind !== QUESTION_KIND && message.kind !== DISPUTE_KIND && message.kind !== START_KIND)
+    return respond(failed("not-a-guest", "guests can only start, submit, ask and dispute"), true);
   const done = doneWith(live, message);
   if (done !== undefined) return respond(done, true);
   const id = requestIdOf(message);
@@ -102,6 +104,8 @@ function roomFailure(m: Machine, message: SignedMessage): Omit<Failed, "type"> |
 /** Logged already: the answer that was missed. */
 function doneWith({ ledger }: Live, message: SignedMessage): ParticipantReply | undefined {
   const id: Hash = requestIdOf(message);
+  const at = message.kind === START_KIND ? ledger.administration.timeline.starts?.[message.signer] : undefined;
+  if (at !== undefined) return { type: "started", id, at };
   if (!ledger.administration.requests.has(id)) return undefined;
   const asked = ledger.administration.questions.get(id);
   if (asked !== undefined) return { type: "asked", id, at: asked.at };
@@ -113,6 +117,12 @@ function validateRequest(m: Machine, live: Live, message: SignedMessage): Partic
   if (isFull(m, signer)) return faulty(live.ledger, "too-many", m.now);
   if (!isCountersigned(m.config.verifier, live.ledger, message))
     return failed("not-a-guest", "this message is malformed or wrongly countersigned");
+  if (kind === START_KIND) {
+    if (m.problemKeys === null && live.basis.manifest.windowMs !== undefined)
+      return failed("not-started", "this host cannot show you the problems; start at the organizer's address");
+    const fault = validateStartMessage(live.ledger, message, m.now);
+    return fault === undefined ? undefined : faulty(live.ledger, fault, m.now);
+  }
   if (kind === QUESTION_KIND) {
     const body = decodeBody(QUESTION_KIND, message.body);
     const fault = body === undefined ? "unknown-question" : validateQuestion(live.ledger, signer, body);

@@ -42,9 +42,10 @@ import { ACCEPT, ignore, reject, type Route, route, type Validity } from "../rou
 import { mayComeLate, showAdmission } from "./late-joiner.ts";
 import { newLive } from "./new-contest.ts";
 import { onReclaimed, scheduleAdmissionResend, renewRoster, showAgain } from "./reclaim.ts";
-import { notifyKeys } from "./keys.ts";
+import { announceRevisions, notifyKeys } from "./keys.ts";
 import { onNameRejected, onOldAdmission, wantsOtherName } from "./renaming.ts";
 import { encodeCertificate, openRoster, parseRoster } from "../../src/ledger/certificates/roster.ts";
+import { isClosed } from "../administration/windows.ts";
 
 export const JOIN_TIMER = "join";
 const MANIFEST_KEY = STORED.manifest;
@@ -174,7 +175,7 @@ function answerContestRequest(m: Machine, peer: NodeId): void {
   const chain = m.joining.seats?.chain ?? [];
   if (chain.length > 0) send(m, peer, AUTHORITIES_KIND, { messages: chain });
   if (m.rosterCertificate !== null) send(m, peer, "roster", m.rosterCertificate);
-  if (m.problemKeys !== null) forward(m, peer, m.problemKeys);
+  if (m.problemKeys !== null && m.manifest?.windowMs === undefined) forward(m, peer, m.problemKeys);
 }
 
 export function learnManifest(m: Machine, message: SignedMessage): boolean {
@@ -354,9 +355,12 @@ export const JOINING_ROUTES = {
     handle(m, body, signer, _from, message) {
       if (m.manifest === null) return ignore("no-manifest-yet");
       if (!isSage(m, signer)) return reject("not-a-sage");
+      // Leaked keys are neither used nor passed on.
+      if (m.manifest.windowMs !== undefined && (m.live === null || isClosed(m))) return ignore("not-entitled");
       m.problemKeys = message;
       store(m, { key: PROBLEM_KEYS_KEY, value: codec.encode(signedKeys, message) });
       notifyKeys(m, body);
+      if (m.live !== null && m.manifest.windowMs !== undefined) announceRevisions(m, m.live);
       return ACCEPT;
     },
   }),

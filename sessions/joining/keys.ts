@@ -1,7 +1,8 @@
 /** The keys of the sealed problems, for the driver that opens them. */
 import { codec, problemKeys, toHex } from "../../src/model/index.ts";
 import { notify } from "../effects.ts";
-import type { Machine } from "../state.ts";
+import type { Live, Machine } from "../state.ts";
+import { revisedKeyOf } from "../../src/model/secrecy.ts";
 
 /** Announces the keys to the driver again, also after a restart. */
 export function announceKeys(m: Machine): void {
@@ -12,4 +13,19 @@ export function announceKeys(m: Machine): void {
 export function notifyKeys(m: Machine, body: codec.ShapeOf<typeof problemKeys>): void {
   const keys = body.keys.map(({ problem, key }) => ({ problem, key: toHex(key) }));
   notify(m, { type: "keys-released", keys });
+}
+
+/** Announces the replaced test data of one problem, or of all problems after a restart. */
+export function announceRevisions(m: Machine, live: Live, only?: string): void {
+  for (const [problem, revisions] of live.ledger.administration.revisions) {
+    if (only !== undefined && only !== problem) continue;
+    const released = m.problemKeys && codec.decode(problemKeys, m.problemKeys.body, 32 * 1024);
+    const statementKey = released?.keys.find((each) => each.problem === problem)?.key;
+    for (const [index, { sealedBundle, package: content, key: logged }] of revisions.entries()) {
+      const key = logged === null ? undefined : revisedKeyOf(live.basis.manifest, logged, statementKey);
+      if (sealedBundle === null || key === undefined) continue;
+      const revision = index + 1;
+      notify(m, { type: "problem-replaced", problem, revision, sealedBundle, package: content, key: toHex(key) });
+    }
+  }
 }

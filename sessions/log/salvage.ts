@@ -53,7 +53,12 @@ export function salvageBlocks(m: Machine, live: Live, groups: readonly Committed
           id,
           entry.messages.filter((message) => isGenuine(m, message)),
         );
-    } else if (entry.type === "order" || entry.type === "question" || entry.type === "dispute") {
+    } else if (
+      entry.type === "order" ||
+      entry.type === "question" ||
+      entry.type === "dispute" ||
+      entry.type === "start"
+    ) {
       const isOwn = entry.message.signer === m.self || mayOrder(ledger, m.self);
       const id = requestIdOf(entry.message);
       if (isOwn && !m.requests.has(id) && isGenuine(m, entry.message)) submitRequest(m, entry.message);

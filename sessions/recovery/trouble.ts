@@ -1,5 +1,5 @@
 /** When the sages step in, from protocol 3 on, and what they then sign (protocol.md §5, "Recovery"). */
-import { isOver } from "../../src/contest/index.ts";
+import { isOverForAll } from "../../src/contest/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { COUNCIL_MIN, councilByLot, hasFallback } from "../../src/ledger/clusters/attendance.ts";
 import { sessionStart } from "../../src/ledger/clusters/session-clock.ts";
@@ -104,7 +104,7 @@ function statementOf(
   const members = [...maps.members.keys()].filter(answered);
   // The organizer can always finalize, even where the sages may not run the contest alone.
   const mayRun =
-    members.length >= COUNCIL_MIN || hasFallback(live.basis.manifest) || isOver(administration.timeline, m.now);
+    members.length >= COUNCIL_MIN || hasFallback(live.basis.manifest) || isOverForAll(administration.timeline, m.now);
   if (!mayRun || m.joining.seats?.areMajority(council) !== true) return undefined;
   const living = [...new Set([...council, ...members])].slice(0, LIVING_MAX).sort();
   return { council, living, ...(trouble === "failing" ? { overrules: true } : {}) };

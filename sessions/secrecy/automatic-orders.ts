@@ -1,5 +1,5 @@
 /** Orders that a sage gives without being asked: final tests after the end, and keys when they are no longer secret. */
-import { endOf } from "../../src/contest/index.ts";
+import { endOf, withOvertime } from "../../src/contest/index.ts";
 import { type Action, ORDER_KIND } from "../../src/model/index.ts";
 import { OPENED_VERDICTS_MAX } from "../../src/model/messages/secrecy.ts";
 import { resultKeyOf } from "../../src/model/sealed-verdict.ts";
@@ -53,7 +53,7 @@ function opening(m: Machine, { ledger }: Live): readonly Action[] {
 }
 
 function finalTests(m: Machine, { ledger, basis }: Live): readonly Action[] {
-  const end = endOf(ledger.administration.timeline);
+  const end = endOf(withOvertime(ledger.administration.timeline));
   const delayMs = Math.min(FINAL_TESTS_DELAY_MS, basis.manifest.sessionMs / 4);
   if (end === null || m.now < end + delayMs || ledger.administration.finalized !== null) return [];
   // Submissions that no machine could rejudge are tried again, but not in a tight loop.

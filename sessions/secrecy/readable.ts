@@ -16,6 +16,7 @@ import {
 import type { Live, Machine } from "../state.ts";
 import { channelFor } from "./keyring.ts";
 import type { Rejudging } from "../../src/ledger/administration/state.ts";
+import { openedOverride } from "../../src/ledger/administration/overrides.ts";
 
 /** The verdict as this node can read it. It is returned unchanged if the key is not here. */
 export function readableVerdict(m: Machine, submission: LedgerSubmission, verdict: LedgerVerdict): LedgerVerdict {
@@ -29,7 +30,7 @@ export function readableVerdict(m: Machine, submission: LedgerSubmission, verdic
   return opened;
 }
 
-function resultKeyFor(m: Machine, submission: LedgerSubmission): Uint8Array | undefined {
+export function resultKeyFor(m: Machine, submission: LedgerSubmission): Uint8Array | undefined {
   if (submission.resultKey !== undefined) return submission.resultKey;
   const channel = channelFor(m, submission);
   return channel && resultKeyOf(channel, submission.id);
@@ -39,7 +40,10 @@ function resultKeyFor(m: Machine, submission: LedgerSubmission): Uint8Array | un
 export function readableSubmission(m: Machine, submission: LedgerSubmission): LedgerSubmission {
   if (!isSealed(submission) || submission.verdict === null) return submission;
   const verdict = readableVerdict(m, submission, submission.verdict);
-  return verdict === submission.verdict ? submission : { ...submission, verdict, sealed: false };
+  if (verdict === submission.verdict) return submission;
+  const key = submission.sealedOverride && resultKeyFor(m, submission);
+  const override = key === undefined || m.live === null ? undefined : openedOverride(m.live.ledger, submission, key);
+  return { ...submission, verdict, override, sealed: false };
 }
 
 /** For readers of the whole contest. Sages see the frozen verdicts; for other nodes those are still pending. */

@@ -12,6 +12,8 @@ export interface Secrets {
   isTicking: boolean;
   /** Counts requests for keys, so that each goes to another holder. */
   keyRequests: number;
+  /** The same for the statement keys of a contest with individual windows. */
+  statementRequests: number;
   /** When an automatic order first became due, or null if none is. */
   orderDueSince: Instant | null;
   /** When the final tests of each problem were last ordered. */
@@ -57,6 +59,7 @@ export function newSecrets(): Secrets {
     keys: new Map(),
     isTicking: false,
     keyRequests: 0,
+    statementRequests: 0,
     orderDueSince: null,
     finalTestsOrderedAt: new Map(),
     judges: new Map(),

@@ -1,5 +1,5 @@
 /** Whether the contest takes a submission now. The leader, the council and the sages all apply the same rules. */
-import { isOver, isPaused } from "../../src/contest/index.ts";
+import { isOverFor, isPaused } from "../../src/contest/index.ts";
 import { limitFault } from "../../src/ledger/scheduling/limits.ts";
 import {
   countersignatureHolds,
@@ -14,6 +14,7 @@ import { keyIndexOf, sentBytesMax, sourceKeysOf } from "../../src/model/secrecy.
 import type { Live, Machine } from "../state.ts";
 import { isCurrentLogin } from "../../src/ledger/administration/teams.ts";
 import { rememberingOf } from "../routing.ts";
+import { isBeforeWindow } from "../../src/ledger/administration/windows.ts";
 
 /** Receipts without a verdict, and submissions waiting for one. Beyond it the answer is to come back later. */
 export const PENDING_MAX = 20_000;
@@ -30,7 +31,7 @@ export function validateSubmission(
 ): { readonly code: Refusal; readonly retryMs: number | null } | undefined {
   const code = refusalOf(m, live, body, submitter);
   if (code !== undefined) return { code, retryMs: TEMPORARY.has(code) ? RETRY_OVERLOADED_MS : null };
-  if (isOver(live.ledger.administration.timeline, m.now)) return undefined;
+  if (isOverFor(live.ledger.administration.timeline, submitter, m.now)) return undefined;
   const limit = limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem: body.problem, at: m.now });
   return limit && { code: limit.code, retryMs: limit.waitMs === null ? null : Math.min(3_600_000, limit.waitMs) };
 }
@@ -45,7 +46,9 @@ function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId): Re
   if (administration.disqualified.has(signer)) return "disqualified";
   if (!isCurrentLogin(live.ledger, signer, body.login?.key)) return "login-reset";
   if (!countersignatureHolds(rememberingOf(m), m.contest, submission, body)) return "malformed";
-  if (isOver(administration.timeline, m.now) && administration.waiting.size >= PRACTICE_MAX) return "overloaded";
+  if (isBeforeWindow(administration.timeline, signer, m.now)) return "not-started";
+  if (isOverFor(administration.timeline, signer, m.now) && administration.waiting.size >= PRACTICE_MAX)
+    return "overloaded";
   const { members, guests } = live.ledger.maps;
   if (members.get(signer)?.role !== "participant" && !guests.has(signer)) return "not-in-roster";
   const problem = manifest.problems.find((each) => each.id === body.problem);

@@ -3,7 +3,7 @@
  * without a receipt signs the time, stores both, and delivers them itself: the submitter may leave, and cannot take an
  * attested submission back.
  */
-import { isOver } from "../../src/contest/index.ts";
+import { isOver, ownTimeline } from "../../src/contest/index.ts";
 import { attestedTime, recentCouncils, validateTime } from "../../src/ledger/attestation.ts";
 import {
   type Attestation,
@@ -130,15 +130,17 @@ export function provenTime(m: Pick<Machine, "now">, { attested, ledger }: Live, 
   return held && (attestedTime(ledger, id, held.attestations.values(), m.now) as Instant | undefined);
 }
 
-function isGain({ ledger }: Live, attestedAt: number, loggedAt: number): boolean {
-  const { timeline } = ledger.administration;
+function isGain({ ledger, attested }: Live, id: Hash, attestedAt: number, loggedAt: number): boolean {
+  const submitter = ledger.submissions.get(id)?.submitter ?? attested.get(id)?.submission?.signer;
+  const shared = ledger.administration.timeline;
+  const timeline = submitter === undefined ? shared : ownTimeline(shared, submitter);
   return loggedAt - attestedAt >= GAIN_MIN_MS || (isOver(timeline, loggedAt) && !isOver(timeline, attestedAt));
 }
 
 /** The entry that moves a submission from `loggedAt` to its attested time, if there is anything to gain. */
 export function attestedEntry(live: Live, id: Hash, loggedAt: number, now: Instant): EntryOf<"attested"> | undefined {
   const at = provenTime({ now }, live, id);
-  if (at === undefined || !isGain(live, at, loggedAt)) return undefined;
+  if (at === undefined || !isGain(live, id, at, loggedAt)) return undefined;
   const logged = live.ledger.submissions.get(id);
   if (logged !== undefined && validateTime(live.ledger, logged, at) !== undefined) return undefined;
   return { type: "attested", messages: [...(live.attested.get(id)?.attestations.values() ?? [])] };
@@ -178,7 +180,7 @@ function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
   }
   const proven = provenTime(m, live, id);
   const earliest = proven ?? Math.min(...[...held.attestations.values()].map(timeOf));
-  return !isGain(live, earliest, logged.at) || held.offers >= (proven === undefined ? OFFERS_MAX : 8 * OFFERS_MAX);
+  return !isGain(live, id, earliest, logged.at) || held.offers >= (proven === undefined ? OFFERS_MAX : 8 * OFFERS_MAX);
 }
 
 /** The submissions that this node holds and that an honest leader would accept now. */

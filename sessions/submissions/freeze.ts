@@ -22,6 +22,7 @@ const REVEALS_VERDICT: ReadonlySet<Notice["type"]> = new Set([
   "dead-letter",
   "rejudged",
   "dispute-heard",
+  "verdict-overridden",
 ]);
 
 function verdictIn(notice: Notice): Hash | undefined {

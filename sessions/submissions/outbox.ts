@@ -26,7 +26,7 @@ import {
   utcText,
   versionOf,
 } from "../../src/model/index.ts";
-import { isOver, isPaused } from "../../src/contest/index.ts";
+import { awaitsStart, isOverFor, isPaused } from "../../src/contest/index.ts";
 import type { CommandFailure, ParticipantCommand } from "../commands.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
 import { backOff, forward, notify, setTimer, signed, store } from "../effects.ts";
@@ -108,6 +108,8 @@ export function failureOf(m: Machine, live: Live, command: Program, submitter: N
   if (isPaused(administration.timeline, m.now)) return fail("paused", pauseReason(administration.pausedFor));
   if (administration.disqualified.has(submitter))
     return fail("disqualified", "the organizers have disqualified this participant");
+  if (awaitsStart(administration.timeline, submitter) && !isOverFor(administration.timeline, submitter, m.now))
+    return fail("not-started", "your time has not started; press Start on the page, or run `dikast begin`");
   const files = { ...command, companions: command.companions ?? [] };
   const problem = manifest.problems.find((each) => each.id === command.problem);
   if (problem === undefined) return fail("unknown-problem", `there is no problem ${command.problem}`);
@@ -126,7 +128,7 @@ export function failureOf(m: Machine, live: Live, command: Program, submitter: N
   if (!hasDistinctNames(files)) return fail("bad-filename", "two files have the same name");
   if (files.companions.length > COMPANIONS_MAX) return fail("bad-filename", `at most ${COMPANIONS_MAX + 1} files`);
   const { submissionsMax } = problem;
-  if (submissionsMax !== null && !isOver(administration.timeline, m.now)) {
+  if (submissionsMax !== null && !isOverFor(administration.timeline, submitter, m.now)) {
     const waiting = [...m.outbox].filter(
       ([id, { submission, message }]) =>
         message.signer === submitter && submission.problem === problem.id && !live.ledger.submissions.has(id),
@@ -192,13 +194,19 @@ const ATTEST_AFTER_MS = 1000;
 /** This close to the end every moment counts, so the submitter does not wait for the leader first. */
 const LAST_MOMENTS_MS = 3000;
 
-function needsAttestation(m: Machine, live: Live, id: Hash, { since, refusal }: OutboxItem): boolean {
+function needsAttestation(
+  m: Machine,
+  live: Live,
+  id: Hash,
+  { since, refusal, message: { signer } }: OutboxItem,
+): boolean {
   const { submissions, administration } = live.ledger;
   if (versionOf(live.basis.manifest) < 3 || submissions.has(id) || refusal === "too-fast") return false;
   // A sage's attestation outlasts every council.
   if (administration.seats.holders().some((sage) => live.attested.get(id)?.attestations.has(sage))) return false;
   const isLastMoment =
-    !isOver(administration.timeline, m.now) && isOver(administration.timeline, m.now + LAST_MOMENTS_MS);
+    !isOverFor(administration.timeline, signer, m.now) &&
+    isOverFor(administration.timeline, signer, m.now + LAST_MOMENTS_MS);
   return isLastMoment || m.now - since >= ATTEST_AFTER_MS;
 }
 

@@ -13,6 +13,8 @@ import { ownOutbox } from "./outbox.ts";
 import { isSealed } from "../../src/ledger/submission.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
 import { provenTime } from "./attesting.ts";
+import { isClosed } from "../administration/windows.ts";
+import { withOverride } from "../../src/contest/index.ts";
 
 export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
@@ -23,12 +25,15 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
       logged.verdict === null && logged.phase !== "dead-letter" ? shortageMessage(m, detail?.shortage) : null;
     const waits = told === null ? {} : { waits: shortageText(told) };
     const claimedAt = m.live === null ? undefined : unattestedClaim(m.live.ledger, logged);
+    const readable = readableSubmission(m, logged);
     const view = {
-      ...viewOfLogged(readableSubmission(m, logged), item, detail),
+      ...viewOfLogged(readable, item, detail),
       ...waits,
       ...(claimedAt === undefined ? {} : { claimedAt }),
     };
-    return isHidden(m, logged) ? { ...view, ...HIDDEN } : { ...view, ...sealedParts(m, logged, detail) };
+    if (isHidden(m, logged)) return { ...view, ...HIDDEN };
+    const problem = m.manifest?.problems.find(({ id: name }) => name === logged.problem);
+    return { ...withOverride(view, problem, readable.override), ...sealedParts(m, logged, detail) };
   }
   return item === undefined ? undefined : viewOfQueued(m, id, item);
 }
@@ -59,7 +64,7 @@ export function waitingReason(m: Machine): string | undefined {
 /** The freeze hides others' verdicts, but from the organizers. */
 export function isHidden(m: Machine, logged: LedgerSubmission): boolean {
   if (m.live === null || logged.submitter === m.self || mayOrder(m.live.ledger, m.self)) return false;
-  if (isSealed(logged)) return true;
+  if (isSealed(logged) || isClosed(m)) return true;
   const from = hiddenFrom(m.live.ledger, m.now);
   return from !== null && logged.at >= from;
 }
@@ -69,10 +74,12 @@ function sealedParts(
   m: Machine,
   logged: LedgerSubmission,
   detail: SubmissionDetail | undefined,
-): Pick<SubmissionView, "sealedVerdict" | "sealedDetail"> {
+): Pick<SubmissionView, "sealedVerdict" | "sealedDetail" | "sealedOverride"> {
   const verdict = isSealed(readableSubmission(m, logged)) ? logged.verdict?.statement.sealed : undefined;
   const sealed = logged.submitter === m.self ? detail?.sealed : undefined;
+  const ruling = verdict === undefined ? undefined : logged.sealedOverride;
   return {
+    ...(ruling === undefined ? {} : { sealedOverride: { at: ruling.at, box: toHex(ruling.box) } }),
     ...(verdict === undefined ? {} : { sealedVerdict: toHex(verdict) }),
     ...(sealed === undefined ? {} : { sealedDetail: toHex(sealed) }),
   };

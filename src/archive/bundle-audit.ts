@@ -12,6 +12,7 @@ import { openSealed } from "../node/packing/index.ts";
 import type { WantedBundle } from "./collect.ts";
 import { Fault } from "./fault.ts";
 import type { ContestSecrets } from "./secrets.ts";
+import { revisedKeyOf } from "../model/secrecy.ts";
 
 export interface BundleAuditOptions {
   /** Where bundles are opened. */
@@ -77,7 +78,9 @@ export class BundleAudit {
 
   async #open({ problem, revision, file, locked, isStatementOnly }: OpenBundle): Promise<void> {
     const replaced = this.#options.contents.revisions.get(problem)?.[revision - 1];
-    const statementKey = replaced === undefined ? this.#options.keys.get(problem) : replaced.key;
+    const first = this.#options.keys.get(problem);
+    const statementKey =
+      replaced === undefined ? first : replaced.key && revisedKeyOf(this.#options.manifest, replaced.key, first);
     const key = locked === undefined ? statementKey : this.#options.secrets.testsKey(problem, locked);
     if (key === undefined && locked !== undefined) return;
     if (key === undefined || key === null) {

@@ -23,7 +23,8 @@ export async function exportArchive(source: ArchiveSource, file: string, parts: 
 export async function exportSubmissions(source: ArchiveSource, file: string): Promise<number> {
   const { manifest, contents, open } = await contestIn(source);
   const exported = contents.submissions.map((submission): ExportedSubmission => {
-    const { id, submitter, problem, language, at, statement, practice } = submission;
+    const { id, submitter, problem, language, elapsedMs, statement, practice, override } = submission;
+    const verdict = override?.verdict ?? statement?.verdict;
     return {
       id,
       submitter,
@@ -32,8 +33,8 @@ export async function exportSubmissions(source: ArchiveSource, file: string): Pr
       problem,
       language,
       filename: "source",
-      minutes: Math.floor((at - contents.startsAt) / 60_000),
-      verdict: practice ? `practice-${statement?.verdict ?? "pending"}` : statement?.verdict,
+      minutes: Math.floor(elapsedMs / 60_000),
+      verdict: practice ? `practice-${verdict ?? "pending"}` : verdict,
     };
   });
   // File names are in the sources.

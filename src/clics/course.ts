@@ -1,10 +1,10 @@
 /** The live endpoints: state, submissions, judgements, runs and clarifications. */
-import { cellOf, elapsedMs, endOf } from "../contest/index.ts";
+import { cellOf, elapsedMs, endOf, ownTimeline, withOvertime } from "../contest/index.ts";
 import type { Hash, Instant } from "../model/index.ts";
 import { judged, type LedgerSubmission, type LedgerVerdict } from "../ledger/submission.ts";
 import { judgementTypeOf } from "./configuration.ts";
 import { durationOf, hashIdOf, idOf, pointsOf, teamIdOf, timeOf, timeOrNull } from "./values.ts";
-import { type ApiObject, type ContestView, freezeOf, type Knowledge, showsProblems } from "./view.ts";
+import { type ApiObject, type ContestView, freezeOf, isWithheld, type Knowledge, showsProblems } from "./view.ts";
 
 /** All files of a submission in one archive. */
 export const SOURCES_FILE = "files.zip";
@@ -18,7 +18,7 @@ export interface Dated {
 export function stateOf(view: ContestView): ApiObject {
   const { ledger, at } = view;
   const { timeline, finalized } = ledger.administration;
-  const end = endOf(timeline);
+  const end = endOf(withOvertime(timeline));
   const freeze = freezeOf(view);
   return {
     started: at >= timeline.startsAt ? timeOf(timeline.startsAt) : null,
@@ -61,11 +61,16 @@ export function submissionObjectOf(view: ContestView, submission: LedgerSubmissi
     problem_id: idOf(submission.problem),
     team_id: teamIdOf(submission.submitter),
     time: timeOf(submission.at),
-    contest_time: durationOf(elapsedMs(view.ledger.administration.timeline, submission.at)),
+    contest_time: contestTimeOf(view, submission, submission.at),
     // The schemas require this property for C++ and Java.
     entry_point: null,
     files: filesOf(view, submission),
   };
+}
+
+/** With individual windows this counts from the team's own start, so that clients compute the same penalties. */
+function contestTimeOf({ ledger }: ContestView, { submitter }: LedgerSubmission, at: Instant): string {
+  return durationOf(elapsedMs(ownTimeline(ledger.administration.timeline, submitter), at));
 }
 
 function judgementIdOf(submission: LedgerSubmission, attempt: number): string {
@@ -82,11 +87,32 @@ export function judgementsOf(view: ContestView): readonly Dated[] {
     const earlier = [...(replaced?.get(submission.id) ?? [])].filter(
       ([attempt]) => attempt !== submission.verdict?.statement.attempt,
     );
+    const { override, ...certified } = submission;
     return [
-      ...earlier.flatMap(([, verdict]) => judgementOf(view, { ...submission, verdict }, false)),
-      ...judgementOf(view, submission, true),
+      ...earlier.flatMap(([, verdict]) => judgementOf(view, { ...certified, verdict }, false)),
+      ...(override !== undefined && replaced === undefined ? [] : judgementOf(view, certified, override === undefined)),
+      ...overrideOf(view, submission),
     ];
   });
+}
+
+/** An override is a judgement of its own, which replaces the judges' as a rejudging would. */
+function overrideOf(view: ContestView, submission: LedgerSubmission): readonly Dated[] {
+  const { override, verdict } = submission;
+  if (override === undefined || verdict === null) return [];
+  const [time, contestTime] = [timeOf(override.at), contestTimeOf(view, submission, override.at)];
+  const data = {
+    id: `${submissionIdOf(submission)}.jury-${override.id.slice(0, 8)}`,
+    submission_id: submissionIdOf(submission),
+    start_time: time,
+    start_contest_time: contestTime,
+    judgement_type_id: judgementTypeOf(override.verdict),
+    end_time: time,
+    end_contest_time: contestTime,
+    ...(view.ledger.basis.manifest.rules.type === "ioi" ? { score: scoreOf(view.ledger, submission) } : {}),
+    ...(view.version === "2023-06" ? {} : { current: true }),
+  };
+  return [{ at: override.at, data }];
 }
 
 /** The verdicts that a rejudging or a dispute has replaced, by submission and attempt. */
@@ -110,7 +136,7 @@ function judgementOf(view: ContestView, submission: LedgerSubmission, current: b
   const attempt = verdict?.statement.attempt ?? assignments.length;
   const began = assignments[attempt - 1]?.at;
   if (began === undefined || (verdict === null && phase !== "assigned")) return [];
-  const contestTime = (at: Instant): string => durationOf(elapsedMs(ledger.administration.timeline, at));
+  const contestTime = (at: Instant): string => contestTimeOf(view, submission, at);
   const start = {
     id: judgementIdOf(submission, attempt),
     submission_id: submissionIdOf(submission),
@@ -140,11 +166,13 @@ function timeOfRun(knowledge: Knowledge | undefined, name: "max_run_time" | "run
 
 /** The results of single tests, if this node knows them. */
 export function runsOf(view: ContestView): readonly Dated[] {
-  const { ledger, submissions, hiddenFrom, knowledge } = view;
+  const { submissions, hiddenFrom, knowledge } = view;
   if (knowledge === undefined) return [];
   return submissions.flatMap((submission) => {
     const { id, verdict, at } = submission;
     if (verdict === null || (hiddenFrom !== null && at >= hiddenFrom)) return [];
+    // 2023-06 has deleted the judgement that these runs belong to.
+    if (submission.override !== undefined && view.version === "2023-06") return [];
     const judgement = judgementIdOf(submission, verdict.statement.attempt);
     return (knowledge.testsOf(id) ?? []).map((test, index) => ({
       at: verdict.at,
@@ -154,7 +182,7 @@ export function runsOf(view: ContestView): readonly Dated[] {
         ordinal: index + 1,
         judgement_type_id: judgementTypeOf(test.verdict),
         time: timeOf(verdict.at),
-        contest_time: durationOf(elapsedMs(ledger.administration.timeline, verdict.at)),
+        contest_time: contestTimeOf(view, submission, verdict.at),
         ...timeOfRun(knowledge, "run_time", test.cost),
       },
     }));
@@ -181,7 +209,7 @@ export function clarificationsOf(view: ContestView): readonly Dated[] {
     ),
   ];
   return published
-    .filter(({ at }) => at < end)
+    .filter(({ at }) => at < end && !isWithheld(view))
     .map(({ id, at, problem, text }) => ({
       at,
       data: {

@@ -1,5 +1,5 @@
 /** A view of the contest: for which role, at what time, and in which version of the API. */
-import { type Appearance, endOf, isOver } from "../contest/index.ts";
+import { type Appearance, endOf, isOver, isOverForAll } from "../contest/index.ts";
 import { hiddenFrom } from "../ledger/administration/orders.ts";
 import type { Freeze } from "../ledger/administration/state.ts";
 import { rankedOf } from "../ledger/clusters/history.ts";
@@ -71,11 +71,12 @@ export function viewOf(
   const isHeldBack = ({ id, at }: LedgerSubmission): boolean =>
     role === "admin" && now - at < FILES_MS_MAX && knowledge?.isComing(id) === true;
   const freeze = freezeOf(given);
+  const frozenFrom = role === "public" && freeze !== null && freeze.thawed === null ? freeze.from : null;
   const teams = rankedOf(ledger.maps);
   const known = new Set<NodeId>(teams.map(({ id }) => id));
   return {
     ...given,
-    hiddenFrom: role === "public" && freeze !== null && freeze.thawed === null ? freeze.from : null,
+    hiddenFrom: isWithheld(given) ? ledger.basis.startsAt : frozenFrom,
     teams,
     // Clients wait for a verdict of every submission and count it, so practice and dismissed submissions are left out.
     submissions: [...ledger.submissions.values()].filter(
@@ -83,6 +84,12 @@ export function viewOf(
         !submission.practice && !submission.dismissed && known.has(submission.submitter) && !isHeldBack(submission),
     ),
   };
+}
+
+/** With individual windows, the public includes contestants who have not started. It sees no results until the end. */
+export function isWithheld({ ledger, at, role }: Pick<ContestView, "ledger" | "at" | "role">): boolean {
+  const { timeline } = ledger.administration;
+  return role === "public" && timeline.windowMs !== undefined && !isOverForAll(timeline, at);
 }
 
 /** The freeze at the end of the contest, even if it has been lifted since. Null if there was none. */

@@ -1,16 +1,17 @@
 /** One team's standing in one problem, as a pure function of its submissions in the order of their receipts. */
 import type { BoardCell } from "./board.ts";
 import type { JudgedSubmission, ScoredProblem, ScoringRules } from "./rules.ts";
-import { elapsedMs, isOver } from "./timeline.ts";
+import { elapsedMs } from "./timeline.ts";
+import { isOverFor, ownTimeline } from "./windows.ts";
 
 type Scale = Pick<ScoredProblem, "pointsMicros" | "fullScoreMicros" | "worstScoreMicros">;
-type Score = Pick<JudgedSubmission, "verdict" | "scoreMicros">;
+type Score = Pick<JudgedSubmission, "verdict" | "scoreMicros" | "awardedMicros">;
 
 const MINUTE_MS = 60_000;
 
 /**
- * `hiddenFrom`: submissions received at or after it count as pending (the freeze). Submissions after the end do not
- * count.
+ * `hiddenFrom`: submissions received at or after it count as pending (the freeze). Submissions after the team's
+ * end do not count.
  */
 export function cellOf(
   rules: ScoringRules,
@@ -18,7 +19,7 @@ export function cellOf(
   submissions: readonly JudgedSubmission[],
   hiddenFrom: number | null,
 ): Omit<BoardCell, "first"> {
-  const counted = submissions.filter((each) => !isOver(rules, each.at));
+  const counted = submissions.filter((each) => !isOverFor(rules, each.submitter, each.at));
   if (counted.length > 1) counted.sort((a, b) => a.at - b.at || a.index - b.index);
   const isHidden = (each: JudgedSubmission): boolean => hiddenFrom !== null && each.at >= hiddenFrom;
   return rules.type === "icpc"
@@ -71,6 +72,7 @@ function ioiCell(
   let attempts = 0;
   let pending = 0;
   let best = 0;
+  let awarded = 0;
   let solved = false;
   let minutes: number | null = null;
   const groups: number[] = [];
@@ -80,6 +82,12 @@ function ioiCell(
       continue;
     }
     if (isTry(rules, each) || rules.signed === true) attempts += 1;
+    if (each.awardedMicros !== undefined) {
+      if (each.awardedMicros > Math.max(awarded, scaled(problem, best))) minutes = minutesOf(rules, each);
+      awarded = Math.max(awarded, each.awardedMicros);
+      solved ||= fullScoreMicros === null ? each.verdict === "AC" : awarded >= problem.pointsMicros;
+      continue;
+    }
     const whole = scoreOf(problem, each);
     const parts =
       rules.scoreMode === "max_subtask" && worstScoreMicros === undefined ? (each.groupScoresMicros ?? []) : [];
@@ -88,11 +96,12 @@ function ioiCell(
     const score = Math.min(Math.max(whole, together), fullScoreMicros ?? Number.MAX_SAFE_INTEGER);
     if (score > best) {
       best = score;
-      minutes = minutesOf(rules, each);
+      if (awarded === 0 || scaled(problem, best) > awarded) minutes = minutesOf(rules, each);
     }
     solved ||= fullScoreMicros === null ? each.verdict === "AC" : best === fullScoreMicros;
   }
-  return { problem: id, attempts, pending, solved, minutes, penaltyMinutes: 0, pointsMicros: scaled(problem, best) };
+  const pointsMicros = Math.max(awarded, scaled(problem, best));
+  return { problem: id, attempts, pending, solved, minutes, penaltyMinutes: 0, pointsMicros };
 }
 
 /** Higher is better, whichever way the package's points run. A submission that is not accepted gets the worst score. */
@@ -104,12 +113,23 @@ function scoreOf({ worstScoreMicros }: Scale, { verdict, scoreMicros }: Score): 
 /** All that its problem gives, by one submission. */
 export function isFull(rules: Pick<ScoringRules, "type">, problem: Scale, each: Score): boolean {
   if (each.verdict !== "AC") return false;
-  return rules.type === "icpc" || problem.fullScoreMicros === null || scoreOf(problem, each) >= problem.fullScoreMicros;
+  if (rules.type === "icpc" || problem.fullScoreMicros === null) return true;
+  const { awardedMicros } = each;
+  return awardedMicros === undefined
+    ? scoreOf(problem, each) >= problem.fullScoreMicros
+    : awardedMicros >= problem.pointsMicros;
 }
 
 /** The points that this submission alone earns, in millionths. */
 export function pointsOf(problem: Scale, each: Score): number {
+  if (each.awardedMicros !== undefined) return each.awardedMicros;
   return scaled(problem, Math.min(scoreOf(problem, each), problem.fullScoreMicros ?? Number.MAX_SAFE_INTEGER));
+}
+
+/** The score that comes closest to these points, for readers that know only scores. */
+export function scoreFor({ pointsMicros, fullScoreMicros, worstScoreMicros }: Scale, points: number): number {
+  const score = fullScoreMicros === null ? points : Math.round((points / Math.max(1, pointsMicros)) * fullScoreMicros);
+  return worstScoreMicros === undefined ? score : Math.max(0, worstScoreMicros - score);
 }
 
 /** Uses integers only, and no product beyond 2^53. */
@@ -122,5 +142,5 @@ export function isPending(each: JudgedSubmission): boolean {
 }
 
 function minutesOf(rules: ScoringRules, each: JudgedSubmission): number {
-  return Math.max(0, Math.floor(elapsedMs(rules, each.at) / MINUTE_MS));
+  return Math.max(0, Math.floor(elapsedMs(ownTimeline(rules, each.submitter), each.at) / MINUTE_MS));
 }

@@ -15,6 +15,7 @@ export type PackedSubmission = readonly [
   verdict?: Verdict | null,
   scoreMicros?: number | null,
   groupScoresMicros?: readonly number[],
+  awardedMicros?: number,
 ];
 
 interface Lists {
@@ -35,18 +36,19 @@ export function packed<Whole extends Lists & { readonly submissions: readonly Ju
 }
 
 export function packedOne(
-  { id, submitter, problem, at, index, verdict, scoreMicros, groupScoresMicros }: JudgedSubmission,
+  { id, submitter, problem, at, index, verdict, scoreMicros, groupScoresMicros, awardedMicros }: JudgedSubmission,
   teams: ReadonlyMap<NodeId, number> = new Map(),
   problems: ReadonlyMap<string, number> = new Map(),
 ): PackedSubmission {
   const row = [id, teams.get(submitter) ?? submitter, problems.get(problem) ?? problem, at, index] as const;
+  if (awardedMicros !== undefined) return [...row, verdict ?? null, scoreMicros ?? null, [], awardedMicros];
   if (groupScoresMicros !== undefined) return [...row, verdict ?? null, scoreMicros ?? null, groupScoresMicros];
   if (scoreMicros !== undefined) return [...row, verdict ?? null, scoreMicros];
   return verdict === undefined ? row : [...row, verdict];
 }
 
 export function unpacked({ rules, teams, submissions }: Packed<Lists>): JudgedSubmission[] {
-  return submissions.map(([id, team, problem, at, index, verdict, scoreMicros, groupScoresMicros]) => {
+  return submissions.map(([id, team, problem, at, index, verdict, scoreMicros, groupScoresMicros, awarded]) => {
     const submission: { -readonly [Key in keyof JudgedSubmission]: JudgedSubmission[Key] } = {
       id,
       submitter: typeof team === "number" ? (teams[team] as Team).id : team,
@@ -57,6 +59,7 @@ export function unpacked({ rules, teams, submissions }: Packed<Lists>): JudgedSu
     if (verdict != null) submission.verdict = verdict;
     if (scoreMicros != null) submission.scoreMicros = scoreMicros;
     if (groupScoresMicros !== undefined) submission.groupScoresMicros = groupScoresMicros;
+    if (awarded !== undefined) submission.awardedMicros = awarded;
     return submission;
   });
 }

@@ -2,12 +2,13 @@
  * The board from the cells of all teams. One verdict changes one team's row and perhaps who was first: with the ranking
  * before it, only that is computed again, so that two thousand teams follow a contest at the price of sorting them.
  */
-import type { NodeId } from "../model/index.ts";
+import type { Instant, NodeId } from "../model/index.ts";
 import type { Board, BoardCell, BoardRow } from "./board.ts";
 import { cellOf, isFull, isPending } from "./cell.ts";
 import type { JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
-import { isOver } from "./timeline.ts";
 import { teamDetailsOf } from "./team-details.ts";
+import { elapsedMs, isOver } from "./timeline.ts";
+import { ownTimeline } from "./windows.ts";
 
 /** By team. */
 export type Submissions = ReadonlyMap<NodeId, readonly JudgedSubmission[]>;
@@ -178,10 +179,13 @@ function firstSolvers(
   const places = new Map(wanted.map(({ id }, index) => [id, index]));
   for (const [team, made] of submissions) {
     if (!teams.has(team) || teams.get(team)?.unofficial) continue;
-    for (const each of made) {
+    const own = ownTimeline(rules, team);
+    for (const logged of made) {
+      // With individual windows, the first team is the one that took the least time.
+      const each = rules.starts === undefined ? logged : { ...logged, at: elapsedMs(own, logged.at) as Instant };
       const index = places.get(each.problem);
       if (index === undefined || isBefore(best[index], each)) continue;
-      if (isOver(rules, each.at) || (hiddenFrom !== null && each.at >= hiddenFrom)) continue;
+      if (isOver(own, logged.at) || (hiddenFrom !== null && logged.at >= hiddenFrom)) continue;
       if (isFull(rules, wanted[index] as ScoredProblem, each)) best[index] = each;
       else if (isPending(each) && !isBefore(waiting[index], each)) waiting[index] = each;
     }

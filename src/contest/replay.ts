@@ -2,6 +2,7 @@
 import type { Instant } from "../model/index.ts";
 import type { JudgedSubmission, ScoringRules } from "./rules.ts";
 import { elapsedMs } from "./timeline.ts";
+import { ownTimeline } from "./windows.ts";
 
 export interface Replay {
   /** The contest's rules with the new start and without pauses. */
@@ -17,12 +18,17 @@ export function replayFrom(
   submissions: readonly JudgedSubmission[],
   startsAt: Instant,
 ): Replay {
+  const { windowMs = original.durationMs, starts: _starts, extraMs: _extraMs, ...shared } = original;
+  const durationMs = Math.min(windowMs, original.durationMs);
   return {
-    rules: { ...original, startsAt, pauses: [] },
+    rules: { ...shared, startsAt, durationMs, pauses: [] },
     submissions: submissions
-      .map((each) => ({ ...each, at: (startsAt + elapsedMs(original, each.at)) as Instant }))
+      .map((each) => ({
+        ...each,
+        at: (startsAt + elapsedMs(ownTimeline(original, each.submitter), each.at)) as Instant,
+      }))
       .toSorted((a, b) => a.at - b.at || a.index - b.index),
-    endsAt: (startsAt + original.durationMs) as Instant,
+    endsAt: (startsAt + durationMs) as Instant,
   };
 }
 

@@ -49,4 +49,6 @@ export interface JudgedSubmission {
   readonly scoreMicros?: number;
   /** Points of the problem's groups, adding up to it; empty where points are not added up. */
   readonly groupScoresMicros?: readonly number[];
+  /** Points that the jury awarded by an override. They count instead of the score. */
+  readonly awardedMicros?: number;
 }

@@ -2,7 +2,7 @@
  * The contest's time: from the start, without the pauses, to an end that may be moved. All of it follows from the log,
  * so that every node's clock of the contest shows the same.
  */
-import type { Instant } from "../model/index.ts";
+import type { Instant, NodeId } from "../model/index.ts";
 
 export interface Pause {
   readonly from: Instant;
@@ -16,6 +16,11 @@ export interface Timeline {
   readonly durationMs: number;
   /** In order and without overlap. Only the last one may be unfinished. */
   readonly pauses?: readonly Pause[];
+  /** The length of individual windows, if the contest has them. See `windows.ts` for these three fields. */
+  readonly windowMs?: number;
+  /** When each team pressed Start. */
+  readonly starts?: Readonly<Record<NodeId, Instant>>;
+  readonly extraMs?: Readonly<Record<NodeId, number>>;
 }
 
 /** The contest time at `at`, in milliseconds since the start (negative before it). Pauses do not count. */

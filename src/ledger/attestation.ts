@@ -1,5 +1,5 @@
 /** A submission counts at the time when a sage or a council first attested it (protocol.md §6.2). */
-import { isOver, isPaused } from "../contest/index.ts";
+import { isOverFor, isPaused } from "../contest/index.ts";
 import {
   type Block,
   decodeBody,
@@ -16,6 +16,7 @@ import { councilByLot } from "./clusters/attendance.ts";
 import { countReceipt, limitFault } from "./scheduling/limits.ts";
 import { type Ledger, type LedgerChange, voided } from "./state.ts";
 import { type LedgerSubmission, rescore } from "./submission.ts";
+import { isBeforeWindow } from "./administration/windows.ts";
 
 /** The clocks of a council member and of the leader that put it on the council differ a little. */
 const CLOCK_SLACK_MS = 15_000;
@@ -65,16 +66,16 @@ export function validateTime(ledger: Ledger, submission: LedgerSubmission, at: n
   const { administration, basis, limits } = ledger;
   if (administration.finalized !== null) return "finalized";
   if (at >= submission.at) return "not-earlier";
-  if (at < basis.startsAt) return "not-started";
+  if (at < basis.startsAt || isBeforeWindow(administration.timeline, submission.submitter, at)) return "not-started";
   if (isPaused(administration.timeline, at)) return "paused";
-  const becomesLive = submission.practice && !isOver(administration.timeline, at);
+  const becomesLive = submission.practice && !isOverFor(administration.timeline, submission.submitter, at);
   return becomesLive && limitFault(limits, basis.manifest, submission)?.code === "too-many" ? "too-many" : undefined;
 }
 
 /** Moves a submission to an earlier time. One that arrived as practice counts if that time is within the contest. */
 export function retime(ledger: Ledger, submission: LedgerSubmission, at: Instant): void {
   submission.at = at;
-  if (submission.practice && !isOver(ledger.administration.timeline, at)) {
+  if (submission.practice && !isOverFor(ledger.administration.timeline, submission.submitter, at)) {
     submission.practice = false;
     ledger.administration.waiting.delete(submission.id);
     countReceipt(ledger.limits, submission);
@@ -107,8 +108,8 @@ const NOTABLE_DELAY_MS = 60_000;
 /** The time that the submitter claims, if no one attested it and the difference could affect the score. */
 export function unattestedClaim(
   { administration }: Ledger,
-  { claimedAt, at, practice }: LedgerSubmission,
+  { claimedAt, at, practice, submitter }: LedgerSubmission,
 ): Instant | undefined {
-  if (claimedAt === undefined || isOver(administration.timeline, claimedAt)) return undefined;
+  if (claimedAt === undefined || isOverFor(administration.timeline, submitter, claimedAt)) return undefined;
   return practice || at - claimedAt >= NOTABLE_DELAY_MS ? claimedAt : undefined;
 }

@@ -2,7 +2,15 @@
  * Following a log without trusting anybody (protocol.md §10): every block, signature, certificate, acknowledgement and
  * assignment is checked again, and the contest is folded from what holds. Pure; the same functions as a node's own.
  */
-import { type Board, boardOf, isOver, signedBoardOf } from "../../src/contest/index.ts";
+import {
+  type Board,
+  boardOf,
+  elapsedMs,
+  isOverForAll,
+  ownTimeline,
+  signedBoardOf,
+  type Timeline,
+} from "../../src/contest/index.ts";
 import {
   type Block,
   type Committed,
@@ -30,6 +38,7 @@ import { type LinkedBlock, type LogRules, parseBlocks } from "./linked-block.ts"
 import { genesisOf } from "./genesis.ts";
 import { applyBlock } from "./fold.ts";
 import type { Ledger } from "./state.ts";
+import type { Override } from "./submission.ts";
 
 /** A term's leader takes submissions from its election on; until its first block is committed it only queues them. */
 const RECEIPT_LAG_MS_MAX = 60_000;
@@ -156,6 +165,8 @@ export interface AuditedSubmission {
   readonly problem: string;
   readonly language: Language;
   readonly at: Instant;
+  /** Since the team's own start, without pauses. */
+  readonly elapsedMs: number;
   readonly index: number;
   readonly practice: boolean;
   /** In force; null: none. */
@@ -165,6 +176,8 @@ export interface AuditedSubmission {
   readonly revision: number;
   /** The source key that its digest is keyed with, unless it is the first. */
   readonly keyIndex?: number;
+  /** The jury's ruling, which counts instead of the statement. */
+  readonly override?: Override;
 }
 
 /** The final state of an audited log. */
@@ -184,6 +197,8 @@ export interface AuditedContest {
   readonly disputes: readonly Heard[];
   /** Test data exchanged by order, by problem. */
   readonly revisions: ReadonlyMap<string, readonly Revision[]>;
+  /** With the teams' starts and extra time. */
+  readonly timeline: Timeline;
 }
 
 /** Why a node may not hand on what its log and store hold; the organizers may always. */
@@ -195,7 +210,7 @@ export type ReadAccessError = "running" | "frozen";
 export function validateReadAccess({ ledger }: LogAudit, node: NodeId, at: number): ReadAccessError | undefined {
   if (mayOrder(ledger, node)) return undefined;
   if (hiddenFrom(ledger, at) !== null) return "frozen";
-  return isOver(ledger.administration.timeline, at) ? undefined : "running";
+  return isOverForAll(ledger.administration.timeline, at) ? undefined : "running";
 }
 
 export function auditedContest({ ledger, chain }: LogAudit): AuditedContest {
@@ -211,12 +226,14 @@ export function auditedContest({ ledger, chain }: LogAudit): AuditedContest {
       problem: submission.problem,
       language: submission.language,
       at: submission.at,
+      elapsedMs: elapsedMs(ownTimeline(ledger.administration.timeline, submission.submitter), submission.at),
       index: submission.index,
       practice: submission.practice,
       statement: submission.verdict?.statement ?? null,
       voters: submission.verdict?.voters ?? [],
       revision: submission.assignments[(submission.verdict?.statement.attempt ?? 0) - 1]?.revision ?? 0,
       ...(submission.keyIndex === undefined ? {} : { keyIndex: submission.keyIndex }),
+      ...(submission.override === undefined ? {} : { override: submission.override }),
     })),
     names: new Map(
       [...ledger.maps.members.values(), ...ledger.maps.guests.values()].map(({ id, displayName }) => [id, displayName]),
@@ -229,5 +246,6 @@ export function auditedContest({ ledger, chain }: LogAudit): AuditedContest {
     excluded: [...ledger.excluded],
     disputes: ledger.disputes.heard,
     revisions: ledger.administration.revisions,
+    timeline: ledger.administration.timeline,
   };
 }

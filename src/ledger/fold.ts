@@ -2,7 +2,7 @@
  * The fold of the committed log: pure, block by block. Equal logs give equal ledgers. An invalid entry is void on every
  * node alike, and nothing that a leader writes is believed before its certificate is checked (protocol.md §6.7).
  */
-import { isOver, isPaused } from "../contest/index.ts";
+import { isOverFor, isPaused } from "../contest/index.ts";
 import {
   type Block,
   decodeBody,
@@ -29,6 +29,7 @@ import { applyAuthority } from "./administration/authority.ts";
 import { applyAdminCommand, hiddenFrom } from "./administration/orders.ts";
 import { applyQuestion } from "./administration/questions.ts";
 import { recordRejudged } from "./administration/rejudging.ts";
+import { applyStart, isBeforeWindow } from "./administration/windows.ts";
 import { applyAttested } from "./attestation.ts";
 import { applyAbsence, applyPresence, councilByLot } from "./clusters/attendance.ts";
 import { closeInputs } from "./clusters/next-draw.ts";
@@ -142,6 +143,8 @@ function applyPlainEntry(
       return applyAdminCommand(ledger, entry, block, verifier);
     case "question":
       return applyQuestion(ledger, entry, block, verifier);
+    case "start":
+      return isOld(ledger) ? voided(entry.type, "old-protocol") : applyStart(ledger, entry, block, verifier);
     case "authority":
       return applyAuthority(ledger, entry, verifier);
     case "admission":
@@ -168,7 +171,8 @@ function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: Block): 
   if (isPaused(administration.timeline, entry.at)) return voided("receipt", "paused");
   if (administration.disqualified.has(entry.submitter)) return voided("receipt", "disqualified");
   if (!isCurrentLogin(ledger, submitter, entry.login)) return voided("receipt", "login-reset");
-  const practice = isOver(administration.timeline, entry.at);
+  if (isBeforeWindow(administration.timeline, submitter, entry.at)) return voided("receipt", "not-started");
+  const practice = isOverFor(administration.timeline, submitter, entry.at);
   const limit = practice ? undefined : limitFault(ledger.limits, ledger.basis.manifest, entry);
   if (limit !== undefined) return voided("receipt", limit.code);
   if (!practice) countReceipt(ledger.limits, { submitter, problem: problem.id, at: entry.at });

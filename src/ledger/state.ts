@@ -1,5 +1,5 @@
 /** The state that the committed log defines, and the changes that entries make. The fold is in `fold.ts`. */
-import { newStandings, type ScoringRules, type Standings } from "../contest/index.ts";
+import { newStandings, type ScoringRules, type Standings, type Timeline } from "../contest/index.ts";
 import {
   type ContestId,
   type Hash,
@@ -155,6 +155,8 @@ export type LedgerChange =
     }
   /** `fault`: it is void. */
   | { readonly type: "ordered"; readonly order: LoggedAdminCommand; readonly fault: AdminCommandError | null }
+  /** A team's individual window has opened. */
+  | { readonly type: "started"; readonly team: NodeId; readonly at: Instant }
   | { readonly type: "asked"; readonly question: LoggedQuestion }
   /** An open question can be read by the present holders of seats. */
   | { readonly type: "resealed"; readonly request: Hash }
@@ -189,10 +191,7 @@ export function newLedger(basis: LedgerBasis): Ledger {
     limits: newLimits(basis.manifest),
     blockAt: 0,
     judged: 0,
-    administration: newAdministration(
-      { startsAt: basis.startsAt, durationMs: basis.manifest.durationMs },
-      basis.manifest,
-    ),
+    administration: newAdministration(plannedTimeline(basis), basis.manifest),
     disputes: newDisputeBook(),
     quarantine: newQuarantineBook(),
     secrecy: newSecrecyBook(),
@@ -230,8 +229,12 @@ export function firstGuess(ledger: Ledger, submission: { readonly problem: strin
 }
 
 function scoringRules(basis: LedgerBasis): ScoringRules {
-  const { rules, durationMs, problems } = basis.manifest;
-  return { ...rules, startsAt: basis.startsAt, durationMs, problems };
+  const { rules, problems } = basis.manifest;
+  return { ...rules, ...plannedTimeline(basis), problems };
+}
+
+function plannedTimeline({ startsAt, manifest: { durationMs, windowMs } }: LedgerBasis): Timeline {
+  return { startsAt, durationMs, ...(windowMs === undefined ? {} : { windowMs }) };
 }
 
 export function voided(entry: LogEntry["type"], fault: string): LedgerChange {

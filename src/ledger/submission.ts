@@ -8,6 +8,7 @@ import {
   memo,
   type NodeId,
   type Statement,
+  type Verdict,
   VERDICTS,
   type VerdictCertificate,
 } from "../model/index.ts";
@@ -70,6 +71,21 @@ export interface LedgerSubmission {
   keyIndex?: number;
   /** Opens those results. It is logged when the freeze ends. */
   resultKey?: Uint8Array;
+  /** The jury's ruling, which counts instead of `verdict`. */
+  override?: Override | undefined;
+  /** The jury's last ruling, until the result key opens it. */
+  sealedOverride?: (Pick<Override, "id" | "by" | "at"> & { readonly box: Uint8Array }) | undefined;
+}
+
+export interface Override {
+  /** The order's id, signer and time. */
+  readonly id: Hash;
+  readonly by: NodeId;
+  readonly at: Instant;
+  readonly verdict: Verdict;
+  /** Null under ICPC rules. */
+  readonly pointsMicros: number | null;
+  readonly reason: string;
 }
 
 /** Whether the submission's verdict, if it has one, cannot be read from the log yet. */
@@ -146,8 +162,12 @@ function said(
 const NO_GROUPS: readonly number[] = [];
 
 export function judged(submission: LedgerSubmission): JudgedSubmission {
-  const { id, submitter, problem, at, index, verdict } = submission;
+  const { id, submitter, problem, at, index, verdict, override } = submission;
   if (verdict === null || isSealed(submission)) return { id, submitter, problem, at, index };
+  if (override !== undefined) {
+    const points = override.pointsMicros === null ? {} : { awardedMicros: override.pointsMicros };
+    return { id, submitter, problem, at, index, verdict: override.verdict, ...points };
+  }
   const known = boardEntries.get(verdict);
   if (known?.id === id && known.at === at && known.index === index) return known;
   const { verdict: outcome, scoreMicros, groupScoresMicros } = verdict.statement;

@@ -43,8 +43,20 @@ export function deriveKey(key: Uint8Array, purpose: string, context = ""): Uint8
 }
 
 /** Opens the bundle that everyone reads from the start. A problem without secrets has a single key. */
-export function statementKeyOf(root: Uint8Array, problem: Pick<ProblemEntry, "rootKeyHash">): Uint8Array {
+export function statementKeyOf(root: Uint8Array, problem: { readonly rootKeyHash?: Hash | undefined }): Uint8Array {
   return problem.rootKeyHash === undefined ? root : deriveKey(root, "statement");
+}
+
+/**
+ * Opens a replaced statement. The order that replaces it carries a key for all to read. With individual windows that is
+ * only half of the key, and the problem's first statement key is the other half.
+ */
+export function revisedKeyOf(
+  { windowMs }: Pick<Manifest, "windowMs">,
+  logged: Uint8Array,
+  statementKey: Uint8Array | undefined,
+): Uint8Array | undefined {
+  return windowMs === undefined ? logged : statementKey && deriveKey(statementKey, "revision", toHex(logged));
 }
 
 /** Opens a locked bundle. Each content has its own key, so replaced tests get a new one. */

@@ -39,14 +39,16 @@ export interface Comparison {
 /** C and C++ are one: a copy may change between them. */
 const familyOf = (language: Language): string => (language === "c" ? "cpp" : language);
 
-/** `template`: what everybody was given; its expressions count for nothing. */
+/** Expressions of the `templates` count for nothing. `pause` is awaited between solutions, to let other work run. */
 export async function compareSolutions(
   solutions: readonly Solution[],
   templates: readonly Solution[] = [],
+  pause?: () => Promise<void>,
 ): Promise<Comparison> {
   const leftOut: Solution[] = [];
   const families = new Map<string, { readonly solution: Solution; readonly expressions: Expressions }[]>();
   for (const solution of solutions) {
+    await pause?.();
     const parser = await parserOf(solution.language);
     if (parser === undefined) {
       leftOut.push(solution);
@@ -61,15 +63,17 @@ export async function compareSolutions(
     const parser = await parserOf(language);
     if (parser !== undefined) for (const expression of expressionsOf(parser, text).keys()) given.add(expression);
   }
-  const pairs = [...families.values()].flatMap((family) => pairsOf(family, given));
+  let pairs: SimilarPair[] = [];
+  for (const family of families.values()) pairs = pairs.concat(await pairsOf(family, given, pause));
   pairs.sort((one, other) => other.similarity - one.similarity || (pairName(one) < pairName(other) ? -1 : 1));
   return { pairs, leftOut };
 }
 
-function pairsOf(
+async function pairsOf(
   family: readonly { readonly solution: Solution; readonly expressions: Expressions }[],
   given: ReadonlySet<string>,
-): readonly SimilarPair[] {
+  pause: (() => Promise<void>) | undefined,
+): Promise<readonly SimilarPair[]> {
   const holders = new Map<string, number>();
   for (const { expressions } of family)
     for (const expression of expressions.keys()) holders.set(expression, (holders.get(expression) ?? 0) + 1);
@@ -80,6 +84,7 @@ function pairsOf(
   );
   const pairs: SimilarPair[] = [];
   for (const [index, left] of family.entries()) {
+    await pause?.();
     for (const [offset, right] of family.slice(index + 1).entries()) {
       if (!areComparable(left.solution, right.solution)) continue;
       const both = (weights[index] ?? 0) + (weights[index + 1 + offset] ?? 0);

@@ -2,13 +2,12 @@
  * A virtual list: only visible rows are rendered, so 2,000 teams cost as much as 30. Rows are positioned with
  * `transform` and animate when their rank changes.
  */
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Board, BoardRow } from "../../src/contest/index.ts";
+import { SPARE, useVisibleRows } from "../parts/visible-rows.ts";
 import { favourites, ownTeam } from "./state.ts";
 import { Row } from "./row.tsx";
 
-/** Extra rows above and below the viewport, so that scrolling shows no gaps. */
-const SPARE = 6;
 const GLIDE_MS = 700;
 
 interface ListProps {
@@ -20,7 +19,7 @@ interface ListProps {
 
 export function List({ board, rows, rowHeight, onOpen }: ListProps) {
   const element = useRef<HTMLDivElement>(null);
-  const [first, last] = useWindow(element, rowHeight, rows.length);
+  const [first, last] = useVisibleRows(element, rowHeight, rows.length);
   const places = useRef<ReadonlyMap<string, number>>(new Map());
   const shownRows = useRef(rows);
   // The rows' previous positions. Empty if only the scroll position changed.
@@ -99,26 +98,4 @@ function Placed({ place, before, window: [first, last], rowHeight, isOwn, childr
       {children}
     </div>
   );
-}
-
-/** Returns the range of visible rows. */
-function useWindow(element: { readonly current: HTMLElement | null }, rowHeight: number, count: number) {
-  const [range, setRange] = useState<readonly [number, number]>(() => [0, Math.ceil(innerHeight / rowHeight)]);
-  useEffect(() => {
-    const update = (): void => {
-      const top = element.current?.getBoundingClientRect().top ?? 0;
-      const first = Math.max(0, Math.floor(-top / rowHeight) - SPARE);
-      const last = Math.ceil((innerHeight - top) / rowHeight) + SPARE;
-      setRange((known) => (known[0] === first && known[1] === last ? known : [first, last]));
-    };
-    update();
-    // Uses capture, because in full screen the scoreboard scrolls instead of the document.
-    document.addEventListener("scroll", update, { capture: true, passive: true });
-    addEventListener("resize", update);
-    return () => {
-      document.removeEventListener("scroll", update, { capture: true });
-      removeEventListener("resize", update);
-    };
-  }, [rowHeight, count]);
-  return range;
 }

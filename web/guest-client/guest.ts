@@ -116,6 +116,7 @@ class BrowserGuest implements Guest {
     this.#answers = {
       submit: async (request) => await this.#outbox.submit(request),
       ask: async (...asked) => await this.#outbox.ask(...asked),
+      "start-window": async (_request, onProgress, stop) => await this.#outbox.start(onProgress, stop),
       dispute: async (...asked) => await this.#outbox.dispute(...asked),
       try: async (request, onProgress, stop) => await this.#try(request, onProgress, stop),
       source: async ({ submission }) => await this.#source(submission),

@@ -6,6 +6,7 @@ import type { Language } from "../../src/model/language.ts";
 import { DISPUTE_KIND, dispute } from "../../src/model/messages/disputes.ts";
 import { FILENAME, type Submission, SUBMISSION_KIND, submission } from "../../src/model/messages/evaluation.ts";
 import { GUEST_ENTRY_KIND, guestEntry } from "../../src/model/messages/guests.ts";
+import { start, START_KIND } from "../../src/model/messages/jury.ts";
 import type { Manifest } from "../../src/model/messages/manifest.ts";
 import { QUESTION_KIND, question } from "../../src/model/messages/orders.ts";
 import { register } from "../../src/model/messages/registration.ts";
@@ -106,6 +107,10 @@ export function questionOf(
     QUESTION_KIND,
     encoded(() => encode(question, body)),
   );
+}
+
+export function startOf({ key, contest, at }: SigningContext): SignedMessage {
+  return signMessage(key.signer, contest, START_KIND, encode(start, { at }));
 }
 
 export function disputeOf({ key, contest, at }: SigningContext, view: SubmissionView, reason: string): SignedMessage {

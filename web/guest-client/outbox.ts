@@ -9,7 +9,15 @@ import { isUnreachable, NodeError, type ReplyOf, type RequestOf } from "../trans
 import { fromBase64, toBase64 } from "./bytes.ts";
 import type { HostConnection } from "./host.ts";
 import type { Hosts } from "./hosts.ts";
-import { disputeOf, type Program, queuedView, questionOf, type SigningContext, submissionOf } from "./messages.ts";
+import {
+  disputeOf,
+  type Program,
+  queuedView,
+  questionOf,
+  type SigningContext,
+  startOf,
+  submissionOf,
+} from "./messages.ts";
 import type { GuestStore } from "./store.ts";
 
 type OnProgress = (progress: unknown) => void;
@@ -96,6 +104,14 @@ export class GuestOutbox {
     const host = await this.#hosts.connect();
     const reply = (await host.read("submission", { submission }, stop)) as ReplyOf<"submission">;
     return await this.#send(disputeOf(this.contextAt(host), reply.submission, reason ?? ""), onProgress, stop);
+  }
+
+  /** It is not stored: a start that was sent again hours later would run down the guest's time unnoticed. */
+  async start(onProgress: OnProgress, stop?: AbortSignal): Promise<unknown> {
+    return await this.#hosts.ask(
+      async (host) => await present(host, startOf(this.contextAt(host)), onProgress, stop),
+      stop,
+    );
   }
 
   contextAt({ contest, offsetMs }: HostConnection): SigningContext {

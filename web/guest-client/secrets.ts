@@ -15,7 +15,8 @@ import {
 } from "../../src/model/secrecy.ts";
 import { NodeError, type ReplyOf } from "../transport.ts";
 import type { GuestKey } from "./key.ts";
-import type { JudgedSubmission } from "../../src/contest/index.ts";
+import { type JudgedSubmission, withOverride } from "../../src/contest/index.ts";
+import { openRuling } from "../../src/model/sealed-ruling.ts";
 
 export interface SecretContext {
   readonly key: GuestKey;
@@ -71,7 +72,7 @@ export function sealedSubmission(context: SecretContext, plain: Submission, keyI
 
 /** Fills in the frozen verdict and the sample results, which the host passes on encrypted. */
 export function openedView(context: SecretContext, view: SubmissionView): SubmissionView {
-  const { sealedVerdict, sealedDetail, ...shown } = view;
+  const { sealedVerdict, sealedDetail, sealedOverride, ...shown } = view;
   if ((sealedVerdict ?? sealedDetail) === undefined) return view;
   const { submission, problem } = view;
   const finding = sealedVerdict
@@ -79,11 +80,16 @@ export function openedView(context: SecretContext, view: SubmissionView): Submis
     : undefined;
   const detail =
     sealedDetail && firstOpened(context, problem, (channel) => openDetail(channel, submission, fromHex(sealedDetail)));
-  return {
-    ...shown,
-    ...finding,
-    ...(detail ? { tests: detail.tests, compileLog: detail.compileLog } : {}),
-  };
+  const ruling =
+    sealedOverride &&
+    firstOpened(context, problem, (channel) =>
+      openRuling(fromHex(sealedOverride.box), resultKeyOf(channel, submission)),
+    );
+  return withOverride(
+    { ...shown, ...finding, ...(detail ? { tests: detail.tests, compileLog: detail.compileLog } : {}) },
+    context.manifest.problems.find(({ id }) => id === view.problem),
+    ruling && { ...ruling, at: sealedOverride.at },
+  );
 }
 
 /** The host lists the guest's frozen submissions as pending. */
@@ -92,8 +98,10 @@ export function withOwnVerdicts(
   frozen: ReadonlyMap<string, SubmissionView>,
 ): readonly JudgedSubmission[] {
   return submissions.map((each) => {
-    const { verdict = null, scoreMicros = null } = frozen.get(each.id) ?? {};
-    return each.verdict !== undefined || verdict === null ? each : { ...each, verdict, scoreMicros: scoreMicros ?? 0 };
+    const { verdict = null, scoreMicros = null, override } = frozen.get(each.id) ?? {};
+    if (each.verdict !== undefined || verdict === null) return each;
+    const awarded = override?.pointsMicros == null ? {} : { awardedMicros: override.pointsMicros };
+    return { ...each, verdict, scoreMicros: scoreMicros ?? 0, ...awarded };
   });
 }
 

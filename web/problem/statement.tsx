@@ -54,7 +54,7 @@ export function Statement({ page, children }: StatementProps) {
       </header>
       {statement?.format === "html" && <Warnings warnings={statement.warnings} />}
       {statement?.format === "html" && <Prose page={page} html={statement.html} />}
-      {statement?.format === "pdf" && <Pdf address={fileAddress(page.id, statement.file)} />}
+      {statement?.format === "pdf" && <Pdf address={fileAddress(page.folder ?? page.id, statement.file)} />}
       <Samples page={page} placed={placed} />
       {page.attachments.length > 0 && (
         <section lang={humanLanguage.value}>
@@ -62,7 +62,11 @@ export function Statement({ page, children }: StatementProps) {
           <ul class="attachments">
             {page.attachments.map(({ file, name, bytes: size }) => (
               <li key={file}>
-                <a class="button compact" href={fileAddress(page.id, file)} download={name.split("/").at(-1)}>
+                <a
+                  class="button compact"
+                  href={fileAddress(page.folder ?? page.id, file)}
+                  download={name.split("/").at(-1)}
+                >
                   <Icon name="download" />
                   {name}
                   <span class="muted">{bytes(size)}</span>

@@ -72,15 +72,16 @@ const judged = new Map<string, string | null>();
 function onSubmission(view: SubmissionView): void {
   const { submission, problem, verdict, attempt } = view;
   const before = judged.get(submission);
-  judged.set(submission, verdict);
-  if (verdict === null || before === undefined || before === verdict) return;
+  const outcome = `${verdict}${view.override?.at ?? ""}`;
+  judged.set(submission, outcome);
+  if (verdict === null || before === undefined || before === outcome) return;
   // The submission's own page shows it.
   if (document.hasFocus() && route.peek()[1] === submission) return;
   const result = describeResult(view);
   notify({
-    id: `${submission.slice(0, 16)}/${attempt}/${verdict}`,
+    id: `${submission.slice(0, 16)}/${attempt}/${outcome}`,
     title: t().submissions.verdictOf(labelOf(problem), result.text),
-    text: view.practice ? t().submissions.practice : "",
+    text: view.override?.reason ?? (view.practice ? t().submissions.practice : ""),
     href: `/submissions/${submission}`,
     tone: result.tone,
   });

@@ -48,6 +48,8 @@ export const problems = computed(() => problemsReply.value?.problems ?? null);
 /** The data below exists only once there is a log. */
 const hasBegun = computed(() => status.value?.phase === "running" || status.value?.phase === "ended");
 export const life = computed(() => (hasBegun.value ? (lifeReply.value?.life ?? null) : null));
+/** True while the contest runs and the user's individual window has not opened. */
+export const isClosed = computed(() => hasBegun.value && status.value?.window?.isClosed === true);
 export const clarifications = computed(() => (hasBegun.value ? clarificationsReply.value : null));
 
 onEvent((event) => {

@@ -1,6 +1,6 @@
 /** The contest clock. */
 import { computed, effect, signal } from "@preact/signals";
-import { elapsedMs, type Timeline } from "../../src/contest/index.ts";
+import { elapsedMs, ownTimeline, type Timeline } from "../../src/contest/index.ts";
 import { contestNow, life, status } from "./contest.ts";
 import { standings } from "./standings.ts";
 
@@ -19,14 +19,16 @@ export function startClock(): void {
   });
 }
 
-/** Start, duration and pauses; null until the node knows them. */
+/** The user's own start, duration and pauses; null until the node knows them. */
 export const timeline = computed<Timeline | null>(() => {
   const planned = life.value;
   if (planned === null) return null;
   const { startsAt, endsAt, durationMs } = planned;
   const hasPauses = endsAt === null || endsAt - startsAt !== durationMs;
   // Only the standings contain the times of the pauses.
-  return (hasPauses ? standings.value?.fold.rules : undefined) ?? { startsAt, durationMs };
+  const rules = hasPauses ? standings.value?.fold.rules : undefined;
+  const viewer = status.peek()?.node;
+  return rules && viewer ? ownTimeline(rules, viewer) : { startsAt, durationMs };
 });
 
 export type ClockState =

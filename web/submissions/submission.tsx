@@ -17,6 +17,7 @@ import { labelOf, problems, timeOf, virtualMs } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
 import { delayOf, SubmissionBadge } from "./badge.tsx";
 import { Dispute } from "./dispute.tsx";
+import { OverrideNote } from "./override.tsx";
 import { Source } from "./source.tsx";
 import { TestDetail } from "./test-detail.tsx";
 
@@ -76,6 +77,7 @@ export function Submission({ submission, others }: SubmissionProps) {
           {outageWords().ownDelayed(wallTime(submission.claimedAt), wallTime(submission.receivedAt ?? 0))}
         </p>
       )}
+      <OverrideNote submission={submission} />
       {submission.practice && <p class="message tone-quiet">{t().editor.practice}</p>}
       {submission.rejudging && <p class="message tone-pending">{words.rejudging}</p>}
       {compileLog !== null && compileLog !== "" && <Output title={words.compiler} text={compileLog} />}

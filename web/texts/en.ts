@@ -733,6 +733,8 @@ export const en = {
         "rejudge-cancel": "Rejudging cancelled",
         replay: "Judging retried",
         dismiss: "Submission dismissed",
+        override: "Result overridden",
+        "extra-time": "Extra time",
         replace: "Tests replaced",
         judge: "Trusted judge added",
         "open-verdicts": "Frozen verdicts decrypted",

@@ -731,6 +731,8 @@ export const es: Texts = {
         "rejudge-cancel": "Reevaluación cancelada",
         replay: "Evaluación reintentada",
         dismiss: "Envío descartado",
+        override: "Resultado modificado",
+        "extra-time": "Tiempo extra",
         replace: "Casos reemplazados",
         judge: "Juez de confianza añadido",
         "open-verdicts": "Veredictos congelados descifrados",

@@ -39,8 +39,8 @@ export function solutionsOf(contest: ArchivedContest, problem: string): readonly
     },
   );
   const accepted = contest.kept
-    .flatMap(({ submission: { id, submitter, problem: solved, language, statement }, files }) => {
-      if (solved !== problem || statement?.verdict !== "AC") return [];
+    .flatMap(({ submission: { id, submitter, problem: solved, language, statement, override }, files }) => {
+      if (solved !== problem || statement?.verdict !== "AC" || (override?.verdict ?? "AC") !== "AC") return [];
       const { costMax, memoryBytesMax, scoreMicros } = statement;
       const author = contest.log.names.get(submitter) ?? submitter;
       return [{ solution: { id, author, isReference: false, language, costMax, memoryBytesMax, scoreMicros }, files }];

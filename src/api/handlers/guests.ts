@@ -1,5 +1,6 @@
 /** What a host does for its guests: it opens their messages, relays registrations, and serves the log. */
 import { hostsOf } from "../../../sessions/index.ts";
+import { isOver } from "../../contest/index.ts";
 import { encodeCertificate } from "../../ledger/certificates/roster.ts";
 import { displayNameOf } from "../../ledger/clusters/history.ts";
 import { decodeMessage, type NodeId, openPayload, type SignedMessage, STORED } from "../../model/index.ts";
@@ -56,7 +57,7 @@ export function closedReason(node: ServiceNode): string | null {
   if (manifest?.protocol === undefined)
     return "this contest was created by a version of dikast that does not support guests; join with `dikast join`";
   if (live === null) return null;
-  if (node.status().phase === "ended") return "the contest is over";
+  if (isOver(live.ledger.administration.timeline, node.state.now)) return "the contest is over";
   return manifest.registration.late ? null : "the contest has started and registration is closed";
 }
 

@@ -1,9 +1,10 @@
 /** The jury's view of submissions. Nodes store no outputs, so tests are shown by running the program again. */
-import { submissionOf, type SubmissionView } from "../../../sessions/index.ts";
+import { logOf, submissionOf, type SubmissionView } from "../../../sessions/index.ts";
+import { elapsedMs, ownTimeline } from "../../contest/index.ts";
 import { displayNameOf } from "../../ledger/clusters/history.ts";
 import { currentRevision, judgedRevision, testsAt } from "../../ledger/secrecy/tests.ts";
-import { isSealed, type LedgerSubmission } from "../../ledger/submission.ts";
-import type { Hash, Language, Verdict } from "../../model/index.ts";
+import type { LedgerSubmission } from "../../ledger/submission.ts";
+import type { Hash, Language, NodeId, Verdict } from "../../model/index.ts";
 import { inspectTest, type TestDetail } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -11,6 +12,8 @@ import { sourceFiles, sourceOf, type SourceReply } from "./source.ts";
 
 export interface JurySubmission extends SubmissionView {
   readonly displayName: string;
+  /** The contest time of the receipt, from the team's own start. */
+  readonly elapsedMs: number;
 }
 
 export interface JuryFilter {
@@ -31,21 +34,33 @@ export function listSubmissions(
   filter: JuryFilter,
 ): { total: number; submissions: readonly JurySubmission[] } {
   const { team, problem, language, verdict, id = "", offset, limit } = filter;
-  const verdictOf = (each: LedgerSubmission): string =>
-    (isSealed(each) ? submissionOf(node.state, each.id)?.verdict : each.verdict?.statement.verdict) ??
-    (each.phase === "dead-letter" ? "JE" : "pending");
-  const matching = [...(node.state.live?.ledger.submissions.values() ?? [])].filter(
+  const ofTeam = team === undefined ? undefined : teamsMatching(node, team);
+  const matching = loggedSubmissions(node).filter(
     (each) =>
       each.id.startsWith(id) &&
       (problem === undefined || each.problem === problem) &&
       (language === undefined || each.language === language) &&
-      (team === undefined ||
-        each.submitter === team ||
-        nameOf(node, each).toLowerCase().includes(team.toLowerCase())) &&
+      (ofTeam === undefined || ofTeam.has(each.submitter)) &&
       (verdict === undefined || verdictOf(each) === verdict),
   );
   const page = matching.reverse().slice(offset, offset + limit);
   return { total: matching.length, submissions: page.map((each) => viewOf(node, each)) };
+}
+
+function teamsMatching(node: ServiceNode, text: string): ReadonlySet<NodeId> {
+  const wanted = text.toLowerCase();
+  const teams = [...(node.state.live?.ledger.lastReceipts.keys() ?? [])];
+  return new Set(teams.filter((team) => team === text || nameOf(node, team).toLowerCase().includes(wanted)));
+}
+
+/** In the order of their receipts, with the frozen verdicts that this node can decrypt. */
+export function loggedSubmissions({ state }: ServiceNode): LedgerSubmission[] {
+  return [...(logOf(state)?.ledger.submissions.values() ?? [])];
+}
+
+/** The verdict that counts, for a submission from {@link loggedSubmissions}. */
+export function verdictOf({ override, verdict, phase }: LedgerSubmission): Verdict | "pending" {
+  return override?.verdict ?? verdict?.statement.verdict ?? (phase === "dead-letter" ? "JE" : "pending");
 }
 
 export interface JuryDetails {
@@ -64,7 +79,7 @@ const CHANGED_LINES_MAX = 1_000;
 /** @throws ApiError */
 export async function detailsOf(node: ServiceNode, id: Hash): Promise<JuryDetails> {
   const found = logged(node, id);
-  const before = [...(node.state.live?.ledger.submissions.values() ?? [])].findLast(
+  const before = loggedSubmissions(node).findLast(
     ({ submitter, problem, index }) =>
       submitter === found.submitter && problem === found.problem && index < found.index,
   );
@@ -151,16 +166,21 @@ async function withProgram<T>(
   );
 }
 
-function logged({ state }: ServiceNode, id: Hash): LedgerSubmission {
+export function logged({ state }: ServiceNode, id: Hash): LedgerSubmission {
   const found = state.live?.ledger.submissions.get(id);
   if (found === undefined) throw new ApiError("DIKAST_UNKNOWN_SUBMISSION", "there is no such submission");
   return found;
 }
 
-function nameOf({ state: { live } }: ServiceNode, { submitter }: LedgerSubmission): string {
-  return (live && displayNameOf(live.ledger.maps, submitter)) ?? "";
+export function nameOf({ state: { live } }: ServiceNode, team: NodeId): string {
+  return (live && displayNameOf(live.ledger.maps, team)) ?? "";
 }
 
-function viewOf(node: ServiceNode, submission: LedgerSubmission): JurySubmission {
-  return { ...(submissionOf(node.state, submission.id) as SubmissionView), displayName: nameOf(node, submission) };
+export function viewOf(node: ServiceNode, { id, submitter, at }: LedgerSubmission): JurySubmission {
+  const timeline = node.state.live?.ledger.administration.timeline;
+  return {
+    ...(submissionOf(node.state, id) as SubmissionView),
+    displayName: nameOf(node, submitter),
+    elapsedMs: timeline === undefined ? 0 : elapsedMs(ownTimeline(timeline, submitter), at),
+  };
 }

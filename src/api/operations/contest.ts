@@ -4,6 +4,7 @@ import {
   boardOf,
   clarificationsFor,
   contestStateFor,
+  isClosed,
   peersOf,
   standingsView,
   type Status,
@@ -12,7 +13,7 @@ import {
 import { type Packed, packed } from "../../contest/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { askMachine, type MachineReply, problemId, type Sent } from "../handlers/machine.ts";
-import { renderPage } from "../handlers/problem-page.ts";
+import { guestFolderOf, renderPage } from "../handlers/problem-page.ts";
 import { rulesOf } from "../handlers/rules.ts";
 import type { Standings } from "../views/index.ts";
 import { type Context, operation } from "./operation.ts";
@@ -22,6 +23,11 @@ import { anyText, flag, integer, nothing, problem } from "./schemas.ts";
 export function guestStatus(state: Context["state"]): Status {
   const duties = { evaluating: 0, queued: 0, isClusterLeader: false, isCentralLeader: false, cluster: null };
   return { ...statusOf(state), ...duties };
+}
+
+/** A guest's host may have opened a problem that is still closed to the guest. */
+function asSealed<View extends { readonly state: string }>(view: View): View {
+  return view.state === "open" ? { ...view, state: "sealed" } : view;
 }
 
 export interface StandingsReply {
@@ -53,6 +59,7 @@ export const CONTEST_OPERATIONS = {
       "submission-delayed",
       "submission-retimed",
       "phase-changed",
+      "window-opened",
     ],
     run: async (context): Promise<MachineReply<"life">> => {
       if (context.guest === null) return await askMachine<"life">(context, { type: "life" });
@@ -64,8 +71,19 @@ export const CONTEST_OPERATIONS = {
   problems: operation({
     request: nothing,
     allow: ["owner", "guest"],
-    invalidatedBy: ["contest-known", "roster", "keys-released", "problem-changed", "problem-replaced", "phase-changed"],
-    run: ({ node }) => ({ type: "problems", problems: node.problems() }),
+    invalidatedBy: [
+      "contest-known",
+      "roster",
+      "keys-released",
+      "problem-changed",
+      "problem-replaced",
+      "phase-changed",
+      "access-changed",
+    ],
+    run: ({ node, state }) => ({
+      type: "problems",
+      problems: isClosed(state) ? node.problems().map(asSealed) : node.problems(),
+    }),
   }),
   /** Scoring, limits and compilers. */
   rules: operation({
@@ -78,10 +96,11 @@ export const CONTEST_OPERATIONS = {
     request: v.object({ problem }),
     allow: ["owner", "guest"],
     invalidatedBy: ["problem-replaced"],
-    run: async ({ node }, request) => {
+    run: async ({ node, guest }, request) => {
       const text = await node.statement(problemId(node, request.problem));
       const entry = node.manifest()?.problems.find(({ id }) => id === text.id);
-      const page = await renderPage(text, entry?.languages ?? node.manifest()?.languages ?? node.profile.languages);
+      const languages = entry?.languages ?? node.manifest()?.languages ?? node.profile.languages;
+      const page = await renderPage(text, languages, guest === null ? undefined : guestFolderOf(node, text.id));
       return { type: "problem-page", page };
     },
   }),
@@ -108,7 +127,7 @@ export const CONTEST_OPERATIONS = {
   board: operation({
     request: v.object({ full: flag, top: v.optional(integer(0)) }),
     allow: ["owner", "guest"],
-    invalidatedBy: ["freeze-changed"],
+    invalidatedBy: ["freeze-changed", "access-changed"],
     run: async (context, { full, top }): Promise<MachineReply<"board">> => {
       const reply =
         context.guest === null
@@ -122,7 +141,16 @@ export const CONTEST_OPERATIONS = {
   standings: operation({
     request: v.object({ packed: flag }),
     allow: ["owner", "guest"],
-    invalidatedBy: ["roster", "latecomer", "caught-up", "contest-changed", "freeze-changed", "phase-changed"],
+    invalidatedBy: [
+      "roster",
+      "latecomer",
+      "caught-up",
+      "contest-changed",
+      "freeze-changed",
+      "phase-changed",
+      "window-opened",
+      "access-changed",
+    ],
     run: ({ state }, request): StandingsReply => {
       const standings = standingsView(state);
       if (!request.packed) return { type: "standings", standings };
@@ -169,11 +197,18 @@ export const CONTEST_OPERATIONS = {
       "question-asked",
       "question-answered",
       "authority-passed",
+      "access-changed",
     ],
-    run: async (context): Promise<MachineReply<"clarifications">> =>
-      context.guest === null
-        ? await askMachine<"clarifications">(context, { type: "clarifications" })
-        : { type: "clarifications", ...clarificationsFor(context.node.state, context.guest) },
+    run: async (context): Promise<MachineReply<"clarifications">> => {
+      const reply =
+        context.guest === null
+          ? await askMachine<"clarifications">(context, { type: "clarifications" })
+          : ({ type: "clarifications", ...clarificationsFor(context.node.state, context.guest) } as const);
+      if (!isClosed(context.state)) return reply;
+      // What others have asked would give the problems away.
+      const questions = reply.questions.filter(({ asker }) => asker === context.state.self);
+      return { ...reply, questions, notices: reply.notices.filter((each) => each.problem === null) };
+    },
   }),
   ask: operation({
     request: v.object({ problem: v.nullish(problem, null), text: anyText }),

@@ -92,7 +92,7 @@ export const GUEST_OPERATIONS = {
     }),
   }),
   /**
-   * Relays a signed submission, question or dispute. Once it is on disk, the host retries until it is in the log.
+   * Relays a signed start, submission, question or dispute. Once it is on disk, the host retries until it is in the log.
    * Presenting the same message twice, or at two hosts, is harmless.
    */
   present: guestOperation({
@@ -100,7 +100,10 @@ export const GUEST_OPERATIONS = {
     allow: ["guest"],
     run: async (context: Context<Sent> & Hosting, { sealed }) => {
       const message = signedBy(context.node, context.caller, sealed);
-      return await askMachine<"submitted" | "asked" | "disputed" | "sent">(context, { type: "present", message });
+      return await askMachine<"submitted" | "started" | "asked" | "disputed" | "sent">(context, {
+        type: "present",
+        message,
+      });
     },
   }),
   /** `try`, with its request as sealed JSON. */

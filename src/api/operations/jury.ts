@@ -1,10 +1,15 @@
-/** The jury's view of all submissions. To rejudge one, send the admin command `rejudge` with its id. */
+/** The jury's view of all submissions. The admin commands `rejudge` and `override` change their results. */
 import * as v from "valibot";
 import { VERDICTS } from "../../model/index.ts";
+import { malformed } from "../client/errors.ts";
 import { detailsOf, listSubmissions, rerun, testOf } from "../handlers/jury.ts";
+import { similarIn, similarTo } from "../handlers/jury-similar.ts";
+import { problemSummary, teamSummary } from "../handlers/jury-summaries.ts";
 import { problemId } from "../handlers/machine.ts";
 import { operation } from "./operation.ts";
-import { integer, language, ofSubmission, problem, text } from "./schemas.ts";
+import { hash, integer, language, ofSubmission, problem, text } from "./schemas.ts";
+
+const CHANGES = ["standings-changed", "caught-up", "contest-changed"] as const;
 
 export const JURY_OPERATIONS = {
   "jury-submissions": operation({
@@ -18,7 +23,7 @@ export const JURY_OPERATIONS = {
       limit: v.optional(integer(1, 10_000), 100),
     }),
     allow: ["organizer"],
-    invalidatedBy: ["standings-changed", "caught-up", "contest-changed"],
+    invalidatedBy: CHANGES,
     run: ({ node }, filter) => ({
       type: "jury-submissions",
       ...listSubmissions(node, { ...filter, problem: filter.problem && problemId(node, filter.problem) }),
@@ -30,6 +35,30 @@ export const JURY_OPERATIONS = {
     allow: ["organizer"],
     invalidatedBy: ["standings-changed", "contest-changed"],
     run: async ({ node }, { submission }) => ({ type: "jury-submission", ...(await detailsOf(node, submission)) }),
+  }),
+  /** The other teams' solutions that resemble a submission, or the most similar pairs of a problem. */
+  "jury-similar": operation({
+    request: v.object({ submission: v.optional(hash), problem: v.optional(problem) }),
+    allow: ["organizer"],
+    run: async ({ node, signal }, request) => {
+      const type = "jury-similar";
+      if (request.submission !== undefined) return { type, ...(await similarTo(node, request.submission, signal)) };
+      if (request.problem === undefined) throw malformed("name a submission or a problem");
+      const { problem: id } = problemSummary(node, problemId(node, request.problem));
+      return { type, ...(await similarIn(node, id, signal)) };
+    },
+  }),
+  "jury-team": operation({
+    request: v.object({ team: v.pipe(text(100), v.description("A node id, or a team's name.")) }),
+    allow: ["organizer"],
+    invalidatedBy: [...CHANGES, "window-opened"],
+    run: ({ node }, { team }) => ({ type: "jury-team", ...teamSummary(node, team) }),
+  }),
+  "jury-problem": operation({
+    request: v.object({ problem }),
+    allow: ["organizer"],
+    invalidatedBy: CHANGES,
+    run: ({ node }, request) => ({ type: "jury-problem", ...problemSummary(node, problemId(node, request.problem)) }),
   }),
   "jury-tests": operation({
     request: ofSubmission,

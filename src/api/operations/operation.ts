@@ -31,6 +31,8 @@ export type Trigger =
   | "desk-changed"
   | "freeze-changed"
   | "phase-changed"
+  /** The statements and the scoreboard have opened to the viewer. */
+  | "access-changed"
   | "standings-changed";
 
 export interface Context<Progress = never> extends ServiceOptions {

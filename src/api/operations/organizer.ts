@@ -12,6 +12,7 @@ import { machinesOf, organizersOf } from "../handlers/machines.ts";
 import { inviteOf, type ServiceNode } from "../handlers/node-info.ts";
 import { type Context, DONE, operation } from "./operation.ts";
 import { absolutePath, anyText, flag, hash, integer, nodeId, nothing, problem, text } from "./schemas.ts";
+import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../model/messages/jury.ts";
 
 const REASON_LENGTH_MAX = 200;
 
@@ -26,9 +27,22 @@ const adminCommand = v.variant("type", [
   v.object({ type: v.literal("finalize"), withholdKeys: v.optional(v.boolean(), false) }),
   v.object({ type: v.literal("publish-keys") }),
   v.object({ type: v.literal("answer"), question: hash, toAll: flag, quote: flag, text: anyText }),
+  v.object({
+    type: v.literal("override"),
+    submission: hash,
+    verdict: v.nullish(v.picklist(OVERRIDE_VERDICTS), null),
+    pointsMicros: v.nullish(integer(0, 1_000_000_000_000), null),
+    reason: v.pipe(
+      text(REASON_CHARACTERS_MAX),
+      v.transform((reason) => reason.toWellFormed()),
+    ),
+  }),
   v.pipe(
     v.looseObject({
-      type: v.pipe(v.string(), v.notValues(["finalize", "answer", "publish-keys", "open-verdicts", "final-tests"])),
+      type: v.pipe(
+        v.string(),
+        v.notValues(["finalize", "answer", "override", "publish-keys", "open-verdicts", "final-tests"]),
+      ),
     }),
     v.check((command) => isAction(command), "is not a valid admin command, or exceeds a limit"),
   ),

@@ -12,9 +12,11 @@ import { ORGANIZER_OPERATIONS } from "./organizer.ts";
 import { PRACTICE_OPERATIONS } from "./practice.ts";
 import { SUBMISSION_OPERATIONS } from "./submissions.ts";
 import { SECRECY_OPERATIONS } from "./secrecy.ts";
+import { HOMEWORK_OPERATIONS } from "./homework.ts";
 
 export const OPERATIONS = {
   ...JURY_OPERATIONS,
+  ...HOMEWORK_OPERATIONS,
   ...NODE_OPERATIONS,
   ...CONTEST_OPERATIONS,
   ...SUBMISSION_OPERATIONS,

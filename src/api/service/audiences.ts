@@ -66,12 +66,14 @@ export function guestAudience({ node, version }: ServiceOptions): Audience {
     subscribe: (listener) => node.subscribeUnfiltered?.(listener) ?? node.subscribe(listener),
     stateOf: (guest) => seenBy(node.state, guest),
     hello: (guest) => ({ node: guest, version, at: node.state.now }),
-    // Later updates are shared by all guests, whose browsers fill in their own id.
+    // Later updates are usually shared by all guests, whose browsers fill in their own id.
     status: (guest) => ({ ...guestStatus(seenBy(node.state, guest)), node: guest === ANYONE ? node.id : guest }),
     volatile: { clock: 0, blocks: 0, head: 0, pending: 0, judged: 0 },
     isStatusThrottled: true,
     recipientOf: (notice: Notice) => {
       if (notice.type === "notice-posted" || notice.type === "contest-changed") return ANYONE;
+      if (notice.type === "verdict-overridden")
+        return node.state.live?.ledger.submissions.get(notice.submission)?.submitter;
       if (notice.type !== "question-answered") return undefined;
       return notice.toAll ? ANYONE : node.state.live?.ledger.administration.questions.get(notice.question)?.asker;
     },

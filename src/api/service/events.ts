@@ -2,7 +2,7 @@
  * The event hub: turns a node's notices into the events of open pages. Listeners are keyed by viewer. An event for all
  * viewers is computed once and is one object, so that servers can also encode it once.
  */
-import { type Notice, standingsChange, type Status, submissionOf } from "../../../sessions/index.ts";
+import { isClosed, type Notice, standingsChange, type Status, submissionOf } from "../../../sessions/index.ts";
 import type { Hash, NodeId } from "../../model/index.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";
 import { submitterOf } from "../handlers/source.ts";
@@ -58,7 +58,8 @@ export class EventHub {
   readonly #stale = new Map<number, Set<OperationName>>();
   #isFlushScheduled = false;
   #stop: (() => void) | undefined;
-  #last: { readonly key: string; readonly status: Status } | undefined;
+  /** The last status that was sent to all viewers, or to each of them. */
+  readonly #last = new Map<NodeId, { readonly key: string; readonly status: Status }>();
 
   constructor(node: ServiceNode, audience: Audience) {
     this.#node = node;
@@ -67,12 +68,17 @@ export class EventHub {
 
   listen(viewer: NodeId, listener: Listener): () => void {
     listener(this.#hello(viewer));
-    listener({ type: "status", status: this.#audience.status(viewer) });
+    const status = this.#audience.status(viewer);
+    listener({ type: "status", status });
+    if (this.#hasOwnTimes() && !this.#last.has(viewer)) this.#last.set(viewer, { key: this.#keyOf(status), status });
     const own = this.#listeners.get(viewer) ?? new Set();
     this.#listeners.set(viewer, own.add(listener));
     this.#stop ??= this.#start();
     return () => {
-      if (own.delete(listener) && own.size === 0) this.#listeners.delete(viewer);
+      if (own.delete(listener) && own.size === 0) {
+        this.#listeners.delete(viewer);
+        this.#last.delete(viewer);
+      }
       if (this.#listeners.size > 0) return;
       this.#stop?.();
       this.#stop = undefined;
@@ -102,7 +108,12 @@ export class EventHub {
       if (CHANGES_STANDINGS.has(notice.type)) this.#changed.add(notice.submission);
     }
     const recipient = this.#audience.recipientOf(notice);
-    if (recipient !== undefined) this.#emit(recipient, { type: "notice", at: Date.now(), notice });
+    const isAboutProblem =
+      notice.type === "notice-posted" ? notice.problem !== null : notice.type === "question-answered";
+    const viewers =
+      recipient === ANYONE && isAboutProblem ? this.#viewers().filter((each) => this.#isOpenTo(each)) : [recipient];
+    for (const viewer of viewers)
+      if (viewer !== undefined) this.#emit(viewer, { type: "notice", at: Date.now(), notice });
     // Only the owner's role can change, and only a guest can be removed.
     const { id } = this.#node;
     if (notice.type === "authority-passed" && this.#listeners.has(id)) this.#emit(id, this.#hello(id));
@@ -115,11 +126,25 @@ export class EventHub {
     setImmediate(() => this.#flush());
   }
 
-  #invalidate(trigger: Trigger): void {
+  /** With individual windows or extra time, viewers no longer share one status and one scoreboard. */
+  #hasOwnTimes(): boolean {
+    const { manifest, live } = this.#node.state;
+    return manifest?.windowMs !== undefined || live?.ledger.administration.timeline.extraMs !== undefined;
+  }
+
+  #viewers(): readonly NodeId[] {
+    return this.#hasOwnTimes() ? [...this.#listeners.keys()] : [ANYONE];
+  }
+
+  #isOpenTo(viewer: NodeId): boolean {
+    return !isClosed(this.#audience.stateOf(viewer));
+  }
+
+  #invalidate(trigger: Trigger, viewer = ANYONE): void {
     const what = STALE_AFTER.get(trigger)?.filter((name) => allows(name, this.#audience.roles())) ?? [];
     if (what.length === 0) return;
     const delayMs = this.#audience.staleDelayMs(trigger);
-    if (delayMs === 0) return this.#emit(ANYONE, { type: "changed", what });
+    if (delayMs === 0 || viewer !== ANYONE) return this.#emit(viewer, { type: "changed", what });
     const pending = this.#stale.get(delayMs);
     if (pending !== undefined) return what.forEach((name) => pending.add(name));
     const stale = new Set(what);
@@ -132,7 +157,12 @@ export class EventHub {
 
   #flush(): void {
     this.#isFlushScheduled = false;
-    if (this.#changed.size > 0) this.#emitStandings();
+    if (this.#changed.size > 0) {
+      if (this.#hasOwnTimes()) this.#emitOwnStandings();
+      else this.#emitStandings();
+      this.#changed.clear();
+      this.#invalidate("standings-changed");
+    }
     if (!this.#audience.isStatusThrottled) this.#emitStatus();
   }
 
@@ -147,8 +177,11 @@ export class EventHub {
       const own = this.#audience.stateOf(submitter);
       if (own !== shared) this.#emit(submitter, { type: "standings", ...standingsChange(own, [id]) });
     }
-    this.#changed.clear();
-    this.#invalidate("standings-changed");
+  }
+
+  #emitOwnStandings(): void {
+    for (const viewer of this.#listeners.keys())
+      this.#emit(viewer, { type: "standings", ...standingsChange(this.#audience.stateOf(viewer), this.#changed) });
   }
 
   /** Only the submitter follows a submission's progress. */
@@ -176,14 +209,22 @@ export class EventHub {
   }
 
   #emitStatus(): void {
-    const status = this.#audience.status(ANYONE);
-    const key = JSON.stringify({ ...status, ...this.#audience.volatile });
-    const last = this.#last;
-    if (key === last?.key) return;
-    this.#last = { key, status };
-    this.#emit(ANYONE, { type: "status", status });
-    if (last !== undefined && last.status.frozen !== status.frozen) this.#invalidate("freeze-changed");
-    if (last !== undefined && last.status.phase !== status.phase) this.#invalidate("phase-changed");
+    for (const viewer of this.#viewers()) {
+      const status = this.#audience.status(viewer);
+      const key = this.#keyOf(status);
+      const last = this.#last.get(viewer) ?? this.#last.get(ANYONE);
+      if (key === last?.key) continue;
+      this.#last.set(viewer, { key, status });
+      this.#emit(viewer, { type: "status", status });
+      if (last === undefined) continue;
+      if (last.status.frozen !== status.frozen) this.#invalidate("freeze-changed", viewer);
+      if (last.status.phase !== status.phase) this.#invalidate("phase-changed", viewer);
+      if (last.status.window?.isClosed !== status.window?.isClosed) this.#invalidate("access-changed", viewer);
+    }
+  }
+
+  #keyOf(status: Status): string {
+    return JSON.stringify({ ...status, ...this.#audience.volatile });
   }
 
   #emit(viewer: NodeId, event: PageEvent): void {

@@ -2,6 +2,7 @@
  * The operation table for guests, who take part from a browser alone. Each guest's state here is bounded, and the guest
  * loses nothing if this node fails, because the browser fails over to another host.
  */
+import { isClosed } from "../../../sessions/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import { ApiError } from "../client/errors.ts";
@@ -9,6 +10,7 @@ import type { OperationHooks } from "../client/wire.ts";
 import { otherHosts } from "../handlers/guests.ts";
 import { askMachine } from "../handlers/machine.ts";
 import type { ServiceOptions } from "../handlers/node-info.ts";
+import { guestFolderOf } from "../handlers/problem-page.ts";
 import { GUEST_OPERATIONS, type Hosting } from "../operations/guest-table.ts";
 import type { GuestHost, PageEvent } from "../operations/index.ts";
 import type { AnyOperation } from "../operations/operation.ts";
@@ -26,6 +28,9 @@ export interface GuestCall extends Required<OperationHooks> {
 }
 
 const GUEST_ROWS: ReadonlyMap<string, AnyOperation<Hosting>> = new Map(Object.entries(GUEST_OPERATIONS));
+
+/** A guest may call these only once its individual window has opened. The log would give the scoreboard away. */
+const WITHHELD: ReadonlySet<string> = new Set(["problem-page", "sealed-try", "log", "proof", "submission", "disputes"]);
 
 /** More than any contest has problems. */
 const CACHED_PAGES_MAX = 200;
@@ -107,6 +112,8 @@ export class GuestService {
     if (row === undefined || !(isPublic || row.allow.includes("guest"))) throw unknownOperation(name);
     const parsed = parseRequest(row.request, request);
     const context = { ...contextOf(this.#options, guest, call), ...this.#hosting(guest, call.signal) };
+    if (WITHHELD.has(name) && isClosed(context.state))
+      throw new ApiError("DIKAST_NOT_STARTED", "your time has not started; press Start first");
     const run = async (): Promise<unknown> => await row.run(context, parsed);
     const isCached = name === "problem-page" || name === "rules";
     return await (isCached ? this.#cached(JSON.stringify([name, parsed]), run) : run());
@@ -118,8 +125,11 @@ export class GuestService {
     return this.#events.listen(this.#sessions.guestOf(session), listener);
   }
 
-  async file(problem: string, path: string): Promise<ProblemFile | undefined> {
-    return await problemFile(this.#options.node, problem, path);
+  async file(folder: string, path: string): Promise<ProblemFile | undefined> {
+    const { node } = this.#options;
+    if (node.manifest()?.windowMs === undefined) return await problemFile(node, folder, path);
+    const [problem = ""] = folder.split("~");
+    return folder === guestFolderOf(node, problem) ? await problemFile(node, problem, path) : undefined;
   }
 
   #assertOpen(): void {

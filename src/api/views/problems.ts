@@ -24,6 +24,8 @@ export interface ProblemView {
 /** A problem as a contestant reads it, ready to display. */
 export interface ProblemPage {
   readonly id: string;
+  /** The problem's folder below `/files/`, if that is not its id. */
+  readonly folder?: string;
   readonly label: string;
   readonly name: string;
   readonly scoring: boolean;

@@ -13,7 +13,7 @@ export interface ExportedSubmission {
   readonly language: string;
   /** As the submitter named it. */
   readonly filename: string;
-  /** Minutes from the contest's start to the receipt. */
+  /** Minutes from the team's start to the receipt. */
   readonly minutes: number;
   /** Undefined while it is not settled. */
   readonly verdict: string | undefined;

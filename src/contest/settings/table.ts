@@ -52,6 +52,18 @@ export const CONTEST_SETTINGS = {
     help: "Another way to give the duration. It is used only if duration is omitted.",
     example: "5:00:00",
   },
+  window: {
+    keys: ["individual_window"],
+    section: "basics",
+    kind: { type: "duration", minMs: SECOND, maxMs: CONTEST_DURATION_MAX_MS },
+    control: "hours-and-minutes",
+    label: "Individual window",
+    help:
+      "For homework: each contestant gets this much time, from pressing Start at any point in the contest. " +
+      "Statements stay closed until then. It needs evaluators: organizers or solvers.",
+    ifOmitted: "everyone starts together",
+    example: "1:30:00",
+  },
   freezeDuration: {
     keys: ["scoreboard_freeze_duration", "scoreboard_freeze_length", "freeze_duration"],
     section: "basics",

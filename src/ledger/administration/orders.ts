@@ -3,9 +3,8 @@ import {
   elapsedMs,
   forget,
   instantOf,
-  isOver,
+  isOverForAll,
   isPaused,
-  setRules,
   setTeams,
   signedBoardOf,
   type Board,
@@ -45,6 +44,8 @@ import { type LoggedAdminCommand, type AdminCommandError, REQUESTS_MAX, unanswer
 import { applySecrecyCommand, validateAgainstSecrecy, validateSecrecyCommand } from "../secrecy/orders.ts";
 import { rotateSourceKey } from "../secrecy/source-keys.ts";
 import { applyTeams, describedTeamsOf, validateTeams } from "./teams.ts";
+import { applyOverride, validateOverride } from "./overrides.ts";
+import { applyExtraTime, setTimeline, validateExtraTime } from "./windows.ts";
 
 /** The order in a message of the right kind; neither its signature nor its signer's right is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -99,8 +100,12 @@ function validateAction(ledger: Ledger, action: Action, at: number): AdminComman
       return administration.questions.has(action.question) ? undefined : "unknown-question";
     case "extend":
       return validateExtension(ledger, action.byMs, at);
+    case "override":
+      return validateOverride(ledger, action);
+    case "extra-time":
+      return validateExtraTime(ledger, action, at);
     case "pause":
-      if (isOver(administration.timeline, at)) return "over";
+      if (isOverForAll(administration.timeline, at)) return "over";
       return isPaused(administration.timeline, at) ? "paused" : undefined;
     case "resume":
       return isPaused(administration.timeline, at) ? undefined : "not-paused";
@@ -153,7 +158,7 @@ function validateUnfreeze(ledger: Ledger, at: number): AdminCommandError | undef
   if (hiddenFrom(ledger, at) === null) return "not-frozen";
   // Unfreezing during the contest would show some contestants what others cannot see, so only a manual freeze may end
   // early.
-  return administration.freeze.type === "auto" && !isOver(administration.timeline, at) ? "not-over" : undefined;
+  return administration.freeze.type === "auto" && !isOverForAll(administration.timeline, at) ? "not-over" : undefined;
 }
 
 function validateRejudging(
@@ -181,7 +186,7 @@ export interface Unfinished {
 export function unfinished(ledger: Ledger, at: number): Unfinished {
   const { administration, pending } = ledger;
   return {
-    isRunning: !isOver(administration.timeline, at),
+    isRunning: !isOverForAll(administration.timeline, at),
     unjudged: [...pending.values()].filter((submission) => !submission.practice).length,
     deadLetters: [...administration.deadLetters.values()].filter((submission) => !submission.practice).length,
     unanswered: unansweredOf(administration).length,
@@ -251,6 +256,12 @@ function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
     }
     case "extend":
       extend(ledger, action.byMs, at);
+      return;
+    case "override":
+      applyOverride(ledger, order, action);
+      return;
+    case "extra-time":
+      applyExtraTime(ledger, action);
       return;
     case "pause":
       administration.pausedFor = action.reason;
@@ -327,11 +338,6 @@ function extend(ledger: Ledger, byMs: number, at: Instant): void {
   if (frozen !== null && ledger.administration.freeze.type === "auto")
     ledger.administration.freeze = { type: "on", from: frozen };
   setTimeline(ledger, { durationMs: ledger.administration.timeline.durationMs + byMs });
-}
-
-function setTimeline(ledger: Ledger, change: Partial<Ledger["administration"]["timeline"]>): void {
-  ledger.administration.timeline = { ...ledger.administration.timeline, ...change };
-  setRules(ledger.standings, { ...ledger.standings.rules, ...ledger.administration.timeline });
 }
 
 /** The ranked teams. */

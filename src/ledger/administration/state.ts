@@ -154,6 +154,10 @@ export function unansweredOf(administration: ContestAdministration): readonly Lo
 
 export type AdminCommandError =
   | SecrecyCommandError
+  | "not-judged"
+  | "not-overridden"
+  | "bad-points"
+  | "wrongly-sealed"
   | "finalized"
   | "not-started"
   | "over"

@@ -1,5 +1,5 @@
 /** Final tests stay encrypted until the end. Then an order makes them the problem's tests and rejudges with them. */
-import { isOver } from "../../contest/index.ts";
+import { isOverForAll } from "../../contest/index.ts";
 import { type Action, hashOf } from "../../model/index.ts";
 import { isSecretLevel } from "../../model/secrecy.ts";
 import { requeue } from "../administration/rejudging.ts";
@@ -36,7 +36,7 @@ export function validateFinalTests(
   at: number,
 ): AdminCommandError | undefined {
   if (problemOf(ledger, problem) === undefined) return "unknown-problem";
-  if (!isOver(ledger.administration.timeline, at)) return "not-over";
+  if (!isOverForAll(ledger.administration.timeline, at)) return "not-over";
   if (!problemsWithPretests(ledger).includes(problem)) return "nothing-selected";
   if (hasOpenWork(ledger, problem)) return "unjudged";
   const { finalTests } = testsAt(ledger, problem);

@@ -8,6 +8,7 @@ import type { Ledger } from "../state.ts";
 import { type LedgerSubmission, openedVerdict, rescore } from "../submission.ts";
 import { keepsSecrets } from "./judges.ts";
 import { currentSourceKey } from "./source-keys.ts";
+import { openOverride } from "../administration/overrides.ts";
 
 /** Called for each receipt. `hiddenFrom` is the start of the freeze, or null if there is none now. */
 export function protectReceipt(ledger: Ledger, submission: LedgerSubmission, hiddenFrom: number | null): void {
@@ -32,6 +33,7 @@ export function openVerdicts(
     const submission = submissions.get(id);
     if (submission === undefined || !secrecy.sealed.delete(id)) continue;
     submission.resultKey = key;
+    openOverride(ledger, submission, key);
     for (const { results } of administration.rejudgings.values()) {
       const result = results.get(id);
       if (result !== undefined && result !== null) results.set(id, openedVerdict(result, key));

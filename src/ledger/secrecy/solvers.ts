@@ -68,6 +68,8 @@ export function isSolver(ledger: Ledger, node: NodeId, problem: string): boolean
   const solve = ledger.secrecy.solves.get(problem)?.get(node);
   const submission = solve && ledger.submissions.get(solve.submission);
   if (submission === undefined || !hasPanels(ledger, problem)) return false;
+  // The jury has ruled on the solve, so its owner may be competing again.
+  if (submission.override !== undefined) return false;
   if (ledger.excluded.has(node) || ledger.administration.disqualified.has(node)) return false;
   return (
     isFullScore(ledger, submission, submission.verdict) &&

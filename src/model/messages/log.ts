@@ -128,6 +128,9 @@ const presenceEntry = struct({ type: literal("presence"), message: signedMessage
 /** Attestations of one submission. They move its time to when a sage or a council first had it (§6.2). */
 const attestedEntry = struct({ type: literal("attested"), messages: list(signedMessage, ATTESTATIONS_MAX, 1) });
 
+/** A contestant opens its individual window. */
+const startEntry = struct({ type: literal("start"), message: signedMessage });
+
 export const logEntry = union(
   receiptEntry,
   assignmentEntry,
@@ -148,6 +151,7 @@ export const logEntry = union(
   absenceEntry,
   presenceEntry,
   attestedEntry,
+  startEntry,
 );
 export type LogEntry = ShapeOf<typeof logEntry>;
 export type EntryOf<T extends LogEntry["type"]> = Extract<LogEntry, { readonly type: T }>;

@@ -120,6 +120,8 @@ export const manifest = struct({
    */
   startsAt: nullable(integer(0, INSTANT_MAX)),
   durationMs: integer(1000, DURATION_MS_MAX),
+  /** Present if each contestant competes for this long from its own start (docs/homework.md). */
+  windowMs: optional(integer(1000, DURATION_MS_MAX)),
   sessionMs: integer(1000, DURATION_MS_MAX),
   problems: list(problemEntry, PROBLEMS_MAX, 1),
   languages: list(oneOf(LANGUAGES), LANGUAGES.length, 1),
@@ -208,6 +210,9 @@ export function validateManifest(value: Manifest): string | undefined {
 
 function validateSecrets(value: Manifest): string | undefined {
   const isSecret = value.evaluators === "organizers" || value.evaluators === "solvers";
+  // At the other levels one key opens a problem's statement and its tests, and every machine that judges needs it.
+  if (value.windowMs !== undefined && !isSecret)
+    return 'individual windows need "evaluators: organizers" or "evaluators: solvers"';
   for (const { label, rootKeyHash, sourceKey: firstKey, secretTests, finalTests } of value.problems) {
     const hasSecrets = isSecret || finalTests !== undefined;
     if (hasSecrets && versionOf(value) < 3) return "secret tests need version 3 of the protocol";

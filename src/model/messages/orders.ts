@@ -27,6 +27,7 @@ import { DURATION_MS_MAX, INSTANT_MAX, lockedBundle, SHORT_NAME } from "./manife
 import { secrecyActions } from "./secrecy.ts";
 import { countersignature } from "./countersignature.ts";
 import { teamsAction } from "./teams.ts";
+import { juryActions, REASON_CHARACTERS_MAX } from "./jury.ts";
 
 export const ORDER_KIND = "order";
 export const QUESTION_KIND = "question";
@@ -35,7 +36,7 @@ export const LETTER_CHARACTERS_MAX = 4000;
 /** A text of that length in UTF-8, sealed for every sage and one participant. */
 export const SEALED_BYTES_MAX = 24 * 1024;
 export const ORDER_BYTES_MAX = 32 * 1024;
-export const REASON_CHARACTERS_MAX = 300;
+export { REASON_CHARACTERS_MAX };
 
 /** Words for everybody, or sealed for some: the log is public, a question may give a solution away. */
 export const letter = union(
@@ -103,6 +104,7 @@ export const action = union(
   struct({ type: literal("finalize"), board: hash, withholdKeys: optional(literal(true)) }),
   teamsAction,
   ...secrecyActions,
+  ...juryActions,
 );
 export type Action = ShapeOf<typeof action>;
 

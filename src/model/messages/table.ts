@@ -81,6 +81,7 @@ import {
 import { MESSAGE_BYTES_MAX } from "../signing.ts";
 import { absence, attestation, presence, REPORT_BYTES_MAX, suspects } from "./attendance.ts";
 import { judgeRequest, judgeStatus, keyDelivery, keyRequest } from "./secrecy.ts";
+import { start, START_BYTES_MAX, statementRequest } from "./jury.ts";
 
 /** Urgent messages keep leaders in office. Bulk messages carry data that a node catches up with. */
 export type Priority = "urgent" | "normal" | "bulk";
@@ -411,6 +412,15 @@ export const MESSAGES = {
     "pause, freeze, answer, rejudge, …",
   ),
   question: row(question, ORDER_BYTES_MAX, "normal", "member", "central leader", "a question to the organizers"),
+  start: row(start, START_BYTES_MAX, "normal", "contestant", "central leader", "opens its individual window"),
+  "statement-request": row(
+    statementRequest,
+    START_BYTES_MAX,
+    "normal",
+    "contestant that has started",
+    "holder of the keys",
+    "asks for the statement keys",
+  ),
   "recovery-vote": row(
     recoveryStatement,
     RECOVERY_BYTES_MAX,

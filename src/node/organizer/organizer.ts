@@ -102,6 +102,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     organizer: signer.id,
     startsAt: startOf(contest, options.nowMs),
     durationMs: contest.durationMs,
+    ...(contest.settings.window === undefined ? {} : { windowMs: contest.settings.window }),
     sessionMs: Math.min(contest.network.sessionLengthMs ?? DEFAULTS.sessionMs, contest.durationMs),
     problems: problems.map((problem) => narrowed(problem, languages)),
     languages,

@@ -9,6 +9,7 @@ import { packContestProblem } from "../packing/index.ts";
 import { OrganizerError } from "./errors.ts";
 import type { LockedBundle } from "../../model/messages/manifest.ts";
 import { loadOrganized } from "./organizer.ts";
+import { revisedKeyOf, statementKeyOf } from "../../model/secrecy.ts";
 
 export interface Replacement {
   readonly label: string;
@@ -39,7 +40,8 @@ export async function replacementOf(
   const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
   const running = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
   const problem = withTimeLimit(found, running?.problems.find(({ id }) => id === found.id)?.expectedCostMs);
-  const hasSecrets = running?.problems.find(({ id }) => id === problem.id)?.rootKeyHash !== undefined;
+  const entry = running?.problems.find(({ id }) => id === problem.id) ?? { rootKeyHash: undefined };
+  const hasSecrets = entry.rootKeyHash !== undefined;
   const root = hasSecrets ? organized?.problemKeys.find((each) => each.problem === problem.id)?.key : undefined;
   if (root === undefined && problem.finalTests !== undefined)
     throw new OrganizerError(
@@ -47,7 +49,9 @@ export async function replacementOf(
       `${problem.label} started without final tests, so it cannot get any now`,
     );
   // The running contest's level applies, even if the folder now has another.
-  const options = { evaluators: running?.evaluators, statementKey: fromHex(key) };
+  const statementKey = revisedKeyOf(running ?? {}, fromHex(key), root && statementKeyOf(root, entry));
+  if (statementKey === undefined) throw new OrganizerError("DIKAST_FAILURE", "this machine lacks the problem's key");
+  const options = { evaluators: running?.evaluators, statementKey };
   const packed = await packContestProblem(problem, root ?? fromHex(key), files, options);
   const { id, sealedBundle, package: content, secretTests, finalTests } = packed;
   if (sealedBundle === null) throw new OrganizerError("DIKAST_FAILURE", "the package could not be sealed");

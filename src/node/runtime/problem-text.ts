@@ -82,7 +82,7 @@ export function openProblem(problems: readonly ProblemView[], wanted: string): P
 function notOpen({ label, state, chunksDone, chunksTotal, fault }: ProblemView): string {
   switch (state) {
     case "sealed":
-      return `problem ${label} is here, sealed; it opens at the start of the contest`;
+      return `problem ${label} is here, sealed; it opens at the start of the contest, or of your individual window`;
     case "fetching":
       return `problem ${label} is being fetched (${Math.floor((100 * chunksDone) / Math.max(1, chunksTotal))} %)`;
     case "failed":

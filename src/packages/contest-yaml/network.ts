@@ -4,23 +4,30 @@ import { parseHash, parseNodeId } from "../../model/ids.ts";
 import type { ContestNetwork, SageEntry } from "../contest-model.ts";
 import type { YamlMap, YamlValue } from "../yaml.ts";
 import { CONTEST_KEYS } from "./keys.ts";
+import { isSecretLevel } from "../../model/secrecy.ts";
 
 /** The limits of a manifest. */
 const ALLOWED_MAX = 1000;
 const OTHER_SAGES_MAX = 30;
+
+const WINDOW_NEEDS_SECRECY =
+  '"individual_window" needs "evaluators: organizers" or "evaluators: solvers": otherwise every machine would ' +
+  "have the problems before its owner starts";
 
 export function readNetwork(map: YamlMap, stated: StatedSettings): ContestNetwork {
   const allowed = map.get(...CONTEST_KEYS.allowed);
   if (stated.registration !== "allow-list") allowed?.fail('"allow_list" needs "registration: allow-list"');
   else if (allowed === undefined)
     map.get(...CONTEST_KEYS.registration)?.fail('registration is "allow-list", but "allow_list" is missing');
+  if (stated.window !== undefined && stated.evaluators !== undefined && !isSecretLevel(stated))
+    map.get(...CONTEST_KEYS.evaluators)?.fail(WINDOW_NEEDS_SECRECY);
   return {
     sessionLengthMs: stated.sessionLength,
     clusterSize: stated.clusterSize,
     redundancy: stated.redundancy,
     checksPercent: stated.checksPercent,
     councilSize: stated.councilSize,
-    evaluators: stated.evaluators,
+    evaluators: stated.evaluators ?? (stated.window === undefined ? undefined : "organizers"),
     keepRegions: stated.keepRegions,
     registration: stated.registration,
     registrationOpensMs: stated.registrationOpens,

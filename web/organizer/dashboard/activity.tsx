@@ -8,6 +8,7 @@ import { labelOf } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";
 import { ResultBadge } from "../../submissions/badge.tsx";
 import { t } from "../../texts/index.ts";
+import { juryPath, problemPath, teamPath } from "../jury/paths.ts";
 import { submissions } from "./state.ts";
 
 const LATEST_SHOWN = 8;
@@ -40,7 +41,7 @@ export function LatestSubmissions() {
                   <ContestTime at={each.at} />
                 </td>
                 <td>
-                  <a class="row-link" href={`/network/${each.id}`}>
+                  <a class="row-link" href={juryPath(each.id)}>
                     {fold?.teams.get(each.submitter)?.displayName ?? each.submitter.slice(-6)}
                   </a>
                 </td>
@@ -57,6 +58,7 @@ export function LatestSubmissions() {
           </Table>
         </div>
       )}
+      {latest.value.length > 0 && <a href={juryPath()}>{t().submissions.all}</a>}
     </>
   );
 }
@@ -75,7 +77,7 @@ export function Progress() {
             {leaders.map(({ team, rank, displayName, solved, pointsMicros }) => (
               <div key={team}>
                 <dt>
-                  {rank}. {displayName}
+                  {rank}. <a href={teamPath(team)}>{displayName}</a>
                 </dt>
                 <dd>{rules === "icpc" ? solved : points(pointsMicros)}</dd>
               </div>
@@ -89,7 +91,9 @@ export function Progress() {
           const count = rows.filter(({ cells }) => cells[index]?.solved).length;
           return (
             <div key={id}>
-              <dt title={name}>{label}</dt>
+              <dt title={name}>
+                <a href={problemPath(id)}>{label}</a>
+              </dt>
               <dd class="dashboard-share">
                 <progress class="progress" value={count} max={Math.max(1, rows.length)} aria-label={name} />
                 {count}

@@ -1,9 +1,12 @@
 /** The audit log: every admin command and its author. */
 import type { AdminCommandView } from "../../../sessions/index.ts";
+import { points } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";
-import { ContestTime } from "../../parts/time.tsx";
+import { ContestTime, duration } from "../../parts/time.tsx";
 import { labelOf } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
+import { juryPath } from "../jury/paths.ts";
+import { words as juryWords } from "../jury/texts.ts";
 import { ordersReply, organizerName } from "./state.ts";
 
 const MINUTE_MS = 60_000;
@@ -24,7 +27,13 @@ export function AuditLogTab() {
               <ContestTime at={each.at} />
             </td>
             <td>{organizerName(each.by)}</td>
-            <td>{wordsOf(each)}</td>
+            <td>
+              {each.override === undefined ? (
+                wordsOf(each)
+              ) : (
+                <a href={juryPath(each.override.submission)}>{wordsOf(each)}</a>
+              )}
+            </td>
             <td class="said">{aboutOf(each)}</td>
           </tr>
         ))}
@@ -33,12 +42,16 @@ export function AuditLogTab() {
   );
 }
 
-function wordsOf({ order, flag, byMs }: AdminCommandView): string {
+function wordsOf({ order, flag, byMs, override }: AdminCommandView): string {
   const words = t().dashboard.auditLog;
   if (order === "disqualify" && !flag) return words.disqualifyBack;
   if (order === "judge" && !flag) return words.judgeRemoved;
   if (order === "extend") return t().dashboard.clock.minutes(Math.round((byMs ?? 0) / MINUTE_MS));
-  return words.orders[order];
+  if (order === "extra-time") return `${words.orders[order]}: ${duration(byMs ?? 0, true)}`;
+  if (override?.verdict === null) return juryWords().overrideRemoved;
+  if (override?.verdict === undefined) return words.orders[order];
+  const awarded = override.pointsMicros == null ? "" : ` · ${points(override.pointsMicros)}`;
+  return `${words.orders[order]}: ${t().verdicts[override.verdict]}${awarded}`;
 }
 
 function aboutOf({ team, problem, text }: AdminCommandView): string {

@@ -22,6 +22,7 @@ import {
   waitingBalloons,
   waitingPrints,
 } from "./state.ts";
+import { TeamTimes } from "./team-times.tsx";
 
 export function OverviewTab() {
   const words = t().dashboard.now;
@@ -37,6 +38,7 @@ export function OverviewTab() {
           </>
         )}
         {!isBefore && <LatestSubmissions />}
+        {!isBefore && <TeamTimes />}
       </section>
       <aside>
         <Facts />

@@ -12,6 +12,7 @@ import { life, status } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
+import { teamPath } from "../jury/paths.ts";
 import { TrustedJudges } from "./judges.tsx";
 import { Organizers } from "./organizers.tsx";
 import { machines, machinesReply } from "./state.ts";
@@ -107,7 +108,13 @@ function Row({ machine }: { readonly machine: MachineView }) {
     <tr>
       <td>
         <span class="dashboard-team">
-          <strong>{displayName}</strong>
+          <strong>
+            {life.value === null || machine.role === "juror" || machine.removed !== null ? (
+              displayName
+            ) : (
+              <a href={teamPath(machine.node)}>{displayName}</a>
+            )}
+          </strong>
           {machine.removed === null && machine.role !== "juror" && <Seat machine={machine} />}
         </span>
       </td>

@@ -1,60 +1,73 @@
 /** One submission for the jury: its tests, with the first failed one open, and its source. */
-import { useEffect, useMemo, useState } from "preact/hooks";
-import { call, type ReplyOf, type RequestOf } from "../../node.ts";
-import { Icon } from "../../parts/icon.tsx";
+import { useEffect, useState } from "preact/hooks";
+import type { ReplyOf, RequestOf } from "../../node.ts";
 import { bytes, milliseconds } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";
+import { duration } from "../../parts/time.tsx";
 import { VerdictBadge } from "../../parts/verdict.tsx";
 import { Turns } from "../../problem/samples.tsx";
-import { resource } from "../../resource.ts";
 import { go } from "../../router.ts";
 import { Difference } from "../../run/difference.tsx";
 import { Output } from "../../run/results.tsx";
 import { labelOf } from "../../state/contest.ts";
+import { describeResult } from "../../state/results.ts";
 import { SubmissionBadge } from "../../submissions/badge.tsx";
+import { OverrideNote } from "../../submissions/override.tsx";
 import { Source } from "../../submissions/source.tsx";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
+import { OverrideButton } from "./override.tsx";
+import { Facts, JuryPage } from "./parts.tsx";
+import { juryPath, problemPath, teamPath } from "./paths.ts";
+import { useReply } from "./reply.ts";
+import { Similar } from "./similar.tsx";
 import { words } from "./texts.ts";
 
 type Submission = ReplyOf<"jury-submission">["submission"];
 
-export function Details({ id, base }: { readonly id: string; readonly base: string }) {
-  const reply = useMemo(() => resource("jury-submission", { submission: id }), [id]);
-  const { submission, previous = null, files = [] } = reply.value ?? {};
+export function Details({ id }: { readonly id: string }) {
+  const { value, fault, reload } = useReply("jury-submission", { submission: id });
+  const { submission, previous = null, files = [] } = value ?? {};
   // The source reaches this node a moment after the submission, and no event announces it.
   const isWaiting = submission !== undefined && files.length === 0;
   useEffect(() => {
-    const timer = isWaiting ? setInterval(() => void reply.reload(), 1_000) : undefined;
+    const timer = isWaiting ? setInterval(reload, 1_000) : undefined;
     return () => clearInterval(timer);
-  }, [isWaiting, reply]);
+  }, [isWaiting]);
+  if (submission === undefined) return <JuryPage fault={fault}>{null}</JuryPage>;
+  const { submitter, displayName, problem, elapsedMs, language } = submission;
+  const { columns } = t().submissions;
   return (
-    <div class="sheet jury">
-      <a class="button plain compact back" href={`/${base}`}>
-        <Icon name="back" />
-        {t().submissions.all}
-      </a>
-      {reply.fault !== null && <p class="message tone-bad">{reply.fault}</p>}
-      {submission !== undefined && (
-        <>
-          <div class="sheet-head">
-            <h1>
-              {submission.displayName} · {labelOf(submission.problem)}
-            </h1>
-            <SubmissionBadge submission={submission} />
-            <ActionButton
-              disabled={submission.phase !== "settled" || submission.rejudging}
-              onAction={async () => await rejudge(submission)}
-            >
-              {words().rejudge}
-            </ActionButton>
-          </div>
-          {files.length > 0 && <Tests submission={submission} />}
-          <Source key={files.length} submission={submission} others={previous === null ? [] : [previous]} />
-        </>
-      )}
-    </div>
+    <JuryPage fault={fault}>
+      <div class="sheet-head">
+        <h1>
+          <a href={teamPath(submitter)}>{displayName}</a> · <a href={problemPath(problem)}>{labelOf(problem)}</a>
+        </h1>
+        <ActionButton
+          disabled={submission.phase !== "settled" || submission.rejudging || submission.practice}
+          onAction={async () => await rejudge(submission)}
+        >
+          {words().rejudge}
+        </ActionButton>
+        <OverrideButton submission={submission} />
+        <a class="button" href={`/network/${id}`}>
+          {t().submissions.proof}
+        </a>
+      </div>
+      <Facts
+        facts={[
+          [columns.verdict, <SubmissionBadge key="verdict" submission={submission} />],
+          [columns.time, duration(elapsedMs, true)],
+          [columns.language, t().editor.languages[language]],
+          [words().previous, previous && <a href={juryPath(previous.submission)}>{describeResult(previous).text}</a>],
+        ]}
+      />
+      <OverrideNote submission={submission} />
+      {files.length > 0 && <Tests submission={submission} />}
+      <Source key={files.length} submission={submission} others={previous === null ? [] : [previous]} />
+      {files.length > 0 && <Similar to={{ submission: id }} />}
+    </JuryPage>
   );
 }
 
@@ -68,39 +81,21 @@ async function rejudge({ submission }: Submission): Promise<unknown> {
   return result;
 }
 
-/** Runs the program once, and stops it when the view closes. A string is the node's error message. */
-function useRun<Name extends "jury-tests" | "jury-test">(
-  name: Name,
-  request: RequestOf<Name>,
-): ReplyOf<Name> | string | null {
-  const [result, setResult] = useState<ReplyOf<Name> | string | null>(null);
-  useEffect(() => {
-    const closed = new AbortController();
-    call(name, request as never, closed.signal).then(
-      (reply) => setResult(() => reply),
-      (error: Error) => closed.signal.aborted || setResult(error.message),
-    );
-    return () => closed.abort();
-  }, []);
-  return result;
-}
-
 function Tests({ submission }: { readonly submission: Submission }) {
-  const rerun = useRun("jury-tests", { submission: submission.submission });
+  const { value: rerun, fault } = useReply("jury-tests", { submission: submission.submission });
   const [chosen, setChosen] = useState<string | null>(null);
-  if (rerun === null || typeof rerun === "string")
+  if (rerun === null)
     return (
       <p class="muted" role="status">
-        {rerun ?? words().running}
+        {fault ?? words().running}
       </p>
     );
+  const certified = submission.override?.judged.verdict ?? submission.verdict;
   const open = chosen ?? rerun.tests.find(({ verdict }) => verdict !== "AC")?.test;
   const { columns } = t().submissions;
   return (
     <section class="results">
-      {submission.verdict !== null && submission.verdict !== rerun.verdict && (
-        <p class="message tone-slow">{words().differs}</p>
-      )}
+      {certified !== null && certified !== rerun.verdict && <p class="message tone-slow">{words().differs}</p>}
       {rerun.compileLog !== "" && <Output title={words().compiler} text={rerun.compileLog} />}
       {open !== undefined && <Test key={open} submission={submission.submission} test={open} />}
       <h2>{words().tests}</h2>
@@ -140,11 +135,11 @@ function Tests({ submission }: { readonly submission: Submission }) {
 }
 
 function Test(request: RequestOf<"jury-test">) {
-  const reply = useRun("jury-test", { submission: request.submission, test: request.test });
-  if (reply === null || typeof reply === "string")
+  const { value: reply, fault } = useReply("jury-test", { submission: request.submission, test: request.test });
+  if (reply === null)
     return (
       <p class="muted" role="status">
-        {reply ?? words().running}
+        {fault ?? words().running}
       </p>
     );
   const { test, verdict, input, output, expected, turns, checkerMessage, errors, truncated } = reply.detail;

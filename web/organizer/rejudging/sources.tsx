@@ -90,7 +90,7 @@ function useSource(submission: Hash | null): { readonly text: string | null; rea
   return { text, filename: files[0]?.filename ?? "" };
 }
 
-function Codes({ left, right }: { readonly left: Hash | null; readonly right: Hash | null }) {
+export function Codes({ left, right }: { readonly left: Hash | null; readonly right: Hash | null }) {
   const parent = useRef<HTMLDivElement>(null);
   const [a, b] = [useSource(left), useSource(right)];
   const filename = b.filename === "" ? a.filename : b.filename;

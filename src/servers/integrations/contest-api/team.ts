@@ -114,7 +114,7 @@ export function sendResult(view: ContestView | null, id: string, { response }: C
   const isHidden = found !== undefined && found.at >= (view?.hiddenFrom ?? Infinity);
   const verdict = isHidden
     ? "hidden while the scoreboard is frozen"
-    : (found?.verdict?.statement.verdict ?? "not judged yet");
+    : (found?.override?.verdict ?? found?.verdict?.statement.verdict ?? "not judged yet");
   const line =
     found === undefined
       ? "This submission is not on the scoreboard."

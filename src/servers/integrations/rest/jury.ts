@@ -2,6 +2,8 @@
 import * as v from "valibot";
 import { ofSubmission, text as shortText } from "../../../api/operations/schemas.ts";
 import { OPERATIONS } from "../../../api/operations/table.ts";
+import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../../model/messages/jury.ts";
+import { JURY_TEAM_ROUTES } from "./jury-teams.ts";
 import { type Route, route } from "./route.ts";
 import { bool, count, described, list, Made, object, Submission, text } from "./schemas.ts";
 import { submissionObject } from "./submissions.ts";
@@ -130,4 +132,25 @@ export const JURY_ROUTES: readonly Route[] = [
       return { id: (await ask("order", { wish: { type: "rejudge", selection, reason } }, { signal })).id };
     },
   }),
+  route({
+    method: "POST",
+    path: "/jury/submissions/{submission}/overrides",
+    id: "override",
+    summary: "Overrides a submission's verdict or points. With neither of them, removes the override",
+    scope: "jury",
+    request: v.object({
+      ...ofSubmission.entries,
+      verdict: v.optional(v.picklist(OVERRIDE_VERDICTS)),
+      points: v.optional(described(v.pipe(v.number(), v.minValue(0), v.maxValue(1_000_000)), "As on the scoreboard.")),
+      reason: described(shortText(REASON_CHARACTERS_MAX), "The contestant and the audit show it."),
+    }),
+    reply: Made,
+    errors: [400, 404],
+    answer: async ({ ask, signal }, { submission, verdict = null, points, reason }) => {
+      const pointsMicros = points === undefined ? null : Math.round(points * 1_000_000);
+      const wish = { type: "override", submission, verdict, pointsMicros, reason } as const;
+      return { id: (await ask("order", { wish }, { signal })).id };
+    },
+  }),
+  ...JURY_TEAM_ROUTES,
 ];

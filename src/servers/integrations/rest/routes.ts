@@ -197,5 +197,16 @@ export const ROUTES: readonly Route[] = [
       return { id: (await promise).id };
     },
   }),
+  route({
+    method: "POST",
+    path: "/start",
+    id: "start",
+    summary: "Start your individual window. The problems open, and your time starts to run",
+    scope: "submit",
+    request: nothing,
+    reply: schemas.Made,
+    errors: [400, 409],
+    answer: async ({ ask, signal }) => ({ id: (await ask("start-window", {}, { signal })).id }),
+  }),
   ...JURY_ROUTES,
 ];

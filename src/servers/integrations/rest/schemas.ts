@@ -98,6 +98,9 @@ export const Submission = object({
   memory: described(v.nullable(count), "The highest memory use of any test, in bytes."),
   compiler: described(optionalText, "The compiler's output."),
   waits: described(optionalText, "Why it is waiting."),
+  override: v.optional(
+    described(object({ reason: text, judged_verdict: text }), "Present if the jury has overridden the result."),
+  ),
 });
 
 export const Taken = object({ id: text, place: described(count, "Its position in the contest's queue, from 1.") });

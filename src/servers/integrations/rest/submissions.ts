@@ -41,6 +41,7 @@ export function submissionObject(backend: ToolsBackend): (view: SubmissionView) 
     memory: view.memoryBytesMax,
     compiler: view.compileLog,
     waits: view.waits ?? view.refusal,
+    ...(view.override && { override: { reason: view.override.reason, judged_verdict: view.override.judged.verdict } }),
   });
 }
 

@@ -1,0 +1,61 @@
+/** `dikast begin` and `dikast contest extra-time`: individual windows and extra time. */
+import type { Command } from "commander";
+import type { ApiClient } from "../../src/api/client/index.ts";
+import { formatDuration } from "../../src/model/format.ts";
+import { deliver } from "../support/admin-commands.ts";
+import { withApi } from "../support/api.ts";
+import { positiveDuration } from "../support/durations.ts";
+import { type SharedOptions, withSharedOptions } from "../support/options.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson, table } from "../support/output.ts";
+
+export function registerBegin(program: Command): void {
+  withSharedOptions(program.command("begin"))
+    .description("start your individual window: the problems open, and your time starts to run")
+    .addHelpText("after", "\nThis is for contests with `individual_window`. It cannot be undone.\n")
+    .action(async (options: SharedOptions) => {
+      await withApi(options, async (api) => {
+        const reply = await api.call("start-window", {});
+        if (options.json === true) return printJson(reply);
+        const { endsAt } = (await api.call("status", {})).status;
+        print(`your time has started${endsAt === null ? "" : `, and ends at ${timeText(endsAt)}`}`);
+      });
+    });
+}
+
+export function registerExtraTime(contest: Command): void {
+  withSharedOptions(contest.command("extra-time"))
+    .description("give one team extra time; without arguments, list when each team starts and ends")
+    .argument("[team]", "its name, or a part of it")
+    .argument("[duration]", "its total extra time, such as 30m; 0 takes it back")
+    .option("--reason <text>", "for the audit log, which every machine has", "")
+    .action(
+      async (named: string | undefined, text: string | undefined, options: SharedOptions & { reason: string }) => {
+        if (named !== undefined && text === undefined)
+          throw new CommandError("DIKAST_USAGE", "give the extra time after the team, such as 30m", EXIT_USAGE);
+        const extraMs = text === undefined || text === "0" ? 0 : positiveDuration(text);
+        await withApi(options, async (api) => {
+          if (named === undefined) return await listTimes(api, options);
+          const { team: node, displayName } = await api.call("jury-team", { team: named });
+          const wish = { type: "extra-time", node, extraMs, reason: options.reason } as const;
+          const done = `${printable(displayName)} has ${extraMs === 0 ? "no" : `${formatDuration(extraMs)} of`} extra time`;
+          await deliver(api, options, { type: "order", wish }, done);
+        });
+      },
+    );
+}
+
+async function listTimes(api: ApiClient, { json }: SharedOptions): Promise<void> {
+  const reply = await api.call("team-times", {});
+  if (json === true) return printJson(reply);
+  const rows = reply.teams.map(({ displayName, startedAt, endsAt, extraMs }) => [
+    printable(displayName),
+    startedAt === null ? "not started" : timeText(startedAt),
+    endsAt === null ? "" : timeText(endsAt),
+    extraMs === 0 ? "" : formatDuration(extraMs),
+  ]);
+  print(rows.length === 0 ? "the contest has not started" : table([["team", "start", "end", "extra time"], ...rows]));
+}
+
+function timeText(at: number): string {
+  return new Date(at).toLocaleString();
+}

@@ -1,0 +1,73 @@
+/** `dikast jury --summary` and `--similar`. */
+import type { ApiClient } from "../../src/api/client/index.ts";
+import type { ReplyOf, RequestOf } from "../../src/api/operations/index.ts";
+import { formatDuration } from "../../src/model/format.ts";
+import { counted, print, printable, printJson, table } from "../support/output.ts";
+
+export async function showTeam(api: ApiClient, team: string, isJson: boolean): Promise<void> {
+  const reply = await api.call("jury-team", { team });
+  if (isJson) return printJson(reply);
+  const { displayName, row, rules, startedAt, endsAt, extraMs, disqualified, submissions } = reply;
+  const result = row && (rules === "ioi" ? score(row) : `${row.solved} solved, penalty ${row.penaltyMinutes}`);
+  const cells = (row?.cells ?? []).map((cell) => [
+    cell.problem,
+    [
+      cell.solved ? `solved in minute ${cell.minutes}` : "not solved",
+      ...(rules === "ioi" ? [score(cell)] : []),
+      counted(cell.attempts, "attempt"),
+    ].join(", "),
+  ]);
+  print(
+    table([
+      ["team", printable(displayName)],
+      row === null
+        ? ["disqualified", printable(disqualified ?? "")]
+        : ["rank", `${row.rank === 0 ? "unofficial" : row.rank} (${result})`],
+      ["start", startedAt === null ? "not started" : new Date(startedAt).toLocaleString()],
+      ...(endsAt === null ? [] : [["end", new Date(endsAt).toLocaleString()]]),
+      ...(extraMs === 0 ? [] : [["extra time", formatDuration(extraMs)]]),
+      ["submissions", `${submissions}`],
+      ...cells,
+    ]),
+  );
+}
+
+export async function showProblem(api: ApiClient, problem: string, isJson: boolean): Promise<void> {
+  const reply = await api.call("jury-problem", { problem });
+  if (isJson) return printJson(reply);
+  const { label, name, submissions, verdicts, languages, teams, tried, solved, first } = reply;
+  const counts = (tally: typeof verdicts): string =>
+    Object.entries(tally)
+      .map(([key, count]) => `${key} ${count}`)
+      .join(", ");
+  print(
+    table([
+      ["problem", printable(`${label}. ${name}`)],
+      ["teams", `${solved} solved it and ${tried} tried, of ${teams}`],
+      ...(first === null ? [] : [["first solve", `${printable(first.displayName)} in minute ${first.minutes}`]]),
+      ["submissions", `${submissions}`],
+      ["verdicts", counts(verdicts)],
+      ["languages", counts(languages)],
+    ]),
+  );
+}
+
+export async function showSimilar(api: ApiClient, request: RequestOf<"jury-similar">, isJson: boolean): Promise<void> {
+  const reply = await api.call("jury-similar", request);
+  if (isJson) return printJson(reply);
+  const rows = reply.pairs.map(({ left, right, similarity }) => [
+    `${Math.round(100 * similarity)}%`,
+    side(left),
+    side(right),
+  ]);
+  print(rows.length === 0 ? "no similar solutions" : table(rows, [0]));
+  print(`compared the solutions of ${reply.compared} of ${counted(reply.teams, "team")}`);
+}
+
+function score({ pointsMicros }: { readonly pointsMicros: number }): string {
+  return `${pointsMicros / 1_000_000} points`;
+}
+
+function side({ submission, displayName }: ReplyOf<"jury-similar">["pairs"][number]["left"]): string {
+  return `${submission.slice(0, 8)} ${printable(displayName)}`;
+}

@@ -1,0 +1,87 @@
+/**
+ * Individual windows at a node. Sages do not publish the statement keys of such a contest. A node asks for them once
+ * the log entitles it, and a holder checks that in its own ledger before it answers (docs/homework.md).
+ */
+import { endOf, ownTimeline, type Timeline, withOvertime } from "../../src/contest/index.ts";
+import { isClosedTo, isContestant, validateStart } from "../../src/ledger/administration/windows.ts";
+import { trustedJudges } from "../../src/ledger/secrecy/judges.ts";
+import type { LedgerChange } from "../../src/ledger/state.ts";
+import type { Instant, NodeId } from "../../src/model/index.ts";
+import { START_KIND } from "../../src/model/messages/jury.ts";
+import { forward, notify, send, setTimer, setTimerAt } from "../effects.ts";
+import { ACCEPT, ignore, type Validity } from "../routing.ts";
+import type { Live, Machine } from "../state.ts";
+import type { WindowView } from "../views.ts";
+import { dropRequest } from "./requests.ts";
+
+export const STATEMENTS_TIMER = "statements";
+/** A contestant's clock is running, so the first requests follow each other quickly. */
+const RETRY_FIRST_MS = 250;
+const RETRY_MAX_MS = 10_000;
+
+/** Undefined unless the contest has individual windows. */
+export function windowView(m: Machine): WindowView | undefined {
+  const { live, self, now } = m;
+  const windowMs = m.manifest?.windowMs;
+  if (windowMs === undefined) return undefined;
+  if (live === null) return { durationMs: windowMs, startedAt: null, isClosed: true, mayStart: false };
+  const { ledger } = live;
+  const { timeline } = ledger.administration;
+  const startedAt = timeline.starts?.[self] ?? null;
+  return {
+    durationMs:
+      startedAt === null ? windowMs + (timeline.extraMs?.[self] ?? 0) : ownTimeline(timeline, self).durationMs,
+    startedAt,
+    isClosed: isClosedTo(ledger, self, now),
+    mayStart: validateStart(ledger, self, now) === undefined,
+  };
+}
+
+export function isClosed({ live, self, now }: Machine): boolean {
+  return live !== null && isClosedTo(live.ledger, self, now);
+}
+
+/** The contest ends for a contestant with its own time, and for everyone else with the last contestant's. */
+export function timelineUntilEnd({ self }: Machine, { ledger }: Live): Timeline {
+  const { timeline } = ledger.administration;
+  return isContestant(ledger, self) ? ownTimeline(timeline, self) : withOvertime(timeline);
+}
+
+export function onStartLogged(m: Machine, live: Live, { team, at }: Extract<LedgerChange, { type: "started" }>): void {
+  notify(m, { type: "window-opened", team, at });
+  for (const [id, { message }] of m.requests) {
+    if (message.kind !== START_KIND || message.signer !== team) continue;
+    for (const request of dropRequest(m, id))
+      m.effects.push({ type: "reply", request, body: { type: "started", id, at }, final: true });
+  }
+  if (team === m.self) requestStatements(m, live);
+}
+
+/** Asks the trusted judges in turn. If they do not answer, it also asks contestants who have started. */
+export function requestStatements(m: Machine, live: Live): void {
+  const { ledger } = live;
+  const { timeline } = ledger.administration;
+  if (timeline.windowMs === undefined || m.problemKeys !== null) return;
+  if (m.now < timeline.startsAt || isClosed(m)) {
+    const next = m.now < timeline.startsAt ? timeline.startsAt : endOf(withOvertime(timeline));
+    if (next !== null) setTimerAt(m, STATEMENTS_TIMER, Math.max(next, m.now + RETRY_FIRST_MS) as Instant);
+    return;
+  }
+  const turn = m.secrets.statementRequests;
+  m.secrets.statementRequests += 1;
+  const started = (Object.keys(timeline.starts ?? {}) as NodeId[]).filter((team) => ledger.maps.members.has(team));
+  for (const holders of [trustedJudges(ledger), turn === 0 ? [] : started]) {
+    const others = holders.filter((node) => node !== m.self);
+    const holder = others[turn % Math.max(1, others.length)];
+    if (holder !== undefined) send(m, holder, "statement-request", { at: m.now });
+  }
+  setTimer(m, STATEMENTS_TIMER, Math.min(RETRY_MAX_MS, RETRY_FIRST_MS * 2 ** turn));
+}
+
+export function onStatementRequest(m: Machine, { ledger }: Live, signer: NodeId): Validity {
+  // A message for a guest goes to every host, and a host may be a contestant who has not started.
+  if (isClosedTo(ledger, signer, m.now) || ledger.maps.guests.has(signer)) return ignore("not-entitled");
+  if (m.problemKeys === null) return ignore("no-keys");
+  forward(m, signer, m.problemKeys);
+  return ACCEPT;
+}

@@ -1,0 +1,102 @@
+/** The jury's page for a team and for a problem. Both look behind the freeze. */
+import { boardOf } from "../../../sessions/index.ts";
+import { type BoardCell, type BoardRow, endOf, ownTimeline, type Timeline } from "../../contest/index.ts";
+import { rankedOf } from "../../ledger/clusters/history.ts";
+import type { Instant, NodeId } from "../../model/index.ts";
+import { ApiError } from "../client/errors.ts";
+import { loggedSubmissions, nameOf, verdictOf } from "./jury.ts";
+import type { ServiceNode } from "./node-info.ts";
+
+export interface TeamTime {
+  /** Null until the team presses Start. */
+  readonly startedAt: Instant | null;
+  /** Null until then, and during a pause. */
+  readonly endsAt: Instant | null;
+  readonly extraMs: number;
+}
+
+export function timeOf(timeline: Timeline, team: NodeId): TeamTime {
+  const startedAt = timeline.windowMs === undefined ? timeline.startsAt : (timeline.starts?.[team] ?? null);
+  const endsAt = startedAt === null ? null : endOf(ownTimeline(timeline, team));
+  return { startedAt, endsAt, extraMs: timeline.extraMs?.[team] ?? 0 };
+}
+
+export interface TeamSummary extends TeamTime {
+  readonly team: NodeId;
+  readonly displayName: string;
+  /** The reason, or null if the team is not disqualified. */
+  readonly disqualified: string | null;
+  readonly rules: "icpc" | "ioi";
+  /** Null if the team is disqualified. */
+  readonly row: BoardRow | null;
+  readonly submissions: number;
+}
+
+/** `named` is a node id, a team's name, or a part of only one team's name. @throws ApiError */
+export function teamSummary(node: ServiceNode, named: string): TeamSummary {
+  const ledger = node.state.live?.ledger;
+  const teams = ledger === undefined ? [] : rankedOf(ledger.maps).map(({ id }) => ({ id, name: nameOf(node, id) }));
+  const wanted = named.toLowerCase();
+  const exact = teams.filter(({ id, name }) => id === named || name.toLowerCase() === wanted);
+  const [found, other] = exact.length > 0 ? exact : teams.filter(({ name }) => name.toLowerCase().includes(wanted));
+  if (ledger === undefined || found === undefined) throw new ApiError("DIKAST_NOT_FOUND", "there is no such team");
+  if (other !== undefined) throw new ApiError("DIKAST_AMBIGUOUS", "several teams match; give more of the name");
+  const { timeline, disqualified } = ledger.administration;
+  return {
+    team: found.id,
+    displayName: found.name,
+    ...timeOf(timeline, found.id),
+    disqualified: disqualified.get(found.id) ?? null,
+    rules: ledger.basis.manifest.rules.type,
+    row: boardOf(node.state, true)?.rows.find(({ team }) => team === found.id) ?? null,
+    submissions: loggedSubmissions(node).filter(({ submitter }) => submitter === found.id).length,
+  };
+}
+
+export interface ProblemSummary {
+  readonly problem: string;
+  readonly label: string;
+  readonly name: string;
+  /** Practice is left out of all counts. */
+  readonly submissions: number;
+  readonly verdicts: Readonly<Record<string, number>>;
+  readonly languages: Readonly<Record<string, number>>;
+  readonly teams: number;
+  readonly tried: number;
+  readonly solved: number;
+  readonly first: { readonly team: NodeId; readonly displayName: string; readonly minutes: number } | null;
+}
+
+/** @throws ApiError */
+export function problemSummary(node: ServiceNode, problem: string): ProblemSummary {
+  const problems = node.manifest()?.problems ?? [];
+  const column = problems.findIndex(({ id }) => id === problem);
+  const entry = problems[column];
+  if (entry === undefined) throw new ApiError("DIKAST_UNKNOWN_PROBLEM", "the contest has no such problem");
+  const made = loggedSubmissions(node).filter((each) => each.problem === problem && !each.practice);
+  const rows = boardOf(node.state, true)?.rows ?? [];
+  const cellOf = (row: BoardRow): BoardCell | undefined => row.cells[column];
+  const first = rows.find((row) => cellOf(row)?.first);
+  return {
+    problem,
+    label: entry.label,
+    name: entry.name,
+    submissions: made.length,
+    verdicts: tally(made.map(verdictOf)),
+    languages: tally(made.map(({ language }) => language)),
+    teams: rows.length,
+    tried: new Set(made.map(({ submitter }) => submitter)).size,
+    solved: rows.filter((row) => cellOf(row)?.solved).length,
+    first:
+      first === undefined
+        ? null
+        : { team: first.team, displayName: first.displayName, minutes: cellOf(first)?.minutes ?? 0 },
+  };
+}
+
+/** The most frequent first. */
+function tally(values: readonly string[]): Readonly<Record<string, number>> {
+  const counts = new Map<string, number>();
+  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
+  return Object.fromEntries([...counts].sort((a, b) => b[1] - a[1]));
+}

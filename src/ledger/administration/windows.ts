@@ -1,0 +1,117 @@
+/** Individual windows and extra time: who has started, until when each team competes, and who may read statements. */
+import {
+  awaitsStart,
+  elapsedMs,
+  isOverFor,
+  isOverForAll,
+  isPaused,
+  ownTimeline,
+  setRules,
+  type Timeline,
+} from "../../contest/index.ts";
+import {
+  type Action,
+  type Block,
+  decodeBody,
+  type EntryOf,
+  type Instant,
+  type NodeId,
+  type SignedMessage,
+  type Verifier,
+  verifyMessage,
+  versionOf,
+} from "../../model/index.ts";
+import { START_KIND } from "../../model/messages/jury.ts";
+import { isTrustedJudge } from "../secrecy/judges.ts";
+import { type Ledger, type LedgerChange, voided } from "../state.ts";
+import { mayOrder } from "./authority.ts";
+import { isCountersigned, isCurrentLogin } from "./teams.ts";
+
+export type StartError =
+  | "no-window"
+  | "login-reset"
+  | "not-a-contestant"
+  | "disqualified"
+  | "started-already"
+  | "not-started"
+  | "start-paused"
+  | "over";
+
+export function isContestant({ maps }: Ledger, node: NodeId): boolean {
+  return maps.members.get(node)?.role === "participant" || maps.guests.has(node);
+}
+
+export function setTimeline(ledger: Ledger, change: Partial<Timeline>): void {
+  ledger.administration.timeline = { ...ledger.administration.timeline, ...change };
+  setRules(ledger.standings, { ...ledger.standings.rules, ...ledger.administration.timeline });
+}
+
+export function validateStart(ledger: Ledger, team: NodeId, at: number): StartError | undefined {
+  const { timeline, disqualified, finalized } = ledger.administration;
+  if (timeline.windowMs === undefined) return "no-window";
+  if (!isContestant(ledger, team)) return "not-a-contestant";
+  if (disqualified.has(team)) return "disqualified";
+  if (!awaitsStart(timeline, team)) return "started-already";
+  if (at < timeline.startsAt) return "not-started";
+  if (isPaused(timeline, at)) return "start-paused";
+  return finalized !== null || isOverFor(timeline, team, at) ? "over" : undefined;
+}
+
+/** The caller checks the signatures. */
+export function validateStartMessage(ledger: Ledger, message: SignedMessage, at: number): StartError | undefined {
+  const body = message.kind === START_KIND ? decodeBody(START_KIND, message.body) : undefined;
+  if (body === undefined) return "not-a-contestant";
+  return isCurrentLogin(ledger, message.signer, body.login?.key)
+    ? validateStart(ledger, message.signer, at)
+    : "login-reset";
+}
+
+/** Only the team's own signature opens its window, so a leader cannot run down a rival's time. */
+export function applyStart(
+  ledger: Ledger,
+  { message }: EntryOf<"start">,
+  block: Block,
+  verifier: Verifier,
+): LedgerChange {
+  const team = message.signer;
+  const fault = validateStartMessage(ledger, message, block.at);
+  if (fault !== undefined) return voided("start", fault);
+  if (!verifyMessage(verifier, ledger.basis.contest, message) || !isCountersigned(verifier, ledger, message))
+    return voided("start", "forged");
+  const at = block.at as Instant;
+  setTimeline(ledger, { starts: { ...ledger.administration.timeline.starts, [team]: at } });
+  return { type: "started", team, at };
+}
+
+/** Whether a submission of this time comes before the team's window. After the end it is practice instead. */
+export function isBeforeWindow(timeline: Timeline, team: NodeId, at: number): boolean {
+  if (timeline.windowMs === undefined) return false;
+  return awaitsStart(timeline, team) ? !isOverFor(timeline, team, at) : at < ownTimeline(timeline, team).startsAt;
+}
+
+type ExtraTime = Extract<Action, { readonly type: "extra-time" }>;
+
+/** As with the contest's end, time that a team has already used cannot be taken back. */
+export function validateExtraTime(
+  ledger: Ledger,
+  { node, extraMs }: ExtraTime,
+  at: number,
+): "unknown-node" | "too-short" | "final-tests-begun" | undefined {
+  const { timeline } = ledger.administration;
+  const byMs = extraMs - (timeline.extraMs?.[node] ?? 0);
+  if (versionOf(ledger.basis.manifest) < 3 || !isContestant(ledger, node) || byMs === 0) return "unknown-node";
+  if (ledger.secrecy.finalRuns.size > 0) return "final-tests-begun";
+  const own = ownTimeline(timeline, node);
+  return byMs < 0 && own.durationMs + byMs < elapsedMs(own, at) ? "too-short" : undefined;
+}
+
+export function applyExtraTime(ledger: Ledger, { node, extraMs }: ExtraTime): void {
+  setTimeline(ledger, { extraMs: { ...ledger.administration.timeline.extraMs, [node]: extraMs } });
+}
+
+/** Whether statements and the scoreboard are still withheld from this node or guest. */
+export function isClosedTo(ledger: Ledger, node: NodeId, at: number): boolean {
+  const { timeline } = ledger.administration;
+  if (!awaitsStart(timeline, node) || isOverForAll(timeline, at)) return false;
+  return !mayOrder(ledger, node) && !isTrustedJudge(ledger, node);
+}

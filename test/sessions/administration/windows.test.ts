@@ -1,0 +1,172 @@
+/** Individual windows and extra time on a simulated network, and against a leader that lies. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { boardOf, handleEvent, standingsView, statusOf } from "../../../sessions/index.ts";
+import { idealKeys } from "../../../sim/index.ts";
+import {
+  boardOf as boardOfStandings,
+  newStandings,
+  ownTimeline,
+  record,
+  replayFrom,
+} from "../../../src/contest/index.ts";
+import { validateTime } from "../../../src/ledger/attestation.ts";
+import { applyBlock } from "../../../src/ledger/fold.ts";
+import { encodeBody, hashOfText, signMessage, validateManifest } from "../../../src/model/index.ts";
+import { manifestOf, STARTS_AT } from "../support/contest.ts";
+import { AdministeredContest } from "./network.ts";
+
+const MINUTE = 60_000;
+const { rules: RULES, problems: PROBLEMS } = manifestOf();
+const hash = hashOfText("any");
+
+/** Ten minutes with windows of two. The sage's node has the statement keys. */
+function homework() {
+  const secrets = {
+    rootKeyHash: hash,
+    sourceKey: { id: idealKeys(1).signer(99).id, hash },
+    secretTests: { bundle: hash, content: hash, keyHash: hash },
+  };
+  const problems = PROBLEMS.map((problem) => ({ ...problem, ...secrets }));
+  const network = new AdministeredContest(4, { windowMs: 2 * MINUTE, evaluators: "organizers", problems }, 0, 1);
+  const signed = (signer, kind, body) => signMessage(signer, network.contest, kind, encodeBody(kind, body));
+  const deliver = (machine, message) =>
+    network.feed(machine, { type: "message-received", at: network.now, from: message.signer, via: "direct", message });
+  const { signer: sage } = network.machines[network.sage];
+  const keys = signed(sage, "problem-keys", { keys: [{ problem: "hello", key: new Uint8Array(32) }] });
+  deliver(network.sage, keys);
+  const holders = () => network.machines.flatMap(({ state }, index) => (state.problemKeys === null ? [] : [index]));
+  return { network, signed, deliver, keys, holders };
+}
+
+test("windows: the statement keys reach only those who have started, and everyone after the end", () => {
+  const { network, signed, deliver, keys, holders } = homework();
+  network.wait(30_000);
+  assert.deepEqual(holders(), [network.sage]);
+  assert.equal(boardOf(network.machines[1].state), null);
+  assert.deepEqual(standingsView(network.machines[1].state).teams, []);
+  assert.throws(() => network.submit(1, "x"), /not-started/);
+
+  assert.equal(network.ask(1, { type: "start" }, 2000).at(-1).type, "started");
+  assert.deepEqual(holders(), [1, network.sage]);
+  assert.notEqual(boardOf(network.machines[1].state), null);
+  assert.equal(network.ask(1, { type: "start" }).at(-1).code, "started-already");
+
+  // A modified node asks every holder in both ways. Nothing is even sent to it.
+  const { signer: curious } = network.machines[2];
+  for (const holder of holders())
+    for (const message of [
+      signed(curious, "statement-request", { at: network.now }),
+      signed(curious, "contest-request", { nonce: new Uint8Array(16) }),
+    ]) {
+      const event = { type: "message-received", at: network.now, from: curious.id, via: "direct", message };
+      const { effects } = handleEvent(network.machines[holder].state, event);
+      assert.ok(!effects.some((effect) => effect.message?.kind === "problem-keys"), message.kind);
+    }
+  deliver(2, keys);
+  assert.deepEqual(holders(), [1, network.sage], "an honest node does not keep a leaked key");
+
+  network.run(STARTS_AT + 10 * MINUTE + 5000);
+  assert.deepEqual(holders(), [0, 1, 2, 3, network.sage]);
+});
+
+test("windows: a leader that lies cannot start a rival, or count a submission outside the team's window", () => {
+  const { network, signed } = homework();
+  network.run(STARTS_AT + 3 * MINUTE);
+  const { at: startedAt } = network.ask(1, { type: "start" }, 2000).at(-1);
+  const { ledger, chain } = network.machines[0].state.live;
+  const [started, idle] = [1, 2].map((index) => network.machines[index].signer);
+  let { index } = chain.committed.head;
+  const fold = (at, entry) =>
+    applyBlock(
+      ledger,
+      { index: (index += 1), term: ledger.term, previous: hash, at, entries: [entry] },
+      idealKeys(1).verifier,
+    )[0];
+  const receipt = (submitter, at) =>
+    fold(at, {
+      type: "receipt",
+      submission: hashOfText(`${at}`),
+      submitter,
+      problem: "hello",
+      language: "cpp",
+      at,
+      sourceBytes: 1,
+    });
+
+  const forged = { ...signed(started, "start", { at: 1 }), signer: idle.id };
+  assert.equal(fold(network.now, { type: "start", message: forged }).fault, "forged");
+  assert.equal(
+    fold(network.now, { type: "start", message: signed(started, "start", { at: 1 }) }).fault,
+    "started-already",
+  );
+  assert.equal(receipt(idle.id, network.now).fault, "not-started");
+  const { submission } = receipt(started.id, startedAt + 2 * MINUTE - 1);
+  assert.equal(submission.practice, false);
+  assert.equal(validateTime(ledger, submission, startedAt - 1), "not-started");
+  assert.equal(receipt(started.id, startedAt + 2 * MINUTE).submission.practice, true);
+});
+
+test("extra time: one team submits after the end, and nothing is revealed or final until its time is over", () => {
+  const network = new AdministeredContest(4, { durationMs: 2 * MINUTE, rules: { ...RULES, freezeMs: 10_000 } });
+  const extra = (extraMs) =>
+    network.order({ type: "extra-time", node: network.machines[1].signer.id, extraMs, reason: "accommodation" });
+  assert.equal(extra(2 * MINUTE).type, "ordered");
+  network.run(STARTS_AT + 3 * MINUTE);
+  const [counted, late] = [network.submit(1, "x"), network.submit(2, "x")];
+  network.wait(3000);
+  assert.equal(network.submission(1, counted).practice, false);
+  assert.equal(network.submission(2, late).practice, true);
+  assert.deepEqual(
+    [1, 2, network.sage].map((machine) => statusOf(network.machines[machine].state).phase),
+    ["running", "ended", "running"],
+  );
+  assert.equal(extra(0).code, "too-short");
+  assert.equal(network.order({ type: "unfreeze" }).code, "not-over");
+  assert.equal(network.order({ type: "finalize" }).code, "not-over");
+  network.run(STARTS_AT + 4 * MINUTE);
+  assert.equal(network.order({ type: "unfreeze" }).type, "ordered");
+  assert.partialDeepStrictEqual(network.board().rows[0], { displayName: "team 1", solved: 1, penaltyMinutes: 3 });
+  assert.equal(network.order({ type: "finalize" }).type, "ordered");
+});
+
+test("windows: times count from the own start without pauses, and the closing cuts a window short", () => {
+  const rules = {
+    ...RULES,
+    problems: PROBLEMS,
+    startsAt: 0,
+    durationMs: 100 * MINUTE,
+    windowMs: 30 * MINUTE,
+    pauses: [{ from: 60 * MINUTE, until: 70 * MINUTE }],
+    starts: { early: 0, quick: 55 * MINUTE, last: 100 * MINUTE },
+    extraMs: { last: 5 * MINUTE },
+  };
+  assert.equal(ownTimeline(rules, "last").durationMs, 15 * MINUTE);
+  const standings = newStandings(
+    rules,
+    ["early", "quick", "last"].map((id) => ({ id, displayName: id })),
+  );
+  const made = Object.entries({ early: 20, quick: 72, last: 115 }).map(([submitter, minutes], index) => ({
+    id: submitter,
+    submitter,
+    problem: "hello",
+    at: minutes * MINUTE,
+    index,
+    verdict: "AC",
+  }));
+  for (const each of made) record(standings, each);
+  assert.deepEqual(
+    boardOfStandings(standings, null).rows.map(({ team, cells: [cell] }) => [team, cell.minutes, cell.first]),
+    [
+      ["quick", 7, true],
+      ["early", 20, false],
+      ["last", null, false],
+    ],
+  );
+  const replay = replayFrom(rules, made, 0);
+  assert.deepEqual([replay.endsAt, replay.submissions[0].at], [30 * MINUTE, 7 * MINUTE]);
+});
+
+test("windows: a manifest whose machines would all hold the problems is invalid", () => {
+  assert.match(validateManifest(manifestOf({ windowMs: MINUTE })), /individual windows need/);
+});

@@ -1,0 +1,86 @@
+/** What a contestant sees instead of the problems and the scoreboard until pressing Start. */
+import { useState } from "preact/hooks";
+import { call } from "../node.ts";
+import { duration, wallTime } from "../parts/time.tsx";
+import { go } from "../router.ts";
+import { problems, status } from "../state/contest.ts";
+import { clock } from "../state/time.ts";
+import { humanLanguage, t } from "../texts/index.ts";
+
+const en = {
+  time: "Your time",
+  more: (count: number) =>
+    `When you press Start, ${count === 1 ? "the problem opens" : `the ${count} problems open`} and your time starts ` +
+    "to run. You cannot pause it, and it keeps running if you close this page.",
+  closes: (time: string) => `The contest closes at ${time}.`,
+  shortened: "The contest closes soon, so you have less than the full time.",
+  start: "Start",
+  missed: "The contest has closed. The problems open when the last contestant's time is over.",
+  watching: "The problems and the scoreboard open when the contest is over.",
+};
+
+const es: typeof en = {
+  time: "Tu tiempo",
+  more: (count) =>
+    `Al pulsar Empezar, ${count === 1 ? "se abre el problema" : `se abren los ${count} problemas`} y tu tiempo ` +
+    "empieza a correr. No puedes pausarlo, y sigue corriendo si cierras esta página.",
+  closes: (time) => `El concurso cierra: ${time}.`,
+  shortened: "El concurso cierra pronto, así que tienes menos del tiempo completo.",
+  start: "Empezar",
+  missed: "El concurso ha cerrado. Los problemas se abren cuando termine el tiempo del último concursante.",
+  watching: "Los problemas y la clasificación se abren cuando termine el concurso.",
+};
+
+export function StartView() {
+  const words = { en, es }[humanLanguage.value];
+  const [fault, setFault] = useState<string | null>(null);
+  const [isBusy, setBusy] = useState(false);
+  const { name, window, phase, endsAt = null, paused } = status.value ?? {};
+  if (window === undefined) return null;
+  const start = async (): Promise<void> => {
+    if (isBusy) return;
+    setBusy(true);
+    try {
+      await call("start-window", {});
+      go("/problems");
+    } catch (error) {
+      setFault(error instanceof Error ? error.message : String(error));
+      setBusy(false);
+    }
+  };
+  const leftMs = "leftMs" in clock.value ? clock.value.leftMs : window.durationMs;
+  return (
+    <div class="sheet countdown homework">
+      <h1>{name}</h1>
+      {window.mayStart || paused === true ? (
+        <>
+          <p>
+            <span class="muted">{words.time}</span>
+            <strong>{duration(Math.min(window.durationMs, leftMs))}</strong>
+          </p>
+          <p>{words.more(problems.value?.length ?? 0)}</p>
+          {leftMs < window.durationMs && <p class="message tone-slow">{words.shortened}</p>}
+          {fault !== null && (
+            <p class="message tone-bad" role="alert">
+              {fault}
+            </p>
+          )}
+          <button
+            type="button"
+            class="button primary"
+            disabled={paused}
+            aria-busy={isBusy}
+            onClick={() => void start()}
+          >
+            {isBusy && <span class="spinner" />}
+            {words.start}
+          </button>
+          {endsAt !== null && <p class="muted">{words.closes(wallTime(endsAt))}</p>}
+        </>
+      ) : (
+        <p>{phase === "ended" ? words.missed : words.watching}</p>
+      )}
+      <a href="/rules">{t().frame.rules}</a>
+    </div>
+  );
+}

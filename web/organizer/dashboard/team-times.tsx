@@ -1,0 +1,53 @@
+/** Who has started, and who has extra time. Nothing is shown in a contest where everyone has the same time. */
+import { Table } from "../../parts/table.tsx";
+import { duration, wallTime } from "../../parts/time.tsx";
+import { now } from "../../state/time.ts";
+import { t } from "../../texts/index.ts";
+import { ExtraTimeButton } from "../jury/extra-time.tsx";
+import { teamPath } from "../jury/paths.ts";
+import { useReply } from "../jury/reply.ts";
+import { words } from "../jury/texts.ts";
+
+const SHOWN_MAX = 200;
+
+export function TeamTimes() {
+  const { windowMs = null, teams = [] } = useReply("team-times", {}).value ?? {};
+  const shown = teams
+    .filter(({ extraMs }) => windowMs !== null || extraMs > 0)
+    .toSorted((a, b) => (b.startedAt ?? 0) - (a.startedAt ?? 0) || a.displayName.localeCompare(b.displayName));
+  if (shown.length === 0) return null;
+  const started = teams.filter(({ startedAt }) => startedAt !== null).length;
+  const title = windowMs === null ? words().extraTime : words().haveStarted(started, teams.length);
+  return (
+    <>
+      <h2>{title}</h2>
+      <div class="card">
+        <Table
+          caption={title}
+          columns={[t().board.team, words().started, words().timeLeft, ""].map((label) => ({ label }))}
+        >
+          {shown.slice(0, SHOWN_MAX).map((each) => (
+            <tr key={each.team}>
+              <td>
+                <a href={teamPath(each.team)}>{each.displayName}</a>
+              </td>
+              <td class="muted">{each.startedAt === null ? words().notStarted : wallTime(each.startedAt)}</td>
+              <td>
+                {each.endsAt !== null && <TimeLeft endsAt={each.endsAt} />}{" "}
+                {each.extraMs > 0 && <span class="muted">(+{duration(each.extraMs)})</span>}
+              </td>
+              <td class="number">
+                <ExtraTimeButton of={each} />
+              </td>
+            </tr>
+          ))}
+        </Table>
+        {shown.length > SHOWN_MAX && <p class="muted padded">{t().dashboard.more(shown.length - SHOWN_MAX)}</p>}
+      </div>
+    </>
+  );
+}
+
+function TimeLeft({ endsAt }: { readonly endsAt: number }) {
+  return <>{endsAt > now.value ? duration(endsAt - now.value) : words().finished}</>;
+}

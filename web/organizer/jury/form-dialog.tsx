@@ -1,0 +1,60 @@
+/** A dialog that sends one admin command. Enter submits it, and an error appears next to the fields. */
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { toast } from "../../parts/announce.tsx";
+import { Dialog } from "../../parts/dialog.tsx";
+import { t } from "../../texts/index.ts";
+
+interface FormDialogProps {
+  readonly title: string;
+  readonly submit: string;
+  /** A second submit button, whose field `other` is then set. */
+  readonly other?: string | undefined;
+  readonly onSubmit: (field: (name: string) => string) => Promise<"done" | "kept">;
+  readonly onClose: () => void;
+  readonly children: ComponentChildren;
+}
+
+export function FormDialog({ title, submit, other, onSubmit, onClose, children }: FormDialogProps) {
+  const [fault, setFault] = useState<string | null>(null);
+  const [isBusy, setBusy] = useState(false);
+  const send = async (data: FormData): Promise<void> => {
+    setBusy(true);
+    try {
+      const result = await onSubmit((name) => ((data.get(name) as string | null) ?? "").trim());
+      if (result === "kept") toast(t().orders.kept, { tone: "slow" });
+      onClose();
+    } catch (error) {
+      setFault(error instanceof Error ? error.message : String(error));
+      setBusy(false);
+    }
+  };
+  return (
+    <Dialog title={title} onClose={onClose}>
+      <form
+        class="jury-form"
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (!isBusy) void send(new FormData(event.currentTarget, event.submitter));
+        }}
+      >
+        {children}
+        {fault !== null && (
+          <p class="message tone-bad" role="alert">
+            {fault}
+          </p>
+        )}
+        <div class="dialog-actions">
+          <button type="submit" class="button primary" aria-disabled={isBusy}>
+            {submit}
+          </button>
+          {other !== undefined && (
+            <button type="submit" class="button" name="other" value="yes" aria-disabled={isBusy}>
+              {other}
+            </button>
+          )}
+        </div>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,94 @@
+/** The button and the dialog that override a submission's verdict or points. */
+import { useState } from "preact/hooks";
+import type { SubmissionView } from "../../../sessions/index.ts";
+import { pointsOf } from "../../../src/contest/index.ts";
+import { type Verdict, VERDICTS } from "../../../src/model/verdict.ts";
+import { status } from "../../state/contest.ts";
+import { standings } from "../../state/standings.ts";
+import { t } from "../../texts/index.ts";
+import { order } from "../commands.ts";
+import { FormDialog } from "./form-dialog.tsx";
+import { words } from "./texts.ts";
+
+type Chosen = Exclude<Verdict, "JE">;
+
+const MICROS = 1_000_000;
+
+export function OverrideButton({ submission }: { readonly submission: SubmissionView }) {
+  const [isOpen, setOpen] = useState(false);
+  const isFinal = status.value?.final === true;
+  const why = isFinal ? words().final : submission.phase === "settled" ? undefined : words().notJudged;
+  return (
+    <>
+      <button type="button" class="button" disabled={why !== undefined} title={why} onClick={() => setOpen(true)}>
+        {words().override}
+      </button>
+      {isOpen && standings.value !== null && <OverrideDialog submission={submission} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+function OverrideDialog({
+  submission,
+  onClose,
+}: {
+  readonly submission: SubmissionView;
+  readonly onClose: () => void;
+}) {
+  const rules = standings.value?.fold.rules;
+  const problem = rules?.type === "ioi" ? rules.problems.find(({ id }) => id === submission.problem) : undefined;
+  const max = problem?.fullScoreMicros == null ? undefined : problem.pointsMicros / MICROS;
+  const current = submission.verdict === null || submission.verdict === "JE" ? "WA" : submission.verdict;
+  const earned = problem && pointsOf(problem, { verdict: current, scoreMicros: submission.scoreMicros ?? 0 });
+  const [verdict, setVerdict] = useState<Chosen>(current);
+  const [points, setPoints] = useState(String((submission.override?.pointsMicros ?? earned ?? 0) / MICROS));
+  const choose = (chosen: Chosen): void => {
+    setVerdict(chosen);
+    if (max !== undefined) setPoints(String(chosen === "AC" ? max : 0));
+  };
+  const send = async (field: (name: string) => string): Promise<"done" | "kept"> => {
+    const pointsMicros = problem === undefined ? null : Math.round(Number(points) * MICROS);
+    const ruling = field("other") === "" ? { verdict, pointsMicros } : {};
+    return await order({ type: "override", submission: submission.submission, reason: field("reason"), ...ruling });
+  };
+  return (
+    <FormDialog
+      title={words().overrideTitle}
+      submit={words().override}
+      other={submission.override && words().removeOverride}
+      onSubmit={send}
+      onClose={onClose}
+    >
+      <p>{words().overrideMore}</p>
+      <label class="field">
+        {t().submissions.columns.verdict}
+        <select class="input" value={verdict} onChange={(event) => choose(event.currentTarget.value as Chosen)}>
+          {VERDICTS.filter((each) => each !== "JE").map((each) => (
+            <option key={each} value={each}>
+              {t().verdicts[each]}
+            </option>
+          ))}
+        </select>
+      </label>
+      {problem !== undefined && (
+        <label class="field">
+          {max === undefined ? words().points : words().pointsUpTo(max)}
+          <input
+            class="input"
+            type="number"
+            required
+            min={0}
+            max={max}
+            step="any"
+            value={points}
+            onInput={(event) => setPoints(event.currentTarget.value)}
+          />
+        </label>
+      )}
+      <label class="field">
+        {words().reason}
+        <input class="input" name="reason" required maxLength={300} autocomplete="off" />
+      </label>
+    </FormDialog>
+  );
+}

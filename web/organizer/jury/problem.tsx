@@ -1,0 +1,71 @@
+/** One problem for the jury: its statistics, similar solutions and its submissions. */
+import type { Language, Verdict } from "../../../src/model/index.ts";
+import { t } from "../../texts/index.ts";
+import { SubmissionList } from "./list.tsx";
+import { Facts, JuryPage } from "./parts.tsx";
+import { teamPath } from "./paths.ts";
+import { useReply } from "./reply.ts";
+import { Similar } from "./similar.tsx";
+import { words } from "./texts.ts";
+
+export function ProblemPage({ problem }: { readonly problem: string }) {
+  const { value, fault } = useReply("jury-problem", { problem });
+  if (value === null) return <JuryPage fault={fault}>{null}</JuryPage>;
+  const { label, name, submissions, verdicts, languages, teams, tried, solved, first } = value;
+  const { columns } = t().submissions;
+  return (
+    <JuryPage fault={fault}>
+      <div class="sheet-head">
+        <h1>
+          {label}. {name}
+        </h1>
+        <a class="button compact" href={`/problems/${encodeURIComponent(label)}`}>
+          {words().statement}
+        </a>
+      </div>
+      <Facts
+        facts={[
+          [words().solvedBy, `${solved} / ${teams}`],
+          [words().triedBy, `${tried} / ${teams}`],
+          [t().frame.submissions, submissions],
+          [
+            words().first,
+            first && <a href={teamPath(first.team)}>{words().inMinute(first.displayName, first.minutes)}</a>,
+          ],
+        ]}
+      />
+      {submissions > 0 && (
+        <div class="jury-tallies">
+          <Tally title={columns.verdict} counts={verdicts} nameOf={(key) => t().verdicts[key as Verdict]} />
+          <Tally title={columns.language} counts={languages} nameOf={(key) => t().editor.languages[key as Language]} />
+        </div>
+      )}
+      {tried > 1 && <Similar to={{ problem: value.problem }} />}
+      <h2>{t().frame.submissions}</h2>
+      <SubmissionList only={{ problem: value.problem }} />
+    </JuryPage>
+  );
+}
+
+interface TallyProps {
+  readonly title: string;
+  readonly counts: Readonly<Record<string, number>>;
+  readonly nameOf: (key: string) => string;
+}
+
+function Tally({ title, counts, nameOf }: TallyProps) {
+  const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
+  return (
+    <dl class="card padded jury-tally" aria-label={title}>
+      {Object.entries(counts).map(([key, count]) => (
+        <div key={key}>
+          <dt>{nameOf(key)}</dt>
+          <dd>
+            <progress class="progress" value={count} max={total} aria-label={nameOf(key)} />
+          </dd>
+          <dd>{count}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,97 @@
+/** One team for the jury: its results, its time and its submissions. */
+import { rankText } from "../../../src/contest/index.ts";
+import type { ReplyOf } from "../../node.ts";
+import { points } from "../../parts/quantity.ts";
+import { Table } from "../../parts/table.tsx";
+import { duration, wallTime } from "../../parts/time.tsx";
+import { problems } from "../../state/contest.ts";
+import { t } from "../../texts/index.ts";
+import { ExtraTimeButton } from "./extra-time.tsx";
+import { SubmissionList } from "./list.tsx";
+import { Facts, JuryPage } from "./parts.tsx";
+import { problemPath } from "./paths.ts";
+import { useReply } from "./reply.ts";
+import { words } from "./texts.ts";
+
+type Team = ReplyOf<"jury-team">;
+
+export function TeamPage({ team }: { readonly team: string }) {
+  const { value, fault } = useReply("jury-team", { team });
+  return (
+    <JuryPage fault={fault}>
+      {value !== null && (
+        <>
+          <div class="sheet-head">
+            <h1>{value.displayName}</h1>
+            <ExtraTimeButton of={value} />
+          </div>
+          {value.disqualified !== null && (
+            <p class="message tone-bad">
+              {t().dashboard.teams.disqualified} {value.disqualified}
+            </p>
+          )}
+          <TeamFacts team={value} />
+          <Results team={value} />
+          <h2>{t().frame.submissions}</h2>
+          <SubmissionList only={{ team: value.team }} />
+        </>
+      )}
+    </JuryPage>
+  );
+}
+
+function TeamFacts({ team: { row, rules, startedAt, endsAt, extraMs } }: { readonly team: Team }) {
+  const isScored = rules === "ioi";
+  return (
+    <Facts
+      facts={[
+        [words().rank, row && rankText(row)],
+        [isScored ? words().points : words().solved, row && (isScored ? points(row.pointsMicros) : row.solved)],
+        [words().penalty, isScored ? null : row?.penaltyMinutes],
+        [words().started, startedAt === null ? words().notStarted : wallTime(startedAt)],
+        [words().ends, endsAt && wallTime(endsAt)],
+        [words().extraTime, extraMs === 0 ? null : duration(extraMs, true)],
+        [words().members, row?.members?.join(", ")],
+        [words().category, row?.category],
+        [words().organization, row?.organization],
+      ]}
+    />
+  );
+}
+
+function Results({ team: { row, rules } }: { readonly team: Team }) {
+  if (row === null) return null;
+  const numbers = [words().attempts, words().minute, ...(rules === "ioi" ? [words().points] : [])];
+  return (
+    <div class="card">
+      <Table
+        caption={words().results}
+        columns={[
+          { label: t().submissions.columns.problem },
+          { label: "" },
+          ...numbers.map((label) => ({ label, isNumber: true })),
+        ]}
+      >
+        {row.cells.map(({ problem, solved, attempts, pending, minutes, pointsMicros }) => {
+          const { label, name } = problems.value?.find(({ id }) => id === problem) ?? { label: problem, name: "" };
+          return (
+            <tr key={problem}>
+              <td>
+                <a href={problemPath(problem)}>
+                  {label}. {name}
+                </a>
+              </td>
+              <td>
+                {solved && <span class="verdict tone-good">{words().solved}</span>}
+                {!solved && pending > 0 && <span class="verdict tone-pending">{t().verdicts.pending}</span>}
+              </td>
+              <td class="number">{attempts}</td>
+              <td class="number">{minutes}</td>
+              {rules === "ioi" && <td class="number">{points(pointsMicros)}</td>}
+            </tr>
+          );
+        })}
+      </Table>
+    </div>
+  );
+}
