@@ -67,7 +67,7 @@ export function onRegister(s: Sage, sent: Register, node: NodeId): void {
   const known = s.admitted.get(node);
   s.heardAt.set(node, s.now);
   if (!isSage(s)) {
-    // Another one speaks for this seat now: the newcomer learns who, and asks there.
+    // Another node holds this seat now. The newcomer is told which, and asks there.
     forward(s, node, s.config.manifest);
     sendAuthorities(s, node);
     return;
@@ -102,7 +102,7 @@ function isUnchanged(known: Admission, request: Register): boolean {
   );
 }
 
-/** Nothing new is to be signed for it. */
+/** True if the request needs no new admission. */
 function isSettled(s: Sage, { admission: known, message }: Admitted, request: Register): boolean {
   // Only an organizer can rename a team of the roster.
   if (known.role === "guest" && known.region === ENROLLED) return true;
@@ -224,7 +224,7 @@ function removedReason({ removal, message }: { readonly removal: Removal; readon
   return `this node was removed from the contest${removal.reason === "" ? "" : `: ${removal.reason}`}`;
 }
 
-/** The admission with everything a new node needs. */
+/** Sends the admission with everything that a new node needs. */
 function greet(s: Sage, node: NodeId, { message }: Admitted): void {
   const peers = [...s.addresses].filter(([peer]) => peer !== node);
   const first = Math.floor(jitter(s, peers.length));
@@ -244,7 +244,7 @@ function greet(s: Sage, node: NodeId, { message }: Admitted): void {
   if (s.certificate !== null) answerContest(s, node);
 }
 
-/** The contest so far: for nodes that missed it. */
+/** Sends the contest's state so far to a node that missed it. */
 export function answerContest(s: Sage, node: NodeId): void {
   notifyRemoved(s, node);
   forward(s, node, s.config.manifest);
@@ -274,7 +274,7 @@ export function merge(s: Sage, message: SignedMessage): boolean {
   return false;
 }
 
-/** After a reclaim nodes show what its former holder signed for them: it may be nowhere else. */
+/** After a reclaim, nodes present the admissions that the former holder signed, because there may be no other copy. */
 export function showOwn(s: Sage, messages: readonly SignedMessage[], signer: NodeId): void {
   const [message] = messages;
   if (message?.kind !== ADMISSION_KIND || messages.length > 1) return;
@@ -307,7 +307,7 @@ function freeName(s: Sage, { displayName, node }: Admission): void {
   for (const key of lookAlikeKeys(displayName)) if (s.names.get(key) === node) s.names.delete(key);
 }
 
-/** Later ones win; between equal times the smaller hash, so that all sages choose alike. */
+/** The later one wins, and then the smaller hash, so that all sages agree. */
 function isNewer(value: Admission, message: SignedMessage, known: Admitted): boolean {
   if (value.at !== known.admission.at) return value.at > known.admission.at;
   return hashOf(message.body) < hashOf(known.message.body);
@@ -337,14 +337,14 @@ export function ban(s: Sage, node: NodeId, reason: string): boolean {
   return true;
 }
 
-/** It runs, and would wait for the start with the others. */
+/** Otherwise the removed node would keep waiting for the start. */
 function notifyRemoved(s: Sage, node: NodeId): void {
   const known = s.removed.get(node);
   if (known === undefined || known.message.signer === node || !isSage(s)) return;
   send(s, node, "rejected", { node, ...refuse("banned", removedReason(known)) });
 }
 
-/** Everything this sage knows, to another one, in messages of bounded size. */
+/** Sends all admissions to another sage, in messages of bounded size. */
 export function sendAdmissions(s: Sage, to: NodeId): void {
   sendInParts(
     s,

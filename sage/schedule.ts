@@ -20,7 +20,7 @@ function leadMsOf({ manifest, timing }: Sage): number {
   return versionOf(manifest) >= 3 ? revealLeadMs(manifest) : Math.min(timing.revealLeadMs, manifest.sessionMs / 2);
 }
 
-/** Keys at the start; one reveal ahead of each session. */
+/** Schedules the keys for the start, and a reveal before each session. */
 export function scheduleContest(s: Sage): void {
   if (s.roster === null) return;
   const { startsAt } = s.roster;
@@ -41,7 +41,7 @@ export function releaseKeys(s: Sage): void {
   // With individual windows only the own node gets them. It passes them on to those who have started.
   if (s.manifest.windowMs === undefined) s.effects.push({ type: "publish", message: keysMessage(s) });
   else s.effects.push({ type: "send", to: s.self, message: keysMessage(s) });
-  // Again a few times: gossip may lose its first messages; later ones ask.
+  // Repeated a few times, because gossip may lose its first messages. Nodes that join later ask.
   if (s.now - s.roster.startsAt < KEYS_REPEATED_MS) setTimer(s, KEYS_TIMER, KEYS_REPEATED_MS / 4);
 }
 

@@ -116,7 +116,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
   }
 }
 
-/** The contest's clocks begin to tick. */
+/** Starts the contest's timers. */
 function onRosterKnown(m: Machine, live: Live): void {
   const { epoch, members } = live.roster;
   notify(m, { type: "roster", epoch, members: members.length, startsAt: live.basis.startsAt });
@@ -259,7 +259,7 @@ function onAdmitted(m: Machine, { id, displayName }: RosterGuest): void {
   if (id === m.self) deliver(m);
 }
 
-/** A proof is held: the central leader logs it, unless it is the accused; then it is replaced first. */
+/** The central leader logs the evidence. If it is the accused itself, it is replaced first. */
 function onAccused(m: Machine, live: Live, node: NodeId): void {
   if (live.leader?.leader === node) deposeCentralLeader(m, live);
   logHeldEvidence(m, live);
@@ -274,7 +274,7 @@ function logHeldEvidence(m: Machine, live: Live): void {
   }
 }
 
-/** A proof is logged: no node follows the accused any more. */
+/** After the evidence is logged, no node follows the accused. */
 function onExcluded(m: Machine, live: Live, node: NodeId, offence: Offence): void {
   live.accused.delete(node);
   notify(m, { type: "excluded", node, offence });

@@ -5,18 +5,15 @@ import type { Action, Hash, Instant, NodeId, Offence, Verdict } from "../src/mod
 export type Notice =
   /** A participant joined the running contest. */
   | { readonly type: "latecomer"; readonly node: NodeId; readonly displayName: string }
-  /** The manifest is here: problems can be fetched. */
+  /** The manifest has arrived, so problems can be fetched. */
   | { readonly type: "contest-known"; readonly name: string }
   | { readonly type: "registered"; readonly by: NodeId; readonly name: string; readonly registered: number }
   | { readonly type: "registration-rejected"; readonly by: NodeId; readonly code: string; readonly reason: string }
   /** The request for a new name was refused. This node keeps the name `stays`. */
   | { readonly type: "name-refused"; readonly name: string; readonly stays: string; readonly reason: string }
-  /** A seat among the sages has a new holder; `from` is `to` where a reclaim is all that this node heard of. */
+  /** A sage's seat has a new holder. `from` equals `to` if this node has seen only a reclaim. */
   | { readonly type: "authority-passed"; readonly seat: NodeId; readonly from: NodeId; readonly to: NodeId }
-  /**
-   * A sage took its seat back and opened the contest without the roster that this node has: what it does counts nowhere
-   * else.
-   */
+  /** A sage reclaimed its seat and opened the contest with a different roster, so no one else accepts this node's. */
   | { readonly type: "roster-superseded" }
   | { readonly type: "roster"; readonly epoch: number; readonly members: number; readonly startsAt: Instant }
   | { readonly type: "keys-released"; readonly keys: readonly { readonly problem: string; readonly key: string }[] }
@@ -25,7 +22,7 @@ export type Notice =
       readonly session: number;
       readonly endsAt: Instant;
       readonly clusters: readonly (readonly NodeId[])[];
-      /** This node's cluster; null: it has none. */
+      /** This node's cluster, or null. */
       readonly cluster: number | null;
     }
   | {
@@ -51,7 +48,7 @@ export type Notice =
       readonly round: number;
       readonly reason: "timeout" | "leader-silent";
     }
-  /** This node commits blocks from now on / no longer. */
+  /** This node has started or stopped committing blocks. */
   | { readonly type: "leading"; readonly term: number; readonly council: readonly NodeId[] }
   | { readonly type: "stood-down"; readonly term: number }
   | {
@@ -88,7 +85,7 @@ export type Notice =
       readonly digest: Hash;
     }
   | { readonly type: "escalated"; readonly submission: Hash; readonly attempt: number; readonly asked: number }
-  /** At its host: a sage removed it before the start. */
+  /** At a host: a sage removed one of its guests before the start. */
   | { readonly type: "guest-removed"; readonly guest: NodeId; readonly reason: string }
   | { readonly type: "progress"; readonly submission: Hash; readonly done: number; readonly total: number }
   | {
@@ -117,7 +114,7 @@ export type Notice =
   | { readonly type: "died"; readonly peer: NodeId; readonly scope: ElectionScope }
   | { readonly type: "returned"; readonly peer: NodeId; readonly scope: ElectionScope }
   | { readonly type: "caught-up"; readonly from: number; readonly to: number }
-  /** Proved to have lied: it leads nothing and counts in no quorum from here on. */
+  /** The node was proved to have lied, and can no longer lead or count towards a quorum. */
   | { readonly type: "excluded"; readonly node: NodeId; readonly offence: Offence }
   /**
    * A majority of the council is gone for good, and the sages named another one. `council-recovered` follows once it is
@@ -167,11 +164,11 @@ export type Notice =
       readonly revision: number;
       readonly sealedBundle: Hash;
       readonly package: Hash | null;
-      /** Hex. */
+      /** In hex. */
       readonly key: string;
     }
   | { readonly type: "question-answered"; readonly question: Hash; readonly toAll: boolean }
-  /** An order of the organizers took effect: the end, the freeze, who is ranked, verdicts, … */
+  /** An admin command took effect, and may have changed the end, the freeze, the ranked teams or verdicts. */
   | {
       readonly type: "contest-changed";
       readonly by: NodeId;
@@ -190,8 +187,8 @@ export type Notice =
   /** Judged again; the old verdict stays until the rejudging is applied. */
   | { readonly type: "rejudged"; readonly submission: Hash; readonly before: Verdict; readonly after: Verdict }
   /**
-   * Its signed results contradicted verdicts again and again: they count for nothing until it has judged right on
-   * trial. `index`: of the block.
+   * The node repeatedly contradicted verdicts, so its results do not count until it passes probation. `index` is the
+   * block.
    */
   | { readonly type: "quarantined"; readonly node: NodeId; readonly index: number }
   | { readonly type: "released"; readonly node: NodeId; readonly index: number }
@@ -217,7 +214,7 @@ export type Notice =
       readonly members: readonly NodeId[];
       readonly quorum: number;
     }
-  /** `after` is in force. Who signed something else than the jury found is excluded. */
+  /** `after` is the current verdict. Nodes whose results differ from the panel's are excluded. */
   | {
       readonly type: "dispute-heard";
       readonly submission: Hash;
@@ -227,8 +224,8 @@ export type Notice =
       readonly after: Verdict;
       readonly liars: readonly NodeId[];
     }
-  /** A peer's message that was refused for a reason worth a look; bounded by the driver's log level. */
+  /** A peer's message was rejected for a noteworthy reason. The driver's log level limits these. */
   | { readonly type: "refused"; readonly kind: string; readonly from: NodeId; readonly code: string };
 
-/** The index of a cluster, or the contest's own. */
+/** A cluster's index, or the central scope. */
 export type ElectionScope = number | "central";

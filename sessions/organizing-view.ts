@@ -19,13 +19,13 @@ export interface AdminCommandView {
   /** The team that the command concerns. */
   readonly team: string | null;
   readonly problem: string | null;
-  /** The reason, or the words of a notice. */
+  /** The reason, or the text of an announcement. */
   readonly text: string;
   /** Overrides: the submission, and the ruling if this node can read it. A null verdict removes the override. */
   readonly override?: { readonly submission: Hash } & Partial<Pick<Ruling, "verdict" | "pointsMicros">>;
   /** By how much an extension moves the end, or a team's total extra time. */
   readonly byMs: number | null;
-  /** Disqualified: false takes it back. Answers: to all. */
+  /** For a disqualification, false reinstates the team. For an answer, true makes it public. */
   readonly flag: boolean;
 }
 
@@ -33,9 +33,9 @@ export interface MemberView {
   readonly node: NodeId;
   readonly displayName: string;
   readonly role: RegisteredRole;
-  /** Its sandbox is the contest's judge, so that it may judge others. */
+  /** True if its sandbox matches the contest's judge profile, so that it may judge others. */
   readonly judges: boolean;
-  /** The reason; null: it is not. */
+  /** The reason for the disqualification, or null. */
   readonly disqualified: string | null;
   /** Expected judging time that this machine has given to others, and that its own submissions have used. */
   readonly workGivenMs?: number;
@@ -45,7 +45,7 @@ export interface MemberView {
 const COMMANDS_SHOWN_MAX = 500;
 const TEAMS_NAMED_MAX = 3;
 
-/** In force, newest first. */
+/** The admin commands in force, newest first. */
 export function ordersOf(m: Machine): readonly AdminCommandView[] {
   const { live } = m;
   if (live === null) return [];
@@ -103,7 +103,7 @@ function teamOf(ledger: Ledger, action: Action): string | null {
   return node === undefined ? null : (displayNameOf(ledger.maps, node) ?? null);
 }
 
-/** As this node can read them. */
+/** The questions, decrypted as far as this node can. */
 export function readableQuestionsOf(m: Machine): readonly QuestionView[] {
   return m.live === null ? [] : questionsOf(m, m.live);
 }

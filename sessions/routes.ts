@@ -69,13 +69,13 @@ import { onStatementRequest } from "./administration/windows.ts";
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
   readonly handle: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId, message: SignedMessage) => Validity;
-  /** Proves itself by the signatures inside: the outer one need not be checked. */
+  /** The signatures inside authenticate it, so the outer one is not checked. */
   readonly selfCertifying?: boolean;
-  /** Its signature comes again: a submission's with each assignment, a result's in the verdict's certificate. */
+  /** Its signature recurs: a submission's in each assignment, and a result's in the verdict certificate. */
   readonly isQuoted?: boolean;
 }
 
-/** A message that means something only once the contest is under way. */
+/** A route for a message that is meaningful only after the roster is known. */
 function during<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<BodyOf<Kind>>): Route {
   const { screen, handle } = definition;
   const routed: RouteOf<BodyOf<Kind>> = {
@@ -89,7 +89,7 @@ function during<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<Body
   return route(kind, routed);
 }
 
-/** Only nodes that speak for the contest, or did, may send it. */
+/** Whether the node has, or once had, authority over the contest. */
 function mayHaveSpoken(live: Live, node: NodeId): boolean {
   return live.ledger.administration.seats.wasSage(node) || mayOrder(live.ledger, node);
 }
@@ -111,7 +111,7 @@ function participants<Kind extends MessageKind>(kind: Kind, definition: LiveRout
   });
 }
 
-/** A sage's answer for a guest that this node asked for, or for the node itself. */
+/** Routes a sage's reply to the guest that this node asked for, or else to the node itself. */
 function orOwn(forGuest: Route, own: Route): Route {
   return {
     bytesMax: own.bytesMax,
@@ -156,10 +156,7 @@ function learnLeader(
     : learnClusterLeader(m, live, body, announcement);
 }
 
-/**
- * Sages' own messages, and what travels inside others, are not for this machine. A kind that is missing here does not
- * compile.
- */
+/** Excludes the sages' own messages and those that are only sent inside others. A missing kind is a compile error. */
 type SessionKind = Exclude<
   MessageKind,
   | "register"
@@ -291,7 +288,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     handle(m, live, body, _signer, _from, message) {
       const validity = onResult(m, live, body, message);
       if (onStandbyResult(m, live, body, message)) return ACCEPT;
-      // The task is settled, and its leader hears that this result differs from the verdict (§7).
+      // The task is settled, and its leader learns that this result differs from the verdict (§7).
       const isLate = validity.code === "unknown-task" && live.ledger.submissions.get(body.submission)?.verdict;
       return isLate ? onChallenge(m, live, message) : validity;
     },
@@ -353,5 +350,5 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   bearings: during("bearings", { handle: onStatusReply }),
 };
 
-/** By the kind that a stranger wrote. */
+/** Indexed by an untrusted kind. */
 export const ROUTES: ReadonlyMap<string, Route> = new Map(Object.entries(ALL));

@@ -58,7 +58,7 @@ function enter(m: Machine, live: Live, session: number, late: boolean): void {
   beginCentralElection(m, live, session);
 }
 
-/** Inputs of the current session's map became known late: the same session again, with the right clusters. */
+/** If the current session's inputs arrive late, enters the session again with the right clusters. */
 export function onMapLogged(m: Machine, live: Live, session: number): void {
   const view = live.sessions[0];
   if (view === undefined || view.session < session) return;
@@ -107,7 +107,7 @@ function deadMembers(m: Machine, live: Live): readonly NodeId[] {
   return [...deadNodes(m, live)].filter((id) => members.has(id));
 }
 
-/** The end may move, and a pause hides it. */
+/** The end can move, and is unknown during a pause. */
 export function followEnd(m: Machine, live: Live): void {
   const end = endOf(timelineUntilEnd(m, live));
   if (end !== null && m.now >= end) {

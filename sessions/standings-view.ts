@@ -15,9 +15,9 @@ export interface StandingsView {
   readonly rules: ScoringRules;
   readonly teams: readonly Team[];
   readonly submissions: readonly JudgedSubmission[];
-  /** The public board hides submissions from here on; null: none. */
+  /** The time from which the public scoreboard hides submissions, or null. */
   readonly hiddenFrom: Instant | null;
-  /** Committed blocks that are in it. */
+  /** The number of committed blocks that it includes. */
   readonly blocks: number;
 }
 

@@ -1,4 +1,4 @@
-/** Which submodule a timer belongs to. */
+/** Dispatches each timer to its module. */
 import type { Hash } from "../src/model/index.ts";
 import { ANNOUNCE_TIMER, announceUnsaid } from "./council/announcing.ts";
 import { CENSORSHIP_TIMER, onCensorshipTimer } from "./council/censorship.ts";

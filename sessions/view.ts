@@ -1,4 +1,4 @@
-/** Makes the read-only pictures of `views.ts`. */
+/** Builds the read-only views that `views.ts` declares. */
 import { type Board, boardOf as boardOfStandings, endOf, isOver, isPaused, ownTimeline } from "../src/contest/index.ts";
 import { lastHeardAt } from "./effects.ts";
 import {
@@ -148,7 +148,7 @@ function standingOf({ ledger }: Live, node: NodeId): PeerView["standing"] {
   return isQuarantined(ledger, node) ? "quarantined" : "good";
 }
 
-/** Newest first; null: of everybody. */
+/** Newest first. A null `of` means everyone's. */
 export function submissionsOf(m: Machine, of: NodeId | null, countMax: number): readonly SubmissionView[] {
   const found: SubmissionView[] = [];
   const wanted = Math.min(countMax, SUBMISSIONS_SHOWN_MAX);

@@ -1,4 +1,4 @@
-/** Read-only pictures of a node's state for people and tools: plain, JSON-able data. */
+/** Read-only views of a node's state for people and tools, as plain data that can be written as JSON. */
 import type { Hash, Instant, Language, NodeId, TestResult, Verdict } from "../src/model/index.ts";
 import type { NodeRole } from "./config.ts";
 import type { OverrideView } from "../src/contest/index.ts";
@@ -26,7 +26,7 @@ export interface Status {
   readonly name: string | null;
   /** The planned start, until the roster fixes it. */
   readonly startsAt: Instant | null;
-  /** Null also while a pause hides it. */
+  /** Also null while the contest is paused. */
   readonly endsAt: Instant | null;
   /** The contest's length without pauses; null until the manifest is known. */
   readonly durationMs: number | null;
@@ -37,7 +37,7 @@ export interface Status {
   readonly frozen: boolean;
   /** The organizers have finalized the contest. */
   readonly final: boolean;
-  /** Nodes; before the start as far as this one knows. */
+  /** The number of nodes. Before the start it is only as many as this node knows of. */
   readonly registered: number;
   /** The number of participants in browsers. Absent if there are none or it is not known yet. */
   readonly guests?: number;
@@ -49,7 +49,7 @@ export interface Status {
     readonly index: number;
     readonly members: readonly NodeId[];
     readonly leader: NodeId | null;
-    /** It has no leader, or has given up on the one named here. */
+    /** True if the cluster has no leader, or has abandoned the one named here. */
     readonly isElecting: boolean;
   } | null;
   readonly clusters: number;
@@ -103,11 +103,11 @@ export interface SubmissionView {
   /** The submitter's own, much earlier time. No one attested it, so it counts only if an organizer accepts it. */
   readonly claimedAt?: Instant;
   readonly settledAt: Instant | null;
-  /** Received after the end: judged, never counted. */
+  /** True if it was received after the end. It is judged but not scored. */
   readonly practice: boolean;
   /** Present if this machine judged it alone, after the contest. It is not in the log and has no certificate. */
   readonly local?: true;
-  /** Being judged again, or again at work after it was given up; a verdict that is there stays in force. */
+  /** True while it is being rejudged or retried. An existing verdict stands meanwhile. */
   readonly rejudging: boolean;
   readonly cluster: number | null;
   readonly attempt: number;
@@ -123,7 +123,7 @@ export interface SubmissionView {
   readonly digest: Hash | null;
   /** The evaluators whose signatures are in the verdict certificate. */
   readonly voters: readonly NodeId[];
-  /** Only of own submissions. */
+  /** Only available for own submissions. */
   readonly tests: readonly TestResult[] | null;
   readonly compileLog: string | null;
   /** Why the last delivery was refused, while undelivered. */
@@ -151,8 +151,8 @@ export interface PeerView {
   /** Expected judging time that it has given to others, and that its submissions have used. Absent if none. */
   readonly work?: { readonly givenMs: number; readonly usedMs: number };
   /**
-   * quarantined: its results do not count until it has judged right on trial · excluded: proved to have lied
-   * (protocol.md §9).
+   * `quarantined`: its results do not count until it passes probation. `excluded`: proved to have lied (protocol.md
+   * §9).
    */
   readonly standing: "good" | "quarantined" | "excluded";
 }

@@ -1,4 +1,4 @@
-/** `dikast export`: the standings in the formats of others, all submissions, the archive. */
+/** `dikast export`: writes the standings in other tools' formats, all submissions, or the archive. */
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -200,7 +200,7 @@ async function exportFile(
   );
 }
 
-/** By the running node, or from the store of one that was stopped. */
+/** Uses the running node, or the store if the node is stopped. */
 async function byNodeOrStore<T>(
   options: ExportOptions,
   running: (api: ApiClient) => Promise<T>,

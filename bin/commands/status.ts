@@ -35,7 +35,7 @@ interface People {
   readonly pausedFor: string;
 }
 
-/** A sage knows everybody from the first registration on, others from the start on. */
+/** A sage knows every participant as it registers. Other nodes know them from the start of the contest. */
 async function peopleOf(api: ApiClient, { role }: Status, pausedFor: string): Promise<People> {
   const { peers } = await api.request({ type: "peers" });
   const byId = new Map(peers.map(({ peer, displayName }) => [peer, displayName]));
@@ -55,7 +55,7 @@ const NAMES_CHARACTERS_MAX = 55;
 function registeredText({ registered: nodes, guests = 0, role, phase }: Status, { names }: People): string {
   // This node is not among its own peers.
   const all = role === "sage" || names.length === 0 || phase === "joining" ? names : [...names, "you"];
-  // Before the start only a sage has heard of guests.
+  // Before the start, only a sage knows of guests.
   const registered = Math.max(nodes + guests, all.length);
   if (all.length === 0) return `${registered}`;
   const shown: string[] = [];
@@ -130,7 +130,7 @@ function statusText(info: NodeInfo, status: Status, people: People, network: Con
   return table(rows);
 }
 
-/** Whole, so that two machines can be compared. */
+/** The full profile, so that two machines can be compared. */
 function profileText({ judge }: NodeInfo): string {
   const { sandbox, profile, contestProfile } = judge;
   if (contestProfile === null || contestProfile === profile) return `${sandbox} ${profile}`;

@@ -6,7 +6,7 @@ import { formatDuration } from "../../src/model/format.ts";
 import { counted, printable, shortId, styled, verdictText } from "./output.ts";
 
 export interface NoticeNames {
-  /** What people call a node. */
+  /** A node's display name. */
   node(id: NodeId): string;
   /** A problem's label on the scoreboard. */
   problem(id: string): string;

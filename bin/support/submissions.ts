@@ -1,4 +1,4 @@
-/** A submission in words: where it is, and what came out. */
+/** Describes a submission's state and result. */
 import { setTimeout as delay } from "node:timers/promises";
 import { formatBytes, formatMs, formatPoints } from "../../src/model/format.ts";
 import type { SubmissionView } from "../../sessions/index.ts";

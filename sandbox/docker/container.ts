@@ -1,4 +1,4 @@
-/** One container: made, spoken to, removed. Nothing of it is shared with another one. */
+/** One container: it is created, used and removed, and shares nothing with any other. */
 import type { Duplex } from "node:stream";
 import type Docker from "dockerode";
 import { SandboxError } from "../sandbox.ts";
@@ -6,13 +6,13 @@ import { answered, LABEL, ownerLabel, type Cancellation } from "./engine-client.
 import { encodeMessage, MessageReader, OutputReader, type Part } from "./messages.ts";
 
 /**
- * For the runner and what it holds of a test's input and output; programs are held to their own limit by the runner.
+ * Extra memory for the runner and its copy of a test's input and output. The runner enforces the programs' own limit.
  */
 const MEMORY_ROOM_MIB = 512;
 const PROCESSES_MAX = 256;
 const WORK_MIB = 256;
 const SCRATCH_MIB = 64;
-/** Length of one reply: two outputs, and what was written. */
+/** The maximum length of a reply: two outputs and the written files. */
 const REPLY_BYTES_MAX = 768 * 1024 * 1024;
 /** A busy engine takes seconds to create a container, and a stalled one never answers. */
 const TIMEOUT_MS = 30_000;
@@ -24,7 +24,7 @@ export interface ContainerOptions {
   readonly memoryMiB: number;
   /** Which processors it may use, as Docker writes it (`2-3`); all if absent. */
   readonly cpuSet?: string | undefined;
-  /** How long the engine may take for an answer; also how often a container at work is looked after. */
+  /** The timeout for the engine's replies, and the interval at which a busy container is checked. */
   readonly timeoutMs?: number | undefined;
 }
 
@@ -35,7 +35,7 @@ function tmpfs(mode: string, sizeMiB: number, uid: number, exec: boolean): strin
 const SUBMISSION = 10_001;
 const VALIDATOR = 10_002;
 
-/** Whatever the engine says about it. */
+/** Removes the container, ignoring any error from the engine. */
 async function remove(container: Docker.Container): Promise<void> {
   const removing = (cancellation: Cancellation): Promise<unknown> =>
     container.remove({ force: true, v: true, ...cancellation });
@@ -81,7 +81,7 @@ export class Container {
         IpcMode: "none",
         ReadonlyRootfs: true,
         CapDrop: ["ALL"],
-        // Only the runner has them: programs are other users, and lose them when they become so.
+        // Only the runner has these capabilities. Programs lose them when they switch to their own users.
         CapAdd: ["SETUID", "SETGID", "KILL"],
         SecurityOpt: ["no-new-privileges"],
         Memory: memory,
@@ -103,7 +103,7 @@ export class Container {
         ...(options.cpuSet === undefined ? {} : { CpusetCpus: options.cpuSet }),
       },
     };
-    // One that comes after all is never started, and removed by the next process (`reapOrphans`).
+    // A container that is created after the timeout is never started, and the next process removes it (`reapOrphans`).
     const created = await answered((cancellation) => docker.createContainer({ ...wanted, ...cancellation }), timeoutMs);
     let stream: Duplex | undefined;
     try {
@@ -169,7 +169,9 @@ export class Container {
     }
   }
 
-  /** The runner holds jobs to their limits, however long; whether there still is one, the engine knows. */
+  /**
+   * The runner enforces the jobs' limits, however long. This only asks the engine whether the runner is still alive.
+   */
   async #look(): Promise<void> {
     try {
       await answered((cancellation) => this.#container.inspect(cancellation), this.#timeoutMs);
@@ -178,7 +180,7 @@ export class Container {
     }
   }
 
-  /** Changes the memory that all of it may hold. */
+  /** Changes the container's memory limit. */
   async setMemory(memoryMiB: number): Promise<void> {
     const memory = (memoryMiB + MEMORY_ROOM_MIB) * 1024 * 1024;
     const limits = { Memory: memory, MemorySwap: memory };
@@ -194,7 +196,7 @@ export class Container {
     this.#removed ??= (async () => {
       this.#fail("the container was removed");
       await remove(this.#container);
-      // An engine that did not hear ends the container with this connection.
+      // If the engine missed the request, closing this connection ends the container.
       this.#stream.destroy();
     })();
     await this.#removed;

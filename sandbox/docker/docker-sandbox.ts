@@ -75,7 +75,7 @@ class DockerSandbox implements Sandbox {
   readonly #workersMax: number;
   readonly #sessions = new Set<Session>();
   readonly #queue: (() => void)[] = [];
-  /** Compiled programs by content, in order of last use: validators come again with every submission. */
+  /** An LRU cache of compiled programs by content, because validators are needed for every submission. */
   readonly #compiled = new Map<string, CompileOutcome>();
   #working = 0;
   #closed = false;

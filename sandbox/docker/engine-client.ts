@@ -1,4 +1,4 @@
-/** The Docker engine: found, asked for its image, cleaned of what an earlier process left. */
+/** Finds the Docker engine and the image, and removes what an earlier process left behind. */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
@@ -32,7 +32,7 @@ export async function connectEngine(): Promise<Docker> {
     const { default: Engine } = await import("dockerode");
     const docker = new Engine();
     await answered(async (cancellation) => {
-      // Its types do not know that it takes them.
+      // The library's types omit this parameter.
       await (docker.ping as (options: Cancellation) => Promise<unknown>).call(docker, cancellation);
     });
     return docker;
@@ -51,9 +51,9 @@ export interface Cancellation {
 }
 
 /**
- * Where the client takes the signal, a question that is given up leaves no connection behind. The signal is spent with
- * the answer: it would end an attached stream later.
- * @throws what `ask` throws, and when the engine says nothing for `msMax`
+ * Calls the engine with a timeout. If the client supports the signal, an abandoned request leaves no connection behind.
+ * The signal is disarmed after the reply, or it would end an attached stream later.
+ * @throws what `ask` throws, or if the engine is silent for `msMax`
  */
 export async function answered<T>(ask: (options: Cancellation) => Promise<T>, msMax = ANSWER_MS_MAX): Promise<T> {
   const controller = new AbortController();
@@ -90,8 +90,8 @@ export async function findImage(docker: Docker, name: string): Promise<Image> {
 }
 
 /**
- * Containers of this machine's processes that are no more. (They end with their judge's connection; this is for an
- * engine that missed it.) Several machines may share an engine: process numbers say nothing of the others.
+ * Removes the containers of this machine's dead processes, in case the engine missed their closed connection. Several
+ * machines may share an engine, so other machines' containers are left alone.
  */
 export async function reapOrphans(docker: Docker): Promise<void> {
   const found = await answered((options) =>
@@ -113,7 +113,7 @@ export function ownerLabel(pid = process.pid): string {
   return `${machineName()}/${pid}`;
 }
 
-/** Laptops of one class are often called the same: systemd's id tells them apart. */
+/** Laptops in one class often have the same host name, so systemd's machine id is added. */
 function machineName(): string {
   let id = "";
   try {

@@ -59,7 +59,7 @@ export const NATIVE_LANGUAGES: Readonly<Record<Language, NativeLanguage>> = {
     run: (main) => ["node", "--stack-size=65500", main],
   },
   typescript: {
-    // Debian's Node runs no types.
+    // Debian's Node cannot run TypeScript.
     compile: (files) =>
       shell(
         'for f; do esbuild --loader=ts --format=cjs --log-level=warning --sourcefile="$f" <"$f" >.js && mv .js "$f" || exit 1; done',
@@ -85,7 +85,7 @@ export const NATIVE_LANGUAGES: Readonly<Record<Language, NativeLanguage>> = {
     run: (_main, memoryMiB) => ["java", "-XX:+UseSerialGC", "-Xss64m", `-Xmx${memoryMiB}m`, "-jar", `${PROGRAM}.jar`],
   },
   go: {
-    // The image's compiled library, where it has one: Go wants to write beside it.
+    // Copies the image's precompiled library, if it has one, because Go writes to its cache.
     compile: (files) =>
       shell(
         'cp -R /usr/local/share/go-cache .go 2>/dev/null; exec go build -o program "$@"',

@@ -1,7 +1,7 @@
-/** What goes to the runner in a container and back: lists of byte strings (`runner.c` tells the layout). */
+/** Messages to and from the runner in a container are lists of byte strings. `runner.c` describes the layout. */
 import { SandboxError } from "../sandbox.ts";
 
-/** More than a submission's files and output; a container that says more is given up. */
+/** More than a submission's files and output need. A container that sends more is abandoned. */
 const PARTS_MAX = 4_096;
 
 export type Part = string | number | Uint8Array;
@@ -20,7 +20,7 @@ export function encodeMessage(parts: readonly Part[]): Uint8Array {
   ]);
 }
 
-/** Puts one message at a time together from pieces of a stream; bounded, and each byte is copied once. */
+/** Reassembles one message at a time from a stream. It is bounded, and copies each byte once. */
 export class MessageReader {
   readonly #bytesMax: number;
   #pieces: Buffer[] = [];
@@ -36,10 +36,7 @@ export class MessageReader {
     this.#bytesMax = bytesMax;
   }
 
-  /**
-   * @returns the message, when this piece completes it.
-   * @throws SandboxError for what no runner says.
-   */
+  /** @returns the message if this piece completes it. @throws SandboxError if the data is malformed. */
   add(piece: Buffer): readonly Buffer[] | undefined {
     this.#pieces.push(piece);
     this.#waiting += piece.length;
@@ -81,13 +78,13 @@ export class MessageReader {
   }
 }
 
-/** Frames of an attached container's stream begin so: which of its outputs, three bytes of nothing, the length. */
+/** The header of a frame in an attached container's stream: the output's number, three zero bytes, and the length. */
 const HEAD_BYTES = 8;
 const OUTPUTS = ["stdin", "stdout", "stderr"] as const;
 
 /**
- * Parts the outputs of an attached container. (The engine client's own way calls itself for each frame: a few thousand
- * small ones in one piece, as a program with many files makes them, exhaust the stack and end the process.)
+ * Demultiplexes an attached container's outputs. The client's own version recurses for each frame, so the thousands of
+ * small frames from a program with many files would overflow the stack.
  */
 export class OutputReader {
   readonly #take: (from: (typeof OUTPUTS)[number], piece: Buffer) => void;
@@ -100,7 +97,7 @@ export class OutputReader {
     this.#take = take;
   }
 
-  /** @throws SandboxError for what no engine says */
+  /** @throws SandboxError if the data is malformed */
   add(piece: Buffer): void {
     let rest = piece;
     while (rest.length > 0) {

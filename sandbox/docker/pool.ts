@@ -1,4 +1,4 @@
-/** Containers that are up before they are needed; each is used for one submission and removed. */
+/** A pool of containers that are started in advance. Each is used for one submission and then removed. */
 import type Docker from "dockerode";
 import { setTimeout as delay } from "node:timers/promises";
 import { Container, type ContainerOptions } from "./container.ts";

@@ -215,7 +215,8 @@ function specification({ uid, limits, command, files, filesMax, stdin }: Specifi
 }
 
 /**
- * A program that is given files is the package's own: another user, so that a submission beside it sees none of them.
+ * A program that is given files belongs to the package. It runs as another user, so that the submission cannot read
+ * them.
  */
 function programSpecification(program: NativeProgram, input: RunInput, limits: RunLimits): readonly Part[] {
   const validator = input.files !== undefined || input.writableDirectory !== undefined;

@@ -50,7 +50,7 @@ const BARE = [
   "answer-guesses",
 ] as const;
 
-/** @throws RangeError for an instruction that the fake does not know: a fault of the test that wrote it. */
+/** @throws RangeError for an unknown instruction, which is a mistake in the test. */
 export function parseScript(source: string): Instruction[] {
   return [...source.matchAll(/@FAKE@[ \t]+([^\r\n]*)/g)].map((match) => parseInstruction((match[1] ?? "").trim()));
 }

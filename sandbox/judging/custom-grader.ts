@@ -11,7 +11,7 @@ import { compilePackageProgram, validatorLimits } from "./package-program.ts";
 
 export type CustomGrader = (children: readonly GradedNode[], flags: readonly string[]) => Promise<GradedNode>;
 
-/** The format's names. Graders know no others, so a limit that the format has no name for is a crash. */
+/** The format's verdict names. Graders know no others, so a limit without a name is reported as a crash. */
 const NAMES: Readonly<Record<Verdict, string>> = {
   AC: "AC",
   WA: "WA",

@@ -20,7 +20,7 @@ export interface ComparisonRules {
 
 export type Comparison = { readonly accepted: true } | { readonly accepted: false; readonly message: string };
 
-/** The validator's command line. `undefined` if it is not one: a fault of the package (JE). */
+/** Parses the validator's command line. Returns undefined if it is invalid, which is the package's fault (JE). */
 export function parseComparisonRules(args: readonly string[]): ComparisonRules | undefined {
   let caseSensitive = false;
   let spaceChangeSensitive = false;
@@ -52,7 +52,7 @@ export function compareOutput(output: Uint8Array, answer: Uint8Array, rules: Com
   return new Comparer(output, answer, rules).run();
 }
 
-/** Longer tokens are no number in any sensible file; they are compared as strings. */
+/** Longer tokens are compared as strings, because no sensible file has such numbers. */
 const NUMBER_LENGTH_MAX = 4096;
 const TOKEN_SHOWN_MAX = 80;
 

@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import type { JudgeResult } from "../../src/model/verdict.ts";
 
 /**
- * Part of judge profiles: raised whenever the same package and submission may get another result, so that nodes that
- * would disagree do not judge together.
+ * Part of the judge profile. Raise it whenever the same package and submission could get a different result, so that
+ * nodes that would disagree do not judge together.
  */
 export const JUDGING_VERSION = 4;
 

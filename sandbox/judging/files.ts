@@ -1,4 +1,4 @@
-/** Files of the package that a task names: checked to lie inside of it, read whole, bounded. */
+/** Reads the package's files that a task names. They must be inside the package and within the size limit. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,7 +7,9 @@ import { JudgeError } from "./engine.ts";
 /** The largest file of a package (`src/packages/bounds.ts` refuses larger ones when it reads the package). */
 const FILE_BYTES_MAX = 512 * 1024 * 1024;
 
-/** Up to this, a file is read at once: the hops of an asynchronous read take longer than the read. */
+/**
+ * Files up to this size are read synchronously, because the overhead of an asynchronous read exceeds the read itself.
+ */
 const SMALL_BYTES = 256 * 1024;
 
 /** @throws JudgeError if the name leads out of the package, or the file is missing, too large or unreadable. */

@@ -1,4 +1,4 @@
-/** Runs one program on an input of its owner's, without judging it (`dikast run`). */
+/** Runs a program on custom input without judging it (`dikast run`). */
 import type { CompileLimits } from "../engine.ts";
 import type { RunResult, RunTask } from "../sandbox.ts";
 import type { JudgeEngine } from "./engine.ts";

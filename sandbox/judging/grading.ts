@@ -19,8 +19,8 @@ export function firstError(verdicts: readonly Verdict[]): Verdict {
 }
 
 /**
- * The default grader (legacy format, "Default Grader Specification"). `children`: what was judged, in order; none =
- * accepted with 0 points. A judge error among them always stands.
+ * The default grader (legacy format, "Default Grader Specification"). `children` are the judged results in order;
+ * without any, the group is accepted with 0 points. A judge error among them always wins.
  */
 export function gradeGroup(children: readonly GradedNode[], scoring: GraderScoring): GradedNode {
   if (children.length === 0) return { verdict: "AC", scoreMicros: 0 };
@@ -64,8 +64,8 @@ export function scoresUnaccepted(root: TestGroup): boolean {
 }
 
 /**
- * Points of the groups whose points are added up, in their order: those of `secret`, and `sample` where it counts. None
- * unless there are several and they make `totalMicros`.
+ * The points of the summed groups in order: those of `secret`, and `sample` if it counts. Empty unless there are
+ * several and they add up to `totalMicros`.
  */
 export function addedGroups(
   root: TestGroup,
@@ -108,8 +108,8 @@ export interface PointsTest {
 }
 
 /**
- * The most a test of a group can give (format 2025-09, "Scoring problems"): the group's maximum where the least counts,
- * an even share where they add up. Not rounded.
+ * The most that one test of a group can earn (format 2025-09, "Scoring problems"): the group's maximum if the minimum
+ * counts, and an equal share if they are summed. It is not rounded.
  */
 export function testMaximumMicros(group: PointsScoring, testCount: number): number | "unbounded" {
   if (group.maxScoreMicros === "unbounded") return "unbounded";

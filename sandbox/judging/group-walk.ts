@@ -117,7 +117,7 @@ export class GroupWalk {
   }
 
   async #gradePoints(group: TestGroup, scoring: PointsScoring): Promise<GradedNode> {
-    // Required groups come earlier, so a group that was left out has a failure before it that stands for it.
+    // Required groups come earlier, so a skipped group is always preceded by the failure that caused it.
     if (!scoring.requirePass.every((required) => this.#passed.has(required))) return { verdict: "WA", scoreMicros: 0 };
     const graded = group.children.some((child) => child.type === "group")
       ? await this.#gradePointsGroups(group, scoring)
@@ -133,7 +133,7 @@ export class GroupWalk {
     for (const child of group.children) {
       if (child.type === "test") throw new JudgeError(`"${group.id}" holds tests beside groups`);
       graded.push(await this.grade(child.group));
-      // Nothing can be won any more.
+      // No more points can be earned.
       if (scoring.aggregation === "pass-fail" && graded.at(-1)?.verdict !== "AC" && !this.#everyTest) break;
     }
     const verdict = firstError(graded.map((child) => child.verdict));
@@ -143,8 +143,8 @@ export class GroupWalk {
   }
 
   /**
-   * Where one failure makes the group worth nothing, the rest is not run; samples all are, because people want to see
-   * them.
+   * If one failure makes the group worth nothing, the remaining tests are skipped. All samples are run, because people
+   * want to see them.
    */
   async #gradePointsTests(group: TestGroup, scoring: PointsScoring): Promise<GradedNode> {
     const tests = testsOf(group);

@@ -40,8 +40,8 @@ export async function judge(task: JudgeTask, engine: JudgeEngine, options: Judge
 }
 
 /**
- * Compiles the package's validator; undefined: it has none of its own, or a faulty one, which `judge` tells.
- * @throws the signal's reason when cancelled; nothing else.
+ * Compiles the package's validator. Returns undefined if it has none, or if it is faulty, which `judge` reports.
+ * @throws only the signal's reason.
  */
 export async function prepare(
   problem: Problem,
@@ -145,7 +145,7 @@ async function compileSubmission(
   return await engine.compile(task.language, sources, limits, signal);
 }
 
-/** A submission of the contest; nothing but its result leaves the judge. */
+/** Whether this is a contest submission, of which only the result leaves the judge. */
 function isJudged({ tests, ownInput }: JudgeTask): boolean {
   return tests === "all" && ownInput === undefined;
 }
@@ -163,7 +163,7 @@ function rootOf(task: JudgeTask): TestGroup {
 /** The one test of a task with `ownInput`. */
 const OWN_TEST = "own";
 
-/** Every one of them, whatever the others come to. */
+/** A group that runs all these tests, whatever their results. */
 function allRun(tests: readonly TestCase[]): TestGroup {
   return {
     id: "sample",

@@ -1,15 +1,15 @@
-/** What a submission did on one test, for the person who tries it: kept beside the judging, never part of a result. */
+/** Records what a submission did on one test, for the person who is trying it. It is never part of a result. */
 import type { TestCase } from "../../src/model/problem.ts";
 import type { Verdict } from "../../src/model/verdict.ts";
 import type { RunOutcome } from "../engine.ts";
 import type { TestReport, Turn } from "../sandbox.ts";
 import type { TestScore } from "./grading.ts";
 
-/** Shown bytes of each stream; a screen shows less. */
+/** The number of bytes of each stream that are shown. */
 export const SHOWN_BYTES_MAX = 64 * 1024;
 const TURNS_MAX = 1_000;
 
-/** Fills while a test runs; of a multi-pass test the last pass stays. */
+/** Records a test as it runs. For a multi-pass test it keeps the last pass. */
 export class TestRecorder {
   #outcome: RunOutcome | undefined;
   #turns: { from: Turn["from"]; parts: Uint8Array[] }[] = [];
@@ -67,6 +67,6 @@ export interface TestOutcome {
   readonly missedFile?: true;
   /** For judges: what was wrong. Never part of a digest. */
   readonly message: string;
-  /** For contestants: what the package's validator tells the team, or how the program ended. */
+  /** For contestants: the validator's message to the team, or how the program ended. */
   readonly remark: string;
 }

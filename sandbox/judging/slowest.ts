@@ -1,4 +1,4 @@
-/** How slow accepted submissions are: what a time limit is derived from where a package states none. */
+/** Measures the accepted submissions, to derive a time limit for a package that states none. */
 import type { JudgeResult } from "../../src/model/verdict.ts";
 import type { JudgeTask, Sandbox } from "../sandbox.ts";
 
@@ -10,7 +10,7 @@ export function virtualMsMax(result: Pick<JudgeResult, "tests">, costPerVirtualM
   return result.tests.reduce((most, test) => Math.max(most, test.cost), 0) / costPerVirtualMs;
 }
 
-/** A task without a time limit worth the name, for measuring. */
+/** The same task with a very generous time limit, for measuring. */
 export function measuringTask(task: JudgeTask): JudgeTask {
   const { problem } = task;
   return {

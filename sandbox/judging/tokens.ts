@@ -9,9 +9,9 @@ const DECIMAL = /^[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$/;
 const HEXADECIMAL = /^([+-]?)0[xX]([0-9a-fA-F]*)\.?([0-9a-fA-F]*)(?:[pP]([+-]?[0-9]+))?$/;
 
 /**
- * The whole token as a floating-point number, or undefined. The grammar is the format's ("General requirements") and,
- * as the reference reads with `scanf("%lf")`, C's hexadecimal one. Infinities and NaN are no numbers, nor is what
- * overflows.
+ * Parses the whole token as a floating-point number, or returns undefined. The grammar is the format's ("General
+ * requirements"), plus C's hexadecimal form, because the reference uses `scanf("%lf")`. Infinities, NaN and values that
+ * overflow are not numbers.
  */
 export function parseFloatToken(token: string): number | undefined {
   if (DECIMAL.test(token)) return finite(Number(token));

@@ -226,7 +226,7 @@ function validatorInput(
   };
 }
 
-/** What the package's `run` script makes of the judge's arguments; one that is not there is empty, as in a shell. */
+/** Maps the judge's arguments as the package's `run` script does. A missing one is empty, as in a shell. */
 export function calledWith(args: readonly string[], call: PackageProgram["call"]): readonly string[] {
   if (call === undefined) return args;
   return call.flatMap((argument) => {
@@ -274,9 +274,9 @@ function judgeValidator(outcome: ValidatorOutcome): Judged {
 }
 
 /**
- * After problemtools: an interactor that rejected before the submission ended has the last word; else what the
- * submission ran into comes first; else the interactor decides. An interactor that broke because the submission was
- * gone is the submission's fault.
+ * Follows problemtools. An interactor that rejected before the submission ended decides. Otherwise the submission's own
+ * failure comes first, and then the interactor's verdict. If the interactor crashed because the submission had exited,
+ * that is the submission's fault.
  */
 function judgeInteraction(outcome: InteractionOutcome): TestOutcome {
   const { submission, interactor, endedFirst } = outcome;

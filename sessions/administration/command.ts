@@ -1,4 +1,4 @@
-/** Commands about the contest's administration, at the own node. */
+/** Handles local commands for contest administration. */
 import { signedBoardOf } from "../../src/contest/index.ts";
 import { type Action, fromHex, LETTER_CHARACTERS_MAX, type NodeId, unreachable } from "../../src/model/index.ts";
 import type { Live, Machine } from "../state.ts";

@@ -7,7 +7,7 @@ import type { QuestionError } from "../../src/ledger/administration/questions.ts
 import type { StartError } from "../../src/ledger/administration/windows.ts";
 import type { Ruling } from "../../src/model/messages/jury.ts";
 
-/** An action in plain words: the node seals answers and computes the hash of the board. */
+/** An admin command in plain text. The node encrypts answers and computes the scoreboard's hash. */
 export type AdminCommand =
   | Exclude<
       Action,
@@ -23,10 +23,10 @@ export type AdminCommand =
       }
     >
   | (Omit<Extract<Action, { readonly type: "replace" }>, "key"> & {
-      /** Hex. */
+      /** In hex. */
       readonly key: string;
     })
-  /** `quote`: everybody reads the question too. */
+  /** With `quote`, everyone can read the question too. */
   | {
       readonly type: "answer";
       readonly question: Hash;
@@ -92,7 +92,7 @@ export interface QuestionView {
   readonly displayName: string;
   readonly at: Instant;
   readonly problem: string | null;
-  /** Null: not for this node. */
+  /** Null if this node cannot decrypt it. */
   readonly text: string | null;
   readonly answers: readonly {
     readonly at: Instant;
@@ -128,10 +128,7 @@ export interface RejudgingPreview extends RejudgingView {
     readonly beforeScoreMicros: number;
     readonly afterScoreMicros: number;
   }[];
-  /**
-   * How many of the submissions that were judged again went from which verdict to which; also those that stay as they
-   * are.
-   */
+  /** Counts the rejudged submissions by old and new verdict, including unchanged ones. */
   readonly verdicts: readonly {
     readonly before: Verdict;
     readonly after: Verdict;
@@ -139,7 +136,7 @@ export interface RejudgingPreview extends RejudgingView {
   }[];
   /** No cluster could judge these again; their old verdicts stay. */
   readonly failed: readonly Hash[];
-  /** Rows that would change; a rank of null: not on the board. */
+  /** The rows that would change. A null rank means that the team is not on the scoreboard. */
   readonly rows: readonly {
     readonly team: NodeId;
     readonly displayName: string;
@@ -153,14 +150,14 @@ export type Standing = Pick<Board["rows"][number], "rank" | "solved" | "penaltyM
 export interface AdministrationView {
   /** For a contestant, this and the next two fields describe its own time, with its window and extra time. */
   readonly startsAt: Instant;
-  /** Null while a pause hides it. */
+  /** Null while the contest is paused. */
   readonly endsAt: Instant | null;
   readonly durationMs: number;
   readonly paused: boolean;
   /** The reason that the organizers gave. Empty if the contest is not paused or they gave none. */
   readonly pausedFor: string;
   readonly over: boolean;
-  /** Submissions from here on are hidden on the public board; null: none. */
+  /** The time from which the public scoreboard hides submissions, or null. */
   readonly frozenFrom: Instant | null;
   readonly freeze: Freeze["type"];
   readonly finalized: { readonly at: Instant; readonly by: NodeId; readonly board: Hash } | null;
@@ -179,10 +176,10 @@ export interface AdministrationView {
     readonly reason: string;
     readonly practice: boolean;
   }[];
-  /** Submissions in the lane behind the live contest's: rejudgings, replays, practice. */
+  /** The length of the background queue: rejudgings, retries and practice. */
   readonly waiting: number;
   readonly disqualified: readonly { readonly node: NodeId; readonly displayName: string; readonly reason: string }[];
-  /** Sages: sources that are not here yet. */
+  /** At a sage, the number of sources that it has not collected yet. */
   readonly uncollected: number;
   /** Submissions that claim a much earlier time than the one that counts. The order `accept-time` accepts it. */
   readonly delayed?: readonly {
@@ -195,7 +192,7 @@ export interface AdministrationView {
   }[];
   /** The judging that this node has done for others, and that its submissions took. */
   readonly work?: { readonly givenMs: number; readonly usedMs: number };
-  /** Whether this node may give orders. */
+  /** Whether this node may issue admin commands. */
   readonly mayOrder: boolean;
 }
 

@@ -54,7 +54,7 @@ export function onQuestionLogged(m: Machine, { question }: Extract<LedgerChange,
   notify(m, { type: "question-asked", question: id, asker, problem });
 }
 
-/** A transfer is logged: its new holder gathers sources, and must be able to read what is not answered yet. */
+/** After a transfer is logged, the new holder collects sources and needs to read the unanswered questions. */
 export function onTransferLogged(m: Machine, live: Live, message: SignedMessage): void {
   const to = codec.decode(authority, message.body, AUTHORITY_BYTES_MAX)?.to;
   if (to === m.self) {
@@ -74,7 +74,7 @@ function notifyRequester(m: Machine, body: AdministrationReply | Failed, id: Has
 
 const NO_CHANGES: readonly LedgerChange[] = [];
 
-/** After the changes of one block. */
+/** Called after a block's changes have been handled. */
 export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void {
   for (const change of collects(m) ? changes : NO_CHANGES) {
     if (change.type !== "received") continue;
@@ -83,7 +83,7 @@ export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChang
     if (isFirst) scheduleCollecting(m, live);
   }
   if (live.leading === null) return;
-  // An extension and a receipt in one block: what was taken for practice is not.
+  // If one block has an extension and a receipt, a submission that looked like practice may count.
   if (changes.some((change) => change.type === "ordered" || change.type === "retimed")) assignUnassigned(m, live);
   pumpBackground(m, live);
 }

@@ -1,6 +1,6 @@
 /**
- * Orders and questions of this node on their way into the log: stored before they are sent, sent to the leader until
- * they are logged (as submissions are, protocol.md §6.1). And at the leader: from the message to the log's queue.
+ * Gets this node's admin commands and questions into the log. Like submissions (protocol.md §6.1), they are stored
+ * first and then resent to the leader until they are logged. The leader's side, which queues them, is here too.
  */
 import {
   type Action,
@@ -38,7 +38,7 @@ import { START_KIND } from "../../src/model/messages/jury.ts";
 
 export const REQUESTS_TIMER = "letters";
 export const REQUEST_KEY_PREFIX = STORED.letter;
-/** Requests of one node that are not logged yet. */
+/** The maximum number of one node's requests that are not logged yet. */
 export const REQUESTS_WAITING_MAX = 64;
 const NONCE_BYTES = 16;
 /** After this many unanswered tries an order also goes to the council, since the leader may be ignoring it. */
@@ -59,7 +59,7 @@ export function signQuestion(
   return signed(m, QUESTION_KIND, { nonce, at: m.now, problem, content, again });
 }
 
-/** The caller has checked that it holds and that there is room. */
+/** The caller has checked that the request is valid and that there is room. */
 export function submitRequest(m: Machine, message: SignedMessage, request?: string): Hash {
   const id = requestIdOf(message);
   m.requests.set(id, { message, waitingCommands: request === undefined ? [] : [request], retryAt: m.now, attempts: 0 });
@@ -74,7 +74,7 @@ export function restoreRequest(m: Machine, value: Uint8Array): void {
     m.requests.set(requestIdOf(message), { message, waitingCommands: [], retryAt: 0 as Instant, attempts: 0 });
 }
 
-/** Sends what is not logged yet; the timer sends it again. What has become void meanwhile is given up. */
+/** Sends the requests that are not logged yet, and drops those that have become void. A timer repeats this. */
 export function deliverRequests(m: Machine): void {
   const { live } = m;
   if (live === null) return;
@@ -105,13 +105,13 @@ export function deliverRequests(m: Machine): void {
   if (soonest !== undefined) setTimer(m, REQUESTS_TIMER, Math.max(1, soonest));
 }
 
-/** A new leader: at once. */
+/** Resends immediately, because there is a new leader. */
 export function deliverRequestsAtOnce(m: Machine): void {
   for (const item of m.requests.values()) item.retryAt = m.now;
   deliverRequests(m);
 }
 
-/** The commands that waited for it. */
+/** Returns the commands that were waiting for it. */
 export function dropRequest(m: Machine, id: Hash): readonly string[] {
   const item = m.requests.get(id);
   if (item === undefined) return [];
@@ -120,7 +120,7 @@ export function dropRequest(m: Machine, id: Hash): readonly string[] {
   return item.waitingCommands;
 }
 
-/** Why it is of no use any more. */
+/** Returns why the request has become void. */
 function faultOf(m: Machine, live: Live, message: SignedMessage): Failed | DisputeFailed | undefined {
   const { ledger } = live;
   const doubt = openChallenge(message);
@@ -143,7 +143,7 @@ function validateAuthority(m: Machine, live: Live, message: SignedMessage): Admi
   return mayAdministerSoon(m, live, message.signer) ? undefined : "not-an-organizer";
 }
 
-/** At the leader, and at former ones, which pass it on. The signature was checked. */
+/** Runs at the leader, and at former leaders, which forward it. The signature has been checked. */
 export function onRequest(m: Machine, live: Live, message: SignedMessage, signer: NodeId, from: NodeId): Validity {
   const { ledger, leading } = live;
   if (leading === null) {
@@ -158,7 +158,7 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
     const body = openOrder(message);
     if (body === undefined) return reject("malformed");
     if (!mayAdministerSoon(m, live, signer)) return ignore("not-entitled");
-    // Ahead of it in the log.
+    // The transfers must precede it in the log.
     logTransfers(m, live);
     // A void command is logged too, so that its sender learns why. Commands that anyone could repeat forever are not.
     if (validateAdminCommand(ledger, body.action, m.now) === "too-many") return ignore("too-many");
@@ -189,7 +189,7 @@ function onStart(m: Machine, live: Live, message: SignedMessage): Validity {
   return ACCEPT;
 }
 
-/** Words for these readers, or for everybody where the driver has no sealing. */
+/** Encrypts a text for these readers. It stays public if the driver provides no encryption. */
 export function letterFor(m: Machine, readers: readonly NodeId[] | null, text: string): Letter {
   const { letterBox } = m.config;
   if (readers === null || letterBox === undefined) return { type: "open", text };
@@ -197,7 +197,7 @@ export function letterFor(m: Machine, readers: readonly NodeId[] | null, text: s
   return { type: "sealed", box: letterBox.seal(receivers, new TextEncoder().encode(text)) };
 }
 
-/** Null when it is not for this node. */
+/** Returns null if this node cannot decrypt it. */
 export function textOf(m: Machine, letter: Letter): string | null {
   if (letter.type === "open") return letter.text;
   const plain = m.config.letterBox?.open(letter.box);

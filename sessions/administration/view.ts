@@ -1,4 +1,4 @@
-/** Pictures of the contest's administration for people and tools. */
+/** Views of the contest's administration, for people and tools. */
 import {
   type Board,
   boardOf,
@@ -79,7 +79,7 @@ export function noticesOf(live: Live): readonly NoticeView[] {
   return live.ledger.administration.notices;
 }
 
-/** Those that this node can read something of: its own, those answered to all, at sages every one. */
+/** The questions that this node can read at least part of: its own and those answered publicly. A sage can read all. */
 export function questionsOf(m: Machine, live: Live): readonly QuestionView[] {
   return [...live.ledger.administration.questions.values()]
     .map((question) => questionView(m, live, question))
@@ -152,7 +152,7 @@ function verdictsOf(m: Machine, { submissions, before, results }: Rejudging): Re
   return [...found.values()];
 }
 
-/** The whole board as it is but for this rejudging's verdicts. */
+/** The unfrozen scoreboard as it would be with this rejudging's verdicts. */
 function boardWith(ledger: Ledger, rejudging: Rejudging, which: "before" | "after", from: Instant | null): Board {
   const standings = newStandings(ledger.standings.rules, teamsOf(ledger));
   for (const submission of ledger.submissions.values()) {

@@ -1,7 +1,4 @@
-/**
- * Cutting a block: as much of the leader's queue as one block holds, with the assignments that follow from it
- * (protocol.md §6.3).
- */
+/** Builds a block from as much of the leader's queue as fits, with the resulting assignments (protocol.md §6.3). */
 import {
   APPEND_BODIES_MAX,
   BLOCK_BYTES_MAX,
@@ -29,9 +26,9 @@ import { clusterFor } from "../evaluation/fallback.ts";
 import { deadLetterFor, proofOfDecline } from "../evaluation/no-verdict-reason.ts";
 import { attestedEntry } from "../submissions/attesting.ts";
 
-/** Bodies that travel with one block. */
+/** The maximum size of the bodies that are sent with one block. */
 const BODIES_BYTES_MAX = 1024 * 1024;
-/** Length of one entry's encoding; each vote adds a signature. */
+/** An estimate of one entry's encoded length. Each vote adds a signature. */
 const ENTRY_BYTES_GUESS = 300;
 /** A smaller difference between the submitter's time and the receipt's is just the network and the clocks. */
 const CLAIM_MIN_MS = 3000;
@@ -47,9 +44,7 @@ interface Cut {
   redraws: boolean;
   bytes: number;
   bodyBytes: number;
-  /**
-   * Loads are planned on the ledger's own scheduler and taken back: the fold of the committed block puts them there.
-   */
+  /** Loads are planned on the ledger's own scheduler and then undone, because folding the committed block adds them. */
   readonly undo: (() => void)[];
 }
 
@@ -141,7 +136,7 @@ function addAttested(live: Live, cut: Cut, id: Hash, loggedAt: number): void {
   cut.bytes += bytesOf(entry);
 }
 
-/** A verdict of a submission that waits for one, or of a jury. */
+/** Whether a submission or a dispute is still waiting for this verdict. */
 function isAwaited({ ledger }: Live, { submission, cluster }: Statement): boolean {
   return cluster === JURY ? ledger.disputes.open.has(submission) : ledger.pending.has(submission);
 }
@@ -150,13 +145,13 @@ function addReceipt(m: Machine, live: Live, cut: Cut, proposal: Extract<Proposal
   const { id, submission, message } = proposal;
   const isNew = versionOf(live.basis.manifest) >= 3;
   const at = isNew ? Math.max(proposal.at, cut.at - RECEIPT_AGE_MAX_MS) : proposal.at;
-  // An adopted block of an earlier leader may have brought it meanwhile.
+  // A block adopted from an earlier leader may already contain it.
   if (live.ledger.submissions.has(id)) return;
   const { problem, language } = submission;
   const { signer: submitter } = message;
   const isPractice = isOverFor(live.ledger.administration.timeline, submitter, at);
   if (!isPractice && limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem, at }) !== undefined) {
-    // Those ahead of it in the queue were the last ones allowed: it is refused when it comes again.
+    // Submissions ahead of it in the queue used up the limit. It is refused when it is resent.
     live.leading?.queued.delete(id);
     return;
   }

@@ -1,6 +1,6 @@
 /**
- * The central leader's side of judging: hands committed assignments out, takes verdicts in, moves what takes too long
- * (protocol.md §6.3, §6.7, §6.8).
+ * The central leader's side of judging: it sends out committed assignments, receives verdicts, and reassigns overdue
+ * tasks (protocol.md §6.3, §6.7, §6.8).
  */
 import {
   type Assignment,
@@ -122,7 +122,7 @@ export function sendAssignment(m: Machine, live: Live, submission: LedgerSubmiss
   });
 }
 
-/** At the end of a step: what one block gave to a cluster travels in as few messages as their bounds allow. */
+/** At the end of a step, sends each cluster its new assignments in as few messages as possible. */
 export function flushAssignments(m: Machine): void {
   const leading = m.live?.leading ?? null;
   if (leading === null || leading.assignmentsToSend.length === 0) return;
@@ -176,7 +176,7 @@ export function moveStrandedTasks(m: Machine, live: Live, leading: Leading): voi
   }
 }
 
-/** A new leader of a cluster gets what its predecessor had; and what waited for any leader is assigned. */
+/** A new cluster leader gets its predecessor's tasks, and tasks that were waiting for any leader are assigned. */
 function onClusterLeaderLogged(m: Machine, live: Live, cluster: number): void {
   const { scheduler, pending } = live.ledger;
   for (const [id, task] of scheduler.assigned) {
@@ -196,7 +196,7 @@ export function assignUnassigned(m: Machine, live: Live): void {
   pump(m, live);
 }
 
-/** A new term: everything pending is looked after again. */
+/** At the start of a term, resumes every pending submission. */
 export function resumePending(m: Machine, live: Live): void {
   const session = sessionOfTerm(live.ledger.term);
   for (const submission of live.ledger.pending.values()) {
@@ -206,7 +206,7 @@ export function resumePending(m: Machine, live: Live): void {
       !isRedrawn(live, last) &&
       live.sessions.some((view) => view.session === last.session && view.leaders.has(last.cluster));
     if (known) sendAssignment(m, live, submission);
-    // The clusters of an older session finish what they have; its members may all be gone.
+    // An older session's clusters may finish their tasks, but their members may all be gone.
     if (last.session !== session || !known) {
       const wait = Math.min(timeLeft(m, live, submission), m.timing.suspectMs * OLD_SESSION_TIMEOUT_FACTOR);
       setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, wait);
@@ -227,7 +227,7 @@ export function onAssignmentTimer(m: Machine, live: Live, id: Hash): void {
     setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, lookAgainMs(m));
     return;
   }
-  // They are back: their cluster still has the task, and its time begins now.
+  // The machines are back. Their cluster still has the task, and its timeout starts now.
   const last = submission.assignments.at(-1);
   if (waited.delete(id) && last?.session === live.ledger.scheduler.session && !isRedrawn(live, last)) {
     setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, m.timing.evaluationSilentMs);

@@ -27,11 +27,11 @@ import { isCountersigned, isCurrentLogin, LOGIN_RESET } from "../../src/ledger/a
 import { validateStartMessage } from "../../src/ledger/administration/windows.ts";
 import { START_KIND } from "../../src/model/messages/jury.ts";
 
-/** Submissions without a verdict, of one guest and of all at this host, and the memory for them. */
+/** Limits on unsettled submissions: per guest, per host, and their memory. */
 const GUEST_SUBMISSIONS_MAX = 32;
 const SUBMISSIONS_MAX = 4_000;
 const BYTES_MAX = 128 * 1024 * 1024;
-/** Questions and disputes that are not logged yet, of one guest and of all at this host. */
+/** Limits on unlogged questions and disputes: per guest and per host. */
 const GUEST_REQUESTS_MAX = 4;
 const REQUESTS_MAX = 1_000;
 
@@ -59,7 +59,7 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
   const waiting = m.requests.get(id);
   const fault = waiting === undefined ? validateRequest(m, live, message) : undefined;
   if (fault !== undefined) return respond(fault, true);
-  // The same one again, from a page that was reloaded.
+  // A reloaded page may send the same request again.
   if (waiting === undefined) submitRequest(m, message, request);
   else waiting.waitingCommands.push(request);
   respond({ type: "sent", id }, false);
@@ -101,7 +101,7 @@ function roomFailure(m: Machine, message: SignedMessage): Omit<Failed, "type"> |
     : undefined;
 }
 
-/** Logged already: the answer that was missed. */
+/** If the request is already logged, returns the reply that the guest missed. */
 function doneWith({ ledger }: Live, message: SignedMessage): ParticipantReply | undefined {
   const id: Hash = requestIdOf(message);
   const at = message.kind === START_KIND ? ledger.administration.timeline.starts?.[message.signer] : undefined;

@@ -1,6 +1,5 @@
 /**
- * From an invitation to a place in the roster (protocol.md §2): register until welcomed, then ask until the roster is
- * known.
+ * Joining a contest (protocol.md §2): the node registers until it is admitted, and then polls until it has the roster.
  */
 import {
   STORED,
@@ -59,7 +58,7 @@ const PROBLEM_KEYS_KEY = STORED.problemKeys;
 const ROSTER_POLL_MS = 3000;
 /** After a reclaim, thousands of nodes may have to resend their admissions. They spread them over this time. */
 const SHOWN_WITHIN_MS = 3000;
-/** Reveals of sessions to come that are kept: a few sessions of all sages. */
+/** The maximum number of stored future reveals: a few sessions for all sages. */
 const REVEALS_MAX = 256;
 
 /** Requests whatever is still missing: the admission, the roster, or a late joiner's log entry. */
@@ -79,7 +78,7 @@ export function continueJoining(m: Machine): void {
     // A rejected node may still follow as an observer.
     if (isSilent(m) || m.admission !== null || m.joining.rejectedBy.size > 0) requestContest(m, sage);
   }
-  // A node that only waits for the start asks often: the roster's gossip may have passed it by.
+  // A node that is waiting for the start polls often, because it may have missed the roster's gossip.
   const wait = backOff(m, m.joining.attempt);
   const waitsForStart = m.admission !== null || (m.config.role === "observer" && m.manifest !== null);
   setTimer(m, JOIN_TIMER, waitsForStart ? Math.min(wait, ROSTER_POLL_MS) : wait);
@@ -123,7 +122,7 @@ export function withdraw(m: Machine): boolean {
 export function sagesOf(m: Machine): readonly NodeId[] {
   const { seats } = m.joining;
   if (seats === null) return m.config.sages;
-  // The invitation may name one that the manifest does not know yet to hold a seat.
+  // The invite may name a seat holder that this node has not learned of yet.
   return [...seats.holders(), ...m.config.sages.filter((sage) => !seats.wasSage(sage))];
 }
 
@@ -169,7 +168,7 @@ function requestContest(m: Machine, peer: NodeId): void {
   send(m, peer, "contest-request", { nonce: m.config.secretBytes(16) });
 }
 
-/** Everything a node hands out about the contest so far. */
+/** Sends the manifest, the roster and everything else that is known about the contest. */
 function answerContestRequest(m: Machine, peer: NodeId): void {
   if (m.manifestMessage !== null) forward(m, peer, m.manifestMessage);
   const chain = m.joining.seats?.chain ?? [];
@@ -329,7 +328,7 @@ export const JOINING_ROUTES = {
     handle(m, body) {
       if (m.manifest === null) return ignore("no-manifest-yet");
       if (!learnAuthorities(m, body.messages)) return ignore("known");
-      // Another one may answer what the last one did not.
+      // Another sage may answer if the last one did not.
       if (m.live === null && m.admission === null) continueJoining(m);
       return ACCEPT;
     },
@@ -345,7 +344,7 @@ export const JOINING_ROUTES = {
     },
   }),
   [MANIFEST_KIND]: route(MANIFEST_KIND, {
-    // Signed by its organizer under no contest; its hash is the contest's id.
+    // The organizer signs it without a contest id, because its hash is that id.
     selfCertifying: true,
     screen: (m) => (m.manifest === null ? undefined : ignore("known")),
     handle: (m, _body, _signer, _from, message) => (learnManifest(m, message) ? ACCEPT : reject("wrong-manifest")),

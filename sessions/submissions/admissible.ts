@@ -16,10 +16,10 @@ import { isCurrentLogin } from "../../src/ledger/administration/teams.ts";
 import { rememberingOf } from "../routing.ts";
 import { isBeforeWindow } from "../../src/ledger/administration/windows.ts";
 
-/** Receipts without a verdict, and submissions waiting for one. Beyond it the answer is to come back later. */
+/** The maximum number of submissions without a verdict. Beyond it, submitters are told to retry later. */
 export const PENDING_MAX = 20_000;
 export const RETRY_OVERLOADED_MS = 2000;
-/** Practice that waits. */
+/** The maximum number of waiting practice submissions. */
 const PRACTICE_MAX = 2000;
 
 /** `retryMs` is null if waiting will not help. */

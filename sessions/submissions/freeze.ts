@@ -5,8 +5,8 @@ import type { Notice } from "../notices.ts";
 import { isHidden } from "./view.ts";
 
 /**
- * Whether people at this node may read a notice. The machine itself hears every verdict, because it folds the log and
- * judges for others; windows, logs and subscribers get only what passes here.
+ * Whether this node's users may read a notice. The machine sees every verdict, because it folds the log and judges for
+ * others, but the console, logs and subscribers get only what passes this check.
  */
 export function mayRead(m: Machine, notice: Notice): boolean {
   const submission = verdictIn(notice);

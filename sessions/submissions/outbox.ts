@@ -40,7 +40,7 @@ import { sealOwnSubmission } from "../secrecy/judging.ts";
 
 export const OUTBOX_TIMER = "outbox";
 export const OUTBOX_KEY_PREFIX = STORED.outbox;
-/** Own submissions without a verdict. */
+/** The maximum number of own submissions without a verdict. */
 const OUTBOX_MAX = 256;
 const NONCE_BYTES = 16;
 
@@ -69,7 +69,7 @@ export function submit(m: Machine, command: SubmitCommand): Hash | Failure {
   return id;
 }
 
-/** This node's own, or a guest's: presented until the log has it, kept until the verdict. */
+/** Adds this node's or a guest's submission, which is resent until it is logged and kept until the verdict. */
 export function keepSubmission(m: Machine, id: Hash, message: SignedMessage, submission: Submission): void {
   m.outbox.set(id, { message, submission, refusal: null, since: m.now, retryAt: m.now, attempts: 0 });
   beginDetail(m, id, message.signer);
@@ -141,7 +141,7 @@ export function failureOf(m: Machine, live: Live, command: Program, submitter: N
   return undefined;
 }
 
-/** Without what this node presents for guests. */
+/** The outbox without guests' submissions. */
 export function ownOutbox({ outbox, self }: Machine): readonly Hash[] {
   return [...outbox].flatMap(([id, { message }]) => (message.signer === self ? [id] : []));
 }
@@ -210,7 +210,7 @@ function needsAttestation(
   return isLastMoment || m.now - since >= ATTEST_AFTER_MS;
 }
 
-/** Without a receipt; or with one whose body the leader may have lost, which is presented again now and then. */
+/** True if it has no receipt. A submission with one is also resent occasionally, in case the leader lost its body. */
 function isWaiting(live: Live, id: Hash, item: OutboxItem): boolean {
   const known = live.ledger.submissions.get(id);
   if (known === undefined) return true;
@@ -219,7 +219,7 @@ function isWaiting(live: Live, id: Hash, item: OutboxItem): boolean {
 
 const RE_PRESENT_ATTEMPTS_MAX = 12;
 
-/** A new leader: at once, without waiting for the back-off. */
+/** Resends to a new leader without waiting for the back-off. */
 export function deliverAtOnce(m: Machine): void {
   for (const item of m.outbox.values()) {
     item.retryAt = m.now;
@@ -247,7 +247,7 @@ export function onRefusal(m: Machine, live: Live, body: codec.ShapeOf<typeof ref
   if (live.leader !== null && live.leader.leader !== signer) return ignore("not-leading");
   item.refusal = body.code;
   notify(m, { type: "submission-refused", submission: body.submission, code: body.code, retryMs: body.retryMs });
-  // For good or not: what is refused now may be accepted by an honest leader later, so it is only asked less often.
+  // Even a permanent refusal only slows the retries, because an honest leader may accept the submission later.
   item.retryAt = later(m.now, body.retryMs ?? m.timing.retryMaxMs);
   item.attempts = Math.max(1, item.attempts);
   return ACCEPT;

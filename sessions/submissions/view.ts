@@ -38,7 +38,7 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
   return item === undefined ? undefined : viewOfQueued(m, id, item);
 }
 
-/** The contest has had no leader for a while, or this node leads it without those who have to agree. */
+/** True if the contest has had no leader for a while, or if this node leads without a quorum. */
 function isLeaderless(m: Machine): boolean {
   const { live, now, timing } = m;
   if (live === null || now < live.basis.startsAt) return false;
@@ -61,7 +61,7 @@ export function waitingReason(m: Machine): string | undefined {
   return undefined;
 }
 
-/** The freeze hides others' verdicts, but from the organizers. */
+/** The freeze hides others' verdicts, except from the organizers. */
 export function isHidden(m: Machine, logged: LedgerSubmission): boolean {
   if (m.live === null || logged.submitter === m.self || mayOrder(m.live.ledger, m.self)) return false;
   if (isSealed(logged) || isClosed(m)) return true;
@@ -106,7 +106,7 @@ function viewOfLogged(
   const statement = verdict?.statement;
   return {
     submission: logged.id,
-    // A verdict in force is final for its submitter, also while it is judged again.
+    // The submitter sees the current verdict as final, even during a rejudging.
     phase: verdict === null ? logged.phase : "settled",
     submitter: logged.submitter,
     problem: logged.problem,

@@ -1,4 +1,4 @@
-/** A central leader that gives tasks to the cluster it likes. */
+/** A central leader that assigns tasks to a cluster of its choice. */
 import type { ParticipantState } from "../../sessions/index.ts";
 import { addLoad } from "../../src/ledger/scheduling/scheduler.ts";
 import type { Event } from "../../src/model/index.ts";
@@ -10,12 +10,12 @@ export interface Favouring {
   readonly random: RandomStream;
 }
 
-/** What commits blocks: folded as everybody folds them, the liar's own included. */
+/** Messages that commit blocks. They are folded normally, also by the liar. */
 const COMMITTING: ReadonlySet<string> = new Set(["ack", "append", "committed", "log-range"]);
-/** More than all work there is. */
+/** More than the total load. */
 const EASE = 1_000_000_000;
 
-/** While it cuts a block, and only then, its machine believes that one cluster has less to do than any other. */
+/** While it builds a block, and only then, its machine believes that one cluster has the least load. */
 export function favour(name: string, { state, random }: Favouring): Interceptor {
   const liked = random.integer(3);
   let undo: (() => void) | undefined;
@@ -34,7 +34,7 @@ export function favour(name: string, { state, random }: Favouring): Interceptor 
       scheduler.shares = shares.map((_, index) => (index < liked % shares.length ? 0 : 1));
       undo = () => {
         if (scheduler.clusters === clusters) scheduler.shares = shares;
-        // A new session has others.
+        // A new session has different clusters.
         if (scheduler.clusters === clusters) addLoad(scheduler, liked, EASE);
       };
       return event;

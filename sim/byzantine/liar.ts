@@ -35,32 +35,32 @@ import { copy, fork, voteTwice } from "./two-faced.ts";
 export const LIAR_ROLES = [
   /** Evaluates, but as a cluster leader keeps the verdict to itself. */
   "withholding",
-  /** As central leader takes submissions and logs nothing for some submitters: drops what they send. */
+  /** As central leader, drops some submitters' submissions. */
   "censoring",
   /** Announces itself as leader with made-up votes. */
   "forging",
   /** Answers every message with junk to a random peer. */
   "flooding",
-  /** Sends old messages of others again. */
+  /** Resends other nodes' old messages. */
   "replaying",
   /** Sends altered copies of its own messages, properly signed. */
   "garbling",
-  /** Hears everything and says nothing but heartbeats. */
+  /** Receives everything, and sends only heartbeats. */
   "mute",
-  /** Gives its vote to everybody who asks. */
+  /** Votes for every candidate that asks. */
   "double-voting",
   /** As central leader proposes one block to some of the council and another one to the rest. */
   "forking",
-  /** As central leader keeps its heart beating and logs nothing. */
+  /** As central leader, sends heartbeats but logs nothing. */
   "stalling",
   /** Commits to what others committed to, instead of evaluating. */
   "copying",
   /**
-   * Wants elections without end: refuses what it acknowledges, asks for votes of rounds that no node has reached, and
-   * complains of censorship.
+   * Provokes endless elections: it refuses blocks that it has acknowledged, requests votes for rounds that no node has
+   * reached, and reports censorship.
    */
   "stirring",
-  /** As central leader gives tasks to the cluster it likes. */
+  /** As central leader, assigns tasks to a cluster of its choice. */
   "favouring",
   /** As central leader fills the council with its friends and calls everybody else dead. */
   "packing",
@@ -92,7 +92,7 @@ export interface LiarContext {
   /** The nodes with the same role, this one included. */
   readonly friends: ReadonlySet<NodeId>;
   readonly random: RandomStream;
-  /** Its machine's; undefined while it is down. */
+  /** Its machine's state, or undefined while it is down. */
   readonly state: () => ParticipantState | undefined;
 }
 
@@ -171,11 +171,12 @@ function dropKinds(kinds: ReadonlySet<string>): NonNullable<Interceptor["outboun
   return (effects) => effects.filter((effect) => !kinds.has(kindOf(effect) ?? ""));
 }
 
-/** Every vote request is followed by an announcement without a majority: own vote, and invented ones of others. */
+/** Follows every vote request with an announcement that has its own vote and forged ones. */
 function forge({ contest, signer, random }: LiarContext): NonNullable<Interceptor["outbound"]> {
   return (effects) => {
     const forged: Effect[] = [];
-    // Whom it asks are the voters: their names on the certificate are right, their signatures are not.
+    // The nodes that it asks are the real voters, so the names on the certificate are right and only the signatures are
+    // wrong.
     const voters = effects.flatMap((effect) =>
       effect.type === "send" && effect.message.kind === "vote-request" ? [effect.to] : [],
     );
@@ -202,8 +203,8 @@ function forge({ contest, signer, random }: LiarContext): NonNullable<Intercepto
 }
 
 /**
- * Refusals and requests with the highest rounds there are, and a submission that no honest leader accepts, shown to
- * everybody.
+ * Sends refusals and requests with the highest possible rounds, and shows everyone a submission that no honest leader
+ * accepts.
  */
 function stir({ contest, signer, others, random }: LiarContext): NonNullable<Interceptor["outbound"]> {
   const sign = <T>(kind: string, shape: codec.Shape<T>, value: T): SignedMessage =>
@@ -289,12 +290,12 @@ function replay(name: string, { others, random }: LiarContext): Interceptor {
   };
 }
 
-/** One in four messages is followed by a copy with a few bytes changed, signed again: right signature, wrong words. */
+/** Follows one in four messages with a corrupted copy that is validly signed. */
 function garble({ contest, signer, random }: LiarContext): NonNullable<Interceptor["outbound"]> {
   return (effects) =>
     effects.flatMap((effect): readonly Effect[] => {
       if ((effect.type !== "send" && effect.type !== "publish") || effect.message.signer !== signer.id) return [effect];
-      // Votes and acknowledgements are let alone: two different ones are equivocation, another lie.
+      // Votes and acknowledgements are left alone, because altering them would be equivocation, which is another role.
       if (["vote", "ack", "append", "committed"].includes(effect.message.kind) || !random.chance(0.25)) return [effect];
       const body = effect.message.body.slice();
       for (let changes = 1 + random.integer(3); changes > 0 && body.length > 0; changes -= 1) {

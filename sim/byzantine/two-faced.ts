@@ -1,4 +1,4 @@
-/** Liars that say one thing here and another there. */
+/** Liars that equivocate. */
 import {
   append,
   BLOCK_KIND,
@@ -27,7 +27,7 @@ export interface TwoFaced {
   readonly signer: Signer;
 }
 
-/** Every candidate that asks gets a vote; what the machine itself answers goes out too. */
+/** Votes for every candidate that asks, in addition to the machine's own reply. */
 export function voteTwice(name: string, { contest, signer }: TwoFaced): Interceptor {
   let head: Vote["head"] = null;
   return {
@@ -49,7 +49,7 @@ export function voteTwice(name: string, { contest, signer }: TwoFaced): Intercep
   };
 }
 
-/** Every other receiver of a proposal gets one whose last block has another time. */
+/** Every second receiver of a proposal gets one whose last block has a different time. */
 export function fork({ contest, signer }: TwoFaced): NonNullable<Interceptor["outbound"]> {
   return (effects) => {
     let count = 0;
@@ -74,7 +74,7 @@ function forked(contest: ContestId, signer: Signer, message: SignedMessage): Sig
   return signMessage(signer, contest, "append", body);
 }
 
-/** What others committed to is all it ever says; without that it says nothing. */
+/** Sends only copies of others' commitments. */
 export function copy(name: string, { contest, signer }: TwoFaced): Interceptor {
   let seen: Hash | undefined;
   return {

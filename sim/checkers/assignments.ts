@@ -1,7 +1,6 @@
 /**
- * No task goes to a cluster that has work while another one that could judge it has none (protocol.md §6.3, §9
- * "favouring a cluster"). That is less than the loads say, and needs no costs: whichever way they are counted, no work
- * is the least.
+ * No task goes to a busy cluster while another suitable one is idle (protocol.md §6.3, §9 "favouring a cluster"). This
+ * is weaker than the scheduling rule, but does not depend on how costs are counted.
  */
 import { type Block, type EntryOf, type Hash, type NodeId, TRUSTED } from "../../src/model/index.ts";
 import { hasLots } from "../contest/scenario.ts";
@@ -16,14 +15,13 @@ export const assignments: CheckerMaker = ({ contest, isHonest, maps, model }) =>
   const led = new Set<number>();
   const tasks = new Map<Hash, number>();
   const tried = new Map<Hash, Set<number>>();
-  /** The last one of each submission, of all sessions. */
+  /** Each submission's latest attempt, across all sessions. */
   const attempts = new Map<Hash, number>();
   const wrong = new Set<string>();
-  /** Their clusters may be passed over. */
+  /** Clusters with these nodes may be skipped. */
   const suspended = new Set<NodeId>();
   /**
-   * A leader that favours clusters may have done so without this checker knowing better: in that session it knows
-   * nothing.
+   * A dishonest leader may have favoured a cluster without this checker noticing, so it checks nothing in that session.
    */
   let isUnsure = false;
   const hasWork = (cluster: number): boolean => [...tasks.values()].includes(cluster);
@@ -40,7 +38,7 @@ export const assignments: CheckerMaker = ({ contest, isHonest, maps, model }) =>
   };
   const assigned = (entry: EntryOf<"assignment">, isFavouring: boolean): void => {
     const { submission, cluster, attempt } = entry;
-    // Void: a leader that fell behind gives the same attempt twice.
+    // The entry is void, because a leader that fell behind assigned the same attempt twice.
     if (attempt <= (attempts.get(submission) ?? 0)) return;
     if (cluster === TRUSTED) {
       attempts.set(submission, attempt);
@@ -48,7 +46,7 @@ export const assignments: CheckerMaker = ({ contest, isHonest, maps, model }) =>
       return;
     }
     const place = `${submission}/${attempt}/${entry.session}/${cluster}`;
-    // An honest leader may come to the same choice later, and rightly.
+    // An honest leader may legitimately make the same choice later.
     wrong.delete(place);
     if (entry.session !== session || isUnsure) return;
     const isBusy = [...tasks].some(([id, other]) => other === cluster && id !== submission);
@@ -72,7 +70,7 @@ export const assignments: CheckerMaker = ({ contest, isHonest, maps, model }) =>
       tried.clear();
       isUnsure = false;
     }
-    // A block is cut from the log before it.
+    // A block is built from the log that precedes it.
     for (const entry of block.entries) if (entry.type === "assignment") assigned(entry, isFavouring);
     for (const entry of block.entries) if (entry.type === "cluster-leader") led.add(entry.certificate.cluster ?? -1);
     for (const id of tasks.keys()) if (model.submissions.get(id)?.settled !== "no") tasks.delete(id);

@@ -1,4 +1,4 @@
-/** The hash of a block's body, found once: several checkers ask for that of the same bytes. */
+/** Caches the hash of a block's body, which several checkers need. */
 import { type Hash, hashOf, memo } from "../../src/model/index.ts";
 
 const hashes = memo<Uint8Array, Hash>();

@@ -1,7 +1,7 @@
 /**
- * Invariant 7 for the central scope: a living majority has a central leader within a few of the longest rounds,
- * whatever happens to everybody else; and a node that may stand while it follows no living leader has a timer that
- * makes it stand. The next session begins a new election, and would hide one that does not end.
+ * Invariant 7 for the central scope: a live majority elects a central leader within a few of the longest rounds,
+ * whatever happens to the others. Also, an eligible node that follows no live leader has a timer that makes it stand.
+ * This needs its own check, because the next session's election would hide one that never ends.
  */
 import { CENTRAL_ELECTION_TIMER, DEFAULT_TIMING, type ParticipantState, type Timing } from "../../sessions/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
@@ -13,7 +13,7 @@ import { longestWaitMs, reserveMs, roundsMs } from "./rounds.ts";
 
 const NAME = "7-central-leader";
 
-/** Nodes that were up and reached each other all the time since. */
+/** Nodes that have been up and connected throughout. */
 interface Wait {
   readonly sinceMs: number;
   readonly session: number;
@@ -24,14 +24,14 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
   const { scenario, world } = contest;
   const timing = { ...DEFAULT_TIMING, ...scenario.timing };
   const graceMs = Object.keys(scenario.liars).length === 0 ? 0 : GIVEN_UP_AFTER * timing.censorshipMs;
-  // The first may all be gone.
+  // The first clusters may all be gone.
   const clusters = Math.ceil(nodeCount(scenario) / CLUSTER_SIZE_MIN);
   const hasReserve = timing.standingClusters < clusters;
   const limitMs = centralLimitMs(timing) + graceMs + (hasReserve ? reserveMs(timing, 0) : 0);
   const longestMs = longestWaitMs(timing) + reserveMs(timing, clusters);
   let wait: Wait | undefined;
 
-  /** Honest nodes that are up, by the side of a cut on which they are. */
+  /** The honest nodes that are up, grouped by their side of a partition. */
   const sides = (): readonly (readonly Host[])[] => {
     const found: Host[][] = [];
     for (const host of world.hosts) {
@@ -85,7 +85,7 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
       return;
     }
     for (const side of sides()) {
-      // Who restarted meanwhile does not count: the others must do without it.
+      // A node that restarted meanwhile does not count, and the others must manage without it.
       const before = wait;
       const stayed = before === undefined ? side : side.filter((host) => before.living.get(host) === host.incarnation);
       const session = sessionOfMajority(stayed);
@@ -125,7 +125,7 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
   };
 };
 
-/** It leads its cluster, and not the contest. */
+/** True if it leads its cluster but not the contest. */
 function mayStand({ self, live }: ParticipantState): boolean {
   const view = live?.sessions[0];
   if (live === null || view === undefined || view.cluster === null || live.leading !== null) return false;
@@ -133,13 +133,15 @@ function mayStand({ self, live }: ParticipantState): boolean {
   return view.leaders.get(view.cluster)?.leader === self;
 }
 
-/** A cluster elects its leader, who may then stand; and there the longest rounds are as long. */
+/** A cluster first elects its leader, who may then stand. Its rounds can take equally long. */
 function centralLimitMs(timing: Timing): number {
   return 2 * roundsMs(timing, ROUNDS) + timing.centralOpenMs + timing.suspectMs;
 }
 
-/** A leader that lives and commits nothing has so many times `censorshipMs` (sessions/council/distrust.ts). */
+/**
+ * A live leader that commits nothing is abandoned after this many times `censorshipMs` (sessions/council/distrust.ts).
+ */
 const GIVEN_UP_AFTER = 2;
 
-/** The longest rounds of each scope that an election may take. */
+/** The number of longest rounds that an election may take in each scope. */
 const ROUNDS = 2;

@@ -93,15 +93,14 @@ function isClusterVerdict(
     .clustersOf(said.session, said.cluster)
     .some((cluster) => [...signers].filter((signer) => cluster.includes(signer)).length * 2 > cluster.length);
   if (!isProved || !wasRefilled) return isProved;
-  // Others took places in the cluster while it judged: whose votes count depends on the order of the log, so the log is
-  // asked.
+  // The cluster was refilled while it judged, so whose votes count depends on the log's order.
   return contest.world.hosts.some((host) => {
     const logged = contest.stateOf(host)?.live?.ledger.submissions.get(said.submission);
     return logged?.verdict?.statement.attempt === said.attempt;
   });
 }
 
-/** Two thirds of the jury, three at least, and more than signed what it judges. */
+/** It needs two thirds of the panel, at least three, and more signers than the verdict under review. */
 function isJuryVerdict(jury: readonly NodeId[], signers: ReadonlySet<NodeId>, before: number): boolean {
   const count = [...signers].filter((signer) => jury.includes(signer)).length;
   return count * 3 >= jury.length * 2 && count >= 3 && count > before;
@@ -110,7 +109,7 @@ function isJuryVerdict(jury: readonly NodeId[], signers: ReadonlySet<NodeId>, be
 export const certifiedVerdict: CheckerMaker = ({ contest, isHonest, maps, model }) => ({
   name: NAME,
   noticed(host, notice) {
-    // The log says which verdicts count; a node that tells of another one believed it without proof.
+    // The log decides which verdicts count. A node that reports another one has accepted it without proof.
     if (notice.type !== "verdict-settled" || !isHonest(host.index)) return;
     const logged = model.submissions.get(notice.submission);
     const isOther = logged?.verdict?.attempt !== notice.attempt && logged?.first?.attempt !== notice.attempt;

@@ -23,8 +23,8 @@ export interface Checker {
   /** Stable name; the number is protocol.md's. */
   readonly name: string;
   /**
-   * The kinds of messages that it looks at; all when absent. `sent` hears of no others, and `stepped` of no step that
-   * neither handles nor sends one of them nor tells anything: most steps are heartbeats.
+   * The message kinds that it checks, or all if absent. `sent` gets no others, and `stepped` skips steps that neither
+   * involve one nor emit a notice, because most steps are heartbeats.
    */
   readonly kinds?: readonly string[];
   /** It does not assume a single log, so it continues after a fork. All others stop there. */
@@ -35,20 +35,22 @@ export interface Checker {
   readonly sent?: (host: Host, message: SignedMessage) => void;
   readonly noticed?: (host: Host, notice: Notice) => void;
   readonly committed?: (committed: CommittedBlock) => void;
-  /** Every so often, and once more at the end: for what is too dear to look at after every step. */
+  /** Called periodically and at the end, for checks that are too expensive for every step. */
   readonly checkpoint?: () => void;
-  /** When everything should have settled. */
+  /** Called when everything should have settled. */
   readonly settled?: () => void;
 }
 
 export interface CheckerContext {
   readonly contest: ContestWorld;
-  /** What the committed log means; knows each block before the checkers hear of it. */
+  /** The model of the committed log. It sees each block before the checkers do. */
   readonly model: LogModel;
   readonly maps: SeenMaps;
-  /** Whether a node runs unmodified code on a disk that forgot nothing, once: the ones that the promises are about. */
+  /**
+   * Whether a node runs unmodified code, only once, and has never lost its disk. The guarantees cover only these nodes.
+   */
   readonly isHonest: (node: number) => boolean;
-  /** Nodes that are not honest and signed two things that contradict each other. */
+  /** Dishonest nodes that have signed two contradictory statements. */
   readonly contradicted: Set<number>;
   /** The first index at which two honest nodes committed different blocks, if any. */
   readonly fork: { index: number | null };

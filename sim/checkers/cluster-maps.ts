@@ -12,7 +12,7 @@ export const clusterMaps: CheckerMaker = ({ contest, isHonest }) => {
   return {
     name: NAME,
     kinds: [],
-    // Not when it is told, which waits for the disk: it is compared with what the node holds already.
+    // Checked in the step, and not when the notice is delivered, which waits for the disk.
     stepped(host, _event, effects) {
       for (const effect of effects) {
         if (effect.type !== "notify") continue;

@@ -8,10 +8,10 @@ import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "7-clusters-led";
 
-/** Words are lost, and said again after `suspectMs`. */
+/** Messages get lost, and are resent after `suspectMs`. */
 const TRIES = 12;
 
-/** One leader of a cluster under one central leader, both alive and connected all the time. */
+/** A cluster leader and a central leader that have both been up and connected throughout. */
 interface Wait {
   readonly round: number;
   readonly term: number;

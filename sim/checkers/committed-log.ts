@@ -1,21 +1,21 @@
-/** Gathers the contest's one log from what nodes say was committed and from the blocks seen on the wire. */
+/** Reconstructs the contest's single log from the nodes' commit notices and the blocks on the wire. */
 import { type Block, block, codec, BLOCK_BYTES_MAX, type Hash, type SignedMessage } from "../../src/model/index.ts";
 import { bodyHash } from "./body-hash.ts";
 import { Violation } from "./checker.ts";
 import { type CommittedBlock } from "./log-model.ts";
 
 export class CommittedLog {
-  /** What some node holds committed, by index; −1 is nothing yet. */
+  /** The hashes of the blocks that some node has committed, by index. */
   readonly hashes = new Map<number, Hash>();
   readonly #bodies = new Map<Hash, { readonly block: Block; readonly message: SignedMessage }>();
-  /** Bodies already looked at, by identity: the same message object reaches many nodes. */
+  /** Bodies that were already examined, by identity, because the same object reaches many nodes. */
   readonly #seen = new WeakSet<Uint8Array>();
-  /** The next index whose contents listeners have not heard of. */
+  /** The next index to report to the listeners. */
   #next = 0;
   readonly #listeners: ((committed: CommittedBlock) => void)[] = [];
   readonly #isGenuine: (message: SignedMessage) => boolean;
 
-  /** Liars send blocks of others under another name or signature: those say nothing. */
+  /** Liars resend others' blocks with another name or signature, and those are ignored. */
   constructor(isGenuine: (message: SignedMessage) => boolean) {
     this.#isGenuine = isGenuine;
   }
@@ -24,7 +24,7 @@ export class CommittedLog {
     this.#listeners.push(listener);
   }
 
-  /** A node holds this block committed. @throws Violation when another one is, at this index. */
+  /** Records that a node has committed this block. @throws Violation if another block is committed at this index. */
   commit(index: number, hash: Hash): void {
     const known = this.hashes.get(index);
     if (known === undefined) {

@@ -7,7 +7,7 @@ import { type CheckerMaker, Violation } from "./checker.ts";
 const NAME = "2-committed-log";
 
 export const committedOrder: CheckerMaker = () => {
-  /** The highest index each node reported, in its present life. */
+  /** The highest index that each node has reported since its last restart. */
   const reached = new Map<number, { readonly incarnation: number; readonly index: number }>();
   let previous:
     | { readonly index: number; readonly hash: string; readonly term: number; readonly at: number }

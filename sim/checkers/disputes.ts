@@ -1,7 +1,7 @@
 /**
- * Invariant 8: what a jury found is in force on every node, and only evaluators that signed something else are
- * excluded; a jury is made of others than the verdict's cluster, and outnumbers its signers; an honest evaluator that
- * was outvoted is heard.
+ * Invariant 8: a dispute panel's result is in force on every node, and only evaluators that signed a different one are
+ * excluded. A panel shares no member with the verdict's cluster and outnumbers its signers. An honest evaluator that
+ * was outvoted gets a review.
  */
 import { peersOf, statusOf, submissionOf } from "../../sessions/index.ts";
 import type { Hash, NodeId } from "../../src/model/index.ts";
@@ -13,14 +13,14 @@ import { openedStatement } from "../contest/secrets.ts";
 const NAME = "8-disputes";
 
 export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
-  /** What evaluators that judge honestly found, by node, life and task. */
+  /** The results of honest evaluators, by node, incarnation and task. */
   const found = new Map<string, string>();
-  /** Submissions whose verdict contradicts what an honest evaluator had found before; whose. */
+  /** Submissions whose verdict contradicts an honest evaluator's earlier result, with that evaluator. */
   const contradicted = new Map<Hash, { readonly node: number; readonly atMicros: number }>();
   const disputed = new Set<Hash>();
-  /** Rightly, or by a jury whose majority lied: they have no say any more. */
+  /** Nodes that were excluded, rightly or by a panel with a dishonest majority. */
   const excluded = new Set<NodeId>();
-  /** They sit in no jury until they are released. */
+  /** These nodes sit on no panel until they are released. */
   const quarantined = new Set<NodeId>();
   const judges = (host: Host): boolean =>
     isHonest(host.index) && (contest.scenario.evaluatorRoles[host.index] ?? "honest") === "honest";
@@ -29,7 +29,7 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
     const peers = state === undefined ? [] : peersOf(state);
     return new Set(peers.filter(({ standing }) => standing === "excluded").map(({ peer }) => peer));
   };
-  /** Whether so many others are in clusters just now that a jury must be possible. */
+  /** Whether enough other nodes are in clusters that a panel must be possible. */
   const couldBeHeard = (host: Host, submission: Hash): boolean => {
     const { scenario } = contest;
     const state = contest.stateOf(host);
@@ -107,7 +107,7 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
         }
       }
       for (const [submission, { node, atMicros }] of contradicted) {
-        // The run may end before a doubt of the last verdict is logged.
+        // The run may end before a dispute of the last verdict is logged.
         if (disputed.has(submission) || contest.world.now - atMicros < LOGGED_WITHIN_MICROS) continue;
         throw new Violation(NAME, `node ${node} was outvoted, found something else, and was not heard`);
       }

@@ -10,10 +10,10 @@ import { longestWaitMs, roundsMs } from "./rounds.ts";
 
 const NAME = "7-elections-end";
 
-/** After a crash of all nodes, links that lose messages take seconds to be there again (seed 430729). */
+/** After all nodes crash, lossy links take seconds to reconnect (seed 430729). */
 const ROUNDS = 4;
 
-/** Without a leader, in one session and one life of a node. */
+/** A period without a leader, within one session and one incarnation of a node. */
 interface Wait {
   readonly session: number;
   readonly life: number;

@@ -10,7 +10,7 @@ export const equalBoards: CheckerMaker = ({ contest }) => {
   const boards = new Map<string, string>();
   /** Nodes that share a ledger show one board. */
   const texts = new WeakMap<object, string>();
-  /** The head at which each node's board was looked at last: it is a function of the log. */
+  /** The head at which each node's scoreboard was last checked. The scoreboard depends only on the log. */
   const looked = new Map<number, string>();
   return {
     name: NAME,

@@ -1,7 +1,7 @@
 /**
- * Invariant 6, seen from its root: no honest node ever signs two things that contradict each other, whatever crashed in
- * between; so there is nothing to frame it with. One vote of (scope, session, round), one block of (term, index), no
- * acknowledgement below a promised term, no sealed log end below what was acknowledged.
+ * The root of invariant 6: an honest node never signs two contradictory statements, even across crashes, so it cannot
+ * be framed. It casts one vote per (scope, session, round), signs one block per (term, index), acknowledges nothing
+ * below a promised term, and reports no log head below one that it acknowledged.
  */
 import {
   ACK_KIND,
@@ -45,13 +45,13 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
   const held = new Map<number, { readonly term: number; readonly index: number }>();
   const seen = new WeakSet<Uint8Array>();
 
-  /** Who is not honest is only noted: it may break what its voters rely on. */
+  /** A dishonest node's contradiction is only recorded, because it may break what its voters rely on. */
   const contradicts = (node: number, what: string): void => {
     if (isHonest(node)) throw new Violation(NAME, what);
     contradicted.add(node);
   };
 
-  /** What nodes that are not honest have signed. */
+  /** What dishonest nodes have signed. */
   const pledges = new Map<number, Pledges>();
   const pledgesOf = (node: number): Pledges => {
     let known = pledges.get(node);
@@ -68,15 +68,14 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
       promised.set(node, Math.max(promised.get(node) ?? -1, termOf(cast.session, cast.round)));
     }
   };
-  /** A central vote tells the voter's log end: nothing that it acknowledged may be missing. */
+  /** A central vote reports the voter's log head, which must include everything that it acknowledged. */
   const sealed = (node: number, cast: Pick<Vote, "session" | "round" | "head">): void => {
     if (!isHonest(node)) {
       if (pledgesOf(node).seal(cast)) contradicted.add(node);
       return;
     }
     const most = held.get(node);
-    // An old vote that is sent again says what was true then; and once two blocks are committed at one place, one of
-    // them goes.
+    // A resent old vote describes the past. And after two blocks are committed at one index, one of them is dropped.
     if (most === undefined || cast.head === null || contradicted.size > 0) return;
     if (termOf(cast.session, cast.round) > most.term && isBelow(cast.head, most)) {
       const told = `${cast.head.term}/${cast.head.index} after it held ${most.term}/${most.index}`;
@@ -104,7 +103,7 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
       else sealed(node, { session, round, head });
     }
   };
-  /** A candidate sends its own vote to no other node: it shows it in its announcement. Forged ones are no votes. */
+  /** A candidate's own vote appears only in its announcement. Forged votes are ignored. */
   const announced = (node: number, body: Uint8Array): void => {
     const certificate = codec.decode(leaderCertificate, body, ELECTION_BYTES_MAX);
     const own = certificate?.votes.find(({ voter }) => voter === certificate.leader);
@@ -116,7 +115,9 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
     voted(node, cast);
     if (!isHonest(node)) sealed(node, cast);
   };
-  /** A leader acknowledges its own blocks here only. What honest members signed was seen when they sent it. */
+  /**
+   * A leader's acknowledgement of its own blocks appears only here. Honest members' were checked when they sent them.
+   */
   const told = ({ blocks: said, acks }: Committed): void => {
     const last = said.at(-1);
     const end = last === undefined ? undefined : codec.decode(block, last.body, BLOCK_BYTES_MAX);
@@ -132,7 +133,7 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
     const other = blocks.get(place);
     if (other !== undefined && !equalBytes(other, encoded)) contradicts(node, `two blocks of node ${place}`);
     blocks.set(place, encoded);
-    // Nor does a term's leader continue another log than its own.
+    // A leader must also extend only its own log within a term.
     const before = blocks.get(`${node}: ${content.term}/${content.index - 1}`);
     if (before !== undefined && bodyHash(before) !== content.previous) contradicts(node, `two logs of node ${place}`);
     const after = blocks.get(`${node}: ${content.term}/${content.index + 1}`);
@@ -159,7 +160,7 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
       const said = codec.decode(committed, message.body, MESSAGE_BYTES_MAX);
       if (said !== undefined) told(said);
     } else if (message.kind === "log-range" && !isHonest(node)) {
-      // It may have said nothing of its block but to those who asked.
+      // It may have sent its block only in reply to range requests.
       for (const group of codec.decode(logRange, message.body, LOG_RANGE_BYTES_MAX)?.committed ?? []) told(group);
     } else if (message.kind === "append") {
       for (const each of codec.decode(append, message.body, MESSAGE_BYTES_MAX)?.blocks ?? []) {
@@ -174,7 +175,7 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
   return {
     name: NAME,
     kinds: [VOTE_KIND, ACK_KIND, "leader", "committed", "log-range", "append"],
-    // What comes of a lie may show before the lie is on its way.
+    // A lie's consequences may appear before the lie is sent.
     stepped(host, _event, effects) {
       if (isHonest(host.index)) return;
       for (const effect of effects) {
@@ -182,10 +183,10 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
         if (effect.message.signer === host.id) look(contest.nodeOf.get(host.id) ?? host.index, effect.message);
       }
     },
-    // Not when it is meant to be sent: what is lost in a crash before it is durable promises nothing.
+    // Checked when it is really sent, because a message that a crash discards before it is durable promises nothing.
     sent(host, message) {
       if (message.signer !== host.id) return;
-      // Twins share a name, and what one of them promised binds the other.
+      // Twins share an identity, so one's promise binds the other.
       look(contest.nodeOf.get(host.id) ?? host.index, message);
     },
     committed({ block: content, message }) {

@@ -10,7 +10,7 @@ import { type CheckerContext, type CheckerMaker, Violation } from "./checker.ts"
 import { divergence } from "./one-log.ts";
 
 const NAME = "7-liveness";
-/** The session in which it is logged, the next if its beacon is known by then, and one for each jury. */
+/** The session in which it is logged, the next one if that beacon is already known, and one for each panel. */
 const DISPUTE_SESSIONS = 2 + HEARINGS_MAX;
 
 export const liveness: CheckerMaker = (context) => ({
@@ -23,8 +23,8 @@ export const liveness: CheckerMaker = (context) => ({
 });
 
 /**
- * What has not settled yet, in words; undefined when all has. `isTimeUp`: a dispute may stay open until it has had its
- * sessions, since a liar may bring one at any time.
+ * Describes what has not settled yet, or returns undefined. Unless `isTimeUp`, a dispute may stay open until it has had
+ * its sessions, because a liar can start one at any time.
  */
 export function unsettled({ contest, isHonest }: CheckerContext, isTimeUp = false): string | undefined {
   const ofGuests = contest.guests.unsettled();
@@ -76,7 +76,7 @@ function unsettledAt(host: Host, contest: CheckerContext["contest"], isTimeUp: b
 
   if ((state.live?.attested.size ?? 0) > 0 && awaitsLog(state)) return "holds attestations that the log lacks";
   if (status.pending > 0) return `${status.pending} submissions pending`;
-  // Juries are drawn when a later session begins.
+  // Panels are drawn when a later session begins.
   const { sessionMs, livenessMs } = contest.scenario;
   const { ledger } = state.live ?? {};
   if (!status.frozen && (ledger?.secrecy.sealed.size ?? 0) > 0) return "frozen verdicts are still encrypted";

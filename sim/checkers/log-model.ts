@@ -1,7 +1,7 @@
 /**
- * What the committed log means for submissions, as simply as can be: the first receipt of a submission counts, and the
- * first verdict of a logged attempt or the first dead letter after it; whatever comes later is void. Made from
- * protocol.md, not from the production fold, and knows no certificates: checkers compare.
+ * A minimal model of what the committed log means for submissions. The first receipt counts, and then the first verdict
+ * of a logged attempt or the first dead letter; later entries are void. It is written from protocol.md, independently
+ * of the production fold, and leaves certificates to the checkers.
  */
 import {
   type Block,
@@ -24,22 +24,21 @@ export interface ModelSubmission {
   readonly problem: string;
   readonly at: number;
   /**
-   * The assignments of each attempt that may hold: first one of a leader that favours a cluster, then one of an honest
-   * leader.
+   * Each attempt's possible assignments: one from a leader that favours a cluster, and then one from an honest leader.
    */
   readonly attempts: { readonly session: number; readonly cluster: number }[][];
   settled: "no" | "verdict" | "dead-letter";
-  /** In force. */
+  /** The current verdict. */
   verdict: Statement | undefined;
-  /** The cluster's, whatever a jury said later. */
+  /** The cluster's original verdict, whatever a panel decided later. */
   first: Statement | undefined;
   /** What a dispute panel found. */
   heard?: EntryOf<"verdict">["certificate"]["statement"];
-  /** Whose signatures are on the first verdict. */
+  /** The signers of the first verdict. */
   signers: readonly NodeId[];
-  /** Evaluators whose logged results say something else. */
+  /** Evaluators whose logged results disagree. */
   readonly contradicting: NodeId[];
-  /** Who signed a verdict that a jury overturned. */
+  /** The signers of a verdict that a panel overturned. */
   perjurers: readonly NodeId[];
 }
 
@@ -56,12 +55,12 @@ export class LogModel {
   readonly submissions = new Map<Hash, ModelSubmission>();
   readonly #heard = new Set<ModelSubmission>();
   readonly #void = new WeakSet<EntryOf<"verdict">>();
-  /** Whether a certificate proves its statement; told by the caller, which can check it. */
+  /** Whether a certificate proves its statement. The caller supplies this check. */
   readonly #proves: (entry: EntryOf<"verdict">, submission: ModelSubmission, wasRefilled: boolean) => boolean;
   /** Sessions whose clusters got further members while they ran. */
   readonly #refilled = new Set<number>();
 
-  /** Whose assignments may be void. */
+  /** Whether a leader's assignments may be void. */
   readonly #favours: (leader: NodeId) => boolean;
   readonly #doubtful = new WeakSet<object>();
 
@@ -139,7 +138,7 @@ export class LogModel {
     return { type: "settled", submission, entry };
   }
 
-  /** The first certificate of a jury decides. */
+  /** A panel's first certificate decides. */
   #recordPanelVerdict(entry: EntryOf<"verdict">, submission: ModelSubmission | undefined): ModelChange {
     const { first } = submission ?? {};
     if (

@@ -9,7 +9,7 @@ export const nobodyFramed: CheckerMaker = ({ contest, isHonest, fork }) => {
     const node = contest.nodeOf.get(id);
     return node !== undefined && isHonest(node) && contest.scenario.evaluatorRoles[node] === undefined;
   };
-  /** Two thirds of some jury lied: that is what it takes (threat-model.md). */
+  /** A false accusation requires two thirds of some panel to have lied (threat-model.md). */
   let perjured = false;
   return {
     name: NAME,

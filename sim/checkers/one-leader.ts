@@ -12,13 +12,10 @@ export const oneLeader: CheckerMaker = ({ contest, isHonest }) => {
    */
   const elected = new Map<string, NodeId>();
   const maps = new Map<number, string>();
-  /**
-   * Votes that honest nodes told of before they sent them, or sent: one that was just durable when its node died is not
-   * told of.
-   */
+  /** Votes that honest nodes announced or sent. A vote that became durable just as its node died has no notice. */
   const cast = new Set<string>();
   /**
-   * An elected leader never sends its own vote: where it died when that was just durable, its log tells of it after the
+   * An elected leader never sends its own vote. If it died just as that became durable, only its log shows it after the
    * restart.
    */
   const died = new Set<NodeId>();

@@ -1,5 +1,6 @@
 /**
- * Invariant 11: nodes with equal logs agree on who holds each seat of a sage, and only its holder's orders count there.
+ * Invariant 11: nodes with equal logs agree on who holds each sage's seat, and accept only that holder's admin
+ * commands.
  */
 import { statusOf } from "../../sessions/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";

@@ -1,6 +1,6 @@
 /**
- * What a node that is not honest has signed of the log, to tell whether it contradicts itself: whatever the order, an
- * acknowledged block must not be missing from a log end sealed for a higher term.
+ * Tracks what a dishonest node has signed about the log, to detect contradictions. In any order, an acknowledged block
+ * must not be missing from a log head that it reported for a higher term.
  */
 import { type LogHead, type Vote, termOf } from "../../src/model/index.ts";
 

@@ -9,7 +9,7 @@ const NAME = "9-quarantine";
 
 interface Resting {
   readonly index: number;
-  /** The block that gave the task out. */
+  /** The block that assigned the task. */
   readonly assigned: number;
   readonly submitter: NodeId;
   readonly statement: Pick<Statement, "session" | "cluster">;
@@ -18,7 +18,7 @@ interface Resting {
 
 export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => {
   const { scenario } = contest;
-  /** Blocks from which on a node's results do not count, and until which. */
+  /** The ranges of blocks in which a node's results do not count. */
   const suspended = new Map<NodeId, { readonly from: number; until: number }[]>();
   /** The block that each node is folding. */
   const folding = new Map<number, number>();

@@ -1,4 +1,4 @@
-/** What certificates are for: where liars are no majority of a cluster, the verdict is the true one. */
+/** The purpose of certificates: unless liars are a majority of a cluster, the verdict is correct. */
 import type { NodeId } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { openedStatement } from "../contest/secrets.ts";

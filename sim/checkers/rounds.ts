@@ -1,36 +1,30 @@
 /** How long elections may take (`sessions/election/intervals.ts`), for checkers of their end. */
 import type { Timing } from "../../sessions/index.ts";
 
-/** Timers and waits widen after lost rounds, up to so much. */
+/** The maximum factor by which timeouts grow after lost rounds. */
 const WIDEST = 16;
-/** Three round trips of the slowest network that is drawn, about. */
+/** About three round trips on the slowest generated network. */
 const TRIPS_MS = 500;
-/** A clock that is set right runs slower by so much. */
+/** The factor by which a clock slows down while it is corrected. */
 const SLOWEST = 1.3;
 
-/**
- * How long a leader that nothing waits for is silent before its cluster misses it, at most
- * (`sessions/election/first-clusters.ts`).
- */
+/** The longest that an idle leader can be silent before its cluster notices (`sessions/election/first-clusters.ts`). */
 function silenceMs({ suspectMs, deadMs }: Timing): number {
   return Math.max(suspectMs, 2 * deadMs);
 }
 
-/** Silence, the longest wait and the longest round, by a clock that is slowed down to be set right. */
+/** The silence, the longest wait and the longest round, on a clock that is being slowed down. */
 export function longestWaitMs(timing: Timing): number {
   const { electionSpreadMaxMs, electionTimeoutMaxMs } = timing;
   return SLOWEST * (silenceMs(timing) + 1.5 * electionSpreadMaxMs + 1.25 * electionTimeoutMaxMs);
 }
 
-/**
- * A leader that stands only where none of the first does (`standingClusters`) waits so much longer, in silence and then
- * for them.
- */
+/** The extra wait of a reserve candidate, which stands only if no first cluster's leader does (`standingClusters`). */
 export function reserveMs({ deadMs, centralOpenMs, electionSpreadMaxMs }: Timing, clusters: number): number {
   return SLOWEST * (2 * deadMs + centralOpenMs + Math.max(electionSpreadMaxMs, clusters * TRIPS_MS));
 }
 
-/** What so many of the longest rounds take, with the silence before the first one. */
+/** The duration of this many longest rounds, including the silence before the first. */
 export function roundsMs(timing: Timing, rounds: number): number {
   const { electionSpreadMaxMs, electionTimeoutMaxMs, electionTimeoutMinMs } = timing;
   const timerMs = Math.min(electionTimeoutMaxMs, WIDEST * Math.max(electionTimeoutMinMs, TRIPS_MS));

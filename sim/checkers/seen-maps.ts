@@ -1,4 +1,4 @@
-/** Clusters and juries as the nodes of a run drew them. */
+/** The clusters and dispute panels that the nodes of a run have drawn. */
 import type { NodeId, Hash } from "../../src/model/ids.ts";
 
 /** All maps of a session that some node entered it with; usually one. */
@@ -21,7 +21,7 @@ export class SeenMaps {
     return this.#juries.get(`${submission}/${attempt}`);
   }
 
-  /** Who was in some cluster of the session on every node that has entered it. */
+  /** The nodes that are in some cluster of the session according to every node that entered it. */
   membersOf(session: number): ReadonlySet<NodeId> {
     const lists = [...(this.#maps.get(session)?.values() ?? [])].map((clusters) => new Set(clusters.flat()));
     const [first = new Set<NodeId>(), ...others] = lists;

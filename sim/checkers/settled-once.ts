@@ -1,7 +1,7 @@
 /**
- * Invariant 3: a submission has one receipt time and one settled verdict; one that holds a receipt is eventually
- * settled. Every node must tell the same of it, and what its own node took on is never lost, though every node be
- * killed at once.
+ * Invariant 3: a submission has one receipt time and one settled verdict, and one with a receipt is eventually settled.
+ * All nodes must agree on it, and a submission that its own node accepted is never lost, even if all nodes are killed
+ * at once.
  */
 import { decodeBody, type Hash } from "../../src/model/index.ts";
 import { hasLots } from "../contest/scenario.ts";
@@ -11,10 +11,10 @@ import { openedStatement } from "../contest/secrets.ts";
 const NAME = "3-settled-once";
 
 export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
-  /** What honest nodes told people: of each submission one receipt time, one outcome. */
+  /** What honest nodes have reported: one receipt time and one outcome per submission. */
   const receipts = new Map<Hash, number>();
   const outcomes = new Map<Hash, string>();
-  /** Outcomes told in one life of a node. */
+  /** The outcomes that were reported in one incarnation of a node. */
   const lives = new Map<string, Set<Hash>>();
   /** Dead letters that the log took up again, and submissions whose time an attestation may have moved. */
   const retried = new Set<Hash>();

@@ -1,6 +1,6 @@
 /**
- * Invariant 3 at its root: a node that acknowledges a block, or leads with it, has the sources of the receipts in it on
- * its disk, so that a committed receipt's source outlives whatever its block outlives (protocol.md §5).
+ * The root of invariant 3: a node that acknowledges or proposes a block has the sources of its receipts on disk, so a
+ * committed receipt's source survives whatever its block survives (protocol.md §5).
  */
 import {
   STORED,
@@ -19,9 +19,9 @@ const NAME = "3-sources-held";
 const BODY_KEY_PREFIX = STORED.body;
 
 export const sourcesHeld: CheckerMaker = ({ isHonest, model }) => {
-  /** By the body of an append: what is in its blocks. */
+  /** The receipts in an append's blocks, by its body. */
   const named = new WeakMap<Uint8Array, readonly Hash[]>();
-  /** Acknowledgements on their way out, with what they stand for. */
+  /** Outgoing acknowledgements, with the receipts that they cover. */
   const acknowledged = new WeakMap<SignedMessage, readonly Hash[]>();
   const receiptsIn = (message: SignedMessage): readonly Hash[] => {
     let known = named.get(message.body);
@@ -29,7 +29,7 @@ export const sourcesHeld: CheckerMaker = ({ isHonest, model }) => {
     return known;
   };
   const check = (host: Host, receipts: readonly Hash[]): void => {
-    // What an earlier block brought already is not promised again.
+    // Receipts that an earlier block already had are not promised again.
     const missing = receipts.find((id) => !host.disk.has(BODY_KEY_PREFIX + id) && !model.submissions.has(id));
     if (missing !== undefined) {
       throw new Violation(NAME, `node ${host.index} holds a receipt without its source ${missing.slice(0, 6)}`);

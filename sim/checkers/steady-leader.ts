@@ -1,14 +1,14 @@
 /**
- * Invariant 7 for leaders: one member's word that it promised a higher term stops no leader. Only a leader whose block
- * has found no majority for half of `suspectMs` stands down for it (protocol.md §5); a single liar could do it for
- * ever.
+ * Invariant 7 for leaders: one member's claim to have promised a higher term does not stop a leader, or a single liar
+ * could do so for ever. The leader steps down only if its block has had no majority for half of `suspectMs`
+ * (protocol.md §5).
  */
 import { DEFAULT_TIMING, type Notice } from "../../sessions/index.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "7-steady-leader";
-/** Clocks that are set right run up to so much faster than the world's. */
+/** The factor by which a clock can run faster than the world's while it is corrected. */
 const FASTEST = 1.3;
 
 export const steadyLeader: CheckerMaker = ({ contest, isHonest }) => {

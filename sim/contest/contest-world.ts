@@ -15,19 +15,19 @@ import { type ContestMachine, contestBlueprint, sageNodes } from "./nodes.ts";
 import { nodeCount, nodesFrom, type PlannedSubmission, type Scenario } from "./scenario.ts";
 import { SecretsScript } from "./secrets.ts";
 
-/** A submission that its own node has taken on: from here on it must not be lost. */
+/** A submission that its own node has accepted, and that must not be lost from now on. */
 export interface TakenSubmission {
   readonly planned: PlannedSubmission;
   readonly submission: Hash;
   readonly takenMs: number;
 }
 
-/** A node that is down or not ready is asked again after so long. */
+/** The delay before retrying at a node that is down or not ready. */
 const RETRY_MICROS = 500_000;
-/** Some liars answer each answer: to more nodes than these they would say more and more. */
+/** Some liars reply to every reply, so with more targets their traffic would grow without bound. */
 const LIED_TO_MAX = 15;
 const START_SPREAD_MICROS = 300_000;
-/** How soon people dispute a verdict, how many do without reason, and how long they wait for their own node. */
+/** How soon people dispute a verdict, how many do so without reason, and how long they wait for their node. */
 const THINKING_MICROS_MAX = 3_000_000;
 const QUARREL = 0.3;
 const DISPUTE_TRIES = 40;
@@ -39,14 +39,14 @@ export class ContestWorld {
   readonly contest: ContestId;
   readonly keys: IdealKeys;
   readonly taken: TakenSubmission[] = [];
-  /** By submission: what its submitter's own node took on. */
+  /** The plan of each submission that its submitter's node accepted. */
   readonly plannedOf = new Map<Hash, PlannedSubmission>();
   readonly nodeOf = new Map<NodeId, number>();
   /** Every submission that its own submitter has sent. */
   readonly signed = new Set<Hash>();
   readonly guests: GuestCrowd;
   readonly secrets: SecretsScript;
-  /** Refusals by one's own node, by code. */
+  /** Refusals by the submitter's own node, counted by code. */
   readonly failed = new Map<string, number>();
   #planned = 0;
 
@@ -76,7 +76,7 @@ export class ContestWorld {
           manifest: this.manifest,
           sageIds,
           roster,
-          // What a node that contradicts itself makes of the log is its own affair.
+          // A node that contradicts itself does not share a ledger.
           ledgers: scenario.liars[node] === undefined && node !== scenario.twin ? ledgers : undefined,
           // A mute node never registers.
           openAtRegistered:
@@ -135,7 +135,7 @@ export class ContestWorld {
       if (host === undefined) continue;
       const random = traits.stream(host.index, "liar");
       const all = ids.filter((id) => id !== host.id);
-      // It talks to some, as every node of a large network does.
+      // It talks to only some nodes, as every node in a large network does.
       const others = all.length > LIED_TO_MAX ? random.shuffle(all).slice(0, LIED_TO_MAX) : all;
       host.interceptors = [
         liar(role, {
@@ -169,7 +169,7 @@ export class ContestWorld {
     return (host.machine as ContestMachine | undefined)?.participant;
   }
 
-  /** A submitter reads its verdict, and disputes it if it knows better; quarrelsome ones also if they do not. */
+  /** A submitter reads its verdict, and disputes it if it is wrong. Quarrelsome ones also dispute correct verdicts. */
   #read(host: Host, given: { readonly type: string }): void {
     const notice = given as Notice;
     if (notice.type !== "verdict-settled" || notice.submitter !== host.id) return;

@@ -43,7 +43,7 @@ interface GuestLocation {
 }
 
 const HOSTS_MAX = 3;
-/** How often a browser looks whether its host is there, and a node's owner whether it still serves guests. */
+/** How often a browser checks its host, and an owner checks that its node still serves guests. */
 const POLL_INTERVAL_MICROS = 500_000;
 const PAGE = "http://192.0.2.1:8080";
 
@@ -61,7 +61,7 @@ export class GuestCrowd {
     this.#place = place;
     this.#signers = (scenario.guests ?? []).map((_, index) => keys.signer(GUEST_KEYS_FROM + index));
     this.ids = new Set(this.#signers.map(({ id }) => id));
-    // A host that lies may keep from the log what it is given: a guest of it cannot do more than go elsewhere.
+    // A dishonest host can keep a guest's messages out of the log, and the guest can only switch hosts.
     this.#hosts = nodesFrom(0, nodeCount(scenario))
       .filter((node) => isHonest(scenario, node) && (isSage(scenario, node) || isParticipant(scenario, node)))
       .slice(0, HOSTS_MAX);
@@ -76,14 +76,14 @@ export class GuestCrowd {
     }
   }
 
-  /** What is missing, in words; undefined when all is well. */
+  /** Describes what has not settled, or returns undefined. */
   unsettled(): string | undefined {
     const planned = this.#place.scenario.guests ?? [];
     if (this.registered.size < planned.length)
       return `${this.registered.size} of ${planned.length} guests are registered`;
     const all = planned.reduce((sum, { submissions }) => sum + submissions.length, 0);
     if (this.signed.length < all) return `guests signed ${this.signed.length} of ${all} submissions`;
-    // Once it is in the log, its node's own view tells whether it is judged.
+    // Once it is in the log, the node's own view shows whether it is judged.
     const waiting = this.signed.filter(({ submission }) => !this.#isLogged(submission)).length;
     return waiting > 0 ? `${waiting} submissions of guests are not in the log` : undefined;
   }
@@ -102,10 +102,10 @@ class Browser {
   readonly #signer: Signer;
   readonly #hosts: readonly number[];
   readonly #crowd: GuestCrowd;
-  /** Without a receipt that it has seen. */
+  /** Submissions for which it has not seen a receipt. */
   readonly #unlogged = new Map<Hash, SignedMessage>();
   #host: number;
-  /** The host's life in which it knows this browser. */
+  /** The incarnation of the host that knows this browser. */
   #entered = "";
 
   constructor(place: GuestLocation, guest: number, signer: Signer, hosts: readonly number[], crowd: GuestCrowd) {
@@ -117,7 +117,7 @@ class Browser {
     this.#host = guest % Math.max(1, hosts.length);
   }
 
-  /** Again and again. */
+  /** Called periodically. */
   look(): void {
     const { world } = this.#place;
     world.after(POLL_INTERVAL_MICROS, () => this.look());
@@ -128,8 +128,8 @@ class Browser {
       return;
     }
     if (state.guests.pages.length === 0) world.command(host.index, { type: "serve-guests", pages: [PAGE] } as never);
-    // A sage may admit a guest in the moment in which others close the registration: the page sees that it is left out,
-    // and asks again.
+    // A sage may admit a guest just as others close registration. The page then sees that it is missing, and registers
+    // again.
     const isLeftOut = state.live !== null && !state.live.ledger.maps.guests.has(this.#signer.id);
     if (isLeftOut) this.#crowd.registered.delete(this.#guest);
     if (!this.#crowd.registered.has(this.#guest)) return this.#register(host, state);
@@ -157,7 +157,7 @@ class Browser {
     });
   }
 
-  /** Signed as soon as the contest takes submissions; from then on it is the browser's promise. */
+  /** Signs as soon as the contest accepts submissions. From then on the browser is responsible for it. */
   submit(index: number, planned: { readonly verdict: Verdict; readonly costMs: number }): void {
     const { world, scenario, contest, plannedOf } = this.#place;
     const host = world.hosts[this.#hosts[this.#host] ?? 0];
@@ -190,7 +190,7 @@ class Browser {
 
   #present(host: Host, message: SignedMessage): void {
     this.#place.world.command(host.index, { type: "present", message } as never, (answer) => {
-      // Too early, or too much at once: once more when it looks again.
+      // It was too early or rate-limited, and is retried at the next poll.
       if ((answer as ParticipantReply).type === "failed") this.#entered = "";
     });
   }

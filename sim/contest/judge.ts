@@ -1,4 +1,4 @@
-/** Modelled judging: a submission's source says what its verdict is and what finding that out costs. */
+/** Modelled judging: a submission's source states its verdict and its cost. */
 import {
   type EvaluationOutcome,
   type EvaluationRequest,
@@ -15,7 +15,7 @@ export function sourceOf(verdict: Verdict, costMs: number, serial: number): Uint
   return new TextEncoder().encode(`// ${verdict} ${costMs} ${serial}`);
 }
 
-/** Submissions of a run that a reforming evaluator judges wrong. */
+/** The number of submissions that a reforming evaluator judges wrongly. */
 const ERRORS_FIRST = 8;
 /** A virtual day. */
 const COST_MS_MAX = 86_400_000;
@@ -47,7 +47,7 @@ export function truthOf(request: EvaluationRequest): Verdict {
   return planOf(sourceIn(request)).verdict;
 }
 
-/** @param salt told apart from the honest result by it; empty for the truth */
+/** @param salt distinguishes a false result from the honest one; empty for the truth */
 export function claimOf(request: EvaluationRequest, verdict: Verdict, salt: string): JudgeResult {
   const scoreMicros = verdict === "AC" ? 1_000_000 : 0;
   return {

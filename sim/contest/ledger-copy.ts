@@ -8,7 +8,7 @@ import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submissio
 import { Seats } from "../../src/model/index.ts";
 import { copyOfSecrecyBook } from "../../src/ledger/secrecy/state.ts";
 
-/** Gives the same copy of the same object each time. */
+/** Returns the same copy each time for the same object. */
 function copying<T extends object>(copy: (original: T) => T): (original: T) => T {
   const copies = new Map<T, T>();
   return (original) => {
@@ -26,7 +26,7 @@ function mapped<K, V>(map: ReadonlyMap<K, V>, copy: (value: V) => V): Map<K, V> 
 
 export interface LedgerCopy {
   readonly ledger: Ledger;
-  /** What a block did, told of the copy. */
+  /** Translates a block's changes to refer to the copy. */
   readonly changesOf: (changes: readonly LedgerChange[]) => readonly LedgerChange[];
 }
 
@@ -66,7 +66,7 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
       clusters: scheduler.clusters.map((cluster) => ({ ...cluster })),
       expected: new Map(scheduler.expected),
       assigned: new Map(scheduler.assigned),
-      // Made again when a task asks for it.
+      // Rebuilt when a task needs it.
       byLanguage: new Map(),
     },
     standings: { ...standings, submissions: new Map(standings.submissions), shown: undefined },
@@ -114,14 +114,14 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
   return { ledger: copy, changesOf: (changes) => changes.map(changeOf) };
 }
 
-/** Transfers were checked when they were taken in. */
+/** The transfers were verified when they were first applied. */
 function seatsOf({ basis, administration }: Ledger): Seats {
   const seats = new Seats(basis.manifest);
   for (const message of administration.seats.chain) seats.apply(message, { verify: () => true }, basis.contest);
   return seats;
 }
 
-/** A verdict that was heard is the one before, the jury's, or the one in force. */
+/** A disputed verdict is the earlier one, the panel's, or the current one. */
 function decisionsOf({ disputes, submissions }: Ledger): WeakMap<LedgerVerdict, Heard> {
   const decided = new WeakMap<LedgerVerdict, Heard>();
   for (const { before, after, submission } of disputes.heard) {

@@ -78,10 +78,10 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
   return signManifest(signerOf(0), value);
 }
 
-/** A contest with a roster from the start begins so long after virtual time 0. */
+/** The start of a contest with a given roster, in virtual time. */
 const GIVEN_START_MS = 1500;
 
-/** All nodes belong to it. It has no signatures: nodes that are handed it trust it. */
+/** A roster of all nodes. It has no signatures, because nodes trust a roster that they are given. */
 export function givenRoster(scenario: Scenario, signerOf: (node: number) => Signer): RosterCertificate {
   const members = nodesFrom(scenario.sages, nodeCount(scenario) - scenario.sages).map((node) => ({
     id: signerOf(node).id,

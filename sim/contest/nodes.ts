@@ -35,14 +35,14 @@ export interface NodeParts {
   readonly signer: Signer;
   readonly verifier: Verifier;
   readonly manifest: SignedMessage;
-  /** Undefined: nodes register with the sages. */
+  /** If undefined, nodes register with the sages. */
   readonly roster: RosterCertificate | undefined;
   readonly sageIds: readonly NodeId[];
   /** How many registrations open the contest. */
   readonly openAtRegistered: number;
-  /** Undefined: the node has a ledger of its own. */
+  /** If undefined, the node has its own ledger. */
   readonly ledgers: SharedLedgers | undefined;
-  /** Its place in the world; another one than `node` for a twin. */
+  /** Its index in the world, which differs from `node` for a twin. */
   readonly host: number;
 }
 
@@ -55,7 +55,7 @@ export interface ContestMachine extends Machine {
 const LEAD_MS = 1000;
 
 export function contestBlueprint(parts: NodeParts): Blueprint {
-  // Thousands of hashes, the same ones in every life.
+  // Cached, because it takes thousands of hashes and is the same after every restart.
   let chain: readonly Hash[] | undefined;
   return {
     id: parts.signer.id,
@@ -111,15 +111,15 @@ function bootParticipant(parts: NodeParts, boot: Boot, role: NodeRole = roleOf(p
 }
 
 /**
- * A class, since a step of one node among thousands waits for memory: each closure on its way would be two more places
- * to read.
+ * This is a class because steps among thousands of nodes are bound by memory latency, and each closure would add two
+ * reads.
  */
 class SimulatedNode implements ContestMachine {
   readonly participant: ParticipantState;
   readonly #machine: NodeMachine;
-  /** A twin meets blocks that its own name signed and it did not make: what it believes of itself need not hold. */
+  /** A twin sees blocks that were signed with its key by the other twin, so its own invariants need not hold. */
   readonly #isTwin: boolean;
-  /** What it becomes when it gets a seat; null: it is a sage. */
+  /** Its configuration if it receives a seat. Null if it is already a sage. */
   #asSage: SageConfig | null;
 
   constructor(parts: NodeParts, machine: NodeMachine, asSage: SageConfig | null) {
@@ -132,8 +132,7 @@ class SimulatedNode implements ContestMachine {
   step(event: Event): StepResult {
     const result = this.#machine.step(event);
     if (this.#asSage === null || !mayHaveSeat(event, result) || !holdsSeat(this.participant)) return result;
-    // A seat was signed over to this node. What a real node fetches beside it is the keys, of which there are none
-    // here.
+    // A seat was transferred to this node. A real node would also fetch the keys, but there are none here.
     this.#machine.attachSage(this.#asSage, []);
     this.#asSage = null;
     const started = this.#machine.step({

@@ -1,6 +1,4 @@
-/**
- * A manifest with nothing unusual in it, for simulated contests and those of tests: each names what it wants otherwise.
- */
+/** A default manifest for simulated contests and tests, which override what they need. */
 import { hashOf, type Manifest, type NodeId, type ProblemEntry, PROTOCOL } from "../../src/model/index.ts";
 
 const NONCE_BYTES = 32;

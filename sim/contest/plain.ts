@@ -1,4 +1,4 @@
-/** A calm contest on a good network, to start from: nothing fails, everybody is honest. */
+/** A baseline contest on a good network, with no faults and no liars. */
 import type { Scenario } from "./scenario.ts";
 
 export function plainScenario(overrides: Partial<Scenario> = {}): Scenario {

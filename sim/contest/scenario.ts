@@ -5,7 +5,7 @@ import type { LiarRole } from "../byzantine/liar.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { LatencyModel } from "../world/latency.ts";
 
-/** How a node that evaluates does so. */
+/** How an evaluator behaves. */
 export type EvaluatorRole =
   | "honest"
   /** Claims a wrong verdict of its own. */
@@ -16,9 +16,9 @@ export type EvaluatorRole =
   | "lazy"
   /** Never answers. */
   | "silent"
-  /** Says each time that it could not decide. */
+  /** Always abstains. */
   | "abstaining"
-  /** Colludes with its like on some submissions, and judges the others honestly: it is not suspected. */
+  /** Colludes on some submissions and judges the others honestly, to avoid suspicion. */
   | "plotting"
   /** Errs at first, and judges honestly later. */
   | "reforming";
@@ -30,7 +30,7 @@ export interface PlannedSubmission {
   readonly node: number;
   readonly problem: number;
   readonly verdict: Verdict;
-  /** What judging it takes on an ordinary node. */
+  /** The cost of judging it on an ordinary node. */
   readonly costMs: number;
 }
 
@@ -86,7 +86,7 @@ export interface Scenario {
   readonly durationMs: number;
   readonly timing: Partial<Timing>;
   readonly latency: LatencyModel;
-  /** Node i says that it is in region i mod so many; absent: nodes name none. */
+  /** The number of regions. Node i is in region i modulo this. If absent, nodes name no region. */
   readonly regions?: number;
   /** Clusters are drawn within regions. */
   readonly keepRegions?: boolean;
@@ -97,31 +97,28 @@ export interface Scenario {
   readonly detectionMicros: number;
   /** Neighbours in the overlay. */
   readonly degree: number;
-  /** Durable after about so many microseconds; 0 at once. */
+  /** The typical time until a write is durable, in microseconds, or 0. */
   readonly diskMicros: number;
   readonly diskStallEvery: number;
-  /** Clocks are wrong by up to ± so much, and drift by up to ± so much. */
+  /** The maximum clock offset and drift, in either direction. */
   readonly clockOffsetMsMax: number;
   readonly clockDriftPpmMax: number;
   /** By node index; absent nodes are honest. */
   readonly evaluatorRoles: Readonly<Record<number, EvaluatorRole>>;
   /** By node index; absent nodes have one slot and about speed 1. */
   readonly machines?: Readonly<Record<number, { readonly slots: number; readonly speed: number }>>;
-  /** Nodes whose unmodified machines are lied for; by node index. */
+  /** Nodes whose unmodified machines are wrapped in a liar, by node index. */
   readonly liars: Readonly<Record<number, LiarRole>>;
-  /** This node's identity runs a second time, with unmodified code and a disk of its own; null: none does. */
+  /** A node whose identity runs a second time, with unmodified code and its own disk, or null. */
   readonly twin: number | null;
   /** How often a machine takes a legal but rare path at one of its sites. 0 is never, as in production. */
   readonly maybe: number;
   readonly workload: readonly PlannedSubmission[];
-  /** Who takes part from a browser, through nodes that serve guests; absent: none does. */
+  /** The guests, who take part from a browser through host nodes. */
   readonly guests?: readonly PlannedGuest[];
-  /** Who disputes verdicts: no submitter · those whose verdict is wrong · they, and many whose verdict is right. */
+  /** Who disputes verdicts: no one, those whose verdict is wrong, or also many whose verdict is right. */
   readonly disputers: "none" | "wronged" | "quarrelsome";
-  /**
-   * Nodes that tell observers of every block and submission; the others tell of their own. Absent: all. It changes no
-   * run.
-   */
+  /** Which nodes emit notices for every block and submission; the default is all. It does not affect the run. */
   readonly attended?: "all" | "sages";
   readonly faults: readonly Fault[];
   /** Faults stop here; the network heals and everything must settle within `livenessMs`. */
@@ -146,7 +143,7 @@ export function nodesFrom(first: number, count: number): number[] {
   return Array.from({ length: count }, (_, index) => first + index);
 }
 
-/** Nodes whose promises do not count: they lie, run twice or lose their disk. */
+/** False for nodes that lie, run twice or lose their disk, whose promises do not count. */
 export function isHonest(scenario: Scenario, node: number): boolean {
   // The twin's second host comes after all others.
   if (node >= nodeCount(scenario) || node === scenario.twin || scenario.liars[node] !== undefined) return false;

@@ -1,8 +1,8 @@
 /**
- * One ledger for all simulated nodes whose logs end with the same block: equal logs give equal ledgers
- * (docs/ledger.md), and ten thousand copies would take all memory and most of the time. Some exist at once, as blocks
- * reach the nodes one after the other; the last node that leaves one behind takes it along. Nothing that a node can
- * observe changes; a test compares.
+ * Shares one ledger among all simulated nodes whose logs end with the same block. Equal logs give equal ledgers
+ * (docs/ledger.md), and ten thousand copies would take all the memory and most of the time. Several exist at once,
+ * because blocks reach nodes at different times; the last node to leave a ledger advances it in place. Nodes cannot
+ * observe the difference, and a test checks that.
  */
 import type { Folding, Resumed } from "../../sessions/index.ts";
 import { applyBlock } from "../../src/ledger/fold.ts";
@@ -16,14 +16,14 @@ import { groupsOf } from "./stored-log.ts";
  * Nodes that arrive later get a block's changes from this cache. A node that is further behind folds the block again.
  */
 const CHANGES_MAX = 400;
-/** Ledgers that no node holds, kept for the next one that is needed: to bring one on costs less than to copy one. */
+/** The number of unused ledgers that are kept, because advancing one is cheaper than copying one. */
 const FREE_MAX = 8;
-/** The last blocks: those that a ledger is behind by as a rule. */
+/** The number of recent blocks that are kept, which covers how far a ledger is usually behind. */
 const BLOCKS_MAX = 400;
 
 /**
- * A node that starts trusts what it checked before, but no proofs: each block is folded with the verifier of the first
- * time.
+ * A restarting node trusts what it checked before, so each block is folded with the verifier that was first used for
+ * it.
  */
 interface Folded {
   readonly block: LinkedBlock;
@@ -56,10 +56,10 @@ export class SharedLedgers {
   readonly #byHead = new Map<Hash, Shared>();
   /** The oldest first. */
   #free: Shared[] = [];
-  /** What each host holds, or held when it died: its disk brings it back there. */
+  /** The ledger that each host holds, or held when it died and will restore from its disk. */
   readonly #held: (Shared | undefined)[] = [];
 
-  /** For one life of a host. */
+  /** Returns the folding for one incarnation of a host. */
   foldingOf(host: number): Folding {
     let before = this.#held[host];
     while (this.#held.length <= host) this.#held.push(undefined);
@@ -100,7 +100,7 @@ export class SharedLedgers {
   #hold(host: number, shared: Shared): void {
     const held = this.#held[host];
     if (held === shared) return;
-    // First held, then let go: it may be the only one that the host's own comes from.
+    // Acquires before releasing, because the host's own ledger may derive from this one.
     if (shared.users === 0) this.#free = this.#free.filter((each) => each !== shared);
     shared.users += 1;
     if (held !== undefined) this.#leave(held);
@@ -136,7 +136,7 @@ export class SharedLedgers {
     return changes;
   }
 
-  /** With the same head: a free one that is a little behind it, or a copy. */
+  /** Returns another ledger with the same head, by advancing a free one or by copying. */
   #another(wanted: Shared): Shared {
     const missing: Folded[] = [];
     for (let head = wanted.head; ; ) {
@@ -160,7 +160,7 @@ export class SharedLedgers {
     this.#blocks.set(block.hash, { block, verifier });
     const [oldest] = this.#blocks.keys();
     if (this.#blocks.size <= BLOCKS_MAX || oldest === undefined) return;
-    // A free ledger that ends before the oldest block cannot be brought on any more.
+    // A free ledger that ends before the oldest kept block can no longer be advanced.
     const lost = this.#blocks.get(oldest)?.block.block.previous;
     this.#blocks.delete(oldest);
     this.#free = this.#free.filter(({ head }) => head !== lost);
@@ -180,10 +180,7 @@ export class SharedLedgers {
   }
 }
 
-/**
- * Undefined where the disk lacks something, or has more than the node had folded: it lost what was on its way, or was
- * wiped.
- */
+/** Returns undefined if the disk does not match what the node had folded, because writes were lost or it was wiped. */
 function resumedFrom({ ledger, end }: Shared, records: readonly StoredRecord[]): Resumed | undefined {
   const groups = end === null ? undefined : groupsOf(records, end.hash);
   return end === null || groups === undefined ? undefined : { ledger, end, recent: groups };

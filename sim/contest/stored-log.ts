@@ -1,4 +1,4 @@
-/** What a simulated disk holds of the log, without reading it again for each node. */
+/** Reads the log's extent from a simulated disk, without decoding it again for each node. */
 import { parseBlock } from "../../src/ledger/linked-block.ts";
 import { codec, committed, type Hash, LOG_RANGE_BYTES_MAX, memo, type StoredRecord } from "../../src/model/index.ts";
 

@@ -1,7 +1,7 @@
 /**
- * Ideal signatures: a keyed tag in place of elliptic curves, some hundred times faster. Unforgeable by construction
- * within one world: tags are made only by the signers handed out, and without the signer of an identity there is no way
- * to its key. Ids look like real ones, so that every codec accepts them.
+ * Ideal signatures: a keyed tag instead of elliptic curves, a few hundred times faster. They are unforgeable within one
+ * world, because only the signer objects can create tags and an identity's key is not reachable without its signer. Ids
+ * look like real ones, so every codec accepts them.
  */
 import {
   equalBytes,
@@ -25,7 +25,7 @@ interface Key {
   readonly k1: number;
 }
 
-/** Which signatures were made by a signer: those need not be made again to be checked. */
+/** Marks signatures that a signer created, which need not be recomputed to be verified. */
 class Minted extends PrivateFieldHost {
   #digest: Uint8Array;
   #signer: NodeId;
@@ -102,7 +102,7 @@ export function idealDigest(domain: Uint8Array, body: Uint8Array): Uint8Array {
   return mix(seeds.first, seeds.second, body, new Uint8Array(DIGEST_BYTES));
 }
 
-/** What a domain comes to, kept on it. */
+/** Caches a domain's seeds on the domain itself. */
 class Seeds extends PrivateFieldHost {
   #seeds: { readonly first: number; readonly second: number };
 
@@ -166,7 +166,7 @@ function finalize(value: number): number {
   return h ^ (h >>> 16);
 }
 
-/** Four bytes that are there, little-endian. */
+/** Reads four bytes that are within bounds, little-endian. */
 function whole(bytes: Uint8Array, offset: number): number {
   return (
     (bytes[offset] as number) |

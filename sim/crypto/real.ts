@@ -1,4 +1,4 @@
-/** Real signatures for simulated nodes: slow, and the same ones that nodes make. */
+/** Real signatures for simulated nodes. They are slow, but the same as those of real nodes. */
 import { nobleSigner, nobleVerifier, type Signer, type Verifier } from "../../src/model/index.ts";
 import { Randomness } from "../engine/random.ts";
 import type { IdealKeys } from "./ideal.ts";

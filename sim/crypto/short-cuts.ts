@@ -1,6 +1,6 @@
 /**
- * What all simulated nodes may share because they live in one process: readers get the value that was encoded, and the
- * digest under an ideal signature need not be SHA-256. Nothing that a node can observe changes; a test compares.
+ * Shortcuts that are possible because all simulated nodes share a process: decoding returns the value that was encoded,
+ * and an ideal signature's digest need not be SHA-256. Nodes cannot observe the difference, and a test checks that.
  */
 import { codec, useSigningDigest } from "../../src/model/index.ts";
 import { idealDigest } from "./ideal.ts";
@@ -11,7 +11,7 @@ export interface ShortCutOptions {
   readonly isPlain?: boolean;
 }
 
-/** Only while `run` lasts; whatever else this process does works as always. */
+/** The shortcuts apply only during `run`. */
 export function withShortCuts<T>(options: ShortCutOptions, run: () => T): T {
   if (options.isPlain === true) return run();
   codec.shareEncodings(true);

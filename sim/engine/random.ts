@@ -18,7 +18,7 @@ export function threefry(k0: number, k1: number, c0: number, c1: number, out: Ui
   const k2 = PARITY ^ k0 ^ k1;
   let x0 = (c0 + k0) | 0;
   let x1 = (c1 + k1) | 0;
-  // Written out, so that the words stay in registers: five times four rounds, with a key after each.
+  // Unrolled so that the words stay in registers: five groups of four rounds, each followed by a key injection.
   x0 = (x0 + x1) | 0;
   x1 = rotate(x1, 13) ^ x0;
   x0 = (x0 + x1) | 0;
@@ -82,7 +82,7 @@ export function hashText(text: string): number {
   return hash >>> 0;
 }
 
-/** One stream of numbers. Copying `drawn` is all there is to its state. */
+/** One stream of numbers. Its only state is `drawn`. */
 export class RandomStream {
   readonly #k0: number;
   readonly #k1: number;

@@ -1,4 +1,4 @@
-/** Faults as data: each stands alone, so that any subset of a list is a legal list and failures shrink. */
+/** Faults as data. Each is independent, so any subset of a list is valid and failures can be shrunk. */
 
 interface At {
   /** Virtual milliseconds. */
@@ -16,7 +16,7 @@ export type Fault =
   /** The leader of that moment. `cluster` null: the central leader. */
   | (At & { readonly type: "crash-leader"; readonly cluster: number | null; readonly downMs: number })
   /**
-   * The node that sends the next message of this kind dies with it: a restart at this step of an election, or of a
+   * The node that sends the next message of this kind crashes, which restarts it at that step of an election or a
    * block.
    */
   | (At & { readonly type: "crash-speaker"; readonly word: Word; readonly skip: number; readonly downMs: number })
@@ -24,7 +24,7 @@ export type Fault =
   /** The leader of that moment is cut off from all nodes. */
   | (At & { readonly type: "isolate-leader"; readonly cluster: number | null; readonly forMs: number })
   | (At & { readonly type: "pause"; readonly node: number; readonly forMs: number })
-  /** `side` against the rest; one-way: what `side` says is lost. */
+  /** Partitions `side` from the rest. If one-way, only messages from `side` are lost. */
   | (At & {
       readonly type: "partition";
       readonly side: readonly number[];
@@ -43,7 +43,7 @@ export type Fault =
   | (At & { readonly type: "slow-disk"; readonly node: number; readonly micros: number; readonly forMs: number })
   | (At & { readonly type: "clock-jump"; readonly node: number; readonly byMs: number });
 
-/** A step: the kind of its message, of the clusters' elections or of everything central. */
+/** A protocol step, identified by its message kind and its scope. */
 export interface Word {
   readonly kind: "vote-request" | "vote" | "leader" | "append" | "ack" | "committed";
   readonly central: boolean;

@@ -1,4 +1,4 @@
-/** Carries a list of faults out on a world. */
+/** Applies a list of faults to a world. */
 import {
   codec,
   ELECTION_BYTES_MAX,
@@ -21,12 +21,12 @@ export class FaultInjector {
   /** The number of faults that keep each node down or stopped. It resumes when the last one ends. */
   readonly #down: Int32Array;
   readonly #paused: Int32Array;
-  /** Factors of latency that hold now. */
+  /** The latency factors that currently apply. */
   readonly #slowdowns: number[] = [];
   readonly #counts = new Map<FaultType, number>();
-  /** Who says the next of these words dies. */
+  /** The next sender of each of these messages crashes. */
   readonly #listening: { readonly fault: Extract<Fault, { type: "crash-speaker" }>; left: number }[] = [];
-  /** Raised when the liveness phase begins: what is still to come does nothing. */
+  /** Set when the liveness phase begins, which cancels the remaining faults. */
   #over = false;
 
   constructor(world: World, leaderOf: LeaderLookup) {
@@ -57,7 +57,7 @@ export class FaultInjector {
       listening.left -= 1;
       if (listening.left >= 0) continue;
       this.#listening.splice(this.#listening.indexOf(listening), 1);
-      // What else it says in the same step leaves it too.
+      // Its other messages from the same step are still sent.
       this.#later(0, () => {
         if (this.#crash(host.index, fault.downMs)) this.#count(fault.type);
       });
@@ -85,7 +85,7 @@ export class FaultInjector {
     this.#counts.set(type, (this.#counts.get(type) ?? 0) + 1);
   }
 
-  /** False when there was nothing to do it to. */
+  /** Returns false if the fault had no target. */
   #carryOut(fault: Fault): boolean {
     switch (fault.type) {
       case "crash":
@@ -146,8 +146,8 @@ export class FaultInjector {
   }
 
   /**
-   * The slowest of several counts: their product would put messages minutes behind, in order before all that follow
-   * them on their connection, and no network does that to a connection that stays open.
+   * Only the largest factor applies. Their product would delay messages by minutes and hold up all later ones on the
+   * connection, which no real open connection does.
    */
   #slow(factor: number, forMs: number): void {
     const { network } = this.#world;
@@ -159,7 +159,7 @@ export class FaultInjector {
     });
   }
 
-  /** What ends a fault; the liveness phase has ended all of them already. */
+  /** Schedules the end of a fault. The liveness phase ends all of them. */
   #later(ms: number, run: () => void): void {
     this.#world.after(Math.max(1, Math.round(ms * 1000)), () => {
       if (!this.#over) run();
@@ -202,7 +202,7 @@ export class FaultInjector {
   }
 }
 
-/** Elections of both scopes speak the same words. */
+/** Elections in both scopes use the same message kinds. */
 function matchesMessage({ kind, central }: Word, { kind: said, body }: SignedMessage): boolean {
   if (said !== kind) return false;
   if (kind !== "vote-request" && kind !== "vote" && kind !== "leader") return central;

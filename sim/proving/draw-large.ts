@@ -1,6 +1,7 @@
 /**
- * Draws contests of 200 to 1,000 nodes: there most clusters' leaders stand for nothing, the log is told in larger
- * pieces, and no node is connected to all others. Faults, network, timing and liars are those of {@link drawScenario}.
+ * Generates contests of 200 to 1,000 nodes. At that size most cluster leaders never stand for election, the log is
+ * announced in batches, and no node is connected to all others. Faults, network, timing and liars are those of {@link
+ * drawScenario}.
  */
 import { Randomness } from "../engine/random.ts";
 import { type PlannedSubmission, type Scenario } from "../contest/scenario.ts";
@@ -11,7 +12,7 @@ const NODES_MAX = 1000;
 /** Every invariant is checked after every step: a minute of a thousand nodes takes minutes. */
 const SAFETY_MS_MAX = 20_000;
 const LIVENESS_MS = 90_000;
-/** A dispute may be heard in three sessions; some runs have one session that outlasts them. */
+/** A dispute can take three sessions. Some runs have a single session that outlasts the run. */
 const SESSION_MS_MIN = 12_000;
 const SESSION_MS_MAX = 20_000;
 const SUBMISSIONS = 30;
@@ -36,17 +37,17 @@ export function drawLargeScenario(seed: number): Scenario {
     ...drawn,
     // They come before the run ends.
     guests,
-    // Thousands of registrations take longer than everything else, and small networks show all of that.
+    // Thousands of registrations would dominate the run time, and small networks already cover them.
     joining: "given",
     participants,
     jurors: 0,
-    // Constants of contests, not of a few nodes.
+    // The constants of real contests, not those of small test networks.
     timing: { ...drawn.timing, standingClusters: 16, announcePerThousandMs: 1000 },
     sessionMs:
       drawn.sessionMs > LIVENESS_MS
         ? drawn.sessionMs
         : Math.min(SESSION_MS_MAX, Math.max(SESSION_MS_MIN, drawn.sessionMs)),
-    // Its second host would be another node than the one that runs twice.
+    // At this size the twin's host index would belong to a different node.
     twin: null,
     workload: workload.sort((a, b) => a.atMs - b.atMs),
     faults: drawn.faults.filter(({ atMs }) => atMs < safetyMs),

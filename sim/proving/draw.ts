@@ -36,7 +36,7 @@ export function drawOpenScenario(seed: number): Scenario {
   const smallContest = randomness.stream(-1, "draw/evening");
   const isOneSession = smallContest.chance(0.25);
   const isOneCluster = isOneSession && smallContest.chance(0.6);
-  // A plot needs a jury to come out, and a jury a later session.
+  // A plot is exposed only by a dispute panel, which needs a later session.
   const hasPlot = !isOneSession && randomness.stream(-1, "draw/plot").chance(0.3);
   const drawnParticipants = Math.max(hasPlot ? PLOT_PARTICIPANTS_MIN : 0, size.between(3, 12));
   const participants = isOneCluster ? smallContest.between(3, 5) : drawnParticipants;
@@ -54,8 +54,8 @@ export function drawOpenScenario(seed: number): Scenario {
   const clock = randomness.stream(-1, "draw/clock");
   const work = randomness.stream(-1, "draw/workload");
   const down = randomness.stream(-1, "draw/left-down");
-  // One machine that is away or mute, and submissions wait for it, rightly: for good in a cluster of three, in one of
-  // four until the next session.
+  // If one machine is absent or mute, submissions rightly wait for it: for ever in a cluster of three, and until the
+  // next session in one of four.
   const isEachNeeded =
     isOneCluster || participants + jurors <= (isOneSession ? CLUSTER_SIZE_MIN + 1 : CLUSTER_SIZE_MIN);
   const drawnBad = drawBadNode(randomness, sages, participants, isOneSession ? LEADING_LIARS : []);
@@ -107,7 +107,7 @@ export function drawOpenScenario(seed: number): Scenario {
     fillsClusters: randomness.stream(-1, "draw/fills-clusters").chance(0.75),
     sessionMs,
     durationMs: 3_600_000,
-    // As in large networks.
+    // The timing of large networks.
     timing: {
       ...timing,
       ...recovery,
@@ -165,7 +165,7 @@ function drawLatencyModel(random: RandomStream): LatencyModel {
   }
 }
 
-/** Every constant between a third and three times its default, held to what the constants demand of each other. */
+/** Draws each constant between a third and three times its default, within the constraints between them. */
 function drawTiming(random: RandomStream): Partial<Timing> {
   if (random.chance(0.3)) return { assignmentMs: 8000, evaluationSilentMs: 2000, retryMaxMs: 3000 };
   const around = (value: number): number => Math.round(value * 3 ** (random.fraction() * 2 - 1));
@@ -209,7 +209,10 @@ function drawRoles(random: RandomStream, sages: number, nodes: number): Record<n
   return roles;
 }
 
-/** A majority of the smallest cluster, and too few for any jury's: their lies go through, and must come out. */
+/**
+ * The plotters are a majority of the smallest cluster but too few for any panel, so their lies succeed at first and
+ * must be exposed.
+ */
 function drawPlot(random: RandomStream, sages: number, nodes: number): Record<number, EvaluatorRole> {
   const plotters = random.shuffle(nodesFrom(sages, nodes - sages)).slice(0, CLUSTER_MAJORITY_MIN);
   return Object.fromEntries(plotters.map((node) => [node, "plotting"]));
@@ -235,7 +238,7 @@ type BadNode =
   | { readonly type: "twin"; readonly node: number }
   | { readonly type: "forgetful"; readonly node: number };
 
-/** At most one: the smallest clusters and councils have three members, and of three one may lie. */
+/** At most one, because the smallest clusters and councils have three members and tolerate one liar. */
 function drawBadNode(
   randomness: Randomness,
   sages: number,
@@ -269,7 +272,7 @@ function drawWorkload(
   })).sort((a, b) => a.atMs - b.atMs);
 }
 
-/** In a third of the runs; some come when the contest runs already. */
+/** A third of the runs have guests, some of whom join after the start. */
 function drawGuests(random: RandomStream, safetyMs: number): PlannedGuest[] {
   if (random.chance(0.67)) return [];
   return Array.from({ length: random.between(1, GUESTS_MAX) }, () => ({
@@ -345,7 +348,7 @@ function drawChurn(randomness: Randomness, sages: number, nodes: number, safetyM
 
 const CHURN_PER_NODE_MAX = 6;
 
-/** A disk that forgets makes its node untrustworthy: one in a run, and only in runs where all others are honest. */
+/** A node that loses its disk is untrustworthy, so a run has at most one, and only if all others are honest. */
 function onlyOneForgets(fault: Fault, bad: BadNode): Fault[] {
   if (fault.type !== "wipe") return [fault];
   return bad.type === "forgetful" ? [{ ...fault, node: bad.node }] : [];

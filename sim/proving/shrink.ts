@@ -12,7 +12,7 @@ export interface Shrunk {
   readonly runs: number;
 }
 
-/** @param runsMax a budget: what was found so far is handed back when it is spent */
+/** @param runsMax the budget; when it is spent, the smallest scenario so far is returned */
 export function shrink(failing: Scenario, run: (scenario: Scenario) => RunResult, runsMax = 300): Shrunk {
   let scenario = failing;
   let result = run(scenario);

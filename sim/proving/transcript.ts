@@ -1,4 +1,4 @@
-/** A readable account of a run: who did what when, for people who look for a bug. */
+/** A readable transcript of a run, for debugging. */
 import type { Notice } from "../../sessions/index.ts";
 import type { Effect, Event, Validity } from "../../src/model/index.ts";
 import type { Host } from "../world/host.ts";

@@ -1,6 +1,6 @@
 /** Confidence intervals and the distributions that oracles are made of. */
 
-/** Two-sided 99.9 %: tests with printed seeds should fail when the subject is wrong, not now and then. */
+/** Two-sided 99.9 %, so that seeded tests fail only when their subject is wrong. */
 export const Z_999 = 3.2905;
 export const Z_95 = 1.96;
 

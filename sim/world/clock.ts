@@ -5,7 +5,7 @@ import { type Instant, instant } from "../../src/model/index.ts";
 export const EPOCH_MS = 1_798_761_600_000;
 
 export interface ClockOptions {
-  /** Wrong by so much at virtual time 0; milliseconds. */
+  /** The clock's error at virtual time 0, in milliseconds. */
   readonly offsetMs: number;
   /** Parts per million; crystal clocks stay within ±100. */
   readonly driftPpm: number;

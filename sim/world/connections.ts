@@ -1,6 +1,5 @@
 /**
- * Which neighbours of the overlay know of a connection to each other. They learn of starts, crashes and cuts after a
- * while.
+ * Tracks which neighbours believe that they are connected. They notice starts, crashes and partitions after a delay.
  */
 import type { RandomStream } from "../engine/random.ts";
 import type { Host } from "./host.ts";
@@ -14,7 +13,7 @@ export interface ConnectedWorld {
   after(micros: number, run: () => void): void;
 }
 
-/** Peers hear so soon that a process died. */
+/** The time until peers notice that a process has died. */
 const RESET_MICROS = 1_000;
 /** A started node has dialled its neighbours within this time. */
 const RECONNECT_MICROS = 20_000;
@@ -55,7 +54,7 @@ export class Connections {
     this.#world.after(RESET_MICROS + 1 + Math.ceil(micros * this.#random.fraction()), () => this.#check(a, b));
   }
 
-  /** Brings the two ends' knowledge of their connection up to the truth; harmless when nothing changed. */
+  /** Updates both ends' view of their connection. It does nothing if that has not changed. */
   #check(a: number, b: number): void {
     const { network } = this.#world;
     const key = this.#pair(a, b);

@@ -1,4 +1,4 @@
-/** A node's disk: what was synced survives a crash, what was on its way survives as a random prefix. */
+/** A node's disk. Synced writes survive a crash, and so does a random prefix of the pending ones. */
 import type { StoredRecord, StoreWrite } from "../../src/model/index.ts";
 import type { RandomStream } from "../engine/random.ts";
 import { byKey, type CommonRecords, Records } from "./records.ts";
@@ -6,7 +6,7 @@ import { byKey, type CommonRecords, Records } from "./records.ts";
 export interface DiskOptions {
   /** Microseconds until a write is durable; 0 is immediate. A laptop's SSD syncs in 200–2,000, a bad disk in 50,000. */
   readonly syncMicros: number;
-  /** One write in so many takes `stallMicros`; 0 never. */
+  /** One write in this many takes `stallMicros`. Zero disables stalls. */
   readonly stallEvery: number;
   readonly stallMicros: number;
 }
@@ -26,7 +26,7 @@ export class VirtualDisk {
   /** How many atomic writes became durable. */
   syncs = 0;
 
-  /** @param common where disks of one world keep what they hold alike */
+  /** @param common storage that the disks of one world share for identical records */
   constructor(options: DiskOptions, random: RandomStream, common?: CommonRecords) {
     this.options = options;
     this.#random = random;
@@ -54,7 +54,7 @@ export class VirtualDisk {
   }
 
   /**
-   * Power is gone: a random prefix of what was on its way had reached the platter. Returns how many writes were lost.
+   * Simulates a power cut, in which a random prefix of the pending writes survives. Returns the number of lost writes.
    */
   crash(): number {
     const kept = this.#pending.length === 0 ? 0 : this.#random.integer(this.#pending.length + 1);

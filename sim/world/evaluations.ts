@@ -1,4 +1,4 @@
-/** What one virtual node judges: as many submissions at a time as its evaluator takes. */
+/** A virtual node's evaluations, limited to its evaluator's concurrency. */
 import type { EvaluationRequest, Event, TaskId } from "../../src/model/index.ts";
 import type { RandomStream } from "../engine/random.ts";
 import type { EvaluatorModel } from "./evaluator.ts";

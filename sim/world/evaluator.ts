@@ -8,7 +8,7 @@ export interface EvaluatorModel {
   readonly outcome: (request: EvaluationRequest, random: RandomStream) => EvaluationOutcome;
   /** Evaluations that run at once; the rest wait. */
   readonly concurrency: number;
-  /** How often progress is told during one evaluation; 0 never. */
+  /** The number of progress reports per evaluation. */
   readonly progressSteps: number;
 }
 

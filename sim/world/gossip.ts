@@ -6,7 +6,7 @@ import type { SignedMessage } from "../../src/model/index.ts";
 
 /** Gossipsub's `seenTTL`: the same bytes published again within it go nowhere. */
 export const SEEN_MICROS = 120_000_000;
-/** A swallowed message is advertised (IHAVE) with the next heartbeats; so many tries. */
+/** A lost message is advertised (IHAVE) with the next heartbeats, up to this many times. */
 export const LAZY_PULLS_MAX = 3;
 export const HEARTBEAT_MICROS = 1_000_000;
 
@@ -17,7 +17,7 @@ export interface GossipRecord {
   readonly publishedMicros: number;
   /** One bit per node. */
   readonly seen: Uint32Array;
-  /** When the first copy on its way to each node arrives; 0: none is. */
+  /** When the first copy in flight reaches each node, or 0 if there is none. */
   readonly dueMicros: Float64Array;
 }
 
@@ -31,7 +31,7 @@ export class GossipTable {
     this.#words = (nodes + 31) >> 5;
   }
 
-  /** The record of these very bytes, new or still remembered. */
+  /** Finds or creates the record for these exact bytes. */
   open(message: SignedMessage, bytes: number, now: number): GossipRecord {
     this.#expire(now);
     const key = keyOf(message);
@@ -78,7 +78,7 @@ export function markSeen(record: GossipRecord, node: number): boolean {
   return true;
 }
 
-/** A node that restarted has an empty cache of what it saw; nothing is done about messages it could then get twice. */
+/** A restarted node has an empty cache, so it may receive a message twice. That is not modelled. */
 function keyOf(message: SignedMessage): string {
   return message.kind + String.fromCharCode(...message.signature);
 }

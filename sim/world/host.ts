@@ -24,19 +24,21 @@ export interface Timer {
   readonly key: TimerKey;
   /** When it fires; infinite when cleared. */
   micros: number;
-  /** When its one queue entry comes up; a later `micros` moves on from there instead of piling up entries. */
+  /**
+   * When its single queue entry is due. If `micros` is later, the entry is requeued then, so entries do not pile up.
+   */
   queuedMicros: number;
 }
 
 export type HostStatus = "up" | "paused" | "down";
 
-/** Reading a range of records back takes so long. */
+/** The time that reading a range of records takes. */
 const READ_MICROS = 200;
-/** A machine that sets more timers than this has lost count of them. */
+/** A machine with more timers than this is leaking them. */
 const TIMERS_MAX = 100_000;
 /**
- * A cleared timer whose queue entry comes up so soon is kept for the next one of its key. Each task has one that would
- * stay for minutes.
+ * A cleared timer whose queue entry is due this soon is kept for reuse by its key. Each task has one that would
+ * otherwise stay for minutes.
  */
 const REUSED_MICROS = 10_000_000;
 const NO_INTERCEPTORS: readonly Interceptor[] = [];
@@ -65,18 +67,18 @@ export class Host {
   readonly disk: VirtualDisk;
   evaluator: EvaluatorModel;
   interceptors: readonly Interceptor[] = NO_INTERCEPTORS;
-  /** Microseconds of processor time that an event takes; events wait for each other. Undefined: none takes any. */
+  /** An event's processor time in microseconds. Events queue behind each other. If undefined, they take no time. */
   costOf: ((event: Event) => number) | undefined;
-  /** The processor's work is done then. */
+  /** When the processor is next free. */
   #freeAtMicros = 0;
   status: HostStatus = "down";
-  /** Counts lives; what an earlier life had started must not reach a later one. */
+  /** Counts restarts, so that work from an earlier incarnation does not reach a later one. */
   incarnation = -1;
   machine: Machine | undefined;
   readonly #world: HostWorld;
   readonly #random: RandomStream;
   #timers = new Map<TimerKey, Timer>();
-  /** The one of them that was put off last: each heartbeat puts the same one off. */
+  /** The most recently postponed timer, because every heartbeat postpones the same one. */
   #lastTimer: Timer | undefined;
   /** Effects that wait for the disk. */
   #waiting: Effect[] | undefined;
@@ -196,7 +198,7 @@ export class Host {
     let effects = wanted;
     for (const { outbound } of this.interceptors) if (outbound !== undefined) effects = outbound(effects, event);
     this.#world.stepped(this, event, effects, validity);
-    // As the real driver does it: timers and the verdict on a message take effect at once, all else waits for the disk.
+    // As in the real driver, timers and message validation take effect at once, and everything else waits for the disk.
     let others = 0;
     for (const effect of effects) {
       if (effect.type === "set-timer") this.#setTimer(effect.timer, this.clock.microsAt(effect.at, this.#world.now));
@@ -260,7 +262,7 @@ export class Host {
     });
   }
 
-  /** @param first the place of the batch's first store */
+  /** @param first the index of the batch's first store */
   #durable(stores: number, batch: readonly Effect[], first: number): void {
     this.disk.sync(stores);
     for (let index = first + 1; index < batch.length; index += 1) this.#perform(batch[index] as Effect);
@@ -280,7 +282,7 @@ export class Host {
         return this.#evaluations.cancel(effect.task);
       case "read":
         return this.#read(effect);
-      // Timers and stores were seen to before.
+      // Timers and stores were handled earlier.
       case "set-timer":
       case "clear-timer":
       case "store":
@@ -315,7 +317,7 @@ export class Host {
       existing.micros = micros;
       if (this.#lastTimer !== existing) this.#lastTimer = existing;
       if (existing.queuedMicros <= micros) return;
-      // Sooner than its entry comes up: that entry is orphaned by a new timer of the same key.
+      // It is due before its queue entry, so a new timer with the same key replaces it and the entry is orphaned.
       this.#dropTimer(key);
     }
     if (this.#timers.size >= TIMERS_MAX) throw new RangeError(`node ${this.index} set more than ${TIMERS_MAX} timers`);

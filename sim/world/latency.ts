@@ -10,7 +10,7 @@ export type LatencyModel =
   | { readonly type: "log-normal"; readonly medianMicros: number; readonly sigma: number }
   /** `medianMicros[regionOf(from)][regionOf(to)]`, node i in region i mod regions; never nodes × nodes. */
   | { readonly type: "regions"; readonly medianMicros: readonly (readonly number[])[]; readonly sigma: number }
-  /** As `regions`, but each node has a place of its own choice: `micros[placeOf[from]][placeOf[to]]`. */
+  /** Like `regions`, but with an explicit location for each node: `micros[placeOf[from]][placeOf[to]]`. */
   | {
       readonly type: "places";
       readonly micros: readonly (readonly number[])[];

@@ -5,7 +5,7 @@
 import type { Effect, Event, NodeId, StepResult } from "../../src/model/index.ts";
 
 export interface Machine {
-  /** The one entry; effects are carried out in order. */
+  /** The only entry point. The effects must be carried out in order. */
   step(event: Event): StepResult;
   /** @throws when the machine's own invariants do not hold. */
   checkInvariants(): void;
@@ -29,8 +29,8 @@ export interface Blueprint {
 }
 
 /**
- * A lie wrapped around an unmodified machine: what it hears and what it says can be dropped, changed or added to.
- * Undefined hooks leave things alone.
+ * Wraps an unmodified machine in a liar, which can drop, change or add to its input and output. An undefined hook
+ * changes nothing.
  */
 export interface Interceptor {
   readonly name: string;

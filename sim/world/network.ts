@@ -16,7 +16,7 @@ export interface NetworkOptions {
   readonly reordering: number;
   /** Each node's uplink, bits per second; 0 is unbounded. */
   readonly uplinkBitsPerSecond: number;
-  /** A broken or new link is noticed after so long; microseconds, drawn uniformly up to this. */
+  /** The maximum time, in microseconds, until a broken or new link is noticed. The delay is drawn uniformly. */
   readonly detectionMicros: number;
 }
 

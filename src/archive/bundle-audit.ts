@@ -1,5 +1,6 @@
 /**
- * The bundles of an archive: each is what the manifest or the log names, and opens with its key to what was promised.
+ * Audits an archive's bundles. Each must be the one that the manifest or the log names, and decrypt to the promised
+ * content.
  */
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
@@ -43,7 +44,7 @@ export class BundleAudit {
     this.#options = options;
   }
 
-  /** The problem of the bundle whose chunks are not all there yet. */
+  /** The problem whose bundle is still incomplete. */
   get unfinished(): string | undefined {
     return this.#bundle?.problem;
   }

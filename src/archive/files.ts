@@ -1,4 +1,4 @@
-/** Archives and submissions as files: whole or not at all. */
+/** Writes archives and submissions to files, atomically. */
 import { createWriteStream } from "node:fs";
 import { rm, stat } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
@@ -66,7 +66,7 @@ function* zipInputs(
     const [main, ...companions] = named.get(submission.id) ?? [];
     if (main === undefined) continue;
     yield { path, bytes: main.source };
-    // In a folder of the main file's name.
+    // Extra files go in a folder that is named after the main file.
     for (const { filename, source } of companions) yield { path: `${path}.files/${filename}`, bytes: source };
   }
 }

@@ -44,7 +44,7 @@ export const NO_KNOWLEDGE: Knowledge = {
 
 export interface ContestView {
   readonly ledger: Ledger;
-  /** Now. */
+  /** The current time. */
   readonly at: number;
   readonly role: Role;
   readonly version: ApiVersion;

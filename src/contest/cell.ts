@@ -110,7 +110,7 @@ function scoreOf({ worstScoreMicros }: Scale, { verdict, scoreMicros }: Score): 
   return verdict === "AC" ? Math.max(0, worstScoreMicros - (scoreMicros ?? worstScoreMicros)) : 0;
 }
 
-/** All that its problem gives, by one submission. */
+/** True if this one submission earns the problem's full score. */
 export function isFull(rules: Pick<ScoringRules, "type">, problem: Scale, each: Score): boolean {
   if (each.verdict !== "AC") return false;
   if (rules.type === "icpc" || problem.fullScoreMicros === null) return true;

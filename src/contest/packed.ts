@@ -5,7 +5,7 @@
 import type { Hash, Instant, NodeId, Verdict } from "../model/index.ts";
 import type { JudgedSubmission, ScoringRules, Team } from "./rules.ts";
 
-/** Team and problem are indexes into the lists beside it, or names. What a submission lacks at the end is left out. */
+/** Team and problem are indexes into the accompanying lists, or names. Trailing empty fields are omitted. */
 export type PackedSubmission = readonly [
   id: Hash,
   submitter: number | NodeId,

@@ -1,6 +1,6 @@
 /**
- * The board from the cells of all teams. One verdict changes one team's row and perhaps who was first: with the ranking
- * before it, only that is computed again, so that two thousand teams follow a contest at the price of sorting them.
+ * Builds the scoreboard from all teams' cells. A verdict changes only one row and perhaps the first solver, so the rest
+ * is reused from the previous ranking. An update for two thousand teams then costs only a sort.
  */
 import type { Instant, NodeId } from "../model/index.ts";
 import type { Board, BoardCell, BoardRow } from "./board.ts";
@@ -29,7 +29,7 @@ export interface UnrankedRow extends Omit<BoardRow, "rank"> {
   readonly lastMinutes: number;
 }
 
-/** Rows in their order, and the same with their ranks. */
+/** The sorted rows, without and with their ranks. */
 export interface Places {
   readonly rows: readonly UnrankedRow[];
   readonly board: Pick<Board, "rows">;
@@ -41,7 +41,7 @@ export interface Ranked {
   readonly submissions: Submissions;
 }
 
-/** `before`: of the same rules, teams and freeze. */
+/** `before` must have the same rules, teams and freeze. */
 export function rank(ranked: Ranked, hiddenFrom: number | null, before?: Ranking): Ranking {
   const { rules, teams } = ranked;
   const problems = rules.problems.filter(({ id }) => before?.changedProblems.has(id) !== false);
@@ -71,7 +71,7 @@ export function rank(ranked: Ranked, hiddenFrom: number | null, before?: Ranking
   return { hiddenFrom, board, rows: places.rows, first, changedTeams: new Set(), changedProblems: new Set() };
 }
 
-/** In the order of the rules. */
+/** Sorts the rows as the rules require. */
 export function placesOf(type: ScoringRules["type"], rows: readonly UnrankedRow[], before?: Places): Places {
   const sorted = rows.toSorted(
     (a, b) => compareRows(type, a, b) || compareText(a.displayName, b.displayName) || compareText(a.team, b.team),
@@ -79,7 +79,7 @@ export function placesOf(type: ScoringRules["type"], rows: readonly UnrankedRow[
   return { rows: sorted, board: { rows: withRanks(type, sorted, before) } };
 }
 
-/** Rows that are as they were stay the same objects: who shows them need not look at them again. */
+/** Unchanged rows keep their identity, so that views can skip them. */
 function withRanks(type: ScoringRules["type"], rows: readonly UnrankedRow[], before?: Places): BoardRow[] {
   const known = new Map(before?.rows.map((row, index) => [row, before.board.rows[index]]));
   const result: BoardRow[] = [];
@@ -120,7 +120,7 @@ function rowOf(
   return summed(team, cells);
 }
 
-/** A row is what its cells add up to. */
+/** Sums a team's cells into its row. */
 export function summed(team: Team, cells: readonly BoardCell[]): UnrankedRow {
   const { id, displayName } = team;
   const row = { team: id, displayName, solved: 0, penaltyMinutes: 0, pointsMicros: 0, lastMinutes: 0 };
@@ -134,7 +134,7 @@ export function summed(team: Team, cells: readonly BoardCell[]): UnrankedRow {
   return { ...row, ...teamDetailsOf(team), cells };
 }
 
-/** Most cells of a board are empty: one object for all of a problem's. */
+/** Most cells are empty, so all empty cells of a problem share one object. */
 const untriedCells = new WeakMap<ScoredProblem, BoardCell>();
 
 function untried(problem: ScoredProblem): BoardCell {
@@ -148,7 +148,7 @@ function untried(problem: ScoredProblem): BoardCell {
       minutes: null,
       penaltyMinutes: 0,
       pointsMicros: 0,
-      // In this order: a finalized board's hash is that of its text.
+      // Keep this field order, because a finalized scoreboard's hash is the hash of its JSON.
       first: false,
     };
     untriedCells.set(problem, cell);
@@ -157,8 +157,8 @@ function untried(problem: ScoredProblem): BoardCell {
 }
 
 /**
- * ICPC: more problems, then less penalty, then the earlier last solve. IOI: points alone. What is equal here shares a
- * rank; names only order the display.
+ * ICPC ranks by problems solved, then penalty, then the time of the last solve. IOI ranks by points alone. Equal rows
+ * share a rank; names only decide the display order.
  */
 function compareRows(type: ScoringRules["type"], a: UnrankedRow, b: UnrankedRow): number {
   if (type === "ioi") return b.pointsMicros - a.pointsMicros;

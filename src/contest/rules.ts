@@ -8,7 +8,7 @@ export interface ScoringRules extends Timeline {
   readonly penaltyMinutes: number;
   /** The public board hides what was submitted in the last `freezeMs`; null: never frozen. */
   readonly freezeMs: number | null;
-  /** Whether a compile error counts as a try. */
+  /** Whether a compile error counts as an attempt. */
   readonly compileErrorPenalty: boolean;
   /** Only for {@link signedBoardOf}. */
   readonly signed?: true;
@@ -25,7 +25,7 @@ export interface ScoredProblem {
   readonly pointsMicros: number;
   /** The `scoreMicros` of a full solution. Null if there is no maximum, in which case scores are the points. */
   readonly fullScoreMicros: number | null;
-  /** Fewer points are better: a verdict's score counts for as much as it lies below this one. */
+  /** Set if lower scores are better. A verdict then earns the difference between this and its score. */
   readonly worstScoreMicros?: number;
 }
 
@@ -41,13 +41,13 @@ export interface JudgedSubmission {
   readonly problem: string;
   /** The receipt's time. */
   readonly at: Instant;
-  /** Position in the log: orders receipts of one millisecond. */
+  /** The position in the log, which orders receipts of the same millisecond. */
   readonly index: number;
   /** Absent while pending. A JE is never the contestant's fault: it counts as pending. */
   readonly verdict?: Verdict;
   /** As the judges found it; see `ScoredProblem.fullScoreMicros`. */
   readonly scoreMicros?: number;
-  /** Points of the problem's groups, adding up to it; empty where points are not added up. */
+  /** The points of each test group, which sum to the score. Empty if the problem does not sum them. */
   readonly groupScoresMicros?: readonly number[];
   /** Points that the jury awarded by an override. They count instead of the score. */
   readonly awardedMicros?: number;

@@ -1,6 +1,6 @@
 /**
- * The contest's time: from the start, without the pauses, to an end that may be moved. All of it follows from the log,
- * so that every node's clock of the contest shows the same.
+ * Contest time, which excludes pauses and has a movable end. It is derived from the log, so all nodes show the same
+ * clock.
  */
 import type { Instant, NodeId } from "../model/index.ts";
 
@@ -32,7 +32,7 @@ export function elapsedMs({ startsAt, pauses = [] }: Timeline, at: number): numb
   return elapsed;
 }
 
-/** When so much of the duration is over; null when a pause stands before it. */
+/** The instant at which this much of the duration has passed, or null if an open pause comes first. */
 export function instantOf({ startsAt, pauses = [] }: Timeline, elapsed: number): Instant | null {
   let at = startsAt + elapsed;
   for (const { from, until } of pauses) {

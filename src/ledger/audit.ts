@@ -1,6 +1,6 @@
 /**
- * Following a log without trusting anybody (protocol.md §10): every block, signature, certificate, acknowledgement and
- * assignment is checked again, and the contest is folded from what holds. Pure; the same functions as a node's own.
+ * Audits a log without trusting anyone (protocol.md §10). It checks every block, signature, certificate,
+ * acknowledgement and assignment, and folds the valid ones with the same pure functions that nodes use.
  */
 import {
   type Board,
@@ -46,7 +46,7 @@ const RECEIPT_LAG_MS_MAX = 60_000;
 /** Where and why the log is invalid. `code` is stable. */
 export interface LogError {
   readonly code: string;
-  /** Index of the block; −1: before the first one. */
+  /** The block's index, or −1 before the first block. */
   readonly block: number;
   readonly reason: string;
 }
@@ -55,7 +55,7 @@ export interface LogAudit {
   readonly ledger: Ledger;
   readonly chain: Chain;
   readonly rules: LogRules;
-  /** Entries that count for nothing, by kind and fault: honest nodes log some when leaders change. */
+  /** Counts of void entries by kind and cause. Honest nodes log some when leaders change. */
   readonly voids: Map<string, number>;
   readonly entries: Map<string, number>;
   /** The time of the current term's first block. */
@@ -63,7 +63,7 @@ export interface LogAudit {
   terms: number;
 }
 
-/** Undefined unless those who hold a majority of the seats signed the roster. */
+/** Returns undefined unless the holders of a majority of the seats signed the roster. */
 export function beginLogAudit(
   verifier: Verifier,
   contest: ContestId,
@@ -169,7 +169,7 @@ export interface AuditedSubmission {
   readonly elapsedMs: number;
   readonly index: number;
   readonly practice: boolean;
-  /** In force; null: none. */
+  /** The current verdict, or null. */
   readonly statement: Statement | null;
   readonly voters: readonly NodeId[];
   /** Revision of the test data behind the verdict in force. */
@@ -186,7 +186,7 @@ export interface AuditedContest {
   readonly startsAt: Instant;
   readonly submissions: readonly AuditedSubmission[];
   readonly names: ReadonlyMap<NodeId, string>;
-  /** The whole board, and its hash as the organizer signs it. */
+  /** The unfrozen scoreboard, and its hash as the organizer signs it. */
   readonly board: Board;
   readonly boardHash: Hash;
   readonly frozen: boolean;
@@ -195,18 +195,16 @@ export interface AuditedContest {
   readonly excluded: readonly NodeId[];
   /** The outcomes of disputes. Both certificates of each are in the log and were checked. */
   readonly disputes: readonly Heard[];
-  /** Test data exchanged by order, by problem. */
+  /** The revisions of each problem's tests. */
   readonly revisions: ReadonlyMap<string, readonly Revision[]>;
   /** With the teams' starts and extra time. */
   readonly timeline: Timeline;
 }
 
-/** Why a node may not hand on what its log and store hold; the organizers may always. */
+/** Why a node may not export its log and store. Organizers always may. */
 export type ReadAccessError = "running" | "frozen";
 
-/**
- * `running`: others' sources are secret until the contest is over · `frozen`: so are the verdicts that the board hides.
- */
+/** Returns `running` while others' sources are still secret, and `frozen` while the scoreboard hides verdicts. */
 export function validateReadAccess({ ledger }: LogAudit, node: NodeId, at: number): ReadAccessError | undefined {
   if (mayOrder(ledger, node)) return undefined;
   if (hiddenFrom(ledger, at) !== null) return "frozen";

@@ -49,7 +49,7 @@ import { recordSolves } from "./secrecy/solvers.ts";
 import { isCurrentLogin } from "./administration/teams.ts";
 
 /**
- * Folds one committed block. `verifier`: how signatures in it are checked; those of the own store were checked before.
+ * Folds one committed block. `verifier` checks its signatures; blocks from this node's own store were checked before.
  */
 export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): readonly LedgerChange[] {
   const changes: LedgerChange[] = [];
@@ -82,7 +82,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   return changes;
 }
 
-/** The block itself is the proof: its term's leader signed it, and the log before it says what it should have said. */
+/** The block itself is the proof: the leader signed it, and the preceding log shows what it should have contained. */
 function excludeLeader(ledger: Ledger, block: Block): readonly LedgerChange[] {
   const node = ledger.central?.leader;
   if (node === undefined || ledger.excluded.has(node)) return [];
@@ -152,7 +152,7 @@ function applyPlainEntry(
   }
 }
 
-/** A receipt is hardly earlier than the block before its own: clocks of two leaders differ a little (§9). */
+/** How much earlier than the previous block a receipt may be, to allow for leaders' clocks (§9). */
 const BACKDATED_MAX_MS = 60_000;
 /** Since protocol 3 a receipt is at most this much older than its own block. An earlier time needs an attestation. */
 export const RECEIPT_AGE_MAX_MS = 10_000;
@@ -178,7 +178,7 @@ function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: Block): 
   if (!practice) countReceipt(ledger.limits, { submitter, problem: problem.id, at: entry.at });
   const submission: LedgerSubmission = {
     id: entry.submission,
-    // As the manifest and the roster have them: what was read is new text each time.
+    // Reuses the manifest's and the roster's strings, because decoding allocates new ones.
     submitter,
     problem: problem.id,
     language: LANGUAGES.find((each) => each === entry.language) ?? entry.language,
@@ -236,7 +236,7 @@ function applyAssignment(ledger: Ledger, entry: EntryOf<"assignment">, block: Bl
 
 type Assignments = LedgerSubmission["assignments"];
 
-/** Most submissions are assigned once: ledgers of one process that fold the same block share that list. */
+/** Most submissions are assigned once, so ledgers in one process that fold the same block share that list. */
 const onlyAssignments = memo<EntryOf<"assignment">, Assignments>();
 
 function withAssignment(
@@ -286,7 +286,7 @@ function applyVerdict(ledger: Ledger, entry: EntryOf<"verdict">, block: Block, v
     );
   }
   if (alone && statement.session === ledger.scheduler.session) {
-    // Without a queue before it the time from assignment to verdict is the work itself.
+    // If no task was queued ahead of it, the time from assignment to verdict is its cost.
     learnCost(
       ledger.scheduler,
       submission.problem,

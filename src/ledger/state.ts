@@ -59,7 +59,7 @@ export interface Ledger {
   /** Leaders of the clusters of the term's session. */
   readonly leaders: Map<number, LeaderCertificate>;
   readonly maps: MapHistory;
-  /** Nodes proved to have lied: they lead nothing and count in no quorum. */
+  /** Nodes that were proved to have lied. They cannot lead or count towards a quorum. */
   readonly excluded: Set<NodeId>;
   readonly submissions: Map<Hash, LedgerSubmission>;
   /** Receipts without a verdict, in the order of their receipts. */
@@ -73,9 +73,9 @@ export interface Ledger {
   /** The time of the last block. */
   blockAt: number;
   judged: number;
-  /** administration/ */
+  /** Maintained by `administration/`. */
   readonly administration: ContestAdministration;
-  /** disputes/ */
+  /** Maintained by `disputes/`. */
   readonly disputes: DisputeBook;
   readonly quarantine: QuarantineBook;
   /** secrecy/ */
@@ -130,10 +130,10 @@ export type LedgerChange =
   | { readonly type: "settled"; readonly submission: LedgerSubmission; readonly verdict: LedgerVerdict }
   | { readonly type: "dead-letter"; readonly submission: LedgerSubmission }
   | { readonly type: "excluded"; readonly node: NodeId; readonly offence: Offence }
-  /** Its signed results contradicted verdicts too often: it judges on trial. */
+  /** The node contradicted verdicts too often, and is on probation. */
   | { readonly type: "quarantined"; readonly node: NodeId; readonly index: number }
   | { readonly type: "released"; readonly node: NodeId; readonly index: number }
-  /** A signed result that contradicts a verdict is logged; whether a jury hears of it is another change. */
+  /** A signed result that contradicts a verdict was logged. A separate change says whether a panel reviews it. */
   | {
       readonly type: "contradicted";
       readonly submission: LedgerSubmission;
@@ -142,28 +142,28 @@ export type LedgerChange =
     }
   /** A verdict is disputed. `doubt` is null for a spot check. */
   | { readonly type: "disputed"; readonly hearing: Hearing; readonly doubt: Hash | null }
-  /** A jury was drawn to hear it. */
+  /** A dispute panel was drawn. */
   | { readonly type: "jury"; readonly hearing: Hearing; readonly jury: Jury }
-  /** It came to a result, or to none; an overturned verdict is replaced already. */
+  /** The dispute has ended, with or without a result. An overturned verdict has already been replaced. */
   | { readonly type: "heard"; readonly submission: LedgerSubmission; readonly heard: Heard }
-  /** A verdict that is not in force yet; null: no cluster could judge it again. */
+  /** A new verdict that is not applied yet, or null if no cluster could rejudge the submission. */
   | {
       readonly type: "rejudged";
       readonly submission: LedgerSubmission;
       readonly before: LedgerVerdict | null;
       readonly verdict: LedgerVerdict | null;
     }
-  /** `fault`: it is void. */
+  /** An admin command was logged. It is void if `fault` is set. */
   | { readonly type: "ordered"; readonly order: LoggedAdminCommand; readonly fault: AdminCommandError | null }
   /** A team's individual window has opened. */
   | { readonly type: "started"; readonly team: NodeId; readonly at: Instant }
   | { readonly type: "asked"; readonly question: LoggedQuestion }
-  /** An open question can be read by the present holders of seats. */
+  /** An open question was encrypted again for the current seat holders. */
   | { readonly type: "resealed"; readonly request: Hash }
   | { readonly type: "authority"; readonly message: SignedMessage }
   /** A late joiner takes part from here on. */
   | { readonly type: "admitted"; readonly member: RosterGuest }
-  /** The sages named this council, since a majority of the one before was gone for good. */
+  /** The sages appointed this council, because a majority of the previous one was lost. */
   | { readonly type: "recovered"; readonly council: readonly NodeId[] }
   | { readonly type: "absent"; readonly nodes: readonly NodeId[] }
   | { readonly type: "present"; readonly node: NodeId }

@@ -33,8 +33,8 @@ export interface LedgerSubmission {
   readonly block: number;
   phase: "accepted" | "assigned" | "settled" | "dead-letter";
   /**
-   * Logged assignments; attempt n is the n-th. Replaced rather than added to: a list that grows has room for sixteen
-   * more.
+   * The logged assignments, by attempt. The array is replaced on change, because V8 reserves 16 spare slots when it
+   * grows.
    */
   assignments: readonly {
     readonly session: number;
@@ -44,13 +44,13 @@ export interface LedgerSubmission {
     readonly revision: number;
     /** Index of the block that logged it. */
     readonly index: number;
-    /** In the place of a cluster, where a dispute is heard; null: `cluster` is one of the session's. */
+    /** The dispute panel, or null if `cluster` is one of the session's clusters. */
     readonly jury: readonly NodeId[] | null;
     /** Since protocol 3: the cluster's members at the time, since a session's clusters can be drawn again. */
     readonly members?: readonly NodeId[] | undefined;
   }[];
   verdict: LedgerVerdict | null;
-  /** Received after the end: judged, never counted. */
+  /** True if it was received after the end. It is judged but not scored. */
   practice: boolean;
   /** The nodes that surely have its source: the council that acknowledged the receipt. */
   readonly council: readonly NodeId[];
@@ -58,7 +58,7 @@ export interface LedgerSubmission {
   triesFrom: number;
   /** Verdicts of assignments before this one no longer settle it (rejudged). */
   validFrom: number;
-  /** Judged again under this order; `verdict` is still the old one. */
+  /** The id of the rejudging in progress. `verdict` is still the old one. */
   rejudging: Hash | null;
   dismissed: boolean;
   /** Why a dead letter has no verdict, as far as the leader knew. Empty if it did not know. */
@@ -127,7 +127,7 @@ export function verdictOf(
   return verdict;
 }
 
-/** Ledgers of one process that fold the same block have the same verdicts. */
+/** Ledgers in one process that fold the same block share their verdicts. */
 const verdicts = memo<VerdictCertificate, LedgerVerdict>();
 
 function said(
@@ -179,7 +179,7 @@ export function judged(submission: LedgerSubmission): JudgedSubmission {
 /** A verdict's scoreboard entry, cached for as long as the verdict lives. */
 const boardEntries = memo<LedgerVerdict, JudgedSubmission>();
 
-/** After a receipt or a verdict: the board, if it counts. */
+/** Updates the scoreboard after a receipt or a verdict, if the submission counts. */
 export function rescore(standings: Standings, submission: LedgerSubmission): void {
   if (!submission.practice && !submission.dismissed) record(standings, judged(submission));
 }

@@ -1,6 +1,6 @@
 /**
- * Which solutions share expressions that others do not have. An expression counts by how rare it is among all solutions
- * of its language, so that a template and what everybody writes count for nothing.
+ * Finds solutions that share expressions that others lack. An expression is weighted by its rarity among all solutions
+ * in its language, so templates and common idioms do not count.
  */
 import type { Language } from "../model/index.ts";
 import { type Expressions, expressionsOf, parserOf } from "./expressions.ts";
@@ -10,9 +10,9 @@ export interface Solution {
   readonly name: string;
   readonly language: Language;
   readonly text: string;
-  /** Solutions of one group (a team and problem) are not compared with each other; null: with all. */
+  /** Solutions in the same group (a team and problem) are not compared. Null is compared with all. */
   readonly group: string | null;
-  /** Only solutions of one problem are compared; null: of all. */
+  /** Only solutions of the same problem are compared. Null is compared with all. */
   readonly problem: string | null;
 }
 
@@ -21,7 +21,7 @@ export interface SimilarPair {
   readonly right: Solution;
   /** 0 (nothing rare in common) to 1 (all of it). */
   readonly similarity: number;
-  /** The rarest shared ones first. */
+  /** The shared expressions, rarest first. */
   readonly shared: readonly { readonly left: Lines; readonly right: Lines; readonly weight: number }[];
 }
 
@@ -32,11 +32,11 @@ export interface Lines {
 
 export interface Comparison {
   readonly pairs: readonly SimilarPair[];
-  /** Their language's structure cannot be read. */
+  /** Solutions in languages for which there is no parser. */
   readonly leftOut: readonly Solution[];
 }
 
-/** C and C++ are one: a copy may change between them. */
+/** C and C++ are one family, because a copy may switch between them. */
 const familyOf = (language: Language): string => (language === "c" ? "cpp" : language);
 
 /** Expressions of the `templates` count for nothing. `pause` is awaited between solutions, to let other work run. */

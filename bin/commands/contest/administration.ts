@@ -1,5 +1,6 @@
 /**
- * `dikast contest extend | pause | resume | freeze | unfreeze | disqualify | finalize | state`: the organizer's orders.
+ * The organizer's admin commands: `dikast contest extend | pause | resume | freeze | unfreeze | disqualify | finalize |
+ * state`.
  */
 import type { Command } from "commander";
 import type { AdministrationView, PeerView } from "../../../sessions/index.ts";
@@ -21,7 +22,7 @@ export function registerAdministration(contest: Command): void {
   withSharedOptions(contest.command("extend"))
     .description("move the end: 10m later, -5m sooner; can reopen a contest that has just ended")
     .argument("<duration>", "10m, 90s, 1h30m, -5m")
-    // `-5m` is no option.
+    // `-5m` is a duration, not an option.
     .allowUnknownOption()
     .action(async (text: string, options: SharedOptions) => {
       const done = async (): Promise<string> => {
@@ -97,7 +98,7 @@ async function participant(
 ): Promise<{ node: PeerView["peer"]; displayName: string }> {
   return await withApi(options, async (api) => {
     const { peers } = await api.request({ type: "peers" });
-    // Guests are no peers; organizers' nodes know them by name all the same.
+    // Guests are not peers, but organizers' nodes know their names.
     const { machines } = await api.call("machines", {}).catch(() => ({ machines: [] }));
     const members = [
       ...peers.filter(({ role }) => role === "participant" || role === "juror"),

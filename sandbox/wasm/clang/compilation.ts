@@ -1,4 +1,4 @@
-/** One compile from sources to a command module: which tools run, in which order. */
+/** One compilation from sources to a command module: which tools run, and in what order. */
 import type { CompileLimits, CompileOutcome } from "../../engine.ts";
 import { SandboxError, type SourceFile } from "../../sandbox.ts";
 import { errorCount, readableLog } from "./compile-log.ts";
@@ -41,8 +41,8 @@ const TOO_LARGE = /error: array is too large/g;
 const IR_BYTES_MAX = 64 * 1024 * 1024;
 
 /**
- * Objects hold static arrays byte by byte, and the compiler needs as much memory for them. Where it fails for that, the
- * program is one that needs more memory than there is.
+ * Object files store static arrays in full, so the compiler needs as much memory as the program. If it runs out for
+ * that reason, the result is a program that exceeds the memory limit.
  */
 function programWithoutRoom(
   session: Session,

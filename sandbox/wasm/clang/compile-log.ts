@@ -10,7 +10,7 @@ const OBJECT = /\/build\/([^/:\s]+)\.o\b/g;
 /** The object and symbol behind a missing `main`. */
 const MAIN = /\/kit\/main-void\.o: undefined symbol: (?:__main_argc_argv|main)/g;
 const LINKER = /^wasm-ld: /gm;
-/** What WebAssembly has no counterpart for: the linker's words alone do not say why. */
+/** Features that WebAssembly lacks, for which the linker's message alone is not an explanation. */
 const FOREIGN =
   /undefined symbol: (?:alarm|ualarm|setitimer|v?fork|wait(?:pid)?|pause|kill|pipe|popen|exec[lv]\w*|dup2?|getppid|socket)\b/g;
 const ALONE = "programs run alone here: without other processes, signals from outside and sockets";
@@ -45,10 +45,9 @@ const PLACE = /^([^\s:][^\n:]*):(\d+):\d+(?=: )/;
 const EXCERPT = /^ *\d* \|/;
 
 /**
- * Warnings of a source that was compiled in another wording: where its line is not the contestant's, neither the column
- * nor the excerpt is.
- *
- * @param source as the contestant wrote it, and `compiled` as it was compiled; both have the same lines.
+ * Adjusts warnings for a source that was rewritten before compiling. If a line differs from the contestant's, its
+ * column and excerpt are dropped.
+ * @param source the contestant's text; `compiled` is the rewritten one, with the same lines.
  */
 export function withOwnPlaces(raw: Uint8Array, name: string, source: string, compiled: string): Uint8Array {
   if (raw.length === 0 || source === compiled) return raw;
@@ -76,10 +75,10 @@ export function errorCount(raw: Uint8Array): number {
   return new TextDecoder().decode(raw).match(/\berror: /g)?.length ?? 0;
 }
 
-/** `u8"text"` as plain characters; lists for the members of a class that declares constructors. */
+/** Errors from `u8"text"` used as plain characters, and from aggregate initialization of a class with constructors. */
 const OLDER_MEANING = /error: [^\n]*(?:\bchar8_t\b|no matching constructor for initialization of)/;
 
-/** Whether C++17 may take what C++20 gave another meaning. */
+/** Whether C++17 might accept code whose meaning C++20 changed. */
 export function maybeOlder(raw: Uint8Array): boolean {
   return OLDER_MEANING.test(new TextDecoder().decode(raw));
 }
@@ -102,9 +101,8 @@ const DIAGNOSTIC = /^(\S[^\n]*?):\d+:\d+: (fatal error|error|warning|note): ([^\
 const OF_THE_TREE = /^\/usr\//;
 
 /**
- * Whether some error is about a name that the source and a header both declare: it says so, and it or one of its notes
- * is in a header. What candidates of an overload are declined for (`deduced conflicting types`) is in notes, and no
- * clash.
+ * Whether an error is a clash between a name in the source and one in a header: its text says so, and it or one of its
+ * notes is in a header. Notes on rejected overloads (`deduced conflicting types`) do not count.
  */
 export function maybeClash(raw: Uint8Array): boolean {
   let error = "";

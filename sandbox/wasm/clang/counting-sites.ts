@@ -1,10 +1,10 @@
 /**
- * Where the compiler's module can take long without calling any of its functions: headers of loops, and instructions
- * that move as much memory as they are told. And what of its functions matters: those that neither loop nor call take
- * no time to speak of and are not counted; a loop whose every round begins with a call of any other needs no count of
- * its own; where functions can call themselves without end, their depth is counted, or whether there is still room on
- * the module's own stack: not every function writes to what it takes there. And where it asks how large its memory is,
- * or for more of it.
+ * Finds the places in the compiler's module that need instrumenting:
+ * - Loop headers and bulk memory instructions, which can run for long without a call. A loop whose every iteration
+ * begins with a call of a counted function needs no counter.
+ * - Functions, except leaves without loops or calls. Recursive ones check their depth, or the room on the module's own
+ * stack, because not every function writes to its frame.
+ * - Instructions that query or grow the memory.
  */
 import { leb } from "../binary/module.ts";
 import { Reader } from "../binary/reader.ts";
@@ -12,16 +12,16 @@ import { readerAt, importedFunctions, tableFunctions } from "./module-format.ts"
 import { type FunctionShape, unboundedRecursion } from "./recursion.ts";
 
 export type SiteKind = "loop" | "copy" | "fill" | "size" | "grow" | FunctionKind;
-/** What is told of a function as a whole. */
+/** The classification of a whole function. */
 export type FunctionKind = "recursion" | "leaf" | "frame";
 
 export interface Site {
   readonly kind: SiteKind;
-  /** Where the first instruction of a loop or function is, or where an instruction begins. */
+  /** The offset of a loop's or function's first instruction, or of the instruction itself. */
   readonly at: number;
 }
 
-/** Length of what the replacement replaces. */
+/** The number of bytes that each kind of replacement covers. */
 export const REPLACED_BYTES: Readonly<Record<SiteKind, number>> = {
   loop: 0,
   copy: 4,
@@ -101,7 +101,7 @@ interface Body extends FunctionShape {
 }
 
 interface PossibleSite extends Site {
-  /** The function of the module's own that each round of a loop calls before all else. */
+  /** The module's own function that each iteration of the loop calls first. */
   readonly firstCall?: number;
 }
 
@@ -154,7 +154,7 @@ function readBody(
   let hasFrame = false;
   /** Done whenever the function is called. */
   let isPrologue = true;
-  /** Bodies of loops that began since the last branch or call: what comes next is done in each of their rounds. */
+  /** Loops that began since the last branch or call. The next instruction runs in each of their iterations. */
   let begun: number[] = [];
   const count = (firstCall?: number): void => {
     for (const at of begun)
@@ -183,7 +183,7 @@ function readBody(
       case OP.callIndirect:
         callsIndirectly.add(reader.u32());
         reader.skipLeb();
-        // Whatever that is.
+        // Counts the site, whatever the instruction is.
         count();
         break;
       case OP.unreachable:
@@ -203,7 +203,7 @@ function readBody(
         count();
         break;
       case OP.globalSet:
-        // Some take room on some of their ways only.
+        // Some functions allocate a stack frame on only some paths.
         if (reader.u32() === STACK_POINTER && isPrologue) hasFrame = true;
         break;
       case OP.memorySize:
@@ -220,7 +220,7 @@ function readBody(
       case OP.prefix: {
         const moved = skipPrefixed(reader);
         if (moved === undefined) break;
-        // In the order of their places.
+        // Keeps the sites in order of their offsets.
         count();
         sites.push({ kind: moved, at });
         break;

@@ -1,11 +1,11 @@
-/** What decides the numbers besides the scenario: the code. Results of different code are never mixed. */
+/** Hashes the code, which decides the results together with the scenario. Results of different code are never mixed. */
 import { createHash } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
-/** The machines and the world they live in; what only tells of results is left out. */
+/** The machines and the simulated world. Code that only reports results is excluded. */
 const DECIDING = [
   "sessions",
   "sage",

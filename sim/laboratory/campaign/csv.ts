@@ -1,4 +1,4 @@
-/** Comma-separated values as RFC 4180 has them, with plain line ends; nothing for what is not known. */
+/** Writes CSV as in RFC 4180, but with LF line endings. An unknown value is an empty field. */
 
 export function csvLine(cells: readonly (string | number | boolean | null)[]): string {
   return cells.map(csvCell).join(",");

@@ -1,4 +1,4 @@
-/** Many runs: their inputs, the folder of their results, and what made them. */
+/** Campaigns of many runs: their inputs, their results folder, and their provenance. */
 export { codeHash } from "./code-hash.ts";
 export { csvLine } from "./csv.ts";
 export { InputError, type Inputs, keptScenario, loadInputs, roundTripsOf, surroundingsOf } from "./inputs.ts";

@@ -1,4 +1,4 @@
-/** A scenario and the files that it names: read beside it, and kept beside its results. */
+/** Reads a scenario and the files that it names, and stores copies with its results. */
 import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -34,7 +34,7 @@ export async function loadInputs(file: string): Promise<Inputs | { readonly prob
   const folder = path.dirname(file);
   const named = first.study.extension;
   const extension = named === null ? NO_EXTENSION : await loadExtension(placeOf(folder, named));
-  // Once more: now it is known which roles and measures there are.
+  // Parses again, now that the custom roles and measures are known.
   const reading = readStudy(text, ownNames(extension));
   if ("problems" in reading) return reading;
   const files = new Map<string, string>();
@@ -118,7 +118,7 @@ async function loadExtension(file: string): Promise<Extension> {
   return { roles, measures };
 }
 
-/** Beside results lie copies of all that they were made of, so that they can be made again anywhere. */
+/** Copies all inputs next to the results, so that they can be reproduced anywhere. */
 export function keepInputs({ study, text, files, folder }: Inputs, into: string): void {
   mkdirSync(into, { recursive: true });
   writeFileSync(path.join(into, NAME), text);
@@ -136,7 +136,7 @@ export function keptScenario(folder: string): string {
   return path.join(folder, NAME);
 }
 
-/** Two studies with equal ones may share results, whatever their seeds, measures and plots are. */
+/** Two studies with the same identity may share results, even if their seeds, measures and plots differ. */
 export function identityOf({ study, extension, files, folder }: Inputs): string {
   const hash = createHash("sha256").update(JSON.stringify([study.fixed, study.axes]));
   for (const [name, content] of files) hash.update(`\n${name}\n`).update(content);
@@ -144,7 +144,7 @@ export function identityOf({ study, extension, files, folder }: Inputs): string 
   return hash.digest("hex").slice(0, 16);
 }
 
-/** What a point needs of the files. Reading a matrix takes a moment: it is kept. */
+/** The data that a point needs from the files. Parsed matrices are cached. */
 export function surroundingsOf({ extension, files }: Inputs): (point: Study["fixed"]) => Surroundings {
   const read = new Map<string, unknown>();
   const get = <T>(name: unknown, parse: (text: string) => T, unit = ""): T | undefined => {

@@ -1,4 +1,4 @@
-/** One run as a page: the viewer with the recording inside, so that it needs nothing but itself. */
+/** One run as a self-contained page, with the viewer and the recording. */
 import { readFileSync } from "node:fs";
 import { pointOf, runOf } from "../scenario/index.ts";
 import { Recorder, type Recording, REPLAY_NODES_MAX } from "../replay/recorder.ts";

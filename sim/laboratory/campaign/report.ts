@@ -124,7 +124,7 @@ function settingText(name: string, value: Value): string {
   return typeof value === "number" ? amountText(value, unitOfAxis(name) ?? "share") : value;
 }
 
-/** Three digits are more than most intervals bear. */
+/** Three digits are more than most intervals justify. */
 function rounded(value: number): number {
   return Number(value.toPrecision(3));
 }
@@ -136,7 +136,7 @@ function measureText(inputs: Inputs, measure: string, value: number): string {
 function intervalText(inputs: Inputs, measure: string, { mean, low, high, seeds }: Estimate): string {
   const [middle = "", from, to] = [mean, low, high].map((value) => measureText(inputs, measure, value));
   if (seeds === 1) return `${middle} (one seed)`;
-  // Formulas, and what is equal with every seed.
+  // Formulas, and values that are the same for every seed.
   if (from === middle && to === middle) return middle;
   return `${middle} [${from}, ${to}]`;
 }
@@ -209,7 +209,7 @@ function plotData(inputs: Inputs, plot: Plot, { findings }: Summary): PlotData {
   };
 }
 
-/** The title tells the first measure already. */
+/** The title already names the first measure. */
 function seriesName(plot: Plot, lines: Axis | undefined, value: Value | null, measure: string): string {
   const setting = lines === undefined || value === null ? "" : settingText(lines.name, value);
   const line = lines === undefined || lines.name === "arm" ? setting : `${lines.name} ${setting}`;

@@ -20,7 +20,7 @@ import { identityOf, type Inputs, keepInputs } from "./inputs.ts";
 
 export interface RunRecord {
   readonly run: number;
-  /** Every measure there is: others can be chosen later. Null: there was nothing to measure. */
+  /** All measures, so that others can be chosen later. A value is null if there was nothing to measure. */
   readonly values: Readonly<Record<string, number | null>>;
   readonly trace: string;
   readonly events: number;
@@ -45,11 +45,11 @@ export interface Manifest {
   readonly seeds: number;
   readonly runs: number;
   readonly columns: readonly Column[];
-  /** Trace hashes, by run; null: it has not ended. */
+  /** Each run's trace hash, or null if it has not finished. */
   readonly traces: readonly (string | null)[];
 }
 
-/** The results there are were made of something else. */
+/** The existing results come from different inputs or code. */
 export class MixError extends Error {
   override readonly name = "MixError";
 }
@@ -68,7 +68,7 @@ export class Results {
   }
 
   /**
-   * @param mode what the results are opened for: a report may be of runs that other code made, new runs may not join
+   * @param mode why the results are opened: a report may use runs from other code, but new runs may not be added to
    * them
    * @throws MixError
    */
@@ -111,7 +111,7 @@ export class Results {
     appendFileSync(this.#path("journal.jsonl"), `${JSON.stringify(record)}\n`);
   }
 
-  /** `runs.csv` and the manifest, as far as runs have ended. */
+  /** Writes `runs.csv` and the manifest for the runs that have finished. */
   write(): void {
     const { study } = this.#inputs;
     const names = ["run", "seed", ...study.axes.map((axis) => axis.name), ...study.measures, "trace"];

@@ -73,7 +73,7 @@ export function summarize(inputs: Pick<Inputs, "study" | "extension">, records: 
   return { findings, comparisons };
 }
 
-/** Arms and the lines of plots: what a study is about. Without them the first axis. */
+/** The axes that a study compares: its arms and its plots' lines, or else its first axis. */
 function comparedAxes({ axes, plots }: Study): readonly Axis[] {
   const lines = axes.filter((axis) => axis.name === "arm" || plots.some((plot) => plot.lines === axis.name));
   return lines.length > 0 ? lines : axes.slice(0, 1);

@@ -7,21 +7,21 @@ export interface PlotPoint {
   readonly y: number;
   readonly low: number;
   readonly high: number;
-  /** Nothing was seen: the interval tells only what may have been missed. */
+  /** True if nothing was observed, so the interval only bounds what may have been missed. */
   readonly isUnseen?: boolean;
 }
 
 export interface Series {
   readonly name: string;
   readonly points: readonly PlotPoint[];
-  /** A formula, or something else to hold the others against. */
+  /** For a formula or another reference line. */
   readonly isDashed?: boolean;
-  /** Which colour and mark it has; series that belong together share one. Its place among all without it. */
+  /** The index of its colour and marker, which related series share. The default is the series' own index. */
   readonly color?: number;
 }
 
 export interface PlotData {
-  /** What is shown upwards. */
+  /** The title of the vertical axis. */
   readonly title: string;
   readonly xLabel: string;
   /** Instead of numbers along x. */
@@ -43,9 +43,9 @@ const LEGEND_LINE = 20;
 /** A longer one in the legend takes a line of its own. */
 const NAME_CHARACTERS_MAX = 40;
 const DODGE = 5;
-/** A tick's label takes about so much. */
+/** The approximate width of a tick's label. */
 const TICK_WIDTH = 62;
-/** Okabe and Ito's colours, which people with any colour vision tell apart. */
+/** Okabe and Ito's colours, which people with any colour vision can distinguish. */
 const COLORS = ["#0072b2", "#d55e00", "#009e73", "#cc79a7", "#b8860b", "#56b4e9", "#7f7f7f", "#332288"];
 
 const STYLE = `text{font:13px system-ui,sans-serif;fill:#222}.t{font-weight:600;font-size:15px}.g{stroke:#e3e3e3}.a{stroke:#888}.b{fill:#fff}
@@ -87,7 +87,7 @@ function scaleX({ logX }: PlotData, points: readonly PlotPoint[], right: number)
   const scale = make(low, high, LEFT + 16, right - 16);
   const distinct = [...new Set(values)].sort((a, b) => a - b);
   if (distinct.length > scale.ticks.length + 2) return scale;
-  // Few values: they themselves, as far as their labels have room, and nothing between them.
+  // With few values, the ticks are the values themselves, as far as their labels fit.
   const ticks: number[] = [];
   for (const value of distinct) {
     const before = ticks.at(-1);
@@ -153,7 +153,7 @@ function bound(data: PlotData, value: number): string {
   return Number.isFinite(value) ? data.writeY(value) : "?";
 }
 
-/** Shapes tell series apart on paper, too. */
+/** Marker shapes distinguish the series in print too. */
 function mark(index: number, left: number, top: number, isSmall: boolean): string {
   const size = isSmall ? 1.5 : 4;
   if (index % 3 === 0) return `<circle cx="${at(left)}" cy="${at(top)}" r="${size}"/>`;

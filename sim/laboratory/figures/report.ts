@@ -1,4 +1,4 @@
-/** One HTML page that needs nothing but itself. */
+/** A self-contained HTML report. */
 import { escaped } from "./plot.ts";
 
 export interface ReportTable {
@@ -12,7 +12,7 @@ export interface ReportTable {
 export interface ReportData {
   readonly title: string;
   readonly question: string;
-  /** How it came about: a sentence each. */
+  /** How the results were produced, one sentence each. */
   readonly facts: readonly string[];
   readonly figures: readonly string[];
   readonly tables: readonly ReportTable[];

@@ -1,4 +1,4 @@
-/** From values to places on paper, and the ticks between. */
+/** Scales from values to coordinates, and their ticks. */
 
 export interface Scale {
   readonly place: (value: number) => number;

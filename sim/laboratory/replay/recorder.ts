@@ -3,7 +3,7 @@ import type { Notice } from "../../../sessions/index.ts";
 import type { Event, Hash, NodeId, SignedMessage } from "../../../src/model/index.ts";
 import { type ContestWorld, type Host, narrate } from "../../index.ts";
 
-/** Times are virtual milliseconds; nodes are indices; −1 stands for the whole contest where a cluster could. */
+/** Times are virtual milliseconds, and nodes are indexes. A cluster of −1 means the central scope. */
 export interface Recording {
   readonly nodes: readonly { readonly role: string }[];
   readonly sages: number;
@@ -20,7 +20,7 @@ export interface Recording {
   readonly submissions: readonly RecordedSubmission[];
   /** When, node, what. */
   readonly lines: readonly (readonly [number, number, string])[];
-  /** More happened than is recorded. */
+  /** True if the recording was truncated. */
   readonly isCut: boolean;
 }
 
@@ -132,7 +132,7 @@ export class Recorder {
     const [, atMs = "0", node = "0", text = ""] = /^\s*([\d.]+)\s+n(\d+)\s+(.*)$/su.exec(line) ?? [];
     if (DULL.test(text)) return;
     if (text.startsWith("! ")) {
-      // Most of them are told by every node: the first one is enough.
+      // Every node reports most of these, and the first report is enough.
       if (this.#told.has(text)) return;
       this.#told.add(text);
     }
@@ -165,7 +165,7 @@ export class Recorder {
     else if (notice.type === "submission-accepted") this.#accepted(notice.submission);
     else if (notice.type === "assigned") {
       const known = this.#submissions.get(notice.submission)?.assigned;
-      // Each node tells it; the first one counts.
+      // Every node reports it, and the first report counts.
       if (known !== undefined && known.length < notice.attempt) known.push([atMs, notice.cluster]);
     } else if (notice.type === "verdict-settled" && notice.submitter === host.id) {
       const known = this.#submissions.get(notice.submission);

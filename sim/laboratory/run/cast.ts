@@ -1,4 +1,4 @@
-/** Nodes that behave as roles of the laboratory or of one's own say; the simulator's own roles are in its scenario. */
+/** Nodes with a laboratory role or a custom one. The simulator's own roles are in its scenario. */
 import type { EvaluationOutcome, EvaluationRequest, Hash } from "../../../src/model/index.ts";
 import { claimOf, type ContestWorld, type EvaluatorModel, type Host, truthOf, wrongVerdict } from "../../index.ts";
 import type { Behaviour, OwnRole, Task } from "./extension.ts";
@@ -23,7 +23,7 @@ export function playRoles(contest: ContestWorld, cast: Cast, own: Readonly<Recor
     host.evaluator = {
       ...host.evaluator,
       costMicros: () => INSTANT_MICROS,
-      // As if it hit the digest too whenever it hits the verdict: the best that a guess can do.
+      // Assumes that a correct guess of the verdict also has the right digest, which is the best case for guessing.
       outcome: (request) => ({ type: "judged", result: claimOf(request, "AC", "") }),
     };
   }
@@ -38,7 +38,7 @@ export function playRoles(contest: ContestWorld, cast: Cast, own: Readonly<Recor
   }
 }
 
-/** Results lie open, as without commitments: who waits can repeat the first one. */
+/** Models a protocol without commitments, where a node that waits can copy the first result. */
 function copyResults(hosts: readonly Host[], copiers: readonly Host[]): void {
   const open = new Map<string, EvaluationOutcome>();
   for (const host of hosts) {

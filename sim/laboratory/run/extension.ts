@@ -1,4 +1,4 @@
-/** Roles and measures of one's own: what a file beside the scenario exports. */
+/** Custom roles and measures, which a file next to the scenario exports. */
 import type { Notice } from "../../../sessions/index.ts";
 import type { Effect, Event, Verdict } from "../../../src/model/index.ts";
 import type { RandomStream } from "../../index.ts";
@@ -6,7 +6,7 @@ import type { Point, Unit } from "../scenario/index.ts";
 
 /** A submission as a node that judges it sees it. */
 export interface Task {
-  /** Tells submissions apart. */
+  /** Identifies the submission. */
   readonly id: string;
   /** The right verdict. */
   readonly truth: Verdict;
@@ -14,13 +14,13 @@ export interface Task {
   readonly opposite: Verdict;
 }
 
-/** What a node of a role does; what is left out it does as honest nodes do. */
+/** What a node with this role does. For anything omitted it behaves honestly. */
 export interface Behaviour {
-  /** Its verdict; null: it says that it cannot decide. Equal ones of several nodes agree. */
+  /** Returns its verdict, or null to abstain. Equal verdicts from several nodes agree with each other. */
   readonly judge?: (task: Task) => Verdict | null;
-  /** How long it takes for that; as long as honest evaluators without it. */
+  /** How long it takes to judge. The default is as long as an honest evaluator. */
   readonly costMs?: (task: Task) => number;
-  /** Undefined: it does not hear of it. */
+  /** Return undefined to drop the event. */
   readonly hears?: (event: Event) => Event | undefined;
   /** What it sends, stores and sets instead. */
   readonly says?: (effects: readonly Effect[], event: Event) => readonly Effect[];
@@ -61,7 +61,7 @@ export interface RunView {
   readonly nodes: number;
   /** Those made in the measured time, in order; complete when the run is over. */
   readonly submissions: readonly SubmissionRecord[];
-  /** Everything that nodes tell people, at every node (`sessions/notices.ts`). */
+  /** Subscribes to every node's notices (`sessions/notices.ts`). */
   readonly onNotice: (listener: (atMs: number, node: number, notice: Notice) => void) => void;
 }
 

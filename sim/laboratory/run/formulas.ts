@@ -1,4 +1,4 @@
-/** What theory says of a point, to be held against what its runs give. Not a number where the theory is silent. */
+/** Theoretical values for a point, to compare with its runs. They are NaN where there is no formula. */
 import { splitVote, wrongMajority } from "../../index.ts";
 import type { Point } from "../scenario/index.ts";
 import { number } from "./scenario.ts";

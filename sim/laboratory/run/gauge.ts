@@ -1,4 +1,4 @@
-/** What watches a run: each gauge gives a few of the measures. */
+/** Gauges observe a run, and each provides a few of the measures. */
 import type { Notice } from "../../../sessions/index.ts";
 import type { ContestWorld, Host } from "../../index.ts";
 
@@ -12,7 +12,7 @@ export interface Watched {
 
 export interface Gauge {
   readonly noticed?: (atMs: number, host: Host, notice: Notice) => void;
-  /** When everything is over: its measures, by name. Not a number: there was nothing to measure. */
+  /** Returns its measures by name after the run. A value is NaN if there was nothing to measure. */
   readonly read: () => Readonly<Record<string, number>>;
 }
 

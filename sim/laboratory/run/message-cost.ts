@@ -1,7 +1,7 @@
 /**
- * What an event costs the processor of the node that it comes to: deciphering and checking it, all that follows, and
- * writing what is sent. Measured with `node bench/simulator/message-cost.ts 1600` on a shared two-thread virtual
- * machine (EPYC), with libsecp256k1. What libp2p does for a message is not in it.
+ * The processor cost of an event at its node: decrypting, verifying and handling it, and encoding the replies. It was
+ * measured with `node bench/simulator/message-cost.ts 1600` on a shared two-thread virtual machine (EPYC), with
+ * libsecp256k1, and excludes libp2p's own cost.
  */
 import type { Event } from "../../../src/model/index.ts";
 import type { Point } from "../scenario/index.ts";
@@ -29,10 +29,10 @@ const COSTS: Readonly<Record<string, readonly [number, number]>> = {
   "timer-fired": [280, 0],
   verdict: [248, 0],
 };
-/** Rare ones: one signature checked, about. */
+/** Rare events cost about one signature check. */
 const OTHER: readonly [number, number] = [100, 0];
 
-/** Undefined: messages cost nothing. */
+/** Returns undefined if messages cost nothing. */
 export function messageCost(point: Point): ((event: Event) => number) | undefined {
   if (point["messageCost"] !== "measured") return undefined;
   const factor = Number(point["slowdown"]);

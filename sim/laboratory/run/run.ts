@@ -24,7 +24,7 @@ export interface Surroundings {
 }
 
 export interface Outcome {
-  /** Every measure there is; not a number where there was nothing to measure. */
+  /** All measures. A value is NaN if there was nothing to measure. */
   readonly values: Readonly<Record<string, number>>;
   readonly traceHash: string;
   readonly events: number;
@@ -49,8 +49,7 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     ...Object.keys(extension.roles),
   ];
   const cast = castOf(point, seed, roles);
-  // The gauges here hear of a submission from a sage or its submitter; a researcher's own code and a replay may listen
-  // to any node.
+  // The built-in gauges need only a sage's or the submitter's notices. Custom code and replays may listen to any node.
   const isHeard =
     listeners.prepared !== undefined || Object.keys({ ...extension.measures, ...extension.roles }).length > 0;
   const attended = isHeard ? "all" : "sages";

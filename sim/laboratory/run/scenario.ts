@@ -16,9 +16,9 @@ import type { Point } from "../scenario/index.ts";
 import type { LatencyMatrix } from "../worlds/index.ts";
 import { problemSetWorkload, SOLVED_SHARES } from "./problem-set.ts";
 
-/** A contest whose nodes know each other begins then; work a moment later. */
+/** A contest with a given roster has begun by then, and its workload starts. */
 const WORK_FROM_MS = 3000;
-/** After the last verdict nothing is looked at. */
+/** Slack after the last verdict, during which nothing is measured. */
 const SLACK_MS = 60_000;
 
 export function number(point: Point, key: string): number {
@@ -26,10 +26,7 @@ export function number(point: Point, key: string): number {
   return typeof value === "number" ? value : 0;
 }
 
-/**
- * By role: its nodes. Shares are taken from one order of the nodes, so that a larger share adds nodes and exchanges
- * none.
- */
+/** Each role's nodes. All shares come from one ordering, so a larger share only adds nodes. */
 export function castOf(point: Point, seed: number, roles: readonly string[]): ReadonlyMap<string, readonly number[]> {
   const [sages, nodes] = [number(point, "sages"), number(point, "nodes")];
   const order = new Randomness(seed)
@@ -143,7 +140,7 @@ function workloadOf(point: Point, seed: number, toMs: number): PlannedSubmission
   const rate = number(point, "submissions");
   const random = new Randomness(seed).stream(-1, "laboratory/arrivals");
   const [sages, nodes, accepted] = [number(point, "sages"), number(point, "nodes"), number(point, "accepted")];
-  // Costs are told in whole microseconds.
+  // Costs are whole microseconds.
   const costMs = Math.max(1, Math.round(number(point, "evaluation") * 1000)) / 1000;
   if (point["problems"] === "twelve") {
     const teams = Array.from({ length: nodes }, (_, index) => sages + index);

@@ -11,7 +11,7 @@ export interface TrafficGauge extends Gauge {
   readonly byNode: () => readonly NodeTraffic[];
 }
 
-/** @param costOf microseconds of processor time of an event; undefined: none is modelled */
+/** @param costOf an event's processor time in microseconds, or undefined if it is not modelled */
 export function trafficGauge(watched: Watched, costOf: ((event: Event) => number) | undefined): TrafficGauge {
   const { contest, fromMs, toMs } = watched;
   const { world } = contest;

@@ -1,4 +1,4 @@
-/** Scenario files: what they may say, what they mean, and what is wrong with them. */
+/** Scenario files: their keys, their meaning, and their validation. */
 export { type Measure, MEASURE_OF, MEASURES } from "./measures.ts";
 export { type OwnNames, type Reading, readStudy, SEEDS_MAX } from "./reader.ts";
 export {

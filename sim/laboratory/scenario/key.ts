@@ -10,7 +10,7 @@ export interface Key {
   readonly section: Section;
   /** A unit, words to choose from, or the name of a file beside the scenario. */
   readonly kind: Unit | readonly string[] | "flag" | "file";
-  /** As one writes it; "none" where that is a value. */
+  /** The default as written in a file, which may be "none". */
   readonly standard: string;
   readonly about: string;
   readonly min?: number;

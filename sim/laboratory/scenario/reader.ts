@@ -1,4 +1,4 @@
-/** Reads a scenario file. Every mistake is told with its line and column, all of them at once. */
+/** Reads a scenario file, and reports all mistakes at once, each with its line and column. */
 import { isSeq, type Node } from "yaml";
 import { nearestOf } from "../../../src/model/index.ts";
 import type { Key, Section, Value } from "./key.ts";
@@ -9,7 +9,7 @@ import { amountText, exampleOf } from "./units.ts";
 import { KEY_OF, KEYS, SECTIONS, valueOf } from "./vocabulary.ts";
 import { type Entry, type Problem, YamlText } from "./yaml-text.ts";
 
-/** Names that a file of one's own adds. */
+/** The names that an extension file adds. */
 export interface OwnNames {
   readonly roles: readonly string[];
   readonly measures: readonly string[];
@@ -23,8 +23,8 @@ export const SEEDS_MAX = 1_000_000;
 const POINTS_MAX = 10_000;
 
 /**
- * @param own what the file named by `extension` adds; without it unknown roles and measures are no mistakes where there
- * is such a file
+ * @param own the names from the `extension` file; until they are given, a study with such a file may use any role or
+ * measure
  */
 export function readStudy(text: string, own?: OwnNames): Reading {
   return new Reader(text, own).read();
@@ -115,7 +115,7 @@ class Reader {
     return this.#own?.roles ?? [];
   }
 
-  /** Also a role of one's own; before its file is loaded any word may be one. */
+  /** Also finds custom roles. Before the extension is loaded, any word may be one. */
   #keyNamed(name: string, section: Section | undefined): Key | undefined {
     const known = KEY_OF.get(name);
     if (known !== undefined) return known;
@@ -253,7 +253,7 @@ class Reader {
   #axisNamed(entry: Entry | undefined): string | undefined {
     const name = this.#yaml.string(entry);
     if (name === undefined || this.#axes.some((axis) => axis.name === name)) return name;
-    // A list that could not be read is told already.
+    // An unreadable list has already been reported.
     if (this.#yaml.problems.length > 0) return undefined;
     const known = this.#axes.map((axis) => axis.name);
     const what = known.length === 0 ? "no key has a list of values" : `what varies is ${known.join(", ")}`;
@@ -261,7 +261,7 @@ class Reader {
     return undefined;
   }
 
-  /** Without a word on plots: each measure over the first axis, a line for each value of the second. */
+  /** The default plots: each measure over the first axis, with a line for each value of the second. */
   #plainPlots(measures: readonly string[]): readonly Plot[] {
     const [first, second] = this.#axes;
     if (first === undefined) return [];

@@ -1,8 +1,8 @@
-/** Who does not behave as it should: shares of the nodes. */
+/** The keys for misbehaving nodes, each as a share of all nodes. */
 import type { LiarRole } from "../../index.ts";
 import type { Key } from "./key.ts";
 
-/** Evaluators' roles, then those of nodes whose unmodified machines are lied for. */
+/** The evaluators' roles, followed by those of liars that wrap an unmodified machine. */
 export const EVALUATOR_ROLES: Readonly<Record<string, string>> = {
   colluding: "claim the same wrong verdict as every other colluder",
   wrong: "claim a wrong verdict of their own",

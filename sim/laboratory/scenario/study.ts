@@ -27,19 +27,19 @@ export interface Plot {
 export interface Study {
   readonly title: string;
   readonly question: string;
-  /** Seeds 1 to so many: equal ones for every point, so that points are compared in pairs. */
+  /** The number of seeds. Every point uses the same ones, so that points can be compared in pairs. */
   readonly seeds: number;
-  /** What holds at every point. */
+  /** The settings that apply to every point. */
   readonly fixed: Readonly<Record<string, Value>>;
   readonly axes: readonly Axis[];
   readonly measures: readonly string[];
   readonly plots: readonly Plot[];
-  /** A file with roles and measures of one's own. */
+  /** A file with custom roles and measures. */
   readonly extension: string | null;
 }
 
 export interface Run {
-  /** From 1; more seeds change no number. */
+  /** Counts from 1. Adding seeds does not renumber existing runs. */
   readonly number: number;
   readonly seed: number;
   readonly point: number;

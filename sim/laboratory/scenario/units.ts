@@ -39,7 +39,8 @@ export function exampleOf(unit: Unit): string {
 const AMOUNT = /^([+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)\s*(\D*)$/i;
 
 /**
- * In the base unit; undefined when it is no amount of this kind. Durations and bandwidths need their unit, but for 0.
+ * Returns the amount in the base unit, or undefined if it is invalid. Durations and bandwidths other than 0 need a
+ * unit.
  */
 export function parseAmount(text: string, unit: Unit): number | undefined {
   const amount = parseScaled(text, unit);
@@ -56,7 +57,7 @@ function parseScaled(text: string, unit: Unit): number | undefined {
   const number = Number(digits);
   if (number === 0 && name === "") return 0;
   if (factor === undefined || !Number.isFinite(number)) return undefined;
-  // 20 % is 0.2, not 0.2 and something.
+  // Removes floating-point noise, so that 20 % is exactly 0.2.
   const amount = Number((number * factor).toPrecision(15));
   return unit === "count" && !Number.isSafeInteger(amount) ? undefined : amount;
 }

@@ -1,6 +1,6 @@
 /**
- * Every key of a scenario file: what it means, its unit and what holds without it. Checks, the file of `sim new` and
- * the docs' table are made of it.
+ * Every key of a scenario file, with its meaning, unit and default. The checks, the template of `sim new` and the table
+ * in the docs are generated from this.
  */
 import { BASIC_KEYS } from "./basic-keys.ts";
 import type { Key, Section, Value } from "./key.ts";
@@ -22,7 +22,7 @@ export const SECTIONS: Readonly<Record<Section, string>> = {
 export const KEYS: readonly Key[] = [...BASIC_KEYS, ...ROLE_KEYS, ...timingKeys()];
 export const KEY_OF: ReadonlyMap<string, Key> = new Map(KEYS.map((key) => [key.name, key]));
 
-/** The value that a word stands for; undefined when it is none of this key. */
+/** Parses a value for this key, or returns undefined if it is invalid. */
 export function valueOf(key: Key, text: string): Value | undefined {
   const word = text.trim();
   if (key.mayBeNone === true && word === "none") return "none";

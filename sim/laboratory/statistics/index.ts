@@ -28,7 +28,7 @@ export function studentT(freedom: number): number {
 /** Undefined for no seeds; one alone has an interval without bounds. */
 export function estimate(values: readonly number[], mayBeShare = false): Estimate | undefined {
   const seeds = values.length;
-  // A processor's load may be more than it can do.
+  // A processor's load can exceed 100 %.
   const isShare = mayBeShare && values.every((value) => value >= 0 && value <= 1);
   if (seeds === 0) return undefined;
   const mean = values.reduce((sum, value) => sum + value, 0) / seeds;
@@ -36,7 +36,7 @@ export function estimate(values: readonly number[], mayBeShare = false): Estimat
   const variance = values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / (seeds - 1);
   const half = studentT(seeds - 1) * Math.sqrt(variance / seeds);
   if (!isShare) return { mean, low: mean - half, high: mean + half, seeds };
-  // What was never seen may still happen: with 97.5 % a seed in which it does would have come up.
+  // An event that was never observed may still occur. This is the 97.5 % upper bound on its probability per seed.
   const unseen = 1 - 0.025 ** (1 / seeds);
   if (variance === 0 && mean === 0) return { mean, low: 0, high: unseen, seeds, isUnseen: true };
   if (variance === 0 && mean === 1) return { mean, low: 1 - unseen, high: 1, seeds, isUnseen: true };

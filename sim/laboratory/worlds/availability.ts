@@ -41,7 +41,7 @@ export function readAvailability(text: string): Availability {
   return { machines: machines.filter((sessions) => sessions.length > 0), lengthMs: (last - first) * 1000 };
 }
 
-/** One machine's life for each of so many nodes, all cut from the same moment of the trace; from 0 to `lengthMs`. */
+/** Assigns a machine's trace to each node. All are cut from the same moment, and run from 0 to `lengthMs`. */
 export function livesFrom(
   { machines, lengthMs: traced }: Availability,
   nodes: number,

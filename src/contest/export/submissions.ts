@@ -11,7 +11,7 @@ export interface ExportedSubmission {
   readonly label: string;
   readonly problem: string;
   readonly language: string;
-  /** As the submitter named it. */
+  /** The file name that the submitter chose. */
   readonly filename: string;
   /** Minutes from the team's start to the receipt. */
   readonly minutes: number;
@@ -27,7 +27,7 @@ export interface SubmissionPlace {
   readonly path: string;
 }
 
-/** By problem, team and time; equal submissions give equal paths, in whatever order they come. */
+/** Sorted by problem, team and time. The paths do not depend on the order of the input. */
 export function submissionPlaces(submissions: readonly ExportedSubmission[]): readonly SubmissionPlace[] {
   const places = submissions.map((submission) => ({ submission, path: pathOf(submission) }));
   return places.sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0));
@@ -53,9 +53,9 @@ export function submissionsCsv(places: readonly SubmissionPlace[]): string {
 }
 
 function pathOf({ id, submitter, displayName, label, minutes, verdict, filename }: ExportedSubmission): string {
-  // The end of the id tells apart teams of one name.
+  // The end of the id distinguishes teams with the same name.
   const team = `${pathPartOf(displayName, "team")}-${submitter.slice(-6)}`;
   const time = `${String(Math.max(0, Math.floor(minutes))).padStart(4, "0")}m`;
-  // Teams of one file name and minute differ by the submission's id.
+  // The id distinguishes submissions with the same file name in the same minute.
   return `${pathPartOf(label, "problem")}/${team}/${time}-${pathPartOf(verdict ?? "pending", "pending")}-${id.slice(0, 8)}-${pathPartOf(filename, "source")}`;
 }

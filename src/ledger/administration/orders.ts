@@ -47,7 +47,7 @@ import { applyTeams, describedTeamsOf, validateTeams } from "./teams.ts";
 import { applyOverride, validateOverride } from "./overrides.ts";
 import { applyExtraTime, setTimeline, validateExtraTime } from "./windows.ts";
 
-/** The order in a message of the right kind; neither its signature nor its signer's right is checked here. */
+/** Decodes an admin command. Neither its signature nor its signer's authority is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
   return message.kind === ORDER_KIND ? codec.decode(orderShape, message.body, ORDER_BYTES_MAX) : undefined;
 }
@@ -76,7 +76,9 @@ export function applyAdminCommand(
   return { type: "ordered", order, fault: fault ?? null };
 }
 
-/** Why an order would be void now. The order's own node asks before it sends it, every node when it is logged. */
+/**
+ * Returns why an admin command would be void now. The sender checks this first, and every node checks it in the fold.
+ */
 export function validateAdminCommand(ledger: Ledger, action: Action, at: number): AdminCommandError | undefined {
   const { administration } = ledger;
   if (administration.requests.size >= REQUESTS_MAX) return "too-many";
@@ -146,7 +148,7 @@ function isProblem(ledger: Ledger, problem: string): boolean {
   return ledger.basis.manifest.problems.some((each) => each.id === problem);
 }
 
-/** The contest may be opened again after its end, but what is over cannot be cut away. */
+/** A contest can be reopened after its end, but its end cannot be moved into the past. */
 function validateExtension(ledger: Ledger, byMs: number, at: number): AdminCommandError | undefined {
   const { timeline } = ledger.administration;
   const durationMs = timeline.durationMs + byMs;
@@ -179,7 +181,7 @@ export interface Unfinished {
   readonly deadLetters: number;
   readonly unanswered: number;
   readonly rejudgings: number;
-  /** Verdicts that a jury has still to hear. */
+  /** The number of verdicts with an open dispute. */
   readonly disputes: number;
 }
 
@@ -219,7 +221,7 @@ export function boardHashOf(board: Board): Hash {
   return hashOf(new TextEncoder().encode(JSON.stringify(board)));
 }
 
-/** From when on submissions are hidden on the public board; null: nothing is. */
+/** The time from which the public scoreboard hides submissions, or null if it hides none. */
 export function hiddenFrom(ledger: Ledger, at: number): Instant | null {
   const { administration, basis } = ledger;
   switch (administration.freeze.type) {
@@ -332,7 +334,7 @@ function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
   }
 }
 
-/** A freeze that has begun stays where it is; one to come moves with the end. */
+/** A freeze that has begun stays in place. A future one moves with the end. */
 function extend(ledger: Ledger, byMs: number, at: Instant): void {
   const frozen = hiddenFrom(ledger, at);
   if (frozen !== null && ledger.administration.freeze.type === "auto")

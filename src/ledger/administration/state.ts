@@ -15,9 +15,9 @@ import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 import type { SecrecyCommandError } from "../secrecy/state.ts";
 import type { LockedBundle } from "../../model/messages/manifest.ts";
 
-/** Orders and questions of a contest; later ones are void. */
+/** The maximum number of admin commands and questions in a contest. Later ones are void. */
 export const REQUESTS_MAX = 100_000;
-/** Questions of one participant that wait for an answer. */
+/** The maximum number of unanswered questions per participant. */
 export const QUESTIONS_OPEN_MAX = 10;
 
 export interface LoggedNotice {
@@ -43,7 +43,7 @@ export interface LoggedQuestion {
   readonly at: Instant;
   readonly problem: string | null;
   content: Letter;
-  /** Transfers of seats that were logged when `content` was sealed. */
+  /** The number of seat transfers in the log when `content` was encrypted. */
   resealed: number;
   readonly answers: LoggedAnswer[];
 }
@@ -58,12 +58,12 @@ export interface Rejudging {
   /** In the order of their receipts. */
   readonly submissions: readonly LedgerSubmission[];
   readonly before: ReadonlyMap<Hash, LedgerVerdict>;
-  /** Null: no cluster could judge it again; the old verdict stays. */
+  /** A null result means that no cluster could rejudge the submission, and the old verdict stands. */
   readonly results: Map<Hash, LedgerVerdict | null>;
   status: "judging" | "judged" | "applied" | "cancelled";
 }
 
-/** Test data that took the place of the manifest's, or of an earlier one. */
+/** Tests that replaced those of the manifest or of an earlier revision. */
 export interface Revision {
   /** The bundle that everyone can open, and its key. Both are null in the revision that starts the final tests. */
   readonly sealedBundle: Hash | null;
@@ -97,12 +97,12 @@ export interface ContestAdministration {
   readonly seats: Seats;
   timeline: Timeline;
   freeze: Freeze;
-  /** The reason of the present pause; empty: none was given. */
+  /** The reason for the current pause, or empty. */
   pausedFor: string;
-  /** Orders and questions in the log, void ones too. */
+  /** The ids of all admin commands and questions in the log, including void ones. */
   readonly requests: Set<Hash>;
   readonly notices: LoggedNotice[];
-  /** Those that took effect; each names who gave it. */
+  /** The commands that took effect, each with its signer. */
   readonly orders: LoggedAdminCommand[];
   readonly questions: Map<Hash, LoggedQuestion>;
   readonly rejudgings: Map<Hash, Rejudging>;
@@ -118,8 +118,8 @@ export interface ContestAdministration {
   readonly revisions: Map<string, Revision[]>;
   finalized: Finalized | null;
   /**
-   * The lane behind the live contest's: submissions to be judged (again) that the leader assigns a few at a time, so
-   * that no verdict of the live contest waits for a rejudging or for practice. In the order in which they came.
+   * A low-priority FIFO queue for rejudging and practice. The leader assigns only a few of these at a time, so that
+   * they never delay a live verdict.
    */
   readonly waiting: Map<Hash, LedgerSubmission>;
   readonly inWork: Set<Hash>;

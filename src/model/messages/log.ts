@@ -31,7 +31,7 @@ export const COUNCIL_MAX = 15;
 export const BLOCK_ENTRIES_MAX = 4096;
 export const BLOCK_BYTES_MAX = 1024 * 1024;
 
-/** The first entry of a term's first block: who leads by which votes, and the council from this block on. */
+/** The first entry of a term: the leader, the votes that elected it, and the council from this block on. */
 const termEntry = struct({
   type: literal("term"),
   certificate: leaderCertificate,
@@ -40,12 +40,9 @@ const termEntry = struct({
 });
 /** The council changes inside a term (a member died). */
 const councilEntry = struct({ type: literal("council"), council: list(nodeId, COUNCIL_MAX, 1) });
-/** A cluster has a leader (again). */
+/** A cluster has a new leader. */
 const clusterLeaderEntry = struct({ type: literal("cluster-leader"), certificate: leaderCertificate });
-/**
- * The inputs of the cluster map of a session that has not started yet, or of the one at hand, whose cluster lacks
- * members (§3).
- */
+/** The inputs of the cluster map for the next session, or for the current one if its cluster lacks members (§3). */
 const mapEntry = struct({
   type: literal("map"),
   session: integer(0, SESSIONS_MAX),
@@ -80,7 +77,7 @@ const assignmentEntry = struct({
   abstentions: optional(list(signedMessage, 255)),
 });
 const verdictEntry = struct({ type: literal("verdict"), certificate: verdictCertificate });
-/** All attempts failed (§6.8). `reason`: what the leader heard of it last, for people; empty: nothing. */
+/** All attempts failed (§6.8). `reason` is the last failure that was reported to the leader, or empty. */
 const deadLetterEntry = struct({
   type: literal("dead-letter"),
   submission: hash,
@@ -89,7 +86,7 @@ const deadLetterEntry = struct({
   abstentions: optional(list(signedMessage, 255)),
 });
 
-/** A proof against a node (§9): from here on it leads nothing and counts in no quorum. */
+/** Evidence against a node (§9), which can then no longer lead or count towards a quorum. */
 const evidenceEntry = struct({
   type: literal("evidence"),
   offence: oneOf(OFFENCES),
@@ -97,26 +94,23 @@ const evidenceEntry = struct({
   messages: list(signedMessage, 2, 1),
 });
 
-/** A majority of the council was gone for good: the sages named this one (§5). Second entry of a term's first block. */
+/** The sages appointed this council after a majority of the old one was lost (§5). It is the second entry of a term. */
 const recoveryEntry = struct({ type: literal("recovery"), recovery });
 
 /** An admin command (§5). The fold checks its signer's right. */
 const orderEntry = struct({ type: literal("order"), message: signedMessage });
-/**
- * A seat among the sages has a new holder (§2): from here on its orders count, and no longer those of its former
- * holder.
- */
+/** A sage's seat has a new holder (§2), whose admin commands count from now on instead of the former holder's. */
 const authorityEntry = struct({ type: literal("authority"), message: signedMessage });
-/** A participant asks. */
+/** A participant's question. */
 const questionEntry = struct({ type: literal("question"), message: signedMessage });
 
-/** A sage admits a node while the contest runs (§2): from here on it is a member. */
+/** A sage admits a node during the contest (§2), which makes it a member. */
 const admissionEntry = struct({ type: literal("admission"), message: signedMessage });
 
 /** A verdict is challenged (§7) by a signed dispute, or by the signed result of an outvoted evaluator. */
 const disputeEntry = struct({ type: literal("dispute"), message: signedMessage });
 
-/** A quarantined evaluator judged a task right (§9). */
+/** A quarantined evaluator judged a task correctly (§9). */
 const trialEntry = struct({ type: literal("trial"), set: signedMessage, result: signedMessage });
 
 /** Signed `absence` reports. A member that a majority of the council names is left out of the next draws (§8). */
@@ -179,7 +173,7 @@ const ackSignature = struct({ member: nodeId, signature: bytes(SIGNATURE_BYTES, 
 export const committed = struct({ blocks: list(signedMessage, 1024, 1), acks: list(ackSignature, 4 * COUNCIL_MAX, 1) });
 export type Committed = ShapeOf<typeof committed>;
 
-/** Sources that travel with one block. */
+/** The maximum number of sources that are sent with one block. */
 export const APPEND_BODIES_MAX = 1024;
 
 /** leader → council: store and acknowledge. Bodies of submissions come ahead as messages of their own. */
@@ -193,17 +187,17 @@ export const append = struct({
 /** council member → leader: this term is over, or blocks are missing. */
 export const appendRefused = struct({ term: integer(0, TERM_MAX), promised: integer(0, TERM_MAX), head: logHead });
 
-/** council member → nodes that may stand, and the leader's cluster: it follows the leader of this term no longer. */
+/** council member → possible candidates and the leader's cluster: it no longer follows this term's leader. */
 export const distrust = struct({ term: integer(0, TERM_MAX) });
 
-/** Asks for the log from an index on; with the uncommitted tail for candidates. */
+/** Requests the log from an index onward. Candidates also get the uncommitted tail. */
 export const logRequest = struct({ from: integer(0, BLOCKS_MAX), tail: boolean });
 export const LOG_RANGE_BYTES_MAX = 3 * 1024 * 1024;
 export const logRange = struct({
   from: integer(0, BLOCKS_MAX),
   committed: list(committed, 4096),
   tail: list(signedMessage, 1024),
-  /** The sender's committed head: how far there is to go. */
+  /** The sender's committed head, which tells the receiver how much is left. */
   head: logHead,
 });
 

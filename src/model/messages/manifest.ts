@@ -24,7 +24,7 @@ export const MANIFEST_KIND = "manifest";
 export const MANIFEST_BYTES_MAX = 256 * 1024;
 export const PROBLEMS_MAX = 100;
 export const SAGES_MAX = 31;
-/** Latest instant of anything signed: the year 9999. */
+/** The latest time that a signed message may contain: the year 9999. */
 export const INSTANT_MAX = 253_402_300_799_000;
 export const DURATION_MS_MAX = 366 * 24 * 3_600_000;
 /** Short names are safe as file names and store keys. */
@@ -32,7 +32,7 @@ export const SHORT_NAME = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
 export const BALLOON_COLOUR = /^(?:#[\da-f]{6}|[a-z]{3,20})$/i;
 export const MULTIADDR_CHARACTERS_MAX = 256;
 
-/** Submissions of one participant to one problem. */
+/** The highest possible limit on one participant's submissions to one problem. */
 export const SUBMISSIONS_MAX = 10_000;
 
 /** An encrypted bundle that the statement key does not open, with the hashes of its content and of its key. */
@@ -53,10 +53,12 @@ export const problemEntry = struct({
   name: text(200),
   /** The colour of its balloon: `#rrggbb` or a name. */
   balloon: optional(text(20, BALLOON_COLOUR)),
-  /** Bundles by content hash (§2 "Bundles"); null where the files are handed out otherwise. */
+  /** The bundles' content hashes (§2 "Bundles"), or null if the files are distributed in another way. */
   openBundle: nullable(hash),
   sealedBundle: nullable(hash),
-  /** Hash of the judge's view of the package: evaluators with another one abstain. Null: unchecked. */
+  /**
+   * The hash of the package as the judge sees it. An evaluator with a different one abstains. Null disables the check.
+   */
   package: nullable(hash),
   /** Points of a full solution on the board, in millionths. */
   pointsMicros: integer(0, 1_000_000_000_000),
@@ -66,11 +68,11 @@ export const problemEntry = struct({
    */
   fullScoreMicros: nullable(integer(1, 1_000_000_000_000)),
   /**
-   * Fewer points are better: the worst score that counts. A verdict's score stands for as many points as it lies below;
-   * `fullScoreMicros` is what lies between the worst and the best.
+   * Set if lower scores are better. A verdict earns the difference between this and its score, and `fullScoreMicros` is
+   * the difference between the worst and the best.
    */
   worstScoreMicros: optional(integer(1, 1_000_000_000_000)),
-  /** Languages that this problem takes; absent: all of the contest. */
+  /** The languages that this problem accepts. The default is all of the contest's. */
   languages: optional(list(oneOf(LANGUAGES), LANGUAGES.length, 1)),
   /** How many submissions one participant may make during the contest. Null means no limit. */
   submissionsMax: nullable(integer(1, SUBMISSIONS_MAX)),
@@ -98,7 +100,7 @@ export const contestRules = struct({
   compileErrorPenalty: boolean,
   /** IOI: the best submission's points (`max`), or the best of each group over all submissions (`max_subtask`). */
   scoreMode: oneOf(["max", "max_subtask"]),
-  /** Between two submissions of one participant, by their receipts; 0: no wait. */
+  /** The minimum time between one participant's receipts, or 0. */
   submissionIntervalMs: integer(0, 24 * 3_600_000),
 });
 
@@ -116,7 +118,7 @@ export const manifest = struct({
   name: text(200),
   organizer: nodeId,
   /**
-   * Null: a sage opens the contest, by command or when enough nodes are registered; the roster then carries the start.
+   * Null if a sage opens the contest, on command or when enough nodes have registered. The roster then has the start.
    */
   startsAt: nullable(integer(0, INSTANT_MAX)),
   durationMs: integer(1000, DURATION_MS_MAX),
@@ -131,7 +133,7 @@ export const manifest = struct({
   deterministic: boolean,
   rules: contestRules,
   clusterSize: integer(1, 99),
-  /** Members asked first; null: the smallest majority. */
+  /** The number of members who are asked first. Null means the smallest majority. */
   redundancy: nullable(integer(1, 99)),
   /** The percentage of settled verdicts that are drawn by lot and run again by a jury (§9). */
   checksPercent: integer(0, 100),
@@ -154,14 +156,14 @@ export const manifest = struct({
     /** Whether nodes may still be admitted after the start, with the next epoch. */
     late: boolean,
     /**
-     * Members that are present join the only cluster of the current session when it lacks some; absent: they wait for
-     * the next session.
+     * If set, available members join the session's only cluster when it is short. Otherwise they wait for the next
+     * session.
      */
     fillsClusters: optional(boolean),
   }),
   /** Tips of the sages' hash chains (§3), sorted by sage. */
   beacon: list(struct({ sage: nodeId, tip: hash }), SAGES_MAX),
-  /** Makes two contests of equal settings differ. */
+  /** Distinguishes two contests with the same settings. */
   nonce: bytes(32, 32),
 });
 export type Manifest = ShapeOf<typeof manifest>;

@@ -31,14 +31,14 @@ import { juryActions, REASON_CHARACTERS_MAX } from "./jury.ts";
 
 export const ORDER_KIND = "order";
 export const QUESTION_KIND = "question";
-/** Length of a question, an answer or a notice, in UTF-16 units. */
+/** The maximum length of a question, an answer or an announcement, in UTF-16 units. */
 export const LETTER_CHARACTERS_MAX = 4000;
 /** A text of that length in UTF-8, sealed for every sage and one participant. */
 export const SEALED_BYTES_MAX = 24 * 1024;
 export const ORDER_BYTES_MAX = 32 * 1024;
 export { REASON_CHARACTERS_MAX };
 
-/** Words for everybody, or sealed for some: the log is public, a question may give a solution away. */
+/** Public or encrypted text. The log is public, and a question may give away a solution. */
 export const letter = union(
   struct({ type: literal("open"), text: text(LETTER_CHARACTERS_MAX) }),
   struct({ type: literal("sealed"), box: bytes(SEALED_BYTES_MAX) }),
@@ -48,7 +48,7 @@ export type Letter = ShapeOf<typeof letter>;
 const reason = text(REASON_CHARACTERS_MAX);
 const problem = nullable(text(60, SHORT_NAME));
 
-/** Which submissions; null: whatever it is. */
+/** Selects submissions. A null field matches everything. */
 export const selection = struct({
   submission: nullable(hash),
   problem,
@@ -59,7 +59,7 @@ export type Selection = ShapeOf<typeof selection>;
 
 export const action = union(
   struct({ type: literal("notice"), problem, text: text(LETTER_CHARACTERS_MAX, /\S/) }),
-  /** `toAll`: everybody reads the answer, with the question in `asked` unless that is null. */
+  /** With `toAll`, everyone can read the answer, together with the question in `asked` unless that is null. */
   struct({
     type: literal("answer"),
     question: hash,
@@ -67,25 +67,25 @@ export const action = union(
     asked: nullable(text(LETTER_CHARACTERS_MAX)),
     content: letter,
   }),
-  /** The end moves by so much; less than nothing is sooner. */
+  /** Moves the end by this much. A negative value ends the contest sooner. */
   struct({ type: literal("extend"), byMs: integer(-DURATION_MS_MAX, DURATION_MS_MAX) }),
   struct({ type: literal("pause"), reason }),
   struct({ type: literal("resume") }),
   struct({ type: literal("freeze") }),
   struct({ type: literal("unfreeze") }),
-  /** Judged once more; the old verdicts stay in force until `rejudge-apply`. */
+  /** Rejudges submissions. The old verdicts stand until `rejudge-apply`. */
   struct({ type: literal("rejudge"), selection, reason }),
   struct({ type: literal("rejudge-apply"), rejudging: hash }),
   struct({ type: literal("rejudge-cancel"), rejudging: hash }),
-  /** Dead letters are tried once more; null: all. */
+  /** Retries a dead letter, or all of them if null. */
   struct({ type: literal("replay"), submission: nullable(hash) }),
-  /** A dead letter that no cluster can judge counts for nothing. */
+  /** Removes a dead letter that no cluster can judge from the scoring. */
   struct({ type: literal("dismiss"), submission: hash, reason }),
   /** Since protocol 3: a submission that no node could attest counts at the time that its submitter claims. */
   struct({ type: literal("accept-time"), submission: hash, at: integer(0, INSTANT_MAX), reason }),
   /**
-   * Other test data from here on: what is assigned later is judged with the new bundle. The contest runs, so that its
-   * key need not be kept.
+   * Replaces a problem's tests for all later assignments. The contest is running, so the bundle's key need not be
+   * withheld.
    */
   struct({
     type: literal("replace"),
@@ -98,9 +98,9 @@ export const action = union(
     finalTests: optional(lockedBundle),
     reason,
   }),
-  /** Off the board and out of the queue; `out` false takes it back. */
+  /** Removes a team from the scoreboard and the queue. With `out` false, reinstates it. */
   struct({ type: literal("disqualify"), node: nodeId, out: boolean, reason }),
-  /** Nothing counted changes any more; `board` is the hash of the full board. */
+  /** Makes the results final. `board` is the hash of the unfrozen scoreboard. */
   struct({ type: literal("finalize"), board: hash, withholdKeys: optional(literal(true)) }),
   teamsAction,
   ...secrecyActions,
@@ -126,7 +126,7 @@ export const question = struct({
 });
 export type Question = ShapeOf<typeof question>;
 
-/** The signer and its words, not the signature: sending it again, however signed, is the same order. */
+/** Hashes the signer and the body but not the signature, so a resent request has the same id. */
 export function requestIdOf(message: SignedMessage): Hash {
   return hashOf(concat(new TextEncoder().encode(`${message.kind}/${message.signer}`), message.body));
 }

@@ -88,11 +88,11 @@ export type Priority = "urgent" | "normal" | "bulk";
 
 interface MessageRow<T> {
   readonly shape: Shape<T>;
-  /** Length of the body, checked before anything is parsed. */
+  /** The maximum length of the body, which is checked before parsing. */
   readonly bytesMax: number;
   readonly priority: Priority;
   readonly sender: string;
-  /** `-`: it travels inside others only. */
+  /** `-` if it is only sent inside other messages. */
   readonly receiver: string;
   readonly meaning: string;
 }
@@ -449,12 +449,12 @@ export function decodeBody<Kind extends MessageKind>(kind: Kind, body: Uint8Arra
   return decode(shapeOf(kind), body, MESSAGES[kind].bytesMax);
 }
 
-/** TypeScript does not follow one kind through the table. */
+/** TypeScript cannot track a single kind through the table. */
 function shapeOf<Kind extends MessageKind>(kind: Kind): Shape<BodyOf<Kind>> {
   return MESSAGES[kind].shape as unknown as Shape<BodyOf<Kind>>;
 }
 
-/** Unknown kinds are refused soon enough: they wait as most do. */
+/** Unknown kinds get the normal priority, and are rejected when their turn comes. */
 export function priorityOf(kind: string): Priority {
   return isMessageKind(kind) ? MESSAGES[kind].priority : "normal";
 }

@@ -19,12 +19,12 @@ export interface ContestChange {
 
 export interface ComparedContest {
   readonly manifest: Manifest;
-  /** Fingerprints of the packages when the contest was made, by short name; none: they were not kept. */
+  /** The packages' fingerprints by short name, from when the contest was created. Absent if they were not stored. */
   readonly files: Readonly<Record<string, string>>;
   readonly contest: Contest | PackedContest;
-  /** The judge's. */
+  /** The languages that the judge supports. */
   readonly languages: readonly Language[];
-  /** Settings of the command line; they win over the folder. */
+  /** Settings from the command line, which override the folder's. */
   readonly overrides: Partial<Pick<Manifest, "sessionMs" | "clusterSize">>;
 }
 
@@ -55,7 +55,7 @@ function listed(problems: readonly { readonly label: string; readonly id: string
   return problems.map(({ label, id }) => `${label} ${id}`).join(", ");
 }
 
-/** By short name: what contestants and judges get of each package. */
+/** A fingerprint of what contestants and judges get from each package, by short name. */
 export async function fingerprintsOf(contest: Contest | PackedContest): Promise<Readonly<Record<string, string>>> {
   const found: Record<string, string> = {};
   if ("entries" in contest)
@@ -147,7 +147,7 @@ function instant(at: number | null): string {
   return at === null ? "not set" : new Date(at).toISOString().replace(".000Z", "Z");
 }
 
-/** As contest.yaml has it: `5:00:00`. */
+/** Formats a duration as in contest.yaml: `5:00:00`. */
 function span(ms: number): string {
   const seconds = Math.round(ms / 1000);
   return `${Math.floor(seconds / 3600)}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`;

@@ -48,12 +48,9 @@ export interface OrganizedContest {
   readonly contest: ContestId;
   readonly problemKeys: readonly { readonly problem: string; readonly key: Uint8Array }[];
   readonly chain: readonly Hash[];
-  /** The chain's secret; handed on together with the seat. */
+  /** The hash chain's secret, which is transferred with the seat. */
   readonly secret: Uint8Array;
-  /**
-   * Whose commitment in the manifest the chain belongs to: the own one, or that of a seat that was signed over to this
-   * node.
-   */
+  /** The seat whose commitment the chain belongs to: this node's own, or one that was transferred to it. */
   readonly seat: NodeId;
   /** The sage's listen addresses. The port is fixed, because the manifest and the invites contain it. */
   readonly listen: readonly string[];
@@ -61,7 +58,7 @@ export interface OrganizedContest {
   readonly addresses?: readonly string[];
   /** Fingerprints of the contest's packages, used to detect later changes. */
   readonly files?: Readonly<Record<string, string>>;
-  /** As contest.yaml had them; none: it had none. */
+  /** The medals from contest.yaml, if it had any. */
   readonly medals?: Medals;
   /** For the policy `token`. */
   readonly token: string | null;
@@ -77,11 +74,11 @@ export interface OrganizeOptions {
   readonly listen: readonly string[];
   readonly announce: readonly string[];
   readonly nowMs: number;
-  /** Demo and tests; win over the contest's file. */
+  /** For the demo and tests. These override the contest's file. */
   readonly overrides?: Partial<Pick<Manifest, "sessionMs" | "clusterSize" | "councilSize" | "startsAt">>;
 }
 
-/** @throws OrganizerError when the contest cannot be held as it is described. */
+/** @throws OrganizerError if the contest cannot be run as described. */
 export async function organize(options: OrganizeOptions): Promise<OrganizedContest> {
   const { contest, signer } = options;
   const languages = LANGUAGES.filter(
@@ -160,7 +157,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
   });
 }
 
-/** Another `--listen` or `--announce` than at the first start: obeyed, and named in invites from now on. */
+/** Applies a changed `--listen` or `--announce`, which new invites then use. */
 export async function moveSage(
   directory: string,
   { contest: _contest, chain: _chain, ...organized }: OrganizedContest,
@@ -171,7 +168,7 @@ export async function moveSage(
   return await keepOrganized(directory, { ...organized, listen, addresses });
 }
 
-/** A problem's own languages are those of the contest among them; none where it takes all of the contest. */
+/** The problem's languages that the contest also allows. Omitted if it accepts all of the contest's. */
 function narrowed(problem: ProblemEntry, languages: readonly Language[]): ProblemEntry {
   const { languages: own, ...rest } = problem;
   if (own === undefined) return problem;
@@ -184,7 +181,7 @@ function narrowed(problem: ProblemEntry, languages: readonly Language[]): Proble
   return common.length === languages.length ? rest : { ...rest, languages: common };
 }
 
-/** The problems as the manifest names them, their bundles in the node's own folder. */
+/** Packs the problems into the node's own folder, and returns their manifest entries. */
 async function packed({ contest, files, dataDirectory }: OrganizeOptions): Promise<{
   readonly problems: readonly ProblemEntry[];
   readonly problemKeys: OrganizedContest["problemKeys"];
@@ -215,7 +212,7 @@ interface OtherSage {
   readonly beacon: Hash | null;
 }
 
-/** The file may name this sage as well: then everybody can read the same file. */
+/** The file may list this sage too, so that all organizers can share one file. */
 function otherSages({ network }: ContestPlan, self: NodeId): readonly OtherSage[] {
   return (network.sages ?? [])
     .filter(({ id }) => id !== self)
@@ -251,7 +248,7 @@ function startOf(contest: ContestPlan, nowMs: number): number | null {
 
 export type Organized = Omit<OrganizedContest, "contest" | "chain">;
 
-/** From now on this data directory is a sage's. */
+/** Marks this data directory as a sage's. */
 export async function keepOrganized(directory: string, organized: Organized): Promise<OrganizedContest> {
   await save(directory, organized);
   return completed(organized);

@@ -13,7 +13,7 @@ import { revisedKeyOf, statementKeyOf } from "../../model/secrecy.ts";
 
 export interface Replacement {
   readonly label: string;
-  /** The order that brings it into the contest. */
+  /** The admin command that applies it to the contest. */
   readonly wish: {
     readonly type: "replace";
     readonly problem: string;

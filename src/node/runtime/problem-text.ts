@@ -14,7 +14,7 @@ export interface ProblemText {
   readonly name: string;
   readonly scoring: boolean;
   readonly interactive: boolean;
-  /** 1, but for multi-pass problems. */
+  /** 1, except for multi-pass problems. */
   readonly passes: number;
   readonly limits: ProblemLimits;
   readonly timeFactors?: Problem["timeFactors"];
