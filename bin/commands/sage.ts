@@ -35,6 +35,7 @@ import { sageFolder } from "./sage/place.ts";
 import { withRequestedAddresses, reportChanges } from "./sage/restart.ts";
 import { registerTransfer } from "./sage/transfer.ts";
 import { describeLevel } from "../../src/contest/index.ts";
+import { keepInitialRoster } from "../../src/node/roster/index.ts";
 
 const WARNINGS_SHOWN_MAX = 12;
 
@@ -222,6 +223,7 @@ async function organizeFrom(
   // Read before waiting for the sandbox, so that a mistake in the files is reported at once.
   const read = source.type === "folder" ? await readContest(source.directory) : source.contest;
   if ("warnings" in read) printWarnings(read.warnings);
+  await keepInitialRoster(source.type === "folder" ? source.directory : null, settings.dataDirectory);
   const judging = await sandbox();
   const { profile } = judging;
   const contest =

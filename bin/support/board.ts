@@ -1,6 +1,6 @@
 /** The scoreboard as text. On a narrow terminal, the least important details are dropped first. */
 import { formatPoints } from "../../src/model/format.ts";
-import type { Board, BoardCell, BoardRow } from "../../src/contest/index.ts";
+import { type Board, type BoardCell, type BoardRow, rankText } from "../../src/contest/index.ts";
 import { columns, fitted, printable, styled, table, widthOf } from "./output.ts";
 
 /** Levels of detail in a cell: `+2 143` (two wrong attempts, solved in minute 143), `+2`, or `+`. */
@@ -54,7 +54,7 @@ function cellsOf(board: Board, detail: Detail): readonly (readonly string[])[] {
   const totals = board.rules === "icpc" ? ["=", "time"] : ["points"];
   const header = ["#", "team", ...totals, ...board.problems.map(({ label }) => label)];
   const rows = board.rows.map((row) => [
-    `${row.rank}`,
+    rankText(row),
     printable(row.displayName),
     ...totalsOf(row, board.rules),
     ...row.cells.map((cell) => cellText(cell, board.rules, detail)),

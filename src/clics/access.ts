@@ -15,14 +15,15 @@ export function accessOf(
   const admin = (names: string): string => (role === "admin" ? names : "");
   // Only a sage knows the appearance settings of contest.yaml.
   const sages = (names: string): string => (knowledge?.appearance ? names : "");
+  const affiliated = (names: string): string => (ledger.administration.teams.size > 0 ? names : sages(names));
   const properties: Readonly<Record<keyof ContestEndpoints | "event-feed", string>> = {
     contest: `id name shortname ${sages("formal_name")} start_time duration scoreboard_freeze_duration scoreboard_type ${icpc("penalty_time")} ${later("main_scoreboard_group_id")}`,
     "judgement-types": "id name penalty solved",
     languages: "id name entry_point_required extensions",
     problems: `id label name ordinal ${sages("uuid rgb color")} time_limit ${later("memory_limit output_limit code_limit")} test_data_count ${points("max_score")}`,
     groups: "id name",
-    organizations: `id name ${sages("country")}`,
-    teams: `id name label display_name ${sages("organization_id")} group_ids hidden`,
+    organizations: `id name ${affiliated("country")}`,
+    teams: `id name label display_name ${affiliated("organization_id")} group_ids hidden`,
     state: "started frozen ended thawed finalized end_of_updates",
     submissions: `id language_id problem_id team_id time contest_time ${admin("entry_point files")}`,
     judgements: `id submission_id judgement_type_id start_time start_contest_time end_time end_contest_time max_run_time ${points("score")} ${later("current")}`,

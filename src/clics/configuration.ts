@@ -2,16 +2,14 @@
  * The configuration endpoints, from the manifest and the roster: contest, judgement types, languages, problems, groups
  * and teams.
  */
-import { elapsedMs, isAmongTeams } from "../contest/index.ts";
+import { elapsedMs } from "../contest/index.ts";
 import { fileNameOf } from "../contest/export/index.ts";
 import { UNKNOWN_START } from "../ledger/planned.ts";
 import { type Verdict, VERDICTS } from "../model/index.ts";
 import { LANGUAGE_TABLE } from "../model/language-table.ts";
 import { type ApiObject, type ContestView, freezeOf, showsProblems } from "./view.ts";
-import { durationOf, hashIdOf, idOf, minutesOf, pointsOf, teamIdOf, timeOf } from "./values.ts";
-
-/** In 2026-01, unranked teams are outside this group. In 2023-06 they are `hidden`. */
-const RANKED = "participants";
+import { durationOf, hashIdOf, idOf, minutesOf, pointsOf, timeOf } from "./values.ts";
+import { RANKED } from "./teams.ts";
 
 export function contestOf(view: ContestView): ApiObject {
   const { manifest, contest } = view.ledger.basis;
@@ -117,38 +115,4 @@ function limitsOf({ knowledge, version }: ContestView, problem: string): ApiObje
   return version === "2023-06"
     ? time
     : { ...time, memory_limit: memoryMiB, output_limit: outputMiB, code_limit: codeKiB };
-}
-
-/** The groups of contest.yaml. 2026-01 adds one that holds all ranked teams. */
-export function groupsOf({ version, knowledge }: ContestView): readonly ApiObject[] {
-  const own = (knowledge?.appearance?.groups ?? []).filter(({ id }) => id !== RANKED);
-  const ranked = version === "2023-06" ? [] : [{ id: RANKED, name: "Participants" }];
-  return [...ranked, ...own.map(({ id, name }) => ({ id, name }))];
-}
-
-export function organizationsOf({ knowledge }: ContestView): readonly ApiObject[] {
-  return (knowledge?.appearance?.organizations ?? []).map(({ id, name, country }) => ({
-    id,
-    name,
-    ...(country === null ? {} : { country }),
-  }));
-}
-
-export function teamsOf({ ledger, teams, version, knowledge }: ContestView): readonly ApiObject[] {
-  const { organizations = [], groups = [] } = knowledge?.appearance ?? {};
-  return teams.map(({ id, displayName }, place) => {
-    const isOut = ledger.administration.disqualified.has(id);
-    const organization = organizations.find((each) => isAmongTeams(displayName, each));
-    const own = groups.filter((each) => each.id !== RANKED && isAmongTeams(displayName, each));
-    const team = {
-      id: teamIdOf(id),
-      name: displayName,
-      label: String(place + 1),
-      display_name: displayName,
-      ...(organization === undefined ? {} : { organization_id: organization.id }),
-    };
-    const ranked = version === "2023-06" || isOut ? [] : [RANKED];
-    // In 2026-01 the group implies `hidden`, but the ICPC resolver reads the property in both versions.
-    return { ...team, group_ids: [...ranked, ...own.map((group) => group.id)], hidden: isOut };
-  });
 }

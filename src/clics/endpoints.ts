@@ -1,16 +1,9 @@
 /** Each endpoint of one contest with all its objects. */
-import {
-  contestOf,
-  groupsOf,
-  judgementTypesOf,
-  languagesOf,
-  organizationsOf,
-  problemsOf,
-  teamsOf,
-} from "./configuration.ts";
+import { contestOf, judgementTypesOf, languagesOf, problemsOf } from "./configuration.ts";
 import { clarificationsOf, judgementsOf, runsOf, stateOf, submissionsOf } from "./course.ts";
 import { awardsOf, scoreboardOf } from "./scoreboard.ts";
 import type { ApiObject, ApiVersion, ContestView } from "./view.ts";
+import { groupsOf, organizationsOf, teamsOf } from "./teams.ts";
 
 export interface ContestEndpoints {
   readonly contest: ApiObject;

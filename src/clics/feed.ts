@@ -1,16 +1,9 @@
 /** The event feed. An object comes before those that refer to it, and the state comes last. */
-import {
-  contestOf,
-  groupsOf,
-  judgementTypesOf,
-  languagesOf,
-  organizationsOf,
-  problemsOf,
-  teamsOf,
-} from "./configuration.ts";
+import { contestOf, judgementTypesOf, languagesOf, problemsOf } from "./configuration.ts";
 import { clarificationsOf, type Dated, judgementsOf, runsOf, stateOf, submissionsOf } from "./course.ts";
 import { awardsOf } from "./scoreboard.ts";
 import type { ApiObject, ContestView } from "./view.ts";
+import { groupsOf, organizationsOf, teamsOf } from "./teams.ts";
 
 export interface FeedEvent {
   readonly type: string;

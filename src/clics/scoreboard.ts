@@ -17,12 +17,14 @@ export function scoreboardOf(view: ContestView): ApiObject {
     time: timeOf(at),
     contest_time: durationOf(elapsedMs(ledger.administration.timeline, at)),
     state: stateOf(view),
-    rows: boardOf(ledger.standings, view.hiddenFrom).rows.map((row) => ({
-      rank: row.rank,
-      team_id: teamIdOf(row.team),
-      score: scoreOf(view, row),
-      problems: showsProblems(view) ? row.cells.map((cell) => problemOf(view, cell)) : [],
-    })),
+    rows: boardOf(ledger.standings, view.hiddenFrom)
+      .rows.filter(({ unofficial }) => !unofficial)
+      .map((row) => ({
+        rank: row.rank,
+        team_id: teamIdOf(row.team),
+        score: scoreOf(view, row),
+        problems: showsProblems(view) ? row.cells.map((cell) => problemOf(view, cell)) : [],
+      })),
   };
 }
 

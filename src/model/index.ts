@@ -232,6 +232,7 @@ export {
   ADMISSIONS_GOSSIPED_MAX,
   type Capabilities,
   contestRequest,
+  DISPLAY_NAME,
   DISPLAY_NAME_CHARACTERS_MAX,
   distinctName,
   nameKey,

@@ -185,6 +185,17 @@ function likelyCodePage(bytes: Uint8Array): string {
   return best > 0.5 ? names.join(" or ") : "another code page";
 }
 
+/**
+ * The label of the likeliest code page, for callers that show the decoded text for the user to check. Undefined if the
+ * text is UTF-8 with a few foreign bytes.
+ */
+export function likelyEncoding(bytes: Uint8Array): string | undefined {
+  if (isMostlyUtf8(bytes)) return undefined;
+  const guess = likelyCodePage(bytes);
+  if (guess === "Shift_JIS") return "shift_jis";
+  return CODE_PAGES.find(({ name }) => guess.startsWith(name))?.label ?? "windows-1252";
+}
+
 /** How many of the characters beyond ASCII are of this script, read by that code page. */
 function shareOf(bytes: Uint8Array, label: string, script: RegExp): number {
   const beyond = new TextDecoder(label).decode(bytes).match(/[^\0-\x7f]/gu) ?? [];

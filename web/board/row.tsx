@@ -1,10 +1,11 @@
 /** One team's row, and its cells. */
 import { memo } from "../parts/memo.ts";
-import type { Board, BoardCell, BoardRow } from "../../src/contest/index.ts";
+import { type Board, type BoardCell, type BoardRow, rankText } from "../../src/contest/index.ts";
 import { Icon } from "../parts/icon.tsx";
 import { points } from "../parts/quantity.ts";
 import { t } from "../texts/index.ts";
 import { toggleFavourite } from "./state.ts";
+import { affiliationOf } from "./affiliation.ts";
 
 interface RowProps {
   readonly row: BoardRow;
@@ -17,14 +18,21 @@ interface RowProps {
 
 export const Row = memo(({ row, type, problems, isOwn, isFavourite, onOpen }: RowProps) => {
   const words = t().board;
+  const affiliation = affiliationOf(row);
   return (
     <>
       <span role="cell" class="rank">
-        {row.solved > 0 || row.pointsMicros > 0 ? row.rank : ""}
+        {row.solved > 0 || row.pointsMicros > 0 ? rankText(row) : ""}
       </span>
       <span role="cell" class="team">
-        <button type="button" class="team-name" title={row.displayName} onClick={() => onOpen(row)}>
+        <button
+          type="button"
+          class="team-name"
+          title={`${row.displayName}\n${affiliation}`.trim()}
+          onClick={() => onOpen(row)}
+        >
           {row.displayName}
+          {affiliation !== "" && <small>{affiliation}</small>}
         </button>
         {isOwn && <span class="you">{t().common.you}</span>}
         <button

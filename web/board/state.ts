@@ -24,6 +24,9 @@ export const favourites = stored<readonly string[]>(
   (value) => Array.isArray(value) && value.every((each) => typeof each === "string"),
 );
 export const search = signal("");
+/** Empty shows all teams. */
+export const category = signal("");
+export const organization = signal("");
 export const isOnlyFavourites = signal(false);
 /** The contest time shown, in ms. Null for the live scoreboard. */
 export const moment = signal<number | null>(null);
@@ -85,10 +88,13 @@ export const rows = computed<readonly BoardRow[]>(() => {
   const all = board.value?.rows ?? [];
   const wanted = search.value.trim().toLocaleLowerCase();
   const marked = isOnlyFavourites.value ? new Set([...favourites.value, ownTeam.value]) : undefined;
-  if (wanted === "" && marked === undefined) return all;
+  if (wanted + category.value + organization.value === "" && marked === undefined) return all;
   return all.filter(
-    ({ team, displayName }) =>
-      marked?.has(team) !== false && (wanted === "" || displayName.toLocaleLowerCase().includes(wanted)),
+    (row) =>
+      marked?.has(row.team) !== false &&
+      [row.category, ""].includes(category.value) &&
+      [row.organization, ""].includes(organization.value) &&
+      [row.displayName, row.organization, row.members].join("\n").toLocaleLowerCase().includes(wanted),
   );
 });
 

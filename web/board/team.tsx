@@ -9,6 +9,7 @@ import { standings } from "../state/standings.ts";
 import { isArchived } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
 import { attemptsOf } from "./state.ts";
+import { affiliationOf } from "./affiliation.ts";
 
 interface TeamProps {
   readonly row: BoardRow;
@@ -28,7 +29,10 @@ export function Team({ row, board, onClose }: TeamProps) {
       : words.board.summaryPoints(row.rank, points(row.pointsMicros));
   return (
     <Dialog title={row.displayName} onClose={onClose}>
-      <p class="muted">{summary}</p>
+      {affiliationOf(row) !== "" && <p>{[affiliationOf(row), row.country].filter(Boolean).join(" · ")}</p>}
+      {row.members !== undefined && <p>{row.members.join(", ")}</p>}
+      {/* The summary begins with the rank. */}
+      <p class="muted">{row.unofficial ? summary.slice(summary.indexOf("·") + 1) : summary}</p>
       {attempts.length === 0 ? (
         <p>{words.board.noAttempts}</p>
       ) : (

@@ -1,5 +1,5 @@
 /** Reads a key from the URL fragment (`Guest.addressAt`) and removes it from the address bar. */
-const KEY = /[#&]guest=([0-9a-f]{64})/;
+const KEY = /[#&]guest=([0-9a-f]{64}(?:\.[0-9a-f]{64})?)/;
 
 /** These are absent outside a browser. */
 interface PageGlobals {

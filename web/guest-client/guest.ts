@@ -30,6 +30,7 @@ import { type GuestStorage, GuestStore } from "./store.ts";
 import { CheckedVerdicts } from "./verdicts.ts";
 import { openedFiles, openedView, type SecretContext, withOwnVerdicts } from "./secrets.ts";
 import { isSecretLevel } from "../../src/model/secrecy.ts";
+import { unlockKey } from "./login.ts";
 
 export type { Checked } from "./log-checker.ts";
 export type { HostStatus } from "./hosts.ts";
@@ -51,6 +52,10 @@ export interface Guest extends Transport {
   /** The registered name. Null until {@link register} succeeds. */
   readonly name: ReadonlySignal<string | null>;
   readonly needsToken: ReadonlySignal<boolean>;
+  /** Whether the contest has a roster with logins. */
+  readonly hasLogins: ReadonlySignal<boolean>;
+  /** True after the organizers have reset the login that this browser used. */
+  readonly isReset: ReadonlySignal<boolean>;
   /** The reason why registration is closed, or null if it is open. */
   readonly closed: ReadonlySignal<string | null>;
   readonly status: ReadonlySignal<HostStatus>;
@@ -60,6 +65,8 @@ export interface Guest extends Transport {
   readonly checked: ReadonlySignal<ReadonlyMap<string, Checked>>;
   /** @throws NodeError with the sage's reason (`DIKAST_REJECTED_NAME_TAKEN`, …) */
   register(name: string, token: string | null): Promise<void>;
+  /** Replaces the key with the team's. Returns the team's name. Reload all data afterwards. @throws NodeError */
+  signIn(username: string, password: string): Promise<string>;
   /** Returns the secret key as text, for a file or a QR code. */
   exportKey(): string;
   /** Replaces the key. Reload all data afterwards. @throws NodeError if the text contains no key */
@@ -89,6 +96,8 @@ class BrowserGuest implements Guest {
   readonly contest = signal<string | null>(null);
   readonly name = signal<string | null>(null);
   readonly needsToken = signal(false);
+  readonly hasLogins = signal(false);
+  readonly isReset = signal(false);
   readonly closed = signal<string | null>(null);
   readonly unsent = computed((): readonly SubmissionView[] => {
     void this.#store.revision.value;
@@ -178,6 +187,8 @@ class BrowserGuest implements Guest {
     this.contest.value = contest.manifest.name;
     this.#secrets = { contest: contest.id, manifest: contest.manifest };
     this.needsToken.value = invitation.needsToken;
+    this.hasLogins.value = invitation.hasLogins;
+    this.isReset.value = connection.isReset;
     this.closed.value = invitation.closed;
     this.name.value = name;
     void this.#outbox.presentAgain(connection);
@@ -201,6 +212,18 @@ class BrowserGuest implements Guest {
         await new Promise((resolve) => setTimeout(resolve, retryMs * (0.5 + Math.random())));
       }
     }
+  }
+
+  async signIn(username: string, password: string): Promise<string> {
+    const { key, name } = await this.#hosts.ask(
+      async (host) => await unlockKey(host, this.#store.key(), username, password),
+    );
+    await this.importKey(key.text);
+    if (this.isReset.peek())
+      throw new NodeError("DIKAST_LOGIN_RESET", "this login is being reset; try again in a moment");
+    // Before the start, a host learns the team's name from the sage.
+    if (this.name.peek() === null) await this.register(name ?? username, null);
+    return this.name.peek() ?? "";
   }
 
   async ask<N extends Name>(
@@ -295,6 +318,10 @@ class BrowserGuest implements Guest {
 
   #onEvent(event: PageEvent, host: HostConnection): PageEvent {
     this.#outbox.handle(event, host);
+    if (event.type === "ended" && event.code === "DIKAST_LOGIN_RESET") {
+      this.isReset.value = true;
+      this.name.value = null;
+    }
     if (event.type === "standings") return { ...event, submissions: withOwnVerdicts(event.submissions, this.#frozen) };
     if (event.type === "submission") {
       this.#onSubmission(event.submission);

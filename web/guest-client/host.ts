@@ -33,6 +33,8 @@ export class HostConnection {
   /** The contest clock minus the local clock. */
   readonly offsetMs: number;
   readonly name: string | null;
+  /** True if the key belongs to a login that has been reset. */
+  readonly isReset: boolean;
   readonly #session: string;
 
   private constructor(
@@ -47,6 +49,7 @@ export class HostConnection {
     this.contest = contest;
     this.offsetMs = offsetMs;
     this.name = entered.name;
+    this.isReset = entered.isReset;
     this.#session = entered.session;
   }
 

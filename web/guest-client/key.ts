@@ -2,10 +2,14 @@
 import { sealedBox, type SealingBox } from "../../src/model/sealed-box.ts";
 import { nobleSigner, type Signer } from "../../src/model/signing.ts";
 import { NodeError } from "../transport.ts";
+import { fromHex } from "../../src/model/bytes.ts";
 
 export interface GuestKey {
-  /** The secret key in hex. */
+  /** The secret key in hex. After a reset, a dot and the login key follow. */
   readonly text: string;
+  readonly secret: Uint8Array;
+  /** Countersigns all messages after the team's login was reset. */
+  readonly login: Signer | undefined;
   readonly signer: Signer;
   readonly box: SealingBox;
 }
@@ -24,7 +28,7 @@ export function newKey(): GuestKey {
 
 /** Finds a key in a file, a QR code or a URL, ignoring the surrounding text. */
 export function keyIn(text: string): GuestKey | undefined {
-  const hex = /(?:^|[^0-9a-f])([0-9a-f]{64})(?:[^0-9a-f]|$)/.exec(text.toLowerCase())?.[1];
+  const hex = /(?:^|[^0-9a-f])([0-9a-f]{64}(?:\.[0-9a-f]{64})?)(?:[^0-9a-f]|$)/.exec(text.toLowerCase())?.[1];
   return hex === undefined ? undefined : keyFrom(hex);
 }
 
@@ -36,9 +40,15 @@ export function knownKey(text: string): GuestKey {
 }
 
 function keyFrom(text: string): GuestKey | undefined {
-  const secret = Uint8Array.from(text.match(/../g) ?? [], (digits) => Number.parseInt(digits, 16));
+  const [secret, login] = text.split(".").map(fromHex) as [Uint8Array, Uint8Array?];
   try {
-    return { text, signer: nobleSigner(secret), box: sealedBox(secret, secretBytes) };
+    return {
+      text,
+      secret,
+      login: login && nobleSigner(login),
+      signer: nobleSigner(secret),
+      box: sealedBox(secret, secretBytes),
+    };
   } catch {
     return undefined;
   }

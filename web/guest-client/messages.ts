@@ -1,5 +1,5 @@
 /** Builds and signs a guest's messages (`src/model/messages`). */
-import { encode } from "../../src/model/codec.ts";
+import { encode, type Shape } from "../../src/model/codec.ts";
 import type { ContestId, Hash, NodeId } from "../../src/model/ids.ts";
 import { parseHash } from "../../src/model/ids.ts";
 import type { Language } from "../../src/model/language.ts";
@@ -16,6 +16,7 @@ import { NodeError } from "../transport.ts";
 import { fromBase64 } from "./bytes.ts";
 import { type GuestKey, secretBytes } from "./key.ts";
 import { sealedSubmission } from "./secrets.ts";
+import { countersign, type Countersigned } from "../../src/model/messages/countersignature.ts";
 
 const NONCE_BYTES = 16;
 /** Guests do not judge, so they have no judge profile. */
@@ -32,7 +33,7 @@ export interface SigningContext {
 }
 
 export function entryTo({ key, contest, at }: Omit<SigningContext, "manifest">, host: NodeId): SignedMessage {
-  return signMessage(key.signer, contest, GUEST_ENTRY_KIND, encode(guestEntry, { host, at }));
+  return signMessage(key.signer, contest, GUEST_ENTRY_KIND, countersigned({ key, contest }, guestEntry, { host, at }));
 }
 
 export function registrationOf(
@@ -79,12 +80,7 @@ export function submissionOf(
   };
   const body = sealedSubmission(context, plain, context.sourceKeys?.get(plain.problem) ?? 0);
   return {
-    message: signMessage(
-      key.signer,
-      contest,
-      SUBMISSION_KIND,
-      encoded(() => encode(submission, body)),
-    ),
+    message: signMessage(key.signer, contest, SUBMISSION_KIND, countersigned(context, submission, body)),
     body,
   };
 }
@@ -101,12 +97,7 @@ export function questionOf(
 ): SignedMessage {
   const box = key.box.seal([...new Set([...readers, key.signer.id])].sort(), new TextEncoder().encode(text));
   const body = { nonce: secretBytes(NONCE_BYTES), at, problem, content: { type: "sealed", box }, again } as const;
-  return signMessage(
-    key.signer,
-    contest,
-    QUESTION_KIND,
-    encoded(() => encode(question, body)),
-  );
+  return signMessage(key.signer, contest, QUESTION_KIND, countersigned({ key, contest }, question, body));
 }
 
 export function startOf({ key, contest, at }: SigningContext): SignedMessage {
@@ -115,12 +106,16 @@ export function startOf({ key, contest, at }: SigningContext): SignedMessage {
 
 export function disputeOf({ key, contest, at }: SigningContext, view: SubmissionView, reason: string): SignedMessage {
   const body = { submission: view.submission, attempt: Math.max(1, view.attempt), at, reason };
-  return signMessage(
-    key.signer,
-    contest,
-    DISPUTE_KIND,
-    encoded(() => encode(dispute, body)),
-  );
+  return signMessage(key.signer, contest, DISPUTE_KIND, countersigned({ key, contest }, dispute, body));
+}
+
+/** Encodes a body, with the login key's signature if the team has one. */
+export function countersigned<Body extends Countersigned>(
+  { key, contest }: Pick<SigningContext, "key" | "contest">,
+  shape: Shape<Body>,
+  body: NoInfer<Body>,
+): Uint8Array {
+  return encoded(() => encode(shape, countersign(key.login, contest, shape, body)));
 }
 
 /** Encoding fails if the user's text is too long. */

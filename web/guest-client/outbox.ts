@@ -25,6 +25,7 @@ type OnProgress = (progress: unknown) => void;
 /** Refusals that every host would repeat. */
 const FINAL: ReadonlySet<string> = new Set([
   "DIKAST_DISQUALIFIED",
+  "DIKAST_LOGIN_RESET",
   "DIKAST_UNKNOWN_PROBLEM",
   "DIKAST_LANGUAGE_NOT_ALLOWED",
   "DIKAST_SOURCE_TOO_LARGE",

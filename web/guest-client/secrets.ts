@@ -34,8 +34,7 @@ function channelOf({ key, contest, manifest }: SecretContext, problem: string, i
   const known = channels.get(key) ?? new Map<string, Uint8Array>();
   channels.set(key, known);
   const name = `${contest}/${problem}/${index}`;
-  const channel =
-    known.get(name) ?? channelKeyOf(sharedSecret(fromHex(key.text), reader), contest, problem, key.signer.id);
+  const channel = known.get(name) ?? channelKeyOf(sharedSecret(key.secret, reader), contest, problem, key.signer.id);
   known.set(name, channel);
   return channel;
 }

@@ -11,6 +11,8 @@ const OFFERED_HOSTS_MAX = 3;
 export function HostBanner({ guest }: { readonly guest: Guest }) {
   const words = t().guest;
   const { host, others, hasSwitchedHost } = guest.status.value;
+  // The sign-in form explains a reset.
+  if (guest.isReset.value) return null;
   if (ended.value !== null)
     return (
       <div class="banner tone-bad">

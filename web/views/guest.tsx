@@ -10,6 +10,7 @@ import { useTransport } from "../node.ts";
 import { toast } from "../parts/announce.tsx";
 import { guest } from "../state/guest.ts";
 import { t } from "../texts/index.ts";
+import { signInByLink } from "../guest-views/login.tsx";
 
 export { HostBanner } from "../guest-views/banner.tsx";
 export { SignIn } from "../guest-views/sign-in.tsx";
@@ -29,6 +30,7 @@ export async function becomeGuest(): Promise<void> {
   useTransport(self);
   guest.value = self;
   followHost();
+  signInByLink(self);
   // A host sends events only to registered guests.
   let isListening = false;
   effect(() => {

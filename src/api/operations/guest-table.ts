@@ -12,15 +12,21 @@ import { askMachine, type Sent } from "../handlers/machine.ts";
 import { sourceOf } from "../handlers/source.ts";
 import type { TryProgress } from "../views/index.ts";
 import { type Context, type Operation } from "./operation.ts";
-import { base64, integer, nothing, ofSubmission, parseRequest } from "./schemas.ts";
+import { base64, hash, integer, nothing, ofSubmission, parseRequest } from "./schemas.ts";
 import { tryRequest } from "./submissions.ts";
+import { LOGIN_BYTES_MAX } from "../../model/login.ts";
+import { hasLoginsAt, unlock } from "../handlers/logins.ts";
 
 /** What these operations need from the host's `GuestService`. */
 export interface Hosting {
   /** The calling guest. Only operations that allow visitors run without one. */
   readonly caller: NodeId;
   readonly addresses: readonly string[];
-  readonly enter: (entry: Uint8Array) => { readonly guest: NodeId; readonly session: string };
+  readonly enter: (entry: Uint8Array) => {
+    readonly guest: NodeId;
+    readonly session: string;
+    readonly isReset: boolean;
+  };
   /** Runs a guest's program when its turn comes. */
   readonly queueRun: <T>(run: () => Promise<T>) => Promise<T>;
   /** Runs one log read at a time, so that a whole class reading at once does not starve the node's own reads. */
@@ -34,13 +40,15 @@ function guestOperation<Schema extends v.GenericSchema, const Reply, Progress = 
 }
 
 const sealedRequest = v.object({ sealed: base64 });
+const loginAttempt = v.object({ locator: v.nullable(hash), box: v.pipe(base64, v.maxLength(LOGIN_BYTES_MAX)) });
 
 export const GUEST_OPERATIONS = {
   /** Describes the contest and how to enter it. */
   invitation: guestOperation({
     request: nothing,
     allow: ["visitor"],
-    run: ({ node, addresses }) => {
+    run: async ({ node, addresses }) => {
+      const hasLogins = await hasLoginsAt(node);
       const { manifestMessage, manifest, joining, now } = node.state;
       if (manifestMessage === null || manifest === null)
         throw new ApiError("DIKAST_STARTING", "this node has not received the contest yet");
@@ -52,6 +60,7 @@ export const GUEST_OPERATIONS = {
         authorities: (joining.seats?.chain ?? []).map((message) => toBase64(encodeMessage(message))),
         host: hostOf(node, node.id, addresses),
         others: otherHosts(node),
+        hasLogins,
         needsToken: manifest.registration.policy === "token",
         /** The contest's time, because a browser's clock can be hours off. */
         at: now,
@@ -72,14 +81,24 @@ export const GUEST_OPERATIONS = {
   }),
   /**
    * Trades a signed `guest-entry` for a session, which goes in the header `x-dikast`. After `DIKAST_GUEST_UNKNOWN` the
-   * browser enters again. `name` is null until a sage has admitted the key.
+   * browser enters again. `name` is null until a sage has admitted the key. A session with `isReset` is of no use.
    */
   enter: guestOperation({
     request: v.object({ entry: base64 }),
     allow: ["visitor"],
     run: ({ node, enter }, { entry }) => {
-      const { guest, session } = enter(entry);
-      return { type: "entered", session, name: guestNameOf(node.state, guest) ?? null };
+      const { guest, session, isReset } = enter(entry);
+      return { type: "entered", session, isReset, name: isReset ? null : (guestNameOf(node.state, guest) ?? null) };
+    },
+  }),
+  /** Trades a login of the roster for the team's encrypted keys (`src/model/login.ts`). The request is sealed JSON. */
+  login: guestOperation({
+    request: sealedRequest,
+    allow: ["visitor"],
+    run: async ({ node }, { sealed }) => {
+      const request = parseRequest(loginAttempt, JSON.parse(new TextDecoder().decode(unseal(node, sealed))));
+      const { from, box } = await unlock(node, request.locator, request.box);
+      return { type: "unlocked", from, box: toBase64(box) };
     },
   }),
   /** Relays a signed `register` to a sage. Fails with `DIKAST_REJECTED_NAME_TAKEN` and the like. */

@@ -13,6 +13,7 @@ import { PRACTICE_OPERATIONS } from "./practice.ts";
 import { SUBMISSION_OPERATIONS } from "./submissions.ts";
 import { SECRECY_OPERATIONS } from "./secrecy.ts";
 import { HOMEWORK_OPERATIONS } from "./homework.ts";
+import { ROSTER_OPERATIONS } from "./roster.ts";
 
 export const OPERATIONS = {
   ...JURY_OPERATIONS,
@@ -24,6 +25,7 @@ export const OPERATIONS = {
   ...ORGANIZER_OPERATIONS,
   ...VENUE_OPERATIONS,
   ...SECRECY_OPERATIONS,
+  ...ROSTER_OPERATIONS,
 };
 
 export type OperationName = keyof typeof OPERATIONS;

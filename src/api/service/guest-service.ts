@@ -21,6 +21,7 @@ import { ANYONE, EventHub } from "./events.ts";
 import { GuestRuns } from "./guest-runs.ts";
 import { GuestSessions } from "./guest-sessions.ts";
 import { contextOf, type ProblemFile, problemFile, unknownOperation } from "./service.ts";
+import { LOGIN_RESET } from "../../ledger/administration/teams.ts";
 
 export interface GuestCall extends Required<OperationHooks> {
   /** The value of the header `x-dikast`, if any. */
@@ -108,7 +109,7 @@ export class GuestService {
     this.#assertOpen();
     const row = GUEST_ROWS.get(name) ?? operationNamed(name);
     const isPublic = row?.allow.includes("visitor") === true;
-    const guest = isPublic ? ANYONE : this.#sessions.guestOf(call.session);
+    const guest = isPublic ? ANYONE : this.#guestOf(call.session);
     if (row === undefined || !(isPublic || row.allow.includes("guest"))) throw unknownOperation(name);
     const parsed = parseRequest(row.request, request);
     const context = { ...contextOf(this.#options, guest, call), ...this.#hosting(guest, call.signal) };
@@ -122,7 +123,22 @@ export class GuestService {
   /** Sends `hello` before it returns, then every event until the returned function is called. @throws ApiError */
   listen(session: string | null, listener: (event: PageEvent) => void): () => void {
     this.#assertOpen();
-    return this.#events.listen(this.#sessions.guestOf(session), listener);
+    let hasEnded = false;
+    return this.#events.listen(this.#guestOf(session), (event) => {
+      if (hasEnded) return;
+      hasEnded = this.#isReset(session);
+      listener(hasEnded ? { type: "ended", code: "DIKAST_LOGIN_RESET", message: LOGIN_RESET } : event);
+    });
+  }
+
+  /** @throws ApiError */
+  #guestOf(session: string | null): NodeId {
+    if (this.#isReset(session)) throw new ApiError("DIKAST_LOGIN_RESET", LOGIN_RESET);
+    return this.#sessions.guestOf(session);
+  }
+
+  #isReset(session: string | null): boolean {
+    return this.#sessions.isReset(session, this.#options.node.state.live?.ledger);
   }
 
   async file(folder: string, path: string): Promise<ProblemFile | undefined> {
@@ -140,7 +156,10 @@ export class GuestService {
     return {
       caller,
       addresses: this.#addresses,
-      enter: (entry) => this.#sessions.enter(entry, this.#options.node.state.now),
+      enter: (entry) => {
+        const entered = this.#sessions.enter(entry, this.#options.node.state.now);
+        return { ...entered, isReset: this.#isReset(entered.session) };
+      },
       queueRun: async (run) => await this.#runs.run(caller, signal, run),
       queueRead: async (read) => {
         const result = this.#lastRead.then(read);

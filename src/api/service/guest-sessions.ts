@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import {
   codec,
   type ContestId,
+  countersignatureHolds,
   decodeMessage,
   GUEST_ENTRY_KIND,
   guestEntry,
@@ -12,6 +13,7 @@ import {
   verifyMessage,
 } from "../../model/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
+import type { Ledger } from "../../ledger/state.ts";
 
 /** Each tab has a session. The least recently used one is dropped first, and its browser enters again. */
 const SESSIONS_MAX = 10_000;
@@ -23,6 +25,8 @@ const PRESENT_MS = 120_000;
 
 interface Session {
   readonly guest: NodeId;
+  /** The login key that countersigned the entry. */
+  readonly login: NodeId | undefined;
   usedMs: number;
 }
 
@@ -40,24 +44,27 @@ export class GuestSessions {
 
   /** @throws ApiError */
   enter(entry: Uint8Array, now: number): { readonly guest: NodeId; readonly session: string } {
-    const { message, at } = this.#decode(entry);
-    if (Math.abs(at - now) > LATE_MS_MAX)
+    const { message, body } = this.#decode(entry);
+    if (Math.abs(body.at - now) > LATE_MS_MAX)
       throw new ApiError("DIKAST_GUEST_CLOCK", "this entry was signed too long ago; reload the page");
-    if (!verifyMessage(this.#verifier, this.#contest, message))
+    if (
+      !verifyMessage(this.#verifier, this.#contest, message) ||
+      !countersignatureHolds(this.#verifier, this.#contest, guestEntry, body)
+    )
       throw new ApiError("DIKAST_GUEST_FORGED", "this entry was not signed with the guest's key");
     const session = randomBytes(24).toString("base64url");
-    this.#sessions.set(session, { guest: message.signer, usedMs: performance.now() });
+    this.#sessions.set(session, { guest: message.signer, login: body.login?.key, usedMs: performance.now() });
     const [oldest] = this.#sessions.keys();
     if (this.#sessions.size > SESSIONS_MAX && oldest !== undefined) this.#sessions.delete(oldest);
     return { guest: message.signer, session };
   }
 
-  #decode(entry: Uint8Array): { readonly message: SignedMessage; readonly at: number } {
+  #decode(entry: Uint8Array): { readonly message: SignedMessage; readonly body: codec.ShapeOf<typeof guestEntry> } {
     const message = decodeMessage(entry, ENTRY_BYTES_MAX);
     const body = message && codec.decode(guestEntry, message.body, ENTRY_BYTES_MAX);
     if (message?.kind !== GUEST_ENTRY_KIND || body?.host !== this.#host)
       throw malformed("the entry is invalid or was made for another host");
-    return { message, at: body.at };
+    return { message, body };
   }
 
   /** @throws ApiError if the session is unknown */
@@ -70,6 +77,14 @@ export class GuestSessions {
     this.#sessions.delete(session);
     this.#sessions.set(session, known);
     return known.guest;
+  }
+
+  /** Whether the session was opened with a login that has been reset since. */
+  isReset(session: string | null, ledger: Ledger | undefined): boolean {
+    const known = session === null ? undefined : this.#sessions.get(session);
+    if (known === undefined || ledger === undefined) return false;
+    const current = ledger.administration.teams.get(known.guest)?.login;
+    return current !== undefined && current !== known.login;
   }
 
   get count(): number {

@@ -2,3 +2,4 @@
 export { inviteOf, type ServiceNode, type ServiceOptions } from "../handlers/node-info.ts";
 export { type GuestCall, GuestService } from "./guest-service.ts";
 export { NodeService, type ProblemFile } from "./service.ts";
+export { previewOf, readUpload, type RosterUpload, rowsToImport } from "../handlers/roster.ts";

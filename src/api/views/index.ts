@@ -4,3 +4,4 @@ export * from "./organizer.ts";
 export type * from "./practice.ts";
 export type * from "./problems.ts";
 export type * from "./submissions.ts";
+export type * from "./roster.ts";

@@ -1,6 +1,7 @@
 /** CSV (RFC 4180) that spreadsheets open without running anything. */
 import { formatExactPoints } from "../../model/format.ts";
 import { type ExportedStandings, lastScoreMinutes, oneLine, triesOf } from "./model.ts";
+import { teamColumns } from "./team-columns.ts";
 
 /**
  * Prefixes that spreadsheets treat as a formula, including full-width forms and leading spaces (OWASP, "CSV
@@ -35,8 +36,9 @@ export function standingsCsv({ board }: ExportedStandings): string {
   const problems = board.problems.flatMap(({ label }) =>
     icpc ? [`${label} tries`, `${label} minute`] : [`${label} tries`, `${label} points`],
   );
+  const extra = teamColumns(board.rows);
   const rows = board.rows.map((row) => [
-    row.rank,
+    row.unofficial ? "" : row.rank,
     row.displayName,
     row.team,
     ...(icpc ? [row.solved, row.penaltyMinutes] : [formatExactPoints(row.pointsMicros)]),
@@ -45,6 +47,7 @@ export function standingsCsv({ board }: ExportedStandings): string {
       triesOf(cell),
       icpc ? (cell.solved ? (cell.minutes ?? "") : "") : formatExactPoints(cell.pointsMicros),
     ]),
+    ...extra.map((column) => column.of(row)),
   ]);
-  return csvFile([[...head, ...problems], ...rows]);
+  return csvFile([[...head, ...problems, ...extra.map(({ heading }) => heading)], ...rows]);
 }

@@ -3,6 +3,8 @@ import { formatExactPoints } from "../../model/format.ts";
 import { counted } from "../../model/index.ts";
 import type { BoardCell } from "../board.ts";
 import { type ExportedStandings, oneLine, triesOf } from "./model.ts";
+import { teamColumns } from "./team-columns.ts";
+import { rankText } from "../team-details.ts";
 
 const ESCAPES: Readonly<Record<string, string>> = {
   "&": "&amp;",
@@ -18,7 +20,7 @@ export function escapeHtml(text: string): string {
 
 /** The first rule is for Excel, which reads `=…` in a cell of a page as a formula. */
 const STYLE = `
-h1, th, .solved, .first, .tried, .pending { mso-number-format: "\\@"; }
+h1, th, .name, .solved, .first, .tried, .pending { mso-number-format: "\\@"; }
 :root { color-scheme: light dark; }
 body { font: 16px/1.4 system-ui, sans-serif; margin: 2rem auto; max-width: 80rem; padding: 0 1rem; }
 table { border-collapse: collapse; width: 100%; }
@@ -37,12 +39,17 @@ export function standingsHtml({ contestName, board }: ExportedStandings): string
     ({ label, name }) => `<th scope="col"><abbr title="${escapeHtml(name)}">${escapeHtml(label)}</abbr></th>`,
   );
   const score = icpc ? '<th scope="col">Solved</th><th scope="col">Penalty</th>' : '<th scope="col">Points</th>';
+  const extra = teamColumns(board.rows);
+  const headings = extra.map(
+    ({ heading }) => `<th scope="col" class="name">${heading.charAt(0).toUpperCase()}${heading.slice(1)}</th>`,
+  );
   const rows = board.rows.map((row) => {
+    const details = extra.map((column) => `<td class="name">${escapeHtml(column.of(row))}</td>`).join("");
     const figures = icpc
       ? `<td>${row.solved}</td><td>${row.penaltyMinutes}</td>`
       : `<td>${formatExactPoints(row.pointsMicros)}</td>`;
     const cells = row.cells.map((cell) => cellHtml(cell, icpc));
-    return `<tr><td>${row.rank}</td><th scope="row" title="${escapeHtml(row.team)}">${escapeHtml(row.displayName)}</th>${figures}${cells.join("")}</tr>`;
+    return `<tr><td>${rankText(row)}</td><th scope="row" title="${escapeHtml(row.team)}">${escapeHtml(row.displayName)}</th>${details}${figures}${cells.join("")}</tr>`;
   });
   const state = board.frozen
     ? "The scoreboard is frozen: the latest results are not shown."
@@ -61,7 +68,7 @@ export function standingsHtml({ contestName, board }: ExportedStandings): string
 <h1>${escapeHtml(contestName)}</h1>
 <table>
 <caption>${state}</caption>
-<thead><tr><th scope="col">Rank</th><th scope="col" class="name">Team</th>${score}${problems.join("")}</tr></thead>
+<thead><tr><th scope="col">Rank</th><th scope="col" class="name">Team</th>${headings.join("")}${score}${problems.join("")}</tr></thead>
 <tbody>
 ${rows.join("\n")}
 </tbody>

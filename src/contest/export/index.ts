@@ -13,5 +13,6 @@ export { escapeHtml, standingsHtml } from "./html.ts";
 export { standingsJson } from "./json.ts";
 export type { ExportedStandings } from "./model.ts";
 export { type ExportedSubmission, type SubmissionPlace, submissionPlaces, submissionsCsv } from "./submissions.ts";
+export { teamColumns } from "./team-columns.ts";
 export { standingsTsv } from "./tsv.ts";
 export { archiveNameOf, fileNameOf } from "./names.ts";

@@ -1,11 +1,13 @@
 /** Standings as JSON, with the names of the CLICS Contest API's scoreboard where they mean the same. */
 import { type ExportedStandings, oneLine } from "./model.ts";
+import { teamDetailsOf } from "../team-details.ts";
 
 export function standingsJson({ contestName, board }: ExportedStandings): string {
   const rows = board.rows.map((row) => ({
-    rank: row.rank,
+    rank: row.unofficial ? null : row.rank,
     team_id: row.team,
     team_name: oneLine(row.displayName),
+    ...teamDetailsOf(row),
     score:
       board.rules === "icpc"
         ? { num_solved: row.solved, total_time: row.penaltyMinutes }

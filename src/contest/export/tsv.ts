@@ -7,14 +7,24 @@ import { formatExactPoints } from "../../model/format.ts";
 import { type ExportedStandings, oneLine, triesOf } from "./model.ts";
 
 /**
+ * A team without an organization stands under its own name. The format has no place for categories or unranked teams.
  * Under IOI rules the fourth column has the points. TSV has no escapes, so tabs and line ends in names become spaces.
  * Names are otherwise unchanged, because programs read this file; the CSV export is the one for spreadsheets.
  */
 export function standingsTsv({ board }: ExportedStandings): string {
-  const lines = board.rows.map((row) => {
-    const score = board.rules === "icpc" ? String(row.solved) : formatExactPoints(row.pointsMicros);
-    const cells = row.cells.flatMap((cell) => [triesOf(cell), cell.solved ? (cell.minutes ?? 0) : -1]);
-    return [oneLine(row.displayName), row.team, row.rank, score, row.penaltyMinutes, ...cells].join("\t");
-  });
+  const lines = board.rows
+    .filter(({ unofficial }) => !unofficial)
+    .map((row) => {
+      const score = board.rules === "icpc" ? String(row.solved) : formatExactPoints(row.pointsMicros);
+      const cells = row.cells.flatMap((cell) => [triesOf(cell), cell.solved ? (cell.minutes ?? 0) : -1]);
+      return [
+        oneLine(row.organization ?? row.displayName),
+        row.team,
+        row.rank,
+        score,
+        row.penaltyMinutes,
+        ...cells,
+      ].join("\t");
+    });
   return ["scoreboard\t1", ...lines, ""].join("\n");
 }

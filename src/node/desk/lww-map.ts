@@ -1,13 +1,15 @@
 /**
- * A last-writer-wins map that the organizers' machines share beside the log: delivered balloons, their colours, and
- * seats. Machines converge after a partition. Nothing that affects results is stored here.
+ * A last-writer-wins map that the organizers' machines share beside the log: delivered balloons, their colours,
+ * seats, and the roster with its logins. Machines converge after a partition. What affects results counts only once
+ * it is in the log.
  */
 import { codec, type Hash, hashOf } from "../../model/index.ts";
 import { KEY_END, type Store } from "../store/index.ts";
 
-export const LWW_ENTRIES_MAX = 20_000;
+export const LWW_ENTRIES_MAX = 30_000;
 const KEY_CHARACTERS_MAX = 140;
-const VALUE_CHARACTERS_MAX = 120;
+/** A team of the roster is the longest value. */
+const VALUE_CHARACTERS_MAX = 3_000;
 export const AUTHOR_CHARACTERS_MAX = 60;
 const AT_MAX = 8_640_000_000_000_000;
 
@@ -21,8 +23,8 @@ const entryShape = codec.struct({
 });
 export type LwwEntry = codec.ShapeOf<typeof entryShape>;
 export const lwwEntriesShape = codec.list(entryShape, LWW_ENTRIES_MAX);
-export const LWW_BYTES_MAX = 4 * 1024 * 1024;
-const ENTRY_BYTES_MAX = 2_048;
+export const LWW_BYTES_MAX = 16 * 1024 * 1024;
+const ENTRY_BYTES_MAX = 10_240;
 
 export class LwwMap {
   readonly #store: Store;
@@ -66,13 +68,20 @@ export class LwwMap {
 
   /** The entry is durable when this resolves. @throws RangeError if the map is full or the entry is too large */
   async write(key: string, value: string, by: string): Promise<void> {
-    const before = this.#entries.get(key);
-    if (before === undefined && this.#entries.size >= LWW_ENTRIES_MAX)
-      throw new RangeError("the organizers' shared map is full");
-    const at = Math.max(this.#now(), (before?.at ?? 0) + 1);
-    const entry = { key, value, at, by: by.slice(0, AUTHOR_CHARACTERS_MAX).toWellFormed() };
-    if (!entryShape.accepts(entry)) throw new RangeError("the entry is too long for the organizers' shared map");
-    await this.#take([entry]);
+    await this.writeAll(new Map([[key, value]]), by);
+  }
+
+  /** Writes all of the values or none. @throws RangeError as {@link write} */
+  async writeAll(values: ReadonlyMap<string, string>, by: string): Promise<void> {
+    const added = [...values.keys()].filter((key) => !this.#entries.has(key)).length;
+    if (this.#entries.size + added > LWW_ENTRIES_MAX) throw new RangeError("the organizers' shared map is full");
+    const entries = [...values].map(([key, value]) => {
+      const at = Math.max(this.#now(), (this.#entries.get(key)?.at ?? 0) + 1);
+      return { key, value, at, by: by.slice(0, AUTHOR_CHARACTERS_MAX).toWellFormed() };
+    });
+    if (!entries.every((entry) => entryShape.accepts(entry)))
+      throw new RangeError("the entry is too long for the organizers' shared map");
+    await this.#take(entries);
   }
 
   /** Merges the entries of another organizer's machine. */

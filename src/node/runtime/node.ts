@@ -197,7 +197,11 @@ export class RunningNode {
       name: options.settings.name,
       problems: () => this.problems(),
       onNotesChanged: () => this.emit({ type: "desk-changed" }),
+      dataDirectory,
+      command: async (command) => await this.#ask(command),
+      onError: (error) => this.#logger.warn({ err: error }, "the roster could not be published"),
     });
+    this.subscribe((notice) => this.organizing.roster.onNotice(notice));
     this.tracing = new Tracing({
       contest: options.contest,
       machine,
@@ -234,9 +238,10 @@ export class RunningNode {
     );
   }
 
-  async #ask(body: { readonly type: string }): Promise<unknown> {
-    const { promise, resolve, reject } = Promise.withResolvers<unknown>();
-    if (this.#driver.command(body, resolve) === undefined)
+  /** Resolves with the final reply. */
+  async #ask<Reply>(body: { readonly type: string }): Promise<Reply> {
+    const { promise, resolve, reject } = Promise.withResolvers<Reply>();
+    if (this.#driver.command(body, (reply, isFinal) => void (isFinal && resolve(reply as Reply))) === undefined)
       reject(new Error("the node has too many commands under way"));
     return await promise;
   }
@@ -274,6 +279,7 @@ export class RunningNode {
     if (this.organized !== undefined) this.#problems.keepOpenBundles(0);
     void this.#authority.takeOver();
     await this.practice.submissions.load();
+    await this.organizing.roster.start();
   }
 
   /** Null unless this node speaks as a sage, or has. */

@@ -8,6 +8,8 @@ import { type OtherMachine, OtherMachines } from "../readiness/others.ts";
 import type { Store } from "../store/index.ts";
 import { speaksForContest } from "./authority.ts";
 import type { ProblemView } from "./problem-text.ts";
+import { appearanceIn } from "../organizer/appearance.ts";
+import { Logins, Roster, type RosterNode, TeamStore } from "../roster/index.ts";
 
 export interface OrganizingOptions {
   readonly contest: ContestId;
@@ -18,6 +20,9 @@ export interface OrganizingOptions {
   readonly name: string;
   readonly problems: () => readonly ProblemView[];
   readonly onNotesChanged: () => void;
+  readonly dataDirectory: string;
+  readonly command: RosterNode["command"];
+  readonly onError: (error: unknown) => void;
 }
 
 /** The key under which an organizer's display name is stored. */
@@ -27,6 +32,8 @@ export function nameKeyOf(node: NodeId): string {
 
 export class Organizing {
   readonly desk: LwwMap;
+  readonly roster: Roster;
+  readonly logins: Logins;
   readonly #options: OrganizingOptions;
   readonly #sharing: LwwMapSync;
   readonly #machines: OtherMachines;
@@ -35,6 +42,19 @@ export class Organizing {
     const { machine, network, contest } = options;
     this.#options = options;
     this.desk = new LwwMap(options.store, options.onNotesChanged);
+    const { dataDirectory, command, onError } = options;
+    const store = new TeamStore(this.desk);
+    const appearance = async (): ReturnType<typeof appearanceIn> => await appearanceIn(dataDirectory);
+    const isOrganizer = (): boolean => this.isOrganizer;
+    this.roster = new Roster({ machine, store, dataDirectory, command, appearance, isOrganizer, onError });
+    this.logins = new Logins({
+      contest,
+      self: network.id,
+      host: network.host,
+      store,
+      open: (box) => machine.participant.config.letterBox?.open(box),
+      organizers: () => this.organizers(),
+    });
     const connected = (): readonly NodeId[] =>
       network.peers().flatMap((peer) => (peer.connected && peer.id !== network.id ? [peer.id] : []));
     this.#sharing = new LwwMapSync({
@@ -72,11 +92,13 @@ export class Organizing {
 
   async start(): Promise<void> {
     await this.desk.load();
+    await this.logins.serve();
     this.#sharing.start();
   }
 
   stop(): void {
     this.#sharing.stop();
+    this.roster.stop();
   }
 
   /** Fetches other organizers' changes immediately, until the returned function is called. */

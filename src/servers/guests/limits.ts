@@ -21,6 +21,8 @@ export interface GuestLimits extends HttpLimits {
   /** New sessions and new names. */
   readonly entriesOfAddress: Rate;
   readonly registrationsOfAddress: Rate;
+  /** The organizer's machine also limits the wrong guesses of each login. */
+  readonly loginsOfAddress: Rate;
   /** The total size of all request bodies in flight. */
   readonly bodyBytes: number;
 }
@@ -37,6 +39,7 @@ export const GUEST_LIMITS: GuestLimits = {
   messagesOfGuest: { burst: 20, perSecond: 0.5 },
   entriesOfAddress: { burst: 400, perSecond: 10 },
   registrationsOfAddress: { burst: 200, perSecond: 2 },
+  loginsOfAddress: { burst: 300, perSecond: 2 },
   bodyBytes: 64 * 1024 * 1024,
   headersMs: 10_000,
   requestMs: 60_000,
@@ -50,4 +53,5 @@ export const RATE_MESSAGES = {
   messagesOfGuest: "you are submitting too often",
   entriesOfAddress: "too many guests are joining from your network",
   registrationsOfAddress: "too many names are being registered from your network",
+  loginsOfAddress: "too many logins are being tried from your network",
 } as const;

@@ -121,6 +121,7 @@ export class GuestServer {
     if (method !== "POST") throw methodNotAllowed("POST");
     if (operation === "enter") this.#limit("entriesOfAddress", address);
     if (operation === "register") this.#limit("registrationsOfAddress", address);
+    if (operation === "login") this.#limit("loginsOfAddress", address);
     if (operation === "present") {
       this.#limit("messagesOfAddress", address);
       this.#limit("messagesOfGuest", session ?? address);

@@ -44,7 +44,7 @@ test("desk: it is there after a restart; what is too long is refused", async () 
   const store = new MemoryStore();
   const before = new LwwMap(store, () => undefined);
   await before.write("x", "kept", "Laura");
-  await assert.rejects(before.write("x", "y".repeat(1000), "Laura"), RangeError);
+  await assert.rejects(before.write("x", "y".repeat(3_001), "Laura"), RangeError);
   const after = new LwwMap(store, () => undefined);
   await after.load();
   assert.equal(after.get("x")?.value, "kept");

@@ -1,8 +1,9 @@
 /** One team's row in the ceremony. */
-import type { Board, BoardCell, BoardRow } from "../../../src/contest/index.ts";
+import { type Board, type BoardCell, type BoardRow, rankText } from "../../../src/contest/index.ts";
 import { clockOf } from "../../board/row.tsx";
 import { memo } from "../../parts/memo.ts";
 import { points } from "../../parts/quantity.ts";
+import { affiliationOf } from "../../board/affiliation.ts";
 
 interface RowProps {
   readonly row: BoardRow;
@@ -17,8 +18,10 @@ interface RowProps {
 
 export const CeremonyRow = memo(({ row, type, problems, rank, next, revealed }: RowProps) => (
   <>
-    <span class="rank">{row.solved > 0 || row.pointsMicros > 0 ? rank : ""}</span>
-    <span class="team">{row.displayName}</span>
+    <span class="rank">{row.solved > 0 || row.pointsMicros > 0 ? rankText({ rank }) : ""}</span>
+    <span class="team">
+      {row.displayName} <small>{affiliationOf(row)}</small>
+    </span>
     <Cells cells={row.cells} type={type} problems={problems} next={next} revealed={revealed} />
     <strong class="score">{type === "icpc" ? row.solved : points(row.pointsMicros)}</strong>
     <span class="penalty">{type === "icpc" ? row.penaltyMinutes : ""}</span>

@@ -11,6 +11,7 @@ import { CeremonyRow } from "./ceremony-row.tsx";
 import { changeProgress, progress, Stages } from "./ceremony-state.ts";
 import { Honours } from "./honours.tsx";
 import { Unfreeze } from "./results.tsx";
+import { teamWords } from "../../board/affiliation.ts";
 
 /** The number of visible rows. It must match the style sheet. */
 const SEEN = 12;
@@ -91,6 +92,7 @@ function captionOf({ rows, happened }: Stage, { ceremony }: Stages): string {
   const label = ceremony.frozen.problems[happened.problem]?.label ?? "";
   if (row === undefined) return "";
   const cell = row.cells[happened.problem];
+  if (row.unofficial) return teamWords().revealed(row.displayName, label);
   if (ceremony.type === "ioi") return words.scored(row.displayName, label, points(cell?.pointsMicros ?? 0), row.rank);
   return cell?.solved === true ? words.moved(row.displayName, label, row.rank) : words.stays(row.displayName, label);
 }

@@ -4,6 +4,7 @@ import type { Award, Stage } from "../../../src/contest/index.ts";
 import { t } from "../../texts/index.ts";
 import type { Stages } from "./ceremony-state.ts";
 import { photoOf } from "./photos.ts";
+import { affiliationOf } from "../../board/affiliation.ts";
 
 export function Honours({
   stage: { happened, rows },
@@ -26,6 +27,14 @@ export function Honours({
       <Photo key={row.team} team={row.displayName} />
       <p class="honours-rank">{words.rank(ceremony.ranks.get(row.team) ?? row.rank)}</p>
       <h1>{row.displayName}</h1>
+      {[affiliationOf(row), row.members?.join(", ")].map(
+        (line) =>
+          line && (
+            <p key={line} class="honours-team">
+              {line}
+            </p>
+          ),
+      )}
       <ul>
         {awards.some(isWinner) && <li>{words.winner}</li>}
         {medal !== undefined && <li class="medal">{words.medal[medal]}</li>}

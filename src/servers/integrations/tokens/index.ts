@@ -11,7 +11,7 @@ import { writeAtomic } from "../../../files/index.ts";
  * - `read`: what the node's owner sees.
  * - `submit`: submit solutions and ask questions.
  * - `contest`: what organizers see, on an organizer's node.
- * - `jury`: all submissions with their sources and tests, and rejudging, on an organizer's node.
+ * - `jury`: all submissions with their sources and tests, rejudging and the roster, on an organizer's node.
  * - `metrics`: Prometheus metrics, from other machines.
  */
 export const SCOPES = ["read", "submit", "contest", "jury", "metrics"] as const;

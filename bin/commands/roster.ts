@@ -1,0 +1,287 @@
+/** `dikast roster …`: teams with logins, their members, categories and organizations. */
+import { readFile, stat } from "node:fs/promises";
+import path from "node:path";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import type { ApiClient } from "../../src/api/client/index.ts";
+import type { RosterPreview, RosterTeam } from "../../src/api/operations/index.ts";
+import {
+  guestAddressOf,
+  ROSTER_COLUMNS,
+  ROSTER_ENCODINGS,
+  ROSTER_FILE,
+  ROSTER_FILE_BYTES_MAX,
+  type RosterColumn,
+} from "../../src/contest/roster/index.ts";
+import { writeAtomic } from "../../src/files/index.ts";
+import { nameKey } from "../../src/model/index.ts";
+import { withApi } from "../support/api.ts";
+import { type SharedOptions, withSharedOptions } from "../support/options.ts";
+import { CommandError, counted, EXIT_USAGE, print, printable, printJson, styled, table } from "../support/output.ts";
+
+interface ImportOptions extends SharedOptions {
+  readonly dryRun?: boolean;
+  readonly columns?: readonly RosterColumn[];
+  readonly header?: boolean;
+  readonly sheet?: string;
+  readonly encoding?: (typeof ROSTER_ENCODINGS)[number];
+}
+
+interface TeamOptions extends SharedOptions {
+  readonly rename?: string;
+  readonly username?: string;
+  readonly password?: string;
+  readonly members?: string;
+  readonly category?: string;
+  readonly organization?: string;
+  readonly country?: string;
+  readonly unofficial?: boolean;
+}
+
+type OutOptions = SharedOptions & { readonly out: string };
+
+const TEAM = "a team's name, username or id";
+
+export function registerRoster(program: Command): void {
+  const roster = program.command("roster").description("import teams, and manage their logins (organizers)");
+  const command = (name: string, isDefault = false): Command => withSharedOptions(roster.command(name, { isDefault }));
+  command("list", true).description("list all teams").option("--passwords", "show the passwords too").action(list);
+  command("import")
+    .description("import a class list (CSV, xlsx, ods) or DOMjudge's TSV and JSON files")
+    .argument("<files...>", "a list, or files that belong together, such as teams.tsv and accounts.tsv")
+    .option("--dry-run", "show the columns and the teams, and change nothing")
+    .option(
+      "--columns <list>",
+      `what each column holds, separated by commas: ${ROSTER_COLUMNS.join(", ")}`,
+      parseColumns,
+    )
+    .option("--header", "the first row has headings (default: detected)")
+    .option("--no-header", "the first row is a team")
+    .option("--sheet <name>", "the sheet of a workbook")
+    .addOption(new Option("--encoding <name>", "the encoding of a file that is not UTF-8").choices(ROSTER_ENCODINGS))
+    .action(importFiles);
+  withDetails(command("add"))
+    .description("add a team with a login")
+    .argument("<name>", "the name on the scoreboard")
+    .option("--password <text>", "its password (default: generated)")
+    .action(async (name: string, options: TeamOptions) => {
+      const request = { name, password: options.password ?? "", ...changeOf(options) };
+      showLogin((await withApi(options, async (api) => await api.call("roster-add", request))).team, options);
+    });
+  withDetails(command("edit"))
+    .description("rename a team, or change the details of some teams; an empty value clears a field")
+    .argument("<teams...>", TEAM)
+    .option("--rename <name>", "the new name")
+    .option("--no-unofficial", "rank the team again")
+    .action(async (named: readonly string[], options: TeamOptions) => {
+      const change = changeOf(options);
+      if (Object.keys(change).length === 0)
+        throw new CommandError("DIKAST_USAGE", "say what to change, such as --rename or --category", EXIT_USAGE);
+      await withTeams(options, named, async (api, teams) => {
+        await api.call("roster-edit", { teams: teams.map(({ id }) => id), ...change });
+        report(options, `updated ${counted(teams.length, "team")}`);
+      });
+    });
+  command("reset")
+    .description("set a new password and sign out all of a team's devices; it keeps its submissions")
+    .argument("<team>", TEAM)
+    .option("--password <text>", "the new password (default: generated)")
+    .action(async (named: string, options: TeamOptions) => {
+      await withTeams(options, [named], async (api, teams) => {
+        for (const { id } of teams)
+          showLogin((await api.call("roster-reset", { team: id, password: options.password ?? "" })).team, options);
+      });
+    });
+  command("remove")
+    .description("remove teams before the start")
+    .argument("<teams...>", TEAM)
+    .action(async (named: readonly string[], options: SharedOptions) => {
+      await withTeams(options, named, async (api, teams) => {
+        for (const { id } of teams) await api.call("roster-remove", { team: id });
+        report(options, `removed ${counted(teams.length, "team")}`);
+      });
+    });
+  command("cards")
+    .description("write login cards as a page to print")
+    .argument("[teams...]", "only these teams")
+    .option("--address <url>", "the guests' address (default: this node's)")
+    .option("--out <file>", "the file to write", "login-cards.html")
+    .action(writeCards);
+  command("export")
+    .description("write the teams with their passwords as CSV; put it into a contest folder to use it again")
+    .option("--out <file>", "the file to write", ROSTER_FILE)
+    .action(async (options: OutOptions) => {
+      const { text } = await withApi(options, async (api) => await api.call("roster-file", {}));
+      if (text === null) throw noLogins();
+      await writeSecret(options, text);
+    });
+}
+
+function withDetails(command: Command): Command {
+  return command
+    .option("--username <name>", "the username of its login")
+    .option("--members <names>", "its members, separated by semicolons")
+    .option("--category <name>", "its category, such as a class or a division")
+    .option("--organization <name>", "its school, university or company")
+    .option("--country <code>", "three letters, such as DEU")
+    .option("--unofficial", "show the team on the scoreboard without a rank");
+}
+
+function changeOf({
+  rename: name,
+  username,
+  members,
+  category,
+  organization,
+  country,
+  unofficial,
+}: TeamOptions): object {
+  const listed = members?.split(";").flatMap((member) => member.trim() || []);
+  const fields = { name, username, members: listed, category, organization, country, unofficial };
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+}
+
+function parseColumns(text: string): readonly RosterColumn[] {
+  return text.split(",").map((part) => {
+    const column = ROSTER_COLUMNS.find((each) => each === (part.trim() || "ignore"));
+    if (column === undefined)
+      throw new InvalidArgumentError(`Each column must be one of ${ROSTER_COLUMNS.join(", ")}.`);
+    return column;
+  });
+}
+
+async function withTeams(
+  options: SharedOptions,
+  named: readonly string[],
+  use: (api: ApiClient, teams: readonly RosterTeam[]) => Promise<void>,
+): Promise<void> {
+  await withApi(options, async (api) => {
+    const { teams } = await api.call("roster", {});
+    await use(api, named.length === 0 ? teams : [...new Set(named.map((each) => teamNamed(teams, each)))]);
+  });
+}
+
+function teamNamed(teams: readonly RosterTeam[], text: string): RosterTeam {
+  const key = nameKey(text);
+  const [team, other] = teams.filter(
+    ({ id, name, username }) => id === text || [name, username].some((each) => each !== null && nameKey(each) === key),
+  );
+  if (team === undefined)
+    throw new CommandError("DIKAST_UNKNOWN_TEAM", `no team is called "${text}"; see dikast roster list`, EXIT_USAGE);
+  if (other !== undefined)
+    throw new CommandError(
+      "DIKAST_AMBIGUOUS",
+      `"${text}" matches ${team.name} and ${other.name}; use the id`,
+      EXIT_USAGE,
+    );
+  return team;
+}
+
+/** Leaves out the columns that are empty in every row. */
+function printTable(rows: readonly Readonly<Record<string, string>>[]): void {
+  const headings = Object.keys(rows[0] ?? {}).filter((heading) => rows.some((row) => row[heading] !== ""));
+  const cells = rows.map((row) => headings.map((heading) => printable(row[heading] ?? "")));
+  print(table([headings.map((heading) => styled("bold", heading)), ...cells]));
+}
+
+function cellsOf(team: Omit<RosterTeam, "id" | "lookAlike" | "unofficial"> & { readonly unofficial: boolean | null }) {
+  const { name, username, password, members, category, organization, country } = team;
+  const login = { username: username ?? "(no login)", password: password ?? "" };
+  return {
+    name,
+    ...login,
+    members: members.join(", "),
+    category,
+    organization,
+    country,
+    unofficial: team.unofficial ? "yes" : "",
+  };
+}
+
+async function list(options: SharedOptions & { readonly passwords?: boolean }): Promise<void> {
+  const reply = await withApi(options, async (api) => await api.call("roster", {}));
+  const teams = reply.teams.map((team) => (options.passwords === true ? team : { ...team, password: null }));
+  if (options.json === true) return printJson({ type: "roster", teams });
+  if (teams.length === 0) return print("There are no teams yet. Import a list with: dikast roster import FILE");
+  printTable(teams.map((team) => ({ ...cellsOf(team), "looks like": team.lookAlike ?? "" })));
+}
+
+async function importFiles(names: readonly string[], options: ImportOptions): Promise<void> {
+  const { columns, header: hasHeader, sheet, encoding, dryRun = false } = options;
+  const upload = { files: await filesOf(names), columns, hasHeader, sheet, encoding } as never;
+  const reply = await withApi(
+    options,
+    async (api) => await api.call(dryRun ? "roster-preview" : "import-roster", upload),
+  );
+  if (options.json === true) return printJson(reply);
+  printPreview(reply);
+  const { added, updated } = reply;
+  if (dryRun) print(`Nothing was changed. The import would add ${counted(added, "team")} and update ${updated}.`);
+  else print(`Added ${counted(added, "team")} and updated ${updated}. Print their logins with: dikast roster cards`);
+}
+
+async function filesOf(
+  names: readonly string[],
+): Promise<readonly { readonly name: string; readonly bytes: string }[]> {
+  let bytes = 0;
+  for (const name of names) {
+    const found = await stat(name).catch(() => undefined);
+    if (found?.isFile() !== true) throw new CommandError("DIKAST_NOT_FOUND", `${name} is not a file`, EXIT_USAGE);
+    bytes += found.size;
+  }
+  if (bytes > ROSTER_FILE_BYTES_MAX)
+    throw new CommandError(
+      "DIKAST_ROSTER_FILE",
+      `the files are larger than ${ROSTER_FILE_BYTES_MAX / 1e6} MB; save only the list as CSV`,
+    );
+  return await Promise.all(
+    names.map(async (name) => ({ name: path.basename(name), bytes: await readFile(name, "base64") })),
+  );
+}
+
+function printPreview({ table: layout, rows, notes, added, updated }: RosterPreview): void {
+  const columns = layout?.columns.map((column, index) => `${layout.headings?.[index] || index + 1} → ${column}`);
+  if (columns !== undefined) print(`Columns: ${printable(columns.join(", "))}\n`);
+  if (rows.length > 0) printTable(rows.map((row) => cellsOf({ ...row, password: null })));
+  if (rows.length < added + updated) print(`… and ${added + updated - rows.length} more`);
+  print();
+  for (const note of notes) print(styled("yellow", `note: ${printable(note)}`));
+}
+
+function showLogin(team: RosterTeam, { json }: SharedOptions): void {
+  if (json === true) printJson({ type: "team", team });
+  else print(printable(`${team.name}: username ${team.username}, password ${team.password}`));
+}
+
+function report({ json }: SharedOptions, text: string): void {
+  if (json === true) printJson({ type: "done" });
+  else print(text);
+}
+
+async function writeCards(
+  named: readonly string[],
+  options: OutOptions & { readonly address?: string },
+): Promise<void> {
+  await withTeams(options, named, async (api, teams) => {
+    const withLogin = teams.filter(({ username }) => username !== null);
+    if (withLogin.length === 0) throw noLogins();
+    const address = options.address ?? (await api.call("roster", {})).addresses[0];
+    if (address === undefined)
+      throw new CommandError(
+        "DIKAST_GUESTS_OFF",
+        "this node does not serve guests; start it with --guests, or give --address",
+      );
+    const { cardsHtml } = await import("./roster/cards.ts");
+    const { name } = (await api.call("status", {})).status;
+    await writeSecret(options, cardsHtml(name ?? "dikast", guestAddressOf(address), withLogin));
+  });
+}
+
+function noLogins(): CommandError {
+  return new CommandError("DIKAST_NO_LOGIN", "no team has a login; import a list with dikast roster import");
+}
+
+async function writeSecret({ out, json }: OutOptions, text: string): Promise<void> {
+  await writeAtomic(path.resolve(out), text, { mode: 0o600 });
+  if (json === true) printJson({ type: "written", file: path.resolve(out) });
+  else print(`wrote ${printable(out)}; it contains passwords`);
+}

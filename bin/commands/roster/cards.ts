@@ -1,0 +1,36 @@
+/** Login cards as one HTML page for printing, without scripts or anything from elsewhere. */
+import { encodeQR } from "qr";
+import type { RosterTeam } from "../../../src/api/operations/index.ts";
+import { escapeHtml } from "../../../src/contest/export/index.ts";
+import { loginLinkOf } from "../../../src/contest/roster/index.ts";
+
+const STYLE = `
+body { margin: 0; font: 10pt/1.25 system-ui, sans-serif; }
+article { display: inline-grid; grid-template-columns: minmax(0, 1fr) 28mm; align-content: space-between;
+  align-items: end; gap: 2mm; box-sizing: border-box; width: 50%; min-height: 60mm; padding: 5mm;
+  border: .2mm dashed #888; vertical-align: top; overflow-wrap: anywhere; break-inside: avoid; }
+header { grid-column: 1 / -1; }
+h2, dl, dd { margin: 0; }
+h2 { font-size: 14pt; }
+dt { margin-top: 1.5mm; font-size: 8pt; }
+dd { font-family: ui-monospace, monospace; font-weight: 600; }`;
+
+export function cardsHtml(contest: string, address: string, teams: readonly RosterTeam[]): string {
+  const cards = teams.map(({ name, category, username, password }) => {
+    const fields = Object.entries({ Address: address, Username: username ?? "", Password: password ?? "" });
+    const list = fields.map(([label, value]) => `<dt>${label}</dt><dd>${escapeHtml(value)}</dd>`).join("");
+    const code = encodeQR(loginLinkOf(address, username ?? "", password ?? ""), "svg", { ecc: "medium", border: 3 });
+    const above = escapeHtml([contest, category].filter(Boolean).join(" · "));
+    return `<article><header><small>${above}</small><h2>${escapeHtml(name)}</h2></header><dl>${list}</dl>${code}</article>`;
+  });
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<title>Login cards: ${escapeHtml(contest)}</title>
+<style>${STYLE}
+</style>
+${cards.join("")}
+</html>
+`;
+}

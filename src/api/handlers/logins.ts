@@ -1,0 +1,33 @@
+/** Signs a browser in with a login of the roster (`src/model/login.ts`). */
+import { counted, type Hash } from "../../model/index.ts";
+import { ApiError } from "../client/errors.ts";
+import type { ServiceNode } from "./node-info.ts";
+
+export interface Unlocked {
+  /** A vault opens with the password's key, and an organizer's reply with the request's `replyKey`. */
+  readonly from: "vault" | "organizer";
+  readonly box: Uint8Array;
+}
+
+export async function hasLoginsAt(node: ServiceNode): Promise<boolean> {
+  for (const { enrolled } of node.state.live?.ledger.administration.teams.values() ?? []) if (enrolled) return true;
+  return await node.organizing.logins.areOffered();
+}
+
+/** @throws ApiError */
+export async function unlock(node: ServiceNode, locator: Hash | null, request: Uint8Array): Promise<Unlocked> {
+  for (const { vault } of node.state.live?.ledger.administration.teams.values() ?? [])
+    if (vault?.locator === locator) return { from: "vault", box: vault.box };
+  const answer = await node.organizing.logins.signIn(request);
+  if (answer?.type === "accepted") return { from: "organizer", box: answer.box };
+  if (answer?.type === "wrong") throw new ApiError("DIKAST_WRONG_LOGIN", "the username or the password is wrong");
+  if (answer?.type === "locked")
+    throw new ApiError(
+      "DIKAST_LOGIN_LOCKED",
+      `too many wrong passwords; try again in ${counted(answer.seconds, "second")}`,
+    );
+  throw new ApiError(
+    "DIKAST_NO_SAGE",
+    "this login could not be checked, because the organizer's machine is not responding; check your typing and try again",
+  );
+}

@@ -1,0 +1,62 @@
+/** Reads uploaded rosters, and describes teams. */
+import type { RosterRow } from "../../contest/roster/index.ts";
+import type { ReadRoster, RosterFile, RosterOptions } from "../../packages/roster/index.ts";
+import { type ImportPlan, lookAlikesAmong, planImport, type Roster, type TeamRecord } from "../../node/roster/index.ts";
+import { ApiError } from "../client/errors.ts";
+import type { RosterPreview, RosterTeam } from "../views/index.ts";
+import type { ServiceNode } from "./node-info.ts";
+
+export type RosterUpload = RosterOptions & { readonly files: readonly RosterFile[] };
+
+const PREVIEW_ROWS = 50;
+
+export function rosterOf({ organizing }: ServiceNode): Roster {
+  return organizing.roster;
+}
+
+/** The spreadsheet readers load on first use. @throws RosterError */
+export async function readUpload({ files, ...options }: RosterUpload): Promise<ReadRoster> {
+  const { readRoster } = await import("../../packages/roster/index.ts");
+  return await readRoster(files, options);
+}
+
+/** @throws ApiError if there is nothing to import */
+export function rowsToImport({ rows }: ReadRoster): readonly RosterRow[] {
+  if (rows.length === 0) throw new ApiError("DIKAST_ROSTER_FILE", "no names were found; say which column has them");
+  return rows;
+}
+
+/** Without a plan, the list is previewed for a contest that has no teams yet. */
+export function previewOf(read: ReadRoster, plan: ImportPlan = planImport([], read.rows)): RosterPreview {
+  const updated = plan.rows.filter(({ known }) => known !== undefined).length;
+  return {
+    added: plan.rows.length - updated,
+    updated,
+    rows: plan.rows.slice(0, PREVIEW_ROWS).map(({ row }) => row),
+    notes: [...read.notes, ...plan.notes],
+    table: read.table,
+    encoding: read.encoding,
+  };
+}
+
+export function teamViews(teams: readonly TeamRecord[]): readonly RosterTeam[] {
+  const alike = lookAlikesAmong(teams.map(({ name }) => name));
+  return teams.map(({ id, name, login, members, category, organization, country, unofficial }) => ({
+    id,
+    name,
+    username: login?.username ?? null,
+    password: login?.password ?? null,
+    members,
+    category,
+    organization,
+    country,
+    unofficial,
+    lookAlike: alike.get(name) ?? null,
+  }));
+}
+
+export async function teamView(node: ServiceNode, id: string): Promise<RosterTeam> {
+  const team = teamViews(await rosterOf(node).teams()).find((each) => each.id === id);
+  if (team === undefined) throw new ApiError("DIKAST_UNKNOWN_TEAM", "the team was removed meanwhile");
+  return team;
+}

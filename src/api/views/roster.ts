@@ -1,0 +1,39 @@
+/** The organizer's roster. */
+import type { RosterColumn, RosterRow } from "../../contest/roster/index.ts";
+import type { NodeId } from "../../model/index.ts";
+
+export interface RosterTeam {
+  readonly id: NodeId;
+  readonly name: string;
+  /** Null for a team that registered itself. */
+  readonly username: string | null;
+  readonly password: string | null;
+  readonly members: readonly string[];
+  /** Empty strings mean "none". */
+  readonly category: string;
+  readonly organization: string;
+  readonly country: string;
+  readonly unofficial: boolean;
+  /** Another team's name that looks the same. */
+  readonly lookAlike: string | null;
+}
+
+/** What importing some files would do, or did. */
+export interface RosterPreview {
+  readonly added: number;
+  readonly updated: number;
+  /** The first teams. An empty password will be generated, or stays as it is. */
+  readonly rows: readonly RosterRow[];
+  /** What was guessed, skipped or changed, in full sentences. */
+  readonly notes: readonly string[];
+  /** How a class list was read. Null for DOMjudge's files. */
+  readonly table: {
+    readonly headings: readonly string[] | null;
+    readonly columns: readonly RosterColumn[];
+    readonly sample: readonly (readonly string[])[];
+    readonly sheets: readonly string[];
+    readonly sheet: string;
+  } | null;
+  /** The code page that was used, or null for Unicode. */
+  readonly encoding: string | null;
+}

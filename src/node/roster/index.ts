@@ -1,0 +1,11 @@
+/**
+ * The organizer's roster: teams with logins, and the details of all teams (docs/rosters.md). It is stored in the map
+ * that organizers' machines share. `Roster` edits it, and carries every change to the sage and into the log.
+ */
+export { type LoginAnswer, Logins } from "./logins.ts";
+export { type ImportPlan, lookAlikesAmong, planImport } from "./plan.ts";
+export { keepInitialRoster } from "./files.ts";
+export type { TeamRecord } from "./records.ts";
+export type { RosterNode } from "./publisher.ts";
+export { TeamStore } from "./store.ts";
+export { Roster, type TeamChange } from "./roster.ts";

@@ -1,0 +1,157 @@
+/**
+ * `/dikast/login/1`: a host passes a browser's sealed login to an organizer's machine, which checks the password and
+ * limits wrong guesses. The host can read neither the password nor the keys in the reply.
+ */
+import { timingSafeEqual } from "node:crypto";
+import type { Connection, Stream } from "@libp2p/interface";
+import { codec, type ContestId, fromHex, hashBytesOf, type NodeId, type SealingBox } from "../../model/index.ts";
+import { asGeneratedPassword, LOGIN_BYTES_MAX, loginRequest, teamSecrets, usernameKey } from "../../model/login.ts";
+import { encryptDeterministic } from "../../model/secrecy.ts";
+import { framesOf } from "../network/frames.ts";
+import type { Host } from "../network/host.ts";
+import { peerIdOf } from "../network/peer-ids.ts";
+import type { Login } from "./records.ts";
+import type { TeamStore } from "./store.ts";
+
+const LOGIN_PROTOCOL = "/dikast/login/1";
+const TIMEOUT_MS = 5_000;
+const FRAME_BYTES_MAX = LOGIN_BYTES_MAX + 256;
+/** A whole class signs in at one host at the same moment. */
+const STREAMS_MAX = 128;
+/** After this many wrong passwords, a login gets one more guess in each interval: 600 in a contest of five hours. */
+const FREE_GUESSES = 5;
+const GUESS_INTERVAL_MS = 30_000;
+/** How long a host remembers that the contest has no logins. */
+const NO_LOGINS_MS = 2_000;
+/** Opening the page must not wait long for an organizer's machine that is off. */
+const OFFER_TIMEOUT_MS = 500;
+
+/** A null box asks only whether the contest has logins. */
+const question = codec.struct({ contest: codec.hash, box: codec.nullable(codec.bytes(LOGIN_BYTES_MAX)) });
+const answerShape = codec.union(
+  codec.struct({ type: codec.literal("offer"), hasLogins: codec.boolean }),
+  codec.struct({ type: codec.literal("accepted"), box: codec.bytes(LOGIN_BYTES_MAX) }),
+  codec.struct({ type: codec.literal("wrong") }),
+  codec.struct({ type: codec.literal("locked"), seconds: codec.integer(1, 3_600) }),
+);
+export type LoginAnswer = codec.ShapeOf<typeof answerShape>;
+
+export interface LoginsOptions {
+  readonly contest: ContestId;
+  readonly self: NodeId;
+  readonly host: Host;
+  readonly store: TeamStore;
+  readonly open: SealingBox["open"];
+  readonly organizers: () => readonly NodeId[];
+  readonly now?: () => number;
+}
+
+export class Logins {
+  readonly #options: LoginsOptions;
+  /** When each login's wrong guesses will all be forgiven. A new password starts with none. */
+  readonly #forgivenAt = new Map<NodeId, { readonly password: string; readonly atMs: number }>();
+  #offer: { readonly atMs: number; readonly hasLogins: Promise<boolean> } | undefined;
+  #hasLogins = false;
+
+  constructor(options: LoginsOptions) {
+    this.#options = options;
+  }
+
+  async serve(): Promise<void> {
+    const answer = async (stream: Stream, _connection: Connection): Promise<void> => {
+      try {
+        const signal = AbortSignal.timeout(TIMEOUT_MS);
+        const frames = framesOf(stream, { maxDataLength: FRAME_BYTES_MAX });
+        const asked = codec.decode(question, (await frames.read({ signal })).subarray(), FRAME_BYTES_MAX);
+        if (asked?.contest !== this.#options.contest || !this.#isOrganizer) throw new Error("not for this node");
+        await frames.write(codec.encode(answerShape, this.#answer(asked.box)), { signal });
+        await stream.close({ signal });
+      } catch (error) {
+        stream.abort(error as Error);
+      }
+    };
+    const limits = { maxInboundStreams: STREAMS_MAX, maxOutboundStreams: STREAMS_MAX, runOnLimitedConnection: true };
+    await this.#options.host.handle(LOGIN_PROTOCOL, answer, limits);
+  }
+
+  /** Undefined if no organizer's machine answers. */
+  async signIn(box: Uint8Array): Promise<LoginAnswer | undefined> {
+    return await this.#ask(box, TIMEOUT_MS);
+  }
+
+  /** Whether the sign-in form should ask for a login first. */
+  async areOffered(): Promise<boolean> {
+    if (this.#hasLogins) return true;
+    const atMs = performance.now();
+    if (this.#offer === undefined || this.#isOrganizer || atMs - this.#offer.atMs > NO_LOGINS_MS) {
+      const asked = this.#ask(null, OFFER_TIMEOUT_MS);
+      this.#offer = { atMs, hasLogins: asked.then((answer) => answer?.type === "offer" && answer.hasLogins) };
+    }
+    this.#hasLogins = await this.#offer.hasLogins;
+    return this.#hasLogins;
+  }
+
+  get #isOrganizer(): boolean {
+    return this.#options.organizers().includes(this.#options.self);
+  }
+
+  async #ask(box: Uint8Array | null, timeoutMs: number): Promise<LoginAnswer | undefined> {
+    if (this.#isOrganizer) return this.#answer(box);
+    const { host, contest, organizers } = this.#options;
+    const isConnected = (id: NodeId): number => Math.min(1, host.getConnections(peerIdOf(id)).length);
+    for (const organizer of organizers().toSorted((a, b) => isConnected(b) - isConnected(a))) {
+      if (box === null && isConnected(organizer) === 0) break;
+      let stream: Stream | undefined;
+      try {
+        const signal = AbortSignal.timeout(timeoutMs);
+        stream = await host.dialProtocol(peerIdOf(organizer), LOGIN_PROTOCOL, { signal, runOnLimitedConnection: true });
+        const frames = framesOf(stream, { maxDataLength: FRAME_BYTES_MAX });
+        await frames.write(codec.encode(question, { contest, box }), { signal });
+        return codec.decode(answerShape, (await frames.read({ signal })).subarray(), FRAME_BYTES_MAX);
+      } catch {
+        // The next organizer's machine has the same roster.
+      } finally {
+        stream?.abort(new Error("done"));
+      }
+    }
+    return undefined;
+  }
+
+  #answer(box: Uint8Array | null): LoginAnswer {
+    const { store, open, now = () => performance.now() } = this.#options;
+    if (box === null) return { type: "offer", hasLogins: store.records().some(({ login }) => login !== null) };
+    const plain = open(box);
+    const request = plain && codec.decode(loginRequest, plain, LOGIN_BYTES_MAX);
+    if (request === undefined) return { type: "wrong" };
+    const username = usernameKey(request.username);
+    const team = store.records().find(({ login }) => login !== null && usernameKey(login.username) === username);
+    if (team?.login == null) return { type: "wrong" };
+    const { login, id, name } = team;
+    const known = this.#forgivenAt.get(id);
+    const debtMs = known?.password === login.password ? Math.max(0, known.atMs - now()) : 0;
+    const waitMs = debtMs - (FREE_GUESSES - 1) * GUESS_INTERVAL_MS;
+    const isRight = isPasswordOf(login, request.password);
+    // A generated password cannot be guessed, so a rival's wrong guesses must not lock its owner out.
+    if (waitMs > 0 && !(isRight && login.isGenerated)) return { type: "locked", seconds: Math.ceil(waitMs / 1_000) };
+    if (!isRight) {
+      this.#forgivenAt.set(id, { password: login.password, atMs: now() + debtMs + GUESS_INTERVAL_MS });
+      return { type: "wrong" };
+    }
+    const secrets = {
+      name,
+      key: fromHex(login.key),
+      loginKey: login.loginKey === null ? null : fromHex(login.loginKey),
+    };
+    return { type: "accepted", box: encryptDeterministic(request.replyKey, codec.encode(teamSecrets, secrets)) };
+  }
+}
+
+/** A password in the generated form may come from an earlier contest's roster, and is just as tolerant there. */
+function isPasswordOf({ password }: Login, typed: string): boolean {
+  const isGeneratedForm = /^\w{4}-\w{4}-\w{4}$/.test(password) && asGeneratedPassword(password) !== undefined;
+  const digestOf = (text: string): Uint8Array =>
+    hashBytesOf(
+      new TextEncoder().encode((isGeneratedForm ? asGeneratedPassword(text) : text.normalize("NFC").trim()) ?? ""),
+    );
+  return timingSafeEqual(digestOf(password), digestOf(typed));
+}

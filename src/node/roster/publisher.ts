@@ -1,0 +1,88 @@
+/**
+ * Brings the sage's admissions and the log up to date with the stored roster. It compares instead of remembering what
+ * it sent, so it also finishes what a crash, a restart or another organizer's machine left undone.
+ */
+import type { RegistrationView, SageCommand, SageReply } from "../../../sage/index.ts";
+import type { ParticipantCommand, ParticipantReply } from "../../../sessions/index.ts";
+import type { Appearance } from "../../contest/index.ts";
+import type { NodeMachine } from "../../core/index.ts";
+import { rankedOf, takesPart } from "../../ledger/clusters/history.ts";
+import { codec, ORDER_BYTES_MAX, type TeamEntry, teamEntry, TEAMS_IN_COMMAND_MAX } from "../../model/index.ts";
+import { defaultDetails, entryOf, TeamError, vaultOf } from "./records.ts";
+import type { StoredTeam, TeamStore } from "./store.ts";
+
+export interface RosterNode {
+  readonly machine: NodeMachine;
+  /** Resolves with the final reply. */
+  readonly command: (command: SageCommand | ParticipantCommand) => Promise<SageReply | ParticipantReply>;
+  readonly appearance: () => Promise<Appearance | null>;
+}
+
+/** Signing this many admissions does not stall the node noticeably. */
+const ENROLLED_AT_ONCE = 200;
+const ENTRIES_BYTES_MAX = ORDER_BYTES_MAX - 1024;
+/** The revision of details that come from contest.yaml. Every edit has a higher one. */
+const DEFAULTS_REVISION = 1;
+
+/** Empty on a node that is not a sage. */
+export async function registrationsAt({ machine, command }: RosterNode): Promise<readonly RegistrationView[]> {
+  const reply = machine.sage() == null ? undefined : await command({ type: "registrations" });
+  return reply?.type === "registrations" ? reply.registrations : [];
+}
+
+export async function publishToSage(node: RosterNode, store: TeamStore): Promise<void> {
+  if (node.machine.sage()?.holdsSeat !== true) return;
+  const registered = new Map((await registrationsAt(node)).map((each) => [each.node, each]));
+  const teams = [...store.all()].filter(([id]) => registered.get(id)?.removed !== true);
+  const ledger = node.machine.participant.live?.ledger;
+  for (const [id, { record }] of teams) {
+    // A team that is already in the log would be disqualified by a ban.
+    if (record !== null || !registered.has(id) || (ledger !== undefined && takesPart(ledger.maps, id))) continue;
+    await node.command({ type: "ban", node: id, reason: "the organizers have reset or removed this login" });
+  }
+  const due = teams.flatMap(([id, { record }]) => {
+    const name = registered.get(id)?.displayName;
+    const isDue = record !== null && name !== record.name && (name !== undefined || record.login !== null);
+    return isDue ? [{ id, displayName: record.name }] : [];
+  });
+  for (let from = 0; from < due.length; from += ENROLLED_AT_ONCE)
+    await node.command({ type: "enroll", teams: due.slice(from, from + ENROLLED_AT_ONCE) });
+}
+
+/** Resolves when the log has everything. @throws TeamError if the log refuses a command */
+export async function publishToLog(node: RosterNode, store: TeamStore): Promise<void> {
+  const ledger = node.machine.participant.live?.ledger;
+  if (ledger === undefined || ledger.administration.finalized !== null) return;
+  const appearance = await node.appearance();
+  const teams = new Map<string, StoredTeam>(store.all());
+  for (const { id, displayName: name } of appearance === null ? [] : rankedOf(ledger.maps)) {
+    const details = teams.has(id) ? undefined : defaultDetails(name, appearance);
+    if (details !== undefined && details.category + details.organization !== "")
+      teams.set(id, { record: { id, name, ...details, login: null }, revision: DEFAULTS_REVISION });
+  }
+  const due = [...teams.values()].filter(
+    ({ record, revision }) => record !== null && revision > (ledger.administration.teams.get(record.id)?.revision ?? 0),
+  );
+  if (due.length === 0) return;
+  const banned = new Set((await registrationsAt(node)).flatMap((each) => (each.removed ? [each.node] : [])));
+  let entries: TeamEntry[] = [];
+  let bytes = 0;
+  for (const { record, revision } of due) {
+    if (record === null) continue;
+    if (!takesPart(ledger.maps, record.id) && (record.login === null || banned.has(record.id))) continue;
+    const entry = { ...entryOf(record, revision), ...vaultOf(ledger.basis.contest, record.login) };
+    const { length } = codec.encode(teamEntry, entry);
+    if (bytes + length > ENTRIES_BYTES_MAX || entries.length === TEAMS_IN_COMMAND_MAX) {
+      await send(node, entries);
+      [entries, bytes] = [[], 0];
+    }
+    entries.push(entry);
+    bytes += length;
+  }
+  if (entries.length > 0) await send(node, entries);
+}
+
+async function send({ command }: RosterNode, teams: readonly TeamEntry[]): Promise<void> {
+  const reply = await command({ type: "order", wish: { type: "teams", teams } });
+  if (reply.type === "failed") throw new TeamError("DIKAST_FAILURE", reply.reason);
+}

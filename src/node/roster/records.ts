@@ -1,0 +1,110 @@
+/** What organizers' machines store about a team, and what of it goes into the log. */
+import { pbkdf2Sync, randomBytes } from "node:crypto";
+import { type Appearance, isAmongTeams } from "../../contest/index.ts";
+import {
+  type ContestId,
+  DISPLAY_NAME,
+  fromHex,
+  type NodeId,
+  TEAM_LABEL_CHARACTERS_MAX,
+  type TeamEntry,
+  toHex,
+} from "../../model/index.ts";
+import { asGeneratedPassword, generatePassword, type Stretch, VAULT_ROUNDS, vaultKeysOf } from "../../model/login.ts";
+import { encryptDeterministic } from "../../model/secrecy.ts";
+import { fastSigner } from "../identity/index.ts";
+
+export interface Login {
+  readonly username: string;
+  readonly password: string;
+  /** Only a password that this contest generated is known to be strong. */
+  readonly isGenerated: boolean;
+  /** The team's secret key, in hex. */
+  readonly key: string;
+  /** The secret key that countersigns after a reset, in hex. */
+  readonly loginKey: string | null;
+}
+
+export interface Details {
+  readonly members: readonly string[];
+  readonly category: string;
+  readonly organization: string;
+  readonly country: string;
+  readonly unofficial: boolean;
+}
+
+export interface TeamRecord extends Details {
+  readonly id: NodeId;
+  readonly name: string;
+  /** Null for a team that registered itself. */
+  readonly login: Login | null;
+}
+
+/** A roster operation was refused. docs/errors.md lists the codes. */
+export class TeamError extends Error {
+  override readonly name = "TeamError";
+  readonly code: string;
+
+  constructor(code: string, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+/** The chance that 32 random bytes are not a valid key is 2⁻¹²⁸. */
+export function newSecretKey(): string {
+  return toHex(randomBytes(32));
+}
+
+export function idOfKey(key: string): NodeId {
+  return fastSigner(fromHex(key)).id;
+}
+
+/** An empty password is replaced by a generated one. */
+export function passwordFields(password: string): Pick<Login, "password" | "isGenerated"> {
+  return { password: password === "" ? generatePassword(randomBytes) : password, isGenerated: password === "" };
+}
+
+/** The details that the patterns of contest.yaml give a team until an organizer edits it. */
+export function defaultDetails(name: string, appearance: Appearance | null): Details {
+  const organization = appearance?.organizations.find((each) => isAmongTeams(name, each));
+  const category = appearance?.groups.find((each) => isAmongTeams(name, each));
+  return {
+    members: [],
+    category: labelOf(category?.name),
+    organization: labelOf(organization?.name),
+    country: organization?.country ?? "",
+    unofficial: false,
+  };
+}
+
+/** A label that the log would refuse is left out. */
+function labelOf(text = ""): string {
+  return DISPLAY_NAME.test(text) && text.length <= TEAM_LABEL_CHARACTERS_MAX ? text : "";
+}
+
+/** The public part of a record, without its vault. */
+export function entryOf(record: TeamRecord, revision: number): TeamEntry {
+  const { id, name, members, category, organization, country, unofficial, login } = record;
+  return {
+    id,
+    revision,
+    displayName: name,
+    ...(members.length === 0 ? {} : { members }),
+    ...(category === "" ? {} : { category }),
+    ...(organization === "" ? {} : { organization }),
+    ...(country === "" ? {} : { country }),
+    ...(unofficial ? { unofficial } : {}),
+    ...(login === null ? {} : { enrolled: true }),
+    ...(login?.loginKey == null ? {} : { login: idOfKey(login.loginKey) }),
+  };
+}
+
+const nativeStretch: Stretch = (password, salt) => pbkdf2Sync(password, salt, VAULT_ROUNDS, 32, "sha256");
+
+export function vaultOf(contest: ContestId, login: Login | null): Pick<TeamEntry, "vault"> {
+  const password = login?.isGenerated === true ? asGeneratedPassword(login.password) : undefined;
+  if (login === null || password === undefined) return {};
+  const { locator, key } = vaultKeysOf(contest, login.username, password, nativeStretch);
+  return { vault: { locator, box: encryptDeterministic(key, fromHex(login.key + (login.loginKey ?? ""))) } };
+}

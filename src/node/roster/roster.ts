@@ -1,0 +1,300 @@
+/** The operations on a roster. They run one at a time, and each is durable before it is published. */
+import { setTimeout as delay } from "node:timers/promises";
+import { type Team, teamDetailsOf } from "../../contest/index.ts";
+import { rosterCsv, type RosterRow } from "../../contest/roster/index.ts";
+import { describedTeamsOf } from "../../ledger/administration/teams.ts";
+import { lookAlikeKeys, type NodeId, versionOf } from "../../model/index.ts";
+import { usernameKey } from "../../model/login.ts";
+import { dropInitialRoster, initialRoster, keepRosterCopy } from "./files.ts";
+import { type ImportPlan, planImport } from "./plan.ts";
+import { publishToLog, publishToSage, registrationsAt, type RosterNode } from "./publisher.ts";
+import {
+  defaultDetails,
+  type Details,
+  idOfKey,
+  type Login,
+  newSecretKey,
+  passwordFields,
+  TeamError,
+  type TeamRecord,
+} from "./records.ts";
+import type { TeamStore } from "./store.ts";
+
+export interface RosterOptions extends RosterNode {
+  readonly store: TeamStore;
+  readonly dataDirectory: string;
+  readonly isOrganizer: () => boolean;
+  readonly onError: (error: unknown) => void;
+}
+
+/** Fields that are absent stay as they are. */
+export type TeamChange = { readonly [Field in keyof Details]?: Details[Field] | undefined } & {
+  readonly name?: string | undefined;
+  readonly username?: string | undefined;
+};
+
+/** With a leader, logging takes milliseconds. Without one, it continues in the background. */
+const LOGGED_MS = 3_000;
+/** Changes that arrive within this time are published together. */
+const GATHER_MS = 200;
+const RETRY_MS = 10_000;
+const PUBLISH_AFTER: ReadonlySet<string> = new Set(["desk-changed", "roster", "latecomer", "authority-passed"]);
+
+export class Roster {
+  readonly #options: RosterOptions;
+  #editing: Promise<unknown> = Promise.resolve();
+  #logging: Promise<void> = Promise.resolve();
+  #isLoggingQueued = false;
+  #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+  #copy: string | null = null;
+
+  constructor(options: RosterOptions) {
+    this.#options = options;
+  }
+
+  /** A new sage imports the roster of its contest folder. */
+  async start(): Promise<void> {
+    const { dataDirectory } = this.#options;
+    const rows = await initialRoster(dataDirectory);
+    if (rows !== undefined) {
+      await this.import(rows);
+      await dropInitialRoster(dataDirectory);
+    }
+    this.#publishSoon(GATHER_MS);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+  }
+
+  onNotice({ type }: { readonly type: string }): void {
+    if (PUBLISH_AFTER.has(type)) this.#publishSoon(GATHER_MS);
+  }
+
+  /** All competing teams, whether they have a login or registered themselves. */
+  async teams(): Promise<readonly TeamRecord[]> {
+    const { machine, store, appearance } = this.#options;
+    const [registrations, looks] = [await registrationsAt(this.#options), await appearance()];
+    const ledger = machine.participant.live?.ledger;
+    const competing: readonly Team[] =
+      ledger === undefined
+        ? registrations.flatMap(({ node: id, displayName, role, removed }) =>
+            role === "juror" || removed ? [] : [{ id, displayName }],
+          )
+        : describedTeamsOf(ledger);
+    const teams = new Map<NodeId, TeamRecord>();
+    for (const team of competing) {
+      const { id, displayName: name } = team;
+      teams.set(id, { id, name, ...defaultDetails(name, looks), ...teamDetailsOf(team), login: null });
+    }
+    const banned = new Set(registrations.flatMap(({ node, removed }) => (removed ? [node] : [])));
+    for (const [id, { record }] of store.all()) {
+      if (record === null) teams.delete(id);
+      else if (teams.has(id) || (record.login !== null && !banned.has(id))) teams.set(id, record);
+    }
+    return [...teams.values()].sort((a, b) => COLLATOR.compare(a.name, b.name));
+  }
+
+  /** The teams with logins, as a file that can be imported again. Null if there are none. */
+  async file(): Promise<string | null> {
+    const rows = (await this.teams()).flatMap(({ login, ...team }) => (login === null ? [] : [{ ...team, ...login }]));
+    return rows.length === 0 ? null : rosterCsv(rows);
+  }
+
+  /** Changes nothing. @throws TeamError */
+  async plan(rows: readonly RosterRow[]): Promise<ImportPlan> {
+    return planImport(await this.teams(), rows);
+  }
+
+  /** Empty cells leave an existing team's fields as they are. @throws TeamError */
+  async import(rows: readonly RosterRow[]): Promise<ImportPlan> {
+    return await this.#edit(async (teams) => {
+      const plan = planImport(teams, rows);
+      await this.#store(plan);
+      return plan;
+    });
+  }
+
+  /** Returns the new team's id. @throws TeamError */
+  async add(row: RosterRow): Promise<NodeId> {
+    return await this.#edit(async (teams) => {
+      assertFree(teams, row);
+      const [record] = await this.#store(planImport(teams, [row]));
+      return (record as TeamRecord).id;
+    });
+  }
+
+  /** Applies one change to all of these teams. @throws TeamError */
+  async change(ids: readonly NodeId[], change: TeamChange): Promise<void> {
+    await this.#edit(async (teams) => {
+      const byId = new Map(teams.map((team) => [team.id, team]));
+      const { username, ...fields } = change;
+      const given = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+      if (ids.length > 1 && (change.name ?? username) !== undefined)
+        throw new TeamError("DIKAST_NAME_TAKEN", "several teams cannot have the same name or username");
+      const records = ids.map((id): TeamRecord => {
+        const team = found(byId.get(id));
+        const name = change.name === team.name ? undefined : change.name;
+        if ((name ?? username) !== undefined)
+          assertFree(
+            teams.filter((other) => other !== team),
+            { name, username },
+          );
+        return { ...team, ...given, login: username === undefined ? team.login : { ...loginOf(team), username } };
+      });
+      await this.#options.store.write(records);
+    });
+  }
+
+  /** An empty password is generated. Returns the team's id, which changes before the start. @throws TeamError */
+  async reset(id: NodeId, password: string): Promise<NodeId> {
+    return await this.#edit(async (teams) => {
+      const record = this.#afterReset(found(teams.find((team) => team.id === id)), password);
+      await this.#options.store.write([record], record.id === id ? [] : [id]);
+      return record.id;
+    });
+  }
+
+  /** @throws TeamError */
+  async remove(id: NodeId): Promise<void> {
+    await this.#edit(async (teams) => {
+      found(teams.find((team) => team.id === id));
+      if (this.#hasStarted())
+        throw new TeamError(
+          "DIKAST_ALREADY_OPEN",
+          "the contest has started; disqualify the team or make it unofficial",
+        );
+      await this.#options.store.write([], [id]);
+    });
+  }
+
+  async #store({ rows }: ImportPlan): Promise<readonly TeamRecord[]> {
+    const looks = await this.#options.appearance();
+    const records = rows.map(({ row, known }): TeamRecord => {
+      const { name, username, password } = row;
+      let team = known;
+      if (team === undefined) {
+        const login = { username, ...passwordFields(password), key: newSecretKey(), loginKey: null };
+        team = { id: idOfKey(login.key), name, ...defaultDetails(name, looks), login };
+      } else if (password !== "" && password !== team.login?.password) team = this.#afterReset(team, password);
+      return {
+        ...team,
+        name,
+        members: row.members.length > 0 ? row.members : team.members,
+        category: row.category || team.category,
+        organization: row.organization || team.organization,
+        country: row.country || team.country,
+        unofficial: row.unofficial ?? team.unofficial,
+        login: { ...loginOf(team), username },
+      };
+    });
+    const replaced = rows.flatMap(({ known }, index) => (known && known.id !== records[index]?.id ? [known.id] : []));
+    await this.#options.store.write(records, replaced);
+    return records;
+  }
+
+  /** Before the start there is nothing to keep, so the team gets a new key. Afterwards it gets a new login key. */
+  #afterReset(team: TeamRecord, password: string): TeamRecord {
+    const login = { ...loginOf(team), ...passwordFields(password) };
+    if (this.#hasStarted()) return { ...team, login: { ...login, loginKey: newSecretKey() } };
+    const key = newSecretKey();
+    return { ...team, id: idOfKey(key), login: { ...login, key, loginKey: null } };
+  }
+
+  /** @throws TeamError while the sages are signing the roster, when neither answer would be safe */
+  #hasStarted(): boolean {
+    const { machine } = this.#options;
+    if (machine.participant.live === null && machine.sage()?.closed === true)
+      throw new TeamError("DIKAST_OPENING", "the contest is starting; try again in a few seconds");
+    return machine.participant.live !== null;
+  }
+
+  async #edit<T>(work: (teams: readonly TeamRecord[]) => Promise<T>): Promise<T> {
+    const { machine } = this.#options;
+    if (versionOf(machine.manifest() ?? {}) < 3)
+      throw new TeamError("DIKAST_NO_ROSTERS", "this contest was created by a version of dikast without rosters");
+    if (machine.participant.live?.ledger.administration.finalized != null)
+      throw new TeamError("DIKAST_FINALIZED", "the contest is final, so its teams cannot change");
+    const result = await this.#inTurn(async () => {
+      const done = await work(await this.teams());
+      await this.#publishLocally();
+      return done;
+    });
+    await Promise.race([this.#log(), delay(LOGGED_MS, undefined, { ref: false })]);
+    return result;
+  }
+
+  async #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#editing.then(work);
+    this.#editing = result.catch(() => undefined);
+    return await result;
+  }
+
+  async #publishLocally(): Promise<void> {
+    const { store, dataDirectory } = this.#options;
+    if (store.all().size === 0) return;
+    await publishToSage(this.#options, store);
+    const text = await this.file();
+    if (text !== this.#copy) await keepRosterCopy(dataDirectory, text);
+    this.#copy = text;
+  }
+
+  /** One round waits for the log, and at most one more is queued behind it. */
+  async #log(): Promise<void> {
+    if (!this.#isLoggingQueued) {
+      this.#isLoggingQueued = true;
+      this.#logging = this.#logging
+        .then(async () => {
+          this.#isLoggingQueued = false;
+          await publishToLog(this.#options, this.#options.store);
+        })
+        .catch((error: unknown) => this.#retry(error));
+    }
+    await this.#logging;
+  }
+
+  #retry(error: unknown): void {
+    if (!this.#isStopped) this.#options.onError(error);
+    this.#publishSoon(RETRY_MS);
+  }
+
+  #publishSoon(inMs: number): void {
+    if (this.#isStopped || this.#timer !== undefined) return;
+    this.#timer = setTimeout(() => {
+      this.#timer = undefined;
+      const { machine, isOrganizer } = this.#options;
+      if (!isOrganizer() || versionOf(machine.manifest() ?? {}) < 3) return;
+      this.#inTurn(async () => await this.#publishLocally()).then(
+        async () => await this.#log(),
+        (error: unknown) => this.#retry(error),
+      );
+    }, inMs).unref();
+  }
+}
+
+const COLLATOR = new Intl.Collator("en", { numeric: true });
+
+function found(team: TeamRecord | undefined): TeamRecord {
+  if (team === undefined) throw new TeamError("DIKAST_UNKNOWN_TEAM", "there is no such team; see `dikast roster list`");
+  return team;
+}
+
+function loginOf({ login, name }: TeamRecord): Login {
+  if (login === null) throw new TeamError("DIKAST_NO_LOGIN", `${name} registered itself, so it has no login`);
+  return login;
+}
+
+function assertFree(others: readonly TeamRecord[], { name, username }: Pick<TeamChange, "name" | "username">): void {
+  const keys = name === undefined ? [] : lookAlikeKeys(name);
+  for (const other of others) {
+    const otherKeys = name === undefined ? [] : lookAlikeKeys(other.name);
+    if (keys.some((key) => otherKeys.includes(key))) {
+      const reason = keys[0] === otherKeys[0] ? "is taken" : `looks too much like ${other.name}`;
+      throw new TeamError("DIKAST_NAME_TAKEN", `the name ${name} ${reason}; choose another one`);
+    }
+    if (username && other.login !== null && usernameKey(other.login.username) === usernameKey(username))
+      throw new TeamError("DIKAST_NAME_TAKEN", `${other.name} already has the username ${username}`);
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * Reads rosters: class lists as spreadsheets save them (CSV, xlsx, ods), and DOMjudge's TSV and JSON files.
+ *
+ * ```ts
+ * const { rows, notes, table } = await readRoster([{ name: "9b.csv", bytes }]);
+ * ```
+ */
+export { RosterError } from "./errors.ts";
+export { readRoster, type ReadRoster, type RosterFile, type RosterOptions } from "./read.ts";

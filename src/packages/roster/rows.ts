@@ -1,0 +1,70 @@
+/** Turns what a file says into rows that the log accepts. Every change that matters gets a note. */
+import { PASSWORD_CHARACTERS_MAX, type RosterRow, USERNAME_CHARACTERS_MAX } from "../../contest/roster/index.ts";
+import { DISPLAY_NAME_CHARACTERS_MAX, TEAM_LABEL_CHARACTERS_MAX, TEAM_MEMBERS_MAX } from "../../model/index.ts";
+import { RosterError } from "./errors.ts";
+
+export const EMPTY_ROW: RosterRow = {
+  name: "",
+  username: "",
+  password: "",
+  members: [],
+  category: "",
+  organization: "",
+  country: "",
+  unofficial: null,
+};
+
+/** One line of text without invisible characters or extra spaces. */
+export function cleaned(text: string): string {
+  return text
+    .toWellFormed()
+    .replaceAll(/\p{Cf}/gu, "")
+    .replaceAll(/[\s\p{Cc}]+/gu, " ")
+    .normalize("NFC")
+    .trim();
+}
+
+/** Commas separate members only if nothing stronger does, because of "Müller, Zoë; Wang, Li". */
+export function membersIn(text: string): readonly string[] {
+  return text
+    .split(/[;\n]/.test(text) ? /[;\n]/ : /[,，、]/)
+    .map(cleaned)
+    .filter((member) => member !== "");
+}
+
+/** `place` names the file and the row. @throws RosterError */
+export function checkedRow(row: RosterRow, place: string, notes: string[]): RosterRow {
+  const shortened = (text: string, lengthMax: number): string => {
+    const clean = cleaned(text);
+    if (clean.length <= lengthMax) return clean;
+    const short = clean
+      .slice(0, lengthMax)
+      .toWellFormed()
+      .replace(/\uFFFD$/, "")
+      .trim();
+    notes.push(`${place}: "${short}…" was shortened to ${lengthMax} characters.`);
+    return short;
+  };
+  const username = cleaned(row.username);
+  const password = row.password.toWellFormed().normalize("NFC").trim();
+  if (username.length > USERNAME_CHARACTERS_MAX)
+    throw new RosterError(`${place}: the username has more than ${USERNAME_CHARACTERS_MAX} characters`);
+  if (password.length > PASSWORD_CHARACTERS_MAX || /\p{Cc}/u.test(password))
+    throw new RosterError(`${place}: the password must be one line of at most ${PASSWORD_CHARACTERS_MAX} characters`);
+  if (row.members.length > TEAM_MEMBERS_MAX)
+    notes.push(`${place}: only the first ${TEAM_MEMBERS_MAX} of ${row.members.length} members are kept.`);
+  const country = cleaned(row.country).toUpperCase();
+  const isCountry = /^(?:[A-Z]{3})?$/.test(country);
+  if (!isCountry)
+    notes.push(`${place}: the country "${country.slice(0, 40)}" is left out; use three letters, such as DEU.`);
+  return {
+    name: shortened(row.name, DISPLAY_NAME_CHARACTERS_MAX),
+    username,
+    password,
+    members: row.members.slice(0, TEAM_MEMBERS_MAX).map((member) => shortened(member, DISPLAY_NAME_CHARACTERS_MAX)),
+    category: shortened(row.category, TEAM_LABEL_CHARACTERS_MAX),
+    organization: shortened(row.organization, TEAM_LABEL_CHARACTERS_MAX),
+    country: isCountry ? country : "",
+    unofficial: row.unofficial,
+  };
+}

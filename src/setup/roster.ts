@@ -1,0 +1,26 @@
+/** The roster of a contest that is being set up: `roster.csv` in its folder, which the sage imports. */
+import { readFile, rm } from "node:fs/promises";
+import path from "node:path";
+import { previewOf, readUpload, type RosterUpload, rowsToImport } from "../api/service/index.ts";
+import { ROSTER_FILE, rosterCsv } from "../contest/roster/index.ts";
+import { writeAtomic } from "../files/index.ts";
+
+/** @throws RosterError */
+export async function countDraftRoster(folder: string): Promise<number> {
+  const bytes = await readFile(path.join(folder, ROSTER_FILE)).catch(() => undefined);
+  return bytes === undefined ? 0 : rowsToImport(await readUpload({ files: [{ name: ROSTER_FILE, bytes }] })).length;
+}
+
+/** @throws RosterError */
+export async function previewDraftRoster(upload: RosterUpload): Promise<ReturnType<typeof previewOf>> {
+  return previewOf(await readUpload(upload));
+}
+
+/** Replaces the file. It may contain passwords, so only its owner can read it. @throws RosterError */
+export async function saveDraftRoster(folder: string, upload: RosterUpload): Promise<void> {
+  await writeAtomic(path.join(folder, ROSTER_FILE), rosterCsv(rowsToImport(await readUpload(upload))), { mode: 0o600 });
+}
+
+export async function removeDraftRoster(folder: string): Promise<void> {
+  await rm(path.join(folder, ROSTER_FILE), { force: true });
+}

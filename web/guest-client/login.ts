@@ -1,0 +1,32 @@
+/** Trades a username and a password for the team's keys. The password is sealed for the organizers, not the host. */
+import { toHex } from "../../src/model/bytes.ts";
+import { decode, encode } from "../../src/model/codec.ts";
+import { asGeneratedPassword, LOGIN_BYTES_MAX, loginRequest, teamSecrets, vaultKeysOf } from "../../src/model/login.ts";
+import { decryptDeterministic } from "../../src/model/secrecy.ts";
+import { NodeError } from "../transport.ts";
+import { fromBase64, toBase64 } from "./bytes.ts";
+import type { HostConnection } from "./host.ts";
+import { type GuestKey, knownKey, secretBytes } from "./key.ts";
+
+/** `name` is null if the keys came from the log, where the team is registered already. @throws NodeError */
+export async function unlockKey(
+  host: HostConnection,
+  { box: ownBox }: GuestKey,
+  username: string,
+  password: string,
+): Promise<{ readonly key: GuestKey; readonly name: string | null }> {
+  const generated = asGeneratedPassword(password);
+  const vault = generated === undefined ? undefined : vaultKeysOf(host.contest.id, username, generated);
+  const replyKey = secretBytes(32);
+  const box = toBase64(ownBox.seal(host.readers(), encode(loginRequest, { username, password, replyKey })));
+  const sealed = host.sealed(new TextEncoder().encode(JSON.stringify({ locator: vault?.locator ?? null, box })));
+  const reply = await host.ask("login", { sealed });
+  const plain = decryptDeterministic(reply.from === "vault" && vault ? vault.key : replyKey, fromBase64(reply.box));
+  const secrets =
+    plain && reply.from === "vault"
+      ? { name: null, key: plain.subarray(0, 32), loginKey: plain.length > 32 ? plain.subarray(32) : null }
+      : plain && decode(teamSecrets, plain, LOGIN_BYTES_MAX);
+  if (secrets === undefined) throw new NodeError("DIKAST_GUEST_KEY", "the host's reply could not be decrypted");
+  const { name, key, loginKey } = secrets;
+  return { key: knownKey(toHex(key) + (loginKey === null ? "" : `.${toHex(loginKey)}`)), name };
+}

@@ -1,0 +1,124 @@
+/** The form for a login of the organizer's roster, and the link on a login card. */
+import { signal, useSignal } from "@preact/signals";
+import type { Guest } from "../guest-client/index.ts";
+import { isUnreachable } from "../node.ts";
+import { toast } from "../parts/announce.tsx";
+import { stored } from "../state/settings.ts";
+import { humanLanguage, t } from "../texts/index.ts";
+import { registered } from "./key.tsx";
+
+const en = {
+  lead: "Sign in with the login that the organizers gave you.",
+  username: "Username",
+  password: "Password",
+  signIn: "Sign in",
+  signingIn: "Signing in…",
+  without: "Join without a login",
+  reset: "The organizers have reset your login. Sign in with the new password. Your submissions are kept.",
+  wrong: "The username or the password is wrong.",
+  other: (name: string, username: string) => `You are signed in as ${name}. Sign in as ${username} instead?`,
+};
+
+const es: typeof en = {
+  lead: "Inicia sesión con los datos que te dio la organización.",
+  username: "Usuario",
+  password: "Contraseña",
+  signIn: "Iniciar sesión",
+  signingIn: "Iniciando sesión…",
+  without: "Participar sin usuario",
+  reset: "La organización ha restablecido tu acceso. Inicia sesión con la contraseña nueva. Tus envíos se conservan.",
+  wrong: "El usuario o la contraseña no son correctos.",
+  other: (name, username) => `Has iniciado sesión como ${name}. ¿Quieres entrar como ${username}?`,
+};
+
+export function loginWords(): typeof en {
+  return { en, es }[humanLanguage.value];
+}
+
+/** The name under which this browser registers again at another host before the start. */
+export const guestName = stored("name", "", (value) => typeof value === "string");
+const username = stored("guest-username", "", (value) => typeof value === "string");
+const isBusy = signal(false);
+const fault = signal("");
+
+async function signIn(guest: Guest, typed: string, password: string): Promise<void> {
+  [isBusy.value, fault.value] = [true, ""];
+  try {
+    guestName.value = await guest.signIn(typed, password);
+    username.value = typed;
+    registered.value = `${guest.id}/${guest.contest.peek()}`;
+    // All loaded data belongs to the previous key.
+    location.reload();
+  } catch (error) {
+    const { code, message } = error as { readonly code?: string; readonly message: string };
+    fault.value = isUnreachable(error)
+      ? t().guest.noHost
+      : code === "DIKAST_WRONG_LOGIN"
+        ? loginWords().wrong
+        : message;
+    isBusy.value = false;
+    if (guest.name.peek() !== null) toast(fault.peek(), { tone: "bad" });
+  }
+}
+
+const LOGIN = /[#&]login=([^:&]+):([^&]+)/;
+
+/** Signs in with a card's QR code, and removes the password from the address bar and the history. */
+export function signInByLink(guest: Guest): void {
+  const parts = LOGIN.exec(location.hash)?.slice(1);
+  if (parts === undefined) return;
+  history.replaceState(null, "", location.pathname);
+  const [typed = "", password = ""] = parts.map((part) => new URLSearchParams(`v=${part}`).get("v") ?? "");
+  const isOther = registered.peek() !== "" && username.peek().toLowerCase() !== typed.toLowerCase();
+  if (!isOther || confirm(loginWords().other(guestName.peek(), typed))) void signIn(guest, typed, password);
+}
+
+export function LoginForm({ guest }: { readonly guest: Guest }) {
+  const words = loginWords();
+  const typed = useSignal(username.peek());
+  const password = useSignal("");
+  return (
+    <form
+      class="card padded"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void signIn(guest, typed.value.trim(), password.value);
+      }}
+    >
+      {guest.isReset.value && <p class="message tone-slow">{words.reset}</p>}
+      <label class="field">
+        {words.username}
+        <input
+          class="input"
+          required
+          autocomplete="username"
+          autocapitalize="none"
+          spellcheck={false}
+          maxLength={100}
+          value={typed.value}
+          onInput={(event) => (typed.value = event.currentTarget.value)}
+        />
+      </label>
+      <label class="field">
+        {words.password}
+        <input
+          class="input"
+          type="password"
+          required
+          autocomplete="current-password"
+          maxLength={100}
+          value={password.value}
+          onInput={(event) => (password.value = event.currentTarget.value)}
+        />
+      </label>
+      {fault.value !== "" && (
+        <p class="message tone-bad" role="alert">
+          {fault.value}
+        </p>
+      )}
+      <button type="submit" class="button primary" disabled={isBusy.value}>
+        {isBusy.value ? words.signingIn : words.signIn}
+      </button>
+    </form>
+  );
+}

@@ -1,0 +1,70 @@
+/** Prints login cards, eight to a page. */
+import { render } from "preact";
+import type { RosterTeam } from "../../../src/api/operations/index.ts";
+import { guestAddressOf, loginLinkOf } from "../../../src/contest/roster/index.ts";
+import { call } from "../../node.ts";
+import { Icon } from "../../parts/icon.tsx";
+import { QrCode } from "../../parts/qr-code.tsx";
+import { status } from "../../state/contest.ts";
+import { ActionButton } from "../action-button.tsx";
+import { teams } from "./state.ts";
+import { words } from "./texts.ts";
+
+interface PrintCardsProps {
+  /** The teams to print. By default, all teams. */
+  readonly only?: readonly RosterTeam[] | undefined;
+  readonly class?: string;
+}
+
+/** Renders nothing if no team has a login. */
+export function PrintCards({ only, class: kind = "" }: PrintCardsProps) {
+  const withLogin = (only ?? teams.value ?? []).filter(({ username }) => username !== null);
+  if (withLogin.length === 0) return null;
+  return (
+    <ActionButton class={kind} onAction={async () => await printCards(withLogin)}>
+      <Icon name="account" />
+      {only?.length === 1 ? words().printOne : words().print}
+    </ActionButton>
+  );
+}
+
+/** A card needs the guests' address, so this turns guest access on if it is off. */
+async function printCards(printed: readonly RosterTeam[]): Promise<void> {
+  if (!(await call("guests", {})).isOn) await call("serve-guests", { isOn: true });
+  const { addresses, fault } = await call("guests", {});
+  if (addresses[0] === undefined) throw new Error(fault ?? words().noAddress);
+  const address = guestAddressOf(addresses[0]);
+  document.querySelector(".login-cards")?.remove();
+  const sheet = document.body.appendChild(document.createElement("div"));
+  sheet.className = "login-cards";
+  // Cards are handed out class by class.
+  const sorted = printed.toSorted((a, b) => a.category.localeCompare(b.category, undefined, { numeric: true }));
+  render(
+    sorted.map((team) => <Card key={team.id} team={team} address={address} />),
+    sheet,
+  );
+  addEventListener("afterprint", () => sheet.remove(), { once: true });
+  print();
+}
+
+function Card({ team, address }: { readonly team: RosterTeam; readonly address: string }) {
+  const text = words();
+  const [username, password] = [team.username ?? "", team.password ?? ""];
+  return (
+    <article>
+      <header>
+        <small>{[status.value?.name, team.category].filter(Boolean).join(" · ")}</small>
+        <h2>{team.name}</h2>
+      </header>
+      <dl>
+        <dt>{text.address}</dt>
+        <dd>{address}</dd>
+        <dt>{text.username}</dt>
+        <dd>{username}</dd>
+        <dt>{text.password}</dt>
+        <dd>{password}</dd>
+      </dl>
+      <QrCode text={loginLinkOf(address, username, password)} label={text.scan} />
+    </article>
+  );
+}
