@@ -1,6 +1,6 @@
-/** A set of places: bits where it holds many of them, a list of its own where it holds few. */
+/** A set of indexes, stored as a bitset when it is dense and as a list when it is sparse. */
 
-/** What a member of a `Set` takes, and what either form takes at least. */
+/** The memory of one `Set` member, and the minimum of either representation. */
 const MEMBER_BYTES = 32;
 const FORM_BYTES = 64;
 
@@ -8,7 +8,7 @@ export class Places {
   #bits: Uint32Array | undefined;
   #few: Set<number> | undefined;
   #size = 0;
-  /** Above every member so far. */
+  /** An upper bound on all members so far. */
   #end = 0;
 
   get size(): number {

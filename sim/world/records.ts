@@ -1,19 +1,15 @@
 /**
- * The records on one node's disk. Ten thousand nodes store the same log: such records are kept once for all of them,
- * for as long as a disk has them, and each disk notes where they are.
+ * The records on one node's disk. Ten thousand nodes store the same log, so such records are kept once, with a
+ * reference count, and each disk stores only their indexes.
  */
 import { equalBytes, memo } from "../../src/model/index.ts";
 import { Places } from "./places.ts";
 import { SortedKeys } from "./sorted-keys.ts";
 
-/**
- * Values under one key that are kept at a time: some nodes are told of a block before the others, with other blocks
- * around it.
- */
+/** The maximum number of different values under one key. Some nodes receive a block earlier, in a different group. */
 const VARIANTS_MAX = 8;
 /**
- * Records that were read last: who reads them next finds what was noted about them. A council stores so many in a busy
- * minute.
+ * The number of recently read records whose memoized decodings are kept. A council stores this many in a busy minute.
  */
 const READ_MAX = 512;
 
@@ -27,10 +23,10 @@ interface Entry {
 
 const NONE: readonly Entry[] = [];
 
-/** Where a value is that one disk has stored: the next one need not compare it. */
+/** Maps a value that one disk has stored to its entry, so that the next disk need not compare the bytes. */
 const stored = memo<Uint8Array, Entry>();
 
-/** Records of one kind, which several disks of a world hold alike. */
+/** Records of one kind that several disks of a world share. */
 class Shelf {
   readonly prefix: string;
   readonly #keys = new SortedKeys();
@@ -43,7 +39,7 @@ class Shelf {
     this.prefix = prefix;
   }
 
-  /** The record of these very bytes; undefined: there are others enough. */
+  /** The entry for these exact bytes, or undefined if the key already has too many variants. */
   entryOf(key: string, value: Uint8Array): Entry | undefined {
     const seen = stored.get(value);
     if (seen?.key === key && this.#entries[seen.place] === seen) return seen;
@@ -75,7 +71,7 @@ class Shelf {
     return this.#entries[place] as Entry;
   }
 
-  /** One disk less has it. */
+  /** Drops one disk's reference. */
   release(entry: Entry): void {
     entry.holders -= 1;
     if (entry.holders > 0) return;
@@ -90,7 +86,7 @@ class Shelf {
     }
   }
 
-  /** The bytes for a reader, whose notes about them do not stay for ever. */
+  /** Returns the bytes for a reader. What it memoizes on them is eventually dropped. */
   read(entry: Entry): Uint8Array {
     const known = this.#read.get(entry);
     if (known !== undefined) return known;
@@ -101,7 +97,7 @@ class Shelf {
     return bytes;
   }
 
-  /** Those of the keys from ≤ key < to, in order. */
+  /** The entries with from ≤ key < to, in order. */
   *entriesIn(from: string, to: string): Generator<Entry> {
     for (const key of this.#keys.from(from)) {
       if (key >= to) return;
@@ -110,22 +106,22 @@ class Shelf {
   }
 }
 
-/** Without what nodes have noted about the message, and without the memory that small messages share. */
+/** A copy without memoized data, and outside the pool that small messages share. */
 function ownBytes(value: Uint8Array): Uint8Array {
   return value.length === value.buffer.byteLength ? new Uint8Array(value.buffer) : value.slice();
 }
 
-/** What several disks of a world hold alike. */
+/** The records that several disks of a world share. */
 export class CommonRecords {
   readonly shelves: readonly Shelf[];
 
-  /** @param prefixes of keys under which nodes store the same as a rule, in order */
+  /** @param prefixes the sorted key prefixes under which nodes usually store the same values */
   constructor(prefixes: readonly string[]) {
     this.shelves = prefixes.toSorted().map((prefix) => new Shelf(prefix));
   }
 }
 
-/** The places on a shelf that one disk holds. */
+/** The entries of a shelf that one disk holds. */
 class Share extends Places {
   readonly shelf: Shelf;
 
@@ -147,7 +143,7 @@ class Share extends Places {
 export class Records {
   readonly #own = new Map<string, Uint8Array>();
   readonly #shares: readonly Share[];
-  /** The share that was used last: the log's, as a rule. */
+  /** The most recently used share, which is usually the log's. */
   #last: Share | undefined;
   /** A shelf had no room for one of this disk's values. */
   #hasOwnVariants = false;

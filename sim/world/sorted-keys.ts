@@ -1,6 +1,6 @@
 /**
- * Keys in order, in short runs: a new one moves those of its run alone. Sources are stored by their hashes, so they
- * come in no order.
+ * Sorted keys, stored in short runs so that an insertion moves only one run. Sources are keyed by hash, and so arrive
+ * in random order.
  */
 
 const RUN_MAX = 512;
@@ -9,7 +9,7 @@ export class SortedKeys {
   /** None is empty. */
   readonly #runs: string[][] = [];
 
-  /** @param key is not among them */
+  /** @param key must not be present */
   add(key: string): void {
     const index = Math.min(this.#runOf(key), this.#runs.length - 1);
     const run = this.#runs[index];
@@ -21,7 +21,7 @@ export class SortedKeys {
     if (run.length > RUN_MAX) this.#runs.splice(index + 1, 0, run.splice(RUN_MAX / 2));
   }
 
-  /** @param key is among them */
+  /** @param key must be present */
   delete(key: string): void {
     const index = this.#runOf(key);
     const run = this.#runs[index] as string[];

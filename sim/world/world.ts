@@ -39,11 +39,11 @@ export interface WorldOptions {
   readonly clockOf?: (node: number) => ClockOptions;
   readonly diskOf?: (node: number) => DiskOptions;
   readonly evaluatorOf?: (node: number) => EvaluatorModel;
-  /** Records of these keys are the same on most nodes: they are kept once. */
+  /** Records with these prefixes are the same on most nodes, and are stored once. */
   readonly commonPrefixes?: readonly string[];
 }
 
-/** Who looks on. Observers never change anything. */
+/** An observer of the world. It never changes anything. */
 export interface Observer {
   readonly stepped?: (host: Host, event: Event, effects: readonly Effect[], validity: Validity | null) => void;
   /** A message leaves its node: what it waited for is durable. Once for each receiver. */
@@ -52,7 +52,7 @@ export interface Observer {
   readonly crashed?: (host: Host) => void;
 }
 
-/** All have the same fields in the same order: the loop that serves them meets one form of object. */
+/** All actions have the same fields in the same order, so the loop that handles them sees one object shape. */
 interface ActionOf<Type extends string, Item> {
   readonly type: Type;
   /** The host that it happens to; −1: none. */
@@ -87,7 +87,7 @@ export class World implements HostWorld {
   readonly trace = new TraceHash();
   readonly counters: Counters = { events: 0, steps: 0, published: 0, rejected: 0 };
   readonly observers: Observer[] = [];
-  /** Hears of everything that a node puts on the wire: each direct message, each hop of gossip. */
+  /** Called for everything that a node sends: each direct message, and each gossip hop. */
   carried: ((from: number, to: number, message: SignedMessage, bytes: number) => void) | undefined;
   /** Virtual microseconds since the world began. */
   now = 0;
@@ -96,7 +96,10 @@ export class World implements HostWorld {
   #sequence = 0;
   readonly #actions: (Action | undefined)[] = [];
   readonly #freeActions: number[] = [];
-  /** The first host of each name. Here and below numbers side by side stand for hosts, which lie all over memory. */
+  /**
+   * The first host with each id. These tables use compact arrays of indexes, because the host objects are scattered in
+   * memory.
+   */
   readonly #named = new Map<NodeId, number>();
   /** The next host that answers to the same name, a twin; −1: none. */
   readonly #namesakes: Int32Array;
@@ -210,7 +213,7 @@ export class World implements HostWorld {
     this.#connections.cutsChanged();
   }
 
-  /** Asks a node's own machine; `onReply` hears every answer. */
+  /** Sends a command to a node's machine. `onReply` gets every reply. */
   command(node: number, body: { readonly type: string }, onReply?: (body: unknown, final: boolean) => void): void {
     this.#requests += 1;
     const request = `sim-${this.#requests}`;
@@ -218,7 +221,7 @@ export class World implements HostWorld {
     this.#host(node).command(request, body);
   }
 
-  // What hosts call.
+  // Called by hosts.
 
   send(from: Host, to: NodeId, message: SignedMessage): void {
     for (const observer of this.observers) observer.sent?.(from, message);
@@ -241,7 +244,7 @@ export class World implements HostWorld {
     this.#forward(record, from.index, -1);
   }
 
-  /** The machine accepted a gossiped message: on it goes. */
+  /** Forwards a gossiped message that the machine has accepted. */
   forward(host: Host, gossip: GossipContext): void {
     this.#forward(gossip.record, host.index, gossip.from);
   }
@@ -327,9 +330,9 @@ export class World implements HostWorld {
     this.carried?.(from, to, record.message, record.bytes);
     const arrival = this.network.deliverGossip(from, to, record.bytes, this.now);
     if (arrival !== undefined) {
-      // What a node has seen already arrives without a trace.
+      // A message that the node has already seen has no effect.
       if (hasSeen(record, to)) return;
-      // The first copy may be lost yet where the receiver fails or a cut falls.
+      // The first copy may still be lost if the receiver fails or a partition begins.
       if (!isFirstCopy(record, to, arrival) && this.#up[to] === 1 && this.network.cutCount === 0) return;
       this.#push(arrival, { type: "hop", node: to, incarnation: -1, from, item: record });
       return;

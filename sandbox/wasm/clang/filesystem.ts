@@ -79,7 +79,7 @@ export class RunFiles {
     return directory;
   }
 
-  /** An input of this run: read-only to the tool. */
+  /** Adds an input of this run, which the tool cannot change. */
   addFile(directory: DirectoryNode, name: string, bytes: Uint8Array): void {
     directory.entries.set(name, {
       type: "file",
@@ -107,7 +107,7 @@ export class RunFiles {
     const end = offset + data.length;
     const isNew = offset >= file.size;
     if (end > file.size && !this.resize(file, end)) return false;
-    // New bytes are zero already, and those of large static arrays in an object stay untouched by the host's memory.
+    // New bytes are already zero, so an object's large static arrays never touch the host's memory.
     if (!isNew || !isZero(data)) file.bytes.set(data, offset);
     return true;
   }

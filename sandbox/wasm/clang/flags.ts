@@ -1,4 +1,4 @@
-/** How the compiler and the linker are called. Whatever is written here is part of the judge profile. */
+/** The compiler's and the linker's arguments. Everything here is part of the judge profile. */
 import { LIBRARY_FOLDER } from "../../judging/libraries.ts";
 
 /**
@@ -13,7 +13,7 @@ const LIBRARY_ROOT = `/${LIBRARY_FOLDER}`;
 const LIBRARIES = `${SYSTEM_ROOT}/lib/wasm32-wasip1`;
 const BUILTINS = `${SYSTEM_ROOT}/lib/wasm32-unknown-wasip1/libclang_rt.builtins.a`;
 
-/** Our headers (`bits/stdc++.h`, ...) come first; those for C, too, in a folder of their own. */
+/** Our headers (`bits/stdc++.h` and others) are searched first. Those that also serve C have their own folder. */
 const OWN_HEADERS = `${SYSTEM_ROOT}/include/dikast`;
 const OWN_C_HEADERS = `${OWN_HEADERS}/c`;
 
@@ -31,9 +31,9 @@ const OPTIMIZE = [
 ];
 
 /**
- * A loop without end is one that does not end: TLE. By the letter of C++ the compiler may take it for impossible, and
- * then what happens is anything; g++ makes no such use of the letter. Nor does it reckon where a loop that only
- * searches would end: one that must be too slow, is.
+ * An endless loop must give TLE. The C++ standard lets the compiler assume that it terminates, with undefined results,
+ * but g++ does not exploit that. Nor does g++ compute the exit of a search loop, so a solution that should be too slow
+ * stays slow.
  */
 const LOOPS = words("-fno-finite-loops -mllvm -replexitval=unusedindvarinloop");
 
@@ -56,7 +56,7 @@ const DIAGNOSTICS = [
   ...words("-ferror-limit 20 -fmessage-length=0"),
   // `#pragma GCC optimize` and friends are everywhere and mean nothing here.
   "-Wno-unknown-pragmas",
-  // One message each, with the whole line: quadratic.
+  // Each null character would print its whole line, which is quadratic.
   "-Wno-null-character",
 ];
 
@@ -82,14 +82,14 @@ const COMMON = [
 
 const C_HEADERS = [OWN_C_HEADERS, `${SYSTEM_ROOT}/include`, `${SYSTEM_ROOT}/include/wasm32-wasip1`];
 const CPP_HEADERS = [OWN_HEADERS, `${SYSTEM_ROOT}/include/wasm32-wasip1/c++/v1`, `${SYSTEM_ROOT}/include/c++/v1`];
-/** What GCC takes for C17 with a warning. */
+/** Old C constructs that GCC accepts in C17 with a warning. */
 const OLD_C = ["implicit-function-declaration", "implicit-int", "int-conversion", "incompatible-pointer-types"].map(
   (warning) => `-Wno-error=${warning}`,
 );
 
 /**
- * Steps of evaluation at compile time. Each costs clang up to 0.1 ms here, and for `vector<int> g[1000000]` it would
- * take all of them, only to find whether the array can be initialized without running code.
+ * The limit on compile-time evaluation. A step takes clang up to 0.1 ms here, and `vector<int> g[1000000]` would use
+ * all of them just to test for constant initialization.
  */
 const EVALUATION_STEPS = 10_000;
 /**
@@ -113,7 +113,7 @@ const REMOVED_NAMES = [
   ),
 ].map((name) => `-D_LIBCPP_ENABLE_${name}`);
 
-/** Exceptions of WebAssembly as standardized, not as the first engines had them. */
+/** Uses the standardized form of WebAssembly exceptions, not the legacy one. */
 const WASM_EXCEPTIONS = [
   ...words("-exception-model=wasm -target-feature +exception-handling"),
   ...words("-mllvm -wasm-use-legacy-eh=false"),
@@ -127,9 +127,9 @@ const CPP = [
   ...words("-fcxx-exceptions -fexceptions -mllvm -wasm-enable-eh"),
   ...WASM_EXCEPTIONS,
   ...REMOVED_NAMES,
-  // What g++ takes with a warning or without: narrowing of values that are not constant, `"%"PRId64` without a space.
+  // Constructs that g++ accepts: narrowing of non-constant values, and `"%"PRId64` without a space.
   ...words("-Wno-register -Wno-c++11-narrowing -Wno-reserved-user-defined-literal"),
-  // As g++ has it: `sincos`, `exp10`, `strcasestr`, …
+  // As in g++, this declares `sincos`, `exp10`, `strcasestr` and others.
   "-D_GNU_SOURCE",
 ];
 
@@ -170,11 +170,11 @@ export interface CppMode {
   readonly prologue?: string;
   /** The source needs more evaluation at compile time than most. */
   readonly evaluationSteps?: number;
-  /** Calls `setjmp`, which is done by exceptions. */
+  /** The source calls `setjmp`, which is implemented with exceptions. */
   readonly jumps?: boolean;
   /** Uses vectors of 128 bits. */
   readonly vectors?: boolean;
-  /** False: `throw` ends the program, and nothing is spent on landing pads. */
+  /** If false, `throw` ends the program, and no landing pads are generated. */
   readonly catches: boolean;
 }
 
@@ -202,20 +202,19 @@ export function compileCpp(source: string, object: string, mode: CppMode): strin
 }
 
 /**
- * For the run that is paused before the source: it writes into the object itself, which can then be another file each
- * time.
+ * Arguments for the snapshot's run. It writes directly to the object file, which can then be a different one each time.
  */
 export function compileAhead(source: string, object: string, precompiled: string): string[] {
   const usual = compileCpp(source, object, { standard: CPP_STANDARD, precompiled, catches: false });
   return [...usual, "-fno-temp-file", `-fconstexpr-steps=${EVALUATION_STEPS_FEW}`];
 }
 
-/** The same, up to LLVM's own language as text: for what can be told of a source whose object cannot be made. */
+/** The same arguments, but emitting LLVM IR as text, to analyse a source whose object cannot be built. */
 export function withoutObject(args: readonly string[]): string[] {
   return args.flatMap((arg) => (arg === "-emit-obj" ? ["-emit-llvm", "-disable-llvm-passes"] : arg));
 }
 
-/** The same, up to the compiler's messages. */
+/** The same arguments, but only for diagnostics. */
 export function checking(args: readonly string[]): string[] {
   return args.map((arg) => (arg === "-emit-obj" ? "-fsyntax-only" : arg));
 }

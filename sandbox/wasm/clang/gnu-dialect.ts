@@ -1,5 +1,5 @@
 /**
- * What g++ takes and clang does not, written in another way. Lines stay what they are; only sources that failed are
+ * Rewrites constructs that g++ accepts and clang does not. Line numbers are preserved, and only sources that failed are
  * changed.
  */
 import { endOfGroup } from "./variable-arrays.ts";
@@ -8,7 +8,7 @@ const ASSEMBLER = /\b(?:asm|__asm__|__asm)\s*(?:(?:volatile|__volatile__|inline|
 const REFUSED_ASSEMBLER =
   /error: (?:invalid (?:input|output) constraint|unknown register name|unrecognized instruction|invalid instruction)/;
 
-/** Comparing what cannot change, by an operator that could change it: GCC's algorithms ask for less. */
+/** A const object is compared with a non-const operator, which GCC's algorithms allow. */
 const REFUSED_COMPARISON = /error: invalid operands to binary expression \('const /;
 const COMPARISON = /\b(operator\s*(?:<|>|<=|>=|==|!=)\s*\()([^()]*)\)(\s*)(?=\{)/g;
 
@@ -45,13 +45,12 @@ const REFUSED_MAIN = /error: a type specifier is required for all declarations/;
 const UNTYPED_MAIN = /(^|[;}])([ \t]{0,99})main(?=[ \t]{0,99}\()/gm;
 
 /**
- * `(unsigned ll)` where `ll` is a name for `long long`: to GCC that is `unsigned int`. And assembler of x86, which is
- * mostly in branches that never run here: it becomes a trap. `operator<` that was not declared `const`, though sorting
- * calls it, becomes it.
- *
+ * Rewrites three things. `(unsigned ll)`, where `ll` names `long long`, means `unsigned int` to GCC. x86 assembly,
+ * which is usually in branches that never run here, becomes a trap. A non-const `operator<` that sorting calls becomes
+ * const.
  * @param source one character for each byte.
  * @param log the compiler's messages.
- * @returns undefined when nothing could be changed.
+ * @returns undefined if nothing could be changed.
  */
 export function withoutGnuDialect(source: string, log: string): string | undefined {
   const named = withSpelledIntegers(source);

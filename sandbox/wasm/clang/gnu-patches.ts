@@ -1,6 +1,6 @@
 /**
- * What programs find in GCC's library, knowingly or not: constant functions, strings of anything, the order of equal
- * and hashed elements.
+ * Behaviour of GCC's library that programs rely on, knowingly or not: constexpr math, strings of any type, and the
+ * order of equal and hashed elements.
  */
 import type { HeaderPatch } from "./header-patch.ts";
 
@@ -9,7 +9,7 @@ const RELINK = "__link_anew";
 
 const LIBRARY = "include/c++/v1";
 
-/** Gives a function at the outermost level another body. */
+/** Replaces the body of a top-level function. */
 function body(file: string, signature: string, text: string): HeaderPatch {
   const [head, ...rest] = signature.split("{") as [string, ...string[]];
   if (rest.length > 0) throw new RangeError("a signature ends before its body");
@@ -94,7 +94,7 @@ extern "C" {
 /** Headers of ours that belong into the library's namespace. */
 const STRINGS: readonly HeaderPatch[] = [
   {
-    // The mark of a long string must lie where that of a short one does, also where one character is larger than a
+    // The long-string flag must be in the same position for short strings, even if a character is larger than a
     // pointer.
     path: `${LIBRARY}/string`,
     before: "  struct __long {\n",
@@ -183,7 +183,8 @@ const HASH_TABLES: readonly HeaderPatch[] = [
 ];
 
 /**
- * `bits/order-of-equals.h`. Numbers in their usual order are sorted by the library's own, faster way: no one can tell.
+ * See `bits/order-of-equals.h`. Numbers in their natural order use the library's faster sort, because equal ones are
+ * indistinguishable.
  */
 const ORDER: readonly HeaderPatch[] = [
   {

@@ -2,7 +2,7 @@
 export interface HeaderPatch {
   /** Below `/usr`. */
   readonly path: string;
-  /** Text, or, between slashes, a regular expression. */
+  /** A literal text, or a regular expression between slashes. */
   readonly before: string;
   /** How often it occurs; 1 unless given. */
   readonly times?: number;

@@ -24,7 +24,7 @@ const BITSET_SEARCH = `  // GCC's search for bits that are set.
 `;
 const BITSET_MEMBER = "\n  // 23.3.5.2 bitset operations:\n";
 
-/** Bits are copied word by word: faster than with iterators over bits, which the compiler does not see through. */
+/** Copies bits word by word, which is faster than bit iterators that the compiler cannot optimize. */
 const SHIFT_LEFT = `  if constexpr (_Size > __base::__bits_per_word) {
     if (!std::__libcpp_is_constant_evaluated()) {
       using _Word = typename __base::__storage_type;
@@ -82,8 +82,8 @@ const GUARD = `auto __guard          = std::__make_exception_guard(
         _AllocatorDestroyRangeReverse<_Alloc, _ContiguousIterator>(__alloc, __destruct_first, __result));
     auto __iter`;
 /**
- * A vector that grows keeps ready to take its elements back, should moving one of them throw. Where none can, each
- * program spent a tenth of its compilation on that.
+ * A growing vector prepares to roll back in case moving an element throws. This skips that when moves cannot throw,
+ * which saves a tenth of every compilation.
  */
 const GUARD_WHERE_NEEDED = `using _Rollback = _AllocatorDestroyRangeReverse<_Alloc, _ContiguousIterator>;
     constexpr bool __throws = !is_nothrow_move_constructible<_ValueType>::value || !__allocator_has_trivial_move_construct_v<_Alloc, _ValueType>;
@@ -103,7 +103,7 @@ export const HEADER_PATCHES: readonly HeaderPatch[] = [
   { path: BITSET, before: COPY_DOWN, after: SHIFT_RIGHT + COPY_DOWN },
 ];
 
-/** @throws RangeError when the header is not the one that the patch was made for. */
+/** @throws RangeError if the header is not the version that the patch was written for. */
 export function patched(path: string, bytes: Uint8Array): Uint8Array {
   const patches = HEADER_PATCHES.filter((patch) => patch.path === path);
   if (patches.length === 0) return bytes;

@@ -28,10 +28,9 @@ export interface Installation {
 const sha256 = (bytes: Uint8Array | string) => createHash("sha256").update(bytes).digest("hex");
 
 /**
- * The large files are read when they are first needed: a caller that only wants to know the judge profile needs their
- * hashes, which are remembered in `cache` for as long as the files stay what they are (place, size, times of writing,
- * inode).
- * @throws Error of `node:fs` when files are missing.
+ * The large files are read lazily, because the judge profile needs only their hashes. Those are kept in `cache` while
+ * the files' path, size, times and inode are unchanged.
+ * @throws a `node:fs` error if files are missing.
  */
 export function openInstallation(cache: DiskCache): Installation {
   // The rewritten module is cached, so the original is rarely read twice.

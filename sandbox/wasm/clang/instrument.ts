@@ -19,14 +19,13 @@ import {
 import { HEADER_BYTES, leb, SECTION, sectionsOf, signedLeb } from "../binary/module.ts";
 import { readerAt, importedFunctions } from "./module-format.ts";
 
-/** Version of what is counted and how: judges of one version agree with no other. */
+/** The version of the counting rules. Judges with different versions do not agree. */
 export const COUNTING_VERSION = 6;
-/** Version of the module that comes out: machine code of one version serves no other. */
+/** The version of the generated module. Cached machine code is valid for only one version. */
 export const INSTRUMENT_VERSION = 7;
 
 /**
- * Names under which the host finds what was added. All that a run changes beside its memory is exported, to be set
- * back.
+ * The names of the added exports. All state that a run changes, apart from memory, is exported so that it can be reset.
  */
 export const STEPS_EXPORT = "dikast:steps";
 /** Pages that the module has, and may have at most. */
@@ -34,17 +33,19 @@ export const PAGES_EXPORT = "dikast:pages";
 export const PAGES_MAX_EXPORT = "dikast:pages-max";
 const STACK_EXPORT = "dikast:stack";
 const DEPTH_EXPORT = "dikast:depth";
-/** As many as an address reaches. */
+/** The whole 32-bit address space. */
 const PAGES_MAX = 65_536;
 export const MEMORY_IMPORT = { module: "dikast", name: "memory" } as const;
 
-/** On average 25 ns pass between two calls, and 6 ns are what a round of a loop without calls takes at most times. */
+/** Calls are 25 ns apart on average, and an iteration of a loop without calls usually takes at most 6 ns. */
 const STEPS_PER_CALL = 4;
 const STEPS_PER_ROUND = 1;
 /** 64 bytes. */
 const MOVED_BYTES_PER_STEP_LOG2 = 6;
 
-/** Open calls of functions that recurse without room on the module's stack; a frame of V8 has some hundred bytes. */
+/**
+ * The depth limit for functions that recurse without using the module's stack. A V8 frame takes a few hundred bytes.
+ */
 const DEPTH_MAX = 400_000;
 
 export interface InstrumentedModule {
@@ -112,7 +113,7 @@ const isInner = (site: Site): site is InnerSite => !["recursion", "leaf", "frame
 
 interface OwnFunction {
   readonly type: number;
-  /** Its declarations of locals begin here, its instructions, and what comes after it. */
+  /** The offsets of its local declarations, its instructions, and its end. */
   readonly start: number;
   readonly code: number;
   readonly end: number;
@@ -149,11 +150,11 @@ interface AddedCode {
     readonly content: readonly number[];
   }[];
   readonly atEntry: Readonly<Record<FunctionKind | "plain", Uint8Array>>;
-  /** Takes the place of the site's instruction, or comes before the loop's first. */
+  /** Code that replaces the site's instruction, or precedes the loop's first. */
   readonly atSite: Readonly<Record<Exclude<SiteKind, FunctionKind>, Uint8Array>>;
-  /** Functions that charge for moved memory, and one that hands out more of it. */
+  /** Functions that charge for bulk memory operations, and one that grows the memory. */
   readonly helpers: readonly { readonly typeIndex: number; readonly body: readonly number[] }[];
-  /** Bodies that call a function that was moved behind all others, and count how deep they are. */
+  /** Wrappers that count the depth, and call the original function, which was moved to the end. */
   readonly guard: (type: number, index: number) => readonly number[];
 }
 
@@ -226,7 +227,8 @@ function addedCode(module: Uint8Array, memoryPagesMin: number): AddedCode {
 }
 
 /**
- * Body of what stands for `memory.grow`: more of the memory that is there, and more memory where that does not suffice.
+ * The replacement for `memory.grow`. It uses pages that the instance already has, and grows the memory only if they are
+ * not enough.
  */
 function growth(pages: readonly number[], pagesMax: readonly number[]): readonly number[] {
   const refuseIf = [0x04, 0x40, 0x41, 0x7f, 0x0f, 0x0b]; // if, i32.const -1, return, end
@@ -253,7 +255,7 @@ function parameterCounts(module: Uint8Array): readonly number[] {
   });
 }
 
-/** The functions in their order, the helpers, and those that are called by a guard in their place. */
+/** The functions in order, then the helpers, then the originals that a depth guard calls. */
 function countedCode(module: Uint8Array, functions: readonly OwnFunction[], added: AddedCode): Uint8Array {
   const { atEntry, atSite, helpers, guard } = added;
   const moved = functions.filter(({ kind }) => kind === "recursion");

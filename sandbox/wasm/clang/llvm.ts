@@ -1,6 +1,6 @@
 /**
- * Runs the tools of the LLVM module (clang, wasm-ld), each run in an instance as good as new over a tree in memory.
- * Synchronous: a run blocks its thread until it ends or its budget of steps does.
+ * Runs the LLVM module's tools (clang, wasm-ld) over an in-memory tree, each time in a freshly reset instance. A run
+ * blocks its thread until it ends or its step budget does.
  */
 import { createHash } from "node:crypto";
 import { SandboxError } from "../../sandbox.ts";
@@ -39,7 +39,7 @@ export type ToolEnd =
   | { readonly type: "steps-exceeded" }
   /** The memory could not grow, and the tool gave up. */
   | { readonly type: "memory-exceeded" }
-  /** An assertion or a bug of the compiler, or its own stack overflowed; the source provoked it. */
+  /** The source triggered an assertion, a compiler bug or a stack overflow. */
   | { readonly type: "crashed" };
 
 export interface ToolOutcome {
@@ -54,7 +54,7 @@ export function countedVersion(llvmHash: string): string {
   return createHash("sha256").update(`${llvmHash} ${INSTRUMENT_VERSION}`).digest("hex");
 }
 
-/** A run that comes to open `input`, and has `output` open by then. */
+/** A run that opens `input` at some point, and has `output` open by then. */
 export interface Opening {
   readonly args: readonly string[];
   readonly files: RunFiles;
@@ -65,7 +65,7 @@ export interface Opening {
 export interface LlvmOptions {
   /** Another worker's module, which saves loading it again. */
   readonly module?: WebAssembly.Module | undefined;
-  /** Where runs can be paused; by default as the repository has it. */
+  /** Where runs can be paused. The default is stored in the repository. */
   readonly calls?: readonly OpenCall[];
 }
 
@@ -87,13 +87,13 @@ function rewrittenModule({ llvm, llvmHash }: Installation, calls: readonly OpenC
 }
 
 export class Llvm {
-  /** Names the bytes of the module. */
+  /** Identifies the module's bytes. */
   readonly version: string;
   readonly #memoryPagesMin: number;
   readonly #learning: LearningModule;
   /** One instance for new runs and one for the snapshot, so that neither waits for the other's memory to be reset. */
   readonly #instances = new Map<ToolState | undefined, ToolInstance>();
-  /** Since the last `tidy`: files that runs wrote, instances that grew too large. */
+  /** The memory dropped since the last `tidy`: written files and oversized instances. */
   #droppedBytes = 0;
 
   /** @throws SandboxError when the repository's parts are of another version. */
@@ -111,7 +111,7 @@ export class Llvm {
     this.#memoryPagesMin = new DataView(entry.buffer, entry.byteOffset).getUint32(0);
     const learning = { cache, kind: "clang-code", wireHash: this.version, keptAfter: KEPT_AFTER };
     this.#learning = new LearningModule(entry.subarray(PAGES_BYTES), learning, options.module);
-    // The engine has its own copy; ours go with the first `tidy`.
+    // The engine has its own copy. Ours are freed by the first `tidy`.
     this.#droppedBytes = 3 * entry.length;
   }
 
@@ -120,7 +120,7 @@ export class Llvm {
     return this.#learning.module;
   }
 
-  /** How many compiles the machine code was learnt from, here and in processes before. */
+  /** The number of compilations that have trained the machine code, in this process and earlier ones. */
   get compiles(): number {
     return this.#learning.uses;
   }
@@ -169,7 +169,7 @@ export class Llvm {
     return this.#finish(instance, system, files, limits);
   }
 
-  /** @throws SandboxError when the run does not come to its input, or has anything to say before. */
+  /** @throws SandboxError if the run does not reach its input, or prints anything before that. */
   pause(opening: Opening): CompilerSnapshot {
     // Its memory is larger than other runs need.
     const instance = new ToolInstance(this.module, this.#memoryPagesMin);
@@ -211,8 +211,7 @@ export class Llvm {
     try {
       instance.run(system, limits.stepsMax, limits.memoryPagesMax);
     } catch (error) {
-      // What the engine's stack can take differs between machines: a machine with too little of it says nothing about
-      // the source.
+      // The engine's stack size differs between machines, so overflowing it says nothing about the source.
       const isTrap = error instanceof WebAssembly.RuntimeError;
       if (error instanceof ToolExit) end = { type: "exited", code: error.code };
       else if (!isTrap) throw error;

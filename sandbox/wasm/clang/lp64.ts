@@ -1,12 +1,12 @@
 /**
- * Integers as on the machines of other judges, where `long` has 64 bits: WebAssembly's has 32. A source that uses
- * `long` gets the wider type in its place, and its `printf` and `scanf` go by the arguments' sizes, so that `%ld`
- * serves `long`, `int64_t`, `long long` and `size_t`, as there.
+ * Gives `long` the 64 bits that it has on other judges; in WebAssembly it has 32. The source's `long` is replaced by a
+ * wider type, and `printf` and `scanf` use their arguments' real sizes, so that `%ld` works for `long`, `int64_t`,
+ * `long long` and `size_t`.
  */
 import type { SourceFile } from "../../sandbox.ts";
 import { POSITIONS, withWidePositions } from "./positions.ts";
 
-/** Names of the wider types; `readableLog` takes them back. */
+/** The names of the wider types. `readableLog` changes them back. */
 const TYPES = `typedef long long dikast_long;
 typedef unsigned long long dikast_ulong;
 inline dikast_ulong dikast_strlen(const char* text) { return __builtin_strlen(text); }
@@ -89,10 +89,7 @@ using ::dikast_scanf; using ::dikast_fscanf; using ::dikast_sscanf;
 const WINDOWS_FORMAT = /(%[-+ #0-9.*']{0,12})I64(?=[diouxX])/g;
 const MAIN_OF_ONE = /(\bmain[ \t]{0,9}\([ \t]{0,9}int[ \t]{1,9}\w{1,99})(?=[ \t]{0,9}\)\s{0,9}\{)/;
 
-/**
- * `%I64d`, which an older judge asked for, is `%lld`; `main(int n)`, whose parameter is a variable that is 1, finds its
- * caller.
- */
+/** Rewrites `%I64d`, which older judges required, as `%lld`, and supports `main(int n)`, whose parameter is 1. */
 export function withUsualWords(file: SourceFile): SourceFile {
   const text = Buffer.from(file.bytes.buffer, file.bytes.byteOffset, file.bytes.length).toString("latin1");
   const usual = text.replace(WINDOWS_FORMAT, "$1ll").replace(MAIN_OF_ONE, "$1, char** dikast_arguments");
@@ -102,7 +99,7 @@ export function withUsualWords(file: SourceFile): SourceFile {
 const LONG_FORMAT = /%[-+ #0-9.*']{0,12}[ljzt][diouxX]/;
 const FORMAT_MISMATCH = /format specifies type '[^\n]{1,300}?' but the argument has type/;
 
-/** Whether its formats say `long`: then they had better go by the arguments. */
+/** Whether its format strings mention `long`, in which case they should follow the arguments' sizes. */
 export const saysLong = (source: string): boolean => LONG_FORMAT.test(source);
 
 /** Whether the compiler saw a format that does not fit its argument. */
@@ -113,10 +110,10 @@ const SKIPPED = [
   String.raw`//[^\n]*|/\*[\s\S]*?(?:\*/|$)`,
   String.raw`R"([^(\s]{0,16})\([\s\S]*?(?:\)\1"|$)`,
   String.raw`"(?:\\[\s\S]|[^"\\\n])*"?|'(?:\\[\s\S]|[^'\\\n])*'?`,
-  // The name that a macro gives another meaning.
+  // The name that a macro redefines.
   String.raw`#[ \t]*define[ \t]+\w+`,
 ].join("|");
-/** What a template is given beside types must be of the very type that the library's own templates name. */
+/** A template's non-type parameters must have exactly the type that the library's templates use. */
 const HEAD = String.raw`\btemplate(?<head>\s{0,9}<[^<>;(){}]{0,300}>)`;
 /** The sign of an exponent belongs to the number: `1e-9L` is not an integer. */
 const NUMBER = String.raw`(?<number>(?:\.|\b)\d(?:[eEpP][+-]|[\w.]|'(?=\w))*)`;
@@ -174,9 +171,9 @@ export const LP64_PARTS = [
   JSON.stringify(NAMES),
 ].join("\n");
 const INT_BITS = 32n;
-/** More than any number has that fits 64 bits. */
+/** More digits than any 64-bit number has. */
 const DIGITS_MAX = 80;
-/** Longer ones are tables, and stay as they are. */
+/** Longer sources are tables, and are left unchanged. */
 const SOURCE_CHARACTERS_MAX = 256 * 1024;
 
 export interface Wording {
@@ -187,7 +184,7 @@ export interface Wording {
 }
 
 interface Width {
-  /** Also those of small numbers: `1UL`. */
+  /** Whether to widen small literals such as `1UL` too. */
   readonly everyLiteral: boolean;
   readonly sizes: boolean;
   readonly inC?: boolean;
@@ -232,10 +229,9 @@ const OWN_PAIR =
   /^([^\s:][^\n:]*):(\d+):\d+: (?:error: (?:redefinition of|class member cannot be redeclared|functions that differ only in)|note: previous (?:definition|declaration) is here)/gm;
 
 /**
- * A program may have one function for `long` and another for `long long`: those lines stay as they are, for others the
- * wider type holds.
- *
- * @returns undefined when the messages are about something else.
+ * A program may overload a function for `long` and `long long`. Those lines are left unchanged, and the rest use the
+ * wider type.
+ * @returns undefined if the errors are about something else.
  */
 export function withOwnPairs(wide: string, source: string, name: string, log: Uint8Array): string | undefined {
   const lines = wide.split("\n");
@@ -274,7 +270,7 @@ function widenedType(token: string, inC: boolean): string {
   const words = token.split(/\s+/);
   if (words.includes("double") || words.filter((word) => word === "long").length !== 1) return token;
   const kept = words.filter((word) => word === "const" || word === "volatile");
-  // Lines stay what they are.
+  // Preserves the line numbers.
   const lines = "\n".repeat(token.split("\n").length - 1);
   const isUnsigned = words.includes("unsigned");
   const type = inC ? `${isUnsigned ? "unsigned " : ""}long long` : isUnsigned ? "dikast_ulong" : "dikast_long";

@@ -1,6 +1,6 @@
 /**
- * Names that C++20 and later brought to `std`. A source for an older standard may have its own beside `using namespace
- * std;`, where names that were always there (`count`) are an error with GCC, too.
+ * Names that C++20 and later added to `std`. A source for an older standard may define them itself despite `using
+ * namespace std;`. Older names such as `count` clash with GCC too.
  */
 const NAMES = `
   add_sat assignable_from assume_aligned atomic_ref barrier bind_back bind_front bit_cast bit_ceil bit_floor bit_width byteswap

@@ -1,9 +1,7 @@
 /**
- * A position that was not found is -1 to programs that keep it in a `long long`: `int p = s.find("x"); if (p == -1)`
- * below `#define int long long`. The library's positions have 32 bits, which are extended by an operator that binds as
- * tightly as the call.
- *
- * It also extends the differences of pointers where they may be multiplied: `(lower_bound(a, a + n, x) - a) * n`.
+ * Sign-extends the library's 32-bit positions, so that "not found" is -1 for programs that store it in a `long long`,
+ * as in `int p = s.find("x"); if (p == -1)` after `#define int long long`. It adds an operator that binds as tightly as
+ * the call. It also widens pointer differences that may be multiplied: `(lower_bound(a, a + n, x) - a) * n`.
  */
 import { endOfGroup } from "./variable-arrays.ts";
 
@@ -29,7 +27,7 @@ const ARGUMENTS_MAX = 500;
  * @param skipped an expression for comments and texts.
  */
 export function withWidePositions(source: string, skipped: string): string {
-  // `npos` has 32 bits, too: both sides of a comparison stay what they are.
+  // `npos` has 32 bits too, so a source that uses it keeps both sides of its comparisons unchanged.
   const keepsPositions = /\bnpos\b/.test(source) || !WIDE.test(source);
   const ends = new Set<number>();
   for (const { 0: token, index, groups } of source.matchAll(new RegExp(`${skipped}|${FIND}|${BOUND}`, "g"))) {

@@ -61,7 +61,7 @@ const STAMP_BYTES = 32;
 
 const stampOf = (madeOf: string): Buffer => createHash("sha256").update(madeOf).digest();
 
-/** Undefined when the file is absent, damaged, or made of something else. */
+/** Returns undefined if the file is absent, damaged, or built from other inputs. */
 function stamped(read: () => Buffer, madeOf: string): Uint8Array | undefined {
   try {
     const bytes = read();

@@ -1,11 +1,11 @@
 /**
- * Which functions can call themselves, through others or not, without any of these taking room on the module's own
- * stack, whose end is the same on every machine: how deep they get is up to the engine's stack, whose frames differ
- * between machines and between quick and optimized code.
+ * Finds functions that can recurse, directly or not, without using the module's own stack, whose limit is the same on
+ * every machine. Their depth is bounded only by the engine's stack, whose frames differ between machines and between
+ * baseline and optimized code.
  */
 
 export interface FunctionShape {
-  /** Takes room on the module's own stack, whichever way it goes. */
+  /** True if it allocates a frame on the module's stack on every path. */
   readonly hasFrame: boolean;
   readonly type: number;
   /** May be called through the table. */
@@ -42,7 +42,7 @@ export function unboundedRecursion(functions: readonly FunctionShape[]): Readonl
   return found;
 }
 
-/** Strongly connected ones: Tarjan, Depth-first search and linear graph algorithms, 1972; with a stack of its own. */
+/** Finds strongly connected components iteratively (Tarjan, "Depth-first search and linear graph algorithms", 1972). */
 function* components(size: number, successors: (node: number) => readonly number[]): Generator<readonly number[]> {
   const order = new Int32Array(size).fill(-1);
   const lowest = new Int32Array(size);

@@ -20,7 +20,7 @@ export const PAUSED_EXPORT = "dikast:paused";
 const SAVED_EXPORT = "dikast:saved";
 const MUTABLE = 1;
 
-/** A function that waits for another one: its index, and where in the module its call is. */
+/** A function that is waiting for a callee: its index, and the offset of the call. */
 export type OpenCall = readonly [functionIndex: number, offset: number];
 
 /** The calls that are open in the module that has called the host, the innermost first. */
@@ -69,7 +69,7 @@ export function resumable(module: Uint8Array, calls: readonly OpenCall[]): Uint8
   return Buffer.concat(parts);
 }
 
-/** Those that are added: whether the module is paused, then one for each local of the open functions. */
+/** The added globals: whether the module is paused, and one for each local of the active functions. */
 interface Globals {
   readonly first: number;
   readonly types: number[];

@@ -1,6 +1,5 @@
 /**
- * Ordinary programs that make V8 compile what ordinary programs use. The first of each language is the most ordinary
- * one.
+ * Typical programs that warm up V8 on the code paths that most programs use. Each language's first is the most typical.
  */
 import type { SourceFile } from "../../sandbox.ts";
 

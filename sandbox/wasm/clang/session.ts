@@ -7,7 +7,7 @@ import { checking } from "./flags.ts";
 import type { Llvm, ToolLimits, ToolOutcome } from "./llvm.ts";
 import type { CompilerSnapshot } from "./snapshot-format.ts";
 
-/** Steps of the compiler that make a millisecond of `CompileLimits.timeMs`: what ordinary programs take, on average. */
+/** The average number of compiler steps per millisecond of `CompileLimits.timeMs`, for ordinary programs. */
 export const STEPS_PER_MS = 180_000;
 
 /** Objects and the linked module, in sum. An object holds all static arrays, also those of zeros. */
@@ -18,7 +18,7 @@ const PAGES_PER_MIB = 16;
 
 export const BUILD = "build";
 
-/** What is made once and serves all compiles. */
+/** Artifacts that are built once and used by all compilations. */
 export interface Prepared {
   readonly llvm: Llvm;
   readonly usr: DirectoryNode;
@@ -83,7 +83,7 @@ export class Session {
     return this.#prepared.onlyChecks;
   }
 
-  /** @throws Stopped when the tool did not come to an end of its own. */
+  /** @throws Stopped if the tool did not finish normally. */
   run(args: readonly string[]): ToolOutcome & { readonly ok: boolean } {
     return this.#settle(this.#prepared.llvm.run(this.onlyChecks ? checking(args) : args, this.files, this.#limits()));
   }

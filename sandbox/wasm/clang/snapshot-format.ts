@@ -1,8 +1,7 @@
 /**
- * A run of the compiler that waits for its source, and how it is kept on disk. A third of its memory is the precompiled
- * header, which is kept anyway: the entry only says where it lies.
- *
- * Format: one line of JSON, then the memory as `interpreter/snapshot.ts` encodes it.
+ * A snapshot of the compiler just before it reads its source, and its on-disk format. A third of its memory is the
+ * precompiled header, which is stored separately, so the entry records only its position. The format is one line of
+ * JSON, followed by the memory as `interpreter/snapshot.ts` encodes it.
  */
 import { decodeSnapshot, encodeSnapshot, restoreSnapshot, takeSnapshot } from "../interpreter/snapshot.ts";
 import { PAGE_BYTES, type ToolState } from "./tool-instance.ts";
@@ -15,7 +14,7 @@ export interface CompilerSnapshot {
 
 interface Description {
   readonly outputDescriptor: number;
-  /** Those of 64 bits as text. */
+  /** 64-bit values are stored as strings. */
   readonly globals: readonly (number | string)[];
   /** Whole pages of the header: where they are in memory, and in the header. */
   readonly header: { readonly offset: number; readonly from: number; readonly to: number };

@@ -28,9 +28,8 @@ const OBJECT_BYTES_MAX = 65_536;
 const MEMORY_MIB_MIN = 256;
 
 /**
- * Words by which a source can tell that it is included, or can change what templates of the library mean after they
- * were instantiated: overloads in `std` and partial specializations. (Explicit specializations that come too late are
- * errors.)
+ * Words with which a source could detect that it is included, or change library templates after they were instantiated:
+ * overloads in `std` and partial specializations. Late explicit specializations are errors anyway.
  */
 const UNFIT =
   /__INCLUDE_LEVEL__|__BASE_FILE__|\bnamespace(?<!\busing\s{1,9}namespace)\s{1,99}std\b|\b(?:struct|class)\s{1,99}[\w:]{1,99}\s{0,99}</;
@@ -81,9 +80,9 @@ export function snapshotOf(llvm: Llvm, trees: Trees, cache: DiskCache, profile: 
 const headerOf = ({ kit }: Trees): Uint8Array => fileAt(kit, HEADER_FILE) ?? new Uint8Array(0);
 
 /**
- * Makes the object of a program's only file.
- * @param prologue comes before its first line.
- * @returns the compiler's warnings; undefined when the source has to take the usual way.
+ * Compiles a program's only file to an object.
+ * @param prologue is inserted before its first line.
+ * @returns the compiler's warnings, or undefined if the source has to be compiled without the snapshot.
  */
 export function compileFromSnapshot(
   session: Session,

@@ -1,4 +1,4 @@
-/** What can be told from sources before they are compiled: which files are translation units, and what they need. */
+/** Analyses sources before they are compiled: which files are translation units, and what they need. */
 import { includedByOthers, isLibraryFile, LIBRARY_FOLDER } from "../../judging/libraries.ts";
 import type { SourceFile } from "../../sandbox.ts";
 
@@ -55,22 +55,22 @@ function textOf(sources: readonly SourceFile[]): string {
 export interface Needs {
   /** The program is one file. */
   readonly isAlone: boolean;
-  /** Something may catch what is thrown: a handler of the program's own, or one of the library's on its behalf. */
+  /** True if something may catch an exception, either the program's own handler or one in the library. */
   readonly catches: boolean;
-  /** The precompiled header would mean something else than the headers included at their places. */
+  /** True if the precompiled header would behave differently from the source's own includes. */
   readonly exactIncludes: boolean;
   readonly includesEverything: boolean;
   /** `setjmp` and `longjmp`. */
   readonly jumps: boolean;
-  /** x86's intrinsics, or vectors of the compiler's own: worth WebAssembly's. */
+  /** True if it uses x86 intrinsics or vector extensions, which makes WebAssembly SIMD worthwhile. */
   readonly vectors: boolean;
   /** It uses 128-bit floats, which are the same type as `long double` to the compiler. */
   readonly quadruples: boolean;
 }
 
 /**
- * Words that can put a handler on a thrown exception's way: `catch` itself; the library's own handlers, which need a
- * throw out of the program (streams) or keep exceptions for later (futures, coroutines). `##` could form any word.
+ * Words that can introduce an exception handler: `catch` itself, and library features with their own handlers (streams,
+ * futures, coroutines). `##` could form any word.
  */
 const CATCHES =
   /\b(?:catch|throw|exception_ptr|future|async|packaged_task|nested_exception|co_await|co_yield|co_return)\b|##/;

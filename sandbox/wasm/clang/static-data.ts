@@ -1,12 +1,12 @@
 /**
- * Static arrays that are larger than any memory: with g++ they compile, and the run ends for want of memory. So it does
- * here.
+ * Handles static arrays that are larger than any memory. As with g++, they compile, and the run then exceeds the memory
+ * limit.
  */
 
-/** More than this, and the compiler may have failed for it. */
+/** Above this size, the arrays may be why the compiler failed. */
 export const STATIC_BYTES_MANY = 512 * 1024 * 1024;
 
-/** A command that wants all memory there can be, which no limit allows: it ends before it begins, by its memory. */
+/** A module that declares the largest possible memory, so it exceeds any limit before it starts. */
 export const MODULE_WITHOUT_ROOM: Uint8Array = Buffer.concat([
   Buffer.from("0061736d01000000", "hex"),
   // One function without parameters and results, and a memory of 65,536 pages.
@@ -23,7 +23,7 @@ const DEPTH_MAX = 50;
 const VARIABLE = /^@(?:"[^"\n]*"|[^\s"]+) = (?:[\w()]+ )*?global (?=[^\n])/gm;
 const NAMED_TYPE = /^(%"[^"\n]+"|%[^\s"]+) = type (.*)$/gm;
 
-/** Bytes of all variables, of a module in LLVM's text form: hostile programs choose what it says. */
+/** The total size of a module's variables, from its LLVM IR. The text is untrusted. */
 export function staticBytes(text: string): number {
   const types = new Map<string, string>();
   for (const [, name = "", type = ""] of text.matchAll(NAMED_TYPE)) types.set(name, type);
@@ -35,7 +35,7 @@ export function staticBytes(text: string): number {
   return bytes;
 }
 
-/** Reads a type from its text: a little less than its size, since gaps do not count. */
+/** Computes a type's size from its text. Padding is ignored, so the result is slightly low. */
 class Sizes {
   readonly #types: ReadonlyMap<string, string>;
   /** Sizes of named types: each is read once, however often others hold it. */

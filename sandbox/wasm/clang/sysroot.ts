@@ -1,7 +1,4 @@
-/**
- * What is made once by the toolchain itself and then serves all compiles: the precompiled header and our runtime's
- * objects.
- */
+/** The precompiled header and the runtime's objects, which the toolchain builds once for all compilations. */
 import { createHash } from "node:crypto";
 import { SandboxError } from "../../sandbox.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
@@ -57,13 +54,13 @@ export const RUNTIME_OBJECTS: readonly string[] = RUNTIME.map(({ name }) => `${n
 
 export interface SysrootSources {
   readonly runtime: Installation["runtime"];
-  /** Made before: the order decides the inodes, and precompiled headers name them. */
+  /** Built first, because the order decides the inodes, which precompiled headers record. */
   readonly usr: DirectoryNode;
   readonly llvm: () => Llvm;
   readonly cache: DiskCache;
   /** Names the compiler, the headers and the flags. */
   readonly profile: string;
-  /** What need not be made, by file name. */
+  /** Files that are already built, by name. */
   readonly prebuilt: ReadonlyMap<string, Uint8Array>;
 }
 

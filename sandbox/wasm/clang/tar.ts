@@ -49,7 +49,7 @@ export function* tarEntries(archive: Uint8Array): Generator<TarEntry> {
   }
 }
 
-/** @throws RangeError when the archive is cut short. */
+/** @throws RangeError if the archive is truncated. */
 export function* tarFiles(archive: Uint8Array): Generator<{ readonly path: string; readonly bytes: Uint8Array }> {
   for (const { type, path, bytes } of tarEntries(archive)) if (type === "file") yield { path, bytes };
 }

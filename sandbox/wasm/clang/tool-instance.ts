@@ -1,8 +1,7 @@
 /**
- * One instance of the compiler's module, for one run after the other. Fresh memory costs the host far more than the
- * bytes in it, for each of its pages is a fault: a compile in new memory takes twice as long. Before a run memory and
- * globals get what they had in the beginning, or in a run that was paused, so that a run finds, counts and puts out
- * what it would in a new instance.
+ * One reusable instance of the compiler's module. Fresh memory causes a page fault for every page, which doubles a
+ * compilation's time. Before each run, memory and globals are reset to their initial state or to a snapshot, so the run
+ * behaves and counts exactly as in a new instance.
  */
 import { resetToSnapshot, type Snapshot, takeSnapshot } from "../interpreter/snapshot.ts";
 import { MEMORY_IMPORT, PAGES_EXPORT, PAGES_MAX_EXPORT, STEPS_EXPORT } from "./instrument.ts";
@@ -10,9 +9,9 @@ import { PAUSED_EXPORT } from "./resumable.ts";
 import type { SystemInterface } from "./system-interface.ts";
 
 export const PAGE_BYTES = 65_536;
-/** What a compile of a program with the whole library takes; the memory has them from the start. */
+/** The memory that compiling against the whole library needs. It is allocated from the start. */
 const ORDINARY_PAGES = 1_024;
-/** A run that added more than these 176 MiB leaves an instance that is not worth its memory. */
+/** An instance that has grown by more than these 176 MiB is not worth keeping. */
 const ADDED_PAGES_MAX = 2_816;
 
 /** All that a run can change. */
@@ -62,7 +61,7 @@ export class ToolInstance {
     return this.pages - this.#origin.memory.memoryBytes / PAGE_BYTES <= ADDED_PAGES_MAX;
   }
 
-  /** A copy; between runs. */
+  /** Returns a copy. Call it between runs. */
   state(): ToolState {
     return {
       memory: takeSnapshot(new Uint8Array(this.buffer, 0, this.pages * PAGE_BYTES), {}),
@@ -70,12 +69,12 @@ export class ToolInstance {
     };
   }
 
-  /** Makes the host hand out the pages that a run will ask for. */
+  /** Pre-faults the pages that a run will use. */
   touch(): void {
     new Uint8Array(this.buffer, this.#origin.memory.memoryBytes).fill(0);
   }
 
-  /** Makes ready for a run, unless it is. */
+  /** Prepares for a run, if that has not been done. */
   reset(): void {
     if (this.#isAtOrigin) return;
     const { memory, globals } = this.#origin;
@@ -101,7 +100,7 @@ export class ToolInstance {
     }
   }
 
-  /** To be called inside of the call for which the module was made resumable. */
+  /** Call this inside the host call for which the module was made resumable. */
   pause(): void {
     this.#global(PAUSED_EXPORT).value = 1;
   }

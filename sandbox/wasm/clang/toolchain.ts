@@ -40,9 +40,9 @@ import { KIT, type Prepared, STEPS_PER_MS } from "./session.ts";
 export interface ClangOptions {
   /** Holds the precompiled header, the snapshot and V8's machine code (about 150 MB). Processes share it. */
   readonly cacheDirectory: string;
-  /** `compilerModule()` of a worker before: the next one starts warm. */
+  /** The `compilerModule()` of an earlier worker, which lets this one start warm. */
   readonly module?: WebAssembly.Module | undefined;
-  /** Tells what is wrong with sources, and makes no programs. */
+  /** Only reports errors, and builds no programs. */
   readonly onlyChecks?: boolean;
 }
 
@@ -86,7 +86,7 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
     return prepared;
   };
 
-  /** Compiles one sample; whether V8 has more to learn. */
+  /** Compiles one sample, and returns whether more warming is useful. */
   const warmPart = (language: "c" | "cpp", step: number): boolean => {
     const compiler = ready();
     const all = SAMPLES[language];

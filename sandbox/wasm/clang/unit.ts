@@ -146,7 +146,7 @@ function fitsSnapshot({ onlyChecks }: Session, { isAlone, catches, jumps, vector
   return isAlone && !(onlyChecks || catches || jumps || vectors || exactIncludes);
 }
 
-/** In the wording that is being tried. */
+/** The source in the variant that is being tried. */
 function current({ files }: Session, { name, bytes }: SourceFile): SourceFile {
   return { name, bytes: fileAt(files.root, name) ?? bytes };
 }
@@ -164,8 +164,8 @@ function fallbacks(
   let fill = "";
   const withPrologue = (mode: CppMode, renamed: Iterable<string>): CppMode =>
     withText(mode, fill + Array.from(renamed, (name) => `#define ${name} ${name}__\n`).join(""));
-  // With all headers visible, a contestant's own `count` or `y1` can clash where the headers that the source asks for
-  // would leave it alone: the source's names get out of the way. So do those that only a newer standard took.
+  // With all headers visible, a contestant's `count` or `y1` can clash although the source's own includes would not
+  // declare it. Such names are renamed, and so are those that only a newer standard introduced.
   const rename = (log: Uint8Array): CppMode | undefined => {
     if (usual.precompiled === undefined || !maybeClash(log)) return undefined;
     const before = names.size;
@@ -208,7 +208,7 @@ function fallbacks(
     },
     assignArrays,
     rename,
-    // What the first errors hid.
+    // Again, for clashes that the first errors hid.
     rename,
     assignArrays,
     // The precompiled header serves C++17 as well where no template of it needs more, and takes a quarter of the time.

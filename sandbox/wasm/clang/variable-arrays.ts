@@ -1,9 +1,9 @@
 /**
- * Arrays of variable length with an initializer, `int seen[n + 1] = {0};`, which GCC takes and clang does not: the
- * initializer becomes an assignment behind the declarator. Lines stay what they are.
+ * Supports variable-length arrays with an initializer, `int seen[n + 1] = {0};`, which GCC accepts and clang does not.
+ * The initializer becomes an assignment after the declarator. Line numbers are preserved.
  */
 
-/** Comes before the source: gives an array the values that are listed, and the rest of it none. */
+/** A prologue that assigns the listed values to an array, and zeroes the rest. */
 export const FILL = `#include <initializer_list>
 template <class T> struct dikast_same { using type = T; };
 template <class T>
@@ -15,11 +15,11 @@ decltype(nullptr) dikast_fill(const T* array, decltype(sizeof 0) count, std::ini
 }
 `;
 
-/** Characters before an array's name that are looked at. */
+/** The number of characters before an array's name that are examined. */
 const DECLARATION_MAX = 200;
 const OPENING = "([{";
 const CLOSING = ")]}";
-/** As many errors as the compiler tells; a source can make messages that look like more. */
+/** The compiler reports at most this many errors, but a source can forge text that looks like more. */
 const PLACES_MAX = 20;
 const REFUSED = /^([^\s:][^\n:]*):(\d+):(\d+): error: variable-sized object may not be initialized$/gm;
 
@@ -42,7 +42,7 @@ export function withAssignedArrays(source: string, name: string, log: string): s
     .filter((place) => place < source.length)
     .slice(0, PLACES_MAX);
   let text = source;
-  // From the last one, so that places before it stay where they are.
+  // Works backwards, so that earlier offsets stay valid.
   for (const place of [...new Set(places)].sort((a, b) => b - a)) text = assigned(text, place) ?? text;
   return text === source ? undefined : text;
 }
@@ -67,7 +67,10 @@ function assigned(text: string, place: number): string | undefined {
   return `${withoutConst(text.slice(0, nameAt))}${text.slice(nameAt, at)}, *dikast_${name}_${place} = ${filled}${text.slice(end)}`;
 }
 
-/** The array's elements are assigned to: `const` before its name goes, unless it belongs to what they point to. */
+/**
+ * The elements are assigned to, so a `const` before the array's name is removed, unless it qualifies what they point
+ * to.
+ */
 function withoutConst(text: string): string {
   const start = Math.max(0, text.length - DECLARATION_MAX);
   const own = /[^;{}(*]*$/.exec(text.slice(start))?.[0] ?? "";
@@ -92,7 +95,7 @@ function skipSpace(text: string, from: number): number {
   return at;
 }
 
-/** Behind the bracket that closes `depth` open ones; literals are passed over. */
+/** The offset after the bracket that closes `depth` open ones, skipping literals. */
 export function endOfGroup(text: string, from: number, depth: number): number {
   let open = depth;
   let at = from;

@@ -8,7 +8,7 @@ const LIBRARY = "include/c++/v1";
 const SIZE = "unsigned long long";
 const DIFFERENCE = "long long";
 
-/** How many functions of each header tell a size or a count. */
+/** The number of functions in each header that return a size or a count. */
 const COUNTED: readonly (readonly [file: string, functions: number])[] = [
   ["__vector/vector.h", 1],
   ["__vector/vector_bool.h", 1],
@@ -27,7 +27,7 @@ const COUNTED: readonly (readonly [file: string, functions: number])[] = [
 
 const WRAPPED = `${LIBRARY}/__iterator/wrap_iter.h`;
 
-/** What functions count between two iterators: `count(a, a + n, 0) * count(a, a + n, 1)`. */
+/** Functions that count between two iterators: `count(a, a + n, 0) * count(a, a + n, 1)`. */
 const COUNTING: readonly (readonly [file: string, before: string])[] = [
   ["__algorithm/count.h", "/__iterator_difference_type<_InputIterator>(\\ncount\\()/"],
   ["__algorithm/count_if.h", "/typename iterator_traits<_InputIterator>::difference_type(\\ncount_if\\()/"],
@@ -47,7 +47,7 @@ export const WIDE_SIZES: readonly HeaderPatch[] = [
     times: 2,
     after: "std::min<size_type>(__n, size() - __pos)",
   },
-  // The library itself compares what it is given, of 32 bits, with its sizes.
+  // The library itself compares its 32-bit arguments with its sizes.
   ...["min", "max"].map((name) => ({
     path: `${LIBRARY}/__algorithm/${name}.h`,
     before: "_LIBCPP_BEGIN_NAMESPACE_STD\n",

@@ -1,4 +1,4 @@
-/** One child process of the evaluator: started, talked to, watched, ended. */
+/** Starts, monitors and stops one child process of the evaluator. */
 import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -7,7 +7,7 @@ import { SandboxError } from "../../sandbox.ts";
 /** How much of a child's final error output is kept for the message about its death. */
 const STDERR_BYTES_KEPT = 4096;
 const STDERR_GRACE_MS = 500;
-/** Seconds are counted as this process lives through them: when the machine slept, the child slept too. */
+/** Counts only seconds in which this process runs, because if the machine sleeps, so does the child. */
 const START_SECONDS_MAX = 60;
 
 export interface ChildOptions {
@@ -19,10 +19,7 @@ export interface ChildOptions {
   readonly cacheDirectory?: string;
 }
 
-/**
- * The child ends when this process does: its end of the channel closes, and it exits. Nothing of the environment is
- * handed on.
- */
+/** The child exits when this process does, because its channel closes. It inherits no environment variables. */
 export class Child<To extends object, From extends { readonly type: string }> {
   readonly #process: ChildProcess;
   readonly #exited: Promise<void>;
@@ -80,7 +77,7 @@ export class Child<To extends object, From extends { readonly type: string }> {
     this.#process.channel?.unref();
   }
 
-  /** Resolves with the child's first message. @throws SandboxError when it dies or keeps silent. */
+  /** Resolves with the child's first message. @throws SandboxError if it dies or does not answer. */
   async started(): Promise<void> {
     let seconds = 0;
     const timer = setInterval(() => {
@@ -112,7 +109,7 @@ export class Child<To extends object, From extends { readonly type: string }> {
   }
 
   send(message: To): void {
-    // A process that has just died is told by its exit.
+    // If the process has just died, its exit event reports that.
     if (this.isAlive) this.#process.send(message, () => undefined);
   }
 

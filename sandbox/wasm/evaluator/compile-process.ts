@@ -4,7 +4,7 @@ import { Worker } from "node:worker_threads";
 import { lowerBackgroundPriority, threadStackMib, lowerProcessPriority } from "../../../src/platform/index.ts";
 import type { FromCompileProcess, ToCompileProcess } from "./messages.ts";
 
-/** More than clang can need: what it does without end, its own stack or a count of its depth ends first. */
+/** More than clang can need. Endless recursion hits its own stack or the depth counter first. */
 const COMPILER_STACK_MIB = 1024;
 
 const [cacheDirectory = "", priority] = process.argv.slice(2);

@@ -12,8 +12,8 @@ import type { CompileReply, CompileRequest, FromCompileProcess, ToCompileProcess
 const CACHE_BYTES_MAX = 64 * 1024 * 1024;
 const CACHE_ENTRIES_MAX = 1024;
 /**
- * A compiler counts its own time; this is for one that hangs, or a machine that stalls. The first compilation of a
- * process also loads the compiler.
+ * A compiler counts its own time, so this only catches a hang or a stalled machine. A process's first compilation also
+ * loads the compiler.
  */
 const WALL_FACTOR = 5;
 const WALL_EXTRA_MS = 120_000;
@@ -39,7 +39,7 @@ export class CompileService {
   readonly #all = new Set<Child<ToCompileProcess, FromCompileProcess>>();
   readonly #waiting: Waiting[] = [];
   readonly #inFlight = new Map<string, Promise<CompileReply>>();
-  /** In order of last use. */
+  /** An LRU cache. */
   readonly #cache = new Map<string, { readonly reply: CompileReply; readonly sizeBytes: number }>();
   #cacheBytes = 0;
   #closed = false;
@@ -74,7 +74,7 @@ export class CompileService {
         more = answer.type === "warmed" && answer.more;
       }
     };
-    // What is made once on a machine is made by one; the others find it.
+    // One process builds the machine's cached files, and the others then find them.
     await warm();
     if (this.#options.processes > 1) await Promise.all(Array.from({ length: this.#options.processes }, warm));
   }
@@ -104,7 +104,7 @@ export class CompileService {
     const message = await this.#ask({ type: "compile", request }, request.limits.timeMs * WALL_FACTOR + WALL_EXTRA_MS);
     const reply: CompileReply =
       message.type === "compiled" ? message.reply : { type: "failed", reason: "the compiler gave no answer" };
-    // A failure of this machine may pass: only outcomes are kept.
+    // A failure of this machine may be temporary, so only outcomes are cached.
     if (reply.type === "outcome") this.#keep(key, reply);
     return reply;
   }
@@ -144,7 +144,7 @@ export class CompileService {
       child ??= await this.#start();
     } catch (error) {
       waiting.resolve(failure(error instanceof Error ? error.message : "the compiler does not start"));
-      // The others do not wait for a compiler that is not there.
+      // Other requests must not wait for a compiler that failed to start.
       void this.#next();
       return;
     }

@@ -30,7 +30,7 @@ async function compile({ language, sources, limits, pack }: CompileRequest): Pro
   }
 }
 
-/** One step for each language; whether there are more. */
+/** Performs one step for each language, and returns whether there are more. */
 async function warm(languages: readonly Language[], packs: readonly PackReference[], step: number): Promise<boolean> {
   let more = false;
   for (const language of languages) {
@@ -42,7 +42,7 @@ async function warm(languages: readonly Language[], packs: readonly PackReferenc
       if (toolchain?.warmPart !== undefined) more = (await toolchain.warmPart(step)) || more;
       else if (step === 0) await toolchain?.warm();
     } catch {
-      // The first compilation will say what is wrong.
+      // The first compilation will report the error.
     }
   }
   return more;

@@ -1,4 +1,4 @@
-/** Puts an evaluator together. */
+/** Creates an evaluator. */
 import { openPack } from "../../packs/format.ts";
 import type { JudgeProfile, Sandbox } from "../../sandbox.ts";
 import { withPacks } from "../../with-packs.ts";

@@ -1,4 +1,4 @@
-/** Hands jobs to run processes, one each at a time, and keeps the processes in order. */
+/** Dispatches jobs to run processes, one at a time each, and manages those processes. */
 import { availableParallelism } from "node:os";
 import { isMemoryShort } from "../../../src/platform/index.ts";
 import type { Language } from "../../../src/model/language.ts";
@@ -11,7 +11,7 @@ import type { FromRunProcess, Job, JobResult, ToRunProcess } from "./messages.ts
 import { sampleOf } from "./toolchains.ts";
 import { COMPILE_PROCESS_FLAGS, RUN_PROCESS_FLAGS } from "./process-flags.ts";
 
-/** One client's jobs that wait; a node's scheduler keeps far fewer. */
+/** The maximum number of one client's waiting jobs. A node's scheduler queues far fewer. */
 const QUEUE_MAX = 256;
 const TRIALS_WAITING_MAX = 4;
 /** Test runs yield to evaluations for this long. After that, one of them runs alongside the evaluations. */
@@ -25,7 +25,7 @@ export interface EvaluatorOptions {
   readonly workers: number;
   readonly compileWorkers: number;
   readonly cacheDirectory: string;
-  /** A run process that grows beyond this is given up, and its job abstained from. */
+  /** A run process that grows beyond this is killed, and the judge abstains from its job. */
   readonly residentMibMax: number;
   /** Processes start with the first job that needs them. */
   readonly lazy: boolean;
@@ -43,11 +43,11 @@ export class JobLost extends Error {
 interface Waiting {
   readonly job: Job;
   readonly options: JobOptions;
-  /** The process that it is meant for, while that lives. */
+  /** The process that this job is pinned to, while that lives. */
   readonly child: RunChild | undefined;
   readonly resolve: (result: JobResult) => void;
   readonly reject: (error: unknown) => void;
-  /** Set while it runs: ends it. */
+  /** Cancels the job. It is set while the job runs. */
   stop: ((error: unknown) => void) | undefined;
 }
 
@@ -57,11 +57,11 @@ export class Evaluator {
   readonly #options: EvaluatorOptions;
   readonly #compiler: CompileService;
   readonly #queue = new FairQueue<Waiting>(QUEUE_MAX);
-  /** Programs that people try: they take processes that are free, and never one that an evaluation needs. */
+  /** Test runs, which use only free processes and never one that an evaluation needs. */
   readonly #trials = new FairQueue<Waiting>(TRIALS_WAITING_MAX);
   readonly #trialsMax: number;
   #trying = 0;
-  /** Since when a trial has waited, while none was begun. */
+  /** Since when a test run has been waiting without any being started. */
   #trialWaitsFromMs: number | undefined;
   #trialTimer: NodeJS.Timeout | undefined;
   readonly #idle: RunChild[] = [];
@@ -122,11 +122,11 @@ export class Evaluator {
     const run = async (some: readonly Language[]): Promise<void> => {
       if (some.length === 0) return;
       const job: Job = { type: "warm", languages: some };
-      // What is made once on a machine is made by one; the others find it.
+      // One process builds the machine's cached files, and the others then find them.
       await this.carryOut(client, job, options);
       if (this.#options.workers === 1 || this.#closed) return;
       await this.start();
-      // Each by name: one that is warm already would take the jobs of those that are busy.
+      // Each job is pinned, or an already warm process would take the jobs of the busy ones.
       await Promise.all([...this.#children].map((child) => this.carryOut(client, job, options, child)));
     };
     const compiled = languages.filter((language) => sampleOf(language) !== undefined);
@@ -153,7 +153,7 @@ export class Evaluator {
 
   #dispatch(): void {
     while (this.#working < this.#options.workers) {
-      // A job would start a process of its own beside the one that is on its way.
+      // A process is already starting, and a job would otherwise start another.
       if (this.#idle.length === 0 && this.#starting > 0) return;
       const waiting = this.#queue.shift(({ child }) => child === undefined || !this.#isBusy(child));
       if (waiting === undefined) break;
@@ -214,11 +214,11 @@ export class Evaluator {
     return false;
   }
 
-  /** The next job does not wait for a process to start in the place of one that was ended. */
+  /** Replaces a stopped process in advance, so that the next job does not wait. */
   #refill(): void {
     const { workers, lazy } = this.#options;
     if (lazy || this.#children.size >= workers) return;
-    // The next job says what is wrong.
+    // The next job will report the error.
     this.#addIdle().catch(() => undefined);
   }
 

@@ -28,7 +28,7 @@ export class FairQueue<T> {
       if (index < 0) continue;
       const [item] = waiting.splice(index, 1);
       this.#clients.delete(client);
-      // Served: to the end of the line.
+      // A client that was served moves to the back of the queue.
       if (waiting.length > 0) this.#clients.set(client, waiting);
       return item;
     }

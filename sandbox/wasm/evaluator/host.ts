@@ -42,7 +42,7 @@ export interface HostOptions extends WasmSandboxOptions {
 
 export interface EvaluatorHost {
   readonly profile: JudgeProfile;
-  /** Gets compilers and runtimes ready. */
+  /** Warms up the compilers and runtimes. */
   warm(languages: readonly Language[]): Promise<void>;
   /** Ends all clients' jobs, every process, and removes the socket. */
   close(): Promise<void>;

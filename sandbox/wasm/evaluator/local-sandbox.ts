@@ -73,7 +73,7 @@ export class LocalSandbox implements Sandbox {
   }
 }
 
-/** What a judge says that could not decide. */
+/** The result of a judge that could not decide. */
 function abstention(reason: string): JudgeResult {
   const result = { verdict: "JE", scoreMicros: 0, tests: [] } as const;
   return { ...result, compileLog: `judge error: ${reason}`, digest: resultDigest(result, "exact") };

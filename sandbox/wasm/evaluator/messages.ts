@@ -1,6 +1,4 @@
-/**
- * What the evaluator and its processes say to each other. Plain data: it crosses process borders by structured clone.
- */
+/** Messages between the evaluator and its processes. They are plain data, sent by structured clone. */
 import type { Language } from "../../../src/model/language.ts";
 import type { Problem } from "../../../src/model/problem.ts";
 import type { JudgeResult } from "../../../src/model/verdict.ts";
@@ -51,7 +49,7 @@ export type FromRunProcess =
   | { readonly type: "compile"; readonly id: number; readonly request: CompileRequest }
   | { readonly type: "finished"; readonly result: JobResult; readonly residentBytes: number }
   | { readonly type: "failed"; readonly reason: string }
-  /** The process had to be given up; its job is not at fault. */
+  /** The process had to be killed, through no fault of its job. */
   | { readonly type: "guard"; readonly reason: string };
 
 export type ToCompileProcess =

@@ -11,7 +11,7 @@ export interface WasmSandboxOptions {
   readonly compileWorkers?: number;
   /** Where prepared compilers and runtimes are kept. Default `$XDG_CACHE_HOME/dikast`, else `~/.cache/dikast`. */
   readonly cacheDirectory?: string;
-  /** A worker that grows beyond this is given up, and its job abstained from. Default 4096. */
+  /** A worker that grows beyond this is killed, and the judge abstains from its job. Default 4096. */
   readonly residentMibMax?: number;
   /** Run processes start with the first job that needs them instead of at once. Default false. */
   readonly lazy?: boolean;

@@ -4,8 +4,8 @@
 export const RUN_PROCESS_FLAGS: readonly string[] = [
   "--no-liftoff",
   "--experimental-wasm-branch-hinting",
-  // A memory that grows counts as new each time, and by default some 64 MiB of that start a collection: with a deep
-  // call stack, which a collection reads as a whole, a run would take a hundred times as long.
+  // V8 counts a growing memory as newly allocated each time, and by default collects after about 64 MiB. A collection
+  // scans the whole call stack, so a deeply recursive run would take a hundred times as long.
   "--external-memory-accounted-in-global-limit",
   // Otherwise the few untouched stacks of each submission start a collection. Windows would commit them while they wait
   // for one.
@@ -13,9 +13,9 @@ export const RUN_PROCESS_FLAGS: readonly string[] = [
 ];
 
 /**
- * Limits of a thread that runs programs. V8 counts each memory with its whole size, the stack's 256 MiB included, and
- * collects all garbage for every few of them, bounded by the heap it may have: three quarters of a short test's time.
- * What memories really hold is counted by `interpreter/reclaim.ts`, and the process by its guard.
+ * The heap limit of a thread that runs programs. V8 counts each memory at its full size, including the 256 MiB stack,
+ * and with a small limit would collect every few runs, which takes three quarters of a short test's time.
+ * `interpreter/reclaim.ts` tracks the memories' real size, and a guard watches the process.
  */
 export const RUN_THREAD_HEAP_MIB = 65_536;
 

@@ -12,8 +12,8 @@ import { RUN_THREAD_HEAP_MIB } from "./process-flags.ts";
 import { RunWatch } from "./run-watch.ts";
 
 /**
- * A program is given up after this multiple of its virtual time limit and this much more: only a machine that stalls
- * comes here, and then it must not decide.
+ * A program is killed after this multiple of its virtual time limit, plus a margin. Only a stalled machine reaches
+ * that, and it then abstains.
  */
 const WALL_FACTOR = 20;
 const WALL_EXTRA_MS = 30_000;

@@ -18,7 +18,7 @@ import { RunWatch } from "./run-watch.ts";
 import { createInterpretedToolchains, sampleOf } from "./toolchains.ts";
 import type { CompileReply, CompileRequest, FromRunProcess, Job, JobResult, ToRunProcess } from "./messages.ts";
 
-/** People see no more of them, and each wakes the processes above. */
+/** More frequent updates would not be visible, and each one wakes the parent processes. */
 const PROGRESS_EVERY_MS = 50;
 
 const { cacheDirectory, watch: shared } = workerData as {

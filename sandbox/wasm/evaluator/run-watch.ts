@@ -1,6 +1,6 @@
 /**
- * What the thread that runs programs lets its watcher see, in shared memory: a message for each run would wake two
- * threads for each test of a submission.
+ * Shared memory through which the watchdog sees the running thread. A message per run would wake two threads for every
+ * test.
  */
 const BEGUN = 0;
 const LAYOUT_BYTES = 16;
@@ -30,15 +30,12 @@ export class RunWatch {
     Atomics.add(this.#begun, BEGUN, 1);
   }
 
-  /** Nothing runs: the process that is waited for has a guard of its own. */
+  /** Marks the thread as idle. A process that it waits for has its own guard. */
   idle(): void {
     this.begin(0);
   }
 
-  /**
-   * For the watcher, again and again: how long one run has been under way, and what it may cost; undefined while none
-   * is.
-   */
+  /** The watchdog polls this for the current run's duration and cost limit. It is undefined if nothing runs. */
   look(nowMs: number): { readonly forMs: number; readonly costMax: number } | undefined {
     const begun = Atomics.load(this.#begun, BEGUN);
     const costMax = this.#costMax[0] ?? 0;

@@ -15,7 +15,7 @@ export function runLimitsOf(limits: CompileLimits): RunLimits {
   };
 }
 
-/** @throws Error when the check abstained: not the contestant's fault. */
+/** @throws Error if the check abstained, which is not the contestant's fault. */
 export function compileOutcome(program: Program, check: RunOutcome): CompileOutcome {
   const log = new TextDecoder().decode(check.stderr);
   const { status } = check;

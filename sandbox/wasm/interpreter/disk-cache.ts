@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { replaceFileSync } from "../../../src/files/index.ts";
 
 const HASH_BYTES = 32;
-/** Keys are `kind-hash`; as many of each kind are kept, the newest. */
+/** Keys have the form `kind-hash`. This many of the newest entries of each kind are kept. */
 const ENTRIES_OF_A_KIND_MAX = 4;
 /** Long enough for the job that needed the entry to finish first. */
 const WRITE_DELAY_MS = 3_000;
@@ -64,7 +64,7 @@ export class DiskCache {
     return made;
   }
 
-  /** Entries of former versions go, but not at once: two installations may share the directory. */
+  /** Removes old versions' entries, but keeps a few, because two installations may share the directory. */
   #prune(key: string): void {
     const kind = key.slice(0, key.lastIndexOf("-") + 1);
     if (kind === "") return;

@@ -42,7 +42,7 @@ export class GuestMemory {
     return this.#bytes.subarray(start, start + count);
   }
 
-  /** The whole of it, as a view. */
+  /** A view of the whole memory. */
   all(): Uint8Array {
     this.#refresh();
     return this.#bytes;

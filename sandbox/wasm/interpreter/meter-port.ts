@@ -14,16 +14,16 @@ export interface MeterPort {
 
 /** The fuel of one instance of a rewritten module. */
 export interface Gauge {
-  /** Makes the instance ready for a run: fuel as given, the call stack empty, memory bounded. */
+  /** Prepares the instance for a run, with this fuel, an empty call stack and a memory limit. */
   reset(fuel: number, memoryBytesMax: number): void;
   /**
-   * To be called between two calls of the host into an instance that nothing of is on the call stack: a rewritten
-   * module counts what a call takes and, on its way back to the host, gives nothing back.
+   * Resets the stack counter. Call it between two host calls into an idle instance, because a metered module does not
+   * restore the counter when it returns to the host.
    */
   unwind(): void;
   /** What is left; below zero once it ran out. */
   remaining(): number;
-  /** Takes away; may go below zero, the instance then traps at its next check. */
+  /** Subtracts fuel. If it becomes negative, the instance traps at its next check. */
   charge(fuel: number): void;
   /** Why the instance trapped, as far as the meter caused it. */
   cause(): "fuel" | "stack" | "memory" | "host-memory" | undefined;

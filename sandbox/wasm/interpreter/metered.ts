@@ -18,7 +18,7 @@ const PAGE_BYTES = 65_536;
  */
 const LAYOUT_VERSION = 2;
 
-/** The model of caches starts empty with each instance: QuickJS's are used again. */
+/** The cache model starts empty with each instance, and QuickJS's instances are reused. */
 const METERING = {
   python: { caches: true, copies: false, costs: PYTHON_COST_TABLE },
   javascript: { caches: false, copies: false, costs: INTERPRETER_COST_TABLE },

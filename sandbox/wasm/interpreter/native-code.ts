@@ -11,7 +11,10 @@ import { withQuickStart } from "./tiering.ts";
 
 type Internal = "SerializeWasmModule" | "DeserializeWasmModule" | "WasmTierUpFunction" | "IsTurboFanFunction";
 
-/** Calls one of V8's internal functions; undefined where this V8 has none such. The flag is on for the call only. */
+/**
+ * Calls one of V8's internal functions, or returns undefined if this V8 lacks it. The flag is enabled only for the
+ * call.
+ */
 function callInternal(name: Internal, ...args: unknown[]): unknown {
   const parameters = args.map((_, i) => `a${i}`).join();
   try {
@@ -27,25 +30,23 @@ function callInternal(name: Internal, ...args: unknown[]): unknown {
 
 export interface Learning {
   readonly cache: DiskCache;
-  /** Kind of the entry: the cache keeps few of a kind. */
+  /** The kind of cache entry. The cache keeps only a few of each kind. */
   readonly kind: string;
-  /** Names the module's bytes. */
+  /** Identifies the module's bytes. */
   readonly wireHash: string;
-  /** After these numbers of uses, by all processes, what V8 has learnt is kept. */
+  /** The machine code is saved after these numbers of uses, counted over all processes. */
   readonly keptAfter: ReadonlySet<number>;
-  /** So long after a use it is kept again if it has grown; each time after twice as long. */
+  /** The delay after a use until the code is saved again if it has grown. The delay doubles each time. */
   readonly lookAgainMs?: number;
 }
 
 const COUNT_BYTES = 4;
-/** Less is not worth writing megabytes. */
+/** Less growth is not worth writing megabytes. */
 const GROWTH_MIN = 1.03;
 /** The last one comes 256 times later than the first. */
 const POLLS_MAX = 9;
 
-/**
- * A module that starts with what V8 learnt about it in processes before, and leaves to later ones what it learns here.
- */
+/** A module that starts with the machine code from earlier processes, and saves its own for later ones. */
 export class LearningModule {
   readonly module: WebAssembly.Module;
   readonly #learning: Learning;
@@ -56,7 +57,7 @@ export class LearningModule {
   #looks = 0;
   #isLookDue = false;
 
-  /** @param shared by another thread of the process, machine code included, which learns for both. */
+  /** @param shared a module from another thread of this process, which then saves the machine code for both. */
   constructor(wire: Uint8Array, learning: Learning, shared?: WebAssembly.Module) {
     this.#learning = learning;
     const { versions, arch, platform, execArgv } = process;
@@ -73,15 +74,15 @@ export class LearningModule {
     return this.#uses;
   }
 
-  /** Uses it until that makes `count` uses in all, once at least. */
+  /** Uses it at least once, and until it has had `count` uses in all. */
   warm(count: number, use: () => void): void {
     do use();
     while (this.#uses < count);
   }
 
   /**
-   * To be called after each use. Blocks for some milliseconds per megabyte of machine code when it is kept.
-   * @param instance that was used.
+   * Call this after each use. Saving blocks for a few milliseconds per megabyte of machine code. @param instance the
+   * instance that was used.
    */
   learn(instance: WebAssembly.Instance | undefined): void {
     this.#uses += 1;
@@ -121,7 +122,7 @@ export class LearningModule {
   }
 }
 
-/** Sees to it that there is some: V8 ends the process when it is to write out a module without any. */
+/** Makes sure that there is optimized code, because V8 aborts when it serializes a module without any. */
 function hasOptimizedCode(instance: WebAssembly.Instance | undefined): boolean {
   const exported = Object.values(instance?.exports ?? {}).find((value) => typeof value === "function");
   if (exported === undefined) return false;

@@ -18,7 +18,7 @@ export const LANGUAGE_RATES = {
 export interface InterpreterOptions {
   /** Prepared runtimes are kept here, by content hash. */
   readonly cacheDirectory: string;
-  /** The sandbox's own unless given: tests run without. */
+  /** Defaults to the sandbox's meter. Tests run without one. */
   readonly meter?: MeterPort;
   readonly rate?: CostRate;
 }

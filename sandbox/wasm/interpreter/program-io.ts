@@ -18,7 +18,7 @@ export class DeadlockError extends Error {
   }
 }
 
-/** Grows by doubling up to its bound; what does not fit any more is cut. */
+/** Grows by doubling up to its limit, and truncates the rest. */
 export class BoundedOutput {
   readonly #bytesMax: number;
   #buffer = new Uint8Array(4_096);

@@ -1,6 +1,6 @@
 /**
- * Memories of ended runs. The engine learns late how much they hold, so it is told when enough of it has gathered;
- * between runs the call stack is short and a collection takes milliseconds.
+ * Frees the memories of finished runs. The engine is slow to notice their size, so a collection is forced when enough
+ * has accumulated. Between runs the call stack is short, and that takes milliseconds.
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -16,7 +16,7 @@ const collector = runInNewContext("gc") as () => void;
 const GATHERED_BYTES_MAX = 128 * 2 ** 20;
 
 let gathered = 0;
-/** The least that the process held since the last collection. */
+/** The process's minimum resident size since the last collection. */
 let residentLeast = Infinity;
 
 /** Frees the memories of ended runs at once; V8 sees only their small handles and would let them pile up. */

@@ -1,7 +1,7 @@
 /**
- * Uses an interpreter's instance again: fresh memory costs the host far more than the bytes in it, for each page is a
- * fault. Between two programs everything that a program can change gets the value that it had before the first one, so
- * a program finds the same instance as in a new one; where that is not possible, the instance is dropped.
+ * Reuses an interpreter's instance, because fresh memory causes a page fault for every page. Between programs, all
+ * mutable state is restored, so a program sees the same instance as a new one. If that is not possible, the instance is
+ * dropped.
  */
 import { EXTERNAL, HEADER_BYTES, leb, SECTION, sectionsOf } from "../binary/module.ts";
 import type { Reader } from "../binary/reader.ts";
@@ -11,8 +11,9 @@ const PREFIX = "state.";
 const MUTABLE = 1;
 
 /**
- * Exports what a program may change and the host could not reach: mutable globals, the tables and memories behind the
- * first. For trusted modules with at least one export, that never write to their first table; the others begin empty.
+ * Exports the state that a program can change and the host could not otherwise reach: mutable globals, and all tables
+ * and memories after the first. The module must be trusted, have at least one export, and never write to its first
+ * table; the others must begin empty.
  */
 export function exposeState(module: Uint8Array): Uint8Array {
   const exported: Uint8Array[] = [];
@@ -81,7 +82,7 @@ function skipLimits(reader: Reader): void {
 
 const CONSTANT = { i32: 0x41, i64: 0x42, f32: 0x43, f64: 0x44, global: 0x23, nothing: 0xd0, end: 0x0b } as const;
 
-/** One constant and the end: all that interpreters' globals begin with. */
+/** Skips one constant and `end`, which is how all interpreters' globals are initialized. */
 function skipConstant(reader: Reader): void {
   const opcode = reader.byte();
   if (opcode === CONSTANT.f32) reader.offset += 4;
@@ -90,7 +91,7 @@ function skipConstant(reader: Reader): void {
   if (reader.byte() !== CONSTANT.end) throw new RangeError("a global begins with more than a constant");
 }
 
-/** An instance's state before its first program, beside its memory. */
+/** An instance's state before its first program, apart from its memory. */
 export class FreshState {
   readonly #snapshot: Snapshot;
   readonly #globals: readonly { readonly global: WebAssembly.Global; readonly value: unknown }[];
@@ -111,7 +112,7 @@ export class FreshState {
       .map((memory) => ({ memory, bytes: new Uint8Array(memory.buffer).slice() }));
   }
 
-  /** @returns false when a program has left something that cannot be taken back: memory and tables only grow. */
+  /** @returns false if a program has grown the memory or a table, which cannot be undone. */
   restore(memory: Uint8Array): boolean {
     if (memory.length !== this.#snapshot.memoryBytes) return false;
     if (this.#tables.some(({ length }) => length > 0)) return false;

@@ -66,7 +66,7 @@ export class RunAccount {
     );
   }
 
-  /** Ends the run; a program that catches this on its way out is stopped by its empty tank. @throws RunEnded always */
+  /** Ends the run. A program that catches this is stopped by having no fuel. @throws RunEnded always */
   end(status: RunStatus): never {
     if (this.#ended === undefined) {
       this.#ended = { status, fuelLeft: this.#gauge.remaining() };
@@ -86,7 +86,7 @@ export class RunAccount {
     io?.write(fd, bytes);
   }
 
-  /** Runs the program to its end. `run` returns only by mistake of ours or throws. */
+  /** Runs the program to its end. `run` normally throws, and returns only through a bug of ours. */
   settle(run: () => RunStatus): RunStatus {
     try {
       const status = run();
@@ -118,7 +118,7 @@ export class RunAccount {
           return { type: "trapped", reason: error.message };
       }
     }
-    // The engine's own stack ended before the meter's count of it did: this machine's doing, so it must not decide.
+    // The engine's stack overflowed before the meter's limit. That depends on this machine, so it abstains.
     if (error instanceof RangeError) return { type: "abstained", reason: `host: ${error.message}` };
     if (error instanceof Error && PROGRAM_FAULTS.has(error.name)) return { type: "trapped", reason: error.message };
     throw error;

@@ -5,7 +5,7 @@
  * Format: u32 length of a JSON header, the header `{state, memoryBytes, runs: [[page, pages], …]}`, then the pages.
  */
 
-/** The host's page, not WebAssembly's: what an untouched stretch costs nothing in. */
+/** The host's page size, not WebAssembly's. An untouched page costs nothing. */
 const PAGE_BYTES = 4_096;
 
 export interface Snapshot {
@@ -49,8 +49,7 @@ export function resetToSnapshot(memory: Uint8Array, { runs }: Snapshot): void {
 const ZEROS = Buffer.alloc(16 * PAGE_BYTES);
 
 /**
- * Most of it was never written: the host reads such pages from one page of zeros, and would have to hand them out for a
- * write.
+ * Most pages were never written. Reading them uses the host's shared zero page, whereas writing would allocate them.
  */
 function clear(memory: Uint8Array, from: number, to: number): void {
   for (let at = from; at < to; at += ZEROS.length) {

@@ -6,12 +6,12 @@
 import { setFlagsFromString } from "node:v8";
 
 /**
- * Runs that warm an interpreter up of which nothing is known yet: the engine optimizes beside them, and not at once.
+ * The number of runs that warm up an interpreter without cached code. The engine optimizes gradually in the background.
  */
 export const WARMING_RUNS = 4;
 /**
- * When an interpreter's machine code is kept: once it is warm, and again later, for the engine optimizes for seconds
- * after a run and the programs of a contest use more of it than warming up does.
+ * When an interpreter's machine code is saved: once it is warm, and again later, because the engine keeps optimizing
+ * for seconds and a contest's programs use more code than warming does.
  */
 export const CODE_KEPT = { keptAfter: new Set([WARMING_RUNS, 30]), lookAgainMs: 4_000 } as const;
 

@@ -12,7 +12,7 @@ import { HOST_CALLS, letterOf } from "./host-calls.ts";
 import { type Binding, quickJsImports } from "./imports.ts";
 import { QuickJs, type Value } from "./quickjs.ts";
 
-/** Raised whenever anything here changes what a snapshot holds, or how the host of a program behaves. */
+/** Raise this whenever a change here affects a snapshot's contents or the host's behaviour. */
 const SNAPSHOT_VERSION = "3";
 const BOOT_FUEL = 1e15;
 const BOOT_MEMORY_BYTES = 2 ** 30;
@@ -29,7 +29,7 @@ const STACK_RESERVE_BYTES = 2 ** 20;
 
 export interface PreparedJavaScript {
   readonly module: Uint8Array;
-  /** Names everything that the module was made from. */
+  /** Identifies all inputs of the module. */
   readonly key: string;
   readonly snapshot: Snapshot;
 }

@@ -19,7 +19,7 @@ export type JavaScriptProgram = Program & { readonly type: "javascript" };
 export interface JavaScriptEngine {
   /** @param io where the program talks to another one; stdin of `input` is then not used. */
   run(program: JavaScriptProgram, input: RunInput, limits: RunLimits, io?: ProgramIo): ValidatorOutcome;
-  /** Runs a little of everything, so that the first program finds its interpreter compiled to machine code. */
+  /** Runs a varied sample, so that the interpreter is compiled to machine code before the first program. */
   warm(): void;
   /** Compiles every source without running it. */
   checkSyntax(
@@ -189,7 +189,7 @@ function settleStep(js: QuickJs, internal: Value, result: Value): void {
   if (failed) js.free(js.invoke(internal, "fatal", js.value("qjs_get_exception")));
 }
 
-/** Ticks before promises' jobs, again and again until neither is left (Node's order). */
+/** Runs ticks before promise jobs, as Node does, until neither is left. */
 function runJobs(js: QuickJs, internal: Value, account: RunAccount): void {
   for (;;) {
     account.unwind();

@@ -7,7 +7,7 @@ import type { SourceFile } from "../../sandbox.ts";
 import { MissedFiles } from "../interpreter/missed-files.ts";
 import { BoundedOutput } from "../interpreter/program-io.ts";
 
-/** What an entry counts for beside its content, so that many empty ones are bounded as well. */
+/** The size charged for an entry besides its content, which also bounds the number of empty ones. */
 const ENTRY_BYTES = 256;
 
 export class Files {

@@ -16,7 +16,7 @@ export interface Binding {
   onRejection(promise: Value, reason: Value, handled: boolean): void;
 }
 
-/** @param bound what the instance works for; undefined while it is being made. */
+/** @param bound returns the run that the instance currently serves. It is undefined while the instance is created. */
 export function quickJsImports(bound: () => Binding): WebAssembly.Imports {
   const guestText = (method: string, ...texts: readonly string[]): Uint8Array | undefined => {
     const { js, internal } = bound();

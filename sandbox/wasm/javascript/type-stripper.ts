@@ -28,7 +28,7 @@ export interface TypeStripper {
   warm(): void;
 }
 
-/** What TypeScript adds in most programs. */
+/** The TypeScript features that most programs use. */
 const WARM_SOURCE = `
 import * as fs from "fs";
 interface Edge { to: number; readonly length?: number }
@@ -50,7 +50,7 @@ console.log(Kind.Open, graph.length satisfies number, queue);
 `;
 const WARM_LIMITS = { fuel: 1e11, memoryBytesMax: 2 ** 30 };
 
-/** Where the glue holds its module, as text. */
+/** Matches the module that the glue code embeds as base64. */
 const EMBEDDED = /Buffer\.from\('([A-Za-z0-9+/=]+)', 'base64'\)/;
 
 interface Glue {

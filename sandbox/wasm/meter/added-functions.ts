@@ -112,7 +112,7 @@ export function growFunction(context: EmissionContext): Uint8Array {
   get(delta);
   out.ops(OP.memoryGrow, 0, OP.localTee);
   out.u32(old);
-  // Failed though the module itself would allow it: not the program's doing.
+  // It failed although the module's limits allow it, so it is not the program's fault.
   out.ops(OP.i32Const, 0x7f, OP.i32Eq, OP.if, EMPTY_BLOCK);
   out.byte(OP.i64Const);
   out.signed(context.shape.memory?.maximum ?? 65_536);

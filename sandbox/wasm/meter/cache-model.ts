@@ -11,7 +11,7 @@ import { OP } from "./opcodes.ts";
 import { EMPTY_BLOCK, TYPE } from "./snippets.ts";
 import { Writer } from "../binary/writer.ts";
 
-/** Lines, as a power of two of bytes. */
+/** The base-2 logarithm of the cache line size. */
 const LINE_SHIFT = 6;
 /**
  * Odd, so that different lines have different hashes; 2^32 divided by the golden ratio spreads those at equal

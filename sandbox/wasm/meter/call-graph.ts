@@ -2,8 +2,8 @@
 import type { FunctionPlan } from "./plan.ts";
 
 /**
- * A function whose calls, direct ones only, end for certain within this many bytes of stack needs no counting; the
- * engine's stack is larger than the counted one by much more than this.
+ * A function that makes only direct calls and provably needs at most this much stack is not counted. The engine's stack
+ * exceeds the counted one by much more than this.
  */
 export const UNTRACKED_BYTES_MAX = 16_384;
 

@@ -1,7 +1,7 @@
 /**
- * What every class of instruction costs. One unit stands for 0.01 ns on the reference machine; the figures are fitted
- * once (`bench/cost-fit.ts`, then rounded) against native times of a corpus and then belong to the judge profile:
- * changing one changes verdicts, therefore `COST_TABLE_VERSION` goes up with them.
+ * The cost of every class of instruction. One unit is 0.01 ns on the reference machine. The figures were fitted to a
+ * corpus's native times (`bench/cost-fit.ts`) and rounded. They are part of the judge profile, so changing one changes
+ * verdicts and must raise `COST_TABLE_VERSION`.
  */
 export const COST_CLASSES = [
   "none",
@@ -25,7 +25,7 @@ export const COST_CLASSES = [
   "global",
   "table",
   "branch",
-  /** A conditional branch that decides about another round of a loop: processors foresee it, but for the last one. */
+  /** A conditional branch that controls a loop. Processors predict it, except at the exit. */
   "loopBranch",
   "jump",
   "switch",
@@ -35,18 +35,18 @@ export const COST_CLASSES = [
   "bulk",
   "vector",
   "vectorDivide",
-  /** Entering a function (beside the call itself). */
+  /** Entering a function, in addition to the call itself. */
   "entry",
-  /** Coming to a loop, which will end by the branch that was not foreseen. */
+  /** Entering a loop, which will end with a mispredicted branch. */
   "loop",
-  /** Each time round a loop. */
+  /** One iteration of a loop. */
   "iteration",
-  /** Beside the price of the entries: the engine copies the whole table. */
+  /** In addition to the price of the new entries, because the engine copies the whole table. */
   "tableGrow",
 ] as const;
 export type CostClass = (typeof COST_CLASSES)[number];
 
-/** Units for one line of memory that is in no cache nearer than the second level, and in none at all. */
+/** The cost of a line that misses the near caches, and of one that misses all caches. */
 export interface CacheCosts {
   readonly beyondNear: number;
   readonly beyondFar: number;
@@ -56,14 +56,14 @@ export interface CostTable {
   /** Units per executed instruction of the class; integers ≥ 0. */
   readonly instructions: Readonly<Record<CostClass, number>>;
   /**
-   * What a round of a loop costs that is charged before it begins and whose rounds do not wait for one another, in
-   * percent of its instructions, rounded down: a processor works at several at once.
+   * The cost of an iteration of a prepaid loop with independent iterations, as a percentage of its instructions,
+   * rounded down. A processor overlaps several such iterations.
    */
   readonly steadyPercent: number;
   /** Units per 2^`bulkShift` bytes that a bulk instruction touches, rounded down; an entry of a table counts as 256. */
   readonly bulkUnits: number;
   readonly bulkShift: number;
-  /** Accesses of which several can wait at the same time, and those of which one waits for the other. */
+  /** Accesses that can overlap, and accesses that depend on each other. */
   readonly scattered: CacheCosts;
   readonly chained: CacheCosts;
   readonly growPage: number;
@@ -71,7 +71,7 @@ export interface CostTable {
   readonly hostCall: number;
 }
 
-/** Goes up whenever a figure below changes. */
+/** Raise this whenever a figure below changes. */
 export const COST_TABLE_VERSION = 7;
 /** 0.01 ns each. */
 export const COST_PER_VIRTUAL_MS = 100_000_000;
@@ -127,7 +127,10 @@ export const FREE_COST_TABLE: CostTable = {
   instructions: Object.fromEntries(COST_CLASSES.map((name) => [name, 0])) as CostTable["instructions"],
 };
 
-/** For QuickJS, metered without caches, whose rate was fitted to these figures; and the start of CPython's. */
+/**
+ * For QuickJS, which is metered without the cache model and whose rate was fitted to these figures. It is also the
+ * basis of CPython's table.
+ */
 export const INTERPRETER_COST_TABLE: CostTable = {
   ...COST_TABLE,
   steadyPercent: 100,
@@ -163,8 +166,8 @@ export const INTERPRETER_COST_TABLE: CostTable = {
 };
 
 /**
- * For CPython, with the model of caches: its objects lie all over the memory, and what programs with many of them take
- * is waiting. Fuel costs a sixth here (`LANGUAGE_RATES`); copying costs what it costs the host.
+ * For CPython, with the cache model, because its objects are scattered and programs with many of them mostly wait for
+ * memory. Fuel costs a sixth here (`LANGUAGE_RATES`), and copying costs what it costs the host.
  */
 export const PYTHON_COST_TABLE: CostTable = {
   ...INTERPRETER_COST_TABLE,

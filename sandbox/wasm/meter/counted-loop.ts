@@ -1,9 +1,7 @@
 /**
- * Loops that count: how often they go round is known when they begin, so that all of it can be charged there, and
- * nothing inside of the loop.
- *
- * Recognized is what compilers write: the loop ends with `i += step; br_if (i != bound)`, where nothing else in the
- * loop assigns `i` or `bound`, nothing leaves it elsewhere, and nothing in it runs code of others.
+ * Counted loops, whose number of iterations is known on entry, so that all of them can be charged there and none inside
+ * the loop. It recognizes the form that compilers emit: the loop ends with `i += step; br_if (i != bound)`, nothing
+ * else in it assigns `i` or `bound`, it has no other exit, and it makes no calls.
  */
 import { skipInstruction } from "./immediates.ts";
 import type { ModuleShape } from "./module-shape.ts";
@@ -11,7 +9,7 @@ import { OP } from "./opcodes.ts";
 import { Reader } from "../binary/reader.ts";
 
 export interface CountedLoop {
-  /** What each round costs. */
+  /** The region with each iteration's cost. */
   readonly region: number;
   /** The local that counts, an i32; indices are the module's own. */
   readonly counter: number;
@@ -22,10 +20,9 @@ export interface CountedLoop {
 }
 
 /**
- * Whether rounds of straight code do not wait for one another: what a round reads from locals, it has put there itself,
- * or it only goes up or down by a constant. Processors work at several such rounds at once, and native compilers make
- * vectors of them.
- * @param start offset of the first instruction in the loop, `end` of the branch that ends it.
+ * Whether the iterations of straight-line code are independent: each reads only locals that it has set itself, or that
+ * change by a constant. Processors overlap such iterations, and native compilers vectorize them.
+ * @param start the offset of the loop's first instruction; `end` is that of its closing branch.
  */
 export function independentRounds(shape: ModuleShape, start: number, end: number): boolean {
   const reader = new Reader(shape.bytes, start, end);
@@ -73,7 +70,7 @@ export function independentRounds(shape: ModuleShape, start: number, end: number
   return [...carried].every((local) => !assigned.has(local) || advancing.has(local));
 }
 
-/** Instructions that the ends of such loops are made of. */
+/** The maximum number of instructions in such a loop's tail. */
 const TAIL_MAX = 6;
 const KEPT = 8;
 
@@ -152,7 +149,7 @@ function advancing(
   if ("local" in bound && bound.local === tee.operand) return undefined;
   if (add?.opcode !== OP.i32Add && add?.opcode !== OP.i32Sub) return undefined;
   const by = add.opcode === OP.i32Add ? step.operand : -step.operand;
-  // Neither 0 nor what is its own negative.
+  // Excludes 0 and the value that is its own negative.
   return Number.isInteger(Math.log2(Math.abs(by))) && Math.abs(by) < 2 ** 31
     ? { counter: tee.operand, step: by, bound }
     : undefined;
@@ -176,7 +173,7 @@ function readSimple(shape: ModuleShape, offset: number, end: number): Simple | u
   }
 }
 
-/** How often `counter` is assigned in a part of the code; infinitely often when `bound` is, too. */
+/** The number of assignments to `counter` in a range of code, or infinity if `bound` is assigned too. */
 function countAssignments(
   shape: ModuleShape,
   start: number,

@@ -1,12 +1,9 @@
-/** Where the checks of a function's entry happen: as late as every call and loop still comes after them. */
+/** Places a function's entry checks as late as possible, but before every call and loop. */
 
 export class EntryCheck {
-  /** At its start, once something was met that needs the checks. */
+  /** The region at whose start the checks go, once something needs them. */
   region: number | undefined;
-  /**
-   * What comes first after that is a loop in the same region, whose header looks for fuel: only the stack is left to
-   * check.
-   */
+  /** True if a loop in the same region comes first. Its header checks the fuel, so only the stack is left to check. */
   loopFirst = false;
   #left = false;
   /** How many frames were open where the function's regions begin, from its first region on. */
@@ -27,9 +24,9 @@ export class EntryCheck {
   }
 
   /**
-   * Before a loop or a call in region `current`: the entry's checks must have happened. They do so at the start of the
-   * region in which the first of these was met, so that what returns before pays nothing for them; if another one is
-   * met that can be reached without this region, at the function's entry after all.
+   * Called before a loop or a call in region `current`, which the entry checks must precede. They go at the start of
+   * the first region that needs them, so an earlier return pays nothing. If a later one can be reached without passing
+   * that region, they move to the function's entry.
    */
   need(current: number, loop: boolean): void {
     if (this.region === undefined) {

@@ -1,10 +1,10 @@
-/** What follows an opcode: read where the meter needs to know it, skipped where it does not. */
+/** Reads or skips the immediates that follow an opcode. */
 import { malformed, unsupported } from "../binary/errors.ts";
 import { type ModuleShape, readHeapType, readValueType } from "./module-shape.ts";
 import { IMM, NUMERIC, NUMERIC_TABLE, OP, PLAIN, VECTOR, VECTOR_TABLE } from "./opcodes.ts";
 import type { Reader } from "../binary/reader.ts";
 
-/** An instruction that the meter does not know, or does not let pass. */
+/** Rejects an instruction that the meter does not know or does not allow. */
 export function refuse(opcode: number): never {
   if (opcode === OP.prefixAtomic) unsupported("atomic instructions (threads)");
   if (opcode === OP.prefixGc) unsupported("garbage-collected types");

@@ -1,11 +1,8 @@
 /**
- * Copies small functions that call themselves into themselves, before the meter looks at them.
- *
- * A call is where the meter costs most: fuel and stack travel through it, and its callee checks both. A function that
- * does little beside calling itself therefore pays a good part of its time for being metered; one that holds copies of
- * itself in the place of its calls makes a half or a third of them. Compilers for native machines do the same. Nothing
- * that a program can see changes, but for how deep it may recurse: a frame then holds the locals of all its copies, and
- * is counted so.
+ * Inlines small recursive functions into themselves before metering. Calls are where the meter costs most, because fuel
+ * and stack are passed through them and the callee checks both. Inlining leaves a half or a third of the calls, and
+ * native compilers do the same. Programs cannot observe this, except in their maximum recursion depth: a frame now
+ * holds, and is counted with, the locals of all its copies.
  */
 import { readBlockType, skipInstruction } from "./immediates.ts";
 import { SECTION } from "../binary/module.ts";
@@ -17,7 +14,7 @@ import { Writer } from "../binary/writer.ts";
 
 /** Length of a body that is copied, in bytes of code. */
 const BODY_BYTES_MAX = 320;
-/** Length of what it becomes. */
+/** The maximum length after inlining. */
 const GROWN_BYTES_MAX = 1_000;
 /** How many bytes all copies may add to a module. No other limit covers the cost of compiling them. */
 const ADDED_BYTES_MAX = 128 * 1024;
@@ -82,8 +79,7 @@ export function inlineRecursion(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * Where the section begins whose content begins at `start`: the length in front of it may take more bytes than it
- * needs.
+ * The start of the section whose content begins at `start`. Its length may be encoded with more bytes than necessary.
  */
 function headOf(bytes: Uint8Array, start: number): number {
   for (const reader = new Reader(bytes, 8); ; ) {
@@ -110,7 +106,7 @@ function candidateOf(shape: ModuleShape, index: number, start: number, end: numb
     if (params.length + locals.length + many > LOCALS_MAX) return undefined;
     for (let k = 0; k < many; k++) locals.push(of);
   }
-  // References have no constant of their type to begin with.
+  // Reference types have no zero constant to initialize them with.
   if (locals.some((of) => !NUMBERS.has(of))) return undefined;
   const codeStart = reader.offset;
   let calls = 0;
@@ -132,7 +128,7 @@ function candidateOf(shape: ModuleShape, index: number, start: number, end: numb
 }
 
 const NUMBERS: ReadonlySet<number> = new Set(Object.values(TYPE));
-/** What depends on the frame that it runs in. */
+/** Instructions whose meaning depends on the frame that they run in. */
 const HANDLING: ReadonlySet<number> = new Set([
   OP.try,
   OP.tryTable,
@@ -142,7 +138,7 @@ const HANDLING: ReadonlySet<number> = new Set([
   OP.returnCallIndirect,
 ]);
 
-/** A constant of a type of numbers. */
+/** The zero constant of a numeric type. */
 function zeroOf(type: number): Uint8Array {
   switch (type) {
     case TYPE.i32:

@@ -1,10 +1,8 @@
 /**
- * Finds the loads of a function that may wait for memory: those whose addresses do not follow from a loop's counter.
- *
- * A count of instructions cannot see caches, and a look at every load would cost too much. What walks through memory in
- * order hardly ever waits, since processors fetch ahead; so only the others are worth a look. They are found by what
- * each address was made of, without regard to branches: a guess decides about prices alone, never about safety, and it
- * is the same guess on every machine.
+ * Finds a function's loads that may miss the cache, which are those whose addresses do not follow from a loop counter.
+ * Instruction counts cannot see caches, and probing every load would cost too much. Sequential accesses are prefetched
+ * and rarely wait, so only the others are probed. They are found by tracking each address's origin, ignoring branches.
+ * This guess affects only prices, never safety, and is the same on every machine.
  */
 import { skipDead } from "./dead-code.ts";
 import { malformed, unsupported } from "../binary/errors.ts";
@@ -16,9 +14,9 @@ import { Reader } from "../binary/reader.ts";
 
 /** How a load finds its address. */
 export const ACCESS = {
-  /** From data or arithmetic of this round of the loop: several such loads can wait at the same time. */
+  /** Computed from this iteration's data or arithmetic, so several such loads can overlap. */
   scattered: 0,
-  /** From what an earlier such load brought: one waits for the other. */
+  /** Computed from an earlier such load, so each waits for the previous one. */
   chained: 1,
 } as const;
 export const ACCESS_BITS = 1;
@@ -47,20 +45,17 @@ interface Loop {
   readonly assigned: Map<number, number>;
   /** What was assigned so far in this pass, as seen by code that follows. */
   readonly current: Map<number, number>;
-  /** Roots of what is read before it is assigned, if it is: by local. */
+  /** For each local that is read before it is assigned, the root of that value. */
   readonly carried: Map<number, number>;
 }
 
 export class LocalityAnalyzer {
   readonly #shape: ModuleShape;
   #reader: Reader = new Reader(new Uint8Array(0));
-  /** What the values on the operand stack were made of. */
+  /** The provenance of the values on the operand stack. */
   #stack = new Uint8Array(256);
   #height = 0;
-  /**
-   * Which value each was computed from, if by arithmetic alone: a number of its own for whatever was loaded or handed
-   * over.
-   */
+  /** The root that each value was computed from by arithmetic alone. Every loaded or passed value is a new root. */
   #roots = new Uint32Array(256);
   #frames: Frame[] = [];
   #loops: Loop[] = [];
@@ -72,7 +67,7 @@ export class LocalityAnalyzer {
   #known: Map<number, number>[] = [];
   #changed = false;
   #paramCount = 0;
-  /** The instruction before put this on the stack. */
+  /** The constant that the previous instruction pushed, if any. */
   #constant: number | undefined;
   #rootOf: Uint32Array = new Uint32Array(0);
   #lastRoot = 0;
@@ -86,7 +81,7 @@ export class LocalityAnalyzer {
     this.#shape = shape;
   }
 
-  /** Pairs of offset and `ACCESS` of the loads to look at, in code order; the code is `[start, end)`. */
+  /** Returns pairs of offset and `ACCESS` for the loads to probe in `[start, end)`, in code order. */
   find(start: number, end: number, paramCount: number, localCount: number): readonly number[] {
     this.#paramCount = paramCount;
     this.#known = [];
@@ -218,7 +213,7 @@ export class LocalityAnalyzer {
   #look(address: number, root: number, offset: number): void {
     if (address < MADE.mixed) return;
     if (root !== NO_ROOT) {
-      // Several accesses that follow from one value wait at the same time, if at all.
+      // Several accesses that derive from one value overlap, if they wait at all.
       const frame = this.#seen.get(root);
       if (frame !== undefined && this.#frames.includes(frame)) return;
       this.#seen.set(root, this.#certainFrame());
@@ -226,7 +221,7 @@ export class LocalityAnalyzer {
     this.#found.push(offset, address >= MADE.handed ? ACCESS.chained : ACCESS.scattered);
   }
 
-  /** The outermost frame of which it is certain that every entry comes by here. */
+  /** The outermost frame whose every entry is certain to reach this point. */
   #certainFrame(): Frame {
     let at = this.#frames.length - 1;
     for (; at > 0; at--) {
@@ -267,7 +262,7 @@ export class LocalityAnalyzer {
     if (loop === undefined) return this.#pushValue(this.#topLevel[local] ?? MADE.constant, root);
     const current = loop.current.get(local);
     if (current !== undefined) return this.#pushValue(current, root);
-    // From before the loop, or from the round before: another value each time.
+    // It comes from before the loop or from the previous iteration, so it differs each time.
     let carried = loop.carried.get(local);
     if (carried === undefined) loop.carried.set(local, (carried = ++this.#lastRoot));
     const before = loop.assigned.get(local);
@@ -283,7 +278,7 @@ export class LocalityAnalyzer {
       this.#topLevel[local] = made;
       return;
     }
-    // In a branch: what was assigned before may still be there.
+    // Inside a branch, an earlier assignment may still be live.
     const certain = this.#frames.at(-1)!.loop === loop;
     const before = loop.current.get(local);
     loop.current.set(local, certain || before === undefined ? made : Math.max(before, made));
@@ -294,7 +289,7 @@ export class LocalityAnalyzer {
     const before = loop.assigned.get(local);
     if (before !== undefined && before >= made) return;
     loop.assigned.set(local, made);
-    // Another pass is for what was read before it was assigned, and would now be taken for something else.
+    // Another pass is needed if a value that was read before its assignment is now classified differently.
     if (loop.carried.has(local) && (before === undefined || made >= MADE.divided)) this.#changed = true;
   }
 

@@ -19,7 +19,7 @@ export const IMM = {
   lane: 8,
   heapType: 9,
   selectTypes: 10,
-  /** Handled one by one: control, calls, and whatever the meter changes. */
+  /** Instructions that are handled individually: control, calls, and those that the meter changes. */
   special: 11,
   /** Not an instruction, or one that is refused. */
   refused: 255,

@@ -2,7 +2,7 @@
 import { OP } from "./opcodes.ts";
 import type { Reader } from "../binary/reader.ts";
 
-/** What a value was made of, from the least to the most irregular. */
+/** A value's origin, from the most to the least regular. */
 export const MADE = {
   constant: 0,
   /** Does not change in the innermost loop. */
@@ -13,9 +13,9 @@ export const MADE = {
   divided: 3,
   /** Remainders, shifts of data, exclusive ors, choices. */
   mixed: 4,
-  /** Loaded in this round of the loop. */
+  /** Loaded in this iteration of the loop. */
   loaded: 5,
-  /** Handed over by a caller or callee. */
+  /** Passed by a caller or returned by a callee. */
   handed: 6,
   /** Loaded through what was loaded before. */
   chained: 7,
@@ -27,7 +27,7 @@ const FEW_BITS = 12;
 const LOAD8_S = 0x2c;
 const LOAD8_U = 0x2d;
 
-/** What a load brings. What lies at a fixed address is a variable, not data. */
+/** The provenance of a loaded value. A value at a fixed address is a variable, not data. */
 export function fetched(opcode: number, address: number): number {
   // A byte is an index of few values.
   if (opcode === LOAD8_S || opcode === LOAD8_U) return MADE.counted;
@@ -82,7 +82,7 @@ export function combined(opcode: number, left: number, right: number, constant: 
     case REM_S:
     case REM_U:
       if (constant !== undefined && constant <= 2 ** FEW_BITS) return MADE.counted;
-      // What a comparison brought, most likely.
+      // This is most likely the result of a comparison.
       if (operation === AND && Math.min(left, right) === MADE.counted) return MADE.counted;
       return fixed && operation === AND ? most : Math.max(most, MADE.mixed);
     case SHR_U:
@@ -101,7 +101,7 @@ export function converted(opcode: number, made: number): number {
   if (made <= MADE.invariant) return made;
   // Comparison with 0; wrapping, extending.
   if (opcode === 0x45 || opcode === 0x50) return MADE.counted;
-  // How many zeros or ones.
+  // Instructions that count zeros or ones.
   if ((opcode >= 0x67 && opcode <= 0x69) || (opcode >= 0x79 && opcode <= 0x7b)) return MADE.counted;
   if (opcode === 0xa7 || opcode === 0xac || opcode === 0xad || opcode >= 0xc0) return made;
   return Math.max(made, MADE.mixed);

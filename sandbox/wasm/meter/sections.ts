@@ -7,7 +7,7 @@ import { Reader } from "../binary/reader.ts";
 import { TYPE } from "./snippets.ts";
 import { Writer } from "../binary/writer.ts";
 
-/** From a function's index to the one that is named in its place. */
+/** Maps a function's index to the one that replaces it. */
 export type Redirect = (functionIndex: number) => number;
 
 /** fuel, stack, pages-max, stop. */
@@ -63,7 +63,7 @@ export class TypeAdditions {
     return this.#add([i32], [i32]);
   }
 
-  /** Type of the functions that make what lies at addresses canonical. */
+  /** The type of the helpers that canonicalize stored floats. */
   canonical(addresses: number): number {
     return this.#add(
       Array.from({ length: addresses }, () => Uint8Array.of(TYPE.i32)),
@@ -71,7 +71,7 @@ export class TypeAdditions {
     );
   }
 
-  /** Type of the functions that look lines up. */
+  /** The type of the cache probe functions. */
   look(): number {
     const [i32, i64] = [Uint8Array.of(TYPE.i32), Uint8Array.of(TYPE.i64)];
     return this.#add([i32, i64], [i64]);

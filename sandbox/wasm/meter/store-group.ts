@@ -1,16 +1,14 @@
 /**
- * Stores of floats that follow each other are looked at for NaNs together: each is stored as it is, their sum is a NaN
- * if one of them is, and only then are they made canonical, where they lie.
- *
- * Until then nothing may see their bits: between them are only instructions that touch no memory, and loads and stores
- * of floats of the same width. Such a load could still see half of one of them, if it were not at a multiple of their
- * size from it: then, and only if there was a NaN, the run ends with a trap.
+ * Checks consecutive float stores for NaNs together. Each value is stored as it is; their sum is a NaN if any of them
+ * is, and only then are they canonicalized in memory. Until then nothing may observe their bits, so between them there
+ * may only be instructions that do not touch memory, and loads and stores of floats of the same width. A misaligned
+ * load could still see half of one, so in that case, and only if there was a NaN, the run traps.
  */
 import { OP } from "./opcodes.ts";
 import { EDIT, type PlanBuffer } from "./plan.ts";
 import { Reader } from "../binary/reader.ts";
 
-/** The argument of `EDIT.groupStore`: the number of the kept address, and with it: */
+/** The flags in the argument of `EDIT.groupStore`, next to the number of the saved address. */
 export const GROUPED = {
   kept: 0xff,
   single: 0x100,
@@ -27,15 +25,15 @@ interface OpenGroup {
   kept: number;
   readonly stores: { readonly kept: number; readonly offset: number }[];
   readonly others: { readonly kept: number; readonly edit: number }[];
-  /** An edit behind the last store. */
+  /** The edit after the last store. */
   checkEdit: number;
-  /** What becomes of edits if there is more than one store. */
+  /** The changes to apply to the edits if the group has more than one store. */
   readonly changes: { readonly edit: number; readonly kind: number; readonly argument: number; readonly to: number }[];
   /** Locals that hold an address that is kept. */
   readonly locals: Set<number>;
 }
 
-/** The groups of one function after the other. */
+/** Collects the store groups of one function at a time. */
 export class StoreGroups {
   readonly #plans: PlanBuffer;
   #open: OpenGroup | undefined;
@@ -112,7 +110,7 @@ export class StoreGroups {
     const { single, stores, checkEdit } = group;
     if (stores.length < 2) return;
     const plans = this.#plans;
-    // What comes after the last store sees nothing any more.
+    // Accesses after the last store cannot observe anything.
     const others = group.others.filter(({ edit }) => edit < checkEdit).map(({ kept }) => kept);
     for (const { edit, kind, argument, to } of group.changes)
       if (edit < checkEdit) plans.change(edit, kind, argument, to);

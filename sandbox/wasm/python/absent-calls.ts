@@ -1,9 +1,9 @@
-/** System calls that Python's module imports and that do nothing here but refuse, by the error that says why. */
+/** System calls that Python's module imports and that always fail here, grouped by their error code. */
 import { ERRNO, type Errno } from "./errno.ts";
 
 export type Imports = Readonly<Record<string, (...args: never[]) => unknown>>;
 
-/** Calls that would change a world that is read-only. */
+/** Calls that would modify the read-only file system. */
 const READ_ONLY = [
   "__syscall_chmod",
   "__syscall_fchmod",

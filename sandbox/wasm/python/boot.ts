@@ -16,7 +16,7 @@ import { LIBRARY_DIRECTORY, PRELUDE } from "./prelude.ts";
 import { readLibrary } from "./standard-library.ts";
 import { widenLong } from "./wide-long.ts";
 
-/** Raised whenever anything here changes what a snapshot holds. */
+/** Raise this whenever a change here affects a snapshot's contents. */
 const SNAPSHOT_VERSION = "3";
 
 /** More than a start-up takes by far; a start-up that needs more is broken. */
@@ -54,7 +54,7 @@ export const ENVIRONMENT: readonly string[] = [
 export interface PreparedPython {
   /** The metered module without data: the snapshot brings it. */
   readonly module: Uint8Array;
-  /** Names everything that the module was made from. */
+  /** Identifies all inputs of the module. */
   readonly key: string;
   readonly snapshot: Snapshot;
   readonly library: DirectoryNode;

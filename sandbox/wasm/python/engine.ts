@@ -27,7 +27,7 @@ export type PythonProgram = Program & { readonly type: "python" };
 export interface PythonEngine {
   /** @param io where the program talks to another one; stdin of `input` is then not used. */
   run(program: PythonProgram, input: RunInput, limits: RunLimits, io?: ProgramIo): ValidatorOutcome;
-  /** Runs a little of everything, so that the first program finds its interpreter compiled to machine code. */
+  /** Runs a varied sample, so that the interpreter is compiled to machine code before the first program. */
   warm(): void;
   /** Compiles every source without running it. @returns the messages of the compiler; empty when all is well. */
   checkSyntax(program: PythonProgram, limits: RunLimits): { readonly outcome: RunOutcome; readonly valid: boolean };
@@ -35,11 +35,9 @@ export interface PythonEngine {
 
 /** Memory grows in steps, so that a growing program does not pay for a new view of it each time. */
 const GROWTH_STEP_BYTES = 1 << 20;
-/**
- * What the host does is charged in units of its own, of which one costs five times as much as the interpreter's fuel.
- */
+/** The host's work is charged in units that each cost five times the interpreter's fuel. */
 const HOST_FUEL = 5;
-/** As a page costs where a program grows its memory itself. */
+/** The same price per page as for a program that grows its own memory. */
 const FUEL_PER_PAGE = COST_TABLE.growPage * HOST_FUEL;
 const PAGE_BYTES = 65_536;
 
@@ -131,7 +129,7 @@ class Instances {
     return spare ?? this.#make();
   }
 
-  /** After its program. */
+  /** Returns an instance after its program has ended. */
   giveBack(instance: Instance): void {
     const { interpreter, fresh } = instance;
     this.#code.learn(interpreter.instance);

@@ -202,7 +202,7 @@ export class FileSystem {
     return this.#add(file, Math.max(0, lowest));
   }
 
-  /** @returns whether this was the last way to standard output. */
+  /** @returns whether this was the last descriptor of standard output. */
   close(fd: number): boolean {
     const closed = this.at(fd);
     this.#open[fd] = undefined;
@@ -324,7 +324,7 @@ function isOutput({ node }: OpenFile): boolean {
   return node.type === "device" && node.device === "stdout";
 }
 
-/** What a new file or directory counts for, so that many empty ones are bounded as well. */
+/** The size charged for a new file or directory, which also bounds the number of empty ones. */
 const ENTRY_BYTES = 256;
 
 /** An absolute path without `.`, `..` and empty parts; `..` of the root is the root. */

@@ -11,9 +11,7 @@ const PAGE_BYTES = 65_536;
 
 type IntegerFunction = (...args: readonly number[]) => number;
 
-/**
- * An import that no Python program has any business with: JavaScript objects, sockets with promises, dynamic libraries.
- */
+/** An import that no Python program may use: JavaScript objects, asynchronous sockets, or dynamic libraries. */
 export class ForbiddenImportError extends Error {
   override readonly name = "ForbiddenImportError";
 }
@@ -22,7 +20,7 @@ export class Interpreter {
   readonly memory: WebAssembly.Memory;
   readonly instance: WebAssembly.Instance;
   readonly guest: GuestMemory;
-  /** That it was given: a program may change them. */
+  /** The imported globals, which a program may change. */
   readonly globals: readonly WebAssembly.Global[];
   readonly #trampolineIndex: number;
   #calls: ReturnType<typeof systemCalls> | undefined;
@@ -54,7 +52,7 @@ export class Interpreter {
     this.globals = globals;
   }
 
-  /** Before anything is called; and again for another program. */
+  /** Call this before the first call into the instance, and again for each further program. */
   bind(host: Host): void {
     this.#calls = systemCalls(host);
   }

@@ -17,8 +17,8 @@ export type Side = (typeof SIDE)[keyof typeof SIDE];
 const STATE = { running: 0, reading: 1, writing: 2, ended: 3 } as const;
 
 /**
- * Layout of the control words: whose turn it is; each side's state; each pipe's start and length; two facts; whose
- * output is closed; whether all is said.
+ * The layout of the control words: whose turn it is, each side's state, each pipe's start and length, two flags, whose
+ * output is closed, and whether the outcome is decided.
  */
 const WORD = {
   turn: 0,
@@ -61,8 +61,8 @@ export class ConversationSide implements ProgramIo {
   }
 
   /**
-   * This program has ended: the other one sees the end of its input, and what it still writes goes nowhere. `settles`:
-   * nothing that the other one does counts any more, so it is stopped where it reads or writes.
+   * This program has ended. The other one sees the end of its input, and its further output is discarded. With
+   * `settles`, the outcome is decided, so the other one is stopped at its next read or write.
    */
   end(settles = false): void {
     const words = this.#words;
@@ -160,7 +160,7 @@ export class ConversationSide implements ProgramIo {
     words[WORD.state + this.#side] = state;
     if (!this.#canContinue(this.#other)) {
       words[WORD.deadlock] = 1;
-      // The submission has to go; the interactor then sees the end of its input.
+      // The submission is stopped, and the interactor then sees the end of its input.
       if (this.#side === SIDE.submission) throw new DeadlockError();
     }
     this.#handOver();

@@ -10,7 +10,7 @@ import { PreparedModule } from "./prepared-module.ts";
 const MODULES_MAX = 32;
 const MODULE_BYTES_MAX = 48 * 1024 * 1024;
 
-/** After so many modules V8 has optimized the meter: the first ones take six times as long as later ones. */
+/** After this many modules V8 has optimized the meter. The first ones take six times as long. */
 const WARMING_ROUNDS = 10;
 
 /** Warms up the meter with an ordinary module before a user waits for it. */
@@ -19,7 +19,7 @@ export function warmMeter(bytes: Uint8Array): void {
 }
 
 export class ModuleCache {
-  /** In order of last use. */
+  /** An LRU cache. */
   readonly #byHash = new Map<string, { readonly prepared: PreparedModule; readonly sizeBytes: number }>();
   readonly #hashes = new WeakMap<Uint8Array, string>();
   #sizeBytes = 0;

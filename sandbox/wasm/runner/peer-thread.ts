@@ -4,7 +4,7 @@ import { ConversationSide, SIDE } from "./conversation.ts";
 import { createEngines, type EngineOptions, runWith } from "./engines.ts";
 import type { PeerJob, PeerReply } from "./peer.ts";
 
-/** An interactor's exit code that has the last word. */
+/** The interactor's exit code for a rejection, which is final. */
 const REJECTED = 43;
 
 const engines = createEngines(workerData as EngineOptions);

@@ -32,12 +32,12 @@ export class Peer {
     });
     // The caller blocks its thread while the conversation lasts: the peer must be up before that.
     this.#ready = once(this.#worker, "message");
-    // Told to the first conversation.
+    // The first conversation reports the error.
     this.#ready.catch(() => undefined);
     this.#worker.unref();
   }
 
-  /** Starts the interactor and then `meanwhile`, which blocks until it has had its say. */
+  /** Starts the interactor and then calls `meanwhile`, which blocks until the conversation is over. */
   async converse<T>(
     job: PeerJob,
     meanwhile: () => T,
@@ -62,7 +62,7 @@ export class Peer {
     try {
       result = meanwhile();
     } catch (error) {
-      // The interactor still has its say: the next conversation must not take it for its own.
+      // Waits for the interactor's reply, so that the next conversation does not mistake it for its own.
       await reply.catch(() => undefined);
       throw error;
     }

@@ -1,7 +1,7 @@
 /**
- * A metered module in two tiers of machine code. To optimize what a C++ program calls takes V8 many times as long as a
- * short run, but it cannot replace a running loop. So runs begin with quick code and little fuel, and the first that
- * needs more begins again with optimized code. Runs are deterministic: the tier changes no result.
+ * A metered module with two tiers of machine code. Optimizing a C++ program takes V8 many times as long as a short run,
+ * but V8 cannot replace a running loop. So runs start with baseline code and little fuel, and the first that needs more
+ * restarts with optimized code. Runs are deterministic, so the tier never changes a result.
  */
 import type { ValidatorOutcome } from "../../engine.ts";
 import { withQuickCodeOnly } from "../interpreter/tiering.ts";
@@ -35,7 +35,7 @@ export class PreparedModule {
     return outcome.status.type === "exited" && outcome.cost < SHORT_RUN_COST ? outcome : undefined;
   }
 
-  /** For all runs from now on. */
+  /** Switches to optimized code for all further runs. */
   optimized(): WebAssembly.Module {
     if (this.#bytes !== undefined) this.#module = new WebAssembly.Module(this.#bytes as Uint8Array<ArrayBuffer>);
     this.#bytes = undefined;

@@ -38,12 +38,12 @@ export class WasmRunner implements Runner {
 
   async run(program: Program, input: RunInput, limits: RunLimits): Promise<ValidatorOutcome> {
     this.#options.onRun?.(limits.costMax);
-    // Between runs the thread hears what it is told.
+    // Lets the thread handle its messages between runs.
     await Promise.resolve();
     return runWithFileIo(program, input, limits, (given, within) => runWith(this.engines, program, given, within));
   }
 
-  /** With an ordinary program: the first runs of those that people wait for then take as long as any other. */
+  /** Warms up with an ordinary program, so that the first real runs are as fast as later ones. */
   async warm(program: Program): Promise<void> {
     if (program.type !== "wasi" && program.type !== "pack") return;
     if (program.type === "wasi") warmMeter(program.module);

@@ -21,12 +21,12 @@ export class WasiEngine implements ProgramEngine<ProgramOf<"wasi">> {
       return notStarted({ type: "trapped", reason: error.message }, 0);
     }
     const initialBytes = Math.max(0, (prepared.memory?.minimum ?? 0) * PAGE_BYTES - STACK_BYTES);
-    // It gets none of what it wants, so what it used is told as for one that grew until the limit.
+    // It is never started, so it is reported like a program that grew up to the limit.
     if (initialBytes > limits.memoryBytesMax) return notStarted({ type: "memory-exceeded" }, limits.memoryBytesMax);
 
     const run = (module: WebAssembly.Module, costMax: number): ValidatorOutcome =>
       runOnce(module, { input, limits: { ...limits, costMax }, io }, initialBytes);
-    // What was said to another program cannot be taken back.
+    // Output that another program has read cannot be taken back.
     return (
       (io === undefined ? prepared.runShort(run, limits.costMax) : undefined) ??
       run(prepared.optimized(), limits.costMax)
@@ -70,7 +70,7 @@ function hitNoLimit(status: RunStatus): boolean {
 
 const ZEROS = Buffer.alloc(PAGE_BYTES);
 
-/** As much lies before the first object that a null pointer could be taken for. */
+/** The size of the guard area before the first object, which a null pointer could reach. */
 const NULL_BYTES = 4096;
 const WROTE_TO_NULL: RunStatus = { type: "trapped", reason: "a write through a null pointer" };
 
@@ -91,8 +91,8 @@ function usedBytes(memory: WebAssembly.Memory): number {
 }
 
 /**
- * The stack grows downwards from `STACK_BYTES`; blocks count down to the first one without a single bit set. (A large
- * local array of which only the far end is used hides behind such a block; the next deeper call's frame does not.)
+ * The stack grows down from `STACK_BYTES`, and blocks count until the first that is all zeros. A large local array of
+ * which only the far end is used can hide behind such a block, but a deeper call's frame cannot.
  */
 function usedStackBytes(buffer: ArrayBuffer): number {
   let used = 0;

@@ -7,11 +7,11 @@ import { COST_PER_ITEM, type GuestHost } from "./host.ts";
 import { absolutePath, FILETYPE, writeEntries } from "./paths.ts";
 import type { StandardStreams } from "./streams.ts";
 
-/** What host functions charge beside the fixed price of a call: per byte moved, per item looked at. */
+/** What host functions charge per byte moved and per item examined, in addition to the fixed price of a call. */
 const COST_PER_BYTE = 10;
 /** A read or a write is a system call elsewhere. This is added to the price of every host call. */
 const COST_PER_TRANSFER = 30_000;
-/** A path that is looked up: a system call elsewhere, too. */
+/** The cost of resolving a path, which is a system call elsewhere too. */
 const COST_PER_PATH = 100_000;
 /** Real input and output is moved in pieces of at most this, as Linux pipes would. */
 const IOVECS_MAX = 1024;
@@ -284,7 +284,7 @@ export class DescriptorCalls {
     const path = this.#path(fd, request.path, request.length);
     if (typeof path === "number") return path;
     this.#host.memory.setU32(result, 0);
-    // Before a free number is looked for: a program that opens for ever must not make the host search for ever.
+    // Checked before searching for a free number, so that a program cannot make the host search for ever.
     if (this.#descriptors.size >= DESCRIPTORS_MAX) return ERRNO.mfile;
     const stream = STREAM_PATHS.get(path);
     const opened: Descriptor | Errno =

@@ -1,4 +1,4 @@
-/** What a number stands for that a program opened, and how WASI describes it (`fdstat`, `filestat`). */
+/** The objects behind a program's file descriptors, and how WASI describes them (`fdstat`, `filestat`). */
 import { ERRNO, type Errno } from "./errno.ts";
 import type { OpenDirectory, OpenFile } from "./files.ts";
 import type { GuestMemory } from "./guest-memory.ts";
@@ -10,7 +10,7 @@ export type Descriptor = Stream | OpenFile | OpenDirectory;
 
 export const FDFLAGS_APPEND = 1;
 const ALL_RIGHTS = 0x1fff_ffffn;
-/** Neither seek nor tell: a stream has no position. */
+/** The rights to seek and tell, which a stream lacks. */
 const SEEK_RIGHTS = 0x24n;
 
 export function filetypeOf(descriptor: Descriptor): number {

@@ -5,7 +5,7 @@ import { BadPointer, type GuestMemory } from "./guest-memory.ts";
 import type { RunMeter } from "./run-meter.ts";
 import { COST_PER_NS } from "./waiting.ts";
 
-/** What a host function charges for each thing that it looks at, beside the fixed price of a call. */
+/** What a host function charges for each item that it examines, in addition to the fixed price of a call. */
 export const COST_PER_ITEM = 2_000;
 
 export class GuestHost {

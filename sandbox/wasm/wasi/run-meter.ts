@@ -1,8 +1,8 @@
-/** The host's hand on the meter of one running instance: reads and charges fuel, and stops the program. */
+/** The host's interface to a running instance's meter. It reads and charges fuel, and stops the program. */
 import type { RunLimits, RunStatus } from "../../engine.ts";
 import { METER_EXPORT, STOP } from "../meter/index.ts";
 
-/** The fuel of a stopped program: no amount that a running one can have. */
+/** The fuel of a stopped program, a value that no running one can have. */
 const STOPPED = -(2n ** 62n);
 
 /**
@@ -74,7 +74,7 @@ export class RunMeter {
     if (this.#stack.value < 0n) return { type: "trapped", reason: "call stack exhausted" };
     if (error instanceof WebAssembly.RuntimeError) return { type: "trapped", reason: error.message };
     if (error instanceof WebAssembly.Exception) return { type: "trapped", reason: "uncaught exception" };
-    // The engine's own stack or memory gave out first: this machine cannot decide.
+    // The engine's own stack or memory ran out first, so this machine abstains.
     return {
       type: "abstained",
       reason: error instanceof Error ? `${error.name}: ${error.message}` : "unknown failure",

@@ -16,7 +16,7 @@ import type { RunMeter } from "./run-meter.ts";
 import { StandardStreams, type SystemOptions } from "./streams.ts";
 import { COST_PER_NS, EPOCH_NS, readSubscriptions, SUBSCRIPTIONS_MAX, writeEvents } from "./waiting.ts";
 
-/** Part of the judge profile: goes up whenever a program could see a difference. */
+/** Part of the judge profile. Raise it whenever a program could see a difference. */
 export const WASI_VERSION = 6;
 export const WASI_MODULE = "wasi_snapshot_preview1";
 
