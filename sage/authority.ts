@@ -55,7 +55,7 @@ function sign(s: Sage, seats: readonly NodeId[], to: NodeId, addresses: readonly
   if (s.closed && s.certificate === null)
     return { type: "failed", code: "opening", reason: "the contest is opening; try again in a few seconds" };
   if (seats.some((seat) => s.seats.nextSerial(seat) % EPOCH_SERIALS > TRANSFERS_MAX))
-    return { type: "failed", code: "no-authority", reason: "this seat has changed hands too often" };
+    return { type: "failed", code: "no-authority", reason: "this seat has been transferred too often" };
   // Sent before the transfer, while this node still has the authority.
   sendAdmissions(s, to);
   for (const seat of seats) {

@@ -117,7 +117,7 @@ export function createSage(config: SageConfig): SageState {
 export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>): SageState {
   const contest = contestIdOf(config.manifest);
   const manifest = openManifest(config.verifier, contest, config.manifest);
-  if (manifest === undefined) throw new InvariantError("the manifest is not genuine");
+  if (manifest === undefined) throw new InvariantError("the manifest's signature is invalid");
   const s: Sage = {
     config,
     timing: { ...DEFAULT_SAGE_TIMING, ...config.timing },

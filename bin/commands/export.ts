@@ -56,7 +56,7 @@ export function registerExport(program: Command): void {
     .option("--feed <file>", "the contest as an event feed (NDJSON) for the ICPC resolver")
     .option(
       "--contest-package <folder>",
-      "the contest as a CLICS contest package, in a new folder: every endpoint, the feed, on a sage's node the sources",
+      "the contest as a CLICS contest package, in a new folder: every endpoint, the feed and, on a sage's node, the sources",
     )
     .addOption(
       new Option("--api-version <version>", "with --feed and --contest-package: of the CLICS Contest API")
@@ -164,7 +164,7 @@ function printState(frozen: boolean, finalized: boolean): void {
   if (frozen)
     print(styled("yellow", "the scoreboard is frozen: only a sage's export has the hidden verdicts (--data-dir)"));
   else if (!finalized)
-    print(styled("yellow", "the contest is not finalized: the resolver takes this with --test only"));
+    print(styled("yellow", "the contest is not finalized: the resolver accepts this only with --test"));
 }
 
 interface Exported {
@@ -178,7 +178,7 @@ const MISSING_SHOWN_MAX = 5;
 function missingText(missing: readonly string[]): string {
   const some = missing.slice(0, MISSING_SHOWN_MAX).map((id) => id.slice(0, 8));
   const more = missing.length > some.length ? ", …" : "";
-  return `${counted(missing.length, "source is", "sources are")} not at this node and listed as missing (${some.join(", ")}${more}); sages gather them: export there, or a little later`;
+  return `${counted(missing.length, "source is", "sources are")} not at this node and listed as missing (${some.join(", ")}${more}); sages collect them, so export on a sage or try again shortly`;
 }
 
 async function exportFile(

@@ -48,7 +48,7 @@ export function registerInvite(program: Command): void {
             if (error.code !== "EEXIST") throw error;
             throw new CommandError(
               "DIKAST_FILE_EXISTS",
-              `"${options.out}" exists already; name another file, or remove it`,
+              `"${options.out}" already exists; choose another file, or remove it`,
             );
           },
         );

@@ -87,7 +87,7 @@ function endText({ phase, endsAt, durationMs, paused }: Status): string {
 }
 
 function startText({ startsAt, phase }: Status): string {
-  if (startsAt === null) return "when the organizer opens it";
+  if (startsAt === null) return "when the organizer starts it";
   return phase === "waiting" || phase === "joining"
     ? `${time(startsAt)} (in ${formatDuration(startsAt - Date.now())})`
     : time(startsAt);
@@ -106,7 +106,7 @@ function statusText(info: NodeInfo, status: Status, people: People, network: Con
       "cluster",
       cluster === null
         ? "none"
-        : `${cluster.index} of ${status.clusters}, led by ${leader(cluster.leader, status, people)}${cluster.leader !== null && cluster.isElecting ? ", which is silent: electing another one" : ""}`,
+        : `${cluster.index} of ${status.clusters}, led by ${leader(cluster.leader, status, people)}${cluster.leader !== null && cluster.isElecting ? ", which is not responding; a new leader is being elected" : ""}`,
     ],
     ["central leader", leader(central?.leader ?? null, status, people)],
     ["log", counted(status.blocks, "block")],

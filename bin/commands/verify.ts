@@ -54,7 +54,7 @@ Exit code 0 only if every other one is as expected, 3 if one is not, 1 if a pack
     )
     .addOption(sandboxOption())
     .option("--jobs <n>", "submissions judged at the same time", positiveNumber, 1)
-    .option("--json", "JSON Lines: one object a package and a submission, a summary last")
+    .option("--json", "JSON Lines: one object per package and submission, then a summary")
     .action(async (folders: string[], options: VerifyOptions) => {
       const all = expandPatterns(folders);
       await withSandbox(options.sandbox, async (sandbox, signal) => await verify(all, options, sandbox, signal));

@@ -128,7 +128,8 @@ class DockerSandbox implements Sandbox {
     sources: readonly SourceFile[],
     limits: CompileLimits,
   ): Promise<CompileOutcome> {
-    if (!this.profile.languages.includes(language)) throw new JudgeError(`the docker sandbox has no ${language}`);
+    if (!this.profile.languages.includes(language))
+      throw new JudgeError(`the Docker sandbox does not support ${language}`);
     const hash = createHash("sha256").update(`${language}\0${limits.timeMs}\0${limits.memoryMiB}`);
     for (const { name, bytes } of sources) hash.update(`\0${name}\0${bytes.length}\0`).update(bytes);
     const key = hash.digest("hex");

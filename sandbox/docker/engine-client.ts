@@ -59,7 +59,10 @@ export async function answered<T>(ask: (options: Cancellation) => Promise<T>, ms
   const controller = new AbortController();
   const { promise, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(() => {
-    const error = new SandboxError("DIKAST_SANDBOX_SILENT", `the container engine says nothing for ${msMax / 1000} s`);
+    const error = new SandboxError(
+      "DIKAST_SANDBOX_SILENT",
+      `the container engine has not answered for ${msMax / 1000} s`,
+    );
     reject(error);
     controller.abort(error);
   }, msMax);

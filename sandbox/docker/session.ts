@@ -260,7 +260,7 @@ class Cursor {
   number(): number {
     const value = Number(this.text());
     if (!Number.isSafeInteger(value))
-      throw new SandboxError("DIKAST_SANDBOX_RUNNER", "the runner's reply holds no number");
+      throw new SandboxError("DIKAST_SANDBOX_RUNNER", "the runner's reply is not a number");
     return Math.max(0, value);
   }
 }
@@ -314,7 +314,7 @@ function whyItFailed(status: RunStatus): string {
     case "memory-exceeded":
       return "\nthe compiler took too much memory";
     case "output-exceeded":
-      return "\nthe compiler says too much";
+      return "\nthe compiler's output is too long";
     case "trapped":
       return `\nthe compiler failed (${status.reason})`;
     case "exited":

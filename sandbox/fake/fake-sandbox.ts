@@ -70,7 +70,7 @@ export class FakeSandbox implements Sandbox {
   }
 
   #compile(language: Language, sources: readonly SourceFile[]): CompileOutcome {
-    if (!this.profile.languages.includes(language)) throw new JudgeError(`this sandbox has no ${language}`);
+    if (!this.profile.languages.includes(language)) throw new JudgeError(`this sandbox does not support ${language}`);
     if (scriptOf(sources).some((instruction) => instruction.type === "reject"))
       return { type: "rejected", log: "fake: rejected" };
     // The runner reads the sources as they are, whatever the language.

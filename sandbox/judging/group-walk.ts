@@ -131,7 +131,7 @@ export class GroupWalk {
   async #gradePointsGroups(group: TestGroup, scoring: PointsScoring): Promise<GradedNode> {
     const graded: GradedNode[] = [];
     for (const child of group.children) {
-      if (child.type === "test") throw new JudgeError(`"${group.id}" holds tests beside groups`);
+      if (child.type === "test") throw new JudgeError(`"${group.id}" contains both tests and groups`);
       graded.push(await this.grade(child.group));
       // No more points can be earned.
       if (scoring.aggregation === "pass-fail" && graded.at(-1)?.verdict !== "AC" && !this.#everyTest) break;

@@ -315,7 +315,7 @@ function numberIn(bytes: Uint8Array, file: string, max: number): number {
   const content = text(bytes).trim();
   const value = /^[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$/.test(content) ? Number(content) : Number.NaN;
   if (!(Math.abs(value) <= max))
-    throw new JudgeError(`the validator's ${file} holds no number up to ${max}: "${content.slice(0, 40)}"`);
+    throw new JudgeError(`the validator's ${file} does not contain a number up to ${max}: "${content.slice(0, 40)}"`);
   return value;
 }
 

@@ -19,7 +19,7 @@ const SENTENCES: Readonly<Record<Exclude<AdministrationFailure, "unjudged" | "un
   "not-joined": "the contest has not started, or this node has not heard that it has",
   "not-an-organizer": "only the organizer and the sages may do this",
   "not-a-member": "only members of the contest may do this",
-  "not-in-roster": "only members of the contest may ask",
+  "not-in-roster": "only members of the contest may ask questions",
   disqualified: "the organizers have disqualified this participant",
   "login-reset": LOGIN_RESET,
   "no-rosters": "this contest was created by a version of dikast without rosters",

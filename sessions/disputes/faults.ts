@@ -16,7 +16,7 @@ const SENTENCES: Readonly<Record<DisputeFailed["code"], string>> = {
   "login-reset": LOGIN_RESET,
   excluded: "this node is excluded: its disputes do not count",
   "not-deterministic":
-    "this contest judges with native tools: another run proves nothing. Ask the organizers to rejudge",
+    "this contest judges with native tools: another run would prove nothing. Ask the organizers to rejudge",
   "unknown-submission": "this node does not know that submission",
   "not-settled": "the submission has no verdict yet",
   "other-attempt": "the submission's verdict has changed",
@@ -27,7 +27,7 @@ const SENTENCES: Readonly<Record<DisputeFailed["code"], string>> = {
   "no-jury": "there are not enough uninvolved machines for a dispute panel: ask the organizers to rejudge",
   finalized: "the contest is final: its results cannot change",
   "no-dissent": "that result does not contradict the verdict",
-  "too-long": `the reason may have ${DISPUTE_REASON_CHARACTERS_MAX} characters`,
+  "too-long": `the reason may have at most ${DISPUTE_REASON_CHARACTERS_MAX} characters`,
 };
 
 export function disputeFailed(code: DisputeFailed["code"]): DisputeFailed {

@@ -118,5 +118,4 @@ export function shortageText({ there, needed, trusted }: Shortage): string {
 }
 
 /** Why a submission without a receipt waits. */
-export const LEADERLESS =
-  "too few machines: more than half of the contest's council must be there; it is received as soon as they are";
+export const LEADERLESS = "too few machines are online; the submission is received as soon as enough of them are back";

@@ -27,7 +27,12 @@ export function registerGuest(m: Machine, request: string, message: SignedMessag
   const guest = message.signer;
   const body = message.kind === "register" ? decodeBody("register", message.body) : undefined;
   if (body?.role !== "guest" || !verifyMessage(m.config.verifier, m.contest, message)) {
-    reply(m, request, { type: "failed", code: "not-a-guest", reason: "this is no guest's signed registration" }, true);
+    reply(
+      m,
+      request,
+      { type: "failed", code: "not-a-guest", reason: "this is not a guest's signed registration" },
+      true,
+    );
     return;
   }
   const name = live === null ? undefined : displayNameOf(live.ledger.maps, guest);

@@ -123,7 +123,7 @@ export function failureOf(m: Machine, live: Live, command: Program, submitter: N
     return fail("source-too-large", `at most ${problem.sourceBytesMax} bytes are allowed`);
   }
   if (sourceFilesOf(files).some(({ filename }) => !FILENAME.test(filename) || filename.length > 100)) {
-    return fail("bad-filename", "the file name must be plain: letters, digits, ., _, + and -");
+    return fail("bad-filename", "the file name may contain only letters, digits, ., _, + and -");
   }
   if (!hasDistinctNames(files)) return fail("bad-filename", "two files have the same name");
   if (files.companions.length > COMPANIONS_MAX) return fail("bad-filename", `at most ${COMPANIONS_MAX + 1} files`);

@@ -221,7 +221,7 @@ class ArchiveAudit {
     const isSame = part === this.#part;
     if (isSame && part <= RECORD.keys) throw new Fault("order", `a second ${name} record`);
     const unfinished = this.#bundles?.unfinished;
-    if (name === "chunk" && unfinished === undefined) throw new Fault("order", "a chunk without its bundle");
+    if (name === "chunk" && unfinished === undefined) throw new Fault("order", "a chunk does not belong to any bundle");
     if (name !== "chunk" && unfinished !== undefined) {
       throw new Fault("bundle-cut", `the bundle of ${unfinished} is truncated`);
     }

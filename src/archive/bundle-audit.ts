@@ -85,7 +85,7 @@ export class BundleAudit {
     const key = locked === undefined ? statementKey : this.#options.secrets.testsKey(problem, locked);
     if (key === undefined && locked !== undefined) return;
     if (key === undefined || key === null) {
-      this.#options.remark(`the key of ${problem} was not released: its bundle stays closed`);
+      this.#options.remark(`the key of ${problem} was not released: its bundle stays encrypted`);
       return;
     }
     const named = this.#options.manifest.problems.find(({ id }) => id === problem)?.package;
@@ -97,7 +97,7 @@ export class BundleAudit {
       await openSealed(createReadStream(file), key, target, content);
     } catch (error) {
       if (!isBundleError(error)) throw error;
-      throw new Fault("bundle", `the bundle of ${problem} does not open: ${error.message}`);
+      throw new Fault("bundle", `the bundle of ${problem} cannot be decrypted: ${error.message}`);
     }
     this.opened += 1;
   }

@@ -90,7 +90,7 @@ const SAGE_RANGE = { from: SAGE_PREFIX, to: `${SAGE_PREFIX}\u007f` } as const;
 const NO_SAGE = {
   type: "failed",
   code: "not-a-sage",
-  reason: "this needs a sage's node; run it where the sage runs, or name its data directory with --data-dir",
+  reason: "this command needs a sage's node; run it on the sage's machine, or give its data directory with --data-dir",
 } as const;
 
 /** `records` is everything that the node has stored. */

@@ -109,7 +109,7 @@ export function auditCommitted(audit: LogAudit, body: Committed): LogError | und
 }
 
 const SENTENCES: Readonly<Record<string, string>> = {
-  "not-next": "its index does not follow",
+  "not-next": "its index does not follow the previous block's",
   "wrong-previous": "it does not name the block before it",
   "old-term": "its term is over",
   "clock-back": "its time is earlier than the previous block's",

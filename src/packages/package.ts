@@ -143,7 +143,7 @@ function allowedLanguages({ languages }: ProblemYaml): readonly Language[] | und
   if (languages === "all") return undefined;
   const known = new Set(languages.flatMap((code) => languageNamed(code) ?? []));
   if (known.size === 0)
-    badValue(`"languages" names none that dikast has (${languages.join(", ")})`, { file: "problem.yaml" });
+    badValue(`"languages" lists no language that dikast supports (${languages.join(", ")})`, { file: "problem.yaml" });
   return [...known];
 }
 

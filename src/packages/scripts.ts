@@ -40,7 +40,7 @@ export function readScripts(
     // If the script builds nothing, the sources are compiled in the default way.
     if (built.size === 0) return undefined;
     const made = built.get("run") ?? (built.size === 1 ? [...built.values()][0] : undefined);
-    if (made === undefined) throw new ScriptFault("build", undefined, "it makes no program that is named run");
+    if (made === undefined) throw new ScriptFault("build", undefined, "it does not build a program named run");
     return { type: "program", program: { ...made, call: undefined } };
   } catch (error) {
     if (error instanceof ScriptFault) return { type: "refused", reason: error.message };

@@ -78,7 +78,7 @@ async function readSubmission(
   const byTag = await findTag(tree, program.files);
   const { expectation, contradiction } = combinedExpectation(byFolder, byTag);
   if (contradiction)
-    warn({ file: program.path, message: "its tag @EXPECTED_RESULTS@ contradicts its folder; the tag is taken" });
+    warn({ file: program.path, message: "its tag @EXPECTED_RESULTS@ contradicts its folder; the tag is used" });
   if (expectation === undefined)
     warn({ file: program.path, message: "neither its folder nor a tag states its expected verdict" });
   const named = rules.findLast((rule) => rule.language !== undefined)?.language ?? program.language;

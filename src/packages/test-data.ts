@@ -206,7 +206,7 @@ function checkGroups({ warn }: TestDataContext, roles: readonly TestNode[]): voi
     if (child.type !== "group" || child.group.scoring.type !== "points") continue;
     const { id, scoring } = child.group;
     if (scoring.maxScoreMicros === "unbounded" && whole.maxScoreMicros !== "unbounded")
-      report(id, "the group needs a max_score: only where secret has none may a group go without");
+      report(id, "the group needs a max_score: it can be omitted only if secret has none");
     else if (scoring.maxScoreMicros === "unbounded" && scoring.aggregation === "pass-fail")
       report(id, "a pass-fail group needs a max_score: it gives no points");
     if (whole.aggregation === "pass-fail" && scoring.aggregation !== "pass-fail")

@@ -176,7 +176,7 @@ export async function scanPackage(directory: string): Promise<PackageTree> {
       if (files > PACKAGE_FILES_MAX || bytes > PACKAGE_BYTES_MAX || info.sizeBytes > PACKAGE_FILE_BYTES_MAX) {
         throw new PackageError(
           "DIKAST_PACKAGE_TOO_LARGE",
-          `the package is larger than ${PACKAGE_FILES_MAX} files, ${PACKAGE_FILE_BYTES_MAX} bytes a file or ${PACKAGE_BYTES_MAX} bytes in all`,
+          `the package is larger than ${PACKAGE_FILES_MAX} files, ${PACKAGE_FILE_BYTES_MAX} bytes per file or ${PACKAGE_BYTES_MAX} bytes in all`,
           { file: child },
         );
       }
@@ -202,7 +202,7 @@ async function inside(
   if (info.isSymbolicLink()) {
     const target = await realpath(path).catch(() => undefined);
     if (target === undefined) {
-      ignored.push({ file: child, message: "ignored: a link that leads nowhere" });
+      ignored.push({ file: child, message: "ignored: a broken link" });
       return undefined;
     }
     info = await stat(path);

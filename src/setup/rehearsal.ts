@@ -44,7 +44,7 @@ export class RehearsalRun {
   }
 
   start(folder: string, participants: number): void {
-    if (this.#running !== undefined) throw new SetupError("DIKAST_REHEARSAL", "a rehearsal is on its way already");
+    if (this.#running !== undefined) throw new SetupError("DIKAST_REHEARSAL", "a rehearsal is already running");
     if (!Number.isSafeInteger(participants) || participants < PARTICIPANTS_MIN || participants > PARTICIPANTS_MAX)
       throw new SetupError(
         "DIKAST_REHEARSAL",

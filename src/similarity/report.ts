@@ -25,7 +25,7 @@ export function similarityReport({ pairs, leftOut }: Comparison, { title, least 
 <h1>${escaped(title)}</h1>
 <p>${pairs.length} pairs compared; the ${shown.length} most alike below. A high place is a reason to read both programs, not a proof.
 Marked lines compute the same thing, rarely seen in others' solutions.</p>
-${leftOut.length === 0 ? "" : `<p>Not compared, for their language's structure is not read here: ${leftOut.map(({ name }) => escaped(name)).join(", ")}</p>`}
+${leftOut.length === 0 ? "" : `<p>Not compared, because their language is not supported: ${leftOut.map(({ name }) => escaped(name)).join(", ")}</p>`}
 ${groups.length === 0 ? "" : `<h2>Groups</h2><ul>${groups.map((group) => `<li>${group.map(escaped).join(" · ")}</li>`).join("")}</ul>`}
 <h2>Pairs</h2>
 ${shown.map(pairHtml).join("\n")}

@@ -66,7 +66,7 @@ export class Budget {
     this.#expansions += 1;
     this.#expanded += characters;
     if (this.#expansions > EXPANSIONS_MAX || this.#expanded > EXPANDED_CHARACTERS_MAX)
-      this.stop(`the macro \\${name} expands without end or into too much text`);
+      this.stop(`the macro \\${name} expands endlessly or into too much text`);
     return !this.#stopped;
   }
 

@@ -246,7 +246,7 @@ test("joining: what people do wrong: one sentence with the way out, exit code 1,
     "newer version",
     changedInvite(invite, { protocol: 99 }),
     "DIKAST_BAD_INVITE",
-    /this invite is of version 99/,
+    /this invite is for version 99/,
   );
   const environment = { NODE_OPTIONS: `--import ${pathToFileURL(clock).href}` };
   await fails("clock off", invite, "DIKAST_REJECTED_CLOCK", /your clock is 300 s off/, { environment });

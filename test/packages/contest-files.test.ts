@@ -210,7 +210,7 @@ test("contest files: links: shared headers are followed, secrets are not, parts 
   assert.deepEqual(
     warnings.filter(({ message }) => message.includes("link")).map(({ file, message }) => `${file}: ${message}`),
     [
-      "orchard/generators/old: ignored: a link that leads nowhere",
+      "orchard/generators/old: ignored: a broken link",
       'orchard/output_validators/v/validation.h: is a link to "headers/validation.h" outside of the package, which is distributed with it',
     ],
   );

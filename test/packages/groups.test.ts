@@ -197,8 +197,8 @@ test("packages: 2025-09 groups: what the format forbids is told", async () => {
     warnings.slice(1).map(({ file, message }) => `${file}: ${message}`),
     [
       "data/secret/c: is beside test groups but is not one, which the format does not allow",
-      "data/secret/b/test_group.yaml: the group needs a max_score: only where secret has none may a group go without",
-      "data/secret/c/test_group.yaml: the group needs a max_score: only where secret has none may a group go without",
+      "data/secret/b/test_group.yaml: the group needs a max_score: it can be omitted only if secret has none",
+      "data/secret/c/test_group.yaml: the group needs a max_score: it can be omitted only if secret has none",
     ],
   );
 });

@@ -89,7 +89,7 @@ const ROWS: readonly Row[] = [
     title: "several programs, none of them named run",
     build: "g++ a.cpp -o checker\ng++ a.cpp -o other\n",
     names: ["a.cpp"],
-    refused: /no program that is named run/,
+    refused: /does not build a program named run/,
   },
   {
     title: "a source that is not there",

@@ -40,7 +40,7 @@ test("making: rehearsal: without start time and lists, told as it goes, stopped 
   );
 
   await ask("rehearse", { participants: 3 });
-  await assert.rejects(ask("rehearse", { participants: 3 }), /on its way already/);
+  await assert.rejects(ask("rehearse", { participants: 3 }), /already running/);
   await ask("rehearse", { participants: null });
   assert.equal((await ended())?.state, "stopped");
 });

@@ -75,7 +75,7 @@ export function registerAdministration(contest: Command): void {
       await sendAdminCommand(
         options,
         { type: "finalize", withholdKeys: options.withholdKeys === true },
-        "the results are final; dikast export --archive FILE keeps them",
+        "the results are final; save them with dikast export --archive FILE",
       );
       if (options.json === true) return;
       const { life } = await ask(options, { type: "life" });

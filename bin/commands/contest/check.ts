@@ -20,7 +20,7 @@ interface Options {
 export function registerCheck(contest: Command): void {
   contest
     .command("check")
-    .summary("look at a contest as a careful judge would")
+    .summary("check a contest's settings and problem packages")
     .description(
       `Check contest.yaml and every problem package: settings and unknown keys, statements, licenses, tests, limits, validators,
 submissions. Every finding names file, line and rule. Exit code 1 if there are errors; warnings alone are 0.
@@ -37,7 +37,7 @@ validators.`,
       100,
     )
     .addOption(sandboxOption())
-    .option("--json", "JSON Lines: one object a finding, a summary last")
+    .option("--json", "JSON Lines: one object per finding, then a summary")
     .action(async (directory: string, options: Options) => {
       await withPackageFolder(directory, async (folder) => await check(folder, options));
     });

@@ -31,16 +31,16 @@ interface Options {
 export function registerPack(contest: Command): void {
   contest
     .command("pack")
-    .summary("make the files that are distributed: open and sealed bundles")
+    .summary("build the public and encrypted bundles that are distributed")
     .description(
       `Pack every problem into an open bundle (what may be known before the start) and a sealed one (statements, tests, validators; not
 submissions and generators), and describe them in contest.json. The keys go into a file of their own, readable by you alone:
 anyone who has it can read the contest. Packing again with the same keys gives the same bytes.`,
     )
     .argument("<dir>", "the folder of the contest")
-    .requiredOption("--out <path>", "a folder that is new; or a file, if the name ends in .dikast")
-    .option("--keys <file>", "the key file, made if it is not there (default: the output's name with .keys.json)")
-    .option("--force", "pack although the check finds errors")
+    .requiredOption("--out <path>", "a new folder, or a file, if the name ends in .dikast")
+    .option("--keys <file>", "the key file, created if it is missing (default: the output's name with .keys.json)")
+    .option("--force", "pack even if the check finds errors")
     .addOption(sandboxOption())
     .option("--json", "JSON Lines")
     .action(async (directory: string, options: Options) => {
@@ -91,7 +91,7 @@ async function pack(contest: Contest, options: Options, signal: AbortSignal): Pr
   if ((await stat(out).catch(() => undefined)) !== undefined)
     throw new CommandError(
       "DIKAST_CONTEST_OUTPUT_EXISTS",
-      `"${options.out}" exists already; name another, or remove it`,
+      `"${options.out}" already exists; choose another name, or remove it`,
     );
   if (`${keyFile}/`.startsWith(`${out}/`))
     throw new CommandError(

@@ -38,7 +38,7 @@ Example:
         if (!(error instanceof OrganizerError)) throw error;
         throw new CommandError(error.code, error.message, MISTAKES.has(error.code) ? EXIT_USAGE : undefined);
       });
-      const done = `${label} is judged with the new data from now on; dikast rejudge --problem ${label}`;
+      const done = `${label} is judged with the new tests from now on; to rejudge earlier submissions, run dikast rejudge --problem ${label}`;
       await sendAdminCommand(options, wish, done);
     });
 }

@@ -69,7 +69,7 @@ async function verifyInputs(read: ProblemPackage, options: VerificationOptions):
     });
   const validators = (await readInputValidators(read.directory, constants, notRun)).filter(({ path, language }) => {
     const isKnown = sandbox.profile.languages.includes(language);
-    if (!isKnown) notRun(path, `the sandbox has no ${language}`);
+    if (!isKnown) notRun(path, `the sandbox does not support ${language}`);
     return isKnown;
   });
   const extra = await readValidationTests(read.directory);

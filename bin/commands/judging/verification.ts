@@ -225,9 +225,9 @@ function canRun(language: Language | undefined, sandbox: Sandbox): boolean {
 function skipReason(submission: PackageSubmission, sandbox: Sandbox): string | undefined {
   const { language, expectation, files, skipped } = submission;
   if (skipped !== undefined) return skipped;
-  if (language === undefined) return `its language cannot be told${endingsOf(files)}`;
+  if (language === undefined) return `its language is unknown${endingsOf(files)}`;
   if (!canRun(language, sandbox)) return `the ${sandbox.profile.sandbox} sandbox has no ${language}`;
-  return expectation === undefined ? "nothing says what it must get" : undefined;
+  return expectation === undefined ? "it has no expected verdict" : undefined;
 }
 
 /** For a language that dikast does not know, messages can only name the files' extensions. */
@@ -274,7 +274,7 @@ function complaintAbout(
   messages: ReadonlyMap<string, string>,
 ): string | undefined {
   const { expectation } = submission;
-  if (expectation === undefined) return "nothing says what it must get";
+  if (expectation === undefined) return "it has no expected verdict";
   const range = found.problem.type === "scoring" ? expectation.scoreMicros : undefined;
   if (range !== undefined && (result.scoreMicros < range.min || result.scoreMicros > range.max)) {
     const { min, max } = range;

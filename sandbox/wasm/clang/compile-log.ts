@@ -13,7 +13,7 @@ const LINKER = /^wasm-ld: /gm;
 /** Features that WebAssembly lacks, for which the linker's message alone is not an explanation. */
 const FOREIGN =
   /undefined symbol: (?:alarm|ualarm|setitimer|v?fork|wait(?:pid)?|pause|kill|pipe|popen|exec[lv]\w*|dup2?|getppid|socket)\b/g;
-const ALONE = "programs run alone here: without other processes, signals from outside and sockets";
+const ALONE = "the sandbox has no other processes, external signals or sockets";
 /** Stack dumps and pleas for a bug report follow a crash of the compiler. */
 const CRASH = /^(?:PLEASE submit a bug report|Stack dump:)[\s\S]*$/m;
 

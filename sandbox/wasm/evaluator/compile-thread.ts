@@ -23,7 +23,7 @@ function toolchainOf(
 async function compile({ language, sources, limits, pack }: CompileRequest): Promise<CompileReply> {
   try {
     const toolchain = toolchainOf(language, pack);
-    if (toolchain === undefined) return { type: "failed", reason: `the embedded sandbox has no ${language}` };
+    if (toolchain === undefined) return { type: "failed", reason: `the embedded sandbox does not support ${language}` };
     return { type: "outcome", outcome: await toolchain.compile(sources, limits) };
   } catch (error) {
     return { type: "failed", reason: error instanceof Error ? error.message : "unknown failure" };

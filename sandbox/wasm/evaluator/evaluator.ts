@@ -106,7 +106,7 @@ export class Evaluator {
         const waiting: Waiting = { job, options, child, resolve, reject, stop: undefined };
         const isTrial = options.isTrial === true;
         if (!(isTrial ? this.#trials : this.#queue).push(client, waiting)) {
-          const message = `more than ${isTrial ? TRIALS_WAITING_MAX : QUEUE_MAX} submissions wait already`;
+          const message = `more than ${isTrial ? TRIALS_WAITING_MAX : QUEUE_MAX} submissions are already waiting`;
           throw new SandboxError("DIKAST_SANDBOX_BUSY", message);
         }
         onAbort = () => this.#cancel(waiting, options.signal?.reason);

@@ -28,7 +28,7 @@ export class LocalSandbox implements Sandbox {
         options,
       );
       if (done.type === "judge") return done.result;
-      throw new JobLost("the evaluator answered something else");
+      throw new JobLost("the evaluator sent an unexpected reply");
     } catch (error) {
       if (error instanceof JobLost) return abstention(error.message);
       throw error;
@@ -39,7 +39,7 @@ export class LocalSandbox implements Sandbox {
     try {
       const done = await this.#evaluator.carryOut(this.#client, { type: "run", task }, options);
       if (done.type === "run") return done.result;
-      throw new JobLost("the evaluator answered something else");
+      throw new JobLost("the evaluator sent an unexpected reply");
     } catch (error) {
       if (!(error instanceof JobLost)) throw error;
       const nothing = new Uint8Array(0);

@@ -28,7 +28,8 @@ export class OpenPacks<T> {
 
   #open({ language, hash, path }: PackReference): T {
     const row = PACK_LANGUAGE_TABLE[language];
-    if (row === undefined) throw new SandboxError("DIKAST_SANDBOX_PACK", `the embedded sandbox has no ${language}`);
+    if (row === undefined)
+      throw new SandboxError("DIKAST_SANDBOX_PACK", `the embedded sandbox does not support ${language}`);
     const pack = openPack(path);
     if (pack.hash !== hash || pack.language !== language)
       throw new SandboxError("DIKAST_SANDBOX_PACK", `${path} is not the expected ${language} pack`);

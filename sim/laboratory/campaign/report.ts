@@ -47,7 +47,7 @@ export function writeReport(inputs: Inputs, results: Results): Written {
     facts: [
       `${results.records.length} runs of the production machines in the simulator: ${pointCount(inputs.study)} points with ${seeds} seeds.`,
       "The sample is the seed: each interval is 95 %, over seeds (Student's t).",
-      `dikast ${results.made.version}, code ${results.made.code}. Any run can be done again: dikast sim rerun manifest.json --run N`,
+      `dikast ${results.made.version}, code ${results.made.code}. To repeat a run: dikast sim rerun manifest.json --run N`,
     ],
     scenario: inputs.text,
   });

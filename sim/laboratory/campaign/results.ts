@@ -76,7 +76,7 @@ export class Results {
     const manifest = this.#path("manifest.json");
     let known = readManifest(manifest);
     if (known === undefined && existsSync(manifest))
-      throw new MixError(`${this.folder} holds something else than a study's results`);
+      throw new MixError(`${this.folder} contains something other than a study's results`);
     if (mode === "fresh") {
       for (const file of [manifest, this.#path("journal.jsonl")]) rmSync(file, { force: true });
       known = undefined;
@@ -88,7 +88,7 @@ export class Results {
           `the results in ${this.folder} were made by other code (version ${known.version}, ${known.code}); this is ${codeHash()}`,
         );
       if (known.scenario !== identityOf(this.#inputs))
-        throw new MixError(`the results in ${this.folder} were made of another scenario`);
+        throw new MixError(`the results in ${this.folder} were made from another scenario`);
     }
     mkdirSync(this.folder, { recursive: true });
     keepInputs(this.#inputs, path.join(this.folder, "inputs"));
@@ -188,7 +188,7 @@ export function columnsOf({ study, extension }: Pick<Inputs, "study" | "extensio
   });
   return [
     { name: "run", unit: "", about: "for `dikast sim rerun manifest.json --run`" },
-    { name: "seed", unit: "", about: "the sample: equal ones have equal arrivals, latencies and roles" },
+    { name: "seed", unit: "", about: "the sample: equal seeds give equal arrivals, latencies and roles" },
     ...axes,
     ...measures,
     { name: "trace", unit: "", about: "hash of everything that happened" },

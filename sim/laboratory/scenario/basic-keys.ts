@@ -71,7 +71,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "0 %",
     min: 0,
     max: 1,
-    about: "verdicts that a jury checks by lot",
+    about: "verdicts that a panel checks at random",
   },
   {
     section: "contest",
@@ -124,7 +124,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "30 s",
     min: 0,
     max: 86_400_000,
-    about: "at most so long for the last verdicts",
+    about: "the longest wait for the last verdicts",
   },
   {
     section: "work",
@@ -165,7 +165,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "60 %",
     min: 0,
     max: 1,
-    about: "submissions that are right",
+    about: "submissions that are correct",
   },
   {
     section: "network",
@@ -191,7 +191,7 @@ export const BASIC_KEYS: readonly Key[] = [
     kind: "file",
     standard: "none",
     mayBeNone: true,
-    about: "measured latencies of pairs (King format); nodes take places by lot",
+    about: "measured latencies of pairs (King format); nodes get random locations",
   },
   {
     section: "network",
@@ -235,7 +235,7 @@ export const BASIC_KEYS: readonly Key[] = [
     mayBeNone: true,
     min: 1000,
     max: 1e12,
-    about: "of each node; none: without bound",
+    about: "of each node; none: unlimited",
   },
   {
     section: "machines",
@@ -251,7 +251,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "1",
     min: 0.01,
     max: 1000,
-    about: "messages cost so many times the measured machine's time",
+    about: "the factor on the measured machine's time per message",
   },
   {
     section: "machines",
@@ -270,7 +270,7 @@ export const BASIC_KEYS: readonly Key[] = [
     mayBeNone: true,
     min: 1000,
     max: 86_400_000,
-    about: "the central leader crashes every so often",
+    about: "the interval at which the central leader crashes",
   },
   {
     section: "failures",
@@ -280,7 +280,7 @@ export const BASIC_KEYS: readonly Key[] = [
     mayBeNone: true,
     min: 1000,
     max: 86_400_000,
-    about: "the first cluster's leader crashes every so often",
+    about: "the interval at which the first cluster's leader crashes",
   },
   {
     section: "failures",
@@ -307,7 +307,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "5 s",
     min: 1,
     max: 86_400_000,
-    about: "a crashed node comes back after so long",
+    about: "the time until a crashed node returns",
   },
   {
     section: "failures",
@@ -315,6 +315,6 @@ export const BASIC_KEYS: readonly Key[] = [
     kind: "file",
     standard: "none",
     mayBeNone: true,
-    about: "when real machines were up (.avt); each node lives one of them",
+    about: "when real machines were up (.avt); each node follows one of them",
   },
 ];

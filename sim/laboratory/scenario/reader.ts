@@ -184,7 +184,7 @@ class Reader {
             KEYS.map((each) => each.name),
           );
         else if (this.#axes.some((axis) => axis.name === entry.name))
-          this.#yaml.fail(entry.key, `"${entry.name}" has a list of values already`);
+          this.#yaml.fail(entry.key, `"${entry.name}" already has a list of values`);
         else {
           const value = this.#value(key, entry.value);
           if (value !== undefined) settings[entry.name] = value;

@@ -25,7 +25,7 @@ export function readMatrix(text: string, unit = "us"): LatencyMatrix {
     .flatMap((row, from) => row.filter((trip, to) => from !== to && trip > 0))
     .sort((a, b) => a - b);
   const median = measured[measured.length >> 1];
-  if (median === undefined) throw new RangeError("it holds no measured pair");
+  if (median === undefined) throw new RangeError("it contains no measured pair");
   const micros = trips.map((row, from) =>
     row.map((trip, to) => (from === to ? SAME_PLACE_MICROS : (trip > 0 ? trip : median) / 2)),
   );

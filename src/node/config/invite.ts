@@ -102,7 +102,7 @@ function parsePath(text: string, rest: string): Parts | string {
   const [, checked = "", check] = /^(.*)\/check\/([0-9a-f]+)$/i.exec(text) ?? [];
   if (check === undefined) return "its end is missing";
   if (check.toLowerCase() !== checkOf(checked.replace(/^dikast/i, "dikast")))
-    return "a character of it is wrong or missing";
+    return "one of its characters is wrong or missing";
   const sages = new Map<NodeId, string[]>();
   let token: string | null = null;
   const words = rest.split("/");
@@ -121,7 +121,7 @@ function parsePath(text: string, rest: string): Parts | string {
       addresses.push(`/${words.slice(from, at).join("/")}`);
     }
     if (id === undefined || addresses.length === 0 || addresses.some((each) => each.length > ADDRESS_CHARACTERS_MAX))
-      return `"${value}" is no sage with an address`;
+      return `"${value}" is not a sage with an address`;
     sages.set(id, [...(sages.get(id) ?? []), ...addresses]);
   }
   return { sages, token, protocol: Number(version) };
@@ -145,7 +145,7 @@ function parseQuery(query: string): Parts | string {
 }
 
 function otherVersion(version: string): string {
-  return `this invite is of version ${version.slice(0, 20)} of the protocol, this dikast speaks ${PROTOCOL}; install the version that the organizer uses`;
+  return `this invite is for version ${version.slice(0, 20)} of the protocol, but this dikast supports ${PROTOCOL}; install the version that the organizer uses`;
 }
 
 function split(part: string): [string, string] {

@@ -43,7 +43,7 @@ export class Evaluator {
     if (this.#waiting.length >= EVALUATIONS_WAITING_MAX) {
       this.#events.onFinished(request.task, {
         type: "abstained",
-        reason: "too many evaluations wait at this node",
+        reason: "too many evaluations are waiting at this node",
         busy: true,
       });
       return;

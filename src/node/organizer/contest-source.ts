@@ -130,7 +130,7 @@ function parseDescription(text: string, file: string): Omit<PackedContest, "type
   const entries = problems.map((problem: unknown) => {
     const { color: _color, rgb: _rgb, ...entry } = problem as Record<string, unknown>;
     const checked = codec.decode(problemEntry, codecEncoded(entry, file), DESCRIPTION_BYTES_MAX);
-    if (checked === undefined) throw damaged(file, "a problem is not as it should be");
+    if (checked === undefined) throw damaged(file, "one of its problems is invalid");
     return checked;
   });
   return {

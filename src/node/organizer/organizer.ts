@@ -142,7 +142,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     ...options.overrides,
   };
   const fault = validateManifest(manifest);
-  if (fault !== undefined) throw new OrganizerError("DIKAST_CONTEST_INVALID", `the contest cannot be held: ${fault}`);
+  if (fault !== undefined) throw new OrganizerError("DIKAST_CONTEST_INVALID", `the contest cannot be run: ${fault}`);
   const message = signManifest(signer, manifest);
   await keepAppearance(options.dataDirectory, contest);
   return await keepOrganized(options.dataDirectory, {
@@ -176,7 +176,7 @@ function narrowed(problem: ProblemEntry, languages: readonly Language[]): Proble
   if (common.length === 0)
     throw new OrganizerError(
       "DIKAST_CONTEST_LANGUAGES",
-      `nobody could solve ${problem.label}: its package takes ${own.join(", ")}, the contest ${languages.join(", ")}`,
+      `no one could solve ${problem.label}: its package accepts ${own.join(", ")}, the contest ${languages.join(", ")}`,
     );
   return common.length === languages.length ? rest : { ...rest, languages: common };
 }

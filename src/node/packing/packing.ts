@@ -123,7 +123,7 @@ export async function openSealed(
   return await pipe(source, opening(key), decompressBundle, (plain) =>
     unpackBundle(plain, directory, (index) => {
       if (contentHash !== undefined && contentHashOf(index) !== contentHash)
-        throw new BundleError("DIKAST_BUNDLE_OTHER_CONTENT", "holds other content than was announced");
+        throw new BundleError("DIKAST_BUNDLE_OTHER_CONTENT", "does not have the announced content");
     }),
   );
 }

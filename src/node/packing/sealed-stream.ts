@@ -62,7 +62,7 @@ function openHeader(header: Uint8Array, key: Uint8Array): Opener {
   const opened = createOpener(header, key, nativeAead);
   switch (opened) {
     case "bad-header":
-      throw new BundleError("DIKAST_BUNDLE_NOT_SEALED", "is no sealed file of version 1");
+      throw new BundleError("DIKAST_BUNDLE_NOT_SEALED", "is not a sealed file of version 1");
     case "wrong-key":
       throw new BundleError(
         "DIKAST_BUNDLE_WRONG_KEY",

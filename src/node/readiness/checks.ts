@@ -126,7 +126,7 @@ export function clockCheck(readings: readonly ClockReading[]): Check {
   const fix = "set the clock, preferably from the network (timedatectl set-ntp true)";
   if (offMs - median.errorMs > CLOCK_FAIL_MS) return check("clock", "fail", text, fix);
   if (offMs - median.errorMs > CLOCK_WARN_MS) return check("clock", "warn", text, fix);
-  return check("clock", "ok", `the clock is right (${offMs} ms off, ±${median.errorMs} ms)`);
+  return check("clock", "ok", `the clock is correct (${offMs} ms off, ±${median.errorMs} ms)`);
 }
 
 function duration(ms: number): string {

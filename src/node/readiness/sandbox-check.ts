@@ -44,7 +44,7 @@ export async function sandboxCheck(
     if (profile !== null && sandbox.profile.hash !== profile) {
       return result(
         "warn",
-        `the sandbox (${name}) is not the contest's judge (${profile.slice(0, 8)}): this node takes part without evaluating`,
+        `the sandbox (${name}) does not match the contest's judge profile (${profile.slice(0, 8)}): this node takes part without evaluating`,
         "use the same version of dikast as the organizer",
       );
     }
@@ -81,7 +81,7 @@ export async function sandboxCheck(
         `the sandbox (${name}) is not deterministic`,
         "reinstall dikast, and report a bug if that does not help",
       );
-    return result("ok", `the sandbox judges (${name}, ${language} twice in ${tookMs} ms)`);
+    return result("ok", `the sandbox works (${name}, ${language} twice in ${tookMs} ms)`);
   } catch (error) {
     return result(
       "fail",

@@ -111,7 +111,7 @@ export class Authority implements SageSource {
       type: "failed",
       code: "hand-over-pending",
       reason:
-        "the authority is signed over, but the other node has not got everything yet; leave this sage running, and say it again to see",
+        "the authority is transferred, but the other node has not received everything yet; leave this sage running, and repeat the command to check",
     };
   }
 
@@ -133,9 +133,9 @@ export class Authority implements SageSource {
     const { signer, machine, host, contest } = this.#options;
     const holder = machine.seats()?.holderOf(signer.id);
     if (holder === undefined)
-      return { type: "failed", code: "no-authority", reason: "this node is none of the sages that the contest names" };
+      return { type: "failed", code: "no-authority", reason: "this node is not one of the contest's sages" };
     if (holder === signer.id)
-      return { type: "failed", code: "no-authority", reason: "this node has its authority already" };
+      return { type: "failed", code: "no-authority", reason: "this node already has its authority" };
     const waitMs = force ? ASKED_FIRST_MS : HAND_OVER_MS_MAX;
     for (const endMs = Date.now() + waitMs; Date.now() < endMs && !this.#stopped; await delay(PAUSE_MS)) {
       const chain = await askToGiveBack(host, contest, holder);
@@ -148,7 +148,7 @@ export class Authority implements SageSource {
     return {
       type: "failed",
       code: "unreachable",
-      reason: `the node that has the authority (${holder}) cannot be reached; if it is gone for good: dikast sage transfer --reclaim`,
+      reason: `the node that has the authority (${holder}) cannot be reached; if it will not return, run dikast sage transfer --reclaim`,
     };
   }
 

@@ -242,7 +242,7 @@ export class RunningNode {
   async #ask<Reply>(body: { readonly type: string }): Promise<Reply> {
     const { promise, resolve, reject } = Promise.withResolvers<Reply>();
     if (this.#driver.command(body, (reply, isFinal) => void (isFinal && resolve(reply as Reply))) === undefined)
-      reject(new Error("the node has too many commands under way"));
+      reject(new Error("the node has too many commands in progress"));
     return await promise;
   }
 

@@ -34,7 +34,10 @@ export async function unpackZip(
   bounds: ZipBounds = PACKAGE_ZIP,
 ): Promise<{ readonly files: number; readonly bytes: number }> {
   if ((await stat(directory).catch(() => undefined)) !== undefined)
-    throw new ZipError("DIKAST_ZIP_TARGET_EXISTS", `"${directory}" exists already; name another folder, or remove it`);
+    throw new ZipError(
+      "DIKAST_ZIP_TARGET_EXISTS",
+      `"${directory}" already exists; choose another folder, or remove it`,
+    );
   const { zip, entries } = await listZip(source, bounds);
   const partial = join(dirname(directory), `.${randomUUID()}.partial`);
   try {
@@ -128,10 +131,7 @@ async function* contentOf(zip: ZipFile, entry: ZipEntry): AsyncGenerator<Uint8Ar
     throw damaged(error);
   }
   if (bytes !== entry.sizeBytes || checksum !== entry.raw.crc32)
-    throw new ZipError(
-      "DIKAST_ZIP_DAMAGED",
-      `"${entry.path}" is damaged: it does not have the size or checksum that it should have`,
-    );
+    throw new ZipError("DIKAST_ZIP_DAMAGED", `"${entry.path}" is damaged: its size or checksum is wrong`);
 }
 
 function inflated(stored: Readable): Readable {

@@ -103,7 +103,7 @@ function checkedEntry(raw: Entry, bounds: ZipBounds): ZipEntry | undefined {
   if (fault !== undefined) throw new ZipError("DIKAST_ZIP_BAD_NAME", `"${name}" ${fault}`);
   // The upper half holds the mode wherever a Unix tool wrote it; elsewhere it is 0.
   const type = FILE_TYPES[(raw.externalFileAttributes >>> 16) & FILE_TYPE_MASK];
-  if (type === "link") throw new ZipError("DIKAST_ZIP_LINK", `"${path}" is a link; replace it by the file itself`);
+  if (type === "link") throw new ZipError("DIKAST_ZIP_LINK", `"${path}" is a link; replace it with the file itself`);
   if (type === undefined || (type === "directory" && !isFolder))
     throw new ZipError("DIKAST_ZIP_LINK", `"${path}" is neither a file nor a folder`);
   if (raw.isEncrypted() || (raw.generalPurposeBitFlag & STRONG_ENCRYPTION_FLAG) !== 0)
@@ -115,7 +115,7 @@ function checkedEntry(raw: Entry, bounds: ZipBounds): ZipEntry | undefined {
   if (raw.compressionMethod !== STORED && raw.compressionMethod !== DEFLATED)
     throw new ZipError(
       "DIKAST_ZIP_METHOD",
-      `"${path}" is compressed by another method than deflate; pack it as an ordinary zip`,
+      `"${path}" is compressed with a method other than deflate; pack it as an ordinary zip`,
     );
   if (NESTED.test(path))
     throw new ZipError("DIKAST_ZIP_NESTED", `"${path}" is an archive inside the archive; unpack it first`);
@@ -147,7 +147,7 @@ function checkSizes(entries: readonly ZipEntry[], bounds: ZipBounds): void {
   if (bytes > bounds.bytes) throw new ZipError("DIKAST_ZIP_TOO_LARGE", `contains more than ${bounds.bytes} bytes`);
   const packed = entries.reduce((sum, entry) => sum + entry.raw.compressedSize, 0);
   if (bytes > RATIO_FREE_BYTES && bytes > packed * RATIO_MAX) {
-    throw new ZipError("DIKAST_ZIP_BOMB", `would grow from ${packed} to ${bytes} bytes: it looks like a bomb`);
+    throw new ZipError("DIKAST_ZIP_BOMB", `would grow from ${packed} to ${bytes} bytes: it looks like a zip bomb`);
   }
 }
 
@@ -158,7 +158,7 @@ async function checkPlaces(zip: ZipFile, entries: readonly ZipEntry[]): Promise<
   const inFile = [...entries].sort((a, b) => a.raw.relativeOffsetOfLocalHeader - b.raw.relativeOffsetOfLocalHeader);
   for (const { path, raw } of inFile) {
     if (raw.relativeOffsetOfLocalHeader < end)
-      throw new ZipError("DIKAST_ZIP_BOMB", `"${path}" shares its bytes with "${previous}": it looks like a bomb`);
+      throw new ZipError("DIKAST_ZIP_BOMB", `"${path}" shares its bytes with "${previous}": it looks like a zip bomb`);
     const header = await zip.readLocalFileHeaderPromise(raw);
     if (!raw.fileNameRaw.equals(header.fileName))
       throw new ZipError("DIKAST_ZIP_BAD_NAME", `"${path}" has another name in its own header`);

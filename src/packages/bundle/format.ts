@@ -58,7 +58,7 @@ export function encodeHead(index: BundleIndex): Uint8Array {
 /** Length of the index that follows the preamble. @throws BundleError if these bytes begin no bundle. */
 export function indexLengthOf(preamble: Uint8Array): number {
   if (preamble.length !== PREAMBLE_BYTES || MAGIC.some((byte, index) => preamble[index] !== byte)) {
-    throw new BundleError("DIKAST_BUNDLE_BAD_FORMAT", "is no bundle of version 1");
+    throw new BundleError("DIKAST_BUNDLE_BAD_FORMAT", "is not a bundle of version 1");
   }
   const length = new DataView(preamble.buffer, preamble.byteOffset).getUint32(MAGIC.length);
   if (length > INDEX_BYTES_MAX)

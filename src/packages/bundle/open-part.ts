@@ -28,6 +28,6 @@ export async function planOpenBundle(part: OpenPart): Promise<BundlePlan> {
 export async function readOpenPart(source: AsyncIterable<Uint8Array>): Promise<OpenPart> {
   const encoded = (await readBundle(source, OPEN_PART_BYTES_MAX)).get(OPEN_PART_FILE);
   const part = encoded === undefined ? undefined : decode(openPart, encoded, OPEN_PART_BYTES_MAX);
-  if (part === undefined) throw new BundleError("DIKAST_BUNDLE_BAD_FORMAT", "is no open part of a problem");
+  if (part === undefined) throw new BundleError("DIKAST_BUNDLE_BAD_FORMAT", "is not the public part of a problem");
   return part;
 }

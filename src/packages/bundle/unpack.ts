@@ -25,7 +25,7 @@ export async function unpackBundle(
   if (existsSync(directory))
     throw new BundleError(
       "DIKAST_BUNDLE_TARGET_EXISTS",
-      `"${directory}" exists already; name another folder, or remove it`,
+      `"${directory}" already exists; choose another folder, or remove it`,
     );
   const parent = dirname(directory);
   mkdirSync(parent, { recursive: true });
@@ -113,5 +113,5 @@ async function writeLarge(bytes: ByteSource, entry: BundleEntry, path: string): 
 
 function checkHash(actual: Uint8Array, entry: BundleEntry): void {
   if (!Buffer.from(entry.sha256).equals(actual))
-    throw new BundleError("DIKAST_BUNDLE_DAMAGED", `"${entry.path}" does not have the content that it should have`);
+    throw new BundleError("DIKAST_BUNDLE_DAMAGED", `"${entry.path}" does not match its checksum`);
 }

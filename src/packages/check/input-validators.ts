@@ -34,8 +34,8 @@ export async function readInputValidators(
   for (const { path, files, language } of programs) {
     if (language === undefined) {
       const reason = GRAMMAR.test(path)
-        ? "dikast has no Checktestdata and no VIVA"
-        : "it is in no language that dikast has";
+        ? "dikast does not support Checktestdata or VIVA"
+        : "it is not in a language that dikast supports";
       onUnread(path, reason);
       continue;
     }

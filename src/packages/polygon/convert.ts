@@ -71,7 +71,7 @@ export async function importPolygon(source: string, parent: string): Promise<Imp
   if ((await stat(directory).catch(() => undefined)) !== undefined)
     throw new PolygonError(
       "DIKAST_POLYGON_TARGET_EXISTS",
-      "this folder exists already; move it away, or import into another one",
+      "this folder already exists; move it away, or import into another one",
       { file: directory },
     );
   const partial = join(parent, `.${randomUUID()}.partial`);
@@ -208,7 +208,7 @@ class Conversion {
     }
     if (layout.places.length === 0)
       throw new PolygonError("DIKAST_POLYGON_NO_TESTS", "has no tests", { file: "problem.xml" });
-    if (converted > 0) this.#warn(`${converted} test files had Windows line ends; they are ordinary ones now`);
+    if (converted > 0) this.#warn(`${converted} test files had Windows line endings, which were converted`);
     for (const [path, text] of layout.settings) await this.#write(`data/${path}`, text);
   }
 

@@ -144,7 +144,7 @@ function sourceOf(element: XmlElement | undefined): PolygonSource | undefined {
 }
 
 function number(element: XmlElement | undefined, parent: XmlElement, min: number, max: number): number {
-  if (element === undefined) return fail("lacks a number that it needs (time-limit, memory-limit)", parent);
+  if (element === undefined) return fail("lacks a required number (time-limit, memory-limit)", parent);
   const value = finite(element.text, element);
   return Number.isSafeInteger(value) && value >= min && value <= max
     ? value

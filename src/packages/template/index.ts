@@ -29,7 +29,9 @@ export async function createContest(directory: string): Promise<readonly string[
     );
   });
   if (present.some((name) => !name.startsWith(".git"))) {
-    throw new ContestError("DIKAST_CONTEST_NOT_EMPTY", "the folder is not empty; name a new one", { file: directory });
+    throw new ContestError("DIKAST_CONTEST_NOT_EMPTY", "the folder is not empty; choose a new one", {
+      file: directory,
+    });
   }
   const id = basename(resolve(directory))
     .replaceAll(/[^A-Za-z0-9_.-]/g, "-")

@@ -15,7 +15,7 @@ test("invite: of a contest that follows the present protocol: told apart; of one
   const later = parseInvite(text.replace(`/v${PROTOCOL}/`, `/v${PROTOCOL + 1}/`));
   assert.equal(
     later,
-    `this invite is of version ${PROTOCOL + 1} of the protocol, this dikast speaks ${PROTOCOL}; install the version that the organizer uses`,
+    `this invite is for version ${PROTOCOL + 1} of the protocol, but this dikast supports ${PROTOCOL}; install the version that the organizer uses`,
   );
 });
 

@@ -60,7 +60,7 @@ test("polygon: a batch problem: a package without faults", async (t) => {
   assert.equal(tree["statement/picture.png"], "png");
   assert.equal(tree["input_validators/validator/main.cpp"]?.includes('#include "validator.h"'), true);
   assert.deepEqual(warnings, [
-    "2 test files had Windows line ends; they are ordinary ones now",
+    "2 test files had Windows line endings, which were converted",
     'the solution "solutions/old.pas" is left out: its language is not supported',
   ]);
   const { findings } = await checkContest(directory);
@@ -233,6 +233,6 @@ test("polygon: bad packages: one sentence each with file and line, nothing left"
   await writeTree(path.join(directory, "polygon"), BATCH);
   await assert.rejects(importPolygon(path.join(directory, "polygon"), directory), {
     code: "DIKAST_POLYGON_TARGET_EXISTS",
-    message: /divisor: this folder exists already; move it away, or import into another one/,
+    message: /divisor: this folder already exists; move it away, or import into another one/,
   });
 });

@@ -95,7 +95,7 @@ test("package settings: a language that the problem does not take: CE and why, w
   assert.deepEqual([result.verdict, result.compileLog], ["CE", "this problem takes cpp, java, not python3"]);
   assert.deepEqual(engine.compiled, []);
   assert.equal((await judged("languages: [python3, cobol]\n")).result.verdict, "AC");
-  await assert.rejects(judged("languages: [cobol]\n"), /"languages" names none that dikast has/);
+  await assert.rejects(judged("languages: [cobol]\n"), /"languages" lists no language that dikast supports/);
 });
 
 test("package settings: a test saved in UTF-16 or with a mark: programs get plain text", async () => {

@@ -112,7 +112,7 @@ describe("simulator: too few machines", () => {
       contest.world.crash(2);
       contest.world.crash(3);
       contest.world.runUntil(60 * SECOND);
-      assert.match(viewOf(contest).waits ?? "", /more than half of the contest's council must be there/);
+      assert.match(viewOf(contest).waits ?? "", /too few machines are online/);
       contest.world.start(2);
       contest.world.start(3);
       contest.world.runUntil(75 * SECOND);

@@ -13,7 +13,7 @@ export function checkContestRules(
   const at = (...keys: readonly string[]) => ({ file: "contest.yaml", line: lineOf(...keys) });
   const { network, start, durationMs } = contest;
   if (start.type === "absolute" && options.nowMs !== undefined && start.epochMs + durationMs < options.nowMs)
-    report("warning", "start-past", at("start_time", "start-time", "start"), "the contest would be over already");
+    report("warning", "start-past", at("start_time", "start-time", "start"), "the contest would already be over");
   if (network.sessionLengthMs !== undefined && network.sessionLengthMs > durationMs)
     report(
       "warning",
@@ -27,7 +27,7 @@ export function checkContestRules(
       "warning",
       "cluster-even",
       at("cluster_size", "cluster-size"),
-      `an even cluster can split its votes evenly; ${clusterSize + 1} bears as much as ${clusterSize}`,
+      `an even cluster can split its votes evenly; ${clusterSize + 1} tolerates as many faults as ${clusterSize}`,
     );
   if (clusterSize !== undefined && clusterSize < 3)
     report(

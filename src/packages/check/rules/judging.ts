@@ -115,12 +115,17 @@ export function checkSubmissions({ package: read, tree }: PackageSubject, report
       "warning",
       "too-slow-missing",
       { file: "submissions/time_limit_exceeded" },
-      "no slow submission shows that the time limit bites",
+      "no slow submission shows that the time limit is tight enough",
     );
   for (const submission of submissions) {
     const file = `submissions/${submission.path}`;
     if (submission.language === undefined)
-      report("warning", "submission-language", { file }, "is in no language that dikast knows; it cannot be judged");
+      report(
+        "warning",
+        "submission-language",
+        { file },
+        "is not in a language that dikast supports; it cannot be judged",
+      );
     const bytes = submission.files.reduce((sum, each) => sum + (sizes.get(each) ?? 0), 0);
     if (bytes > read.problem.limits.codeKiB * 1024 && expects("AC")(submission))
       report(

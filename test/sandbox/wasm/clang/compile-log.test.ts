@@ -32,7 +32,7 @@ test("compile log: a function of processes or signals: the reason is told", () =
     "wasm-ld: error: /build/a.c.o: undefined symbol: alarm\nwasm-ld: error: /build/a.c.o: undefined symbol: alarms\n";
   assert.equal(
     readableLog(new TextEncoder().encode(log)),
-    "linker: error: a.c: undefined symbol: alarm (programs run alone here: without other processes, signals from outside and sockets)\n" +
+    "linker: error: a.c: undefined symbol: alarm (the sandbox has no other processes, external signals or sockets)\n" +
       "linker: error: a.c: undefined symbol: alarms\n",
   );
 });
