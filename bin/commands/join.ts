@@ -193,12 +193,12 @@ function onReady(
   void showReadiness(node, output.progress);
 }
 
-/** A sage that is connected but silent does not know this contest. */
+/** A sage that is connected but silent is busy, or does not know this contest. Silence cannot tell which. */
 function unansweredText(node: RunningNode, sages: Membership["sages"]): string {
   const asked = addressesOf(sages).join(", ");
   const isReached = node.peers().some(({ id, connected }) => connected && sages.some((sage) => sage.id === id));
   return isReached
-    ? `the organizer's machine at ${asked} is reachable, but does not know this contest. Check that the invite is correct and complete. Still trying.`
+    ? `the organizer's machine at ${asked} is reachable, but has not answered yet; still trying. It may be busy. If this lasts more than a minute, check that the invite is the current one and complete.`
     : `no answer from ${asked} yet; still trying. Check that the organizer's node is running, that no firewall or VPN blocks the address, and that the invite is complete. If the organizer's address has changed, ask for a new invite.`;
 }
 

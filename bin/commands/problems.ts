@@ -2,7 +2,7 @@
 import { mkdir, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { Command } from "commander";
-import { writeSamples } from "../support/sample-files.ts";
+import { writeSamples, writeStatement } from "../support/sample-files.ts";
 import type { ProblemText, ProblemView } from "../../src/node/runtime/index.ts";
 import type { Sample } from "../../src/api/operations/index.ts";
 import { statementFiles } from "../../src/model/statement-files.ts";
@@ -14,13 +14,16 @@ import { plainStatement } from "../support/statement-text.ts";
 
 export function registerProblems(program: Command): void {
   withSharedOptions(program.command("problems"))
-    .description("list the contest's problems and their download status")
-    .option("--download <directory>", "save every problem's samples as DIRECTORY/A/test/sample-1.in and .out")
+    .description("list the contest's problems with their download status and limits")
+    .option(
+      "--download <directory>",
+      "save every problem as DIRECTORY/A/statement/ and DIRECTORY/A/test/sample-1.in and .out",
+    )
     .addHelpText(
       "after",
       `
 --download uses the layout of online-judge-tools, so \`oj test\` works in each problem's folder. Running it again replaces
-the samples and keeps your other files.
+the statements and samples, and keeps your other files.
 
 Examples:
   dikast problems --download contest
@@ -31,6 +34,7 @@ Examples:
       if (options.download !== undefined) return await downloadSamples(options.download, options);
       const { problems } = await ask(options, { type: "problems" });
       if (options.json === true) return printJson({ type: "problems", problems });
+      const limits = await limitsOf(problems, options);
       if (problems.length === 0)
         return print("the problem list has not arrived from the organizer yet; run `dikast doctor` to see why");
       print(
@@ -40,10 +44,33 @@ Examples:
             printable(problem.name),
             problem.id,
             stateText(problem),
+            limits.get(problem.id) ?? "",
           ]),
         ),
       );
     });
+}
+
+async function limitsOf(problems: readonly ProblemView[], options: SharedOptions): Promise<Map<string, string>> {
+  return await withApi(options, async (api) => {
+    const limits = new Map<string, string>();
+    for (const { id } of problems.filter(({ state }) => state === "open"))
+      limits.set(id, limitsText(checked(await api.request({ type: "statement", problem: id })).statement));
+    return limits;
+  });
+}
+
+function limitsText({ limits, timeFactors = {}, fileIo }: Omit<ProblemText, "files">): string {
+  const seconds = (factor: number): string => `${Math.round(limits.timeMs * factor) / 1000} s`;
+  const others = Object.entries(timeFactors).flatMap(([language, factor]) =>
+    factor === 1 ? [] : [`${language}: ${seconds(factor)}`],
+  );
+  return [
+    `time limit ${seconds(1)}${others.length === 0 ? "" : ` (${others.join(", ")})`}`,
+    `memory limit ${limits.memoryMiB} MiB`,
+    ...(fileIo?.input === undefined ? [] : [`input from ${printable(fileIo.input)}`]),
+    ...(fileIo?.output === undefined ? [] : [`output to ${printable(fileIo.output)}`]),
+  ].join(", ");
 }
 
 async function downloadSamples(directory: string, options: SharedOptions): Promise<void> {
@@ -56,13 +83,17 @@ async function downloadSamples(directory: string, options: SharedOptions): Promi
       let [samples, skipped] = [0, state === "open" ? null : stateText(problem)];
       if (skipped === null) {
         const { statement } = checked(await api.request({ type: "statement", problem: id }));
+        await writeStatement(directory, label, statement.files);
         // An interactive problem's input and answer files are meant for the interactor, not for the solution.
         if ((await api.call("problem-page", { problem: id })).page.interactive) skipped = "interactive";
         else samples = await writeSamples(directory, label, statement.files);
       }
       if (options.json === true)
         printJson({ type: "samples-written", problem: id, label, directory, samples, skipped });
-      else print(`${printable(label)}  ${skipped === null ? counted(samples, "sample") : `skipped: ${skipped}`}`);
+      else
+        print(
+          `${printable(label)}  ${skipped === null ? `statement and ${counted(samples, "sample")}` : skipped === "interactive" ? "statement only: the problem is interactive" : `skipped: ${skipped}`}`,
+        );
     }
   });
 }
@@ -140,9 +171,9 @@ async function writeOut({ label, files }: SerializedStatement, out: string, json
 }
 
 function show(statement: SerializedStatement, samples: readonly Sample[], language: string | undefined): void {
-  const { label, name, limits, files } = statement;
+  const { label, name, files } = statement;
   print(styled("bold", `${label}  ${printable(name)}`));
-  print(`time limit ${limits.timeMs / 1000} s, memory limit ${limits.memoryMiB} MiB\n`);
+  print(`${limitsText(statement)}\n`);
   print(textOf(statement, language));
   for (const sample of samples) {
     print(styled("bold", `\nSample ${sample.name}`));

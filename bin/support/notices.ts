@@ -1,5 +1,5 @@
 /** Turns the state machines' notices into lines of text. */
-import type { NodeId } from "../../src/model/index.ts";
+import { JURY, type NodeId, PANEL, TRUSTED } from "../../src/model/index.ts";
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
 import { formatDuration } from "../../src/model/format.ts";
@@ -62,7 +62,7 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "assigned":
       return styled(
         "dim",
-        `${notice.submission.slice(0, 8)} → cluster ${notice.cluster}${attemptText(notice.attempt)}`,
+        `${notice.submission.slice(0, 8)} → ${judgesText(notice.cluster)}${attemptText(notice.attempt)}`,
       );
     case "evaluation-finished":
       return styled(
@@ -75,7 +75,7 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
         `${notice.submission.slice(0, 8)}: results differ or are late, asking ${notice.asked} more`,
       );
     case "verdict-settled":
-      return `${verdictText(notice.verdict)} for ${name(notice.submitter)} on ${names.problem(notice.problem)} (${notice.submission.slice(0, 8)}): cluster ${notice.cluster}, signed by ${list(notice.voters)}, ${(notice.tookMs / 1000).toFixed(1)} s`;
+      return `${verdictText(notice.verdict)} for ${name(notice.submitter)} on ${names.problem(notice.problem)} (${notice.submission.slice(0, 8)}): ${judgesText(notice.cluster)}, signed by ${list(notice.voters)}, ${(notice.tookMs / 1000).toFixed(1)} s`;
     case "dead-letter":
       return styled("magenta", `${notice.submission.slice(0, 8)} could not be judged (JE)`);
     case "suspected":
@@ -180,4 +180,9 @@ function scopeText(scope: number | "central"): string {
 
 function attemptText(attempt: number): string {
   return attempt <= 1 ? "" : ` (attempt ${attempt})`;
+}
+
+function judgesText(cluster: number): string {
+  const reserved = { [JURY]: "dispute panel", [TRUSTED]: "trusted judges", [PANEL]: "panel of solvers" };
+  return reserved[cluster] ?? `cluster ${cluster}`;
 }

@@ -1,6 +1,7 @@
-/** Samples as files, in the layout that `oj test` of online-judge-tools reads. */
+/** Statements and samples as files, in the layout that `oj test` of online-judge-tools reads. */
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { statementFiles } from "../../src/model/statement-files.ts";
 
 /** A file of a problem's package, with its content in base64. */
 interface PackageFile {
@@ -18,8 +19,7 @@ export async function writeSamples(directory: string, label: string, files: read
     .flatMap((file) => /^(data\/sample\/.+)\.in$/.exec(file.path)?.[1] ?? [])
     .filter((stem) => content.has(`${stem}.ans`))
     .sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
-  // The label comes from the organizer, so it must not be able to name another folder.
-  const folder = path.join(directory, label.replaceAll(/[^\p{L}\p{N}_-]/gu, "_"), "test");
+  const folder = path.join(folderOf(directory, label), "test");
   await mkdir(folder, { recursive: true });
   for (const [index, stem] of stems.entries())
     for (const [from, to] of [
@@ -28,4 +28,23 @@ export async function writeSamples(directory: string, label: string, files: read
     ] as const)
       await writeFile(path.join(folder, `sample-${index + 1}.${to}`), content.get(`${stem}.${from}`) ?? "", "base64");
   return stems.length;
+}
+
+/** Writes the statement in every language, with its images, to `LABEL/statement/`, and `LABEL/attachments/`. */
+export async function writeStatement(directory: string, label: string, files: readonly PackageFile[]): Promise<void> {
+  const statements = new Set(statementFiles(files.map((file) => file.path)).map((file) => file.path));
+  for (const file of files) {
+    const [first = "", ...rest] = file.path.split("/").filter((part) => part !== ".." && !part.includes("\\"));
+    const isStatement = statements.has(file.path) || /^(?:problem_)?statement$/.test(first);
+    if (!isStatement && first !== "attachments") continue;
+    const name = rest.length === 0 ? [first] : rest;
+    const target = path.join(folderOf(directory, label), isStatement ? "statement" : first, ...name);
+    await mkdir(path.dirname(target), { recursive: true });
+    await writeFile(target, file.bytes, "base64");
+  }
+}
+
+/** The label comes from the organizer, so it must not be able to name another folder. */
+function folderOf(directory: string, label: string): string {
+  return path.join(directory, label.replaceAll(/[^\p{L}\p{N}_-]/gu, "_"));
 }

@@ -65,6 +65,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   GUEST_FORGED: "The guest's sign-in has an invalid signature.",
   GUEST_PACE: "A guest or its network sends too many requests. Wait for `Retry-After` seconds.",
   GUEST_RUNNING: "The guest's previous test run has not finished.",
+  GUEST_PENDING: "The guest is registered, and the log has not confirmed it yet. The page keeps waiting.",
   GUEST_UNKNOWN: "The host does not know the guest's session. The page signs in again automatically.",
   HAND_OVER_PENDING: "The other node has not confirmed the transfer of authority yet.",
   HEARD_ALREADY: "The verdict has already been disputed.",

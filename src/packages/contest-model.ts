@@ -28,6 +28,8 @@ export interface ContestProblem {
   readonly submissionsMax: number | undefined;
   /** Ids of the groups or tests that run only after the end, such as `secret/final`. Absent if there are none. */
   readonly finalTests?: readonly string[];
+  /** Whether test runs may use the interactor. Absent: only where it is not secret anyway. */
+  readonly interactiveSamples?: boolean;
   readonly package: ProblemPackage;
 }
 

@@ -84,6 +84,9 @@ export async function readContest(directory: string): Promise<Contest> {
     problems: withFinalTests(problems, yaml.finalTests, (index) => entries?.[index]?.finalTests).map((problem) => ({
       ...problem,
       submissionsMax: problem.submissionsMax ?? yaml.submissionsMax,
+      ...(yaml.settings.interactiveSamples === "unless-secret"
+        ? {}
+        : { interactiveSamples: yaml.settings.interactiveSamples === "always" }),
       package: {
         ...problem.package,
         problem: {

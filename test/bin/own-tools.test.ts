@@ -4,10 +4,31 @@ import { spawnSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { writeSamples } from "../../bin/support/sample-files.ts";
+import { writeSamples, writeStatement } from "../../bin/support/sample-files.ts";
 import { dikast } from "../support/dikast.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
+
+test("statements: saved with their images and attachments, and never outside the folder", async (t) => {
+  const directory = await temporaryDirectory(t);
+  const names = [
+    "problem_statement/problem.en.tex",
+    "problem_statement/../../x.png",
+    "attachments/a.txt",
+    "data/sample/1.in",
+  ];
+  await writeStatement(
+    directory,
+    "A",
+    names.map((name) => ({ path: name, bytes: btoa(name) })),
+  );
+  const written = globSync("**/*.*", { cwd: directory });
+  assert.deepEqual(written.map((name) => name.replaceAll(path.sep, "/")).sort(), [
+    "A/attachments/a.txt",
+    "A/statement/problem.en.tex",
+    "A/statement/x.png",
+  ]);
+});
 
 test("samples: numbered in natural order, beside the contestant's files, and never outside the folder", async (t) => {
   const directory = await temporaryDirectory(t);

@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal, signal } from "@preact/signals-core";
 import type { GuestHost } from "../../src/api/operations/guests.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
-import { encodePrintRequest } from "../../src/contest/index.ts";
+import { encodePrintRequest, packed, unpacked } from "../../src/contest/index.ts";
 import { fromHex } from "../../src/model/bytes.ts";
 import type { Hash, NodeId } from "../../src/model/ids.ts";
 import { openPayload } from "../../src/model/sealed-box.ts";
@@ -147,12 +147,12 @@ class BrowserGuest implements Guest {
       },
       standings: async (request, _onNews, stop) => {
         const reply = (await this.#read("standings", request, stop)) as ReplyOf<"standings">;
-        const { standings } = reply;
-        if (standings === null || standings.hiddenFrom === null || !isSecretLevel(this.#secrets?.manifest ?? {}))
-          return reply;
+        const given = reply.packed ?? reply.standings;
+        if (given === null || given.hiddenFrom === null || !isSecretLevel(this.#secrets?.manifest ?? {})) return reply;
         await this.ask("submissions", { of: this.id }, () => {}, stop);
-        const submissions = withOwnVerdicts(standings.submissions, this.#frozen);
-        return { ...reply, standings: { ...standings, submissions } };
+        const all = reply.packed ? unpacked(reply.packed) : (reply.standings?.submissions ?? []);
+        const standings = { ...given, submissions: withOwnVerdicts(all, this.#frozen) };
+        return reply.packed ? { ...reply, packed: packed(standings) } : { ...reply, standings };
       },
       clarifications: async (request, _onNews, stop) =>
         this.#opened((await this.#read("clarifications", request, stop)) as GuestClarifications),
@@ -205,6 +205,8 @@ class BrowserGuest implements Guest {
         this.name.value = reply.name;
         return;
       } catch (error) {
+        // The guest is registered, and its host only waits for the log to say so.
+        if (error instanceof NodeError && error.code === "DIKAST_GUEST_PENDING") continue;
         // A loaded sage answers late, and asking again is harmless.
         const isBusy = isUnreachable(error) || (error instanceof NodeError && error.code === "DIKAST_NO_SAGE");
         if (!isBusy) throw error;

@@ -1,9 +1,9 @@
 /** The network diagram, with animations of submissions and verdicts. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ComponentChildren } from "preact";
-import { t } from "../texts/index.ts";
+import { networkTexts } from "../texts/network.ts";
 import { type Group, type PositionedGroup, layoutOf, type Point } from "./layout.ts";
-import { isGroupLeader, isSelf, type Move, nameOf, peers } from "./state.ts";
+import { isGroupLeader, isSelf, type Move, nameOf, nameOfGroup, peers } from "./state.ts";
 
 interface PictureProps {
   readonly label: string;
@@ -44,7 +44,7 @@ export function Picture({ label, leader, groups, moves = [], signers }: PictureP
           ))}
           <Machine place={places.leader} node={leader} kind="leader" radius={24} room={200}>
             <text class="role" x={places.leader.x} y={places.leader.y + 56}>
-              {t().network.leader}
+              {networkTexts().leader}
             </text>
           </Machine>
           {moves.map((move) => (
@@ -76,7 +76,6 @@ interface GroupBoxProps {
 }
 
 function GroupBox({ group, signers }: GroupBoxProps) {
-  const words = t().network;
   const isOwn = group.members.some(isSelf);
   const more = group.members.length - group.places.length;
   return (
@@ -90,7 +89,7 @@ function GroupBox({ group, signers }: GroupBoxProps) {
         rx={10}
       />
       <text class="group-name" x={group.x + 12} y={group.y + 20}>
-        {group.index < 0 ? words.jury : words.group(group.index + 1)}
+        {nameOfGroup(group.index)}
         {more > 0 ? ` · +${more}` : ""}
       </text>
       {group.places.map((place, index) => {
@@ -124,7 +123,7 @@ interface MachineProps {
 }
 
 function Machine({ place: { x, y }, node, kind, radius, room, children }: MachineProps) {
-  const name = node === null ? t().network.noLeader : nameOf(node);
+  const name = node === null ? networkTexts().noLeader : nameOf(node);
   const isGone = node !== null && !isSelf(node) && peers.value.get(node)?.standing === "excluded";
   return (
     <g class={`machine ${kind} ${node !== null && isSelf(node) ? "self" : ""} ${isGone ? "gone" : ""}`}>

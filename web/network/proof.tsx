@@ -1,23 +1,25 @@
 /** Shows how a verdict was reached: received, assigned, judged and verified. */
 import type { ComponentChildren } from "preact";
 import type { Proof } from "../../src/api/operations/index.ts";
+import { PANEL, TRUSTED } from "../../src/model/messages/evaluation.ts";
 import { Icon } from "../parts/icon.tsx";
 import { ContestTime } from "../parts/time.tsx";
 import { ResultBadge } from "../submissions/badge.tsx";
-import { labelOf } from "../state/contest.ts";
+import { isSecret, labelOf } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
 import { Verification } from "../submissions/verification.tsx";
 import { t } from "../texts/index.ts";
+import { networkTexts } from "../texts/network.ts";
 import { Picture } from "./picture.tsx";
 import { isSelf, nameOf } from "./state.ts";
 
 export function ProofOf({ proof }: { readonly proof: Proof }) {
-  const words = t().network;
+  const words = networkTexts();
   const { submission, receipt, attempts, certificate } = proof;
   const last = attempts.at(-1);
   const signers = new Set<string>(certificate?.signers);
   const members = last === undefined || last.members.length === 0 ? [...signers] : last.members;
-  const group = { index: last === undefined || last.jury ? -1 : last.cluster, members };
+  const group = { index: last?.cluster ?? 0, members };
   return (
     <>
       <div class="proof-head">
@@ -33,19 +35,14 @@ export function ProofOf({ proof }: { readonly proof: Proof }) {
           {receipt === null ? words.steps.notYet : <ContestTime at={receipt.at} />}
         </Step>
         <Step isDone={last !== undefined} title={words.steps.assigned}>
-          {last === undefined
-            ? words.steps.notYet
-            : last.jury
-              ? words.steps.toJury(last.members.length)
-              : words.steps.toGroup(
-                  last.leader === null ? words.steps.someLeader : nameOf(last.leader),
-                  last.cluster + 1,
-                )}
+          {last === undefined ? words.steps.notYet : describeAssignment(last)}
         </Step>
         <Step isDone={certificate !== null} title={words.steps.judged}>
           {certificate === null
             ? words.steps.notYet
-            : words.steps.agreed(certificate.signers.length, certificate.clusterSize, certificate.quorum)}
+            : certificate.quorum === 1 && (last?.cluster === TRUSTED || last?.jury === true)
+              ? words.steps.trustedSigned
+              : words.steps.agreed(certificate.signers.length, certificate.clusterSize, certificate.quorum)}
         </Step>
         <Step
           isDone={certificate?.checked === true}
@@ -97,6 +94,14 @@ export function ProofOf({ proof }: { readonly proof: Proof }) {
       </details>
     </>
   );
+}
+
+function describeAssignment({ cluster, jury, members, leader }: Proof["attempts"][number]): string {
+  const { steps } = networkTexts();
+  if (cluster === TRUSTED || (jury && isSecret.value)) return steps.toTrusted;
+  if (cluster === PANEL) return steps.toSolvers(members.length);
+  if (jury) return steps.toJury(members.length);
+  return steps.toGroup(leader === null ? steps.someLeader : nameOf(leader), cluster + 1);
 }
 
 interface StepProps {

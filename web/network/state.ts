@@ -5,6 +5,8 @@ import { onEvent } from "../events.ts";
 import { resource } from "../resource.ts";
 import { hello, labelOf, status } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
+import { JURY, PANEL, TRUSTED } from "../../src/model/messages/evaluation.ts";
+import { networkTexts } from "../texts/network.ts";
 import type { Tone } from "../parts/verdict.tsx";
 import { describeResult } from "../state/results.ts";
 import { type Group, GROUPS_MAX } from "./layout.ts";
@@ -46,6 +48,12 @@ export const groups = computed<{ readonly shown: readonly Group[]; readonly hidd
 
 export function isGroupLeader(node: string): boolean {
   return status.value?.cluster?.leader === node || peers.value.get(node)?.isClusterLeader === true;
+}
+
+/** Dispute panels, trusted judges and panels of solvers have reserved numbers beyond those of the clusters. */
+export function nameOfGroup(cluster: number): string {
+  const words = networkTexts();
+  return { [JURY]: words.jury, [TRUSTED]: words.trusted, [PANEL]: words.solvers }[cluster] ?? words.group(cluster + 1);
 }
 
 /** One event of the live activity. `group` is null for a submission on its way to the leader. */
@@ -92,17 +100,17 @@ export function watch(): () => void {
       const { submission, submitter, problem } = notice;
       const text = (): string =>
         isSelf(submitter)
-          ? t().network.moves.submittedByYou(labelOf(problem))
-          : t().network.moves.submitted(nameOf(submitter), labelOf(problem));
+          ? networkTexts().moves.submittedByYou(labelOf(problem))
+          : networkTexts().moves.submitted(nameOf(submitter), labelOf(problem));
       add({ type: "submitted", group: null, submitter, tone: "pending", text, submission });
     } else if (notice.type === "assigned") {
       const { submission, cluster } = notice;
-      const text = (): string => t().network.moves.assigned(cluster + 1);
+      const text = (): string => networkTexts().moves.assigned(nameOfGroup(cluster));
       add({ type: "assigned", group: cluster, submitter: null, tone: "pending", text, submission });
     } else if (notice.type === "verdict-settled") {
       const { submission, submitter, cluster, voters, problem } = notice;
       const text = (): string =>
-        t().network.moves.judged(cluster + 1, labelOf(problem), describeResult(notice).text, voters.length);
+        networkTexts().moves.judged(nameOfGroup(cluster), labelOf(problem), describeResult(notice).text, voters.length);
       add({ type: "judged", group: cluster, submitter, tone: describeResult(notice).tone, text, submission });
     } else if (["session-started", "leader-elected", "died", "returned", "excluded"].includes(notice.type)) readSoon();
   });

@@ -45,7 +45,7 @@ export function ProblemList() {
         </div>
       )}
       {all.length > 0 && (
-        <div class="card">
+        <div class="card problem-list">
           <Table
             caption={words.title}
             columns={[
@@ -97,7 +97,7 @@ function Countdown({ all }: { readonly all: readonly ProblemView[] }) {
 
 function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly isBefore: boolean }) {
   const words = t().problems;
-  const { id, label, name, state } = problem;
+  const { id, label, name, state, balloon } = problem;
   const fate = resultOf(id);
   const result = results.value.get(id);
   const limits = isBefore || isArchived.value ? null : rules.value?.problems.find((each) => each.id === id)?.limits;
@@ -107,18 +107,23 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
       <td>
         <span class="problem-name">
           <Letter label={label} fate={fate} />
-          {state === "open" ? (
-            <a class="row-link" href={`/problems/${encodeURIComponent(label)}`}>
-              {name}
-            </a>
-          ) : (
-            <span>{name}</span>
+          {balloon !== undefined && (
+            <span class="problem-balloon" title={words.balloon} style={{ backgroundColor: balloon }} />
           )}
-          {limits != null && (
-            <small class="muted">
-              {milliseconds(limits.timeMs)}, {bytes(limits.memoryMiB * 2 ** 20)}
-            </small>
-          )}
+          <span class="problem-title">
+            {state === "open" ? (
+              <a class="row-link" href={`/problems/${encodeURIComponent(label)}`}>
+                {name}
+              </a>
+            ) : (
+              <span>{name}</span>
+            )}
+            {limits != null && (
+              <small class="muted">
+                {milliseconds(limits.timeMs)}, {bytes(limits.memoryMiB * 2 ** 20)}
+              </small>
+            )}
+          </span>
         </span>
       </td>
       {!isBefore && <td class="number">{result === undefined ? "" : words.solvedBy(result.solvedBy)}</td>}

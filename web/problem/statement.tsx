@@ -83,17 +83,32 @@ export function Statement({ page, children }: StatementProps) {
 function Limits({ page }: { readonly page: ProblemPage }) {
   const words = t().problems;
   const { timeMs, memoryMiB, codeKiB } = page.limits;
+  const { input, output } = page.fileIo ?? {};
   return (
     <ul class="limits">
       <li title={words.time}>
         <Icon name="clock" />
         <span class="visually-hidden">{words.time}: </span>
         {milliseconds(timeMs)}
+        {page.languages.map((language) => {
+          const factor = page.timeFactors?.[language] ?? 1;
+          return factor !== 1 && ` (${t().editor.languages[language]}: ${milliseconds(timeMs * factor)})`;
+        })}
       </li>
       <li title={`${words.memory} · ${words.code(bytes(codeKiB * 1024))}`}>
         <span class="visually-hidden">{words.memory}: </span>
         {bytes(memoryMiB * 1024 * 1024)}
       </li>
+      {input !== undefined && (
+        <li>
+          {words.input}: <code>{input}</code>
+        </li>
+      )}
+      {output !== undefined && (
+        <li>
+          {words.output}: <code>{output}</code>
+        </li>
+      )}
       {page.interactive && <li>{words.interactive}</li>}
       {page.scoring && <li>{words.scoring}</li>}
       {page.passes > 1 && <li>{words.passes(page.passes)}</li>}

@@ -153,3 +153,6 @@ export function isOwn(submission: SubmissionView): boolean {
 export function virtualMs(cost: number): number {
   return cost / (nodeInfo.value?.judge.costPerVirtualMs ?? Number.POSITIVE_INFINITY);
 }
+
+/** Whether only trusted judges and solvers judge now. */
+export const isSecret = computed(() => (status.value?.secrecy?.keys ?? "published") !== "published");

@@ -4,16 +4,20 @@ import type { Verdict } from "../../src/model/index.ts";
 import { points } from "../parts/quantity.ts";
 import { type Tone, toneOf } from "../parts/verdict.tsx";
 import { t } from "../texts/index.ts";
-import { nodeInfo, status } from "./contest.ts";
+import { isSecret, nodeInfo, status } from "./contest.ts";
 
 export interface Judged {
   readonly problem: string;
   readonly verdict?: Verdict | null;
   readonly scoreMicros?: number | null;
+  readonly testsDone?: number | null;
   readonly tests?: readonly { readonly verdict: Verdict }[] | null;
 }
 
-export function describeResult({ problem, verdict, scoreMicros, tests }: Judged): { text: string; tone: Tone } {
+export function describeResult({ problem, verdict, scoreMicros, tests, testsDone }: Judged): {
+  text: string;
+  tone: Tone;
+} {
   const words = t().verdicts;
   if (verdict == null) return { text: words.pending, tone: "pending" };
   const isProvisional = verdict === "AC" && status.value?.secrecy?.pretests.includes(problem) === true;
@@ -21,8 +25,10 @@ export function describeResult({ problem, verdict, scoreMicros, tests }: Judged)
   if (verdict === "CE" || verdict === "JE") return plain;
   const scored = nodeInfo.value?.points?.find(({ id }) => id === problem);
   if (scored === undefined || scoreMicros == null) {
-    const failed = verdict === "AC" ? -1 : (tests?.findIndex((test) => test.verdict === verdict) ?? -1);
-    return failed < 0 ? plain : { ...plain, text: t().submissions.onTest(plain.text, failed + 1) };
+    const listed = (tests?.findIndex((test) => test.verdict === verdict) ?? -1) + 1;
+    // Hidden tests may not be listed. Judging stops at the first failure, so it is the last test that ran.
+    const failed = listed === 0 && (tests != null || isSecret.value) ? (testsDone ?? 0) : listed;
+    return verdict === "AC" || failed === 0 ? plain : { ...plain, text: t().submissions.onTest(plain.text, failed) };
   }
   const earned = pointsOf(scored, { verdict, scoreMicros });
   const score = points(earned) + (scored.fullScoreMicros === null ? "" : `/${points(scored.pointsMicros)}`);

@@ -18,7 +18,7 @@ export function SubmissionBadge({ submission }: { readonly submission: Submissio
   return (
     <>
       <State submission={submission} />
-      {submission.practice && <span class="verdict tone-quiet practice">{t().submissions.practice}</span>}
+      {submission.practice && <span class="verdict tone-quiet practice-badge">{t().submissions.practice}</span>}
     </>
   );
 }

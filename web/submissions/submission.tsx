@@ -120,7 +120,11 @@ function groupOf(test: string): string {
 }
 
 /** Shows a square per test and the details of the selected one, initially the first failure. */
-function Tests({ submission: { submission, tests, verdict, compileLog } }: { readonly submission: SubmissionView }) {
+function Tests({
+  submission: { submission, tests, testsDone, verdict, compileLog },
+}: {
+  readonly submission: SubmissionView;
+}) {
   const words = t().submissions;
   const [chosen, setChosen] = useState<number | null>(null);
   if (verdict === "CE") return null;
@@ -130,13 +134,18 @@ function Tests({ submission: { submission, tests, verdict, compileLog } }: { rea
   const shown = chosen ?? (failed < 0 ? tests.length - 1 : failed);
   const test = tests[shown];
   if (test === undefined) return null;
+  const isSamplesOnly = tests.length < (testsDone ?? 0) && tests.every(({ id }) => id.startsWith("sample/"));
   const hasGroups = new Set(tests.map(({ id }) => groupOf(id))).size > 2;
   const passed = tests.filter((each) => each.verdict === "AC").length;
   return (
     <section class="tests">
-      <h2>{words.tests}</h2>
+      <h2>{isSamplesOnly ? t().problems.samples : words.tests}</h2>
       <p class="muted">
-        {passed === tests.length ? words.testsPassed(passed) : words.testsFailed(passed, tests.length - passed)}
+        {isSamplesOnly
+          ? words.testsSecret
+          : passed === tests.length
+            ? words.testsPassed(passed)
+            : words.testsFailed(passed, tests.length - passed)}
       </p>
       <ol class="squares">
         {tests.map((each, index) => (

@@ -11,10 +11,10 @@ import { ResultBadge } from "../submissions/badge.tsx";
 import { onEvent } from "../events.ts";
 import { resource } from "../resource.ts";
 import { route } from "../router.ts";
-import { labelOf, status, submissions } from "../state/contest.ts";
+import { isSecret, labelOf, status, submissions } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
 import { now } from "../state/time.ts";
-import { t } from "../texts/index.ts";
+import { networkTexts } from "../texts/network.ts";
 
 const OWN_SHOWN = 8;
 
@@ -25,7 +25,7 @@ export function NetworkView() {
 }
 
 function Overview() {
-  const words = t().network;
+  const words = networkTexts();
   const { shown, hidden } = groups.value;
   const { central, sessionEndsAt, clusters = 0 } = status.value ?? {};
   const own = submissions.value ?? [];
@@ -37,7 +37,7 @@ function Overview() {
           <span class="muted">{words.newGroupsIn(duration(Math.max(0, sessionEndsAt - now.value)))}</span>
         )}
       </div>
-      <p class="lead">{words.lead}</p>
+      <p class="lead">{isSecret.value ? words.secretLead : words.lead}</p>
       {shown.length === 0 ? (
         <p class="empty">{words.noGroups}</p>
       ) : (
@@ -93,7 +93,7 @@ function Overview() {
 }
 
 function OneProof({ submission }: { readonly submission: Hash }) {
-  const words = t().network;
+  const words = networkTexts();
   const reply = useMemo(() => resource("proof", { submission }), [submission]);
   useEffect(
     () =>

@@ -4,11 +4,13 @@ import { bytes, milliseconds } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
 import { rules } from "../state/rules.ts";
 import { t } from "../texts/index.ts";
+import { rulesTexts } from "../texts/rules.ts";
 
 export function RulesView() {
-  const words = t().rules;
+  const words = rulesTexts();
   const reply = rules.value;
   if (reply === null) return <div class="empty">{rules.fault}</div>;
+  const isLimited = reply.problems.some(({ submissionsMax }) => submissionsMax !== null);
   return (
     <div class="sheet rules">
       <h1>{t().frame.rules}</h1>
@@ -17,12 +19,26 @@ export function RulesView() {
           <li key={sentence}>{sentence}</li>
         ))}
       </ul>
+      <h2>{words.judging}</h2>
+      <ul>
+        {secrecyOf(reply).map((sentence) => (
+          <li key={sentence}>{sentence}</li>
+        ))}
+      </ul>
       <div class="card">
         <Table caption={words.compiler} columns={[{ label: words.language }, { label: words.compiler }]}>
           {reply.languages.map(({ language, compiler }) => (
             <tr key={language}>
               <td>{t().editor.languages[language]}</td>
-              <td>{compiler !== null && <code>{compiler}</code>}</td>
+              <td>
+                {compiler !== null && (
+                  <code>
+                    {compiler.split(" ").map((word) => (
+                      <span key={word}>{word} </span>
+                    ))}
+                  </code>
+                )}
+              </td>
             </tr>
           ))}
         </Table>
@@ -30,9 +46,13 @@ export function RulesView() {
       <div class="card">
         <Table
           caption={words.limits}
-          columns={[t().problems.columns.problem, words.time, words.memory, words.source, words.submissions].map(
-            (label) => ({ label }),
-          )}
+          columns={[
+            t().problems.columns.problem,
+            words.time,
+            words.memory,
+            words.source,
+            ...(isLimited ? [words.submissions] : []),
+          ].map((label) => ({ label }))}
         >
           {reply.problems.map(({ id, label, limits, timeFactors, sourceBytesMax, submissionsMax }) => (
             <tr key={id}>
@@ -50,7 +70,7 @@ export function RulesView() {
               </td>
               <td>{limits === null ? "–" : bytes(limits.memoryMiB * 2 ** 20)}</td>
               <td>{bytes(sourceBytesMax)}</td>
-              <td>{submissionsMax ?? words.unlimited}</td>
+              {isLimited && <td>{submissionsMax ?? words.unlimited}</td>}
             </tr>
           ))}
         </Table>
@@ -59,8 +79,19 @@ export function RulesView() {
   );
 }
 
+function secrecyOf({ evaluators, problems }: ReplyOf<"rules">): readonly string[] {
+  const words = rulesTexts();
+  const pretested = problems.filter(({ hasFinalTests }) => hasFinalTests).map(({ label }) => label);
+  return [
+    ...(evaluators === "solvers" || evaluators === "organizers"
+      ? [words.levels[evaluators], words.rounded]
+      : [words.levels.open]),
+    ...(pretested.length === 0 ? [] : [words.finalTests(pretested.join(", "))]),
+  ];
+}
+
 function sentencesOf(of: ReplyOf<"rules">["rules"]): readonly string[] {
-  const words = t().rules;
+  const words = rulesTexts();
   const scoring =
     of.type === "icpc"
       ? [words.icpc, words.penalty(of.penaltyMinutes), of.compileErrorPenalty ? words.compileCosts : words.compileFree]

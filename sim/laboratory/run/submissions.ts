@@ -77,6 +77,7 @@ export function submissionGauge(watched: Watched, records: SubmissionRecord[]): 
         pending: law.check(),
         evaluations: records.length === 0 ? Number.NaN : evaluations / records.length,
         trustedShare: records.length === 0 ? Number.NaN : trusted / records.length,
+        trustedWork: evaluations === 0 ? Number.NaN : trusted / evaluations,
       };
     },
   };

@@ -28,6 +28,7 @@ export const MEASURES: readonly Measure[] = [
   { name: "pending", unit: "number", about: "submissions in the log without a verdict, mean over time" },
   { name: "evaluations", unit: "number", about: "evaluations for each submission" },
   { name: "trustedShare", unit: "share", about: "submissions that a sage ran, including those that it ran again" },
+  { name: "trustedWork", unit: "share", about: "the sages' part of all evaluations" },
   { name: "badClusters", unit: "share", about: "drawn clusters with a majority of dishonest evaluators" },
   {
     name: "freeRides",

@@ -14,6 +14,8 @@ import { ApiError } from "../client/errors.ts";
 export interface ArchivedContest extends AuditedArchive {
   /** The problems whose tests the archive holds and opens, in their last revision. */
   readonly problems: ReadonlyMap<string, OpenProblem>;
+  /** What contestants could read of the other problems: the statement and the samples. */
+  readonly statements: ReadonlyMap<string, OpenProblem>;
   /** The submissions that count for the scoreboard. */
   readonly counted: readonly JudgedSubmission[];
 }
@@ -24,12 +26,24 @@ export async function openArchivedContest(file: string, directory: string): Prom
   if (!result.ok) throw new ApiError("DIKAST_ARCHIVE_INVALID", `${file} cannot be opened: ${result.fault.reason}`);
   const { audited } = result;
   const problems = new Map<string, OpenProblem>();
+  const statements = new Map<string, OpenProblem>();
   for (const { id } of audited.manifest.problems) {
-    // If the organizer withheld the keys, the folder does not exist.
-    const opened = problemDirectory(directory, id, audited.log.revisions.get(id)?.length ?? 0);
-    const text = await readFile(path.join(opened, ...PROBLEM_FILE.split("/")), "utf8").catch(() => undefined);
-    if (text !== undefined) problems.set(id, { problem: JSON.parse(text) as Problem, directory: opened });
+    const last = audited.log.revisions.get(id)?.length ?? 0;
+    let opened = await problemIn(problemDirectory(directory, id, last));
+    if (opened !== undefined) {
+      problems.set(id, opened);
+      continue;
+    }
+    // The organizer withheld the keys. The revision that starts the final tests has no statement of its own.
+    for (let revision = last; revision >= 0; revision -= 1)
+      opened ??= await problemIn(`${problemDirectory(directory, id, revision)}.statement`);
+    if (opened !== undefined) statements.set(id, opened);
   }
   const counted = [...audited.ledger.submissions.values()].filter(({ practice, dismissed }) => !practice && !dismissed);
-  return { ...audited, problems, counted: counted.map((each) => judged(each)) };
+  return { ...audited, problems, statements, counted: counted.map((each) => judged(each)) };
+}
+
+async function problemIn(directory: string): Promise<OpenProblem | undefined> {
+  const text = await readFile(path.join(directory, ...PROBLEM_FILE.split("/")), "utf8").catch(() => undefined);
+  return text === undefined ? undefined : { problem: JSON.parse(text) as Problem, directory };
 }

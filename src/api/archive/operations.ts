@@ -108,7 +108,7 @@ export const ARCHIVE_HANDLERS: Handlers = {
     });
   },
   submit: async ({ training }, { problem: wanted, language, filename, source, companions }) => {
-    const { id } = training.problem(wanted);
+    const { id } = training.withTests(wanted);
     const files = [{ filename, source }, ...companions];
     return { type: "submitted", submission: await training.submissions.submit(id, language, files, training.now()) };
   },

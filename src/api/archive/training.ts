@@ -33,7 +33,7 @@ export class Training {
   constructor(contest: ArchivedContest, directory: string, sandbox: LocalJudge["sandbox"], now: () => number) {
     this.contest = contest;
     this.now = now as () => Instant;
-    this.judge = { sandbox, use: async (id) => this.problem(id) };
+    this.judge = { sandbox, use: async (id) => this.withTests(id) };
     this.submissions = new LocalSubmissions(directory, TRAINEE, this.judge);
     this.#file = path.join(directory, "virtual.json");
   }
@@ -50,13 +50,23 @@ export class Training {
     const entry =
       entries.find(({ id }) => id === name) ?? entries.find(({ label }) => label.toLowerCase() === name.toLowerCase());
     if (entry === undefined) throw new ApiError("DIKAST_UNKNOWN_PROBLEM", `there is no problem "${name}"`);
-    const opened = this.contest.problems.get(entry.id);
+    const opened = this.contest.problems.get(entry.id) ?? this.contest.statements.get(entry.id);
     if (opened === undefined)
       throw new ApiError(
         "DIKAST_PROBLEM_SEALED",
         `the organizer did not publish problem ${entry.label} in this archive`,
       );
     return { ...opened, id: entry.id };
+  }
+
+  /** As {@link problem}, for judging. @throws ApiError */
+  withTests(name: string): OpenProblem & { readonly id: string } {
+    const found = this.problem(name);
+    if (this.contest.problems.has(found.id)) return found;
+    throw new ApiError(
+      "DIKAST_PROBLEM_SEALED",
+      "the organizer did not publish this problem's tests, so it cannot be judged; you can still run the samples",
+    );
   }
 
   get virtual(): VirtualParticipation | null {

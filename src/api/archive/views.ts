@@ -85,9 +85,18 @@ export function clarificationsOf(training: Training): {
 }
 
 export function problemsOf({ contest }: Training): readonly ProblemView[] {
-  return contest.manifest.problems.map(({ id, label, name }) => {
-    const isOpen = contest.problems.has(id);
+  return contest.manifest.problems.map(({ id, label, name, balloon }) => {
+    const isOpen = contest.problems.has(id) || contest.statements.has(id);
     const fault = isOpen ? null : "the organizer did not publish it in this archive";
-    return { id, label, name, state: isOpen ? "open" : "failed", chunksDone: 0, chunksTotal: 0, fault };
+    return {
+      id,
+      label,
+      name,
+      ...(balloon === undefined ? {} : { balloon }),
+      state: isOpen ? "open" : "failed",
+      chunksDone: 0,
+      chunksTotal: 0,
+      fault,
+    };
   });
 }

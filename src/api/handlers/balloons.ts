@@ -2,12 +2,12 @@
 import { standingsView } from "../../../sessions/index.ts";
 import { balloonsOf } from "../../contest/index.ts";
 import type { NodeId } from "../../model/index.ts";
+import { BALLOON_COLOUR } from "../../model/messages/manifest.ts";
 import type { BalloonView } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { placeOf } from "./machines.ts";
 
 const BROUGHT = "brought";
-export const COLOUR = /^(?:#[\da-f]{6}|[a-z]{3,20})$/i;
 
 export async function balloonViews(node: ServiceNode): Promise<readonly BalloonView[]> {
   const standings = standingsView(node.state);
@@ -53,7 +53,7 @@ export async function setBalloonColour(
 
 /** Values written by other machines are not trusted. */
 function colourOf(value: string | null = null): string | null {
-  return value !== null && COLOUR.test(value) ? value : null;
+  return value !== null && BALLOON_COLOUR.test(value) ? value : null;
 }
 
 function tickKey(team: NodeId, problem: string): string {

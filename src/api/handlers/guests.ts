@@ -48,6 +48,8 @@ export async function register(node: ServiceNode, message: SignedMessage, signal
       if (!timeout.aborted) throw error;
     }
   }
+  if (node.state.guests.admissions.has(message.signer))
+    throw new ApiError("DIKAST_GUEST_PENDING", "you are registered; the contest's log will confirm it in a moment");
   throw new ApiError("DIKAST_NO_SAGE", "the organizer's machine is not responding; try again in a moment");
 }
 

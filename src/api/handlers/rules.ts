@@ -34,14 +34,22 @@ export async function rulesOf(
   if (manifest === null) throw new ApiError("DIKAST_STARTING", "this node has not received the contest yet");
   const open = new Set(node.problems().flatMap(({ id, state }) => (state === "open" ? [id] : [])));
   const problems = await Promise.all(
-    manifest.problems.map(async ({ id, label, submissionsMax, sourceBytesMax }) => {
+    manifest.problems.map(async ({ id, label, submissionsMax, sourceBytesMax, finalTests }) => {
       const text = open.has(id) ? await node.statement(id).catch(() => undefined) : undefined;
       const limits = text?.limits ?? null;
-      return { id, label, submissionsMax, sourceBytesMax, limits, timeFactors: text?.timeFactors ?? {} };
+      return {
+        id,
+        label,
+        submissionsMax,
+        sourceBytesMax,
+        limits,
+        timeFactors: text?.timeFactors ?? {},
+        hasFinalTests: finalTests !== undefined,
+      };
     }),
   );
   // A node with another judge does not know the contest's compilers.
   const compilers = node.profile.hash === manifest.judgeProfile ? COMPILERS[node.profile.sandbox] : undefined;
   const languages = manifest.languages.map((language) => ({ language, compiler: compilers?.[language] ?? null }));
-  return { type: "rules", rules: manifest.rules, languages, problems };
+  return { type: "rules", rules: manifest.rules, evaluators: manifest.evaluators, languages, problems };
 }

@@ -1,6 +1,7 @@
 /** Operations for an on-site contest: seats, balloons and printing. */
 import * as v from "valibot";
-import { balloonViews, COLOUR, setBalloonColour, setDelivered } from "../handlers/balloons.ts";
+import { BALLOON_COLOUR } from "../../model/messages/manifest.ts";
+import { balloonViews, setBalloonColour, setDelivered } from "../handlers/balloons.ts";
 import { problemId } from "../handlers/machine.ts";
 import { nameOf, placeKeyOf } from "../handlers/machines.ts";
 import { markPrinted, pagesOf, printsOf } from "../handlers/printing.ts";
@@ -46,7 +47,10 @@ export const VENUE_OPERATIONS = {
     },
   }),
   "colour-balloon": operation({
-    request: v.object({ problem, colour: v.pipe(v.string(), v.regex(COLOUR, "must look like #1f77b4 or gold")) }),
+    request: v.object({
+      problem,
+      colour: v.pipe(v.string(), v.regex(BALLOON_COLOUR, "must look like #1f77b4 or gold")),
+    }),
     allow: ["organizer"],
     run: async ({ node }, request) => {
       await setBalloonColour(node, problemId(node, request.problem), request.colour, nameOf(node, node.id));

@@ -15,6 +15,8 @@ export interface ProblemView {
   readonly id: string;
   readonly label: string;
   readonly name: string;
+  /** The colour of its balloon, if contest.yaml names one: `#rrggbb` or a name. */
+  readonly balloon?: string;
   readonly state: ProblemState;
   readonly chunksDone: number;
   readonly chunksTotal: number;
@@ -32,6 +34,8 @@ export interface ProblemPage {
   readonly interactive: boolean;
   readonly passes: number;
   readonly limits: ProblemLimits;
+  /** Multiply the time limit in some languages. */
+  readonly timeFactors?: Problem["timeFactors"];
   /** Present if solutions read or write named files. */
   readonly fileIo?: Problem["fileIo"];
   /** The languages allowed for this problem. */
@@ -79,6 +83,7 @@ export type Sample =
 export interface ContestRulesView {
   readonly type: "rules";
   readonly rules: Manifest["rules"];
+  readonly evaluators: Manifest["evaluators"];
   /** `compiler` is null if this node does not know it. */
   readonly languages: readonly { readonly language: Language; readonly compiler: string | null }[];
   readonly problems: readonly {
@@ -86,6 +91,7 @@ export interface ContestRulesView {
     readonly label: string;
     readonly submissionsMax: number | null;
     readonly sourceBytesMax: number;
+    readonly hasFinalTests: boolean;
     /** Null until the problem is open. */
     readonly limits: ProblemLimits | null;
     readonly timeFactors: Readonly<Partial<Record<Language, number>>>;

@@ -165,6 +165,20 @@ export const CONTEST_SETTINGS = {
     ifOmitted: "all tests run during the contest",
     example: "[final]",
   },
+  interactiveSamples: {
+    keys: ["interactive_samples"],
+    section: "secrecy",
+    kind: {
+      type: "choice",
+      choices: { "unless-secret": "only if the hidden tests are not secret either", always: "always", never: "never" },
+      aliases: { true: "always", yes: "always", false: "never", no: "never" },
+    },
+    label: "Run interactive samples",
+    help:
+      "Whether contestants may run the samples of interactive and multi-pass problems. Their machines then get the " +
+      "interactor's source code.",
+    default: "unless-secret",
+  },
 
   languages: {
     keys: ["languages"],

@@ -1,6 +1,6 @@
 /**
- * `appearance.json` in a sage's data directory holds the colours, medals and affiliations from contest.yaml. They are
- * not part of the signed contest, so the sage reads the folder again at each start.
+ * `appearance.json` in a sage's data directory holds the colours, medals and affiliations from contest.yaml. The sage
+ * reads the folder again at each start. The signed contest has only the colours that contestants see.
  */
 import { readFile } from "node:fs/promises";
 import path from "node:path";

@@ -1,13 +1,20 @@
 /** One problem of a contest, packed, as the manifest names it. */
 import type { Manifest, Problem, ProblemEntry } from "../../model/index.ts";
 import { LANGUAGES } from "../../model/language.ts";
+import { BALLOON_COLOUR } from "../../model/messages/manifest.ts";
 import { testsOf } from "../../model/problem.ts";
 import { NO_WORST_SCORE, PackageError } from "../../packages/bundle/index.ts";
 import type { ContestProblem } from "../../packages/index.ts";
 import { type BundleSink, packLocked, type PackOptions, packProblem } from "./packing.ts";
 import { hashOf } from "../../model/hashing.ts";
 import { isSecretLevel, namedSourceKeys, SEALING_OVERHEAD_BYTES, statementKeyOf } from "../../model/secrecy.ts";
-import { pretestsOf, type ProblemPart, statementPartOf, wholeProblem } from "./secret-parts.ts";
+import {
+  pretestsOf,
+  type ProblemPart,
+  statementPartOf,
+  wholeProblem,
+  withoutInteractiveSamples,
+} from "./secret-parts.ts";
 
 /**
  * The organizer's reading of a package, in every sealed bundle: all nodes judge by the same `Problem`, not by their own
@@ -48,19 +55,23 @@ export async function packContestProblem(
     keeps: part.keeps,
   });
   const isSecret = isSecretLevel({ evaluators });
-  const judged = pretestsOf(read.problem, finalTests);
+  const judged = pretestsOf(
+    problem.interactiveSamples === false ? withoutInteractiveSamples(read.problem) : read.problem,
+    finalTests,
+  );
   const secrets = {
     ...(isSecret || finalTests.length > 0 ? { rootKeyHash: hashOf(key) } : {}),
     ...(isSecret ? namedSourceKeys(key) : {}),
     ...(isSecret ? { secretTests: await packLocked(packing(judged), sink) } : {}),
     ...(finalTests.length > 0 ? { finalTests: await packLocked(packing(wholeProblem(read.problem)), sink) } : {}),
   };
-  const shown = packing(isSecret ? statementPartOf(read.problem) : judged);
+  const shown = packing(isSecret ? statementPartOf(read.problem, problem.interactiveSamples) : judged);
   const packed = await packProblem({ ...shown, key: statementKey ?? statementKeyOf(key, secrets) }, sink);
   return {
     id,
     label,
     name,
+    ...balloonOf(problem),
     openBundle: packed.openBundle,
     sealedBundle: packed.sealedBundle,
     package: packed.contentHash,
@@ -71,6 +82,12 @@ export async function packContestProblem(
     expectedCostMs: Math.max(1, Math.min(EXPECTED_COST_MS_MAX, limits.timeMs)),
     ...secrets,
   };
+}
+
+/** CSS writes "light blue" as one word. A name in another alphabet is left out. */
+function balloonOf({ rgb, color }: ContestProblem): Pick<ProblemEntry, "balloon"> {
+  const balloon = rgb ?? color?.replaceAll(/[ -]/g, "");
+  return balloon !== undefined && BALLOON_COLOUR.test(balloon) ? { balloon } : {};
 }
 
 /** A scoring problem gets its points from its package, unless contest.yaml overrides them. */

@@ -56,25 +56,43 @@ const PUBLIC = /^(?:problem\.(?:yaml|pdf)$|(?:statement|problem_statement|attach
 /** The input of an interactive sample is often the very thing that contestants must guess. */
 const INTERACTOR_INPUT = /^data\/sample\/.*\.(?:in|ans|args|files\/.*)$/;
 
-/** The statement, the limits and the samples. Checkers and interactors stay secret: they often contain a solution. */
-export function statementPartOf({ grader: _grader, ...problem }: Problem): ProblemPart {
+/** Whether a program cannot run at all without the problem's validator. */
+function isInteractive({ validator, passesMax }: Problem): boolean {
+  return validator.type === "interactive" || passesMax !== undefined;
+}
+
+/** Test runs then refuse the samples of an interactive problem. */
+export function withoutInteractiveSamples(problem: Problem): Problem {
+  return isInteractive(problem) ? { ...problem, hasSecretValidator: true } : problem;
+}
+
+/**
+ * The statement, the limits and the samples. Checkers and interactors often contain a solution, so they stay secret
+ * unless the organizer allows `interactiveSamples`.
+ */
+export function statementPartOf({ grader: _grader, ...problem }: Problem, interactiveSamples = false): ProblemPart {
   const { type } = problem.validator;
-  const isCompared = type === "default";
-  const canRun = type !== "interactive" && problem.passesMax === undefined;
+  const isPublic = type === "default" || (interactiveSamples && isInteractive(problem));
+  const canRun = isPublic || !isInteractive(problem);
   const samples = testsOf(problem.root)
     .filter(({ id }) => canRun && id.startsWith("sample/"))
     .map(({ inputValidatorArgs: _args, ...test }): TestNode => {
-      return { type: "test", test: isCompared ? test : { ...test, validatorArgs: [] } };
+      return { type: "test", test: isPublic ? test : { ...test, validatorArgs: [] } };
     });
+  const publicValidator: Problem["validator"] = type === "default" ? { type } : problem.validator;
   const group = { id: "sample", scoring: PASS_FAIL_SCORING, children: samples };
   return {
     problem: {
       ...problem,
-      validator: type === "interactive" ? { type, program: { language: "cpp", files: [] } } : { type: "default" },
+      validator: isPublic
+        ? publicValidator
+        : type === "interactive"
+          ? { type, program: { language: "cpp", files: [] } }
+          : { type: "default" },
       validatorScore: "never",
-      ...(isCompared ? {} : { hasSecretValidator: true }),
+      ...(isPublic ? {} : { hasSecretValidator: true }),
       root: { id: "", scoring: PASS_FAIL_SCORING, children: [{ type: "group", group }] },
     },
-    keeps: (path) => PUBLIC.test(path) && !(type === "interactive" && INTERACTOR_INPUT.test(path)),
+    keeps: (path) => PUBLIC.test(path) && !(!isPublic && type === "interactive" && INTERACTOR_INPUT.test(path)),
   };
 }

@@ -59,12 +59,13 @@ export class ContestProblems {
   /** In the manifest's order, and how far this node is with each. */
   views(): readonly ProblemView[] {
     const known = new Map(this.#options.library.status().map((status) => [status.problem, status]));
-    return this.#entries().map(({ id, label, name }) => {
+    return this.#entries().map(({ id, label, name, balloon }) => {
       const status = known.get(id);
       return {
         id,
         label,
         name,
+        ...(balloon === undefined ? {} : { balloon }),
         state: status?.state ?? "wanted",
         chunksDone: status?.chunksDone ?? 0,
         chunksTotal: status?.chunksTotal ?? 0,

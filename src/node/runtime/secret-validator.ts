@@ -13,6 +13,6 @@ export function needsSecretValidator({ hasSecretValidator, validator, passesMax 
 export function secretInteractorError(): StatementError {
   return new StatementError(
     "DIKAST_SECRET_INTERACTOR",
-    "the interactor of this problem is secret, so the samples cannot be run here; use custom input, or submit",
+    "the organizer does not allow running this problem's samples with its interactor; use custom input, or submit",
   );
 }

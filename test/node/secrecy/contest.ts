@@ -3,14 +3,19 @@ import assert from "node:assert/strict";
 import { createReadStream } from "node:fs";
 import path from "node:path";
 import type { TestContext } from "node:test";
-import { FakeSandbox } from "../../../sandbox/index.ts";
+import { FakeSandbox, type Sandbox } from "../../../sandbox/index.ts";
 import type { AdminCommand, SubmissionView } from "../../../sessions/index.ts";
 import { GuestService, NodeService } from "../../../src/api/service/index.ts";
 import { auditArchive, type AuditOptions, exportArchive, reexecute } from "../../../src/archive/index.ts";
+import { hashIdOf } from "../../../src/clics/index.ts";
 import type { SignedMessage } from "../../../src/model/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
+import { saveKeys } from "../../../src/node/packing/index.ts";
 import { serveGuests } from "../../../src/servers/guests/index.ts";
+import { NodeBackend, serveTools, TokenBook } from "../../../src/servers/integrations/index.ts";
+import { newToken, SCOPES } from "../../../src/servers/integrations/tokens/index.ts";
 import { openGuest } from "../../../web/guest-client/index.ts";
+import { basic, onFailure } from "../../servers/integrations/rig.ts";
 import { eventually } from "../../support/eventually.ts";
 import { writeFolder } from "../../support/folders.ts";
 import { LiveNetwork } from "../../support/live-network.ts";
@@ -36,7 +41,13 @@ export function problemFiles(id: "a" | "b", folder = "contest"): Record<string, 
   };
 }
 
-export async function startContest(t: TestContext, yaml: string, participants: number, more = {}) {
+export async function startContest(
+  t: TestContext,
+  yaml: string,
+  participants: number,
+  more = {},
+  sandbox: Sandbox = new FakeSandbox(),
+) {
   const folder = await writeFolder({
     "contest/contest.yaml": `name: Secrets\nproblems: [a, b]\nchecks_percent: 0\n${yaml}`,
     ...problemFiles("a"),
@@ -45,7 +56,6 @@ export async function startContest(t: TestContext, yaml: string, participants: n
   });
   const root = folder.directory;
   const received = new Map<string, SignedMessage[]>();
-  const sandbox = new FakeSandbox();
   const network = await LiveNetwork.start({
     directory: root,
     contest: path.join(root, "contest"),
@@ -97,6 +107,25 @@ export async function startContest(t: TestContext, yaml: string, participants: n
       const { endsAt } = network.node(at).status();
       await order({ type: "extend", byMs: Date.now() + 2500 - (endsAt ?? 0) }, at);
       await until("the contest ends", () => network.node(at).status().phase === "ended");
+    },
+    /** Writes what `dikast contest keys --out` would. */
+    async keyFile(): Promise<string> {
+      const file = path.join(root, "keys.json");
+      await saveKeys(
+        file,
+        new Map(network.node("sage").organized?.problemKeys.map(({ problem, key }) => [problem, key])),
+      );
+      return file;
+    },
+    /** Serves the Contest API at a node. Returns the contest's URL, and the headers of a token with every scope. */
+    async contestApiAt(name: string) {
+      const [node, directory] = [network.node(name), path.join(root, name)];
+      const backend = new NodeBackend({ node, service: api(name), version: "1" });
+      const tokens = new TokenBook(directory);
+      const server = await serveTools({ address: "127.0.0.1", port: 0, backend, tokens, onFailure });
+      closers.push(async () => await server.close());
+      const token = await newToken(directory, { name: "all", scopes: SCOPES, expiresAt: null }, Date.now());
+      return { url: `${server.url}api/contests/${hashIdOf(node.contest)}`, headers: basic(token) };
     },
     async guestAt(host: string) {
       const dataDirectory = path.join(root, host);

@@ -96,7 +96,9 @@ async function startWebKit(t: TestContext): Promise<Driver> {
   const number = () => /^(\d+)\n/m.exec(display())?.[1];
   await eventually("the display is ready", () => number() !== undefined, START_MS_MAX);
   const port = await freePort();
-  const environment = { HOME: home, DISPLAY: `:${number()}`, WEBKIT_DISABLE_COMPOSITING_MODE: "1" };
+  // Otherwise GTK starts a session bus and an accessibility bus, which leave the process group and outlive the test.
+  const withoutBuses = { DBUS_SESSION_BUS_ADDRESS: "disabled:", NO_AT_BRIDGE: "1", GTK_A11Y: "none" };
+  const environment = { HOME: home, DISPLAY: `:${number()}`, WEBKIT_DISABLE_COMPOSITING_MODE: "1", ...withoutBuses };
   launch(started, WEBKIT, [`--port=${port}`], environment);
   const send = async <Result>(route: string, body?: object) => {
     const options = body === undefined ? {} : { method: "POST", body: JSON.stringify(body) };

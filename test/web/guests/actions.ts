@@ -1,5 +1,5 @@
 /** A guest's actions on the page. */
-import type { Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { decodeQR } from "qr/decode.js";
 
 export const PHONE = { viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true, deviceScaleFactor: 1 };
@@ -15,6 +15,19 @@ export async function write(page: Page, text: string): Promise<void> {
   await page.keyboard.press("Control+a");
   await page.keyboard.press("Delete");
   await page.keyboard.insertText(text);
+}
+
+export async function submit(page: Page, text: string): Promise<void> {
+  await write(page, text);
+  await page.getByRole("button", { name: "Submit", exact: true }).click();
+  await page.getByRole("tab", { name: /Submissions/ }).click();
+}
+
+/** A laptop's browser with its own storage. */
+export async function newPage(browser: Browser): Promise<Page> {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" });
+  context.setDefaultTimeout(60_000);
+  return await context.newPage();
 }
 
 const SCALE = 4;

@@ -49,21 +49,26 @@ export class Room {
     this.network = network;
   }
 
-  static async open(): Promise<Room> {
-    const folder = await writeFolder(FILES);
+  /** `yaml` is added to contest.yaml, and `files` to the contest's folder. */
+  static async open({ yaml = "", files = {}, machines = MACHINES, sessionMs = 600_000 } = {}): Promise<Room> {
+    const folder = await writeFolder({
+      ...FILES,
+      ...files,
+      "contest/contest.yaml": FILES["contest/contest.yaml"] + yaml,
+    });
     const { directory } = folder;
     const network = await LiveNetwork.start({
       directory,
       contest: path.join(directory, "contest"),
-      participants: MACHINES,
+      participants: machines,
+      sessionMs,
       clusterSize: MACHINES,
       sandbox: new FakeSandbox(),
       isOpenedByHand: true,
     });
     const room = new Room(folder, network);
     await eventually("everybody is registered", async () => {
-      const { machines } = await room.service("sage").ask("machines", {});
-      return machines.length === MACHINES;
+      return (await room.service("sage").ask("machines", {})).machines.length === machines;
     });
     const { contest } = network.node("sage");
     await saveMembership(room.#at("sage"), { role: "sage", contest, sages: [], token: null });

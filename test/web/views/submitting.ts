@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { fakeContest, hashOf } from "../contest.ts";
-import { contest, openProblem, submissionView } from "./problem-stage.ts";
+import { contest, openProblem, PROBLEM, submissionView } from "./problem-stage.ts";
 
 const options = { skip: NO_BROWSER };
 
@@ -69,6 +69,37 @@ test("page: a verdict names the failing test, and a practice submission says so"
   await page.locator(".mine").getByText("Wrong answer on test 2").click();
   await page.getByText("This is a practice submission").waitFor();
   assert.doesNotMatch(await page.locator("main").innerText(), /1 of 2/);
+});
+
+for (const isPossible of [true, false])
+  test(`page: Dispute is ${isPossible ? "offered if a" : "hidden if no"} panel can be drawn`, options, async (t) => {
+    const judged = { phase: "settled", verdict: "WA", compileLog: "", tests: [] };
+    const { page } = await openProblem(t, {
+      submissions: { type: "submissions", submissions: [submissionView(1, judged)] },
+      disputable: { type: "disputable", isPossible },
+    });
+    await page.getByRole("tab", { name: "Submissions (1)" }).click();
+    const answers = ["disputable", "disputes"].map((name) => page.waitForResponse(new RegExp(`/${name}\\b`)));
+    await page.locator(".mine").getByText("Wrong answer").click();
+    for (const answer of answers) await (await answer).finished();
+    await page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
+    assert.equal(await page.getByRole("button", { name: "Dispute" }).count(), isPossible ? 1 : 0);
+  });
+
+test("page: a problem shows its time factors and file names, and the list its balloon", options, async (t) => {
+  const [listed] = (contest.answers["problems"] as { problems: object[] }).problems;
+  const problem = { ...PROBLEM, timeFactors: { python3: 3, java: 2 }, fileIo: { input: "in.txt", output: "out.txt" } };
+  const { page } = await openProblem(t, {
+    problems: { type: "problems", problems: [{ ...listed, balloon: "gold" }] },
+    "problem-page": { type: "problem-page", page: problem },
+  });
+  const limits = await page.locator(".limits").innerText();
+  assert.match(limits, /1\ss \(Python: 3\ss\).*Input:\s+in\.txt\s+Output:\s+out\.txt/s);
+  await page.goBack();
+  const colour = await page
+    .getByTitle("Balloon colour")
+    .evaluate("getComputedStyle(document.querySelector('.problem-balloon')).backgroundColor");
+  assert.equal(colour, "rgb(255, 215, 0)");
 });
 
 test("page: an accepted run with 42.5 of 100 points is a partial solution everywhere", options, async (t) => {

@@ -1,0 +1,42 @@
+/** What a guest reads during a dispute and while the contest has no leader, on real nodes. */
+import { test } from "node:test";
+import { eventually } from "../../support/eventually.ts";
+import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { enter, newPage, submit } from "./actions.ts";
+import { NAME_IS_HERE, RIGHT, Room, WRONG } from "./room.ts";
+
+test("guests: a dispute reaches its result, and a submission without a leader says why it waits", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  // A dispute panel consists of machines outside the cluster that judged, and is drawn in a later session.
+  const room = await Room.open({ yaml: "checks_percent: 0\n", machines: 9, sessionMs: 6000 });
+  t.after(async () => await room.close());
+  const browser = await startBrowser(NAME_IS_HERE);
+  t.after(async () => await browser.close());
+  const ada = await newPage(browser);
+  await ada.goto(await room.serveGuests("p1"));
+  await enter(ada, "Ada");
+  await ada.getByText("The problems will appear here when the contest starts.").waitFor();
+  await room.service("sage").ask("open-contest", {});
+
+  await ada.getByRole("link", { name: "Sum" }).click();
+  await submit(ada, WRONG);
+  await ada.locator(".mine").getByText("Wrong answer on test 1").click();
+  await ada.getByRole("button", { name: "Dispute" }).click();
+  await ada.getByLabel("Reason").fill("It works on my machine.");
+  await ada.getByRole("button", { name: "Send dispute" }).click();
+  await ada.getByText("Disputed: verdict confirmed").waitFor();
+
+  await ada.goBack();
+  await Promise.all(["sage", ...room.network.names.slice(1)].map((name) => room.kill(name)));
+  await eventually("the host is alone", () =>
+    room.network
+      .node("p1")
+      .peers()
+      .every(({ connected }) => !connected),
+  );
+  await submit(ada, RIGHT);
+  await ada.getByRole("tab", { name: "Submissions (2)" }).waitFor();
+  await ada.locator(".mine").getByText("Not delivered yet").waitFor();
+  await ada.locator(".mine").getByText("The judges cannot be reached right now.").waitFor();
+});
