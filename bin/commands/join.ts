@@ -119,7 +119,7 @@ function chosen(root: string, text: string | undefined, named: string | undefine
   };
 }
 
-/** A sage may have signed its authority over to this node. */
+/** A sage may have transferred its authority to this node. */
 async function authorityOf(directory: string, { contest }: Membership): Promise<Pick<Prepared, "organized">> {
   if ((await stat(path.join(directory, "contest.json")).catch(() => undefined)) === undefined) return {};
   const { loadOrganized } = await import("../../src/node/organizer/index.ts");

@@ -1,4 +1,4 @@
-/** `dikast problems` and `dikast statement`: what there is to solve. */
+/** `dikast problems` and `dikast statement`: list and show the problems. */
 import { mkdir, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { Command } from "commander";

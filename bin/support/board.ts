@@ -30,7 +30,7 @@ function fittedTable(board: Board, width: number): string {
   return `${tableOf(hidden, "marks", 1, Math.max(NAME_COLUMNS_LAST, width - 14))}\n${fitted(rest, width)}`;
 }
 
-/** All columns but the names', with their gaps. */
+/** The width of all columns except the names, including the gaps. */
 function widthOfOthers(board: Board, detail: Detail, gap: number): number {
   const rows = cellsOf(board, detail).map(([rank, _name, ...others]) => [rank ?? "", ...others]);
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => widthOf(row[column] ?? ""))));
@@ -69,7 +69,7 @@ function totalsOf(row: BoardRow, rules: Board["rules"]): readonly string[] {
 function cellText(cell: BoardCell, rules: Board["rules"], detail: Detail): string {
   const many = (count: number): string => (detail === "marks" || count === 0 ? "" : `${count}`);
   const pending = cell.pending > 0 ? styled("yellow", `?${many(cell.pending)}`) : "";
-  // In one column only the newest fits.
+  // A one-character column has room only for the newest state.
   if (detail === "marks" && pending !== "") return pending;
   if (rules === "ioi") {
     if (cell.attempts === 0) return pending || ".";

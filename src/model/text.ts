@@ -1,8 +1,7 @@
 /**
- * Text as people's programs save it, as one string: with or without a byte order mark, in UTF-8, UTF-16 or UTF-32.
- * Every file that people write (settings, statements, samples, sources) is read through here. What is in no Unicode
- * encoding is refused, because its code page cannot be told for certain; the refusal names the likely one and the
- * place.
+ * Decodes text files in UTF-8, UTF-16 or UTF-32, with or without a byte order mark. Every file that people write
+ * (settings, statements, samples, sources) is read here. Other encodings are refused, because a code page cannot be
+ * identified with certainty; the message names the likely one and the position.
  */
 
 export type Encoding = "utf-8" | "utf-16le" | "utf-16be" | "utf-32le" | "utf-32be";
@@ -13,7 +12,7 @@ export type DecodedText =
   | { readonly type: "refused"; readonly reason: string; readonly line: number | undefined };
 
 const MARKS: readonly (readonly [Encoding, readonly number[]])[] = [
-  // Longer ones first: that of UTF-16 is how that of UTF-32 begins.
+  // Longer marks come first, because UTF-16's is a prefix of UTF-32's.
   ["utf-32le", [0xff, 0xfe, 0, 0]],
   ["utf-32be", [0, 0, 0xfe, 0xff]],
   ["utf-8", [0xef, 0xbb, 0xbf]],
@@ -45,14 +44,14 @@ export function decodeText(bytes: Uint8Array, options: { readonly cut?: boolean 
   return { type: "refused", reason, line: lineAt(body, firstInvalidByte(body)) };
 }
 
-/** Text in UTF-8 that holds a NUL or another control character here and there, as some exports leave them. */
+/** Whether this is UTF-8 text with a few NULs or other control characters, as some exports produce. */
 export function isTextWithFlaws(bytes: Uint8Array): boolean {
   const text = decodeAs(bytes, "utf-8", false);
   // oxlint-disable-next-line no-control-regex -- control characters are what tells binary data.
   return text !== undefined && (text.match(/[\0-\x08\x0e-\x1f]/g)?.length ?? 0) <= bytes.length / 20;
 }
 
-/** The same text in UTF-8 without a mark; bytes that are in no other Unicode encoding come back as they are. */
+/** Converts to UTF-8 without a byte order mark. Bytes in no other Unicode encoding are returned unchanged. */
 export function toUtf8(bytes: Uint8Array): Uint8Array {
   const decoded = decodeText(bytes);
   if (decoded.type === "refused") return bytes;
@@ -60,7 +59,7 @@ export function toUtf8(bytes: Uint8Array): Uint8Array {
   return decoded.marked ? bytes.subarray(3) : bytes;
 }
 
-/** The same for data that programs read byte by byte (tests): only what a mark declares is converted. */
+/** For data that programs read byte by byte, such as tests. It converts only if there is a byte order mark. */
 export function markedToUtf8(bytes: Uint8Array): Uint8Array {
   const first = bytes[0];
   if (first !== 0xef && first !== 0xff && first !== 0xfe) return bytes;
@@ -81,7 +80,7 @@ export function plainText(text: string): string {
 function decodeAs(bytes: Uint8Array, encoding: Encoding, cut: boolean): string | undefined {
   if (encoding === "utf-32le" || encoding === "utf-32be") return decodeUtf32(bytes, encoding === "utf-32le", cut);
   try {
-    // A mark was taken off already; another one belongs to the text.
+    // The byte order mark is already removed, so another one is part of the text.
     return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes, { stream: cut });
   } catch {
     return undefined;
@@ -110,10 +109,9 @@ function unmarkedEncoding(bytes: Uint8Array): Encoding | undefined {
   const zeros = [0, 0];
   for (const [index, byte] of sample.entries()) if (byte === 0) zeros[index % 2]! += 1;
   const [even = 0, odd = 0] = zeros;
-  // A letter whose low half is zero (`Ā`) is rare in any text.
+  // A character whose low byte is zero (`Ā`) is rare in any text.
   if (Math.max(odd, even) <= 4 * Math.min(odd, even)) return undefined;
-  // A NUL or two in plain text, as exports of fixed width leave them, make no UTF-16: of that, a quarter at least would
-  // be zeros, or no UTF-8.
+  // A few NULs, as in fixed-width exports, do not indicate UTF-16, which would be a quarter zeros or invalid as UTF-8.
   if (odd + even < sample.length / 4 && decodeAs(sample, "utf-8", true) !== undefined) return undefined;
   const encoding = odd > even ? "utf-16le" : "utf-16be";
   const text = decodeAs(sample, encoding, true);
@@ -138,7 +136,7 @@ function lineAt(bytes: Uint8Array, end: number): number {
   return line;
 }
 
-/** `common`: the bytes that begin characters which texts mostly consist of. */
+/** `common` has the lead bytes of the most frequent characters. */
 const CODE_PAGES: readonly {
   readonly label: string;
   readonly name: string;
@@ -168,7 +166,7 @@ function isMostlyUtf8(bytes: Uint8Array): boolean {
  */
 function likelyCodePage(bytes: Uint8Array): string {
   const sample = bytes.subarray(0, SAMPLE_BYTES * 16);
-  // Half of its characters end with an ASCII byte, so runs say nothing.
+  // Half of Shift JIS characters end with an ASCII byte, so runs of high bytes mean nothing.
   if (shareOf(sample, "shift_jis", KANA) > 0.3) return "Shift_JIS";
   const runs = new TextDecoder("latin1").decode(sample).match(/[\x80-\xff]+/g) ?? [];
   if (runs.join("").length < runs.length * 2) return "Windows-1252 (Latin-1)";
@@ -196,7 +194,7 @@ export function likelyEncoding(bytes: Uint8Array): string | undefined {
   return CODE_PAGES.find(({ name }) => guess.startsWith(name))?.label ?? "windows-1252";
 }
 
-/** How many of the characters beyond ASCII are of this script, read by that code page. */
+/** The share of non-ASCII characters that belong to this script, when decoded with that code page. */
 function shareOf(bytes: Uint8Array, label: string, script: RegExp): number {
   const beyond = new TextDecoder(label).decode(bytes).match(/[^\0-\x7f]/gu) ?? [];
   return (beyond.join("").match(script)?.length ?? 0) / Math.max(1, beyond.length);

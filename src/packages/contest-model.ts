@@ -1,4 +1,4 @@
-/** What a contest folder says. */
+/** The parsed contents of a contest folder. */
 import type { Medals, Organization, TeamGroup } from "../contest/index.ts";
 import type { ContestSettings } from "../contest/settings/index.ts";
 import type { Language } from "../model/language.ts";
@@ -6,7 +6,7 @@ import type { Warning } from "./errors.ts";
 import type { ProblemPackage } from "./model.ts";
 
 export type ContestStart =
-  /** Nothing said: the organizer starts it, or the demo does at once. */
+  /** No start is given, so the organizer starts it. The demo starts at once. */
   | { readonly type: "unset" }
   | { readonly type: "absolute"; readonly epochMs: number }
   /** After the network was started. */
@@ -24,7 +24,7 @@ export interface ContestProblem {
   readonly rgb: string | undefined;
   /** Points of a full solution, in millionths; undefined: as the package says, 100 for pass-fail problems. */
   readonly pointsMicros: number | undefined;
-  /** Submissions of one participant; undefined: without a limit. */
+  /** The limit on one participant's submissions, if any. */
   readonly submissionsMax: number | undefined;
   /** Ids of the groups or tests that run only after the end, such as `secret/final`. Absent if there are none. */
   readonly finalTests?: readonly string[];
@@ -38,20 +38,20 @@ export interface ContestNetwork {
   readonly sessionLengthMs: number | undefined;
   readonly clusterSize: number | undefined;
   readonly redundancy: number | undefined;
-  /** Verdicts of a hundred that a jury runs again. */
+  /** The percentage of verdicts that a panel reruns as a spot check. */
   readonly checksPercent: number | undefined;
   readonly councilSize: number | undefined;
   readonly evaluators: "all" | "jurors" | "jurors-first" | "organizers" | "solvers" | undefined;
   readonly keepRegions: boolean | undefined;
   readonly registration: "open" | "token" | "allow-list" | undefined;
-  /** Registration is closed before and after; by the clock, whatever the start. */
+  /** The registration period, in absolute time. */
   readonly registrationOpensMs: number | undefined;
   readonly registrationClosesMs: number | undefined;
   /** Whether sages admit newcomers once the contest runs. */
   readonly lateRegistration: boolean | undefined;
   /** Nodes of the policy `allow-list`. */
   readonly allowed: readonly string[] | undefined;
-  /** Sages beside the one that reads this; `dikast sage card` prints what belongs here. */
+  /** The other sages. `dikast sage card` prints these entries. */
   readonly sages: readonly SageEntry[] | undefined;
 }
 
@@ -59,7 +59,7 @@ export interface SageEntry {
   readonly id: string;
   /** Multiaddrs without `/p2p/…`. */
   readonly addresses: readonly string[];
-  /** The tip of its hash chain; none: it reveals nothing to the beacon. */
+  /** The tip of its hash chain. Without one it does not contribute to the beacon. */
   readonly beacon: string | undefined;
 }
 
@@ -75,18 +75,18 @@ export interface Contest {
   readonly freezeDurationMs: number | undefined;
   /** Added for each rejected attempt before the accepted one. */
   readonly penaltyMs: number;
-  /** Whether a compile error counts as a try, and costs a penalty as one. */
+  /** Whether a compile error counts as an attempt, with its penalty. */
   readonly compilePenalty: boolean;
   /** `icpc`: problems and penalty; `ioi`: points. */
   readonly rules: "icpc" | "ioi";
   /** IOI: `max` counts the best submission, `max_subtask` the best of each group over all submissions. */
   readonly scoreMode: "max" | "max_subtask";
-  /** Between two submissions of one participant. */
+  /** The minimum time between one participant's submissions. */
   readonly submissionIntervalMs: number;
   /** Undefined = all that the judge profile has. */
   readonly languages: readonly Language[] | undefined;
   readonly network: ContestNetwork;
-  /** Where the file names any: for the ceremony. */
+  /** The medals for the ceremony, if the file has any. */
   readonly medals: Medals | undefined;
   readonly formalName: string | undefined;
   readonly organizations: readonly Organization[];

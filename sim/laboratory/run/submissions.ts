@@ -5,7 +5,7 @@ import type { SubmissionRecord } from "./extension.ts";
 import { type Gauge, isMeasured, meanOf, shareOf, spreadOf, type Watched } from "./gauge.ts";
 
 const SAMPLE_MICROS = 50_000;
-/** A sample sees a submission come and go half a sample late; many of them even out. */
+/** Sampling is on average half an interval late, which evens out over many submissions. */
 const LITTLE_TOLERANCE = 0.02;
 
 /** @param records filled in during the run */
@@ -84,9 +84,9 @@ export function submissionGauge(watched: Watched, records: SubmissionRecord[]): 
 }
 
 /**
- * L = λW: the mean number of submissions in the log without a verdict is their rate times their stay. L is counted in
- * the first sage's ledger, stays are told by its notices: when the two differ, something was not counted or counted
- * twice.
+ * L = λW: the mean number of unsettled submissions in the log is their arrival rate times their mean wait. L is sampled
+ * from the first sage's ledger, and the waits come from its notices. If the two sides differ, something was missed or
+ * counted twice.
  */
 class LittlesLaw {
   readonly #watched: Watched;

@@ -1,4 +1,4 @@
-/** What a run is asked for. Each measure is one number a run: the seed is the sample. */
+/** The measures that a run can report. Each is one number per run, so the seed is the sample. */
 import type { Unit } from "./units.ts";
 
 export interface Measure {
@@ -9,7 +9,7 @@ export interface Measure {
 
 const QUANTILES = ["p50", "p95", "p99", "mean"] as const;
 
-/** Several numbers of one thing. */
+/** Several statistics of one quantity. */
 function spread(name: string, about: string): readonly Measure[] {
   return QUANTILES.map((each) => ({
     name: `${name}.${each}`,

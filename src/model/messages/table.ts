@@ -115,7 +115,7 @@ export const MESSAGES = {
     "normal",
     "newcomer",
     "sage",
-    "asks to take part, with name, role and capabilities",
+    "asks to register, with name, role and capabilities",
   ),
   admission: row(
     admission,
@@ -123,7 +123,7 @@ export const MESSAGES = {
     "normal",
     "sage",
     "leader, newcomer",
-    "admits a node; logged when the contest runs already",
+    "admits a node; logged if the contest is already running",
   ),
   removal: row(removal, REGISTER_BYTES_MAX, "normal", "sage, or the node itself", "sage", "takes a registration back"),
   admissions: row(
@@ -158,7 +158,7 @@ export const MESSAGES = {
     "normal",
     "holder of a seat",
     "-",
-    "hands a sage's seat on; travels inside `authorities` and the log",
+    "transfers a sage's seat; sent inside `authorities` and the log",
   ),
   authorities: row(
     authorities,
@@ -221,7 +221,7 @@ export const MESSAGES = {
     "member that follows an older leader",
     "a newer leader's certificate",
   ),
-  heartbeat: row(heartbeat, 1024, "urgent", "leader", "its followers", "the leader lives; names the log's head"),
+  heartbeat: row(heartbeat, 1024, "urgent", "leader", "its followers", "shows that the leader is alive, with the log's head"),
   echo: row(
     echo,
     LIVENESS_BYTES_MAX,
@@ -251,14 +251,14 @@ export const MESSAGES = {
     "central leader, candidate",
     "a newer term was promised, or the log differs",
   ),
-  distrust: row(distrust, 64, "urgent", "council member", "council", "this leader does not lead as it should"),
+  distrust: row(distrust, 64, "urgent", "council member", "council", "this member no longer follows the leader"),
   block: row(
     block,
     BLOCK_BYTES_MAX,
     "normal",
     "central leader",
     "-",
-    "entries of the log; travels inside `append` and `committed`",
+    "entries of the log; sent inside `append` and `committed`",
   ),
   committed: row(
     committed,
@@ -305,8 +305,8 @@ export const MESSAGES = {
     "where guests open the page (since protocol 3 also under a sub-path), so that they can fail over",
   ),
   submission: row(submission, SUBMISSION_BYTES_MAX, "normal", "submitter", "central leader", "a program to be judged"),
-  refusal: row(refusal, 512, "normal", "central leader", "submitter", "not taken now, and when to try again"),
-  shortage: row(shortage, 256, "normal", "central leader", "submitter", "too few machines are there to judge it"),
+  refusal: row(refusal, 512, "normal", "central leader", "submitter", "not accepted now, and when to retry"),
+  shortage: row(shortage, 256, "normal", "central leader", "submitter", "too few machines are online to judge it"),
   "submission-request": row(
     submissionRequest,
     32 * 1024,
@@ -331,7 +331,7 @@ export const MESSAGES = {
     "normal",
     "evaluator",
     "cluster leader",
-    "the hash of a result, before anybody shows one",
+    "the hash of a result, before any is revealed",
   ),
   "commitment-set": row(
     commitmentSet,
@@ -339,7 +339,7 @@ export const MESSAGES = {
     "normal",
     "cluster leader",
     "evaluator",
-    "who has committed: now results may be shown",
+    "the commitments that count; results may now be revealed",
   ),
   result: row(statement, 1024, "normal", "evaluator", "cluster leader, standby, central leader", "the signed result"),
   abstention: row(
@@ -364,7 +364,7 @@ export const MESSAGES = {
     "normal",
     "cluster leader, standby",
     "central leader",
-    "the equal results of a majority",
+    "the matching results of a majority",
   ),
   progress: row(progress, 1024, "normal", "cluster leader", "submitter", "tests done so far"),
   detail: row(

@@ -138,7 +138,7 @@ function parseQuery(query: string): Parts | string {
     const sage = /^(\/.+)\/p2p\/([^/]+)$/.exec(value);
     const id = parseNodeId(sage?.[2] ?? "");
     if (sage === null || id === undefined || value.length > ADDRESS_CHARACTERS_MAX)
-      return `"${value}" is no sage's address`;
+      return `"${value}" is not a sage's address`;
     sages.set(id, [...(sages.get(id) ?? []), sage[1] as string]);
   }
   return { sages, token, protocol: 1 };

@@ -225,13 +225,13 @@ function otherSages({ network }: ContestPlan, self: NodeId): readonly OtherSage[
 
 function nodeId(text: string): NodeId {
   const id = parseNodeId(text);
-  if (id === undefined) throw new OrganizerError("DIKAST_CONTEST_INVALID", `"${text}" is no node's id`);
+  if (id === undefined) throw new OrganizerError("DIKAST_CONTEST_INVALID", `"${text}" is not a node id`);
   return id;
 }
 
 function hash(text: string): Hash {
   const found = parseHash(text);
-  if (found === undefined) throw new OrganizerError("DIKAST_CONTEST_INVALID", `"${text}" is no beacon's tip`);
+  if (found === undefined) throw new OrganizerError("DIKAST_CONTEST_INVALID", `"${text}" is not the tip of a beacon chain`);
   return found;
 }
 

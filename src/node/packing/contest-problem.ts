@@ -17,11 +17,11 @@ import {
 } from "./secret-parts.ts";
 
 /**
- * The organizer's reading of a package, in every sealed bundle: all nodes judge by the same `Problem`, not by their own
- * reading.
+ * The organizer's parsed form of a package. It is in every sealed bundle, so that all nodes judge by the same
+ * `Problem`.
  */
 export const PROBLEM_FILE = ".dikast/problem.json";
-/** Points of a pass-fail problem: a hundred points for what its verdict calls 1,000,000. */
+/** A pass-fail problem is worth 100 points; its verdict's score for that is 1,000,000. */
 const PASS_POINTS_MICROS = 100_000_000;
 const PASS_SCORE_MICROS = 1_000_000;
 const SOURCE_BYTES_MAX = 1024 * 1024;
@@ -109,7 +109,7 @@ function pointsOf({
   return { pointsMicros: pointsMicros ?? full ?? 0, fullScoreMicros: full };
 }
 
-/** Every file that judging reads; a test may stand for one that lies elsewhere in the package. */
+/** Every file that judging reads. A test may refer to a file elsewhere in the package. */
 function filesOf({ root, validator, includes }: Problem): string[] {
   const program = validator.type === "custom" || validator.type === "interactive" ? validator.program.files : [];
   const tests = testsOf(root).flatMap((test) => [test.inputFile, test.answerFile, ...(test.extraFiles ?? [])]);

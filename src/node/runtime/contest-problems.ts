@@ -1,4 +1,4 @@
-/** The contest's problems at one node: what the manifest and the organizers say of them, carried out on its library. */
+/** Applies the manifest's and the organizers' decisions about problems to this node's library. */
 import type { Sandbox } from "../../../sandbox/index.ts";
 import { lockedBundlesOf, type Notice } from "../../../sessions/index.ts";
 import { fromHex } from "../../model/index.ts";
@@ -16,7 +16,7 @@ export type ReplacedNotice = Extract<Notice, { readonly type: "problem-replaced"
 
 export interface ReleasedKey {
   readonly problem: string;
-  /** Hex. */
+  /** In hex. */
   readonly key: string;
 }
 
@@ -26,7 +26,7 @@ export interface ContestProblemsOptions {
   readonly files: BundleFiles;
   /** Keeps released keys. */
   readonly keys: Store;
-  /** Null: this node evaluates nothing. */
+  /** Null if this node does not evaluate. */
   readonly sandbox: (() => Promise<Sandbox>) | null;
   readonly logger: Logger;
 }
@@ -56,7 +56,7 @@ export class ContestProblems {
           });
   }
 
-  /** In the manifest's order, and how far this node is with each. */
+  /** The problems in manifest order, each with its download state. */
   views(): readonly ProblemView[] {
     const known = new Map(this.#options.library.status().map((status) => [status.problem, status]));
     return this.#entries().map(({ id, label, name, balloon }) => {
@@ -100,7 +100,7 @@ export class ContestProblems {
     }
   }
 
-  /** A problem can be read here: what judges it may be compiled. */
+  /** Called when a problem becomes readable, so that its validator can be compiled. */
   opened(problem: string): void {
     const { machine } = this.#options;
     const isLocked = problem.startsWith("#");
@@ -116,7 +116,7 @@ export class ContestProblems {
     return true;
   }
 
-  /** They name the problems; the archive holds them. Only sages are in a hurry. */
+  /** Open bundles name the problems and belong in the archive. Only sages need them soon. */
   keepOpenBundles(inMs: number): void {
     const { library, machine } = this.#options;
     const bundles = this.#entries().flatMap(({ openBundle }) => (openBundle === null ? [] : [openBundle]));

@@ -1,4 +1,4 @@
-/** One running node: network, store, machines, sandbox and problems put together. */
+/** A running node, assembled from its network, store, machines, sandbox and problems. */
 import path from "node:path";
 import type { JudgeProfile, Sandbox } from "../../../sandbox/index.ts";
 import type { TryResult } from "../../api/views/index.ts";
@@ -73,12 +73,12 @@ export interface NodeOptions {
   /** If the manifest has no start time, a sage opens the contest when this many nodes are registered. */
   readonly openAtRegistered?: number | null;
   readonly leadMs?: number;
-  /** Other times than the protocol's: measurements let a node live faster. */
+  /** Overrides the protocol's timers, so that benchmarks can run a node faster. */
   readonly timing?: ParticipantConfig["timing"];
   readonly sandbox: () => Promise<Sandbox>;
   /** For tests and measurements: sees every message that arrives, directly or by gossip. */
   readonly onMessage?: (message: SignedMessage) => void;
-  /** Our own bug or a broken disk: the process must end. */
+  /** Called on an internal error or a disk failure. The process must then exit. */
   readonly onFatal: (error: unknown) => void;
 }
 
@@ -110,7 +110,7 @@ export class RunningNode {
     /** Decrypts a submission, if this node has its key. */
     readonly open: (submitter: NodeId, submission: Submission) => Program | undefined;
   };
-  /** For those who run the contest. */
+  /** Services for the contest's organizers. */
   readonly organizing: Organizing;
   readonly tracing: Tracing;
   readonly practice: Practice;
@@ -246,7 +246,7 @@ export class RunningNode {
     return await promise;
   }
 
-  /** For the network's questions to this node as a sage. */
+  /** Answers the network's requests to this node as a sage. */
   get sageSource(): Authority {
     return this.#authority;
   }
@@ -275,14 +275,14 @@ export class RunningNode {
     for (const { id, addresses } of sages) this.#network.remember(id, addresses, true);
     this.#rememberSages();
     this.#problems.expect();
-    // Another sage may die: then this one has everything.
+    // Fetches everything, in case another sage fails.
     if (this.organized !== undefined) this.#problems.keepOpenBundles(0);
     void this.#authority.takeOver();
     await this.practice.submissions.load();
     await this.organizing.roster.start();
   }
 
-  /** Null unless this node speaks as a sage, or has. */
+  /** Set if this node is, or has been, a sage. */
   get organized(): OrganizedContest | undefined {
     return this.#authority.organized;
   }
@@ -353,7 +353,7 @@ export class RunningNode {
     ]);
   }
 
-  /** The contest's problems and how far this node is with each. */
+  /** The contest's problems, each with its download state. */
   problems(): readonly ProblemView[] {
     return this.#problems.views();
   }
@@ -385,7 +385,7 @@ export class RunningNode {
     }
   }
 
-  /** Nothing is submitted. @throws StatementError, SandboxError, or the signal's reason */
+  /** Runs a program without submitting it. @throws StatementError, SandboxError, or the signal's reason */
   async tryProgram(trial: Trial, hooks: TestRunHooks): Promise<TryResult> {
     const place = { library: this.library, sandbox: this.#sandbox };
     if (trial.problem === null) return await tryProgram(place, trial, hooks);
@@ -393,7 +393,7 @@ export class RunningNode {
     return await tryProgram(place, { ...trial, problem: id }, hooks);
   }
 
-  /** Whatever the freeze hides from the people here: for guests, who may know their own verdicts. */
+  /** Also delivers what the freeze hides from this node's users, because guests may see their own verdicts. */
   subscribeUnfiltered(listener: NoticeListener): () => void {
     this.#unfilteredListeners.add(listener);
     return () => this.#unfilteredListeners.delete(listener);
@@ -418,12 +418,12 @@ export class RunningNode {
     if (status.state === "open") this.#problems.opened(status.problem);
   }
 
-  /** Null: not known yet. */
+  /** Null if it is not known yet. */
   manifest(): Manifest | null {
     return this.#machine.manifest() ?? null;
   }
 
-  /** Null: there is room. */
+  /** Null if there is enough room. */
   diskWarning(): string | null {
     return this.#disk.warning;
   }
@@ -448,7 +448,7 @@ export class RunningNode {
     return { network: this.#network.counters(), driver: this.#driver.counters() };
   }
 
-  /** Ends in order: no new work, what was decided is durable and sent, connections closed. */
+  /** Shuts down in order: it stops taking work, stores and sends what was decided, and closes the connections. */
   async stop(): Promise<void> {
     await this.practice.submissions.stop();
     await this.#problems.stop();
@@ -478,11 +478,11 @@ export class RunningNode {
     if (notice.type === "leader-elected" && "scope" in notice && notice.scope === "central") this.library.settled();
     if (notice.type === "authority-passed") {
       this.#rememberSages();
-      // After the step: the machine is in the middle of one.
+      // Deferred, because the machine is in the middle of a step.
       setImmediate(() => void this.#authority.takeOver());
     }
     if (notice.type === "keys-released" && "keys" in notice) {
-      // When the rush of the start is over.
+      // Deferred until the rush of the start is over.
       this.#problems.keepOpenBundles(OPEN_BUNDLES_MS * (1 + Math.random()));
       this.#problems.release(notice.keys as readonly ReleasedKey[]);
     }

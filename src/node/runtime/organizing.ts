@@ -16,7 +16,7 @@ export interface OrganizingOptions {
   readonly machine: NodeMachine;
   readonly network: Libp2pNetwork;
   readonly store: Store;
-  /** As its owner named it; empty: not at all. */
+  /** The name that its owner gave it, or empty. */
   readonly name: string;
   readonly problems: () => readonly ProblemView[];
   readonly onNotesChanged: () => void;
@@ -76,7 +76,7 @@ export class Organizing {
     });
   }
 
-  /** Whose orders count, this node among them or not. */
+  /** The nodes that may issue admin commands, possibly including this one. */
   organizers(): readonly NodeId[] {
     const { machine } = this.#options;
     const [manifest, seats] = [machine.manifest(), machine.seats()];
@@ -85,7 +85,7 @@ export class Organizing {
     return [...all].filter((id) => speaksForContest(machine, id));
   }
 
-  /** Whether this node speaks for the contest now. */
+  /** Whether this node may currently issue admin commands. */
   get isOrganizer(): boolean {
     return speaksForContest(this.#options.machine, this.#options.network.id);
   }
@@ -107,7 +107,7 @@ export class Organizing {
     return this.#sharing.watch();
   }
 
-  /** By the connected machines' own answers. */
+  /** What the connected machines report about themselves. */
   machines(): ReadonlyMap<NodeId, OtherMachine> {
     return this.#machines.look();
   }

@@ -202,8 +202,8 @@ const NO_INVITES: readonly (readonly [string, string])[] = [
   ["https://example.org", "does not begin"],
   [`dikast://${"0".repeat(63)}?sage=/ip4/1.2.3.4/tcp/1/p2p/${sage}`, "not 64 hex digits"],
   [`dikast://${contest}?token=x`, "names no sage"],
-  [`dikast://${contest}?sage=/ip4/1.2.3.4/tcp/1`, "is no sage's address"],
-  [`dikast://${contest}?sage=/ip4/1.2.3.4/tcp/1/p2p/QmNope`, "is no sage's address"],
+  [`dikast://${contest}?sage=/ip4/1.2.3.4/tcp/1`, "is not a sage's address"],
+  [`dikast://${contest}?sage=/ip4/1.2.3.4/tcp/1/p2p/QmNope`, "is not a sage's address"],
   [`dikast://${contest}?${"x".repeat(5_000)}`, "too long"],
 ];
 for (const [text, reason] of NO_INVITES) {
