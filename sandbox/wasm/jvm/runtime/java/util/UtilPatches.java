@@ -1,0 +1,56 @@
+package java.util;
+
+import dikast.rt.Os;
+import dikast.vm.VM;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.FileNotFoundException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.CharsetDecoder;
+
+class Calendar_Patch {
+  static Calendar createCalendar(TimeZone zone, Locale locale) { return new GregorianCalendar(zone, locale); }
+}
+
+/** Reads files through streams, because there are no channels. */
+abstract class Scanner_Patch {
+  native void $init(InputStream source);
+  native void $init(Readable source);
+
+  void $init(File source) throws FileNotFoundException { $init(new FileInputStream(source)); }
+
+  void $init(File source, CharsetDecoder decoder) throws FileNotFoundException {
+    $init(new InputStreamReader(new FileInputStream(source), decoder));
+  }
+}
+
+/** HotSpot fills arrays with vector instructions. */
+class Arrays_Patch {
+  static native void rangeCheck(int length, int from, int to);
+
+  static void fill(boolean[] array, boolean value) { VM.fill(Os.pointer(array), value ? 1 : 0, array.length); }
+  static void fill(byte[] array, byte value) { VM.fill(Os.pointer(array), value, array.length); }
+  static void fill(int[] array, int value) { fill(array, 0, array.length, value); }
+  static void fill(long[] array, long value) { fill(array, 0, array.length, value); }
+
+  static void fill(int[] array, int from, int to, int value) {
+    rangeCheck(array.length, from, to);
+    if (((to - from) & 1) != 0) array[--to] = value;
+    fillWords(Os.pointer(array) + 4 * from, 4 * (to - from), (value & 0xffffffffL) * 0x100000001L);
+  }
+
+  static void fill(long[] array, int from, int to, long value) {
+    rangeCheck(array.length, from, to);
+    fillWords(Os.pointer(array) + 8 * from, 8 * (to - from), value);
+  }
+
+  static void fillWords(int start, int bytes, long word) {
+    int done = Math.min(bytes, 256);
+    for (int i = 0; i < done; i += 8) VM.putLong(start + i, word);
+    for (int step; done < bytes; done += step) {
+      step = Math.min(Math.min(done, 16_384), bytes - done);
+      VM.copy(start + done, start, step);
+    }
+  }
+}

@@ -1,0 +1,5 @@
+package java.util.concurrent.atomic;
+
+class AtomicLong_Patch {
+  static boolean VMSupportsCS8() { return true; }
+}
