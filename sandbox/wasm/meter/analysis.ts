@@ -13,6 +13,7 @@ import { EntryCheck } from "./entry-check.ts";
 import { beyondBound, malformed, unsupported } from "../binary/errors.ts";
 import { readBlockType, refuse, skipImmediate, skipNumericImmediate } from "./immediates.ts";
 import { ACCESS_BITS, LocalityAnalyzer } from "./locality.ts";
+import type { ManagedOptions } from "./managed.ts";
 import { isVector, type ModuleShape, readValueType } from "./module-shape.ts";
 import {
   CLEAN_FLOAT_PRODUCERS,
@@ -75,6 +76,7 @@ export interface AnalysisContext {
   readonly addressTaken: Uint8Array;
   /** Whether accesses that may wait for memory are looked at. */
   readonly caches: boolean;
+  readonly managed?: ManagedOptions | undefined;
 }
 
 export class FunctionAnalyzer {
@@ -86,6 +88,7 @@ export class FunctionAnalyzer {
   readonly #iterationCost: number;
   readonly #loopBranchCost: number;
   readonly #steadyPercent: number;
+  readonly #managed: ManagedOptions | undefined;
 
   readonly #locality: LocalityAnalyzer | undefined;
 
@@ -128,6 +131,7 @@ export class FunctionAnalyzer {
     this.#iterationCost = context.costs.instructions.iteration;
     this.#loopBranchCost = context.costs.instructions.loopBranch;
     this.#steadyPercent = context.costs.steadyPercent;
+    this.#managed = context.managed;
   }
 
   /** Plans a function whose body (declarations and code) is at `[start, end)`. */
@@ -202,6 +206,7 @@ export class FunctionAnalyzer {
     const opcode = reader.byte();
     this.#recent.add(offset);
     if (offset === this.#looks[this.#nextLook]) this.#look(opcode, offset);
+    if (opcode === OP.nop && this.#managed !== undefined) return this.#unlikelyBranch(offset, this.#managed);
     const shape = PLAIN.immediate[opcode]!;
     if (shape === IMM.special) return this.#special(opcode, offset);
     if (opcode === OP.prefixNumeric) return this.#numeric(offset);
@@ -240,6 +245,27 @@ export class FunctionAnalyzer {
     skipImmediate(reader, shape);
     this.#move(PLAIN.stack[opcode]!);
     this.#cleanTop = CLEAN_FLOAT_PRODUCERS.has(opcode);
+  }
+
+  /** After a `nop` in managed code. */
+  #unlikelyBranch(offset: number, { unlikelyBranchCost }: ManagedOptions): void {
+    const reader = this.#reader;
+    const opcode = reader.bytes[reader.offset];
+    if (opcode !== OP.if && opcode !== OP.brIf) return;
+    this.#groups.close();
+    this.#plans.addEdit(EDIT.unlikely, offset, reader.offset, 0);
+    this.#plans.regionCosts[this.#region]! += unlikelyBranchCost;
+    this.#cleanTop = this.#constantTop = false;
+    this.#openLoop = undefined;
+    this.#recent.add(reader.offset);
+    this.#move(PLAIN.stack[reader.byte()]!);
+    if (opcode === OP.if) {
+      this.#open(opcode);
+      return this.#startRegion();
+    }
+    const target = this.#frames.length - 1 - reader.u32();
+    if (target < 0) malformed("label");
+    if (target === 0) this.#leavesEarly = true;
   }
 
   /** A load or store of one float. */
@@ -360,6 +386,7 @@ export class FunctionAnalyzer {
         this.#open(opcode);
         return this.#startRegion();
       case OP.tryTable: {
+        if (this.#managed !== undefined) unsupported("try_table in managed code");
         this.#hasHandler = true;
         this.#openLoop = undefined;
         this.#open(opcode, (outer) => {
@@ -572,6 +599,8 @@ export class FunctionAnalyzer {
       if (tag === undefined) malformed("tag index");
       this.#move(this.#shape.types[tag]!.params.length);
     }
+    const { offset } = this.#reader;
+    if (opcode !== OP.else && this.#managed !== undefined) this.#plans.addEdit(EDIT.resume, offset, offset, 0);
     this.#startRegion();
   }
 

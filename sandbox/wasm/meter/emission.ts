@@ -41,6 +41,8 @@ export interface EmissionContext {
   readonly shape: ModuleShape;
   readonly plans: PlanBuffer;
   readonly costs: CostTable;
+  /** See `managed.ts`. */
+  readonly managed: boolean;
   readonly indices: MeterIndices;
   /** Type index of a block without parameters and with the results of the given function type. */
   readonly blockTypeOf: (typeIndex: number) => number;
@@ -97,7 +99,7 @@ export class FunctionEmitter {
     out.clear();
     this.#unlikely = [];
     this.#convention = this.#context.convention(functionIndex);
-    this.#cached = this.#convention === "register" || (plan.hasLoop && !plan.hasHandler);
+    this.#cached = this.#context.managed || this.#convention === "register" || (plan.hasLoop && !plan.hasHandler);
     this.#tracked = this.#context.tracked(functionIndex);
     this.#checks = needsCheck(plan, this.#tracked);
     this.#checkRegion = plan.checkRegion;
@@ -218,6 +220,12 @@ export class FunctionEmitter {
       case EDIT.nothing:
       case EDIT.drop:
         break;
+      case EDIT.unlikely:
+        this.#unlikely.push(out.length);
+        break;
+      case EDIT.resume:
+        this.#loadFuel();
+        break;
       case EDIT.call:
         this.#call(argument);
         break;
@@ -298,7 +306,10 @@ export class FunctionEmitter {
     if (this.#cached) this.#flushFuel();
     if (tracked) this.#storeStack();
     instruction();
-    if (!this.#cached) return;
+    if (this.#cached) this.#loadFuel();
+  }
+
+  #loadFuel(): void {
     this.#global(OP.globalGet, this.#context.indices.fuelGlobal);
     this.#local(OP.localSet, this.#fuelLocal);
   }

@@ -9,6 +9,7 @@ import { type Convention, conventionOf } from "./conventions.ts";
 import { type EmissionContext, FunctionEmitter } from "./emission.ts";
 import { beyondBound, malformed, unsupported } from "../binary/errors.ts";
 import { inlineRecursion } from "./inlining.ts";
+import { importsWithState, type ManagedOptions } from "./managed.ts";
 import { type ModuleShape, readModuleShape } from "./module-shape.ts";
 import { type FunctionPlan, PlanBuffer } from "./plan.ts";
 import { EXTERNAL, SECTION } from "../binary/module.ts";
@@ -39,6 +40,8 @@ export const METER_EXPORT = {
   memory: "dikast.memory",
   /** The start function, if any: to be called by the host once fuel is set. */
   start: "dikast.start",
+  /** For managed code with a model of caches: the model's memory. */
+  cacheModel: "dikast.cache-model",
 } as const;
 
 /** Part of the judge profile: goes up whenever the same module would be rewritten to count differently. */
@@ -80,6 +83,7 @@ export interface MeterOptions {
   readonly copies?: boolean;
   /** Custom sections to keep, by name; the others (names, debug data) are dropped. */
   readonly keepCustomSections?: readonly string[];
+  readonly managed?: ManagedOptions;
 }
 
 export interface MeteredModule {
@@ -98,7 +102,7 @@ export interface MeteredModule {
  *   several memories, garbage-collected types, names that start with `dikast.`).
  */
 export function meterModule(original: Uint8Array, options: MeterOptions = {}): MeteredModule {
-  const costs = options.costs ?? COST_TABLE;
+  const { costs = COST_TABLE, managed } = options;
   if (original.length > MODULE_BYTES_MAX) beyondBound("module size");
   const valid = WebAssembly.validate(original as Uint8Array<ArrayBuffer>);
   const bytes = valid && (options.copies ?? true) ? inlineRecursion(original) : original;
@@ -109,7 +113,7 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   for (const [id, { start, end }] of shape.sections) sections.set(id, bytes.subarray(start, end));
   const addressTaken = findAddressTaken(shape, sections);
   const plans = new PlanBuffer();
-  const analyzer = new FunctionAnalyzer({ shape, plans, costs, addressTaken, caches: options.caches ?? true });
+  const analyzer = new FunctionAnalyzer({ shape, plans, costs, addressTaken, caches: options.caches ?? true, managed });
   let free: FunctionAnalyzer | undefined;
   const functions = analyzeFunctions(shape, (index, start, end) => {
     const price = priceOf(shape.bytes, start, end, options.fixedPrices ?? []);
@@ -123,7 +127,7 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   if (!valid) malformed("it does not validate");
 
   const types = new TypeAdditions(shape);
-  const context = emissionContext({ shape, plans, costs, functions, types, addressTaken });
+  const context = emissionContext({ shape, plans, costs, functions, types, addressTaken, managed });
   const emitter = new FunctionEmitter(context);
   const code = writeCode(functions, types, context, emitter);
   if (bytes.length <= KEPT_MODULE_BYTES_MAX) lastAtWork.splice(0, 2, analyzer, emitter);
@@ -133,7 +137,10 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   if (tables !== undefined) sections.set(SECTION.table, tableSection(tables));
   if (plans.looks) sections.set(SECTION.memory, memorySection(sections.get(SECTION.memory)));
   sections.set(SECTION.function, code.functionSection);
-  sections.set(SECTION.global, globalSection(sections.get(SECTION.global), redirect));
+  const state = [METER_EXPORT.fuel, METER_EXPORT.stack, METER_EXPORT.pagesMax, METER_EXPORT.stop];
+  if (managed?.stateFrom === undefined)
+    sections.set(SECTION.global, globalSection(sections.get(SECTION.global), redirect));
+  else sections.set(SECTION.import, importsWithState(sections.get(SECTION.import), shape, managed.stateFrom, state));
   sections.set(SECTION.export, exportSection(sections.get(SECTION.export), addedExports(context, redirect), redirect));
   const elements = sections.get(SECTION.element);
   if (elements !== undefined) sections.set(SECTION.element, elementSection(elements, redirect));
@@ -229,9 +236,10 @@ interface Analyzed {
   readonly functions: readonly FunctionPlan[];
   readonly types: TypeAdditions;
   readonly addressTaken: Uint8Array;
+  readonly managed: ManagedOptions | undefined;
 }
 
-function emissionContext({ shape, plans, costs, functions, types, addressTaken }: Analyzed): EmissionContext {
+function emissionContext({ shape, plans, costs, functions, types, addressTaken, managed }: Analyzed): EmissionContext {
   const imported = shape.importedFunctionCount;
   const needs = stackNeeds(functions, imported);
   const conventions = functions.map((plan, i) =>
@@ -248,6 +256,7 @@ function emissionContext({ shape, plans, costs, functions, types, addressTaken }
     shape,
     plans,
     costs,
+    managed: managed !== undefined,
     indices: {
       fuelGlobal: shape.globalCount,
       stackGlobal: shape.globalCount + 1,
@@ -327,7 +336,7 @@ function writeCode(
   };
 }
 
-function addedExports({ shape, indices }: EmissionContext, redirect: Redirect): readonly AddedExport[] {
+function addedExports({ shape, indices, plans, managed }: EmissionContext, redirect: Redirect): readonly AddedExport[] {
   const added: AddedExport[] = [
     { name: METER_EXPORT.fuel, kind: EXTERNAL.global, index: indices.fuelGlobal },
     { name: METER_EXPORT.stack, kind: EXTERNAL.global, index: indices.stackGlobal },
@@ -335,6 +344,7 @@ function addedExports({ shape, indices }: EmissionContext, redirect: Redirect): 
     { name: METER_EXPORT.stop, kind: EXTERNAL.global, index: indices.stopGlobal },
   ];
   if (shape.memory !== undefined) added.push({ name: METER_EXPORT.memory, kind: EXTERNAL.memory, index: 0 });
+  if (managed && plans.looks) added.push({ name: METER_EXPORT.cacheModel, kind: EXTERNAL.memory, index: 1 });
   if (shape.startFunction !== undefined)
     added.push({ name: METER_EXPORT.start, kind: EXTERNAL.function, index: redirect(shape.startFunction) });
   return added;

@@ -47,6 +47,10 @@ export const EDIT = {
   keepAddress: 19,
   /** Look at what group `argument` stored, before `from`. */
   groupCheck: 20,
+  /** Leave out the `nop` in `[from, to)`, and tell the engine that the branch after it is unlikely. */
+  unlikely: 21,
+  /** A handler begins at `from`: other frames have used fuel since this one last saw it. */
+  resume: 22,
 } as const;
 
 /** What lies above an access's address on the stack. */

@@ -1,0 +1,253 @@
+/**
+ * Turns a method's graph into a WebAssembly function. Blocks are nested along the dominator tree (Ramsey, "Beyond
+ * Relooper", 2022), and what follows a loop is placed after it.
+ */
+import type { Writer } from "../../binary/writer.ts";
+import { OP } from "../../meter/opcodes.ts";
+import { EMPTY_BLOCK } from "../../meter/snippets.ts";
+import type { Method } from "../link/model.ts";
+import { findLoops, isInLoop, orderBlocks, rotateLoops, routeThroughSwitch } from "./flow.ts";
+import { type Block, type Graph, not, type Statement, type Value } from "./ir.ts";
+import { markRoots } from "./liveness.ts";
+import { parseMethod } from "./parser.ts";
+import { type InitializationTest, StatementWriter, WASM_TYPES } from "./statement-writer.ts";
+import type { Unit } from "./unit.ts";
+
+/** Where a block is written. */
+interface Placement {
+  /** The blocks that are reached by a branch out of this one's code: inside its loop, and after its loop. */
+  readonly merges: Block[];
+  readonly followers: Block[];
+  /** It is one of those. Otherwise it is written where its only predecessor jumps to it. */
+  labelled: boolean;
+  /** How many frames were open, with that of its label and that of its loop. */
+  label: number;
+  loopLabel: number;
+  /** The size of its part of the dominator tree. */
+  weight: number;
+}
+
+export class FunctionWriter {
+  readonly #unit: Unit;
+  readonly #writer: StatementWriter;
+  readonly #out: Writer;
+  #places: Placement[] = [];
+  /** The labels of the code at the function's end that throws for failed checks. */
+  #failures = new Map<Method, number>();
+  #depth = 0;
+  #caught = -1;
+
+  constructor(unit: Unit) {
+    this.#unit = unit;
+    this.#writer = new StatementWriter(unit);
+    this.#out = this.#writer.out;
+  }
+
+  /** Appends the function's locals and code to `code`, and returns the tests in it with their offsets there. */
+  write(method: Method, code: Writer): InitializationTest[] {
+    const unit = this.#unit;
+    const graph = parseMethod(unit, method);
+    let blocks = orderBlocks(graph.entry);
+    let reducible = findLoops(blocks);
+    if (reducible && unit.isHot(method) && rotateLoops(blocks))
+      reducible = findLoops((blocks = orderBlocks(graph.entry)));
+    const roots = markRoots(graph, blocks);
+    if (!reducible) findLoops((blocks = orderBlocks(routeThroughSwitch(graph, blocks))));
+    this.#places = place(blocks);
+    this.#caught = graph.caught;
+    this.#writer.begin(graph, roots, this.#frameBytes(graph, blocks, roots.length));
+    this.#body(blocks);
+
+    const types = this.#writer.locals.map((kind) => WASM_TYPES[kind]!);
+    const groupStarts = types.map((_, i) => i).filter((i) => types[i] !== types[i - 1]);
+    code.u32(groupStarts.length);
+    groupStarts.forEach((start, i) => {
+      code.u32((groupStarts[i + 1] ?? types.length) - start);
+      code.byte(types[start]!);
+    });
+    const offset = code.length;
+    code.raw(this.#out.view());
+    return this.#writer.initializationTests.map(({ start, end, flag }) => ({
+      start: start + offset,
+      end: end + offset,
+      flag,
+    }));
+  }
+
+  #frameBytes(graph: Graph, blocks: readonly Block[], rootCount: number): number | undefined {
+    const { frameBytesMin } = this.#unit;
+    const calls = frameBytesMin > 0 && blocks.some(({ statements }) => statements.some((each) => each.collects));
+    const bytes = Math.max(4 * rootCount, calls ? frameBytesMin : 0);
+    return bytes > 0 || graph.caught >= 0 ? bytes : undefined;
+  }
+
+  #body(blocks: readonly Block[]): void {
+    const out = this.#out;
+    this.#depth = 0;
+    this.#failures = new Map();
+    for (const { statements, handler } of blocks) {
+      if (handler !== undefined) continue;
+      for (const { type, method } of statements) {
+        if (type !== "check" || this.#failures.has(method!)) continue;
+        out.byte(OP.block);
+        out.signed(this.#unit.functions.typeIndex([], method!.parameterKinds));
+        this.#failures.set(method!, ++this.#depth);
+      }
+    }
+    this.#tree(blocks[0]!);
+    out.byte(OP.unreachable);
+    for (const method of [...this.#failures.keys()].reverse()) {
+      out.byte(OP.end);
+      this.#writer.call(method);
+      out.byte(OP.unreachable);
+    }
+    out.byte(OP.end);
+  }
+
+  /** Writes a block and all that it dominates. The code never falls through its end. */
+  #tree(root: Block): void {
+    for (let block: Block | undefined = root; block !== undefined; ) {
+      const placement: Placement = this.#places[block.order]!;
+      const { merges, followers } = placement;
+      const isLoop = block.loop === block;
+      this.#openLabels(followers);
+      if (isLoop) placement.loopLabel = this.#open(OP.loop);
+      this.#openLabels(merges);
+      // The last part is written by this loop, so that long methods do not exhaust the stack.
+      let next = this.#block(block);
+      for (const part of isLoop ? [...merges, undefined, ...followers] : merges) {
+        if (next !== undefined) this.#tree(next);
+        this.#close();
+        next = part;
+      }
+      block = next;
+    }
+  }
+
+  #openLabels(blocks: readonly Block[]): void {
+    for (let i = blocks.length - 1; i >= 0; i--) this.#places[blocks[i]!.order]!.label = this.#open(OP.block);
+  }
+
+  #open(op: number): number {
+    this.#out.byte(op);
+    this.#out.byte(EMPTY_BLOCK);
+    return ++this.#depth;
+  }
+
+  #close(): void {
+    this.#out.byte(OP.end);
+    this.#depth--;
+  }
+
+  /** @returns the block whose code must follow. */
+  #block(block: Block): Block | undefined {
+    const [writer, out] = [this.#writer, this.#out];
+    const { handler, value } = block;
+    if (block.isLanding) writer.setStackTop();
+    if (handler !== undefined) this.#open(OP.try);
+    for (const statement of block.statements) {
+      if (statement.type === "check") this.#check(statement, handler !== undefined);
+      else writer.statement(statement);
+    }
+    if (handler !== undefined) {
+      out.ops(OP.catch, 0);
+      writer.local(OP.localSet, this.#caught);
+      this.#jump(OP.br, block, handler);
+      this.#close();
+    }
+    if (block.exit === "goto") return this.#goto(block, block.targets[0]!);
+    if (block.exit === "branch") return this.#branch(block, value!);
+    if (block.exit === "return") writer.popFrame();
+    if (value !== undefined) writer.value(value);
+    if (block.exit === "switch") {
+      out.byte(OP.brTable);
+      out.u32(block.targets.length - 1);
+      for (const target of block.targets) out.u32(this.#distance(block, target));
+    } else if (block.exit === "throw") out.ops(OP.throw, 0);
+    else out.byte(block.exit === "return" ? OP.return : OP.unreachable);
+    return undefined;
+  }
+
+  #check({ method, operands, guard }: Statement, inTry: boolean): void {
+    const [writer, out] = [this.#writer, this.#out];
+    const isCast = method!.name === "throwCast";
+    const condition = isCast ? operands[0]! : guard!;
+    if (isCast) {
+      writer.unlikelyIf(guard!);
+      this.#depth++;
+    }
+    if (inTry) writer.unlikelyIf(condition);
+    for (const operand of operands) writer.value(operand);
+    if (inTry) {
+      writer.call(method!);
+      out.ops(OP.unreachable, OP.end);
+    } else {
+      writer.value(condition);
+      out.ops(OP.nop, OP.brIf);
+      out.u32(this.#depth - this.#failures.get(method!)!);
+      for (let i = 0; i < operands.length; i++) out.byte(OP.drop);
+    }
+    if (isCast) this.#close();
+  }
+
+  #branch(block: Block, condition: Value): Block | undefined {
+    const [yes, no] = block.targets as [Block, Block];
+    // Which way is written first: a cold one, a jump back, a jump forward, or the smaller one.
+    const rank = (target: Block): number => {
+      if (!this.#isJump(block, target)) return target.cold && !block.cold ? -3 : this.#places[target.order]!.weight;
+      return target.order <= block.order ? -2 : -1;
+    };
+    const [first, second] = rank(yes) <= rank(no) ? [yes, no] : [no, yes];
+    this.#writer.value(first === yes ? condition : not(condition));
+    if (this.#isJump(block, first)) this.#jump(OP.brIf, block, first);
+    else {
+      if (first.cold && !block.cold) this.#out.byte(OP.nop);
+      this.#open(OP.if);
+      this.#tree(first);
+      this.#close();
+    }
+    return this.#goto(block, second);
+  }
+
+  #goto(from: Block, to: Block): Block | undefined {
+    if (!this.#isJump(from, to)) return to;
+    this.#jump(OP.br, from, to);
+    return undefined;
+  }
+
+  #isJump(from: Block, to: Block): boolean {
+    return to.order <= from.order || this.#places[to.order]!.labelled;
+  }
+
+  #jump(op: number, from: Block, to: Block): void {
+    this.#out.byte(op);
+    this.#out.u32(this.#distance(from, to));
+  }
+
+  #distance(from: Block, to: Block): number {
+    const { label, loopLabel } = this.#places[to.order]!;
+    return this.#depth - (to.order <= from.order ? loopLabel : label);
+  }
+}
+
+function place(blocks: readonly Block[]): Placement[] {
+  const places = blocks.map(
+    (): Placement => ({ merges: [], followers: [], labelled: false, label: 0, loopLabel: 0, weight: 1 }),
+  );
+  for (const block of blocks) {
+    const { dominator } = block;
+    if (dominator === undefined) continue;
+    const forward = block.predecessors.filter((other) => other.order < block.order).length;
+    const needsLabel = forward > 1 || dominator.exit === "switch" || dominator.handler === block;
+    // The outermost loop that it leaves. Code that only throws stays where it is.
+    let left: Block | undefined;
+    if (needsLabel || !block.cold || block.targets.length > 0)
+      for (let loop = dominator.loop; loop !== undefined && !isInLoop(block, loop); loop = loop.outerLoop) left = loop;
+    if (left !== undefined) places[left.order]!.followers.push(block);
+    else if (needsLabel) places[dominator.order]!.merges.push(block);
+    places[block.order]!.labelled = needsLabel || left !== undefined;
+  }
+  for (const { dominator, order } of blocks.toReversed())
+    if (dominator !== undefined) places[dominator.order]!.weight += places[order]!.weight;
+  return places;
+}

@@ -1,0 +1,34 @@
+/** How Java programs are metered. The prices are fitted to HotSpot's times by `bench/java.ts`. */
+import { createHash } from "node:crypto";
+import { COST_TABLE, type CostTable, type MeterOptions } from "../meter/index.ts";
+
+/** Part of the judge profile. It goes up whenever the same class files would be translated or run differently. */
+export const JVM_VERSION = 1;
+
+export const JVM_COST_TABLE: CostTable = {
+  ...COST_TABLE,
+  instructions: {
+    ...COST_TABLE.instructions,
+    local: 0,
+    constant: 0,
+    integer: 10,
+    multiply: 30,
+    load: 8,
+    branch: 80,
+    jump: 0,
+    callIndirect: 120,
+    throw: 200_000,
+  },
+};
+
+export const JVM_METER_OPTIONS: MeterOptions = {
+  costs: JVM_COST_TABLE,
+  managed: { unlikelyBranchCost: 5 },
+  keepCustomSections: ["name"],
+};
+
+/** What the judge profile records of the translator and the machine. */
+export const JVM_PARTS: Readonly<Record<string, string>> = {
+  "jvm.version": String(JVM_VERSION),
+  "jvm.costs": createHash("sha256").update(JSON.stringify(JVM_METER_OPTIONS)).digest("hex").slice(0, 16),
+};

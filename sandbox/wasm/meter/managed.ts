@@ -1,0 +1,38 @@
+/**
+ * Options for code that our own translator makes from a managed language, which checks most of its accesses and calls
+ * many small functions through tables. In such code:
+ *
+ * - A `nop` before an `if` or a `br_if` says that the branch is hardly ever taken. It has a lower price, and the engine
+ *   moves its code aside. After such a `br_if` no new region begins, so a run that takes it has paid for what it skips.
+ * - Every function counts fuel in a local, and loads it again when it catches an exception.
+ * - The model of caches is exported, so that the host can empty it and use an instance again.
+ */
+import { unsupported } from "../binary/errors.ts";
+import { EXTERNAL } from "../binary/module.ts";
+import type { ModuleShape } from "./module-shape.ts";
+import { appendToVector } from "./sections.ts";
+import { TYPE } from "./snippets.ts";
+
+export interface ManagedOptions {
+  readonly unlikelyBranchCost: number;
+  /** The meter's globals are imported from the module with this name, so that two instances share one account. */
+  readonly stateFrom?: string;
+}
+
+/** The import section with the meter's globals: two mutable `i64`, then two mutable `i32`. */
+export function importsWithState(
+  section: Uint8Array | undefined,
+  shape: ModuleShape,
+  from: string,
+  names: readonly string[],
+): Uint8Array {
+  // Imported globals come before defined ones, whose indices would change.
+  if (shape.globalCount > 0) unsupported("globals in a module that shares its account");
+  return appendToVector(section, names.length, (out) =>
+    names.forEach((name, i) => {
+      out.name(from);
+      out.name(name);
+      out.ops(EXTERNAL.global, i < 2 ? TYPE.i64 : TYPE.i32, 1);
+    }),
+  );
+}
