@@ -102,6 +102,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/yaml",
       "src/api/operations",
       "src/api",
+      "src/archive",
       "sandbox",
     ],
     packages: ["node:*", "yaml", "valibot"],

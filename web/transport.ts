@@ -3,7 +3,7 @@ import type { ArchiveOperations } from "../src/api/archive/index.ts";
 import type { GuestServingOperations } from "../src/servers/guests/index.ts";
 import type { HelperOperations } from "../src/servers/helpers/index.ts";
 import type { FirstPageOperations } from "../src/servers/page/index.ts";
-import type { SetupOperations } from "../src/setup/index.ts";
+import type { HostedOperations, SetupOperations } from "../src/setup/index.ts";
 import type { Operations, PageEvent } from "../src/api/operations/index.ts";
 
 export type AllOperations = Operations &
@@ -11,6 +11,7 @@ export type AllOperations = Operations &
   FirstPageOperations &
   GuestServingOperations &
   HelperOperations &
+  Pick<HostedOperations, "copy-hosted"> &
   SetupOperations & {
     /** Expires the page's cookie. */
     readonly "sign-out": { readonly request: object; readonly reply: { readonly type: "signed-out" } };

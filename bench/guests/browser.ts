@@ -5,6 +5,11 @@ import type { Name, ReplyOf, RequestOf } from "../../web/transport.ts";
 
 const RETRY_MS = 250;
 
+interface Judged {
+  readonly verdict: string;
+  readonly at: number;
+}
+
 export class Browser {
   readonly guest: Guest;
   readonly checks: boolean;
@@ -14,6 +19,7 @@ export class Browser {
   /** When this page heard of each verdict. */
   readonly boardAt = new Map<string, number>();
   readonly submitted: string[] = [];
+  readonly #verdicts = new Map<string, PromiseWithResolvers<Judged>>();
   #isLeft = false;
   #leave: (() => void) | undefined;
   #isReading = false;
@@ -44,9 +50,20 @@ export class Browser {
     return await this.guest.ask(name, request, () => {});
   }
 
-  async submit(source: string): Promise<void> {
-    const program = { problem: "A", language: "python3", filename: "a.py", source: btoa(source) } as const;
+  async submit(source: string, language: "python3" | "cpp" = "python3"): Promise<void> {
+    const program = { problem: "A", language, filename: language === "cpp" ? "a.cpp" : "a.py", source: btoa(source) };
     this.submitted.push((await this.ask("submit", program)).submission);
+  }
+
+  /** `at` is when the page got the verdict, by `performance.now()`. */
+  async verdictOfLast(): Promise<Judged> {
+    return await this.#verdictOf(this.submitted.at(-1) ?? "").promise;
+  }
+
+  #verdictOf(submission: string): PromiseWithResolvers<Judged> {
+    const verdict = this.#verdicts.get(submission) ?? Promise.withResolvers<Judged>();
+    this.#verdicts.set(submission, verdict);
+    return verdict;
   }
 
   async submissions(): Promise<ReplyOf<"submissions">["submissions"]> {
@@ -66,6 +83,10 @@ export class Browser {
   }
 
   #hear(event: PageEvent): void {
+    if (event.type === "submission" && event.submission.verdict !== null) {
+      const { submission, verdict } = event.submission;
+      this.#verdictOf(submission).resolve({ verdict, at: performance.now() });
+    }
     if (event.type === "standings") {
       for (const { id, verdict } of event.submissions)
         if (verdict !== undefined && !this.boardAt.has(id)) this.boardAt.set(id, Date.now());

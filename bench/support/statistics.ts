@@ -27,3 +27,9 @@ export function median(values: readonly number[]): number {
 export function round3(value: number): number {
   return Math.round(value * 1000) / 1000;
 }
+
+/** Rounded to a whole number. `part` is from 0 to 1. */
+export function percentile(numbers: readonly number[], part: number): number {
+  const sorted = numbers.toSorted((a, b) => a - b);
+  return Math.round(sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))] ?? Number.NaN);
+}

@@ -1,6 +1,7 @@
 /** `dikast contest …`: making, checking and packing a contest. */
 import type { Command } from "commander";
 import { registerCheck } from "./contest/check.ts";
+import { registerCopy } from "./contest/copy.ts";
 import { registerImport } from "./contest/import.ts";
 import { registerAdministration } from "./contest/administration.ts";
 import { registerNew } from "./contest/new.ts";
@@ -11,6 +12,7 @@ import { registerKeys } from "./contest/secrecy.ts";
 export function registerContest(program: Command): void {
   const contest = program.command("contest").description("make, check and pack a contest; direct the one that runs");
   registerNew(contest);
+  registerCopy(contest);
   registerCheck(contest);
   registerPack(contest);
   registerImport(contest);

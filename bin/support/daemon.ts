@@ -180,7 +180,8 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
     const { pageClient } = await import("./page.ts");
     const directory = settings.dataDirectory;
     parts.helpers = await Helpers.open({ node: parts.guests, directory, client: pageClient() });
-    parts.page.setBackend(parts.helpers);
+    const { HostedContestPage } = await import("./hosted-contest.ts");
+    parts.page.setBackend(new HostedContestPage(parts.helpers, directory));
   }
   await keepMembership(parts, parts.node, settings, prepared, follow);
   const { api } = settings;

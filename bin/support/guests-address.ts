@@ -1,5 +1,6 @@
 /** Prints the guests' address and its QR code. */
 import process from "node:process";
+import { entryCodeOf } from "../../src/model/entry-code.ts";
 import { print, styled } from "./output.ts";
 import { qrCode } from "./qr-code.ts";
 
@@ -9,6 +10,9 @@ export function printGuests([address]: readonly string[]): void {
   const isTerminal = process.stdout.isTTY;
   const { lines, width } = qrCode(address, isTerminal && process.env["NO_COLOR"] === undefined);
   print(`\nContestants can join from a browser at ${styled("bold", address)}\n`);
+  const [typed, token] = address.split("/#token=");
+  if (token !== undefined)
+    print(`Or they open ${typed} and type the entry code ${styled("bold", entryCodeOf(decodeURIComponent(token)))}\n`);
   if (address.startsWith("https:"))
     print("Browsers fail over from HTTPS only to other HTTPS hosts, so give every host of this contest HTTPS.\n");
   if (isTerminal && process.stdout.columns < width) return;

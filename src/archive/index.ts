@@ -33,5 +33,7 @@ export { ARCHIVE_LINE, ArchiveError, type ArchiveRecord, readArchive, RECORD, wr
 export { MATERIAL_FILE_BYTES_MAX, setMaterials, type StoredMaterial } from "./materials.ts";
 export { pastIn, type PastContest } from "./past.ts";
 export { type Comparison, reexecute, type Reexecuted, type ReexecutionOutcome } from "./reexecution.ts";
+export { combineArchives, gradesInArchive, gradesOf } from "./results.ts";
+export type { Spreadsheet } from "./spreadsheet.ts";
 export type { SourceOpener } from "./secrets.ts";
 export * from "../compat/archive.ts";

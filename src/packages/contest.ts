@@ -2,6 +2,7 @@
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, join, relative, sep } from "node:path";
 import { CONTEST_SETTINGS } from "../contest/settings/index.ts";
+import { HIDDEN_FREEZE_MS } from "../model/hidden-scoreboard.ts";
 import { CONTEST_PROBLEMS_MAX } from "./bounds.ts";
 import { readContestFile } from "./contest-files.ts";
 import type { Contest, ContestProblem } from "./contest-model.ts";
@@ -20,6 +21,7 @@ import { readLibraries } from "./libraries.ts";
 import { misnamedSettings } from "./misnamed.ts";
 import type { ProblemPackage } from "./model.ts";
 import { readPackage } from "./package.ts";
+import { withPointsPerTest } from "./points-per-test.ts";
 import { compareNames } from "./tree.ts";
 import { withFinalTests } from "./final-tests.ts";
 
@@ -46,7 +48,10 @@ export async function readContest(directory: string): Promise<Contest> {
   const settings = await readContestFile(root, "contest", warn);
   const yaml = settings === undefined ? NO_SETTINGS : readContestYaml(settings.text, settings.file, badValue, warn);
   const entries = await readEntries(root, yaml.problems, warn);
-  const problems = entries === undefined ? await allPackages(root, warnings) : await namedPackages(root, entries);
+  const read = entries === undefined ? await allPackages(root, warnings) : await namedPackages(root, entries);
+  const problems = yaml.settings.pointsPerTest
+    ? read.map((problem) => ({ ...problem, package: withPointsPerTest(problem.package) }))
+    : read;
   if (problems.length === 0) {
     const [unconverted] = await unconvertedProblems(root);
     const reason = unconverted?.message ?? "contains no problem package (a folder with problem.yaml)";
@@ -68,7 +73,7 @@ export async function readContest(directory: string): Promise<Contest> {
     name: yaml.name ?? id,
     start: yaml.start,
     durationMs: yaml.durationMs ?? CONTEST_DURATION_DEFAULT_MS,
-    freezeDurationMs: yaml.freezeDurationMs,
+    freezeDurationMs: yaml.settings.hideScoreboard ? HIDDEN_FREEZE_MS : yaml.freezeDurationMs,
     penaltyMs: yaml.penaltyMs ?? PENALTY_DEFAULT_MS,
     compilePenalty: yaml.compilePenalty ?? CONTEST_SETTINGS.compilePenalty.default,
     rules: yaml.rules ?? (scoring ? "ioi" : "icpc"),

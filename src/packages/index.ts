@@ -25,7 +25,7 @@ export {
   type Warning,
 } from "./errors.ts";
 export { parseInstantMs } from "./instants.ts";
-export { secondsToMs, TIME_LIMIT_DEFAULT_MS, TIME_LIMIT_MS_MAX, timeLimitFrom } from "./limits.ts";
+export { DEFAULT_LIMITS, secondsToMs, TIME_LIMIT_DEFAULT_MS, TIME_LIMIT_MS_MAX, timeLimitFrom } from "./limits.ts";
 export type {
   Expectation,
   PackageFormat,

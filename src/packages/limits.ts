@@ -75,6 +75,9 @@ export function readLimits(
   };
 }
 
+/** The limits of a package that states none. */
+export const DEFAULT_LIMITS = readLimits(undefined, "2025-09", () => {}).limits;
+
 function legacyMultipliers(map: YamlMap | undefined): TimeMultipliers {
   return {
     acToTimeLimit: map?.get("time_multiplier")?.number({ above: 0, max: 1000 }) ?? 5,

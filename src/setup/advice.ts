@@ -40,6 +40,24 @@ export const FIXES: Readonly<Record<string, Fix>> = {
   "statement-missing": { type: "file", endings: [".md", ".tex", ".pdf", ".html"] },
 };
 
+/** Warnings that matter to people who publish packages. A contest is judged correctly without them. */
+const STYLE: ReadonlySet<string> = new Set([
+  "input-validator-missing",
+  "license-missing",
+  "rights-owner-missing",
+  "stray-file",
+  "test-twice",
+  "time-limit-missing",
+  "too-slow-missing",
+  "unknown-entry",
+  "uuid-missing",
+  "wrong-answer-missing",
+]);
+
+export function isStyle({ rule, severity }: Pick<Finding, "rule" | "severity">): boolean {
+  return severity === "warning" && STYLE.has(rule);
+}
+
 const AGAIN = "fix it in the package, then upload the package again";
 
 const ADVICE: Readonly<Record<string, string>> = {
@@ -51,7 +69,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   "judging-long": "merge tests, or lower the time limit",
   "time-limit-long": "set a shorter time limit if the reference solutions allow it",
   "input-validator-missing": "no action needed; a validator in input_validators/ would find broken tests",
-  "sample-missing": "put a small test into data/sample",
+  "sample-missing": "tick a test as a sample in the editor, or put one into data/sample",
   "secret-missing": "put the tests into data/secret; Polygon: get the full package",
   "verify-unexpected": "the solution is in the wrong folder, or a test or limit is wrong",
   "verify-skipped": "no action needed; this program is skipped",

@@ -1,13 +1,15 @@
-/** A contest that is being made: one folder at a time, changed by one order after the other. */
+/** The contest that is being set up. One folder is open at a time, and changes to it run one after the other. */
+import { mkdtemp, readdir, rm } from "node:fs/promises";
 import path from "node:path";
-import type { Setup, ProblemChange, ProblemPage, Taken, UploadPiece } from "../api/operations/index.ts";
+import type { Setup, ProblemChange, ProblemPage, Taken, TestChanges } from "../api/operations/index.ts";
 import type { ProblemPackage } from "../packages/index.ts";
 import { shownFiles } from "../packages/shown/index.ts";
 import { renderProblem } from "../statements/index.ts";
 import { announced, checkedPort } from "./addresses.ts";
 import { FIXES } from "./advice.ts";
 import { cannotFix, SetupError } from "./errors.ts";
-import { draftsIn, existingFolder, newFolder } from "./folders.ts";
+import type { CopyOptions } from "./copy.ts";
+import { copiedFolder, draftsIn, existingFolder, newFolder } from "./folders.ts";
 import { Jury } from "./solution-checks.ts";
 import { PACKAGE_FIXES, type FixInput } from "./fixes.ts";
 import { namedProblems, type ProblemList, withProblems } from "./problem-list.ts";
@@ -16,10 +18,14 @@ import { RehearsalRun } from "./rehearsal.ts";
 import { CONTEST_FIXES, editSettings, withSetting } from "./settings.ts";
 import { adoptSettings, findPackages, placePackages } from "./import-packages.ts";
 import type { SetupTools } from "./tools.ts";
-import { removeLeftUploads, Upload } from "./uploads.ts";
+import { ProblemEditor, type SavedProblem } from "./problem-editor.ts";
+import { applyTests, planTests } from "./replace-tests.ts";
+import type { TestReplacement, UploadTarget } from "./upload-operations.ts";
+import { removeLeftUploads, Uploads } from "./uploads.ts";
+import { freeId } from "./write-problem.ts";
 import { viewOf } from "./view.ts";
 
-/** Pages are told at most so often. */
+/** Pages are notified at most this often. */
 const NOTIFY_INTERVAL_MS = 250;
 
 interface Open {
@@ -27,26 +33,33 @@ interface Open {
   readonly reading: Reading;
 }
 
-export class ContestSetup {
+export class ContestSetup implements UploadTarget {
+  readonly uploads = new Uploads(() => this.#open?.folder ?? this.#tools.home);
+  readonly editor: ProblemEditor;
   readonly #tools: SetupTools;
   readonly #reader: FolderReader;
   readonly #jury: Jury;
   readonly #rehearsal: RehearsalRun;
   readonly #listeners = new Set<() => void>();
   #open: Open | undefined;
-  #upload: Upload | undefined;
-  /** Orders wait for each other. */
+  /** The latest change. The next one waits for it. */
   #last: Promise<unknown> = Promise.resolve();
-  #telling: NodeJS.Timeout | undefined;
+  #notifyTimer: NodeJS.Timeout | undefined;
 
   constructor(tools: SetupTools) {
     this.#tools = tools;
     this.#reader = new FolderReader(tools.rules);
     this.#jury = new Jury(tools, () => this.#notify());
     this.#rehearsal = new RehearsalRun(tools, () => this.#notify());
+    this.editor = new ProblemEditor({
+      uploads: this.uploads,
+      reading: () => this.#opened().reading,
+      packageOf: (id) => this.#packageOf(id),
+      sandbox: async () => await this.#jury.sandbox(),
+    });
   }
 
-  /** Hears that {@link view} has changed. */
+  /** Calls the listener when {@link view} has changed. */
   listen(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -56,15 +69,22 @@ export class ContestSetup {
     return await draftsIn(this.#tools.home);
   }
 
-  async make(what: { readonly name: string } | { readonly folder: string }): Promise<void> {
+  async make(what: { readonly name: string; readonly isClass?: boolean } | { readonly folder: string }): Promise<void> {
     await this.#inTurn(async () => {
       const { home } = this.#tools;
-      const folder = "name" in what ? await newFolder(home, what.name) : await existingFolder(home, what.folder);
-      await this.#upload?.remove();
-      this.#upload = undefined;
+      const folder =
+        "name" in what
+          ? await newFolder(home, what.name, what.isClass === true)
+          : await existingFolder(home, what.folder);
+      await this.uploads.clear();
       await removeLeftUploads(folder);
       await this.#read(folder);
     });
+  }
+
+  async copy(from: string, options: Omit<CopyOptions, "roster">): Promise<void> {
+    const { home, rosterOf } = this.#tools;
+    await this.make({ folder: await copiedFolder(home, from, { ...options, roster: await rosterOf(from) }) });
   }
 
   async view(isFresh = false): Promise<Setup | null> {
@@ -76,51 +96,70 @@ export class ContestSetup {
     return viewOf({ ...this.#open, jury: this.#jury, rehearsal: this.#rehearsal.view, served });
   }
 
-  async beginUpload(files: number, bytes: number): Promise<string> {
-    const { folder } = this.#opened();
-    await this.#upload?.remove();
-    this.#upload = new Upload(folder, files, bytes);
-    return this.#upload.id;
-  }
-
-  async takePieces(id: string, pieces: readonly UploadPiece[]): Promise<void> {
-    await this.#uploadNamed(id).take(pieces);
-  }
-
   async endUpload(id: string, replaces: boolean): Promise<Taken> {
-    const upload = this.#uploadNamed(id);
-    upload.finish();
+    const upload = this.uploads.finished(id);
     return await this.#change(async ({ folder, reading }) => {
       try {
         const found = await findPackages(upload.directory);
         const names = [...found.packages.keys()];
         const here = reading.packages.map(({ directory }) => path.basename(directory));
         const present = names.filter((name) => here.includes(name));
-        if (present.length > 0 && !replaces) {
-          // Found again when it is said; nothing has been moved.
-          this.#upload = upload;
-          return { added: [], remarks: [], present };
-        }
+        // The upload is kept until the user confirms.
+        if (present.length > 0 && !replaces) return { added: [], remarks: [], present };
         const remarks = [...found.remarks];
         if (found.contest !== undefined) {
           const isNew = here.length === 0 && namedProblems(reading.text) === undefined;
           if (isNew) await adoptSettings(found.contest, folder, reading.text);
           remarks.push(
             isNew
-              ? "the settings of its contest.yaml came along; the name is yours"
-              : "the settings that came along were left out: this contest has its own",
+              ? "the settings were taken from the uploaded contest.yaml, except the name"
+              : "the uploaded contest.yaml was ignored, because this contest already has its own settings",
           );
         }
         await placePackages(found, folder);
         await this.#editList(folder, here, (list) => {
           for (const name of names) list.add(name);
         });
-        await this.#forget(upload);
+        await this.uploads.discard(upload);
         return { added: names, remarks, present: [] };
       } catch (error) {
-        await this.#forget(upload);
+        await this.uploads.discard(upload);
         throw error;
       }
+    });
+  }
+
+  /** Returns the problem's id. */
+  async saveProblem(form: SavedProblem): Promise<string> {
+    return await this.#change(async ({ folder, reading }) => {
+      const id = form.problem ?? freeId(form.name, [...idsOf(reading), ...(await readdir(folder))]);
+      const work = await mkdtemp(path.join(folder, ".work-"));
+      try {
+        const packages = new Map([[id, await this.editor.write(id, form, work)]]);
+        await placePackages({ packages }, folder);
+      } finally {
+        await rm(work, { recursive: true, force: true });
+      }
+      await this.uploads.clear();
+      await this.#editList(folder, idsOf(reading), (list) => {
+        list.add(id);
+        // The form showed these overrides, and the package has them now.
+        list.change(id, { type: "name", name: "" });
+        list.change(id, { type: "time", timeMs: null });
+      });
+      return id;
+    });
+  }
+
+  async planTests(problem: string, upload: string): Promise<TestChanges> {
+    return (await planTests(this.#packageOf(problem), this.uploads.finished(upload).directory)).changes;
+  }
+
+  async replaceTests({ problem, upload, deletesOthers }: TestReplacement): Promise<void> {
+    await this.#change(async ({ folder }) => {
+      await this.uploads.consume(upload, async ({ directory }) => {
+        await applyTests(await planTests(this.#packageOf(problem), directory), folder, deletesOthers);
+      });
     });
   }
 
@@ -167,7 +206,7 @@ export class ContestSetup {
     };
   }
 
-  /** What a preview shows beside text. */
+  /** An image or attachment of a preview. */
   async file(id: string, file: string): Promise<{ readonly path: string; readonly bytes: Uint8Array } | undefined> {
     const { directory, problem } = this.#packageOf(id);
     return (await shownFiles(directory, problem)).find((each) => each.path === file);
@@ -195,8 +234,8 @@ export class ContestSetup {
 
   async close(): Promise<void> {
     await Promise.all([this.#jury.close(), this.#rehearsal.stop()]);
-    await this.#upload?.remove();
-    clearTimeout(this.#telling);
+    await this.uploads.clear();
+    clearTimeout(this.#notifyTimer);
   }
 
   async #fixOne({ folder, reading }: Open, problem: string | null, rule: string, input: FixInput): Promise<void> {
@@ -242,7 +281,7 @@ export class ContestSetup {
   async #change<T>(work: (open: Open) => Promise<T>): Promise<T> {
     return await this.#inTurn(async () => {
       const { folder } = this.#opened();
-      // Other hands may have changed it.
+      // Another program may have changed the folder.
       await this.#read(folder);
       try {
         return await work(this.#opened());
@@ -275,7 +314,7 @@ export class ContestSetup {
 
   #opened(): Open {
     if (this.#open === undefined)
-      throw new SetupError("DIKAST_NOTHING_MADE", "no contest is being made: make a new one, or open a folder");
+      throw new SetupError("DIKAST_NOTHING_MADE", "no contest is open; create one, or open a folder");
     return this.#open;
   }
 
@@ -284,24 +323,14 @@ export class ContestSetup {
     if (read === undefined)
       throw new SetupError(
         "DIKAST_MAKING_PROBLEM",
-        `the package "${id.slice(0, 100)}" is not there, or cannot be read`,
+        `the package "${id.slice(0, 100)}" does not exist, or cannot be read`,
       );
     return read;
   }
 
-  #uploadNamed(id: string): Upload {
-    if (this.#upload?.id !== id) throw new SetupError("DIKAST_UPLOAD", "these files were given up; add them again");
-    return this.#upload;
-  }
-
-  async #forget(upload: Upload): Promise<void> {
-    if (this.#upload === upload) this.#upload = undefined;
-    await upload.remove();
-  }
-
   #notify(): void {
-    this.#telling ??= setTimeout(() => {
-      this.#telling = undefined;
+    this.#notifyTimer ??= setTimeout(() => {
+      this.#notifyTimer = undefined;
       for (const listener of this.#listeners) listener();
     }, NOTIFY_INTERVAL_MS);
   }

@@ -1,11 +1,12 @@
-/** Which contests have been made here, and new folders for them. */
-import { mkdir, readdir, readFile, realpath, stat } from "node:fs/promises";
+/** Creates contest folders, and remembers those that were opened in this data directory. */
+import { mkdir, readdir, readFile, realpath, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { writeAtomic } from "../files/index.ts";
 import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
 import { readContestFile } from "../packages/index.ts";
 import { shortName } from "../packages/import/index.ts";
 import { contestYaml } from "../packages/template/index.ts";
+import { copyContest, type CopyOptions } from "./copy.ts";
 import { SetupError } from "./errors.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 
@@ -21,7 +22,7 @@ export interface Draft {
   readonly changedAt: number;
 }
 
-/** Newest first; folders that have gone are left out. */
+/** Newest first; deleted folders are omitted. */
 export async function draftsIn(home: string): Promise<readonly Draft[]> {
   const drafts = await Promise.all((await listed(home)).map(draftOf));
   return drafts.flatMap((draft) => draft ?? []).toSorted((a, b) => b.changedAt - a.changedAt);
@@ -53,8 +54,29 @@ async function remember(home: string, folder: string): Promise<void> {
   await writeAtomic(path.join(home, LIST_FILE), `${JSON.stringify(folders)}\n`);
 }
 
-/** With a contest.yaml that explains every setting, and no problem yet. */
-export async function newFolder(home: string, name: string): Promise<string> {
+/** A class has one lesson and gets grades, and its tests stay on the teacher's machine. */
+const CLASS_SETTINGS = [
+  [CONTEST_KEYS.duration, "45m"],
+  [CONTEST_KEYS.freezeDuration, null],
+  [CONTEST_KEYS.evaluators, "organizers"],
+  [CONTEST_KEYS.pointsPerTest, true],
+  [CONTEST_KEYS.hideScoreboard, true],
+] as const;
+
+/** The folder gets a contest.yaml that explains every setting, and no problem yet. */
+export async function newFolder(home: string, name: string, isClass: boolean): Promise<string> {
+  return await createFolder(home, name, async (folder, title) => await begin(folder, title, isClass));
+}
+
+export async function copiedFolder(home: string, from: string, options: CopyOptions): Promise<string> {
+  return await createFolder(home, options.name, async (to, name) => await copyContest(from, to, { ...options, name }));
+}
+
+async function createFolder(
+  home: string,
+  name: string,
+  fill: (folder: string, title: string) => Promise<void>,
+): Promise<string> {
   const title = name.trim();
   if (title === "" || title.length > NAME_CHARACTERS_MAX || !title.isWellFormed())
     throw new SetupError("DIKAST_MAKING_NAME", `a name of 1 to ${NAME_CHARACTERS_MAX} characters is needed`);
@@ -69,18 +91,22 @@ export async function newFolder(home: string, name: string): Promise<string> {
       if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
       continue;
     }
-    await begin(folder, title);
+    await fill(folder, title).catch(async (error: unknown) => {
+      await rm(folder, { recursive: true, force: true });
+      throw error;
+    });
     await remember(home, folder);
     return folder;
   }
 }
 
-async function begin(folder: string, name: string): Promise<void> {
-  const text = contestYaml(path.basename(folder), "later");
+async function begin(folder: string, name: string, isClass = false): Promise<void> {
+  let text = contestYaml(path.basename(folder), "later");
+  for (const [keys, value] of isClass ? CLASS_SETTINGS : []) text = withValue(text, keys, value);
   await writeAtomic(path.join(folder, "contest.yaml"), withValue(text, CONTEST_KEYS.name, name), { isNew: true });
 }
 
-/** One that people made by hand or by commands, or an empty one. @throws SetupError for everything else */
+/** Opens a contest folder, or starts a contest in an empty one. @throws SetupError for any other folder */
 export async function existingFolder(home: string, given: string): Promise<string> {
   const wanted = given.trim();
   const folder = path.isAbsolute(wanted) ? await realpath(wanted).catch(() => undefined) : undefined;
@@ -93,7 +119,7 @@ export async function existingFolder(home: string, given: string): Promise<strin
   if (entries.some(({ name }) => name === "problem.yaml"))
     throw new SetupError(
       "DIKAST_MAKING_FOLDER",
-      "this is one problem package: make a new contest, and drop the package there",
+      "this is a single problem package; create a contest, and drop the package there",
     );
   if (entries.length === 0) await begin(folder, path.basename(folder));
   else if (

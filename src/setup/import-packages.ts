@@ -38,8 +38,8 @@ export async function findPackages(directory: string): Promise<Found> {
   return { packages: new Map(problems.map((problem) => [problem.id, problem.directory])), contest, remarks };
 }
 
-/** Puts the packages beside contest.yaml; one of the same name goes. Each is there whole or not at all. */
-export async function placePackages(found: Found, contest: string): Promise<void> {
+/** Moves the packages into the contest, replacing those of the same name. No package is left half moved. */
+export async function placePackages(found: Pick<Found, "packages">, contest: string): Promise<void> {
   for (const [name, from] of found.packages) {
     const to = await placeOf(contest, name);
     const old = `${from}.old`;
@@ -60,8 +60,8 @@ export async function placeOf(contest: string, name: string): Promise<string> {
 }
 
 /**
- * The settings that came along, for a contest that has none of its own yet but the name that it was given: `before` has
- * it.
+ * Gives a new contest the uploaded settings. It keeps its name, which is taken from `before`, the text of its
+ * contest.yaml.
  */
 export async function adoptSettings(from: string, contest: string, before: string): Promise<void> {
   for (const name of CONTEST_FILES)

@@ -10,6 +10,8 @@
  *
  * The commands work on the same folder. Packages are checked and converted by `src/packages`, and judged by `sandbox`.
  */
+export { copyContest } from "./copy.ts";
+export { HostedContest, type HostedOperations } from "./hosted-contest.ts";
 export { SetupError } from "./errors.ts";
 export { ContestSetup } from "./contest-setup.ts";
 export { callSetupOperation, isSetupOperation, type SetupOperations } from "./operations.ts";

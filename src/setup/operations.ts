@@ -1,20 +1,17 @@
 /** The operations of contest setup. Only a node without a contest offers them, and only to its owner. */
 import * as v from "valibot";
-import { DONE, operationOn, runOperation, type TypesOf } from "../api/operations/operation.ts";
-import { base64, flag, nothing, text } from "../api/operations/schemas.ts";
+import { operationOn, runOperation, type TypesOf } from "../api/operations/operation.ts";
+import { base64, flag, nothing } from "../api/operations/schemas.ts";
 import type { ContestSetup } from "./contest-setup.ts";
+import { EDITOR_OPERATIONS } from "./editor-operations.ts";
+import { allow, copyFields, done, line, UPLOAD_OPERATIONS, whole } from "./upload-operations.ts";
 
-const PIECES_MAX = 5_000;
 const ITEMS_MAX = 1_000;
 const TIME_MS_MAX = 600_000;
 
 const operation = operationOn<ContestSetup>();
-const allow = ["owner"] as const;
 
-const line = text(4_000);
 const trimmed = v.pipe(line, v.trim());
-/** `ContestSetup` checks the range, and explains it. */
-const whole = v.pipe(v.number(), v.safeInteger("must be a whole number"));
 
 const problemChange = v.variant("type", [
   v.object({ type: v.literal("move"), to: whole }),
@@ -36,6 +33,8 @@ const problemChange = v.variant("type", [
 ]);
 
 const SETUP_OPERATIONS = {
+  ...UPLOAD_OPERATIONS,
+  ...EDITOR_OPERATIONS,
   /** Lists the contests that were created in this data directory, newest first. */
   drafts: operation({
     request: nothing,
@@ -44,29 +43,24 @@ const SETUP_OPERATIONS = {
   }),
   /** Creates a contest of that name, or opens a local folder that is empty or holds a contest. */
   make: operation({
-    request: v.union([v.object({ name: line }), v.object({ folder: line })], "must have a name or a folder"),
+    request: v.union(
+      [v.object({ name: line, isClass: flag }), v.object({ folder: line })],
+      "must have a name or a folder",
+    ),
     allow,
     run: (setup, request) => done(setup.make(request)),
+  }),
+  /** Copies the contest in a folder with its roster, and opens the copy. */
+  "copy-contest": operation({
+    request: v.object({ folder: line, ...copyFields }),
+    allow,
+    run: (setup, { folder, ...options }) => done(setup.copy(folder, options)),
   }),
   /** The contest that is being set up, or null. `fresh` reads the folder again, to find outside changes. */
   making: operation({
     request: v.object({ fresh: flag }),
     allow,
     run: async (setup, { fresh }) => ({ type: "making", making: await setup.view(fresh) }),
-  }),
-  /** Announces an upload's size. A new upload replaces an unfinished one. */
-  "upload-begin": operation({
-    request: v.object({ files: whole, bytes: whole }),
-    allow,
-    run: async (setup, { files, bytes }) => ({ type: "upload", upload: await setup.beginUpload(files, bytes) }),
-  }),
-  "upload-pieces": operation({
-    request: v.object({
-      upload: line,
-      pieces: v.pipe(v.array(v.object({ path: line, at: whole, bytes: v.string() })), v.maxLength(PIECES_MAX)),
-    }),
-    allow,
-    run: (setup, { upload, pieces }) => done(setup.takePieces(upload, pieces)),
   }),
   "upload-end": operation({
     request: v.object({ upload: line, replace: flag }),
@@ -125,11 +119,6 @@ const SETUP_OPERATIONS = {
 };
 
 export type SetupOperations = TypesOf<typeof SETUP_OPERATIONS>;
-
-async function done(work: Promise<void>): Promise<typeof DONE> {
-  await work;
-  return DONE;
-}
 
 export function isSetupOperation(name: string): name is keyof SetupOperations {
   return Object.hasOwn(SETUP_OPERATIONS, name);

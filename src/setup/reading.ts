@@ -1,4 +1,4 @@
-/** What a contest's folder says now. Packages that have not changed are not checked again: their tests may be large. */
+/** Reads and checks a contest's folder. Unchanged packages are not checked again, because their tests can be large. */
 import { createHash } from "node:crypto";
 import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
@@ -10,13 +10,16 @@ import {
   checkPackage,
 } from "../packages/check/index.ts";
 import { readContestFile } from "../packages/index.ts";
+import { isEditable } from "./problem-form.ts";
 
 export interface Reading extends CheckedContest {
-  /** contest.yaml; empty: there is none yet. */
+  /** The text of contest.yaml, which is empty if the file does not exist. */
   readonly text: string;
   readonly file: string;
-  /** By the package's folder: changes with its files. */
+  /** By package folder. A fingerprint changes with the package's files. */
   readonly fingerprints: ReadonlyMap<string, string>;
+  /** The folders of the packages that the problem editor can open. */
+  readonly editable: ReadonlySet<string>;
 }
 
 export class FolderReader {
@@ -30,6 +33,7 @@ export class FolderReader {
   /** @throws ContestError if contest.yaml is not text. Disk errors pass through. */
   async read(directory: string): Promise<Reading> {
     const fingerprints = new Map<string, string>();
+    const editable = new Set<string>();
     const before = this.#known;
     this.#known = new Map();
     const checked = await checkContest(directory, {
@@ -41,11 +45,13 @@ export class FolderReader {
         const entry =
           old?.fingerprint === fingerprint ? old : { fingerprint, checked: checkPackage(folder, options, prefix) };
         this.#known.set(folder, entry);
-        return await entry.checked;
+        const result = await entry.checked;
+        if (result.package !== undefined && isEditable(result.package)) editable.add(folder);
+        return result;
       },
     });
     const settings = await readContestFile(directory, "contest", () => undefined);
-    return { ...checked, text: settings?.text ?? "", file: settings?.file ?? "contest.yaml", fingerprints };
+    return { ...checked, text: settings?.text ?? "", file: settings?.file ?? "contest.yaml", fingerprints, editable };
   }
 }
 

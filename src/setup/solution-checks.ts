@@ -49,7 +49,7 @@ export class Jury {
     return this.#working !== undefined;
   }
 
-  /** What the contest has now; what has gone is not judged any more. */
+  /** Takes the contest's current packages. Removed ones are no longer judged. */
   judge(tasks: readonly JuryTask[]): void {
     this.#tasks = tasks;
     if (this.#working !== undefined || this.#next() === undefined) return;
@@ -57,14 +57,21 @@ export class Jury {
     this.#working = this.#work(this.#left.signal).finally(() => {
       this.#working = undefined;
       this.#onChange();
-      // What came while it ended.
+      // Packages may have changed in the meantime.
       if (!this.#left.signal.aborted) this.judge(this.#tasks);
     });
   }
 
+  /** Opened on first use. After a failure, the next call tries again. */
+  async sandbox(): Promise<Sandbox> {
+    this.#sandbox ??= this.#tools.openSandbox();
+    this.#sandbox.catch(() => (this.#sandbox = undefined));
+    return await this.#sandbox;
+  }
+
   async close(): Promise<void> {
     this.#tasks = [];
-    this.#left.abort(new Error("the contest is not being made any more"));
+    this.#left.abort(new Error("the setup was closed"));
     await this.#working;
     const sandbox = await this.#sandbox?.catch(() => undefined);
     this.#sandbox = undefined;
@@ -75,7 +82,7 @@ export class Jury {
     return this.#tasks.find((task) => !this.#known.has(this.#keyOf(task)));
   }
 
-  /** Another limit is another judging. */
+  /** A different time limit needs a new run. */
   #keyOf({ read, fingerprint }: JuryTask): string {
     const measured = this.#proposals.get(fingerprint);
     const { timeMs } = read.problem.limits;
@@ -97,10 +104,7 @@ export class Jury {
 
   async #judgeOne(task: JuryTask, signal: AbortSignal): Promise<void> {
     const { read, fingerprint } = task;
-    this.#sandbox ??= this.#tools.openSandbox();
-    // The next one tries again.
-    this.#sandbox.catch(() => (this.#sandbox = undefined));
-    const sandbox = await this.#sandbox;
+    const sandbox = await this.sandbox();
     const findings: Finding[] = [];
     const running = (text: string): void =>
       this.#update(task, {
@@ -131,7 +135,7 @@ export class Jury {
   }
 }
 
-/** Measured once is enough. */
+/** Avoids measuring the time limit again. */
 function limited(read: ProblemPackage, timeMs: number | undefined): ProblemPackage {
   if (read.timeLimitSource === "package" || timeMs === undefined) return read;
   const { problem } = read;

@@ -1,15 +1,15 @@
-/** What making a contest needs of the program around it. */
+/** What contest setup needs from the command that runs it. */
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { CheckOptions, Finding } from "../packages/check/index.ts";
 import type { ProblemPackage } from "../packages/index.ts";
 
 export interface Registration {
   readonly folder: string;
-  /** 0: any free one. */
+  /** 0 picks a free port. */
   readonly port: number;
-  /** Multiaddrs; none: those of this machine. */
+  /** Multiaddrs. If there are none, this machine's addresses are used. */
   readonly announce: readonly string[];
-  /** Another contest, though one was made from this folder already. */
+  /** Starts another contest even if one was already hosted from this folder. */
   readonly isNew: boolean;
 }
 
@@ -33,9 +33,9 @@ export interface SetupTools {
   /** The data directory: new contests get folders below it. */
   readonly home: string;
   readonly rules: () => CheckOptions;
-  /** Opened when something is judged first, closed by {@link ContestSetup.close}. */
+  /** Called on first use. The sandbox is closed by {@link ContestSetup.close}. */
   readonly openSandbox: () => Promise<Sandbox>;
-  /** As `dikast verify` measures it; undefined: no solution can be. */
+  /** Measures a time limit as `dikast verify` does. Undefined if no solution can be measured. */
   readonly measure: (
     read: ProblemPackage,
     sandbox: Sandbox,
@@ -43,9 +43,11 @@ export interface SetupTools {
   ) => Promise<{ readonly timeMs: number; readonly slowestMs: number } | undefined>;
   /** As `dikast contest check --verify`. */
   readonly verify: (read: ProblemPackage, sandbox: Sandbox, hooks: JudgingHooks) => Promise<void>;
-  /** A whole network on this machine; true: every verdict was as it should be. @throws why it could not be held */
+  /** Runs a network on this machine. Returns true if every verdict was as expected. */
   readonly rehearse: (folder: string, hooks: RehearsalHooks) => Promise<boolean>;
-  /** The contest that this data directory made from the folder, by name; null: none. */
+  /** The name of the contest that this data directory hosted from the folder, or null. */
   readonly servedFrom: (folder: string) => string | null;
+  /** The latest roster.csv of the contest that was hosted from the folder. Undefined if there is none. */
+  readonly rosterOf: (folder: string) => Promise<string | undefined>;
   readonly openRegistration: (registration: Registration) => void;
 }

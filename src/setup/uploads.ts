@@ -1,6 +1,6 @@
 /**
- * Files that the browser hands over in pieces. They gather in a folder of their own beside the contest's packages,
- * which sees them only when all are there. Names, number and sizes are bounded before a byte is written.
+ * Files that the browser uploads in pieces. They are collected in a hidden folder, and used only once all have arrived.
+ * Their names, number and sizes are checked before anything is written.
  */
 import { randomUUID } from "node:crypto";
 import { mkdir, open, readdir, rm } from "node:fs/promises";
@@ -10,10 +10,10 @@ import { writeAll } from "../files/index.ts";
 import type { UploadPiece } from "../api/operations/index.ts";
 import { SetupError } from "./errors.ts";
 
-/** A package has at most so many files, and a contest's zip may be so large unpacked. */
+/** These are also the limits of a package's files and of an unpacked ZIP file. */
 export const UPLOAD_FILES_MAX = 20_000;
 export const UPLOAD_BYTES_MAX = 1024 * 1024 * 1024;
-/** The page's server takes 2 MiB at once, base64 needs a third more. */
+/** In one request, which can have 2 MiB. */
 const PIECES_MAX = 2_000;
 const FOLDER = ".upload-";
 
@@ -41,10 +41,20 @@ export class Upload {
     for (const piece of pieces) await this.#takeOne(piece);
   }
 
-  /** @throws SetupError unless all that was promised is there. */
+  /** @throws SetupError if a file is missing or incomplete. */
   finish(): void {
     if (this.#sizes.size !== this.#files || this.#got !== this.#bytes)
       throw refused("the upload is incomplete; add the files again");
+  }
+
+  /** Absolute paths. */
+  get files(): readonly string[] {
+    return [...this.#sizes.keys()].map((name) => path.join(this.directory, name));
+  }
+
+  /** The absolute path of an uploaded file, or undefined if there is none of that name. */
+  fileAt(name: string): string | undefined {
+    return this.#sizes.has(name) ? path.join(this.directory, name) : undefined;
   }
 
   async remove(): Promise<void> {
@@ -62,7 +72,7 @@ export class Upload {
     }
     if (at !== (known ?? 0)) throw refused(`a piece of "${name}" is missing; add the files again`);
     const content = Buffer.from(bytes, "base64");
-    if (this.#got + content.length > this.#bytes) throw refused("there is more than was announced");
+    if (this.#got + content.length > this.#bytes) throw refused("the files are larger than announced");
     const file = path.join(this.directory, ...name.split("/"));
     if (known === undefined) await mkdir(path.dirname(file), { recursive: true });
     const handle = await open(file, known === undefined ? "wx" : "r+");
@@ -76,7 +86,58 @@ export class Upload {
   }
 }
 
-/** What a process that ended in the middle has left. */
+/** Holds one upload at a time. */
+export class Uploads {
+  readonly #parent: () => string;
+  #current: Upload | undefined;
+
+  /** `parent` gives the folder in which an upload's own folder is created. */
+  constructor(parent: () => string) {
+    this.#parent = parent;
+  }
+
+  /** Returns the new upload's id. */
+  async begin(files: number, bytes: number): Promise<string> {
+    await this.clear();
+    await removeLeftUploads(this.#parent());
+    this.#current = new Upload(this.#parent(), files, bytes);
+    return this.#current.id;
+  }
+
+  /** @throws SetupError */
+  named(id: string): Upload {
+    if (this.#current?.id !== id) throw refused("this upload was cancelled; add the files again");
+    return this.#current;
+  }
+
+  /** @throws SetupError */
+  finished(id: string): Upload {
+    const upload = this.named(id);
+    upload.finish();
+    return upload;
+  }
+
+  /** Deletes the upload after `work`, even if that fails. */
+  async consume<T>(id: string, work: (upload: Upload) => Promise<T>): Promise<T> {
+    const upload = this.finished(id);
+    try {
+      return await work(upload);
+    } finally {
+      await this.discard(upload);
+    }
+  }
+
+  async discard(upload: Upload): Promise<void> {
+    if (this.#current === upload) this.#current = undefined;
+    await upload.remove();
+  }
+
+  async clear(): Promise<void> {
+    if (this.#current !== undefined) await this.discard(this.#current);
+  }
+}
+
+/** Deletes the uploads of a process that was interrupted. */
 export async function removeLeftUploads(contest: string): Promise<void> {
   const names = await readdir(contest).catch(() => []);
   for (const name of names)

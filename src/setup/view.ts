@@ -6,7 +6,7 @@ import { testsOf } from "../model/problem.ts";
 import type { Finding } from "../packages/check/index.ts";
 import { CONTEST_DURATION_DEFAULT_MS, CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
 import { type ContestProblem, parseInstantMs, type ProblemPackage } from "../packages/index.ts";
-import { adviceFor, fixOf } from "./advice.ts";
+import { adviceFor, fixOf, isStyle } from "./advice.ts";
 import type { Judged, Jury } from "./solution-checks.ts";
 import { type NamedProblem, namedProblems } from "./problem-list.ts";
 import type { Reading } from "./reading.ts";
@@ -14,7 +14,7 @@ import { settingsIn } from "./settings.ts";
 import { writtenIn } from "./yaml-edit.ts";
 
 const NOT_READ: Judged = { state: "done", text: "", findings: [], proposal: null };
-/** Told where the packages are shown: they are there to be dropped. */
+/** The drop zone already says that a new contest needs problems. */
 const OF_AN_EMPTY_FOLDER = new Set(["no-problems"]);
 
 export interface Seen {
@@ -56,6 +56,7 @@ export function viewOf({ folder, reading, jury, rehearsal, served }: Seen): Setu
       judged,
       ofContest: contest?.problems.find(({ id }) => id === entry.id),
       findings,
+      isEditable: read !== undefined && reading.editable.has(read.directory),
     });
   });
   const ids = new Set(problems.map(({ id }) => id));
@@ -91,9 +92,10 @@ interface Known {
   readonly judged: Judged;
   readonly ofContest: ContestProblem | undefined;
   readonly findings: readonly Finding[];
+  readonly isEditable: boolean;
 }
 
-function problemOf({ entry, index, read, judged, ofContest, findings }: Known): SetupProblem {
+function problemOf({ entry, index, read, judged, ofContest, findings, isEditable }: Known): SetupProblem {
   const { id } = entry;
   const { problem } = read ?? {};
   const own = [...findings, ...judged.findings].filter(({ file }) => file === id || file.startsWith(`${id}/`));
@@ -117,6 +119,7 @@ function problemOf({ entry, index, read, judged, ofContest, findings }: Known): 
             submissions: read.submissions.length,
             interactive: problem.validator.type === "interactive",
             scoring: problem.type === "scoring",
+            isEditable,
           },
     findings: own.map((finding) => shown(finding, judged.proposal)),
     judging: { state: judged.state, text: judged.text, proposal: judged.proposal },
@@ -128,7 +131,8 @@ function shown({ severity, rule, message, file, line }: Finding, proposal: Judge
   return {
     severity,
     rule,
-    // There is a better number than the default; commands are of no use here.
+    isStyle: isStyle({ rule, severity }),
+    // The page shows the measured limit, and omits advice about commands.
     message: isMissingLimit
       ? `no time limit is stated; the slowest reference solution takes ${counted(Math.round(proposal.slowestMs), "millisecond")}, so the proposed limit is ${proposal.timeMs / 1000} s`
       : message.replace(/; "dikast [^;]*$/, ""),

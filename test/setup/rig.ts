@@ -20,6 +20,8 @@ export interface Rig {
     name: Name,
     request: SetupOperations[Name]["request"],
   ) => Promise<SetupOperations[Name]["reply"]>;
+  /** Returns the upload's id. */
+  readonly upload: (files: Files) => Promise<string>;
   readonly drop: (files: Files, replace?: boolean) => Promise<SetupOperations["upload-end"]["reply"]>;
   readonly making: () => Promise<Setup>;
 }
@@ -35,6 +37,7 @@ export async function setupRig(t: TestContext, tools: Partial<SetupTools> = {}):
     verify: async () => {},
     rehearse: async () => await Promise.resolve(true),
     servedFrom: () => null,
+    rosterOf: async () => await Promise.resolve(undefined),
     openRegistration: (registration) => registrations.push(registration),
     ...tools,
   });
@@ -42,18 +45,20 @@ export async function setupRig(t: TestContext, tools: Partial<SetupTools> = {}):
   const ask: Rig["ask"] = async (name, request) =>
     (await callSetupOperation(maker, name, request)) as SetupOperations[typeof name]["reply"];
   await ask("make", { name: "Spring Contest" });
+  const send: Rig["upload"] = async (files) => {
+    const all = Object.entries(files).map(([path, content]) => ({ path, bytes: Buffer.from(content as string) }));
+    const bytes = all.reduce((sum, each) => sum + each.bytes.length, 0);
+    const { upload } = await ask("upload-begin", { files: all.length, bytes });
+    const pieces = all.map((each) => ({ path: each.path, at: 0, bytes: each.bytes.toString("base64") }));
+    await ask("upload-pieces", { upload, pieces });
+    return upload;
+  };
   return {
     home,
     registrations,
     ask,
-    drop: async (files, replace = false) => {
-      const all = Object.entries(files).map(([path, content]) => ({ path, bytes: Buffer.from(content as string) }));
-      const bytes = all.reduce((sum, each) => sum + each.bytes.length, 0);
-      const { upload } = await ask("upload-begin", { files: all.length, bytes });
-      const pieces = all.map((each) => ({ path: each.path, at: 0, bytes: each.bytes.toString("base64") }));
-      await ask("upload-pieces", { upload, pieces });
-      return await ask("upload-end", { upload, replace });
-    },
+    upload: send,
+    drop: async (files, replace = false) => await ask("upload-end", { upload: await send(files), replace }),
     making: async () => {
       const { making } = await ask("making", {});
       if (making === null) throw new Error("nothing is being made");

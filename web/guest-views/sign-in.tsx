@@ -1,6 +1,8 @@
 /** The form in which a guest enters a name. */
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
+import { BASE } from "../base.ts";
+import { tokenFor } from "../guest-client/entry-code.ts";
 import type { Guest } from "../guest-client/index.ts";
 import { isUnreachable } from "../node.ts";
 import { Mark } from "../parts/icon.tsx";
@@ -46,7 +48,8 @@ export function SignIn({ guest }: { readonly guest: Guest }) {
   const self = `${guest.id}/${contest}`;
   const register = async (): Promise<void> =>
     await attempt(async () => {
-      await guest.register(name.value.trim(), needsToken ? shown.value.trim() : null);
+      const token = needsToken ? await tokenFor(location.origin + BASE, shown.value.trim()) : null;
+      await guest.register(name.value.trim(), token);
       registered.value = self;
     });
   useEffect(() => void (contest !== null && registered.peek() === self && register()), [self]);

@@ -464,14 +464,10 @@ export const en = {
     },
     opening: {
       open: "Start the contest",
-      openMore: (count: number) =>
-        `The contest will start with the ${count === 1 ? "machine that is" : `${count} machines that are`} connected now. This cannot be undone.`,
       poster: "Poster or file",
       begins: "Start",
       now: "in a few seconds",
       in: (minutes: number) => (minutes === 1 ? "in 1 minute" : `in ${minutes} minutes`),
-      tooFew: (count: number) =>
-        `Judging needs at least ${count} machines, because no machine judges alone or judges its own submissions. Add another machine; it can join as judge only.`,
       registered: (count: number) => `${count} registered`,
       ready: (ready: number, count: number) => `${ready} of ${count} machines are connected and have all problems.`,
       invite: "Invite",
@@ -626,7 +622,7 @@ export const en = {
       dismissReason: "it could not be judged",
     },
     replace: {
-      title: "Replace tests",
+      title: "Replace the whole package",
       more: "First fix the package in the contest folder. New submissions use the new tests; existing verdicts stay until you rejudge them.",
       choose: "Choose a problem",
       folder: "Contest folder on this machine",

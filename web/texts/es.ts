@@ -466,14 +466,10 @@ export const es: Texts = {
     },
     opening: {
       open: "Iniciar el concurso",
-      openMore: (count) =>
-        `El concurso empezará con ${count === 1 ? "la máquina conectada" : `las ${count} máquinas conectadas`} ahora. No se puede deshacer.`,
       poster: "Cartel o archivo",
       begins: "Inicio",
       now: "en unos segundos",
       in: (minutes) => (minutes === 1 ? "en un minuto" : `en ${minutes} minutos`),
-      tooFew: (count) =>
-        `Para evaluar hacen falta al menos ${count} máquinas, porque ninguna evalúa sola ni evalúa sus propios envíos. Añade otra máquina; puede entrar solo como evaluadora.`,
       registered: (count) => `${count} inscritos`,
       ready: (ready, count) => `${ready} de ${count} máquinas están conectadas y tienen todos los problemas.`,
       invite: "Invitación",
@@ -624,7 +620,7 @@ export const es: Texts = {
       dismissReason: "no se pudo evaluar",
     },
     replace: {
-      title: "Reemplazar casos de prueba",
+      title: "Reemplazar todo el paquete",
       more: "Corrige primero el paquete en la carpeta del concurso. Los nuevos envíos usan los casos nuevos; los veredictos anteriores se mantienen hasta que los reevalúes.",
       choose: "Elige un problema",
       folder: "Carpeta del concurso en esta máquina",

@@ -2,6 +2,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Board, BoardRow } from "../../src/contest/index.ts";
 import { Freeze } from "../board/freeze.tsx";
+import { HiddenBoard, isHiddenFromViewer } from "../board/hidden.tsx";
 import { List } from "../board/list.tsx";
 import { TimeSlider } from "../board/time-slider.tsx";
 import { board, hasPainted, isOnlyFavourites, isWhole, moment, rows, search } from "../board/state.ts";
@@ -34,6 +35,7 @@ export function BoardView() {
     if (isShown) requestAnimationFrame(() => setTimeout(() => (hasPainted.value = true), 0));
   }, [isShown]);
   usePaging(hall, isOnWall);
+  if (isHiddenFromViewer.value) return <HiddenBoard />;
   if (shown === null) return <div class="empty">{t().clock.unknown}</div>;
   return (
     <div

@@ -1,4 +1,6 @@
 /** The contest's scoring, limits and compilers. */
+import { isHiddenFreeze } from "../../src/model/hidden-scoreboard.ts";
+import { hiddenText } from "../board/hidden.tsx";
 import type { ReplyOf } from "../node.ts";
 import { bytes, milliseconds } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
@@ -98,7 +100,11 @@ function sentencesOf(of: ReplyOf<"rules">["rules"]): readonly string[] {
       : [words.ioi, of.scoreMode === "max" ? words.bestSubmission : words.bestGroups];
   return [
     ...scoring,
-    of.freezeMs === null ? words.noFreeze : words.freeze(Math.round(of.freezeMs / 60_000)),
+    of.freezeMs === null
+      ? words.noFreeze
+      : isHiddenFreeze(of.freezeMs)
+        ? hiddenText()
+        : words.freeze(Math.round(of.freezeMs / 60_000)),
     ...(of.submissionIntervalMs === 0 ? [] : [words.interval(Math.round(of.submissionIntervalMs / 1_000))]),
   ];
 }

@@ -4,6 +4,7 @@ import { callSetupOperation, ContestSetup, isSetupOperation, type Registration }
 import { contestsIn, type Settings } from "../../../src/node/config/index.ts";
 import { openSandbox } from "../../../src/node/runtime/index.ts";
 import type { SetupPage } from "../../../src/servers/page/index.ts";
+import { rosterOfFolder } from "../../support/hosted-roster.ts";
 import { checkRules } from "../contest/rules.ts";
 import { verifyPackage } from "../contest/verification.ts";
 import { settleTimeLimit } from "../judging/verification.ts";
@@ -33,6 +34,7 @@ export function setupFor(
       const served = contestsIn(root).find(({ role, source }) => role === "sage" && source === folder);
       return served === undefined ? null : (served.name ?? path.basename(folder));
     },
+    rosterOf: async (folder) => await rosterOfFolder(root, folder),
     openRegistration,
   });
 }

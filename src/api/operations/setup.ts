@@ -1,5 +1,7 @@
 /** What the page sees of a contest that is being set up. The operations are in `src/setup/operations.ts`. */
 
+import type { Language } from "../../model/index.ts";
+
 /** How a finding can be fixed on the page. */
 export type Fix =
   /** The node can fix it without any input. */
@@ -14,6 +16,8 @@ export type Fix =
 export interface SetupFinding {
   readonly severity: "error" | "warning";
   readonly rule: string;
+  /** True if it matters only for publishing the package, not for holding a contest. */
+  readonly isStyle: boolean;
   /** One sentence, without a full stop. */
   readonly message: string;
   /** Relative to the contest's folder. */
@@ -48,6 +52,8 @@ export interface SetupProblem {
     readonly submissions: number;
     readonly interactive: boolean;
     readonly scoring: boolean;
+    /** Whether the problem editor can open it. */
+    readonly isEditable: boolean;
   } | null;
   readonly findings: readonly SetupFinding[];
   /** The progress of judging the reference solutions. */
@@ -123,3 +129,48 @@ export type ProblemChange =
   /** Its folder is not deleted. */
   | { readonly type: "leave-out" }
   | { readonly type: "take-in" };
+
+export interface ModelSolution {
+  readonly language: Language;
+  readonly source: string;
+}
+
+export interface StoredTestFile {
+  /** Inside the package. */
+  readonly path: string;
+  readonly bytes: number;
+  /** Null if it is too large for a text field, or is not text. */
+  readonly text: string | null;
+}
+
+/** A test's input or answer: a file of the request's upload, or one that the package already has. */
+export interface TestFileReference {
+  readonly from: "upload" | "package";
+  readonly path: string;
+}
+
+/** A problem in the page's editor. */
+export interface ProblemForm {
+  readonly name: string;
+  /** In Markdown. */
+  readonly statement: string;
+  /** Null lets the model solution decide. */
+  readonly timeMs: number | null;
+  /** The absolute or relative error that numbers may have. Null compares them as text. */
+  readonly tolerance: number | null;
+  readonly isCaseSensitive: boolean;
+  readonly solution: ModelSolution | null;
+  readonly tests: readonly {
+    readonly isSample: boolean;
+    readonly input: StoredTestFile;
+    readonly answer: StoredTestFile;
+  }[];
+}
+
+/** What dropped files do to a problem's tests, by test id. */
+export interface TestChanges {
+  readonly replaced: readonly string[];
+  readonly added: readonly string[];
+  /** Hidden tests that are not among the files. */
+  readonly others: readonly string[];
+}

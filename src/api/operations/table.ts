@@ -5,6 +5,7 @@
  */
 import { CONTEST_OPERATIONS } from "./contest.ts";
 import { VENUE_OPERATIONS } from "./venue.ts";
+import { GRADES_OPERATIONS } from "./grades.ts";
 import { JURY_OPERATIONS } from "./jury.ts";
 import { NODE_OPERATIONS } from "./node.ts";
 import type { AnyOperation, Role, Trigger } from "./operation.ts";
@@ -25,6 +26,7 @@ export const OPERATIONS = {
   ...ORGANIZER_OPERATIONS,
   ...VENUE_OPERATIONS,
   ...SECRECY_OPERATIONS,
+  ...GRADES_OPERATIONS,
   ...ROSTER_OPERATIONS,
 };
 

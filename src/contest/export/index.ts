@@ -8,7 +8,7 @@
  *
  * Names come from contestants: every format escapes what it must, and CSV cells cannot become formulas.
  */
-export { csv, csvCell, standingsCsv } from "./csv.ts";
+export { csv, csvCell, csvFile, standingsCsv } from "./csv.ts";
 export { escapeHtml, standingsHtml } from "./html.ts";
 export { standingsJson } from "./json.ts";
 export type { ExportedStandings } from "./model.ts";

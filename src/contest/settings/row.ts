@@ -41,6 +41,7 @@ export const SECTIONS = {
   people: "Registration",
   secrecy: "Secrecy",
   scoring: "Submissions and scoring",
+  grades: "Grades",
   network: "Network",
   results: "Results and exports",
   problems: "Problems",

@@ -180,6 +180,23 @@ export const CONTEST_SETTINGS = {
     default: "unless-secret",
   },
 
+  pointsPerTest: {
+    keys: ["points_per_test"],
+    section: "grades",
+    kind: { type: "boolean" },
+    label: "Points for each test",
+    help: "Each hidden test is worth an equal share of its problem's points. Packages with their own scoring keep it.",
+    default: false,
+  },
+  hideScoreboard: {
+    keys: ["hide_scoreboard"],
+    section: "grades",
+    kind: { type: "boolean" },
+    label: "Hide the scoreboard",
+    help: "Contestants see only their own results until you unfreeze the scoreboard after the end. It replaces the freeze.",
+    default: false,
+  },
+
   languages: {
     keys: ["languages"],
     section: "scoring",

@@ -16,7 +16,7 @@ import {
   subtasksOfTests,
   unsupported,
 } from "./draft.ts";
-import { pairFiles } from "./pairs.ts";
+import { pairFiles } from "../../model/test-file-names.ts";
 import { addStatement } from "./plain.ts";
 
 const FILE = "init.yml";

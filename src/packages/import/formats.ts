@@ -1,7 +1,7 @@
 /** Recognizes a problem's format from the names of its files. */
 import { open, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { pairFiles } from "./pairs.ts";
+import { pairFiles } from "../../model/test-file-names.ts";
 
 export const FORMAT_NAMES = {
   package: "a problem package",

@@ -16,8 +16,10 @@ import type { ImportedProblem } from "../polygon/index.ts";
 import { findProblems, type FoundProblem, ImportError } from "./search.ts";
 import { exists } from "./write.ts";
 
+export { Draft, type DraftTest } from "./draft.ts";
 export { findProblems, type Found, type FoundProblem, ImportError } from "./search.ts";
 export { shortName } from "./short-name.ts";
+export { plainTestData, writeDraft } from "./write.ts";
 
 export interface ImportResult {
   readonly imported: readonly (FoundProblem & ImportedProblem)[];

@@ -3,10 +3,9 @@ import { toUtf8 } from "../../model/text.ts";
 import { IMAGE, straySolutions, strayStatement } from "../strays.ts";
 import type { PackageTree } from "../tree.ts";
 import { Draft, type DraftTest } from "./draft.ts";
-import { type Pair, pairFiles } from "./pairs.ts";
+import { isSampleName, type Pair, pairFiles } from "../../model/test-file-names.ts";
 import { bytesOf } from "./write.ts";
 
-const SAMPLE = /(?<![a-z])(?:samples?|examples?|ejemplos?)(?![a-z])/;
 const LISTED_MAX = 5;
 
 export async function readPlain(tree: PackageTree, id: string): Promise<Draft> {
@@ -14,8 +13,8 @@ export async function readPlain(tree: PackageTree, id: string): Promise<Draft> {
   // Beginners' answers differ in letter case, which the package format ignores by default.
   draft.comparison = [];
   const pairs = pairsIn(tree, "", draft);
-  const secret = pairs.filter(({ name }) => !SAMPLE.test(name));
-  draft.samples.push(...pairs.filter(({ name }) => SAMPLE.test(name)).map((pair) => testOf(tree, pair)));
+  const secret = pairs.filter(({ name }) => !isSampleName(name));
+  draft.samples.push(...pairs.filter(({ name }) => isSampleName(name)).map((pair) => testOf(tree, pair)));
   draft.tests = (secret.length > 0 ? secret : pairs).map((pair) => testOf(tree, pair));
   if (draft.samples.length === 0)
     draft.warn('no test is shown to contestants; to show one, put "sample" in its name or move it to data/sample/');

@@ -6,7 +6,7 @@ import { secondsToMs } from "../limits.ts";
 import type { PackageTree } from "../tree.ts";
 import type { YamlMap } from "../yaml.ts";
 import { Draft, type DraftTest, existing, readSettings, type Subtask, unsupported } from "./draft.ts";
-import { pairFiles } from "./pairs.ts";
+import { pairFiles } from "../../model/test-file-names.ts";
 import { addStatement, testOf } from "./plain.ts";
 
 const FILE = "problem.json";

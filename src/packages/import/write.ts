@@ -45,6 +45,16 @@ export async function bytesOf(content: Content): Promise<Buffer> {
   return await readFile(file);
 }
 
+/** Tests that were typed or made on Windows get the line ends that programs here expect. */
+export function plainTestData(data: Uint8Array, onLineEnds: () => void = () => {}): Uint8Array {
+  const bytes = Buffer.from(markedToUtf8(data));
+  if (bytes.length === 0 || bytes.includes(0)) return bytes;
+  const hasReturns = bytes.includes("\r");
+  if (hasReturns) onLineEnds();
+  const plain = hasReturns ? Buffer.from(bytes.toString("latin1").replaceAll(/\r\n?/g, "\n"), "latin1") : bytes;
+  return plain.at(-1) === 0x0a ? plain : Buffer.concat([plain, Buffer.from("\n")]);
+}
+
 class Writer {
   readonly #draft: Draft;
   readonly #directory: string;
@@ -175,14 +185,9 @@ class Writer {
     }
   }
 
-  /** Tests that were typed or made on Windows get the line ends that programs here expect. */
   async #testData(content: Content): Promise<Uint8Array> {
-    const bytes = Buffer.from(markedToUtf8(await bytesOf(content)));
-    if (bytes.length === 0 || bytes.includes(0)) return bytes;
-    const hasReturns = bytes.includes("\r");
-    if (hasReturns) this.#draft.warn("Windows line ends in the tests were converted");
-    const plain = hasReturns ? Buffer.from(bytes.toString("latin1").replaceAll(/\r\n?/g, "\n"), "latin1") : bytes;
-    return plain.at(-1) === 0x0a ? plain : Buffer.concat([plain, Buffer.from("\n")]);
+    const warn = (): void => this.#draft.warn("Windows line ends in the tests were converted");
+    return plainTestData(await bytesOf(content), warn);
   }
 
   async #yaml(path: string, value: object): Promise<void> {

@@ -7,6 +7,7 @@ import { nothing } from "../../api/operations/schemas.ts";
 import type { GuestService } from "../../api/service/index.ts";
 import type { GuestHost } from "../../api/operations/index.ts";
 import { writeAtomic } from "../../files/index.ts";
+import { entryCodeOf } from "../../model/entry-code.ts";
 import { GUESTS_PORT, type GuestsAddress } from "../../node/config/index.ts";
 import { isPort } from "../page/access.ts";
 import { backendOperation, OrganizerBackend, type PageBackend } from "../page/backend.ts";
@@ -18,7 +19,7 @@ const FILE = "guests.json";
 export interface GuestsOptions extends Pick<GuestServerOptions, "client" | "limits" | "tls" | "url"> {
   readonly node: PageBackend;
   readonly desk: GuestService;
-  /** The contest's entry code, if it has one. Guests get it in the fragment of their URL. */
+  /** The contest's registration token, if it has one. Guests get it in their URL, or for the entry code. */
   readonly token: string | null;
   /** Stores the switch and the port, so that guests' links survive a restart. */
   readonly directory: string;
@@ -41,6 +42,8 @@ interface Reply {
   readonly warning: string | null;
   /** The URLs that guests open, best first. Empty while it is off. */
   readonly addresses: readonly string[];
+  /** What guests enter if they type the address. Null if the contest needs no code. */
+  readonly code: string | null;
   /** The number of guests that this node has seen recently. */
   readonly count: number;
   /** The other nodes that serve guests of this contest. */
@@ -104,11 +107,12 @@ export class Guests extends OrganizerBackend {
   }
 
   #reply(): Reply {
-    const { desk } = this.#options;
+    const { desk, token } = this.#options;
+    const code = token === null ? null : entryCodeOf(token);
     const { addresses, warning } = this;
     const { count } = desk;
     const isOn = addresses.length > 0;
-    return { type: "guests", isOn, fault: this.#fault, warning, addresses, count, others: desk.others() };
+    return { type: "guests", isOn, fault: this.#fault, warning, addresses, code, count, others: desk.others() };
   }
 
   async #turn(isOn: boolean): Promise<void> {
@@ -131,7 +135,7 @@ export class Guests extends OrganizerBackend {
   }
 
   async #serve(): Promise<GuestServer> {
-    const { client, desk, limits, place, tls, url } = this.#options;
+    const { client, desk, limits, place, tls, token, url } = this.#options;
     const { address } = place;
     // A proxy forwards to one port, so there is no falling back to another.
     const port = place.port ?? (url === undefined ? null : GUESTS_PORT);
@@ -139,7 +143,7 @@ export class Guests extends OrganizerBackend {
     let failure: unknown;
     for (const each of wanted) {
       try {
-        const rest = { client, desk, tls, url, ...(limits === undefined ? {} : { limits }) };
+        const rest = { client, desk, tls, token, url, ...(limits === undefined ? {} : { limits }) };
         return await serveGuests({ ...rest, address: address ?? undefined, port: each });
       } catch (error) {
         failure = error;

@@ -23,6 +23,9 @@ export interface GuestLimits extends HttpLimits {
   readonly registrationsOfAddress: Rate;
   /** The organizer's machine also limits the wrong guesses of each login. */
   readonly loginsOfAddress: Rate;
+  /** Wrong entry codes from one address, and from everybody. */
+  readonly wrongCodesOfAddress: Rate;
+  readonly wrongCodes: Rate;
   /** The total size of all request bodies in flight. */
   readonly bodyBytes: number;
 }
@@ -40,6 +43,8 @@ export const GUEST_LIMITS: GuestLimits = {
   entriesOfAddress: { burst: 400, perSecond: 10 },
   registrationsOfAddress: { burst: 200, perSecond: 2 },
   loginsOfAddress: { burst: 300, perSecond: 2 },
+  wrongCodesOfAddress: { burst: 60, perSecond: 0.2 },
+  wrongCodes: { burst: 600, perSecond: 2 },
   bodyBytes: 64 * 1024 * 1024,
   headersMs: 10_000,
   requestMs: 60_000,

@@ -3,6 +3,7 @@
  * A guest is identified by what the browser signed, which `GuestService` checks.
  *
  * - `POST /guest/OPERATION` works as on the owner's page, with the session in the header `x-dikast`.
+ * - `POST /guest/entry-code` trades the short entry code for the registration token, without a session.
  * - `GET /guest/events` needs the same header, so browsers read it with `fetch` and not with EventSource.
  * - `/files/…`, `/assets/…` and the page need no session.
  */
@@ -23,6 +24,7 @@ import type { Client } from "../page/client-build.ts";
 import { sendErrorOrPage } from "../page/error-page.ts";
 import { sendFile } from "../page/files.ts";
 import { HTML_TYPE, pageHtml } from "../page/page-html.ts";
+import { EntryCodes } from "./entry-code.ts";
 import { GUEST_LIMITS, type GuestLimits, RATE_MESSAGES } from "./limits.ts";
 import { forwardedClient, isLocalProxy, PublicUrl } from "./public-url.ts";
 
@@ -34,6 +36,8 @@ export interface GuestServerOptions extends Pick<HttpServerOptions, "port" | "tl
   readonly client: Pick<Client, "files">;
   readonly desk: Pick<GuestService, "call" | "contest" | "listen" | "file" | "others">;
   readonly limits?: Partial<GuestLimits>;
+  /** The registration token that guests get for the entry code. */
+  readonly token?: string | null;
 }
 
 const SESSION_LENGTH_MAX = 200;
@@ -57,6 +61,7 @@ export class GuestServer {
   readonly #limits: GuestLimits;
   readonly #http: HttpServer;
   readonly #assets: Assets;
+  readonly #codes: EntryCodes;
   readonly #url: PublicUrl | undefined;
   readonly #limiters = new Map<keyof typeof RATE_MESSAGES, RateLimiter>();
   /** Open event streams and their sessions, oldest first. */
@@ -73,6 +78,7 @@ export class GuestServer {
     this.#options = options;
     this.#limits = { ...GUEST_LIMITS, ...options.limits };
     this.#assets = new Assets(options.client);
+    this.#codes = new EntryCodes(options.token ?? null, this.#limits);
     this.#url = options.url === undefined ? undefined : new PublicUrl(options.url);
     this.#http = new HttpServer({
       address,
@@ -130,7 +136,10 @@ export class GuestServer {
     this.#reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax) || 0, bytesMax), response);
     const { desk } = this.#options;
     await answerOperation(
-      async (body, hooks) => await desk.call(operation, body, { session, ...hooks }),
+      async (body, hooks) =>
+        operation === "entry-code"
+          ? this.#codes.redeem(body, address, Date.now())
+          : await desk.call(operation, body, { session, ...hooks }),
       request,
       response,
       bytesMax,

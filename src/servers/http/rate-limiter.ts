@@ -20,14 +20,24 @@ export class RateLimiter {
 
   /** Counts one request. Returns 0 if it is allowed, and otherwise the seconds until it would be. */
   take(client: string, nowMs: number): number {
-    const { burst, perSecond } = this.#rate;
-    const bucket = this.#buckets.get(client) ?? { tokens: burst, atMs: nowMs };
-    const tokens = Math.min(burst, bucket.tokens + (Math.max(0, nowMs - bucket.atMs) / 1_000) * perSecond);
+    const [tokens, seconds] = [this.#tokensOf(client, nowMs), this.waitOf(client, nowMs)];
     this.#buckets.delete(client);
     this.#buckets.set(client, { tokens: tokens < 1 ? tokens : tokens - 1, atMs: nowMs });
     const [oldest] = this.#buckets.keys();
     if (this.#buckets.size > CLIENTS_MAX && oldest !== undefined) this.#buckets.delete(oldest);
-    return tokens < 1 ? (1 - tokens) / perSecond : 0;
+    return seconds;
+  }
+
+  /** Like {@link take}, but counts nothing. */
+  waitOf(client: string, nowMs: number): number {
+    const tokens = this.#tokensOf(client, nowMs);
+    return tokens < 1 ? (1 - tokens) / this.#rate.perSecond : 0;
+  }
+
+  #tokensOf(client: string, nowMs: number): number {
+    const { burst, perSecond } = this.#rate;
+    const bucket = this.#buckets.get(client) ?? { tokens: burst, atMs: nowMs };
+    return Math.min(burst, bucket.tokens + (Math.max(0, nowMs - bucket.atMs) / 1_000) * perSecond);
   }
 }
 

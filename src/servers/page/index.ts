@@ -8,7 +8,14 @@
  * ```
  */
 export { type Access, loadAccess, newAccess, pageKeyOf, saveAccess } from "./access.ts";
-export type { CallHooks, PageBackend, PageFile, Visitor } from "./backend.ts";
+export {
+  backendOperation,
+  type CallHooks,
+  OrganizerBackend,
+  type PageBackend,
+  type PageFile,
+  type Visitor,
+} from "./backend.ts";
 export { buildClient, Client } from "./client-build.ts";
 export { mayOpenBrowser, openBrowser } from "./open-browser.ts";
 export { type PageServer, type PageServerOptions, servePage } from "./page-server.ts";

@@ -77,7 +77,7 @@ const FAULTS: readonly (readonly [string, Readonly<Record<string, string | Uint8
   [
     "no statement",
     { "sum/statement/problem.en.md": undefined },
-    /^sum\/statement: warning: .*no statement.*\[statement-missing\]$/,
+    /^sum\/statement: error: .*no statement.*\[statement-missing\]$/,
   ],
   ["an empty statement", { "sum/statement/problem.en.md": "TODO\n" }, /problem.en.md: warning: .*\[statement-empty\]/],
   [

@@ -5,7 +5,7 @@ import { test, type TestContext } from "node:test";
 import { groupOf, testsOf } from "../../../src/model/problem.ts";
 import { checkContest, formatFinding } from "../../../src/packages/check/index.ts";
 import { importProblems } from "../../../src/packages/import/index.ts";
-import { pairFiles } from "../../../src/packages/import/pairs.ts";
+import { pairFiles } from "../../../src/model/test-file-names.ts";
 import { readPackage } from "../../../src/packages/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { BATCH } from "../../support/polygon.ts";

@@ -6,6 +6,7 @@ import { toast } from "../../parts/announce.tsx";
 import { ContestTime } from "../../parts/time.tsx";
 import { labelOf, life, problems } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
+import { RunningTests } from "../setup/running-tests.tsx";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { DelayedSubmissions } from "./delayed.tsx";
@@ -37,6 +38,7 @@ export function JudgingTab() {
         )}
       </section>
       <aside>
+        <RunningTests />
         <Replace />
       </aside>
     </div>

@@ -1,26 +1,49 @@
 /** Starts the contest, now or after a delay. */
 import { useState } from "preact/hooks";
 import { call } from "../../node.ts";
+import { resource } from "../../resource.ts";
 import { life, status } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
-import { nodes } from "./state.ts";
+import { startTexts } from "../setup/texts/start.ts";
+import { machines } from "./state.ts";
 
 const MINUTE_MS = 60_000;
 const MINUTES = [1, 5, 10, 15, 30];
 /** A verdict needs a majority of a cluster, and the submitter's own vote does not count. */
 const MACHINES_MIN = 3;
 
+const conditions = resource("start-conditions", {});
+
+/** Who is registered, and who will judge them. `judging` is null if there are enough machines. */
+export function attendance() {
+  const text = startTexts();
+  const present = machines.value?.filter(({ removed }) => removed === null) ?? [];
+  const nodes = present.filter(({ role }) => role !== "guest");
+  const isFew = nodes.filter(({ connected }) => connected).length < MACHINES_MIN;
+  const hasFallback = conditions.value?.hasFallback !== false;
+  return {
+    registered: text.registered(present.length - nodes.length, nodes.length),
+    judging: isFew ? (hasFallback ? text.alone : text.tooFew(MACHINES_MIN)) : null,
+    obstacle: !hasFallback && nodes.length === 0 ? text.needsMachine : present.length === 0 ? text.nobody : null,
+  };
+}
+
 export function StartContest() {
   const words = t().dashboard.opening;
+  const text = startTexts();
   const [minutes, setMinutes] = useState(0);
-  const there = nodes.value?.filter(({ removed, connected }) => removed === null && connected).length ?? 0;
   // The roster is signed, so the contest will start automatically.
   if (life.value !== null || status.value?.startsAt != null) return null;
-  const text = (
+  const { registered, judging, obstacle } = attendance();
+  const form = (
     <div class="dashboard-form">
-      <p>{words.openMore(there)}</p>
-      {there < MACHINES_MIN && <p class="message tone-slow">{words.tooFew(MACHINES_MIN)}</p>}
+      <p>
+        <strong>{registered}.</strong> {judging}
+      </p>
+      <p>
+        {conditions.value?.allowsLate === false ? text.closes : text.staysOpen} {text.isFinal}
+      </p>
       <label class="field">
         {words.begins}
         <select
@@ -39,13 +62,16 @@ export function StartContest() {
     </div>
   );
   return (
-    <ActionButton
-      class="primary"
-      disabled={there === 0}
-      confirm={{ title: words.open, text, yes: words.open }}
-      onAction={async () => await call("open-contest", { inMs: minutes === 0 ? null : minutes * MINUTE_MS })}
-    >
-      {words.open}
-    </ActionButton>
+    <div class="setup-buttons">
+      {obstacle !== null && machines.value !== null && <small class="muted">{obstacle}</small>}
+      <ActionButton
+        class="primary"
+        disabled={obstacle !== null}
+        confirm={{ title: words.open, text: form, yes: words.open }}
+        onAction={async () => await call("open-contest", { inMs: minutes === 0 ? null : minutes * MINUTE_MS })}
+      >
+        {words.open}
+      </ActionButton>
+    </div>
   );
 }

@@ -7,6 +7,8 @@ import { t } from "../../texts/index.ts";
 import { secrecyTexts } from "../../texts/secrecy.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
+import { NextContest } from "../setup/copy.tsx";
+import { Grades } from "../setup/grades.tsx";
 import { Files } from "./files.tsx";
 
 export function ResultsView() {
@@ -33,6 +35,10 @@ export function ResultsView() {
           </a>
         </Step>
       </ol>
+      <div class="setup setup-after">
+        {life.value !== null && <Grades />}
+        <NextContest />
+      </div>
     </div>
   );
 }

@@ -3,10 +3,12 @@ import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { Taken } from "../../../src/api/operations/index.ts";
 import { Dialog } from "../../parts/dialog.tsx";
-import { Icon } from "../../parts/icon.tsx";
+import { DropZone, ErrorMessage } from "./drop-zone.tsx";
+import { openNew } from "./editor/form.ts";
 import { attempt } from "./state.ts";
+import { editorTexts } from "./texts/editor.ts";
 import { words } from "./texts/index.ts";
-import { type Dropped, filesChosen, filesDropped, taken, upload } from "./upload.ts";
+import { type Dropped, taken, upload } from "./upload.ts";
 
 interface Present {
   readonly upload: string;
@@ -15,15 +17,12 @@ interface Present {
 
 export function Drop() {
   const text = words().problems;
-  const isOver = useSignal(false);
   /** Upload progress from 0 to 1, or null when idle. */
   const sent = useSignal<number | null>(null);
   const result = useSignal<Pick<Taken, "added" | "remarks"> | null>(null);
   const present = useSignal<Present | null>(null);
   const fault = useSignal("");
   const last = useRef(Promise.resolve());
-  const files = useRef<HTMLInputElement>(null);
-  const folder = useRef<HTMLInputElement>(null);
 
   const show = async (id: string, replaces: boolean): Promise<void> => {
     present.value = null;
@@ -39,7 +38,7 @@ export function Drop() {
       sent.value = null;
     });
   };
-  const takeFiles = (dropped: readonly Dropped[] | Promise<readonly Dropped[]>): void =>
+  const takeFiles = (dropped: Promise<readonly Dropped[]>): void =>
     take(async () => {
       const all = await dropped;
       if (all.length > 0) await show(await upload(all, (part) => (sent.value = part)), false);
@@ -47,67 +46,12 @@ export function Drop() {
 
   return (
     <>
-      <div
-        class={isOver.value ? "setup-drop over" : "setup-drop"}
-        onDragOver={(event) => {
-          event.preventDefault();
-          isOver.value = true;
-        }}
-        onDragLeave={() => (isOver.value = false)}
-        onDrop={(event) => {
-          event.preventDefault();
-          isOver.value = false;
-          if (event.dataTransfer !== null) takeFiles(filesDropped(event.dataTransfer));
-        }}
-      >
-        <strong>{text.drop}</strong>
-        <span class="muted small">{text.dropMore}</span>
-        <span class="setup-buttons">
-          <button type="button" class="button" onClick={() => files.current?.click()}>
-            <Icon name="file" />
-            {text.files}
-          </button>
-          <button type="button" class="button" onClick={() => folder.current?.click()}>
-            <Icon name="plus" />
-            {text.directory}
-          </button>
-        </span>
-        <input
-          ref={files}
-          type="file"
-          multiple
-          hidden
-          aria-label={text.files}
-          onChange={(event) => {
-            takeFiles(filesChosen(event.currentTarget.files));
-            event.currentTarget.value = "";
-          }}
-        />
-        <input
-          ref={(element) => {
-            folder.current = element;
-            // This attribute is not in the JSX types.
-            element?.setAttribute("webkitdirectory", "");
-          }}
-          type="file"
-          hidden
-          aria-label={text.directory}
-          onChange={(event) => {
-            takeFiles(filesChosen(event.currentTarget.files));
-            event.currentTarget.value = "";
-          }}
-        />
-        {sent.value !== null && (
-          <span role="status">
-            <span class="spinner" /> {sent.value < 1 ? text.sending(Math.floor(sent.value * 100)) : text.reading}
-          </span>
-        )}
-      </div>
-      {fault.value !== "" && (
-        <p class="message tone-bad" role="alert">
-          {fault.value}
-        </p>
-      )}
+      <DropZone title={text.drop} more={text.dropMore} choose={text.files} sent={sent.value} onFiles={takeFiles}>
+        <button type="button" class="button" onClick={openNew}>
+          {editorTexts().write}
+        </button>
+      </DropZone>
+      <ErrorMessage text={fault.value} />
       {result.value !== null && (
         <div class="message tone-good" role="status">
           <span>{text.added(result.value.added.join(", "))}</span>

@@ -97,11 +97,12 @@ function FixInput({ problem, finding }: { readonly problem: string | null; reado
         >
           <input
             class="input compact"
+            required
             aria-label={finding.message}
             value={value}
             onInput={(event) => setValue(event.currentTarget.value)}
           />
-          <button type="submit" class="button compact" disabled={value.trim() === ""}>
+          <button type="submit" class="button compact">
             {text.fix}
           </button>
         </form>

@@ -10,11 +10,22 @@ import { status } from "../../state/contest.ts";
 import { nameOfHost } from "../../state/guest.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
+import { PrintCards } from "../roster/cards.tsx";
+import { wantsGuests } from "./state.ts";
 import { words } from "./texts/index.ts";
 
 const guests = resource("guests", {});
 /** The number of guests changes without an event. */
 const POLL_INTERVAL_MS = 5_000;
+
+async function turn(isOn: boolean): Promise<void> {
+  await call("serve-guests", { isOn });
+  await guests.reload();
+}
+
+export function hasGuestAccess(): boolean {
+  return guests.value?.isOn === true;
+}
 
 export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: string) => void }) {
   const text = words().guests;
@@ -25,11 +36,13 @@ export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: stri
     const timer = setInterval(() => void (document.hidden || guests.reload()), POLL_INTERVAL_MS);
     return () => clearInterval(timer);
   }, [isOn]);
+  useEffect(() => {
+    if (!wantsGuests.peek()) return;
+    wantsGuests.value = false;
+    // If this fails, the button below is still there.
+    turn(true).catch(() => undefined);
+  }, []);
   if (reply === null) return null;
-  const turn = async (): Promise<void> => {
-    await call("serve-guests", { isOn: !isOn });
-    await guests.reload();
-  };
   const [address, ...others] = reply.addresses;
   return (
     <section class="card padded setup-invite" aria-label={text.title}>
@@ -66,11 +79,12 @@ export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: stri
             {address.startsWith("http:") && <p class="muted small">{text.plain}</p>}
           </>
         )}
-        <div>
+        <div class="setup-buttons">
+          <PrintCards class={isOn ? "primary" : ""} />
           <ActionButton
             class={isOn ? "" : "primary"}
             {...(isOn ? { confirm: { title: text.close, text: text.closeMore, yes: text.close } } : {})}
-            onAction={turn}
+            onAction={async () => await turn(!isOn)}
           >
             {isOn ? text.close : text.open}
           </ActionButton>
@@ -104,13 +118,14 @@ function Wall({ address }: { readonly address: string }) {
 
 /** Shows the address and the entry code separately, for typing. */
 function WayIn({ address }: { readonly address: string }) {
-  const [typed, token] = address.split("/#token=");
+  const [typed] = address.split("/#token=");
+  const code = guests.value?.code ?? null;
   return (
     <>
       <p class="guests-address">{typed}</p>
-      {token !== undefined && (
+      {code !== null && (
         <p>
-          {words().guests.token} <code>{token}</code>
+          {words().guests.token} <strong class="guests-code">{code}</strong>
         </p>
       )}
     </>

@@ -10,13 +10,14 @@ import { stored } from "../../state/settings.ts";
 import { humanLanguage } from "../../texts/index.ts";
 import { ClockControls } from "../dashboard/clock-controls.tsx";
 import { TrustedJudges } from "../dashboard/judges.tsx";
-import { nodes, useMachines } from "../dashboard/state.ts";
-import { GuestsInvitation, GuestsPoster } from "./guests.tsx";
+import { attendance } from "../dashboard/start.tsx";
+import { useMachines } from "../dashboard/state.ts";
+import { Grades } from "./grades.tsx";
+import { GuestsInvitation, GuestsPoster, hasGuestAccess } from "./guests.tsx";
 import { words } from "./texts/index.ts";
 
 const HOUR_MS = 3_600_000;
 const HOURS = [2, 24, 72];
-const NEEDED = 3;
 const LINE_CHARACTERS_MAX = 200;
 
 /** An extra line on the poster, such as the room. */
@@ -33,7 +34,7 @@ export function Invitation() {
   const reply = invitation.value;
   const { fault } = invitation;
   const name = status.value?.name ?? "dikast";
-  const here = nodes.value?.filter(({ removed }) => removed === null).length ?? 0;
+  const { registered, judging } = attendance();
   const invite = reply?.invite ?? null;
   return (
     <div class="sheet setup">
@@ -42,14 +43,17 @@ export function Invitation() {
         <ClockControls />
       </div>
       <p>
-        <strong>{text.registered(here)}.</strong> {here < NEEDED && <span class="muted">{text.few}</span>}
+        <strong>{registered}.</strong> <span class="muted">{judging}</span>
       </p>
+      {status.value?.phase === "ended" && <Grades />}
       {fault !== null && <p class="message tone-bad">{fault}</p>}
+      {hasGuestAccess() && <GuestsInvitation onPrint={printPoster} />}
       {invite === null ? (
         <p class="muted">{text.wait}</p>
       ) : (
         <section class="card padded setup-invite">
           <div class="setup-section">
+            <h2>{text.machines}</h2>
             <p class="muted">{text.lead}</p>
             {reply?.reachability != null && reply.reachability.state !== "ok" && (
               <p class="muted small">{connectionWords().invite(reply.reachability.text, reply.reachability.fix)}</p>
@@ -113,7 +117,7 @@ export function Invitation() {
           <QrCode text={invite} label={text.code} />
         </section>
       )}
-      <GuestsInvitation onPrint={printPoster} />
+      {!hasGuestAccess() && <GuestsInvitation onPrint={printPoster} />}
       <TrustedJudges />
       {guestsPoster.value !== null ? (
         <section class="poster" aria-hidden="true">

@@ -3,14 +3,20 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { call, type ReplyOf, type RequestOf } from "../../node.ts";
 import { Ago } from "../../parts/time.tsx";
+import { Choice } from "./choice.tsx";
+import { CombineStandings } from "./combine.tsx";
+import { CopyDialog } from "./copy.tsx";
 import { attempt, messageOf, isChoosing } from "./state.ts";
 import { words } from "./texts/index.ts";
+import { nextTexts } from "./texts/next.ts";
 
 const NAME_CHARACTERS_MAX = 200;
 
 export function NewContest() {
   const text = words();
   const name = useSignal("");
+  const isClass = useSignal(false);
+  const copied = useSignal<ReplyOf<"drafts">["drafts"][number] | null>(null);
   const path = useSignal("");
   const fault = useSignal("");
   const isBusy = useSignal(false);
@@ -29,6 +35,7 @@ export function NewContest() {
     isBusy.value = false;
     if (fault.value === "") isChoosing.value = false;
   };
+  const original = copied.value;
   return (
     <div class="sheet setup">
       <h1>{text.title}</h1>
@@ -39,10 +46,10 @@ export function NewContest() {
         </p>
       )}
       <form
-        class="card padded setup-name"
+        class="card padded setup-form"
         onSubmit={(event) => {
           event.preventDefault();
-          void make({ name: name.value });
+          void make({ name: name.value, isClass: isClass.value });
         }}
       >
         <label class="field">
@@ -57,9 +64,26 @@ export function NewContest() {
             onInput={(event) => (name.value = event.currentTarget.value)}
           />
         </label>
-        <button type="submit" class="button primary" disabled={isBusy.value || name.value.trim() === ""}>
-          {text.begin}
-        </button>
+        <fieldset>
+          <legend>{text.kind.title}</legend>
+          <Choice
+            group="kind"
+            isChosen={!isClass.value}
+            text={text.kind.contest}
+            onChoose={() => (isClass.value = false)}
+          />
+          <Choice
+            group="kind"
+            isChosen={isClass.value}
+            text={text.kind.lesson}
+            onChoose={() => (isClass.value = true)}
+          />
+        </fieldset>
+        <div class="setup-buttons">
+          <button type="submit" class="button primary" disabled={isBusy.value}>
+            {text.begin}
+          </button>
+        </div>
       </form>
       {drafts.value.length > 0 && (
         <section class="card padded">
@@ -73,6 +97,14 @@ export function NewContest() {
                     <Ago at={draft.changedAt} /> · {draft.folder}
                   </small>
                 </span>
+                <button
+                  type="button"
+                  class="button"
+                  aria-label={nextTexts().copyTitle(draft.name)}
+                  onClick={() => (copied.value = draft)}
+                >
+                  {nextTexts().copy}
+                </button>
                 <button
                   type="button"
                   class="button"
@@ -107,11 +139,25 @@ export function NewContest() {
             />
             <small class="muted">{text.folder.more}</small>
           </label>
-          <button type="submit" class="button" disabled={isBusy.value || path.value.trim() === ""}>
+          <button type="submit" class="button" disabled={isBusy.value}>
             {text.folder.open}
           </button>
         </form>
       </details>
+      <CombineStandings class="card padded" />
+      {original !== null && (
+        <CopyDialog
+          original={original.name}
+          onCopy={async (request) => {
+            const refused = await attempt(
+              async () => await call("copy-contest", { folder: original.folder, ...request }),
+            );
+            if (refused !== null) throw new Error(refused);
+            isChoosing.value = false;
+          }}
+          onClose={() => (copied.value = null)}
+        />
+      )}
     </div>
   );
 }

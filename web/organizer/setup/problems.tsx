@@ -6,10 +6,14 @@ import { bytes, milliseconds } from "../../parts/quantity.ts";
 import { Drop } from "./drop.tsx";
 import { Findings } from "./findings.tsx";
 import { ChangeProblem, Preview } from "./problem-dialogs.tsx";
-import { change, applyFix } from "./state.ts";
+import { openSaved } from "./editor/form.ts";
+import { ReplaceTests } from "./replace-tests.tsx";
+import { applyFix, change, shownFindings, showsStyle, withToast } from "./state.ts";
+import { editorTexts } from "./texts/editor.ts";
 import { words } from "./texts/index.ts";
 
 const MIB = 1024 * 1024;
+const OPEN_HINTS_MAX = 2;
 const NO_COLOR = "#b0b7bf";
 
 export function Problems({ making: { problems, beside } }: { readonly making: Setup }) {
@@ -37,6 +41,16 @@ export function Problems({ making: { problems, beside } }: { readonly making: Se
         </p>
       )}
       <Drop />
+      {problems.some(({ findings }) => findings.some(({ isStyle }) => isStyle)) && (
+        <label class="setup-inline muted small">
+          <input
+            type="checkbox"
+            checked={showsStyle.value}
+            onChange={(event) => (showsStyle.value = event.currentTarget.checked)}
+          />
+          {text.style}
+        </label>
+      )}
     </section>
   );
 }
@@ -51,12 +65,17 @@ function Problem({
   readonly count: number;
 }) {
   const text = words().problems;
-  const [dialog, setDialog] = useState<"preview" | "change" | null>(null);
+  const [dialog, setDialog] = useState<"preview" | "change" | "tests" | null>(null);
   const { id, label, name, rgb, findings } = problem;
   const errors = findings.filter(({ severity }) => severity === "error");
-  const hints = findings.filter(({ severity }) => severity === "warning");
+  const hints = shownFindings(findings).filter(({ severity }) => severity === "warning");
   const title = `${label}. ${name}`;
   const close = (): void => setDialog(null);
+  const button = (action: string, onClick: () => void) => (
+    <button type="button" class="button compact" aria-label={`${action}: ${title}`} onClick={onClick}>
+      {action}
+    </button>
+  );
   return (
     <li class="setup-problem">
       <div class="setup-problem-head">
@@ -90,34 +109,23 @@ function Problem({
           >
             <Icon name="send" />
           </button>
-          <button
-            type="button"
-            class="button compact"
-            disabled={problem.package === null}
-            aria-label={`${text.preview}: ${title}`}
-            onClick={() => setDialog("preview")}
-          >
-            {text.preview}
-          </button>
-          <button
-            type="button"
-            class="button compact"
-            aria-label={`${text.change}: ${title}`}
-            onClick={() => setDialog("change")}
-          >
-            {text.change}
-          </button>
+          {problem.package !== null && button(text.preview, () => setDialog("preview"))}
+          {problem.package?.isEditable === true &&
+            button(text.edit, () => void withToast(async () => await openSaved(id)))}
+          {problem.package !== null && button(editorTexts().replace.button, () => setDialog("tests"))}
+          {button(text.change, () => setDialog("change"))}
         </span>
       </div>
       <Found problem={problem} />
       {errors.length > 0 && <Findings problem={id} findings={errors} />}
       {hints.length > 0 && (
-        <details>
+        <details open={hints.length <= OPEN_HINTS_MAX}>
           <summary>{text.hints(hints.length)}</summary>
           <Findings problem={id} findings={hints} />
         </details>
       )}
       {dialog === "preview" && <Preview problem={id} onClose={close} />}
+      {dialog === "tests" && <ReplaceTests problem={id} title={title} isRunning={false} onClose={close} />}
       {dialog === "change" && <ChangeProblem problem={problem} onClose={close} />}
     </li>
   );

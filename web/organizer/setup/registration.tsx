@@ -3,7 +3,8 @@ import { useState } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
-import { attempt } from "./state.ts";
+import { Choice } from "./choice.tsx";
+import { attempt, wantsGuests } from "./state.ts";
 import { words } from "./texts/index.ts";
 
 const PORT = 9000;
@@ -30,21 +31,37 @@ export function Registration({ making }: { readonly making: Setup }) {
         </button>
         {making.problems.length === 0 && <span class="muted">{text.needsProblems}</span>}
       </div>
-      {isOpen && <Where served={making.served} onClose={() => setOpen(false)} />}
+      {isOpen && (
+        <Where
+          served={making.served}
+          errors={errors}
+          isClass={making.settings["points_per_test"] === "true"}
+          onClose={() => setOpen(false)}
+        />
+      )}
     </section>
   );
 }
 
-function Where({ served, onClose }: { readonly served: string | null; readonly onClose: () => void }) {
+interface WhereProps {
+  readonly served: string | null;
+  readonly errors: number;
+  readonly isClass: boolean;
+  readonly onClose: () => void;
+}
+
+function Where({ served, errors, isClass, onClose }: WhereProps) {
   const text = words().opening;
   const [isFar, setFar] = useState(false);
   const [isNew, setNew] = useState(false);
+  const [hasGuests, setGuests] = useState(isClass);
   const [host, setHost] = useState("");
   const [port, setPort] = useState(String(PORT));
   const [fault, setError] = useState("");
   const [isBusy, setBusy] = useState(false);
   const open = async (): Promise<void> => {
     setBusy(true);
+    wantsGuests.value = hasGuests;
     const refused = await attempt(async () => {
       const place = isFar ? { port: Number(port), announce: host } : { port: 0, announce: "" };
       await call("open-registration", { ...place, isNew });
@@ -100,6 +117,14 @@ function Where({ served, onClose }: { readonly served: string | null; readonly o
             </label>
           </div>
         )}
+        <label class="setup-choice">
+          <input type="checkbox" checked={hasGuests} onChange={(event) => setGuests(event.currentTarget.checked)} />
+          <span>
+            {text.guests.name}
+            <small class="muted">{text.guests.more}</small>
+          </span>
+        </label>
+        {errors > 0 && <p class="message tone-bad">{text.errors(errors)}</p>}
         {fault !== "" && (
           <p class="message tone-bad" role="alert">
             {fault}
@@ -112,24 +137,5 @@ function Where({ served, onClose }: { readonly served: string | null; readonly o
         </div>
       </form>
     </Dialog>
-  );
-}
-
-interface ChoiceProps {
-  readonly group: string;
-  readonly isChosen: boolean;
-  readonly text: { readonly name: string; readonly more?: string };
-  readonly onChoose: () => void;
-}
-
-function Choice({ group, isChosen, text: { name, more }, onChoose }: ChoiceProps) {
-  return (
-    <label class="setup-choice">
-      <input type="radio" name={group} checked={isChosen} onChange={onChoose} />
-      <span>
-        {name}
-        {more !== undefined && <small class="muted">{more}</small>}
-      </span>
-    </label>
   );
 }

@@ -27,7 +27,8 @@ export function Rehearsal({ making: { rehearsal, problems } }: { readonly making
         >
           {isRunning ? text.stop : rehearsal === null ? text.start : text.again}
         </button>
-        {!isRunning && (
+        {problems.length === 0 && <span class="muted">{words().opening.needsProblems}</span>}
+        {!isRunning && problems.length > 0 && (
           <label class="setup-inline">
             {text.participants}
             <select

@@ -10,7 +10,8 @@ import { attempt } from "./state.ts";
 import { words } from "./texts/index.ts";
 
 const MORE_SECTIONS = (Object.keys(SECTIONS) as Section[]).filter(
-  (section) => section !== "basics" && settingsIn(section).some((row) => controlOf(row) !== "none"),
+  (section) =>
+    section !== "basics" && section !== "grades" && settingsIn(section).some((row) => controlOf(row) !== "none"),
 );
 
 /** "allow-list" was chosen but cannot be saved yet, because the file is invalid without a list. */
@@ -23,6 +24,7 @@ export function Settings({ making }: { readonly making: Setup }) {
       <h2>{text.title}</h2>
       <p class="muted">{text.lead}</p>
       <Table section="basics" making={making} />
+      <Table section="grades" making={making} />
       <details>
         <summary>{text.more}</summary>
         {MORE_SECTIONS.map((section) => (
@@ -38,10 +40,12 @@ export function Settings({ making }: { readonly making: Setup }) {
 
 function Table({ section, making }: { readonly section: Section; readonly making: Setup }) {
   const isListed = wantsList.value || making.settings["registration"] === "allow-list";
+  const isHidden = making.settings["hide_scoreboard"] === "true";
   return (
     <div class="setup-settings">
       {settingsIn(section)
         .filter((row) => controlOf(row) !== "none" && (row.keys[0] !== "allow_list" || isListed))
+        .filter((row) => row.keys[0] !== "scoreboard_freeze_duration" || !isHidden)
         .map((row) => (
           <Field key={row.keys[0]} row={row} making={making} />
         ))}

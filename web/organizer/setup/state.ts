@@ -10,6 +10,16 @@ const reply = resource("making", {});
 /** True while the user chooses another contest. */
 export const isChoosing = signal(false);
 
+/** Whether warnings about a package's style are shown. */
+export const showsStyle = signal(false);
+
+/** Guest access is turned on as soon as the node hosts the contest. */
+export const wantsGuests = signal(false);
+
+export function shownFindings(findings: Setup["findings"]): Setup["findings"] {
+  return findings.filter(({ isStyle }) => showsStyle.value || !isStyle);
+}
+
 /** Undefined while loading, and null if no draft is open. */
 export const making = computed<Setup | null | undefined>(() => reply.value?.making);
 
@@ -66,5 +76,5 @@ export function countFixable({ problems, findings }: Setup): number {
 }
 
 function rulesOf(findings: Setup["findings"]): number {
-  return new Set(findings.flatMap((each) => (fixOf(each)?.type === "button" ? [each.rule] : []))).size;
+  return new Set(shownFindings(findings).flatMap((each) => (fixOf(each)?.type === "button" ? [each.rule] : []))).size;
 }

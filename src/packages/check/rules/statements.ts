@@ -57,7 +57,7 @@ function reportMissing({ package: read, tree }: PackageSubject, report: Report):
   const stray = strayStatement(tree, folder);
   if (stray === undefined)
     report(
-      "warning",
+      "error",
       "statement-missing",
       { file: folder },
       "contestants get no statement (problem.en.md, .tex or .pdf)",

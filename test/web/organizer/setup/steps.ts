@@ -30,8 +30,9 @@ export async function allJudged(user: User, problems: number): Promise<void> {
   await good.nth(problems - 1).waitFor({ timeout: JUDGED_MS });
 }
 
-/** Applies all automatic fixes. */
+/** Applies all automatic fixes, including those of style. */
 export async function fixAll(user: User): Promise<void> {
+  await user.click(user.page.getByLabel(/^Show suggestions/));
   const button = user.page.getByRole("button", { name: /^Fix automatically/ });
   await user.click(button);
   await button.waitFor({ state: "detached" });

@@ -12,6 +12,7 @@ export interface SetupTexts {
   readonly lead: Text;
   readonly name: Text;
   readonly nameExample: Text;
+  readonly kind: { readonly title: Text; readonly contest: Explained; readonly lesson: Explained };
   readonly begin: Text;
   readonly drafts: Text;
   readonly resume: Text;
@@ -47,6 +48,8 @@ export interface SetupTexts {
     readonly up: (problem: string) => string;
     readonly down: (problem: string) => string;
     readonly preview: Text;
+    readonly edit: Text;
+    readonly style: Text;
     readonly change: Text;
     readonly changeTitle: (label: string) => string;
     readonly label: Explained;
@@ -104,6 +107,7 @@ export interface SetupTexts {
     readonly where: Text;
     readonly near: Explained;
     readonly far: Explained;
+    readonly guests: Explained;
     readonly address: Text;
     readonly port: Text;
     readonly again: (name: string) => string;
@@ -124,8 +128,7 @@ export interface SetupTexts {
     readonly valid: Text;
     readonly lasting: Text;
     readonly hours: Counted;
-    readonly registered: Counted;
-    readonly few: Text;
+    readonly machines: Text;
     readonly steps: readonly [Text, Text, Text];
     readonly starts: (time: string) => string;
   };
@@ -159,6 +162,14 @@ export const en: SetupTexts = {
   lead: "Start with a name. All other settings have defaults, and you can change them until registration opens.",
   name: "Contest name",
   nameExample: "Spring Contest 2027",
+  kind: {
+    title: "What is it for?",
+    contest: { name: "A contest", more: "ICPC rules: five hours, a live scoreboard and penalty time." },
+    lesson: {
+      name: "A class",
+      more: "45 minutes, points for each test, a hidden scoreboard, and only this machine judges.",
+    },
+  },
   begin: "Create",
   drafts: "Drafts",
   resume: "Continue",
@@ -172,13 +183,13 @@ export const en: SetupTexts = {
   saved: (folder) => `Saved automatically in ${folder}`,
   problems: {
     title: "Problems",
-    drop: "Drop problem packages here",
+    drop: "Drop problems here",
     dropMore:
-      "Folders or ZIP files in Kattis, ICPC, DOMjudge or Polygon format, or a whole contest folder. You can drop several at once.",
+      "A folder of tests (1.in, 1.out, statement.md), packages from Kattis, ICPC, DOMjudge or Polygon, or a whole contest. You can drop several at once.",
     files: "Choose ZIP files",
     directory: "Choose a folder",
     sending: (percent) => `Uploading, ${percent}%`,
-    reading: "Reading the packages",
+    reading: "Reading the files",
     added: (names) => `Added: ${names}`,
     present: "Replace packages?",
     presentMore: (names) =>
@@ -189,8 +200,8 @@ export const en: SetupTexts = {
     interactive: "interactive",
     scoring: "partial scoring",
     time: (time) => `${time} per test`,
-    noTime: "no time limit yet",
-    measured: (limit, slowest) => `The slowest accepted solution takes ${slowest}. Suggested time limit: ${limit}.`,
+    noTime: "automatic time limit",
+    measured: (limit, slowest) => `The slowest accepted solution takes ${slowest}. The time limit will be ${limit}.`,
     unread: "This package cannot be read.",
     waiting: "Reference solutions are in the queue",
     judging: "Judging the reference solutions",
@@ -201,7 +212,9 @@ export const en: SetupTexts = {
     up: (problem) => `Move ${problem} up`,
     down: (problem) => `Move ${problem} down`,
     preview: "Preview",
-    change: "Edit",
+    edit: "Edit",
+    style: "Show suggestions for publishing these problems (license, validators, more solutions)",
+    change: "Options",
     changeTitle: (label) => `Problem ${label}`,
     label: { name: "Label", more: "Shown on the scoreboard. Leave empty for A, B, C… in order." },
     shownName: { name: "Name", more: "Leave empty to use the name from the package." },
@@ -228,7 +241,7 @@ export const en: SetupTexts = {
   },
   settings: {
     title: "Settings",
-    lead: "The defaults are for an ICPC-style contest.",
+    lead: "Changes are saved as you make them.",
     more: "More settings",
     groups: {},
     hours: "hours",
@@ -266,6 +279,7 @@ export const en: SetupTexts = {
     where: "Where are the participants?",
     near: { name: "On this network", more: "For example, the same school, office or Wi-Fi." },
     far: { name: "On other networks too", more: "Your router must forward the port to this machine." },
+    guests: { name: "Turn on guest access", more: "Contestants take part from a browser, with nothing to install." },
     address: "Public address of this machine",
     port: "Port",
     again: (name) => `Registration for "${name}" was already opened from this folder.`,
@@ -275,7 +289,7 @@ export const en: SetupTexts = {
   },
   invite: {
     title: "Invite participants",
-    lead: "Anyone with this invite can register.",
+    lead: "Anyone who has dikast and this invite can register. Their machine then helps to run the contest.",
     text: "Invite",
     file: "Save as a file",
     poster: "Print a poster",
@@ -286,8 +300,7 @@ export const en: SetupTexts = {
     valid: "Valid",
     lasting: "until registration closes",
     hours: (count) => `for ${s(count, "hour")}`,
-    registered: (count) => (count === 0 ? "No machines registered yet" : `${s(count, "machine")} registered`),
-    few: "You need at least 3 machines, because they judge each other's submissions.",
+    machines: "Machines with dikast",
     steps: [
       "Install dikast and run: dikast web",
       "Paste your invite, or open a photo of this QR code.",
@@ -297,14 +310,14 @@ export const en: SetupTexts = {
   },
   guests: {
     title: "Guest access",
-    lead: "Guests compete in a browser, with nothing to install: on a phone, a Chromebook or a school computer. They connect to this machine, and the registered machines judge their submissions.",
+    lead: "Guests compete in a browser, with nothing to install: on a phone, a Chromebook or a school computer. They connect to this machine.",
     open: "Turn on guest access",
     close: "Turn off guest access",
     closeMore:
       "Connected guests will switch to another host. If there is none, they cannot continue until you turn it on again.",
     failed: (reason) => `Guest access could not be turned on: ${reason}`,
     address: "Address for guests",
-    token: "Entry code (needed if you type the address):",
+    token: "Entry code:",
     code: "QR code of the address for guests",
     large: "Show full screen",
     poster: "Print a poster for guests",
@@ -318,7 +331,7 @@ export const en: SetupTexts = {
     steps: [
       "Connect to this room's network.",
       "Scan the QR code, or type the address into a browser.",
-      "Enter your name and press Join.",
+      "Sign in with your card, or enter your name and press Join.",
     ],
     mixed:
       "Some hosts use HTTPS and others do not. Browsers do not let an HTTPS page contact an HTTP host, so those guests will not switch hosts automatically. Give every host HTTPS.",

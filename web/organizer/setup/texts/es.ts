@@ -7,6 +7,14 @@ export const es: SetupTexts = {
   lead: "Empieza por el nombre. Los demás ajustes tienen valores predeterminados y puedes cambiarlos hasta que se abra la inscripción.",
   name: "Nombre del concurso",
   nameExample: "Concurso de primavera 2027",
+  kind: {
+    title: "¿Para qué es?",
+    contest: { name: "Un concurso", more: "Reglas del ICPC: cinco horas, clasificación en directo y penalización." },
+    lesson: {
+      name: "Una clase",
+      more: "45 minutos, puntos por prueba, clasificación oculta y solo evalúa esta máquina.",
+    },
+  },
   begin: "Crear",
   drafts: "Borradores",
   resume: "Continuar",
@@ -20,13 +28,13 @@ export const es: SetupTexts = {
   saved: (folder) => `Se guarda automáticamente en ${folder}`,
   problems: {
     title: "Problemas",
-    drop: "Suelta aquí los paquetes de problemas",
+    drop: "Suelta aquí los problemas",
     dropMore:
-      "Carpetas o archivos ZIP en formato Kattis, ICPC, DOMjudge o Polygon, o la carpeta de un concurso entero. Puedes soltar varios a la vez.",
+      "Una carpeta de pruebas (1.in, 1.out, enunciado.md), paquetes de Kattis, ICPC, DOMjudge o Polygon, o un concurso entero. Puedes soltar varios a la vez.",
     files: "Elegir archivos ZIP",
     directory: "Elegir una carpeta",
     sending: (percent) => `Subiendo, ${percent} %`,
-    reading: "Leyendo los paquetes",
+    reading: "Leyendo los archivos",
     added: (names) => `Añadido: ${names}`,
     present: "¿Reemplazar los paquetes?",
     presentMore: (names) =>
@@ -37,7 +45,7 @@ export const es: SetupTexts = {
     interactive: "interactivo",
     scoring: "puntuación parcial",
     time: (time) => `${time} por caso`,
-    noTime: "aún sin límite de tiempo",
+    noTime: "límite de tiempo automático",
     measured: (limit, slowest) =>
       `La solución aceptada más lenta tarda ${slowest}. Límite de tiempo sugerido: ${limit}.`,
     unread: "Este paquete no se puede leer.",
@@ -50,7 +58,9 @@ export const es: SetupTexts = {
     up: (problem) => `Subir ${problem}`,
     down: (problem) => `Bajar ${problem}`,
     preview: "Vista previa",
-    change: "Editar",
+    edit: "Editar",
+    style: "Mostrar sugerencias para publicar estos problemas (licencia, validadores, más soluciones)",
+    change: "Opciones",
     changeTitle: (label) => `Problema ${label}`,
     label: { name: "Letra", more: "Se muestra en la clasificación. Déjalo vacío para usar A, B, C… por orden." },
     shownName: { name: "Nombre", more: "Déjalo vacío para usar el nombre del paquete." },
@@ -80,7 +90,7 @@ export const es: SetupTexts = {
   },
   settings: {
     title: "Ajustes",
-    lead: "Los valores predeterminados son los de un concurso tipo ICPC.",
+    lead: "Los cambios se guardan al momento.",
     more: "Más ajustes",
     groups: {
       people: "Inscripción",
@@ -97,6 +107,14 @@ export const es: SetupTexts = {
     no: "no",
     needsDocker: "requieren Docker en las máquinas evaluadoras",
     keys: {
+      points_per_test: {
+        name: "Puntos por prueba",
+        more: "Cada prueba oculta vale la misma parte de los puntos del problema.",
+      },
+      hide_scoreboard: {
+        name: "Ocultar la clasificación",
+        more: "Cada participante ve solo sus resultados hasta que descongeles la clasificación tras el final.",
+      },
       name: { name: "Nombre", more: "Se muestra en la clasificación, el cartel y las páginas de los participantes." },
       start_time: { name: "Inicio", more: "A esta hora los problemas se desbloquean en todas las máquinas." },
       duration: { name: "Duración", more: "Puedes ampliarla durante el concurso." },
@@ -175,7 +193,7 @@ export const es: SetupTexts = {
     },
     choices: {
       open: "cualquiera, también quien lo encuentre en esta red",
-      token: "quien tenga la invitación",
+      token: "Código de entrada:",
       "allow-list": "solo los identificadores de una lista",
       "pass-fail": "problemas resueltos, luego penalización (ICPC)",
       score: "puntos (IOI)",
@@ -213,6 +231,7 @@ export const es: SetupTexts = {
     where: "¿Dónde están los participantes?",
     near: { name: "En esta red", more: "Por ejemplo, la misma escuela, oficina o red wifi." },
     far: { name: "También en otras redes", more: "Tu router debe redirigir el puerto a esta máquina." },
+    guests: { name: "Activar el acceso de invitados", more: "Se participa desde un navegador, sin instalar nada." },
     address: "Dirección pública de esta máquina",
     port: "Puerto",
     again: (name) => `La inscripción de «${name}» ya se abrió desde esta carpeta.`,
@@ -222,7 +241,7 @@ export const es: SetupTexts = {
   },
   invite: {
     title: "Invitar a participantes",
-    lead: "Quien tenga esta invitación se puede inscribir.",
+    lead: "Quien tenga dikast y esta invitación se puede inscribir. Su máquina ayudará a mantener el concurso.",
     text: "Invitación",
     file: "Guardar como archivo",
     poster: "Imprimir un cartel",
@@ -233,9 +252,7 @@ export const es: SetupTexts = {
     valid: "Válida",
     lasting: "hasta que se cierre la inscripción",
     hours: (count) => `durante ${s(count, "hora")}`,
-    registered: (count) =>
-      count === 0 ? "Aún no hay nadie inscrito" : s(count, "máquina inscrita", "máquinas inscritas"),
-    few: "Necesitas al menos 3 máquinas, porque evalúan los envíos de las demás.",
+    machines: "Máquinas con dikast",
     steps: [
       "Instala dikast y ejecuta: dikast web",
       "Pega tu invitación o abre una foto de este código QR.",
@@ -245,7 +262,7 @@ export const es: SetupTexts = {
   },
   guests: {
     title: "Acceso de invitados",
-    lead: "Los invitados compiten desde un navegador, sin instalar nada: en un teléfono, un Chromebook o un ordenador de la escuela. Se conectan a esta máquina, y las máquinas inscritas evalúan sus envíos.",
+    lead: "Los invitados compiten desde un navegador, sin instalar nada: en un teléfono, un Chromebook o un ordenador de la escuela. Se conectan a esta máquina.",
     open: "Activar el acceso de invitados",
     close: "Desactivar el acceso de invitados",
     closeMore:

@@ -20,6 +20,27 @@ const ROLE =
 const NOT_A_TEST =
   /\.(?:c|cc|cpp|h|py|js|ts|java|kt|go|rs|pas|sh|md|tex|pdf|html?|ya?ml|json|xml|png|jpe?g|svg|zip|exe)$/i;
 const NATURAL = new Intl.Collator("en", { numeric: true });
+const SAMPLE = /(?<![a-z])(?:samples?|examples?|ejemplos?)(?![a-z])/;
+
+/** `name` is a test's name, as in {@link Pair}. */
+export function isSampleName(name: string): boolean {
+  return SAMPLE.test(name);
+}
+
+/** The name of the test that a file belongs to, and the role that the file's path states. */
+export function testFileOf(path: string): { readonly name: string; readonly role: "input" | "answer" | undefined } {
+  const plain = path
+    .normalize("NFC")
+    .toLowerCase()
+    .replace(/\.txt$/, "");
+  const mark = [...plain.matchAll(ROLE)].at(-1);
+  const name = plain
+    .replaceAll(ROLE, "-")
+    .replaceAll(/[-_. ]+/g, "-")
+    .replaceAll(/-?\/[-/]*/g, "/")
+    .replaceAll(/^[-/]+|-$/g, "");
+  return { name, role: mark && ((mark[1] ?? mark[2]) === undefined ? "answer" : "input") };
+}
 
 export function pairFiles(paths: readonly string[]): Pairing {
   const inputs = new Map<string, string>();
@@ -27,17 +48,8 @@ export function pairFiles(paths: readonly string[]): Pairing {
   const unmarked = new Map<string, string>();
   const unpaired: string[] = [];
   for (const path of paths.filter((each) => !NOT_A_TEST.test(each))) {
-    const plain = path
-      .normalize("NFC")
-      .toLowerCase()
-      .replace(/\.txt$/, "");
-    const role = [...plain.matchAll(ROLE)].at(-1);
-    const byName = role === undefined ? unmarked : (role[1] ?? role[2]) === undefined ? answers : inputs;
-    const name = plain
-      .replaceAll(ROLE, "-")
-      .replaceAll(/[-_. ]+/g, "-")
-      .replaceAll(/-?\/[-/]*/g, "/")
-      .replaceAll(/^[-/]+|-$/g, "");
+    const { name, role } = testFileOf(path);
+    const byName = role === undefined ? unmarked : role === "answer" ? answers : inputs;
     if (!byName.has(name)) byName.set(name, path);
     else if (role !== undefined) unpaired.push(path);
   }

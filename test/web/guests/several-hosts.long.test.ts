@@ -1,4 +1,4 @@
-/** Follows docs/classroom.md with real processes, the real sandbox and a browser, and kills a host on the way. */
+/** A guest at one of several hosts, with real processes, the real sandbox and a browser. Her host is killed. */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -16,7 +16,7 @@ function guestsOf(ready: Readonly<Record<string, unknown>>): string {
   return String((ready["guests"] as string[])[0]);
 }
 
-test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (t) => {
+test("a guest keeps competing when her host dies", { skip: NO_BROWSER }, async (t) => {
   const directory = await temporaryDirectory(t);
   const at = (...parts: readonly string[]): string => path.join(directory, ...parts);
   const running = new Map<string, Running>();
@@ -43,7 +43,7 @@ test("a contest for a class, as the docs tell it", { skip: NO_BROWSER }, async (
   context.setDefaultTimeout(LONG_MS);
   const ada = await context.newPage();
   const home = guestsOf(labs[0] ?? {});
-  assert.match(home, /^http:\/\/127\.0\.0\.1:\d+\/#token=\w+$/, "the contest has an entrance code");
+  assert.match(home, /^http:\/\/127\.0\.0\.1:\d+\/#token=\w+$/, "the link has the token");
   await ada.goto(home);
   await enter(ada, "Ada");
   await ada.getByText("The problems will appear here when the contest starts.").waitFor();

@@ -1,0 +1,88 @@
+/** `dikast grades` and `dikast combine`: results as a table, a workbook or a CSV file. */
+import path from "node:path";
+import process from "node:process";
+import { type Command, InvalidArgumentError } from "commander";
+import type { Spreadsheet } from "../../src/archive/index.ts";
+import { writeAtomic } from "../../src/files/index.ts";
+import { withApi } from "../support/api.ts";
+import { type SharedOptions, withSharedOptions } from "../support/options.ts";
+import { print, printable, printJson, styled, table } from "../support/output.ts";
+
+interface Options extends SharedOptions {
+  readonly out?: string;
+  readonly best?: number;
+}
+
+const OUT = ["-o, --out <file>", "write a spreadsheet (.xlsx or .csv) instead of printing the table"] as const;
+
+export function registerGrades(program: Command): void {
+  withSharedOptions(program.command("grades"))
+    .description("list each contestant's points, or write them as a spreadsheet")
+    .argument("[archive]", "a contest archive (default: the running contest, on an organizer's node)")
+    .option(...OUT, spreadsheetFile)
+    .addHelpText(
+      "after",
+      `
+There is a row for each contestant in alphabetical order, including those who never submitted. The results include what a
+frozen or hidden scoreboard does not show. Prefer .xlsx: a spreadsheet program may turn a name such as 007 in a CSV file
+into a number.
+
+Examples:
+  dikast grades
+  dikast grades --out class-9b.xlsx
+  dikast grades class-9b.dikast-archive --out class-9b.csv
+`,
+    )
+    .action(async (archive: string | undefined, options: Options) => {
+      const grades =
+        archive === undefined
+          ? await withApi(options, async (api) => await api.call("grades", {}))
+          : await (await import("../../src/archive/index.ts")).gradesInArchive(archive);
+      await output(grades, options);
+    });
+}
+
+export function registerCombine(program: Command): void {
+  program
+    .command("combine")
+    .description("add up the standings of several contest archives")
+    .argument("<archives...>", "files written by `dikast export --archive`")
+    .option(...OUT, spreadsheetFile)
+    .option("--best <n>", "count only each contestant's n best contests", positive)
+    .option("--json", "print one JSON object per line")
+    .addHelpText(
+      "after",
+      `
+Each archive is audited first. Contestants are matched by name, ignoring letter case. Contests without points are added up
+by problems solved, then by penalty time. If any contest gives points, a problem solved in the others is worth 100.
+
+Examples:
+  dikast combine week1.dikast-archive week2.dikast-archive
+  dikast combine season/*.dikast-archive --best 5 --out season.xlsx
+`,
+    )
+    .action(async (archives: readonly string[], options: Options) => {
+      const { combineArchives } = await import("../../src/archive/index.ts");
+      await output(await combineArchives(archives, options.best), options);
+    });
+}
+
+async function output({ rows, xlsx, csv, warnings }: Spreadsheet, { out, json }: Options): Promise<void> {
+  if (out !== undefined) await writeAtomic(out, /\.csv$/i.test(out) ? csv : Buffer.from(xlsx, "base64"));
+  const [columns = [], ...data] = rows;
+  if (json === true) return printJson({ type: "table", columns, rows: data, warnings, file: out ?? null });
+  if (out === undefined) print(table(rows.map((row) => row.map((cell) => printable(String(cell))))));
+  else print(`wrote ${out}`);
+  for (const warning of warnings) process.stderr.write(`${styled("yellow", printable(`warning: ${warning}`))}\n`);
+}
+
+function spreadsheetFile(file: string): string {
+  if (!/^\.(?:xlsx|csv)$/i.test(path.extname(file)))
+    throw new InvalidArgumentError("Expected a file name that ends in .xlsx or .csv.");
+  return file;
+}
+
+function positive(text: string): number {
+  if (!/^[1-9]\d{0,5}$/.test(text)) throw new InvalidArgumentError("Expected a positive integer.");
+  return Number(text);
+}

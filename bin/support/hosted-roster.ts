@@ -1,0 +1,19 @@
+/** Reads the roster that a sage keeps in its data directory, whether or not the sage is running. */
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import { ROSTER_FILE } from "../../src/contest/roster/index.ts";
+import { contestsIn } from "../../src/node/config/index.ts";
+
+/** The text of roster.csv, or undefined if the contest has no roster. */
+export async function rosterIn(directory: string): Promise<string | undefined> {
+  return await readFile(path.join(directory, ROSTER_FILE), "utf8").catch((error: unknown) => {
+    if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+    return undefined;
+  });
+}
+
+/** The roster of the latest contest that this data directory hosted from the folder. */
+export async function rosterOfFolder(root: string, folder: string): Promise<string | undefined> {
+  const hosted = contestsIn(root).find(({ role, source }) => role === "sage" && source === folder);
+  return hosted && (await rosterIn(hosted.directory));
+}

@@ -1,0 +1,86 @@
+/** Grades and combined standings as spreadsheets, from a running contest or from archives. */
+import { createReadStream } from "node:fs";
+import { stat } from "node:fs/promises";
+import path from "node:path";
+import { combinedSheet, type ContestResults, gradeSheet } from "../contest/grades/index.ts";
+import { counted } from "../model/words.ts";
+import { fastVerifier } from "../node/identity/index.ts";
+import { type AuditedArchive, auditArchive, auditDirectory, type AuditResult } from "./audit.ts";
+import { type Spreadsheet, spreadsheetOf } from "./spreadsheet.ts";
+
+/** A contest on every school day of a year. */
+const ARCHIVES_MAX = 200;
+
+export class ResultsError extends Error {
+  override readonly name = "ResultsError";
+  readonly code = "DIKAST_RESULTS";
+}
+
+export async function gradesOf(results: ContestResults, isRunning: boolean): Promise<Spreadsheet> {
+  return await spreadsheetOf(`${results.name} grades`, gradeSheet(results), warningsOf(results, isRunning));
+}
+
+/** @throws ResultsError */
+export async function gradesInArchive(file: string): Promise<Spreadsheet> {
+  const audited = await audit(file);
+  return await gradesOf(resultsOf(audited), audited.log.unfinished.isRunning);
+}
+
+/** With `best`, only so many contests count for each contestant. @throws ResultsError */
+export async function combineArchives(files: readonly string[], best?: number): Promise<Spreadsheet> {
+  if (files.length > ARCHIVES_MAX) throw new ResultsError(`at most ${ARCHIVES_MAX} archives can be combined`);
+  const contests = new Map<string, Pick<ContestResults, "name" | "board"> & { file: string; startsAt: number }>();
+  const warnings: string[] = [];
+  for (const file of files) {
+    const audited = await audit(file);
+    const twin = contests.get(audited.contest)?.file;
+    if (twin !== undefined)
+      throw new ResultsError(`${path.basename(twin)} and ${path.basename(file)} are archives of the same contest`);
+    const results = resultsOf(audited);
+    const { name, board } = results;
+    contests.set(audited.contest, { file, name, board, startsAt: audited.log.startsAt });
+    warnings.push(...warningsOf(results, audited.log.unfinished.isRunning).map((warning) => `${name}: ${warning}`));
+  }
+  const ordered = [...contests.values()].toSorted((a, b) => a.startsAt - b.startsAt);
+  return await spreadsheetOf("combined standings", combinedSheet(ordered, best), warnings);
+}
+
+function warningsOf({ submissions }: ContestResults, isRunning: boolean): readonly string[] {
+  const waiting = submissions.filter(({ verdict }) => verdict === undefined || verdict === "JE").length;
+  return [
+    ...(isRunning ? ["the contest has not ended yet"] : []),
+    ...(waiting > 0 ? [`${counted(waiting, "submission has", "submissions have")} no verdict yet`] : []),
+  ];
+}
+
+function resultsOf({ manifest, log, ledger }: AuditedArchive): ContestResults {
+  return {
+    name: manifest.name,
+    rules: ledger.standings.rules,
+    board: log.board,
+    submissions: [...ledger.standings.submissions.values()].flat(),
+    disqualified: [...ledger.administration.disqualified.keys()].flatMap((id) => log.names.get(id) ?? []),
+  };
+}
+
+/** Results are taken only from an archive that passes the audit. */
+async function audit(file: string): Promise<AuditedArchive> {
+  const name = path.basename(file);
+  if ((await stat(file).catch(() => undefined))?.isFile() !== true) throw new ResultsError(`${file} is not a file`);
+  const result = await auditFile(file);
+  if (!result.ok) throw new ResultsError(`${name} is not a valid contest archive: ${result.fault.reason}`);
+  if (result.audited.ledger.secrecy.sealed.size > 0)
+    throw new ResultsError(
+      `${name} was saved while its verdicts were hidden; finalize the contest or unfreeze the scoreboard, and save the archive again`,
+    );
+  return result.audited;
+}
+
+async function auditFile(file: string): Promise<AuditResult> {
+  const { directory, cleanUp } = await auditDirectory();
+  try {
+    return await auditArchive(createReadStream(file), { verifier: fastVerifier, directory });
+  } finally {
+    await cleanUp();
+  }
+}

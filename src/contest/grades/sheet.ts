@@ -1,0 +1,25 @@
+import type { Board } from "../board.ts";
+import type { JudgedSubmission, ScoringRules } from "../rules.ts";
+
+/** The first row has the column names. A string is always text, and an empty string is an empty cell. */
+export type Sheet = readonly (readonly (string | number)[])[];
+
+export interface ContestResults {
+  readonly name: string;
+  readonly rules: ScoringRules;
+  /** Without a freeze. */
+  readonly board: Board;
+  readonly submissions: readonly JudgedSubmission[];
+  /** The names of those who are no longer on the board. */
+  readonly disqualified: readonly string[];
+}
+
+const MICROS = 1_000_000;
+
+/** Rounded to two decimals. */
+export function pointsFrom(micros: number): number {
+  return Math.round(micros / (MICROS / 100)) / 100;
+}
+
+/** Accents and letter case decide last, and `Pupil 2` comes before `Pupil 10`. */
+export const compareNames = new Intl.Collator("en", { numeric: true }).compare;

@@ -1,0 +1,48 @@
+/** Generates the answers to tests by running the model solution in the sandbox. */
+import type { Sandbox } from "../../sandbox/index.ts";
+import type { ModelSolution } from "../api/operations/index.ts";
+import { LANGUAGE_TABLE } from "../model/language-table.ts";
+import type { Problem } from "../model/problem.ts";
+import { plainTestData } from "../packages/import/index.ts";
+import { SetupError } from "./errors.ts";
+
+/** Generous, because the time limit is usually derived from this solution later. */
+const LIMITS = { timeLimitMs: 20_000, memoryLimitMiB: 2048, outputLimitMiB: 64 };
+const LOG_CHARACTERS_MAX = 2_000;
+const FAILURES: Readonly<Record<string, string>> = {
+  TLE: `ran for more than ${LIMITS.timeLimitMs / 1000} seconds`,
+  MLE: "used too much memory",
+  OLE: `printed more than ${LIMITS.outputLimitMiB} MiB`,
+  RE: "crashed",
+};
+
+/** `number` is the test's position in the form, for messages. @throws SetupError */
+export type Answerer = (input: Uint8Array, number: number) => Promise<Uint8Array>;
+
+export function solutionFileName({ language }: ModelSolution): string {
+  return `${language === "java" ? "Main" : "solution"}.${LANGUAGE_TABLE[language].extensions[0]}`;
+}
+
+export function answererOf(
+  solution: ModelSolution,
+  sandbox: () => Promise<Sandbox>,
+  libraries: Problem["libraries"] = [],
+): Answerer {
+  const { language, source } = solution;
+  const sources = [{ name: solutionFileName(solution), bytes: Buffer.from(source) }];
+  return async (input, number) => {
+    const judge = await sandbox();
+    if (!judge.profile.languages.includes(language))
+      throw failed(`is written in ${LANGUAGE_TABLE[language].name}, which this machine cannot run`, "");
+    const run = await judge.run({ language, sources, libraries, stdin: plainTestData(input), ...LIMITS });
+    if (run.verdict === "AC") return run.stdout;
+    if (run.verdict === "CE") throw failed("does not compile", run.compileLog.slice(0, LOG_CHARACTERS_MAX));
+    const log = new TextDecoder().decode(run.stderr.subarray(-LOG_CHARACTERS_MAX));
+    throw failed(`${FAILURES[run.verdict] ?? "could not be run"} on test ${number}`, log || (run.trap ?? ""));
+  };
+}
+
+function failed(what: string, log: string): SetupError {
+  const details = log.trim() === "" ? "" : `:\n${log.trim().toWellFormed()}`;
+  return new SetupError("DIKAST_MODEL_SOLUTION", `the model solution ${what}${details}`);
+}

@@ -1,0 +1,138 @@
+/** Serves the page's problem editor: its form, the preview, generated answers, and the package that it saves. */
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import type { Sandbox } from "../../sandbox/index.ts";
+import type { ModelSolution, ProblemForm, ProblemPage, TestFileReference } from "../api/operations/index.ts";
+import { testsOf } from "../model/problem.ts";
+import { DEFAULT_LIMITS, type ProblemPackage, readPackage, TIME_LIMIT_DEFAULT_MS } from "../packages/index.ts";
+import { shownFiles } from "../packages/shown/index.ts";
+import { renderProblem } from "../statements/index.ts";
+import { SetupError } from "./errors.ts";
+import { type Answerer, answererOf } from "./model-solution.ts";
+import { formOf, shownText, statementOf } from "./problem-form.ts";
+import type { Reading } from "./reading.ts";
+import type { Uploads } from "./uploads.ts";
+import { NEW_STATEMENT, writeProblem } from "./write-problem.ts";
+
+interface EditorParts {
+  readonly uploads: Uploads;
+  readonly reading: () => Reading;
+  /** @throws SetupError */
+  readonly packageOf: (id: string) => ProblemPackage;
+  readonly sandbox: () => Promise<Sandbox>;
+}
+
+/** Where a request's test files are. */
+interface Sources {
+  readonly problem: string | null;
+  readonly upload: string | null;
+}
+
+interface Previewed extends Pick<ProblemForm, "name" | "statement" | "timeMs"> {
+  readonly problem: string | null;
+  readonly samples: readonly { readonly input: string; readonly answer: string }[];
+}
+
+interface Unanswered extends Sources {
+  readonly solution: ModelSolution;
+  readonly tests: readonly { readonly number: number; readonly input: TestFileReference }[];
+}
+
+export interface SavedProblem extends Sources, Omit<ProblemForm, "tests"> {
+  readonly tests: readonly {
+    readonly isSample: boolean;
+    readonly input: TestFileReference;
+    readonly answer: TestFileReference | null;
+  }[];
+}
+
+export class ProblemEditor {
+  readonly #parts: EditorParts;
+
+  constructor(parts: EditorParts) {
+    this.#parts = parts;
+  }
+
+  async form(id: string): Promise<ProblemForm> {
+    const { directory, problem, timeLimitSource } = this.#parts.packageOf(id);
+    // The contest's settings change a package's scoring, name and limits, so it is read again without them.
+    const form = await formOf(await readPackage(directory));
+    const name = this.#parts.reading().contest?.problems.find((each) => each.id === id)?.name ?? problem.name;
+    return { ...form, name, timeMs: timeLimitSource === "package" ? problem.limits.timeMs : null };
+  }
+
+  async preview({ problem, name, statement, timeMs, samples }: Previewed): Promise<ProblemPage> {
+    const old = problem === null ? undefined : this.#parts.packageOf(problem);
+    const file = (old && statementOf(old)) ?? NEW_STATEMENT;
+    const saved = old === undefined ? [] : await shownFiles(old.directory, old.problem);
+    const files = [
+      ...saved.filter((each) => each.path !== file && /^(?:statement|attachments)\//.test(each.path)),
+      { path: file, bytes: Buffer.from(statement) },
+      ...samples.flatMap(({ input, answer }, at) => {
+        const stem = `data/sample/${String(at + 1).padStart(2, "0")}`;
+        return [
+          { path: `${stem}.in`, bytes: Buffer.from(input) },
+          { path: `${stem}.ans`, bytes: Buffer.from(answer) },
+        ];
+      }),
+    ];
+    const id = problem ?? "new";
+    const problems = this.#parts.reading().contest?.problems ?? [];
+    return {
+      id,
+      label: problems.find((each) => each.id === problem)?.label ?? String.fromCodePoint(65 + (problems.length % 26)),
+      name,
+      scoring: false,
+      interactive: false,
+      passes: 1,
+      limits: { ...DEFAULT_LIMITS, ...old?.problem.limits, timeMs: timeMs ?? TIME_LIMIT_DEFAULT_MS },
+      languages: [],
+      ...renderProblem({ id, name, files }),
+    };
+  }
+
+  async answers({ solution, tests, ...sources }: Unanswered): Promise<readonly (string | null)[]> {
+    const [answerer, locate] = [this.#answerer(solution), this.#locator(sources)];
+    const answers = [];
+    for (const { number, input } of tests)
+      answers.push(shownText(await answerer(await readFile(locate(input)), number)));
+    return answers;
+  }
+
+  /** Writes the package below `work` and returns its folder. */
+  async write(id: string, { problem, upload, ...form }: SavedProblem, work: string): Promise<string> {
+    // This refuses a package of which saving would lose something.
+    if (problem !== null) await this.form(problem);
+    const locate = this.#locator({ problem, upload });
+    const tests = form.tests.map(({ isSample, input, answer }) => ({
+      isSample,
+      input: locate(input),
+      answer: answer && locate(answer),
+    }));
+    const old = problem === null ? undefined : this.#parts.packageOf(problem);
+    const answerer = form.solution === null ? undefined : this.#answerer(form.solution);
+    return await writeProblem(id, { ...form, tests }, old, answerer, work);
+  }
+
+  #answerer(solution: ModelSolution): Answerer {
+    const [any] = this.#parts.reading().contest?.problems ?? [];
+    return answererOf(solution, this.#parts.sandbox, any?.package.problem.libraries);
+  }
+
+  /** Only uploaded files and the package's own tests can be named. */
+  #locator({ problem, upload }: Sources): (file: TestFileReference) => string {
+    const read = problem === null ? undefined : this.#parts.packageOf(problem);
+    const own = new Set(read && testsOf(read.problem.root).flatMap((test) => [test.inputFile, test.answerFile]));
+    const uploaded = upload === null ? undefined : this.#parts.uploads.finished(upload);
+    return ({ from, path: file }) => {
+      const found =
+        from === "upload"
+          ? uploaded?.fileAt(file)
+          : read && own.has(file)
+            ? path.join(read.directory, file)
+            : undefined;
+      if (found !== undefined) return found;
+      throw new SetupError("DIKAST_UPLOAD", `the test file "${file.slice(0, 200)}" is missing; add it again`);
+    };
+  }
+}

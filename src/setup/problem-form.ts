@@ -1,0 +1,99 @@
+/** Reads a package into the form of the page's problem editor. */
+import type { ProblemForm, StoredTestFile } from "../api/operations/index.ts";
+import { type TestCase, testsOf } from "../model/problem.ts";
+import { toUtf8 } from "../model/text.ts";
+import { type ProblemPackage, scanPackage } from "../packages/index.ts";
+import { SetupError } from "./errors.ts";
+
+export const FORM_TESTS_MAX = 500;
+/** A larger test is listed with its size, and can be replaced but not typed into. */
+export const TYPED_BYTES_MAX = 16 * 1024;
+export const SOURCE_CHARACTERS_MAX = 256 * 1024;
+
+export type Comparison = Pick<ProblemForm, "tolerance" | "isCaseSensitive">;
+
+export function validatorArgsOf({ tolerance, isCaseSensitive }: Comparison): readonly string[] {
+  return [
+    ...(isCaseSensitive ? ["case_sensitive"] : []),
+    ...(tolerance === null ? [] : ["float_tolerance", String(tolerance)]),
+  ];
+}
+
+function comparisonOf({ validatorArgs }: TestCase): Comparison | undefined {
+  const match = /^(case_sensitive ?)?(?:float_tolerance (\S+))?$/.exec(validatorArgs.join(" "));
+  if (match === null) return undefined;
+  return { isCaseSensitive: match[1] !== undefined, tolerance: match[2] === undefined ? null : Number(match[2]) };
+}
+
+/** The editor rewrites `data/`, so it opens only packages of which the form can hold everything there. */
+export function isEditable(read: ProblemPackage): boolean {
+  const { problem, format, statements } = read;
+  const tests = testsOf(problem.root);
+  const isPlain = (test: TestCase): boolean =>
+    /^(?:sample|secret)\/[^/]+$/.test(test.id) &&
+    (test.args ?? test.extraFiles ?? test.inputValidatorArgs) === undefined &&
+    comparisonOf(test) !== undefined &&
+    test.validatorArgs.join() === tests[0]?.validatorArgs.join();
+  return (
+    format === "2025-09" &&
+    problem.type === "pass-fail" &&
+    problem.validator.type === "default" &&
+    (problem.fileIo ?? problem.includes ?? problem.constants) === undefined &&
+    (statements.length === 0 || statementOf(read) !== undefined) &&
+    tests.length <= FORM_TESTS_MAX &&
+    tests.every(isPlain)
+  );
+}
+
+export function statementOf({ statements }: ProblemPackage): string | undefined {
+  return statements.length === 1 ? statements.find(({ file }) => file.endsWith(".md"))?.file : undefined;
+}
+
+export function solutionOf({ submissions }: ProblemPackage) {
+  const found = submissions.find(
+    ({ path, files, language }) => path.startsWith("accepted/") && files.length === 1 && language !== undefined,
+  );
+  const [file] = found?.files ?? [];
+  return file === undefined || found?.language === undefined ? undefined : { file, language: found.language };
+}
+
+/** @throws SetupError */
+export async function formOf(read: ProblemPackage): Promise<Omit<ProblemForm, "name" | "timeMs">> {
+  const tree = await scanPackage(read.directory);
+  const tests = testsOf(read.problem.root);
+  const used = new Set(tests.flatMap(({ inputFile, answerFile }) => [inputFile, answerFile]));
+  const extra = tree.below("data").find((entry) => !used.has(entry.path) && entry.name !== "test_group.yaml");
+  const comparison = tests[0] && comparisonOf(tests[0]);
+  if (!isEditable(read) || comparison === undefined || extra !== undefined)
+    throw new SetupError(
+      "DIKAST_NOT_EDITABLE",
+      `the editor cannot keep ${extra?.path ?? "everything in this package"}; edit its files in ${read.directory}`,
+    );
+  const sizes = new Map(tree.below("data").map((entry) => [entry.path, entry.sizeBytes]));
+  const stored = async (file: string): Promise<StoredTestFile> => {
+    const bytes = sizes.get(file) ?? 0;
+    return { path: file, bytes, text: bytes > TYPED_BYTES_MAX ? null : shownText(await tree.read(file, bytes)) };
+  };
+  const textOf = async (file: string): Promise<string> =>
+    new TextDecoder().decode(toUtf8(await tree.read(file, SOURCE_CHARACTERS_MAX)));
+  const rows = [];
+  for (const { id, inputFile, answerFile } of tests)
+    rows.push({ isSample: id.startsWith("sample/"), input: await stored(inputFile), answer: await stored(answerFile) });
+  const [statement, solution] = [statementOf(read), solutionOf(read)];
+  return {
+    ...comparison,
+    statement: statement === undefined ? "" : await textOf(statement),
+    solution: solution === undefined ? null : { language: solution.language, source: await textOf(solution.file) },
+    tests: rows,
+  };
+}
+
+/** Null if the data is too large for a text field, or is not text. */
+export function shownText(bytes: Uint8Array): string | null {
+  if (bytes.length > TYPED_BYTES_MAX || bytes.includes(0)) return null;
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    return null;
+  }
+}

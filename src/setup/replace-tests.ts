@@ -1,0 +1,180 @@
+/** Replaces a package's tests with loose files, such as `7.out` or a whole folder, matching them by name. */
+import { lstat, mkdir, mkdtemp, readFile, rename, rm, writeFile } from "node:fs/promises";
+import path from "node:path";
+import type { TestChanges } from "../api/operations/index.ts";
+import { testsOf } from "../model/problem.ts";
+import { isSampleName, pairFiles, testFileOf } from "../model/test-file-names.ts";
+import { isZipFile, PACKAGE_ZIP, unpackZip } from "../packages/archive/index.ts";
+import { plainTestData } from "../packages/import/index.ts";
+import { type ProblemPackage, readPackage, scanPackage } from "../packages/index.ts";
+import { SetupError } from "./errors.ts";
+
+/** In the contest's folder. It keeps the files that were replaced or deleted. */
+const BACKUPS = ".replaced";
+
+/** Absolute paths. */
+interface DroppedTest {
+  readonly name: string;
+  readonly input?: string;
+  readonly answer?: string;
+}
+
+export interface TestPlan {
+  readonly read: ProblemPackage;
+  /** By test id, such as `secret/07`. */
+  readonly tests: ReadonlyMap<string, DroppedTest>;
+  readonly changes: TestChanges;
+}
+
+/** `directory` has the dropped files, or one ZIP file of them. Nothing is changed yet. @throws SetupError */
+export async function planTests(read: ProblemPackage, directory: string): Promise<TestPlan> {
+  const ids = testsOf(read.problem.root).map(({ id }) => id);
+  const byLastWord = Map.groupBy(ids, (id) => wordsOf(id).at(-1));
+  const known = new Set(ids);
+  const folders = new Set(ids.map((id) => path.posix.dirname(id)));
+  const tests = new Map<string, DroppedTest>();
+  for (const test of await droppedTests(directory)) {
+    const similar = byLastWord.get(wordsOf(test.name).at(-1)) ?? [];
+    const id = matchOf(test.name, similar, folders) ?? newId(test, folders, known);
+    const twin = tests.get(id);
+    if (twin !== undefined) throw refused(`"${twin.name}" and "${test.name}" would both become the test ${id}`);
+    tests.set(id, test);
+  }
+  const changes = {
+    replaced: [...tests.keys()].filter((id) => known.has(id)),
+    added: [...tests.keys()].filter((id) => !known.has(id)),
+    others: ids.filter((id) => !tests.has(id) && !id.startsWith("sample/")),
+  };
+  return { read, tests, changes };
+}
+
+/** Returns a function that restores the old tests. If the package would become invalid, that happens at once. */
+export async function applyTests(
+  { read, tests, changes }: TestPlan,
+  contest: string,
+  deletesOthers: boolean,
+): Promise<() => Promise<void>> {
+  if (deletesOthers && ![...tests.keys()].some((id) => !id.startsWith("sample/")))
+    throw refused("this would delete all hidden tests");
+  await mkdir(path.join(contest, BACKUPS), { recursive: true });
+  const backup = await mkdtemp(path.join(contest, BACKUPS, `${read.problem.id}-`));
+  const steps: (() => Promise<void>)[] = [];
+  const undo = async (): Promise<void> => {
+    for (const step of steps.toReversed()) await step();
+    await rm(backup, { recursive: true, force: true });
+  };
+  const remove = async (file: string): Promise<void> => {
+    const [from, to] = [path.join(read.directory, "data", file), path.join(backup, file)];
+    if ((await lstat(from).catch(() => undefined)) === undefined) return;
+    await mkdir(path.dirname(to), { recursive: true });
+    await rename(from, to);
+    steps.push(async () => await rename(to, from));
+  };
+  const put = async (file: string, source: string): Promise<void> => {
+    const target = path.join(read.directory, "data", file);
+    await remove(file);
+    await mkdir(path.dirname(target), { recursive: true });
+    steps.push(async () => await rm(target, { force: true }));
+    await writeFile(target, plainTestData(await readFile(source)));
+  };
+  try {
+    for (const [id, { input, answer }] of tests) {
+      if (input !== undefined) await put(`${id}.in`, input);
+      if (answer === undefined) continue;
+      await remove(`${id}.out`);
+      await put(`${id}.ans`, answer);
+    }
+    for (const id of deletesOthers ? changes.others : [])
+      for (const extension of ["in", "ans", "out", "yaml", "files"]) await remove(`${id}.${extension}`);
+    await readPackage(read.directory);
+  } catch (error) {
+    await undo();
+    throw error;
+  }
+  return undo;
+}
+
+async function droppedTests(directory: string): Promise<readonly DroppedTest[]> {
+  const files = (await scanPackage(directory)).below("").map((entry) => entry.path);
+  const [first = ""] = files;
+  if (files.length === 1 && (await isZipFile(path.join(directory, first)))) {
+    // A folder whose name starts with a dot is skipped when the upload is read again.
+    const unpacked = path.join(await mkdtemp(path.join(directory, ".zip-")), "files");
+    await unpackZip(path.join(directory, first), unpacked, PACKAGE_ZIP);
+    return testsAmong(
+      unpacked,
+      (await scanPackage(unpacked)).below("").map((entry) => entry.path),
+    );
+  }
+  return testsAmong(directory, files);
+}
+
+function testsAmong(directory: string, files: readonly string[]): readonly DroppedTest[] {
+  const at = (file: string): string => path.join(directory, file);
+  const { pairs, unpaired } = pairFiles(files);
+  const tests = [
+    ...pairs.map(({ name, input, answer }) => ({ name, input: at(input), answer: at(answer) })),
+    ...unpaired.map((file) => {
+      const { name, role } = testFileOf(file);
+      return role === "answer" ? { name, answer: at(file) } : { name, input: at(file) };
+    }),
+  ];
+  if (tests.length === 0) throw refused("there are no tests among these files; name them like 1.in and 1.out");
+  return tests;
+}
+
+/** `Test_07` gives `test` and `7`. */
+function wordsOf(name: string): readonly string[] {
+  return (name.toLowerCase().match(/\d+|\p{L}+/gu) ?? []).map((word) => word.replace(/^0+(?=\d)/, ""));
+}
+
+function sharedEnd(a: readonly string[], b: readonly string[]): number {
+  const differing = a.toReversed().findIndex((word, at) => word !== b.at(-1 - at));
+  return differing < 0 ? a.length : differing;
+}
+
+/**
+ * An imported test has a number before its original name (`03-large`), so the end of the name has to match. Among such
+ * tests, an equal name wins, and then the one whose folders match best.
+ */
+function matchOf(name: string, ids: readonly string[], folders: ReadonlySet<string>): string | undefined {
+  const own = wordsOf(path.posix.basename(name));
+  const group = groupOf(name, folders);
+  const ranked = ids
+    .filter((id) => id.startsWith("sample/") === isSampleName(name) && sharedEnd(own, wordsOf(id)) === own.length)
+    .filter((id) => group === undefined || path.posix.dirname(id) === group)
+    .map((id) => {
+      const isEqual = wordsOf(path.posix.basename(id)).join() === own.join();
+      return { id, rank: sharedEnd(wordsOf(name), wordsOf(id)) + (isEqual ? 0.5 : 0) };
+    })
+    .toSorted((a, b) => b.rank - a.rank);
+  const [best, second] = ranked;
+  if (best !== undefined && best.rank === second?.rank)
+    throw refused(`"${name}" could be the test ${best.id} or ${second.id}; drop it with its full name and folder`);
+  return best?.id;
+}
+
+/** The package's folder of tests that has the same name as the dropped test's folder. */
+function groupOf(name: string, folders: ReadonlySet<string>): string | undefined {
+  const parent = wordsOf(name.split("/").at(-2) ?? "").join();
+  const named = [...folders].filter((folder) => wordsOf(path.posix.basename(folder)).join() === parent);
+  return named.length === 1 && named[0] !== "secret" ? named[0] : undefined;
+}
+
+function newId({ name, input, answer }: DroppedTest, folders: ReadonlySet<string>, ids: ReadonlySet<string>): string {
+  if (input === undefined || answer === undefined)
+    throw refused(`"${name}" is a new test, so it needs both an input and an answer`);
+  const hasGroups = !folders.has("secret") && [...folders].some((folder) => folder.startsWith("secret/"));
+  const folder = isSampleName(name) ? "sample" : (groupOf(name, folders) ?? (hasGroups ? undefined : "secret"));
+  if (folder === undefined)
+    throw refused(
+      `"${name}" is a new test, but the problem has test groups; put it into a folder named after its group`,
+    );
+  const base = path.posix.basename(name).replaceAll(/[^a-z0-9]+/g, "-");
+  const id = `${folder}/${base.replaceAll(/^-|-$/g, "") || "test"}`;
+  return ids.has(id) ? `${id}-new` : id;
+}
+
+function refused(reason: string): SetupError {
+  return new SetupError("DIKAST_TESTS", reason);
+}

@@ -1,0 +1,94 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { spreadsheetOf } from "../../src/archive/spreadsheet.ts";
+import { combinedSheet, gradeSheet } from "../../src/contest/grades/index.ts";
+import { boardOf, newStandings, record } from "../../src/contest/index.ts";
+import { readZip, SUBMISSION_ZIP } from "../../src/packages/archive/index.ts";
+
+/** `teams` has each team's submissions as [problem, points, minute]. Null points are not judged yet. */
+function contest(name: string, type: string, teams: object, disqualified = []) {
+  const problems = ["A", "B"].map((id) => ({
+    id,
+    label: id,
+    name: `Task ${id}`,
+    pointsMicros: 1e8,
+    fullScoreMicros: 1e8,
+  }));
+  const rules = { type, startsAt: 0, durationMs: 1e7, penaltyMinutes: 20, freezeMs: null, scoreMode: "max", problems };
+  const standings = newStandings(
+    rules,
+    Object.keys(teams).map((id) => ({ id, displayName: id })),
+  );
+  const submissions = Object.entries(teams)
+    .flatMap(([submitter, own]) => own.map((each) => [submitter, ...each]))
+    .map(([submitter, problem, points, minute = 1], index) => ({
+      id: String(index),
+      index,
+      submitter,
+      problem,
+      at: minute * 60_000,
+      ...(points === null ? {} : { verdict: points === 100 ? "AC" : "WA", scoreMicros: Math.round(points * 1e6) }),
+    }));
+  for (const submission of submissions) record(standings, submission);
+  return { name, rules, board: boardOf(standings, null), submissions, disqualified };
+}
+
+test("grades: everybody has a row, in alphabetical order, with their best points", () => {
+  const teams = {
+    Zoë: [
+      ["A", 100],
+      ["A", 25],
+      ["B", 100 / 3],
+    ],
+    "Pupil 10": [],
+    "Pupil 2": [["B", null]],
+    Émile: [["A", 50]],
+  };
+  assert.deepEqual(gradeSheet(contest("9b", "ioi", teams, ["Mallory"])), [
+    ["Name", "A. Task A", "B. Task B", "Total", "Percent", "Submissions", "Note"],
+    ["Émile", 50, 0, 50, 25, 1, ""],
+    ["Mallory", "", "", "", "", "", "Disqualified"],
+    ["Pupil 2", 0, 0, 0, 0, 1, "1 not judged yet"],
+    ["Pupil 10", 0, 0, 0, 0, 0, "No submissions"],
+    ["Zoë", 100, 33.33, 133.33, 66.7, 3, ""],
+  ]);
+  assert.deepEqual(gradeSheet(contest("9b", "icpc", { Ada: [["B", 100]] }))[1], ["Ada", 0, 1, 1, 50, 1, ""]);
+});
+
+test("combined standings: names are matched, ties share a rank, and the worst contests can be dropped", () => {
+  const first = contest("One", "icpc", {
+    ada: [["A", 100, 10]],
+    Bob: [
+      ["A", 100, 5],
+      ["B", 100, 7],
+    ],
+    Cy: [["A", 100, 12]],
+  });
+  const second = contest("Two", "icpc", { Ada: [["A", 100, 2]], Dee: [] });
+  assert.deepEqual(combinedSheet([first, second]), [
+    ["Rank", "Name", "One", "Two", "Solved", "Penalty"],
+    [1, "Ada", 1, 1, 2, 12],
+    [1, "Bob", 2, "", 2, 12],
+    [3, "Cy", 1, "", 1, 12],
+    [4, "Dee", "", 0, 0, 0],
+  ]);
+  assert.deepEqual(combinedSheet([first, second], 1)[2], [2, "Ada", 1, 1, 1, 2]);
+  const scored = contest("Three", "ioi", {
+    Cy: [
+      ["A", 100],
+      ["B", 12.5],
+    ],
+  });
+  assert.deepEqual(combinedSheet([first, scored])[1], [1, "Cy", 100, 112.5, 212.5]);
+});
+
+test("spreadsheet: text stays text, and numbers are numbers", async () => {
+  const names = ["=1+1", "007", "<b>&", "a_x0041_", "x\u0001y\uFFFF"];
+  const { xlsx, csv } = await spreadsheetOf("9b", [["Name", "Total"], ...names.map((name) => [name, 12.5])], []);
+  const files = await readZip(Buffer.from(xlsx, "base64"), SUBMISSION_ZIP);
+  const xml = new TextDecoder().decode(files.get("xl/worksheets/sheet1.xml"));
+  const texts = [...xml.matchAll(/t="inlineStr"><is><t>([^<]*)</g)].map(([, text]) => text);
+  assert.deepEqual(texts, ["Name", "Total", "=1+1", "007", "&lt;b&gt;&amp;", "a_x005F_x0041_", "x y\uFFFD"]);
+  assert.match(xml, /<c r="B2"><v>12\.5<\/v><\/c>/);
+  assert.match(csv, /\r\n'=1\+1,12\.5\r\n/);
+});

@@ -1,0 +1,112 @@
+/**
+ * Follows the numbered sections of docs/classroom.md. The command and the name of every control come from the guide,
+ * where they are in bold, so the test fails when the guide and the page disagree.
+ */
+import assert from "node:assert/strict";
+import { readFile, writeFile } from "node:fs/promises";
+import { test } from "node:test";
+import { writeTree } from "../../../support/trees.ts";
+import { NO_BROWSER } from "../../browser.ts";
+import { codeIn } from "../../guests/actions.ts";
+import { User } from "../user.ts";
+import { downloadedRows, inspect, openLaptop, submit } from "./laptop.ts";
+
+const CLICKS_MAX = 20;
+const RIGHT = "a, b = map(int, input().split())\nprint(a + b)\n";
+/** It fails one test of four. */
+const NO_NEGATIVES = "a, b = map(int, input().split())\nprint(abs(a) + b)\n";
+const PUPILS = ["Zoë Müller", "Ada Lovelace", "007", ...Array.from({ length: 22 }, (_, at) => `Pupil ${at + 1}`)];
+const FOLDER = {
+  "statement.md": "# A plus B\n\nRead two integers $a$ and $b$, and print their sum.\n",
+  "solution.py": RIGHT,
+  ...Object.fromEntries(
+    Object.entries({ sample: [1, 1], 1: [1, 2], 2: [-5, 3], 3: [40, 2], 4: [0, 0] }).flatMap(([name, [a, b]]) => [
+      [`${name}.in`, `${a} ${b}\r\n`],
+      [`${name}.out`, `${a + b}\r\n`],
+    ]),
+  ),
+};
+
+async function readGuide() {
+  const text = await readFile(new URL("../../../../docs/classroom.md", import.meta.url), "utf8");
+  const steps = text
+    .split(/^(?=## )/m)
+    .filter((section) => /^## \d/.test(section))
+    .join("");
+  const commands = [...steps.matchAll(/```sh\n([^`]*)```/g)].flatMap(([, block]) => block.trim().split("\n"));
+  const names = [...steps.matchAll(/\*\*([^*]+)\*\*/g)].map(([, name]) => name.replaceAll(/\s+/g, " "));
+  return { commands, names, next: () => names.shift() ?? assert.fail("the guide has fewer steps than the test") };
+}
+
+test("the classroom guide leads from a class list and a folder of tests to grades", { skip: NO_BROWSER }, async (t) => {
+  const { commands, names, next } = await readGuide();
+  const { at, command, newPage } = await openLaptop(t);
+  await writeTree(at("aplusb"), FOLDER);
+  await writeFile(at("9b.csv"), `\uFEFFName;Class\r\n${PUPILS.map((name) => `${name};9b\r\n`).join("")}`);
+
+  assert.equal(commands.length, 1, "there is no command after the first");
+  const page = await command(...commands[0].replace(/^dikast /, "").split(" "));
+  const teacher = new User(page);
+  const button = () => page.getByRole("button", { name: next(), exact: true });
+  const confirm = async () => {
+    await teacher.press(next(), page.getByRole("dialog"));
+    await page.getByRole("dialog").waitFor({ state: "detached" });
+  };
+
+  await teacher.click(page.getByRole("link", { name: next(), exact: true }));
+  await page.locator("input:focus").fill("Class 9b");
+  await teacher.click(page.getByRole("radio", { name: new RegExp(`^${next()}`) }));
+  await inspect(page, "create");
+  await teacher.click(button());
+  await teacher.pick(button(), at("aplusb"));
+  await teacher.pick(button(), at("9b.csv"));
+  await confirm();
+  await page.getByText("All solutions get the expected verdict").waitFor();
+  assert.equal(await page.locator(".setup-findings").count(), 0, "nothing is in the teacher's way");
+  await inspect(page, "draft");
+  await teacher.click(button());
+  await inspect(page, "opening");
+  await confirm();
+
+  // Printing would close the cards at once in a browser without a window.
+  await page.evaluate(() => void (window.print = () => {}));
+  await teacher.click(button());
+  const card = (name: string) => page.locator(".login-cards article").filter({ hasText: name });
+  await card("Zoë").waitFor({ state: "attached" });
+  const [address, username, password] = await card("Zoë").locator("dd").allTextContents();
+  const zoe = await newPage(address);
+  await zoe.getByLabel(next(), { exact: true }).fill(username);
+  await zoe.getByLabel(next(), { exact: true }).fill(password);
+  await zoe.getByRole("button", { name: next(), exact: true }).click();
+  const ada = await newPage(codeIn(await card("Ada").locator("path").last().getAttribute("d")));
+  for (const pupil of [zoe, ada]) await pupil.getByText("The problems will appear here").waitFor();
+  await page.getByText("25 guests registered").waitFor();
+  await inspect(page, "invite");
+
+  await teacher.click(button());
+  await page.getByRole("dialog").getByText("Registration stays open").waitFor();
+  await inspect(page, "start");
+  await confirm();
+  const submitButton = next();
+  await submit(ada, RIGHT, submitButton);
+  await submit(zoe, NO_NEGATIVES, submitButton);
+  await ada.locator(".mine").getByText("100").waitFor();
+  await zoe.locator(".mine").getByText("75").waitFor();
+  await zoe.getByRole("link", { name: "Scoreboard" }).click();
+  await zoe.getByText("The scoreboard is hidden").waitFor();
+  await inspect(zoe, "hidden-scoreboard");
+
+  await teacher.click(button());
+  await confirm();
+  const [head, ...rows] = await downloadedRows(page, async () => await teacher.click(button()));
+  await inspect(page, "grades");
+
+  assert.deepEqual(names, [], "the test has done every step of the guide");
+  t.diagnostic(`${teacher.clicks} clicks`);
+  assert.ok(teacher.clicks <= CLICKS_MAX, `${teacher.clicks} clicks`);
+  assert.deepEqual(head, ["Name", "Category", "A. A plus B", "Total", "Percent", "Submissions", "Note"]);
+  assert.equal(rows.length, PUPILS.length);
+  assert.deepEqual(rows[0], ["007", "9b", 0, 0, 0, 0, "No submissions"]);
+  assert.deepEqual(rows[1], ["Ada Lovelace", "9b", 100, 100, 100, 1]);
+  assert.deepEqual(rows.at(-1), ["Zoë Müller", "9b", 75, 75, 75, 1]);
+});

@@ -1,0 +1,91 @@
+/** A teacher's laptop: the real command and sandbox, and a browser. Loopback stands in for the school's network. */
+import assert from "node:assert/strict";
+import { mkdirSync } from "node:fs";
+import path from "node:path";
+import type { TestContext } from "node:test";
+import type { Page } from "playwright-core";
+import { readZip, SUBMISSION_ZIP } from "../../../../src/packages/archive/index.ts";
+import { lineOf, start } from "../../../support/command.ts";
+import { temporaryDirectory } from "../../../support/directories.ts";
+import { seriousViolations } from "../../accessibility.ts";
+import { startBrowser } from "../../browser.ts";
+import { write } from "../../guests/actions.ts";
+
+const LONG_MS = 90_000;
+
+export async function openLaptop(t: TestContext) {
+  const directory = await temporaryDirectory(t);
+  const at = (...parts: readonly string[]): string => path.join(directory, ...parts);
+  const browser = await startBrowser();
+  const errors: string[] = [];
+  let stop: (() => Promise<void>) | undefined;
+  t.after(async () => {
+    await browser.close();
+    await stop?.();
+    assert.deepEqual(errors, []);
+  });
+  const newPage = async (address: string): Promise<Page> => {
+    const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" });
+    context.setDefaultTimeout(LONG_MS);
+    context.on("weberror", (error) => errors.push(String(error.error())));
+    const page = await context.newPage();
+    await page.goto(address);
+    return page;
+  };
+  /** Stops the previous command, runs this one, and returns the page that it opens. */
+  const command = async (...args: readonly string[]): Promise<Page> => {
+    await stop?.();
+    const environment = {
+      DIKAST_DATA_DIR: at("data"),
+      DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0",
+      DIKAST_GUESTS: "127.0.0.1:0",
+      DIKAST_SANDBOX: "wasm",
+    };
+    const running = start([...args, "--no-open", "--json"], environment, 900_000);
+    stop = async () => {
+      running.process.kill("SIGINT");
+      await running.ended;
+    };
+    return await newPage(String((await lineOf(running, "page"))["address"]));
+  };
+  return { at, command, newPage };
+}
+
+/** Submits a Python program to the first problem. */
+export async function submit(page: Page, source: string, button = "Submit"): Promise<void> {
+  await page.getByRole("link", { name: /Problems/ }).click();
+  await page.getByRole("main").getByRole("link").first().click();
+  await page.getByLabel("Language", { exact: true }).selectOption("python3");
+  await write(page, source);
+  await page.getByRole("button", { name: button, exact: true }).click();
+  await page.getByRole("tab", { name: /Submissions/ }).click();
+}
+
+/** The cells of the workbook that `press` downloads, without the empty ones. */
+export async function downloadedRows(page: Page, press: () => Promise<void>) {
+  const [download] = await Promise.all([page.waitForEvent("download"), press()]);
+  assert.match(download.suggestedFilename(), /\.xlsx$/);
+  const bytes = Buffer.concat(await Array.fromAsync(await download.createReadStream()));
+  const xml = new TextDecoder().decode((await readZip(bytes, SUBMISSION_ZIP)).get("xl/worksheets/sheet1.xml"));
+  const rows = xml.split("<row ").slice(1);
+  return rows.map((row) =>
+    [...row.matchAll(/<([tv])>([^<]*)</g)].map(([, tag, text]) => (tag === "v" ? Number(text) : text)),
+  );
+}
+
+/** Checks a view's accessibility and that it fits a phone. `SCREENSHOTS=FOLDER` also saves pictures of it. */
+export async function inspect(page: Page, name: string): Promise<void> {
+  assert.deepEqual(await seriousViolations(page), [], name);
+  const folder = process.env["SCREENSHOTS"];
+  for (const width of [390, 1280]) {
+    await page.setViewportSize({ width, height: 800 });
+    for (const colorScheme of folder === undefined ? [] : ["dark", "light"]) {
+      mkdirSync(folder, { recursive: true });
+      await page.emulateMedia({ colorScheme });
+      const fullPage = (await page.getByRole("dialog").count()) === 0;
+      await page.screenshot({ path: path.join(folder, `${name}-${width}-${colorScheme}.png`), fullPage });
+    }
+    const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+    assert.ok(overflow <= 0, `${name} is ${overflow} px wider than a window of ${width} px`);
+  }
+}

@@ -1,0 +1,17 @@
+/** Trades the short entry code for the contest's registration token. */
+import { answerIn, reading } from "../transport.ts";
+
+/** A code has 8 characters, perhaps with separators. A token, as in the guests' link, has at least 24. */
+const TOKEN_LENGTH_MIN = 24;
+
+/** `typed` is a code or already a token. `address` is the host's URL. @throws NodeError */
+export async function tokenFor(address: string, typed: string): Promise<string> {
+  if (typed.length >= TOKEN_LENGTH_MIN) return typed;
+  const request = fetch(`${address}/guest/entry-code`, {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify({ code: typed }),
+  });
+  const { token } = await answerIn<{ readonly token: string }>(await reading(request, undefined), () => {}, undefined);
+  return token;
+}

@@ -1,0 +1,71 @@
+/** The model solution, typed or loaded from a file. */
+import { useEffect, useRef, useState } from "preact/hooks";
+import { LANGUAGE_NAMES, LANGUAGES } from "../../../../src/model/language-table.ts";
+import { isLanguage, languageOfFile } from "../../../../src/model/language.ts";
+import { CodeEditor } from "../../../editor/code-editor.ts";
+import { toast } from "../../../parts/announce.tsx";
+import { editorTexts } from "../texts/editor.ts";
+import { edit, type Form, textOf, withoutGenerated } from "./form.ts";
+
+const SOURCE_BYTES_MAX = 256 * 1024;
+
+function change(fields: Partial<Form["solution"]>): void {
+  edit(({ solution, tests }) => ({ solution: { ...solution, ...fields }, tests: tests.map(withoutGenerated) }));
+}
+
+export function SolutionEditor({ solution: { language, source } }: Pick<Form, "solution">) {
+  const text = editorTexts();
+  const parent = useRef<HTMLDivElement>(null);
+  const file = useRef<HTMLInputElement>(null);
+  /** Counts loaded files, each of which replaces the editor's document. */
+  const [loads, setLoads] = useState(0);
+  useEffect(() => {
+    if (parent.current === null) return;
+    const label = text.solution;
+    const onType = (typed: string): void => change({ source: typed });
+    const editor = new CodeEditor({ parent: parent.current, label, onType, onRun: () => {}, onSubmit: () => {} });
+    editor.show({ id: "solution", text: source, language, label });
+    return () => editor.close();
+  }, [language, loads]);
+  const load = async (chosen: File): Promise<void> => {
+    const loaded = chosen.size > SOURCE_BYTES_MAX ? null : await textOf(chosen);
+    if (loaded === null) return toast(text.notSource(chosen.name), { tone: "bad" });
+    change({ source: loaded, language: languageOfFile(chosen.name) ?? language });
+    setLoads((count) => count + 1);
+  };
+  return (
+    <section class="card padded setup-section">
+      <h2>{text.solution}</h2>
+      <p class="muted">{text.solutionMore}</p>
+      <div class="setup-buttons">
+        <select
+          class="input compact"
+          aria-label={text.language}
+          value={language}
+          onChange={({ currentTarget: { value } }) => isLanguage(value) && change({ language: value })}
+        >
+          {LANGUAGES.map((each) => (
+            <option key={each} value={each}>
+              {LANGUAGE_NAMES[each]}
+            </option>
+          ))}
+        </select>
+        <button type="button" class="button compact" onClick={() => file.current?.click()}>
+          {text.load}
+        </button>
+        <input
+          ref={file}
+          type="file"
+          hidden
+          aria-label={text.load}
+          onChange={({ currentTarget }) => {
+            const [chosen] = currentTarget.files ?? [];
+            currentTarget.value = "";
+            if (chosen !== undefined) void load(chosen);
+          }}
+        />
+      </div>
+      <div class="setup-code" ref={parent} />
+    </section>
+  );
+}

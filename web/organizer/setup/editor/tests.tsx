@@ -1,0 +1,164 @@
+/** The problem's tests: typed, pasted or dropped, with answers that the model solution can generate. */
+import { useState } from "preact/hooks";
+import { Icon } from "../../../parts/icon.tsx";
+import { bytes } from "../../../parts/quantity.ts";
+import { DropZone, ErrorMessage } from "../drop-zone.tsx";
+import { messageOf } from "../state.ts";
+import { editorTexts } from "../texts/editor.ts";
+import type { Dropped } from "../upload.ts";
+import {
+  type Data,
+  edit,
+  type Form,
+  generateAnswers,
+  isBlank,
+  isUsed,
+  newRow,
+  rowsOf,
+  type TestRow,
+  TESTS_MAX,
+  withoutGenerated,
+} from "./form.ts";
+
+const UNUSED_LISTED_MAX = 5;
+const ROWS = { min: 2, max: 8 };
+
+export function TestsEditor({ form }: { readonly form: Form }) {
+  const text = editorTexts();
+  const [error, setError] = useState("");
+  const [note, setNote] = useState("");
+  const [isBusy, setBusy] = useState(false);
+  const used = form.tests.filter(isUsed);
+  const unanswered = used.filter(({ answer }) => isBlank(answer));
+  const obstacle = form.solution.source.trim() === "" ? text.needsSolution : used.length === 0 ? text.needsTests : null;
+  const generate = async (): Promise<void> => {
+    if (isBusy) return;
+    setBusy(true);
+    setError("");
+    await generateAnswers(form, unanswered.length > 0 ? unanswered : used).catch((failure: unknown) =>
+      setError(messageOf(failure)),
+    );
+    setBusy(false);
+  };
+  const add = async (dropped: Promise<readonly Dropped[]>): Promise<void> => {
+    const { rows, unused } = await rowsOf(await dropped);
+    const isTooMany = used.length + rows.length > TESTS_MAX;
+    setError(isTooMany ? text.tooMany(TESTS_MAX) : "");
+    setNote(unused.length === 0 ? "" : text.unused(unused.length, unused.slice(0, UNUSED_LISTED_MAX).join(", ")));
+    if (!isTooMany && rows.length > 0) edit(({ tests }) => ({ tests: [...tests.filter(isUsed), ...rows] }));
+  };
+  return (
+    <section class="card padded setup-section">
+      <h2>{text.tests}</h2>
+      <p class="muted">{text.testsMore}</p>
+      <ol class="setup-tests">
+        {form.tests.map((row, at) => (
+          <Test key={row.key} row={row} number={at + 1} />
+        ))}
+      </ol>
+      <div class="setup-buttons">
+        <button
+          type="button"
+          class="button"
+          onClick={() =>
+            form.tests.length < TESTS_MAX
+              ? edit(({ tests }) => ({ tests: [...tests, newRow(false)] }))
+              : setError(text.tooMany(TESTS_MAX))
+          }
+        >
+          <Icon name="plus" />
+          {text.addTest}
+        </button>
+        <button
+          type="button"
+          class="button"
+          disabled={obstacle !== null}
+          aria-busy={isBusy}
+          onClick={() => void generate()}
+        >
+          {isBusy && <span class="spinner" />}
+          {unanswered.length === 0 && used.length > 0 ? text.regenerate : text.generate}
+        </button>
+        {obstacle !== null && <small class="muted">{obstacle}</small>}
+      </div>
+      <ErrorMessage text={error} />
+      <DropZone
+        title={text.drop}
+        more={text.dropMore}
+        choose={text.chooseFiles}
+        onFiles={(dropped) => void add(dropped).catch((failure: unknown) => setError(messageOf(failure)))}
+      />
+      {note !== "" && (
+        <p class="message tone-slow" role="status">
+          {note}
+        </p>
+      )}
+    </section>
+  );
+}
+
+function Test({ row, number }: { readonly row: TestRow; readonly number: number }) {
+  const text = editorTexts();
+  const title = text.test(number);
+  const change = (changed: TestRow): void =>
+    edit(({ tests }) => ({ tests: tests.map((each) => (each.key === row.key ? changed : each)) }));
+  return (
+    <li>
+      <div class="setup-test-head">
+        <strong>{title}</strong>
+        <label class="setup-inline">
+          <input
+            type="checkbox"
+            aria-label={`${title}: ${text.sample}`}
+            checked={row.isSample}
+            onChange={(event) => change({ ...row, isSample: event.currentTarget.checked })}
+          />
+          {text.sample}
+        </label>
+      </div>
+      <Field
+        name={text.input}
+        title={title}
+        data={row.input}
+        onChange={(input) => change(withoutGenerated({ ...row, input }))}
+      />
+      <Field name={text.answer} title={title} data={row.answer} onChange={(answer) => change({ ...row, answer })} />
+      <button
+        type="button"
+        class="button plain icon compact"
+        aria-label={text.remove(number)}
+        title={text.remove(number)}
+        onClick={() => edit(({ tests }) => ({ tests: tests.filter(({ key }) => key !== row.key) }))}
+      >
+        <Icon name="close" />
+      </button>
+    </li>
+  );
+}
+
+interface FieldProps {
+  readonly name: string;
+  readonly title: string;
+  readonly data: Data;
+  readonly onChange: (data: Data) => void;
+}
+
+function Field({ name, title, data, onChange }: FieldProps) {
+  const text = editorTexts();
+  if (data.text === null) {
+    const size = data.type === "dropped" ? data.file.size : data.type === "stored" ? data.bytes : null;
+    return <p class="muted small setup-large">{size === null ? text.deferred : text.large(name, bytes(size))}</p>;
+  }
+  return (
+    <textarea
+      class="input"
+      aria-label={`${title}: ${name}`}
+      placeholder={name}
+      spellcheck={false}
+      wrap="off"
+      rows={Math.max(ROWS.min, data.text.split("\n", ROWS.max).length)}
+      value={data.text}
+      onInput={(event) => onChange({ type: "typed", text: event.currentTarget.value })}
+    />
+  );
+}

@@ -1,0 +1,31 @@
+/** Downloads the grades. */
+import { call } from "../../node.ts";
+import { toast } from "../../parts/announce.tsx";
+import { Icon } from "../../parts/icon.tsx";
+import { ActionButton } from "../action-button.tsx";
+import { saveSpreadsheet } from "./spreadsheet.ts";
+import { nextTexts } from "./texts/next.ts";
+
+export function Grades() {
+  const text = nextTexts();
+  const save = async (format: "xlsx" | "csv"): Promise<void> => {
+    const sheet = await call("grades", {});
+    saveSpreadsheet(sheet, format);
+    if (sheet.warnings.length > 0) toast(text.warning(sheet.warnings.join("; ")), { tone: "slow" });
+  };
+  return (
+    <section class="card padded setup-section" aria-label={text.grades}>
+      <h2>{text.grades}</h2>
+      <p class="muted">{text.gradesMore}</p>
+      <div class="setup-buttons">
+        <ActionButton onAction={async () => await save("xlsx")}>
+          <Icon name="download" />
+          {text.download}
+        </ActionButton>
+        <ActionButton class="plain" onAction={async () => await save("csv")}>
+          {text.csv}
+        </ActionButton>
+      </div>
+    </section>
+  );
+}
