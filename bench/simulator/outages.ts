@@ -1,13 +1,14 @@
 /**
  * Outages and coalitions in the simulator, with the figures that protocol 3 promises.
  *
- *   node bench/simulator/outages.ts CASE NODES SEEDS
+ *   node bench/simulator/outages.ts CASE [NODES SEEDS]
  *
- * CASE is most-leave, all-leave, sage-cut-off, coalition or week. Every invariant is checked as well.
+ * CASE is most-leave, all-leave, sage-cut-off, coalition or week. Without NODES it runs 100 seeds, with 30 to 1,000
+ * nodes. Every invariant is checked as well.
  */
 import { fileURLToPath } from "node:url";
 import type { Notice } from "../../sessions/index.ts";
-import { plainScenario, runScenario, type Scenario } from "../../sim/index.ts";
+import { ContestWorld, idealKeys, plainScenario, runScenario, type Scenario } from "../../sim/index.ts";
 import { Randomness } from "../../sim/engine/random.ts";
 
 const MINUTE = 60_000;
@@ -15,6 +16,19 @@ const range = (from: number, count: number): number[] => Array.from({ length: co
 const work = (atMs: number, node: number) => ({ atMs, node, problem: 0, verdict: "AC", costMs: 50 }) as const;
 const leave = (nodes: readonly number[]) =>
   nodes.map((node) => ({ type: "crash", atMs: 20_000, node, downMs: 1e9 }) as const);
+
+function baseOf(nodes: number, seed: number): Partial<Scenario> {
+  const times = { sessionMs: 10 * MINUTE, livenessMs: 6 * MINUTE };
+  return { seed, participants: nodes, joining: "given", attended: "sages", clusterSize: 5, ...times };
+}
+
+function firstLeader(scenario: Scenario): number {
+  const contest = new ContestWorld(scenario, idealKeys(scenario.seed));
+  const leader = (): number => contest.world.hosts.findIndex((host) => contest.stateOf(host)?.live?.leading != null);
+  contest.begin();
+  contest.world.runWhile(() => leader() < 0, 10_000_000, 100);
+  return leader();
+}
 
 /** Node 0 is the sage. */
 export const CASES = {
@@ -33,35 +47,49 @@ export const CASES = {
     workload: range(0, 18).map((index) => work(30_000 + index * 30_000, 1 + (index % 6))),
     safetyMs: 11 * MINUTE,
   }),
-  coalition: (nodes: number, seed: number): Partial<Scenario> => ({
-    sessionMs: 20_000,
-    liars: Object.fromEntries(range(1, nodes / 5).map((node) => [node, seed % 2 === 0 ? "packing" : "slandering"])),
-    workload: range(0, 60).map((index) => work(5000 + index * 4000, 1 + nodes / 5 + (index % ((4 * nodes) / 5)))),
-    safetyMs: 4 * MINUTE,
-  }),
-  /** Each machine is up for eight hours a day. Heartbeats are slow, or a week would take hours to simulate. */
+  /** A fifth of the nodes, the first central leader among them. */
+  coalition: (nodes: number, seed: number): Partial<Scenario> => {
+    const leader = firstLeader(plainScenario({ ...baseOf(nodes, seed), sessionMs: 20_000 }));
+    const others = range(1, nodes).filter((node) => node !== leader);
+    const coalition = [leader, ...others.splice(0, nodes / 5 - 1)];
+    const role = (["packing", "slandering", "steering", "favouring"] as const)[seed % 4] ?? "packing";
+    return {
+      sessionMs: 20_000,
+      liars: Object.fromEntries(coalition.map((node) => [node, role])),
+      workload: range(0, 50).map((index) => work(5000 + index * 2000, others[index % others.length] as number)),
+      safetyMs: 2 * MINUTE,
+    };
+  },
+  /**
+   * Each contestant's machine is up for eight hours a day, and the sage's all the time. Timers are slow, or one week
+   * would take hours to simulate. That makes outages longer, not shorter.
+   */
   week: (nodes: number, seed: number): Partial<Scenario> => {
     const day = 1440 * MINUTE;
     const random = new Randomness(seed).stream(-1, "week");
     const starts = range(1, nodes).map((node) => ({ node, atMs: MINUTE + random.integer(day) }));
     return {
-      sessionMs: 120 * MINUTE,
-      durationMs: 9 * day,
+      sessionMs: 360 * MINUTE,
+      durationMs: 10 * day,
       timing: {
-        heartbeatMs: 15_000,
-        suspectMs: 60_000,
-        deadMs: 120_000,
-        censorshipMs: 120_000,
-        recoveryMs: 20 * MINUTE,
+        heartbeatMs: 4 * MINUTE,
+        suspectMs: 14 * MINUTE,
+        deadMs: 30 * MINUTE,
+        censorshipMs: 30 * MINUTE,
+        recoveryMs: 150 * MINUTE,
+        electionTimeoutMinMs: MINUTE,
+        electionTimeoutMaxMs: 15 * MINUTE,
+        appendRetryMs: 10_000,
+        retryMaxMs: 10 * MINUTE,
       },
       faults: starts.flatMap(({ node, atMs }) =>
         range(0, 7).map((each) => ({ type: "crash", atMs: atMs + each * day, node, downMs: (2 * day) / 3 }) as const),
       ),
-      workload: starts.flatMap(({ node, atMs }) =>
+      workload: starts.slice(0, 30).flatMap(({ node, atMs }) =>
         range(1, 6).map((each) => work(atMs + each * day - 1 - random.integer(day / 4), node)),
       ),
       safetyMs: 7 * day,
-      livenessMs: 240 * MINUTE,
+      livenessMs: 2 * day,
     };
   },
 } as const;
@@ -82,15 +110,7 @@ export interface Figures {
 }
 
 export function measure(name: keyof typeof CASES, nodes: number, seed: number): Figures {
-  const base = {
-    seed,
-    participants: nodes,
-    joining: "given",
-    clusterSize: 5,
-    sessionMs: 10 * MINUTE,
-    livenessMs: 6 * MINUTE,
-  } as const;
-  const scenario = plainScenario({ ...base, ...CASES[name](nodes, seed) });
+  const scenario = plainScenario({ ...baseOf(nodes, seed), ...CASES[name](nodes, seed) });
   const seen = new Map<string, { sentMs: number; sentAt: number; safeMs?: number; judgedMs?: number; at?: number }>();
   const liars = new Set<string>();
   const councils = new Map<number, readonly string[]>();
@@ -107,7 +127,8 @@ export function measure(name: keyof typeof CASES, nodes: number, seed: number): 
         }
       },
       noticed(nowMs, host, notice: Notice) {
-        if (notice.type === "leading") councils.set(notice.term >> 16, notice.council);
+        // A new term keeps the council, so this is the one that the session before ended with.
+        if (notice.type === "leading" && notice.term >> 16 > 0) councils.set(notice.term >> 16, notice.council);
         if (notice.type === "dead-letter") deadLetters += 1;
         const own = "submission" in notice ? seen.get(notice.submission) : undefined;
         if (own === undefined) return;
@@ -135,24 +156,38 @@ export function measure(name: keyof typeof CASES, nodes: number, seed: number): 
   };
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const [name = "most-leave", nodes = "30", seeds = "10"] = process.argv.slice(2);
-  const runs = range(1, Number(seeds)).map((seed) => measure(name as keyof typeof CASES, Number(nodes), seed));
-  for (const [index, { failure }] of runs.entries())
-    if (failure !== undefined) console.log(`seed ${index + 1}: ${failure}`);
+/** Nodes, and how many of the 100 seeds have that many. */
+const SIZES = [
+  [30, 90],
+  [100, 7],
+  [300, 2],
+  [1000, 1],
+] as const;
+
+function summaryOf(runs: readonly Figures[]): string {
   const most = (key: "attestedMs" | "verdictMs" | "lostMs" | "deadLetters"): string =>
     `${key} ${Math.max(...runs.map((run) => run[key]))}`;
   const sum = (key: "seats" | "votes"): string =>
     `liars' ${key} ${[0, 1].map((part) => runs.reduce((all, run) => all + (run[key][part] ?? 0), 0)).join("/")}`;
-  const figures = [
-    most("attestedMs"),
-    most("verdictMs"),
-    most("lostMs"),
-    most("deadLetters"),
-    sum("seats"),
-    sum("votes"),
-  ];
-  console.log(
-    `${name}, ${nodes} nodes, ${seeds} seeds, ${runs.filter(({ forked }) => forked).length} forked: ${figures.join(", ")}`,
-  );
+  const forked = `${runs.filter((run) => run.forked).length} forked`;
+  const worst = (["attestedMs", "verdictMs", "lostMs", "deadLetters"] as const).map(most);
+  return [forked, ...worst, sum("seats"), sum("votes")].join(", ");
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  const [name = "most-leave", wanted, seeds = "10"] = process.argv.slice(2);
+  let first = 1;
+  for (const [nodes, count] of wanted === undefined ? SIZES : [[Number(wanted), Number(seeds)] as const]) {
+    const before = process.cpuUsage();
+    const runs = range(first, count).map((seed) => {
+      const run = measure(name as keyof typeof CASES, nodes, seed);
+      if (run.failure === undefined) return run;
+      console.log(`seed ${seed}: ${run.failure}`);
+      process.exitCode = 1;
+      return run;
+    });
+    first += count;
+    const seconds = Math.round(process.cpuUsage(before).user / 1e6);
+    console.log(`${name}, ${nodes} nodes, ${count} seeds, ${seconds} s: ${summaryOf(runs)}`);
+  }
 }

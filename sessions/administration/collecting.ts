@@ -30,7 +30,7 @@ export function collects(m: Machine): boolean {
 
 /** Called when a receipt is committed or the node starts. */
 export function scheduleCollecting(m: Machine, live: Live): void {
-  if (live.uncollected.size > 0) setTimer(m, COLLECT_TIMER, COLLECT_MS);
+  if (live.uncollected.size > 0) setTimer(m, COLLECT_TIMER, Math.max(COLLECT_MS, m.timing.heartbeatMs));
 }
 
 export function onCollectTimer(m: Machine, live: Live): void {

@@ -14,14 +14,15 @@ import { councilsInForce } from "./councils.ts";
 /** silent: no majority of the council answers. failing: it answers, but the contest does not move as it should. */
 export type Trouble = "silent" | "failing";
 
-const CHECK_INTERVAL_MAX_MS = 5000;
+/** The interval is shorter or longer only with an unusual `recoveryMs`. */
+const CHECK_INTERVAL_MS = 5000;
 /** Random members greeted at each look. If the log has forked, one of them will say so. */
 const SAMPLED = 4;
 /** A council that misses this many looks was out of reach, which is not its failure. */
 const MISSED_CHECKS = 3;
 
 export function lookMs({ timing }: Machine): number {
-  return Math.min(CHECK_INTERVAL_MAX_MS, timing.recoveryMs / 8);
+  return Math.min(Math.max(CHECK_INTERVAL_MS, timing.recoveryMs / 24), timing.recoveryMs / 8);
 }
 
 /** One look at the contest. Returns what this sage proposes, once a roll call has confirmed the trouble. */

@@ -195,9 +195,11 @@ function play(
   context: CheckerContext,
 ): void {
   const { world, scenario } = contest;
+  // A world with slow timers needs fewer looks.
+  const sliceMicros = Math.max(SLICE_MICROS, (scenario.timing.heartbeatMs ?? 0) * 500);
   let slices = 0;
   const slice = (limitMicros: number): void => {
-    world.runUntil(Math.min(limitMicros, world.now + SLICE_MICROS));
+    world.runUntil(Math.min(limitMicros, world.now + sliceMicros));
     slices += 1;
     if (slices % CHECKPOINT_SLICES === 0) for (const checker of checkers()) checker.checkpoint?.();
   };

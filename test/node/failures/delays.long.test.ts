@@ -6,7 +6,7 @@ import { ContestNetwork } from "../../support/contest-network.ts";
 import { eventually } from "../../support/eventually.ts";
 
 async function at(network, name, ...args) {
-  const done = await run("--json", "--data-dir", network.at(name), ...args);
+  const done = await run(...args, "--json", "--data-dir", network.at(name));
   assert.equal(done.code, 0, `${args.join(" ")}: ${done.stderr}${JSON.stringify(done.lines)}`);
   return done.lines.at(-1);
 }
@@ -20,7 +20,7 @@ describe("real processes", { concurrency: true }, () => {
     const network = await ContestNetwork.open(t, { participants: ["Ada", "Bob", "Cyd", "Dan"] });
     const endsAt = async () => (await at(network, "sage", "contest", "state")).life.endsAt;
     const cutSeconds = Math.floor(((await endsAt()) - Date.now()) / 1000) - 45;
-    await at(network, "sage", "contest", "extend", "--", `-${cutSeconds}s`);
+    await at(network, "sage", "contest", "extend", `-${cutSeconds}s`);
     const end = await endsAt();
 
     // The council has no majority, but the sage attests Ada's submission. No one is there to attest Bob's.

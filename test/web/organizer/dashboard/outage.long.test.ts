@@ -29,7 +29,7 @@ test("a fork is shown to all, and the organizer accepts a delayed submission", {
   await sage().ask("order", { wish: { type: "notice", problem: null, text: "We are back." } });
   await eventually("the sage leads", () => network.node("sage").status().isCentralLeader, LONG_MS);
   const byMs = Date.now() + 3000 - network.node("sage").status().endsAt;
-  await sage().ask("order", { wish: { type: "extend", byMs, reason: "" } });
+  await sage().ask("order", { wish: { type: "extend", byMs } });
   await eventually("the contest is over", () => network.node("sage").status().phase === "ended", LONG_MS);
 
   const browser = await startBrowser();
