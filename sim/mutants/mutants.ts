@@ -333,8 +333,8 @@ export const MUTANTS: readonly Mutant[] = [
     "certificate-not-checked",
     "a node that says it leads a cluster is believed",
     "src/ledger/certificates/leader.ts",
-    'return votesHold(check, certificate) ? undefined : "forged-vote";\n}\n\n/**\n * Undefined when votes of a majority of each council',
-    "return undefined;\n}\n\n/**\n * Undefined when votes of a majority of each council",
+    'voters.length)) return "no-majority";\n  return votesHold(check, certificate) ?',
+    'voters.length)) return "no-majority";\n  return true ?',
   ),
   one(
     "assignment-not-moved",

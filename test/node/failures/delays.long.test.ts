@@ -12,7 +12,7 @@ async function at(network, name, ...args) {
 }
 
 async function onlySubmissionOf(network, name) {
-  return (await at(network, name, "submissions")).submissions[0];
+  return (await at(network, name, "submissions")).submission;
 }
 
 describe("real processes", { concurrency: true }, () => {

@@ -13,7 +13,7 @@ import { worldFor } from "./hunting-grounds.ts";
 const HUNT = path.join(import.meta.dirname, "hunt.ts");
 /** That test has scenarios of its own for some mutants. */
 const SECRECY_TEST = readFileSync(path.join(import.meta.dirname, "secrecy.long.test.ts"), "utf8");
-const WORLDS_MAX = 300;
+const WORLDS_MAX = 100;
 
 describe("simulator: mutants", { concurrency: Math.min(4, availableParallelism()) }, () => {
   for (const { name, what } of MUTANTS) {

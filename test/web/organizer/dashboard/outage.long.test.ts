@@ -47,7 +47,7 @@ test("a fork is shown to all, and the organizer accepts a delayed submission", {
   await team.goto(await hall.page("p1"));
   for (const page of [organizer, team]) await page.getByText("split into two versions").waitFor();
   await organizer.getByText("The log forked at block").waitFor();
-  for (const name of ["standings", "submissions", "orders", "balloons"]) assert.ok(stale.has(name), name);
+  for (const name of ["standings", "submissions", "life", "board"]) assert.ok(stale.has(name), name);
   await team.getByRole("button", { name: "Got it" }).click();
   await team.getByText("split into two versions").waitFor({ state: "detached" });
 
@@ -57,7 +57,7 @@ test("a fork is shown to all, and the organizer accepts a delayed submission", {
   await organizer.getByRole("button", { name: "Accept claimed time" }).click();
   await organizer.getByRole("dialog").getByRole("button", { name: "Accept claimed time" }).click();
   await team.getByText("no one could confirm that time").waitFor({ state: "detached" });
-  const solved = async () => (await network.board("p1")).rows.find((row) => row.displayName === "p1").solved;
+  const solved = async () => (await sage().ask("board", { full: true })).board.rows.find((row) => row.displayName === "p1").solved;
   await eventually("both submissions count", async () => (await solved()) === 2, LONG_MS);
   assert.equal((await network.verdict("p1", dropped.submission)).receivedAt, dropped.receivedAt);
 
