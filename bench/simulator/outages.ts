@@ -85,9 +85,11 @@ export const CASES = {
       faults: starts.flatMap(({ node, atMs }) =>
         range(0, 7).map((each) => ({ type: "crash", atMs: atMs + each * day, node, downMs: (2 * day) / 3 }) as const),
       ),
-      workload: starts.slice(0, 30).flatMap(({ node, atMs }) =>
-        range(1, 6).map((each) => work(atMs + each * day - 1 - random.integer(day / 4), node)),
-      ),
+      workload: starts
+        .slice(0, 30)
+        .flatMap(({ node, atMs }) =>
+          range(1, 6).map((each) => work(atMs + each * day - 1 - random.integer(day / 4), node)),
+        ),
       safetyMs: 7 * day,
       livenessMs: 2 * day,
     };

@@ -108,7 +108,12 @@ const FAMILIES = {
   "cluster-vote-not-stored": restarts("vote", false, 1),
   "promise-not-stored": restarts("vote", true, 1),
   "sources-not-awaited": restarts("append", true, 1000),
-  "sealed-head-ignored": () => ({ ...restarts("committed", true, 1000)(), participants: 9, clusterSize: 3, councilSize: 3 }),
+  "sealed-head-ignored": () => ({
+    ...restarts("committed", true, 1000)(),
+    participants: 9,
+    clusterSize: 3,
+    councilSize: 3,
+  }),
   "log-not-stored": () => ({ workload: work(9, 3), faults: [{ type: "crash-all", atMs: 7000, downMs: [] }] }),
   "leader-untold": () => ({
     ...ONE_SESSION,

@@ -57,7 +57,8 @@ test("a fork is shown to all, and the organizer accepts a delayed submission", {
   await organizer.getByRole("button", { name: "Accept claimed time" }).click();
   await organizer.getByRole("dialog").getByRole("button", { name: "Accept claimed time" }).click();
   await team.getByText("no one could confirm that time").waitFor({ state: "detached" });
-  const solved = async () => (await sage().ask("board", { full: true })).board.rows.find((row) => row.displayName === "p1").solved;
+  const solved = async () =>
+    (await sage().ask("board", { full: true })).board.rows.find((row) => row.displayName === "p1").solved;
   await eventually("both submissions count", async () => (await solved()) === 2, LONG_MS);
   assert.equal((await network.verdict("p1", dropped.submission)).receivedAt, dropped.receivedAt);
 
