@@ -13,6 +13,7 @@ import { zipFiles, type ZipInput } from "../packages/archive/index.ts";
 import { type ArchiveParts, type ArchiveSource, contestIn, recordsOf, sourceOf } from "./collect.ts";
 import { writeArchive } from "./format.ts";
 import { replaceFile } from "../files/index.ts";
+import { teamDetailsOf } from "../contest/index.ts";
 
 /** In bytes. @throws ArchiveError when the node lacks something that belongs in it; errors of the disk. */
 export async function exportArchive(source: ArchiveSource, file: string, parts: ArchiveParts): Promise<number> {
@@ -22,6 +23,7 @@ export async function exportArchive(source: ArchiveSource, file: string, parts: 
 /** All submissions as a zip, with `submissions.csv`; equal stores give equal bytes. @throws as {@link exportArchive} */
 export async function exportSubmissions(source: ArchiveSource, file: string): Promise<number> {
   const { manifest, contents, open } = await contestIn(source);
+  const details = new Map(contents.board.rows.map((row) => [row.team, teamDetailsOf(row)]));
   const exported = contents.submissions.map((submission): ExportedSubmission => {
     const { id, submitter, problem, language, elapsedMs, statement, practice, override } = submission;
     const verdict = override?.verdict ?? statement?.verdict;
@@ -29,6 +31,7 @@ export async function exportSubmissions(source: ArchiveSource, file: string): Pr
       id,
       submitter,
       displayName: contents.names.get(submitter) ?? "",
+      ...details.get(submitter),
       label: labelOf(manifest, problem),
       problem,
       language,

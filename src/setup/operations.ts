@@ -5,6 +5,8 @@ import { base64, flag, nothing } from "../api/operations/schemas.ts";
 import type { ContestSetup } from "./contest-setup.ts";
 import { EDITOR_OPERATIONS } from "./editor-operations.ts";
 import { allow, copyFields, done, line, UPLOAD_OPERATIONS, whole } from "./upload-operations.ts";
+import { rosterUpload } from "../api/operations/roster.ts";
+import { countDraftRoster, folderOf, previewDraftRoster, removeDraftRoster, saveDraftRoster } from "./roster.ts";
 
 const ITEMS_MAX = 1_000;
 const TIME_MS_MAX = 600_000;
@@ -66,6 +68,27 @@ const SETUP_OPERATIONS = {
     request: v.object({ upload: line, replace: flag }),
     allow,
     run: async (setup, { upload, replace }) => ({ type: "taken", ...(await setup.endUpload(upload, replace)) }),
+  }),
+  /** Counts the teams in the folder's roster.csv. */
+  "draft-roster": operation({
+    request: nothing,
+    allow,
+    run: async (setup) => ({ type: "draft-roster", count: await countDraftRoster(await folderOf(setup)) }),
+  }),
+  "draft-roster-preview": operation({
+    request: rosterUpload,
+    allow,
+    run: async (_setup, upload) => ({ type: "roster-preview", ...(await previewDraftRoster(upload)) }),
+  }),
+  "save-draft-roster": operation({
+    request: rosterUpload,
+    allow,
+    run: async (setup, upload) => await done(saveDraftRoster(await folderOf(setup), upload)),
+  }),
+  "draft-roster-remove": operation({
+    request: nothing,
+    allow,
+    run: async (setup) => await done(removeDraftRoster(await folderOf(setup))),
   }),
   /** Null restores the default. */
   "set-setting": operation({

@@ -4,6 +4,15 @@ import path from "node:path";
 import { previewOf, readUpload, type RosterUpload, rowsToImport } from "../api/service/index.ts";
 import { ROSTER_FILE, rosterCsv } from "../contest/roster/index.ts";
 import { writeAtomic } from "../files/index.ts";
+import type { ContestSetup } from "./contest-setup.ts";
+import { SetupError } from "./errors.ts";
+
+/** @throws SetupError */
+export async function folderOf(setup: ContestSetup): Promise<string> {
+  const draft = await setup.view();
+  if (draft === null) throw new SetupError("DIKAST_NOTHING_MADE", "create a contest or open a folder first");
+  return draft.folder;
+}
 
 /** @throws RosterError */
 export async function countDraftRoster(folder: string): Promise<number> {

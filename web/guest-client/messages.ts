@@ -101,7 +101,7 @@ export function questionOf(
 }
 
 export function startOf({ key, contest, at }: SigningContext): SignedMessage {
-  return signMessage(key.signer, contest, START_KIND, encode(start, { at }));
+  return signMessage(key.signer, contest, START_KIND, countersigned({ key, contest }, start, { at }));
 }
 
 export function disputeOf({ key, contest, at }: SigningContext, view: SubmissionView, reason: string): SignedMessage {

@@ -10,6 +10,7 @@ import {
   replayedAt,
   replayFrom,
   replayFrozenFrom,
+  teamDetailsOf,
 } from "../../contest/index.ts";
 import { writeAtomic } from "../../files/index.ts";
 import { type Instant, nobleSigner, type NodeId } from "../../model/index.ts";
@@ -108,7 +109,7 @@ export class Training {
 
   standings(): StandingsView {
     const { rules, teams } = this.contest.ledger.standings;
-    const real = [...teams.values()].map(({ id, displayName }) => ({ id, displayName }));
+    const real = [...teams.values()].map((team) => ({ id: team.id, displayName: team.displayName, ...teamDetailsOf(team) }));
     const { blocks } = this.contest;
     if (this.#virtual === null)
       return { rules, teams: real, submissions: this.contest.counted, hiddenFrom: null, blocks };

@@ -1,6 +1,6 @@
 /** Describes a node, and defines what handlers need from it. */
 import { expiringToken } from "../../../sage/index.ts";
-import { type Manifest, protocolOf } from "../../model/index.ts";
+import { type Manifest, type NodeId, protocolOf } from "../../model/index.ts";
 import { formatInvite } from "../../node/config/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
 import { ApiError } from "../client/errors.ts";
@@ -46,6 +46,24 @@ export interface ServiceOptions {
   readonly node: ServiceNode;
   readonly dataDirectory: string;
   readonly version: string;
+  readonly teamLogin?: TeamLogin | undefined;
+}
+
+/** The guests' client of a team that the node's owner has signed in as. */
+export interface TeamClient {
+  readonly id: NodeId;
+  readonly name: string;
+  ask(name: string, request: unknown, onProgress: (progress: unknown) => void, signal?: AbortSignal): Promise<unknown>;
+  listen(onEvent: (event: never) => void, onLost: () => void): () => void;
+}
+
+export interface TeamLogin {
+  readonly team: TeamClient | null;
+  /** Returns the team's name. @throws an error with a `DIKAST_*` code */
+  signIn(username: string, password: string): Promise<string>;
+  signOut(): void;
+  /** Calls the listener whenever `team` changes. */
+  subscribe(listener: () => void): () => void;
 }
 
 export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): NodeInfo {

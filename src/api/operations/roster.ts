@@ -16,6 +16,7 @@ import {
 import { previewOf, readUpload, rosterOf, rowsToImport, teamView, teamViews } from "../handlers/roster.ts";
 import { DONE, operation } from "./operation.ts";
 import { base64, nodeId, nothing, text } from "./schemas.ts";
+import { ApiError } from "../client/errors.ts";
 
 const FILES_MAX = 20;
 
@@ -121,6 +122,24 @@ export const ROSTER_OPERATIONS = {
       type: "team",
       team: await teamView(node, await rosterOf(node).reset(request.team, request.password)),
     }),
+  }),
+  /** From now on, this node's owner acts as a team of the roster. */
+  "team-sign-in": operation({
+    request: v.object({ username: text(USERNAME_CHARACTERS_MAX), password: text(PASSWORD_CHARACTERS_MAX) }),
+    allow: ["owner"],
+    run: async ({ node, teamLogin }, request) => {
+      if (teamLogin === undefined || node.organizing.isOrganizer)
+        throw new ApiError("DIKAST_NOT_A_PARTICIPANT", "this node cannot act as a team; sign in at the guests' address");
+      return { type: "signed-in", name: await teamLogin.signIn(request.username, request.password) };
+    },
+  }),
+  "team-sign-out": operation({
+    request: nothing,
+    allow: ["owner"],
+    run: ({ teamLogin }) => {
+      teamLogin?.signOut();
+      return DONE;
+    },
   }),
   /** Possible only before the start. */
   "roster-remove": operation({

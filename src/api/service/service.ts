@@ -4,11 +4,13 @@ import type { NodeId } from "../../model/index.ts";
 import { type ApiError, malformed } from "../client/errors.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
-import type { ProgressOf, OperationName, PageEvent, ReplyOf, RequestOf } from "../operations/index.ts";
+import type { NodeInfo, ProgressOf, OperationName, PageEvent, ReplyOf, RequestOf } from "../operations/index.ts";
 import { type Context, type Role, runOperation } from "../operations/operation.ts";
 import { allows, operationNamed } from "../operations/table.ts";
 import { ownerAudience, ownerRoles } from "./audiences.ts";
 import { EventHub } from "./events.ts";
+import { parseRequest } from "../operations/schemas.ts";
+import { callAsTeam, infoAsTeam, isForTeam, listenAsTeam } from "./team.ts";
 
 export interface ProblemFile {
   readonly path: string;
@@ -26,7 +28,9 @@ export class NodeService {
 
   /** Sends `hello` before it returns, then every event until the returned function is called. */
   listen(listener: (event: PageEvent) => void): () => void {
-    return this.#events.listen(this.#options.node.id, listener);
+    const { node, teamLogin } = this.#options;
+    const own = (each: typeof listener): (() => void) => this.#events.listen(node.id, each);
+    return teamLogin === undefined ? own(listener) : listenAsTeam(teamLogin, own, listener);
   }
 
   /** The typed form of {@link call}. */
@@ -43,7 +47,13 @@ export class NodeService {
     const roles = [...ownerRoles(this.#options.node), ...(extraRole === undefined ? [] : [extraRole])];
     const row = allows(name, [...roles, "organizer"]) ? operationNamed(name) : undefined;
     if (row === undefined) throw unknownOperation(name);
-    return await runOperation(row, roles, contextOf(this.#options, null, hooks), request);
+    const team = this.#options.teamLogin?.team ?? null;
+    if (team !== null && isForTeam(name)) {
+      parseRequest(row.request, request);
+      return await callAsTeam(team, name, request, hooks);
+    }
+    const reply = await runOperation(row, roles, contextOf(this.#options, null, hooks), request);
+    return team !== null && name === "node" ? infoAsTeam(reply as NodeInfo, team) : reply;
   }
 
   async file(problem: string, path: string): Promise<ProblemFile | undefined> {
@@ -58,10 +68,10 @@ export class NodeService {
 }
 
 export function contextOf(options: ServiceOptions, guest: NodeId | null, hooks: OperationHooks): Context<unknown> {
-  const { node, dataDirectory, version } = options;
+  const { node, dataDirectory, version, teamLogin } = options;
   const state = guest === null ? node.state : seenBy(node.state, guest);
   const signal = hooks.signal ?? new AbortController().signal;
-  return { node, dataDirectory, version, guest, state, signal, emit: (progress) => hooks.onNews?.(progress) };
+  return { node, dataDirectory, version, teamLogin, guest, state, signal, emit: (progress) => hooks.onNews?.(progress) };
 }
 
 export function unknownOperation(name: string): ApiError {

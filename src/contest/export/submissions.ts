@@ -2,8 +2,10 @@
 import type { Hash, NodeId } from "../../model/index.ts";
 import { csvFile } from "./csv.ts";
 import { pathPartOf } from "./names.ts";
+import type { TeamDetails } from "../team-details.ts";
+import { teamColumns } from "./team-columns.ts";
 
-export interface ExportedSubmission {
+export interface ExportedSubmission extends TeamDetails {
   readonly id: Hash;
   readonly submitter: NodeId;
   readonly displayName: string;
@@ -36,6 +38,7 @@ export function submissionPlaces(submissions: readonly ExportedSubmission[]): re
 /** The archive's `submissions.csv`. */
 export function submissionsCsv(places: readonly SubmissionPlace[]): string {
   const head = ["path", "id", "team", "team id", "problem", "language", "minute", "verdict"];
+  const extra = teamColumns(places.map(({ submission }) => submission));
   const rows = places.map(({ path, submission }) => {
     const { id, displayName, submitter, problem, language, minutes, verdict } = submission;
     return [
@@ -47,9 +50,10 @@ export function submissionsCsv(places: readonly SubmissionPlace[]): string {
       language,
       minutes,
       verdict ?? "pending",
+      ...extra.map((column) => column.of(submission)),
     ];
   });
-  return csvFile([head, ...rows]);
+  return csvFile([[...head, ...extra.map(({ heading }) => heading)], ...rows]);
 }
 
 function pathOf({ id, submitter, displayName, label, minutes, verdict, filename }: ExportedSubmission): string {

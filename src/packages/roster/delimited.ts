@@ -18,11 +18,16 @@ const SAMPLE_LINES = 50;
 /** `encoding` is set if the file is not Unicode, so that its code page had to be chosen or guessed. */
 export function textOf(name: string, bytes: Uint8Array, chosen?: string): { text: string; encoding: string | null } {
   const decoded = decodeText(bytes);
-  if (decoded.type === "text") return { text: plainText(decoded.text), encoding: null };
+  if (decoded.type === "text") return { text: unfenced(plainText(decoded.text)), encoding: null };
   const encoding = bytes.includes(0) ? undefined : (chosen ?? likelyEncoding(bytes));
   if (encoding === undefined)
     throw new RosterError(`${name}${decoded.line === undefined ? "" : `, line ${decoded.line},`} ${decoded.reason}`);
   return { text: plainText(new TextDecoder(encoding).decode(bytes)), encoding };
+}
+
+/** A list that was copied from a chat comes in a Markdown code block. */
+function unfenced(text: string): string {
+  return text.trimStart().startsWith("```") ? text.replaceAll(/^```\w*$/gm, "") : text;
 }
 
 export function delimitedLines(name: string, whole: string): readonly Line[] {

@@ -5,6 +5,7 @@
 import { parse as parseYaml } from "yaml";
 import type { RosterRow } from "../../contest/roster/index.ts";
 import { counted, nameKey } from "../../model/index.ts";
+import { delimitedLines } from "./delimited.ts";
 import { RosterError } from "./errors.ts";
 import { checkedRow, cleaned, EMPTY_ROW, membersIn } from "./rows.ts";
 
@@ -24,16 +25,21 @@ const TSV_FIELDS: Readonly<Partial<Record<Kind, readonly string[]>>> = {
   accounts: ["type", "name", "username", "password"],
   groups: ["id", "name"],
 };
-const VERSION_LINE = /^\s*"?(file_version|teams|accounts|groups)"?[\t ]+"?\d"?\s*$/i;
+const VERSION_LINE = /^\s*"?(file_version|teams|accounts|groups)"?[\t ,;]+"?\d"?[\s,;]*$/i;
+const VERSION_WITHIN = 10;
 
 /** Undefined if the text is in none of these formats. @throws RosterError */
 export function domjudgeFileOf(name: string, text: string): DomjudgeFile | undefined {
   if (/\.(?:json|ya?ml)$/i.test(name) || /^\s*\[\s*[{\]]/.test(text)) return listOf(name, text);
-  const [head = "", ...lines] = text.split("\n").filter((line) => line.trim() !== "");
-  const declared = VERSION_LINE.exec(head)?.[1]?.toLowerCase();
-  if (declared === undefined) return undefined;
-  // These files have no quoting. A spreadsheet that saved one again may have added some.
-  const records = lines.map((line) => line.split("\t").map((cell) => unquoted(cell.trim())));
+  const lines = text.split("\n").filter((line) => !/^[\s,;]*$/.test(line));
+  const head = lines.slice(0, VERSION_WITHIN).findIndex((line) => VERSION_LINE.test(line.slice(0, 200)));
+  const isBareAccounts = lines.length > 0 && lines.every((line) => /^(?:team|judge|admin)(?:\t[^\t]*){3}$/.test(line));
+  if (head < 0 && !isBareAccounts) return undefined;
+  const declared = VERSION_LINE.exec(lines[head]?.slice(0, 200) ?? "")?.[1]?.toLowerCase() ?? "accounts";
+  const body = lines.slice(head + 1).join("\n");
+  // These files have tabs and no quoting, unless a spreadsheet has saved them again.
+  const rows = body.includes("\t") ? lines.slice(head + 1).map((line) => line.split("\t").map(unquoted)) : delimitedLines(name, body).map(({ cells }) => cells);
+  const records = rows.map((cells) => cells.map((cell) => cell.trim()));
   const [first = []] = records;
   const guessed = /^(?:team|judge|admin)$/i.test(first[0] ?? "") ? "accounts" : first[3] ? "teams" : "groups";
   const kind = declared === "file_version" ? guessed : (declared as Kind);
@@ -106,7 +112,7 @@ export function domjudgeRows(files: readonly DomjudgeFile[], notes: string[]): r
     const row: RosterRow = {
       name: textIn(team, "display_name", "name"),
       // DOMjudge's own convention, so that accounts.tsv finds its teams when it is imported later.
-      username: /^\d+$/.test(id) ? `team${id.padStart(3, "0")}` : "",
+      username: /^\d{1,9}$/.test(id) ? `team${id.padStart(3, "0")}` : "",
       password: "",
       members: membersIn(
         people

@@ -53,7 +53,7 @@ export function checkedRow(row: RosterRow, place: string, notes: string[]): Rost
     throw new RosterError(`${place}: the password must be one line of at most ${PASSWORD_CHARACTERS_MAX} characters`);
   if (row.members.length > TEAM_MEMBERS_MAX)
     notes.push(`${place}: only the first ${TEAM_MEMBERS_MAX} of ${row.members.length} members are kept.`);
-  const country = cleaned(row.country).toUpperCase();
+  const country = cleaned(row.country).normalize("NFKC").toUpperCase();
   const isCountry = /^(?:[A-Z]{3})?$/.test(country);
   if (!isCountry)
     notes.push(`${place}: the country "${country.slice(0, 40)}" is left out; use three letters, such as DEU.`);

@@ -83,7 +83,7 @@ function scanValues(
       onOpen?.(tag, attributes);
       if (tag === container) [value, own] = ["", attributes];
       isPhonetic ||= tag === "rPh";
-      isText = !isPhonetic && (tag === "t" || tag === "v");
+      isText = !isPhonetic && (tag === "t" || (tag === "v" && own["t"] !== "inlineStr"));
     },
     text: (piece) => void (isText && (value += piece)),
     close(tag) {

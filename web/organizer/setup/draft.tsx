@@ -9,6 +9,7 @@ import { SecrecyChoice } from "./secrecy.tsx";
 import { Settings } from "./settings.tsx";
 import { countFixable, isChoosing, applyFix, reloadFromDisk } from "./state.ts";
 import { words } from "./texts/index.ts";
+import { RosterCard } from "../roster/setup-card.tsx";
 
 export function Draft({ making }: { readonly making: Setup }) {
   const text = words();
@@ -42,6 +43,7 @@ export function Draft({ making }: { readonly making: Setup }) {
           <span>{text.findings.fixAllMore}</span>
         </p>
       )}
+      <RosterCard folder={making.folder} />
       <SecrecyChoice making={making} />
       <Settings making={making} />
       <Rehearsal making={making} />

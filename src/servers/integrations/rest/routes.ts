@@ -8,6 +8,8 @@ import { JURY_ROUTES } from "./jury.ts";
 import { type Route, route } from "./route.ts";
 import * as schemas from "./schemas.ts";
 import { fileOf, streamSubmission, submissionObject, submit, timeOf } from "./submissions.ts";
+import { ROSTER_ROUTES } from "./roster.ts";
+import { teamDetailsOf } from "../../../contest/index.ts";
 
 export const ROUTES: readonly Route[] = [
   route({
@@ -82,9 +84,10 @@ export const ROUTES: readonly Route[] = [
     answer: async ({ ask }) => {
       const { board } = await ask("board", {});
       if (board === null) throw notFound("the contest has no scoreboard yet");
-      const rows = board.rows.map(({ rank, displayName, solved, penaltyMinutes, pointsMicros, cells }) => ({
+      const rows = board.rows.map(({ rank, displayName, solved, penaltyMinutes, pointsMicros, cells, ...team }) => ({
         rank,
         name: displayName,
+        ...teamDetailsOf(team) as object,
         solved,
         penalty: penaltyMinutes,
         points: pointsMicros / 1_000_000,
@@ -209,4 +212,5 @@ export const ROUTES: readonly Route[] = [
     answer: async ({ ask, signal }) => ({ id: (await ask("start-window", {}, { signal })).id }),
   }),
   ...JURY_ROUTES,
+  ...ROSTER_ROUTES,
 ];

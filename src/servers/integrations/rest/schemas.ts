@@ -59,8 +59,13 @@ export const Board = object({
   frozen: bool,
   rows: list(
     object({
-      rank: count,
+      rank: described(count, "0 for an unofficial team."),
       name: text,
+      members: v.optional(list(text)),
+      category: v.optional(text),
+      organization: v.optional(text),
+      country: v.optional(text),
+      unofficial: v.optional(bool),
       solved: count,
       penalty: described(count, "In minutes."),
       points: v.number(),

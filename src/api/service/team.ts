@@ -1,0 +1,72 @@
+/**
+ * A node whose owner has signed in with a login of the roster. The node keeps its own key for the network, and is one
+ * more of the team's devices: whatever concerns the team goes through the guests' client, as in a browser.
+ */
+import { setTimeout as delay } from "node:timers/promises";
+import type { SubmissionView } from "../../../sessions/index.ts";
+import type { OperationHooks } from "../client/wire.ts";
+import type { TeamClient, TeamLogin } from "../handlers/node-info.ts";
+import type { PageEvent } from "../operations/index.ts";
+import { allows } from "../operations/table.ts";
+import type { NodeInfo } from "../views/index.ts";
+
+/** The client signs or decrypts these. It also answers every operation that guests may call. */
+const SIGNED: ReadonlySet<string> = new Set(["submit", "ask", "print", "dispute", "start-window", "source", "watch"]);
+/** These describe this machine, not the team's host. */
+const LOCAL: ReadonlySet<string> = new Set(["node", "peers", "connections"]);
+const WATCH_INTERVAL_MS = 250;
+const RECONNECT_MS = 1_000;
+
+export function isForTeam(name: string): boolean {
+  return SIGNED.has(name) || (allows(name, ["guest"]) && !LOCAL.has(name));
+}
+
+export async function callAsTeam(team: TeamClient, name: string, request: unknown, hooks: OperationHooks): Promise<unknown> {
+  const emit = (progress: unknown): void => hooks.onNews?.(progress);
+  if (name !== "watch") return await team.ask(name, request, emit, hooks.signal);
+  for (let last = ""; ; await delay(WATCH_INTERVAL_MS, undefined, { signal: hooks.signal })) {
+    const reply = (await team.ask("submission", request, emit, hooks.signal)) as { readonly submission: SubmissionView };
+    if (reply.submission.phase === "settled" || reply.submission.phase === "dead-letter") return reply;
+    const text = JSON.stringify(reply);
+    if (text !== last) emit(reply);
+    last = text;
+  }
+}
+
+/** Commands list "my submissions" by this id. */
+export function infoAsTeam(info: NodeInfo, { id, name }: TeamClient): NodeInfo {
+  return { ...info, node: id, displayName: name };
+}
+
+type Listener = (event: PageEvent) => void;
+
+/** Sends the team's events while its host answers, and the node's own otherwise. Each switch begins with `hello`. */
+export function listenAsTeam(login: TeamLogin, own: (listener: Listener) => () => void, listener: Listener): () => void {
+  let stopOwn: (() => void) | undefined;
+  let stopTeam: (() => void) | undefined;
+  let timer: NodeJS.Timeout | undefined;
+  const stop = (): void => {
+    clearTimeout(timer);
+    stopTeam?.();
+    stopOwn?.();
+    stopOwn = undefined;
+  };
+  const onTeamEvent: Listener = (event) => {
+    stopOwn?.();
+    stopOwn = undefined;
+    listener(event);
+  };
+  const connect = (): void => {
+    stopOwn ??= own(listener);
+    stopTeam = login.team?.listen(onTeamEvent, () => (timer = setTimeout(connect, RECONNECT_MS).unref()));
+  };
+  const unsubscribe = login.subscribe(() => {
+    stop();
+    connect();
+  });
+  connect();
+  return () => {
+    unsubscribe();
+    stop();
+  };
+}
