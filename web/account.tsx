@@ -6,6 +6,7 @@ import { lazy } from "./parts/lazy.tsx";
 import { clearStorage } from "./sign-out.ts";
 import { guest } from "./state/guest.ts";
 import { t } from "./texts/index.ts";
+import { loginSignOutWarning } from "./guest-views/login.tsx";
 
 const GuestKey = lazy(async () => (await import("./views/guest.tsx")).GuestKey);
 
@@ -24,10 +25,10 @@ export function Account({ name, onClose }: { readonly name: string; readonly onC
   };
   return (
     <Dialog title={t().guest.you(name)} onClose={onClose}>
-      {self !== null && <GuestKey />}
+      {self !== null && loginSignOutWarning() === undefined && <GuestKey />}
       {isAsking && (
         <p class="message tone-slow" role="alert">
-          {self === null ? words.nodeWarning : words.guestWarning}{" "}
+          {self === null ? words.nodeWarning : (loginSignOutWarning() ?? words.guestWarning)}{" "}
           {self !== null && self.unsent.value.length > 0 && <strong>{words.unsentWarning}</strong>}
         </p>
       )}

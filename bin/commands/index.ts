@@ -38,6 +38,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     invite: ["print an invite", async () => (await import("./invite.ts")).registerInvite],
     directory: ["publish contests in a directory, or list one", async () => (await import("./directory.ts")).registerDirectory],
     registration: ["list, ban or withdraw registrations", async () => (await import("./registration.ts")).registerRegistration],
+    roster: ["import teams and manage their logins", async () => (await import("./roster.ts")).registerRoster],
     judges: ["list, add or remove trusted judges", async () => (await import("./judges.ts")).registerJudges],
     open: ["start the contest", async () => (await import("./open.ts")).registerOpen],
     notice: ["post an announcement", async () => (await import("./notice.ts")).registerNotice],

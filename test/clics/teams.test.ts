@@ -7,14 +7,28 @@ import { boardOf, ceremonyOf, firstStage, nextStage } from "../../src/contest/in
 import { schemaChecker } from "../support/clics.ts";
 import { ContestSetup } from "../support/contest-maker.ts";
 
-const maker = new ContestSetup({ participants: 4, submissions: 4, perBlock: 2, verdict: () => "AC", manifest: { protocol: 3 } });
+const maker = new ContestSetup({
+  participants: 4,
+  submissions: 4,
+  perBlock: 2,
+  verdict: () => "AC",
+  manifest: { protocol: 3 },
+});
 const { ledger } = maker.audit;
 const [first, second, third] = boardOf(ledger.standings, null).rows.map(({ team }) => team);
 maker.order({
   type: "teams",
   teams: [
     { id: first, revision: 2, displayName: "Teachers", category: "教师", unofficial: true },
-    { id: second, revision: 2, displayName: "Red", category: "=9b", organization: "<North>", country: "USA", members: ["Ann", "Bo"] },
+    {
+      id: second,
+      revision: 2,
+      displayName: "Red",
+      category: "=9b",
+      organization: "<North>",
+      country: "USA",
+      members: ["Ann", "Bo"],
+    },
     { id: third, revision: 2, displayName: "Blue", category: "=9b", organization: "<North>" },
   ],
 });
@@ -22,14 +36,19 @@ const board = boardOf(ledger.standings, null);
 
 test("contest api: any node serves the logged categories and organizations, and ranks no unofficial team", () => {
   for (const version of API_VERSIONS) {
-    const endpoints = JSON.parse(JSON.stringify(endpointsOf(viewOf({ ledger, at: maker.at, role: "public", version }))));
+    const endpoints = JSON.parse(
+      JSON.stringify(endpointsOf(viewOf({ ledger, at: maker.at, role: "public", version }))),
+    );
     const { teams, groups, organizations, scoreboard } = endpoints;
     for (const name of ["teams", "groups", "organizations", "scoreboard"])
       assert.equal(schemaChecker(version)(name, endpoints[name]), undefined);
     const [teachers, red] = ["Teachers", "Red"].map((wanted) => teams.find(({ name }) => name === wanted));
     assert.equal(groups.find(({ id }) => id === red.group_ids.at(-1)).name, "=9b");
     assert.deepEqual(organizations, [{ id: red.organization_id, name: "<North>", country: "USA" }]);
-    assert.deepEqual([teachers.hidden, teachers.group_ids.length, scoreboard.rows.length, scoreboard.rows[0].rank], [true, 1, 3, 1]);
+    assert.deepEqual(
+      [teachers.hidden, teachers.group_ids.length, scoreboard.rows.length, scoreboard.rows[0].rank],
+      [true, 1, 3, 1],
+    );
   }
 });
 
@@ -40,7 +59,9 @@ test("exports: every format has the details as text, and no rank for an unoffici
   assert.match(csv, /^\d,Red,.*,'=9b,<North>,USA,"Ann; Bo",\r$/m);
   assert.match(csv, /^,Teachers,.*,教师,,,,yes\r$/m);
   assert.match(standingsHtml(standings), /<td class="name">=9b<\/td><td class="name">&lt;North&gt;<\/td>/);
-  const { rank, category, unofficial } = JSON.parse(standingsJson(standings)).rows.find((row) => row.team_name === "Teachers");
+  const { rank, category, unofficial } = JSON.parse(standingsJson(standings)).rows.find(
+    (row) => row.team_name === "Teachers",
+  );
   assert.deepEqual([rank, category, unofficial], [null, "教师", true]);
   assert.match(standingsTsv(standings), /^<North>\t/m);
   assert.doesNotMatch(standingsTsv(standings), /Teachers/);

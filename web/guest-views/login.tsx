@@ -15,6 +15,7 @@ const en = {
   signingIn: "Signing in…",
   without: "Join without a login",
   reset: "The organizers have reset your login. Sign in with the new password. Your submissions are kept.",
+  signOut: "This erases your drafts from this browser. You can sign in again with your login.",
   wrong: "The username or the password is wrong.",
   other: (name: string, username: string) => `You are signed in as ${name}. Sign in as ${username} instead?`,
 };
@@ -27,6 +28,7 @@ const es: typeof en = {
   signingIn: "Iniciando sesión…",
   without: "Participar sin usuario",
   reset: "La organización ha restablecido tu acceso. Inicia sesión con la contraseña nueva. Tus envíos se conservan.",
+  signOut: "Esto borra tus borradores de este navegador. Puedes volver a entrar con tu usuario.",
   wrong: "El usuario o la contraseña no son correctos.",
   other: (name, username) => `Has iniciado sesión como ${name}. ¿Quieres entrar como ${username}?`,
 };
@@ -40,6 +42,11 @@ export const guestName = stored("name", "", (value) => typeof value === "string"
 const username = stored("guest-username", "", (value) => typeof value === "string");
 const isBusy = signal(false);
 const fault = signal("");
+
+/** Undefined if this browser has not signed in with a login, so that signing out would lose its key. */
+export function loginSignOutWarning(): string | undefined {
+  return username.value === "" ? undefined : loginWords().signOut;
+}
 
 async function signIn(guest: Guest, typed: string, password: string): Promise<void> {
   [isBusy.value, fault.value] = [true, ""];

@@ -1,4 +1,4 @@
-/** The form in which a guest enters a name. */
+/** The form in which a guest enters a name, or a login if the contest has a roster. */
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { BASE } from "../base.ts";
@@ -9,9 +9,9 @@ import { Mark } from "../parts/icon.tsx";
 import { stored } from "../state/settings.ts";
 import { t } from "../texts/index.ts";
 import { registered, takeKeyFile } from "./key.tsx";
+import { guestName as name, LoginForm, loginWords } from "./login.tsx";
 
 const NAME_CHARACTERS_MAX = 60;
-const name = stored("name", "", (value) => typeof value === "string");
 /** The entry code in the fragment of the guests' URL. */
 const TOKEN = /[#&]token=([^&]+)/;
 const shown = stored<string>("guest-token", "", (value) => typeof value === "string");
@@ -33,6 +33,7 @@ export function SignIn({ guest }: { readonly guest: Guest }) {
   const contest = guest.contest.value;
   const closed = guest.closed.value;
   const needsToken = guest.needsToken.value;
+  const hasLogins = guest.hasLogins.value;
 
   const attempt = async (work: () => Promise<void>): Promise<void> => {
     isBusy.value = true;
@@ -48,11 +49,13 @@ export function SignIn({ guest }: { readonly guest: Guest }) {
   const self = `${guest.id}/${contest}`;
   const register = async (): Promise<void> =>
     await attempt(async () => {
-      const token = needsToken ? await tokenFor(location.origin + BASE, shown.value.trim()) : null;
+      // A team with a login is known to the sage, and has no entry code.
+      const token =
+        needsToken && shown.value.trim() !== "" ? await tokenFor(location.origin + BASE, shown.value.trim()) : null;
       await guest.register(name.value.trim(), token);
       registered.value = self;
     });
-  useEffect(() => void (contest !== null && registered.peek() === self && register()), [self]);
+  useEffect(() => void (contest !== null && registered.peek() === self && !guest.isReset.peek() && register()), [self]);
 
   // A guest who is already registered is only being recognized again, so the form would be confusing.
   if (contest === null || (isBusy.value && registered.value === self))
@@ -61,13 +64,8 @@ export function SignIn({ guest }: { readonly guest: Guest }) {
         <span class="spinner" /> {words.looking}
       </div>
     );
-  return (
-    <div class="sheet entrance">
-      <header>
-        <Mark />
-        <h1>{contest}</h1>
-        <p>{words.lead}</p>
-      </header>
+  const byName = (
+    <>
       {closed !== null && <p class="message tone-slow">{closed}</p>}
       <form
         class="card padded"
@@ -127,6 +125,23 @@ export function SignIn({ guest }: { readonly guest: Guest }) {
           }}
         />
       </details>
+    </>
+  );
+  return (
+    <div class="sheet entrance">
+      <header>
+        <Mark />
+        <h1>{contest}</h1>
+        <p>{hasLogins ? loginWords().lead : words.lead}</p>
+      </header>
+      {hasLogins && <LoginForm guest={guest} />}
+      {!hasLogins && byName}
+      {hasLogins && !guest.isReset.value && (
+        <details class="without-login" open={fault.value !== "" || undefined}>
+          <summary>{loginWords().without}</summary>
+          {byName}
+        </details>
+      )}
     </div>
   );
 }

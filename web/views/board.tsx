@@ -12,6 +12,7 @@ import { duration } from "../parts/time.tsx";
 import { status } from "../state/contest.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
+import { Filters } from "../board/filters.tsx";
 
 /** Sizes in em: the columns before the cells, a cell that includes its time, and a row's height. */
 const HEAD_EM = 24;
@@ -59,6 +60,7 @@ export function BoardView() {
                 onInput={(event) => (search.value = event.currentTarget.value)}
               />
             </label>
+            <Filters board={shown} />
             <button
               type="button"
               class="button"

@@ -109,7 +109,11 @@ export class Training {
 
   standings(): StandingsView {
     const { rules, teams } = this.contest.ledger.standings;
-    const real = [...teams.values()].map((team) => ({ id: team.id, displayName: team.displayName, ...teamDetailsOf(team) }));
+    const real = [...teams.values()].map((team) => ({
+      id: team.id,
+      displayName: team.displayName,
+      ...teamDetailsOf(team),
+    }));
     const { blocks } = this.contest;
     if (this.#virtual === null)
       return { rules, teams: real, submissions: this.contest.counted, hiddenFrom: null, blocks };

@@ -129,7 +129,10 @@ export const ROSTER_OPERATIONS = {
     allow: ["owner"],
     run: async ({ node, teamLogin }, request) => {
       if (teamLogin === undefined || node.organizing.isOrganizer)
-        throw new ApiError("DIKAST_NOT_A_PARTICIPANT", "this node cannot act as a team; sign in at the guests' address");
+        throw new ApiError(
+          "DIKAST_NOT_A_PARTICIPANT",
+          "this node cannot act as a team; sign in at the guests' address",
+        );
       return { type: "signed-in", name: await teamLogin.signIn(request.username, request.password) };
     },
   }),

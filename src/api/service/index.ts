@@ -1,5 +1,11 @@
 /** Runs the operations of `../operations` for a node's owner and for its guests, and sends them events. */
-export { inviteOf, type ServiceNode, type ServiceOptions, type TeamClient, type TeamLogin } from "../handlers/node-info.ts";
+export {
+  inviteOf,
+  type ServiceNode,
+  type ServiceOptions,
+  type TeamClient,
+  type TeamLogin,
+} from "../handlers/node-info.ts";
 export { type GuestCall, GuestService } from "./guest-service.ts";
 export { NodeService, type ProblemFile } from "./service.ts";
 export { previewOf, readUpload, type RosterUpload, rowsToImport } from "../handlers/roster.ts";

@@ -71,7 +71,16 @@ export function contextOf(options: ServiceOptions, guest: NodeId | null, hooks: 
   const { node, dataDirectory, version, teamLogin } = options;
   const state = guest === null ? node.state : seenBy(node.state, guest);
   const signal = hooks.signal ?? new AbortController().signal;
-  return { node, dataDirectory, version, teamLogin, guest, state, signal, emit: (progress) => hooks.onNews?.(progress) };
+  return {
+    node,
+    dataDirectory,
+    version,
+    teamLogin,
+    guest,
+    state,
+    signal,
+    emit: (progress) => hooks.onNews?.(progress),
+  };
 }
 
 export function unknownOperation(name: string): ApiError {

@@ -21,11 +21,18 @@ export function isForTeam(name: string): boolean {
   return SIGNED.has(name) || (allows(name, ["guest"]) && !LOCAL.has(name));
 }
 
-export async function callAsTeam(team: TeamClient, name: string, request: unknown, hooks: OperationHooks): Promise<unknown> {
+export async function callAsTeam(
+  team: TeamClient,
+  name: string,
+  request: unknown,
+  hooks: OperationHooks,
+): Promise<unknown> {
   const emit = (progress: unknown): void => hooks.onNews?.(progress);
   if (name !== "watch") return await team.ask(name, request, emit, hooks.signal);
   for (let last = ""; ; await delay(WATCH_INTERVAL_MS, undefined, { signal: hooks.signal })) {
-    const reply = (await team.ask("submission", request, emit, hooks.signal)) as { readonly submission: SubmissionView };
+    const reply = (await team.ask("submission", request, emit, hooks.signal)) as {
+      readonly submission: SubmissionView;
+    };
     if (reply.submission.phase === "settled" || reply.submission.phase === "dead-letter") return reply;
     const text = JSON.stringify(reply);
     if (text !== last) emit(reply);
@@ -41,7 +48,11 @@ export function infoAsTeam(info: NodeInfo, { id, name }: TeamClient): NodeInfo {
 type Listener = (event: PageEvent) => void;
 
 /** Sends the team's events while its host answers, and the node's own otherwise. Each switch begins with `hello`. */
-export function listenAsTeam(login: TeamLogin, own: (listener: Listener) => () => void, listener: Listener): () => void {
+export function listenAsTeam(
+  login: TeamLogin,
+  own: (listener: Listener) => () => void,
+  listener: Listener,
+): () => void {
   let stopOwn: (() => void) | undefined;
   let stopTeam: (() => void) | undefined;
   let timer: NodeJS.Timeout | undefined;

@@ -38,7 +38,9 @@ export function domjudgeFileOf(name: string, text: string): DomjudgeFile | undef
   const declared = VERSION_LINE.exec(lines[head]?.slice(0, 200) ?? "")?.[1]?.toLowerCase() ?? "accounts";
   const body = lines.slice(head + 1).join("\n");
   // These files have tabs and no quoting, unless a spreadsheet has saved them again.
-  const rows = body.includes("\t") ? lines.slice(head + 1).map((line) => line.split("\t").map(unquoted)) : delimitedLines(name, body).map(({ cells }) => cells);
+  const rows = body.includes("\t")
+    ? lines.slice(head + 1).map((line) => line.split("\t").map(unquoted))
+    : delimitedLines(name, body).map(({ cells }) => cells);
   const records = rows.map((cells) => cells.map((cell) => cell.trim()));
   const [first = []] = records;
   const guessed = /^(?:team|judge|admin)$/i.test(first[0] ?? "") ? "accounts" : first[3] ? "teams" : "groups";

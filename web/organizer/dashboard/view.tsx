@@ -7,6 +7,7 @@ import { t } from "../../texts/index.ts";
 import { ClockControls } from "./clock-controls.tsx";
 import { OverviewTab } from "./overview.tsx";
 import { deadLetters, delayed, unanswered, useMachines, waitingBalloons, waitingPrints } from "./state.ts";
+import { words as rosterWords } from "../roster/texts.ts";
 
 const TABS = {
   now: OverviewTab,
@@ -14,6 +15,7 @@ const TABS = {
   balloons: lazy(async () => (await import("./balloons.tsx")).BalloonsTab),
   printing: lazy(async () => (await import("./printing.tsx")).PrintingTab),
   teams: lazy(async () => (await import("./teams.tsx")).TeamsTab),
+  roster: lazy(async () => (await import("../roster/view.tsx")).RosterTab),
   judging: lazy(async () => (await import("./judging.tsx")).JudgingTab),
   statistics: lazy(async () => (await import("./statistics.tsx")).StatisticsTab),
   orders: lazy(async () => (await import("./audit-log.tsx")).AuditLogTab),
@@ -56,7 +58,7 @@ export function DashboardView() {
             href={each === "now" ? "/dashboard" : `/dashboard/${each}`}
             aria-current={each === tab ? "page" : undefined}
           >
-            {words.tabs[each]}
+            {each === "roster" ? rosterWords().title : words.tabs[each]}
             {countOf(each) > 0 && <span class="count">{countOf(each)}</span>}
           </a>
         ))}

@@ -11,7 +11,8 @@ import { words } from "./texts.ts";
 const saved = resource("draft-roster", {});
 const files = signal<readonly File[]>([]);
 
-const ROSTER_NAME = /^[^/]+\.(?:csv|tsv|xlsx?|ods|numbers)$|^(?:teams|accounts|groups|organizations|persons)\d*\.(?:json|ya?ml)$/i;
+const ROSTER_NAME =
+  /^[^/]+\.(?:csv|tsv|xlsx?|ods|numbers)$|^(?:teams|accounts|groups|organizations|persons)\d*\.(?:json|ya?ml)$/i;
 
 /** Opens the preview for roster files that were dropped among the problems, and returns the other files. */
 export function takeRosterFiles(dropped: readonly Dropped[]): readonly Dropped[] {
@@ -44,7 +45,9 @@ export function RosterCard({ folder }: { readonly folder: string }) {
           onImport={async (upload) => await call("save-draft-roster", upload).then(async () => await saved.reload())}
         />
         {hasFile && (
-          <ActionButton onAction={async () => await call("draft-roster-remove", {}).then(async () => await saved.reload())}>
+          <ActionButton
+            onAction={async () => await call("draft-roster-remove", {}).then(async () => await saved.reload())}
+          >
             {text.remove}
           </ActionButton>
         )}

@@ -9,6 +9,7 @@ import { attempt } from "./state.ts";
 import { editorTexts } from "./texts/editor.ts";
 import { words } from "./texts/index.ts";
 import { type Dropped, taken, upload } from "./upload.ts";
+import { takeRosterFiles } from "../roster/setup-card.tsx";
 
 interface Present {
   readonly upload: string;
@@ -40,7 +41,7 @@ export function Drop() {
   };
   const takeFiles = (dropped: Promise<readonly Dropped[]>): void =>
     take(async () => {
-      const all = await dropped;
+      const all = takeRosterFiles(await dropped);
       if (all.length > 0) await show(await upload(all, (part) => (sent.value = part)), false);
     });
 

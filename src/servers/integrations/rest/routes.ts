@@ -87,7 +87,7 @@ export const ROUTES: readonly Route[] = [
       const rows = board.rows.map(({ rank, displayName, solved, penaltyMinutes, pointsMicros, cells, ...team }) => ({
         rank,
         name: displayName,
-        ...teamDetailsOf(team) as object,
+        ...(teamDetailsOf(team) as object),
         solved,
         penalty: penaltyMinutes,
         points: pointsMicros / 1_000_000,
