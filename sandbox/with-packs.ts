@@ -1,11 +1,19 @@
-/** Adds pack languages to a sandbox. The packs go along with each job, so clients of one evaluator may use different ones. */
+/** Adds pack languages to a sandbox. The packs go with each job, so clients of one evaluator may use different ones. */
 import { languageProfileHash } from "../src/model/judge-profile.ts";
 import { type Language, LANGUAGES } from "../src/model/language-table.ts";
+import type { Problem } from "../src/model/problem.ts";
 import type { JudgeProfile, PackReference, Sandbox } from "./sandbox.ts";
 
 /** The languages that a sandbox can judge once it has their packs. */
 export function packLanguagesOf(profile: JudgeProfile): readonly Language[] {
   return LANGUAGES.filter((language) => profile.packParts?.[language] !== undefined);
+}
+
+/** The languages of the programs with which a problem judges. */
+export function programLanguagesOf({ validator, grader }: Problem): readonly Language[] {
+  return [...("program" in validator ? [validator.program] : []), ...(grader ? [grader] : [])].map(
+    ({ language }) => language,
+  );
 }
 
 /** The judge profile of a pack's language in this sandbox, or undefined if the sandbox cannot use the pack. */
@@ -21,6 +29,10 @@ export function withPacks(sandbox: Sandbox, offered: readonly PackReference[]): 
     .filter(({ language }) => usable.includes(language))
     .map(({ language, hash, path }) => ({ language, hash, path }));
   if (packs.length === 0) return sandbox;
+  // If the sandbox has packs already, these replace those of the same languages.
+  packs.push(
+    ...(sandbox.profile.packs ?? []).filter((old) => !packs.some(({ language }) => language === old.language)),
+  );
   const has = (language: Language): boolean =>
     sandbox.profile.languages.includes(language) || packs.some((pack) => pack.language === language);
   return {

@@ -2,7 +2,9 @@
  * `npm run build` writes the publishable package to `dist/`. Publish it with `npm publish dist`, or pack it with
  * `npm pack ./dist`. A checkout runs the sources directly, but Node refuses `.ts` files inside `node_modules`.
  *
- * `--quick` compresses the compiler less, which saves minutes and makes the package a fifth larger.
+ * The language packs go into `dist-packs/`, to be published beside the package and not in it.
+ *
+ * `--quick` builds no packs and compresses the compiler less, which saves minutes and makes the package a fifth larger.
  */
 import { spawnSync } from "node:child_process";
 import { chmodSync, cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -69,3 +71,8 @@ const packaging = {
 };
 writeFileSync(path.join(DIST, "package.json"), `${JSON.stringify({ ...published, ...packaging }, null, 2)}\n`);
 console.log(`built ${path.relative(process.cwd(), DIST) || "dist"}`);
+
+if (!process.argv.includes("--quick")) {
+  const script = [path.join(ROOT, "scripts", "build-packs.ts"), "--out", path.join(ROOT, "dist-packs")];
+  if (spawnSync(process.execPath, script, { stdio: "inherit" }).status !== 0) process.exit(1);
+}

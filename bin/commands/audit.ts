@@ -4,6 +4,7 @@ import { stat } from "node:fs/promises";
 import process from "node:process";
 import { type Command, InvalidArgumentError } from "commander";
 import type { JudgeProfile, Sandbox } from "../../sandbox/index.ts";
+import { withPacks } from "../../sandbox/packs/using/index.ts";
 import {
   type AuditedArchive,
   auditArchive,
@@ -12,8 +13,10 @@ import {
   type Comparison,
   reexecute,
   type Reexecuted,
+  reproduces,
 } from "../../src/archive/index.ts";
 import { type Hash, parseHash } from "../../src/model/index.ts";
+import { type Language, LANGUAGE_NAMES } from "../../src/model/language-table.ts";
 import { profileOfRecord, releaseOfProfile } from "../../src/model/judge-profile.ts";
 import { fastVerifier } from "../../src/node/identity/index.ts";
 import { boardText } from "../support/board.ts";
@@ -59,9 +62,9 @@ The audit checks the manifest, the roster, every block, every leader's votes, th
 signatures on every verdict and source, the receipts' times, and the bundles with their keys. Then it recomputes the
 scoreboard. The first failed check is reported with its position, and the exit code is 3.
 
---reexecute compares results bit for bit if this dikast has the contest's judge profile. Otherwise it compares verdicts
-and scores, and names the version that compares bit for bit. A difference near a time or memory limit does not fail
-the audit.
+--reexecute compares results bit for bit in each language for which this dikast has the contest's judge profile.
+Otherwise it compares verdicts and scores, and names the version that compares bit for bit. A difference near a time or
+memory limit does not fail the audit. Language packs come from the archive, or else from \`dikast languages\`.
 
 Without --contest, compare the printed contest id with the one in the invite.
 
@@ -153,6 +156,10 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
       extraTime: log.timeline.extraMs ?? {},
       remarks,
       judge: { ...(judge && profileOfRecord(judge)), profile: manifest.judgeProfile, build: buildOf(audited) },
+      packs: (manifest.packs ?? []).map((pack) => ({
+        ...pack,
+        included: audited.packs.some(({ hash }) => hash === pack.hash),
+      })),
       tookMs,
       board: log.board,
     });
@@ -162,6 +169,8 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
   print(`contest ${contest}`);
   const build = buildOf(audited);
   print(`judge profile ${manifest.judgeProfile.slice(0, 8)}${build === null ? "" : `, dikast ${build}`}`);
+  for (const { version, hash } of manifest.packs ?? [])
+    print(`language pack ${hash.slice(0, 8)}, ${printable(version)}`);
   print(
     `${counted(blocks, "block")} of ${counted(terms, "term")}, ${counted(signatures, "signature")}, ${counted(log.submissions.length, "submission")}, ${counted(sources, "source")}, ${counted(bundles, "bundle")}, ${opened} opened`,
   );
@@ -205,7 +214,7 @@ async function executeAgain(audited: AuditedArchive, options: AuditCommandOption
       "nothing can be re-executed: the archive has no sources or no bundles, or their keys are missing (--keys)",
     );
   }
-  const sandbox = await openSandbox(options.sandbox);
+  const sandbox = withPacks(await openSandbox(options.sandbox), audited.packs);
   try {
     await compare(sandbox, audited, options);
   } finally {
@@ -218,10 +227,14 @@ function buildOf({ judge, manifest }: AuditedArchive): string | null {
   return releaseOfProfile(manifest.judgeProfile) ?? judge?.build ?? null;
 }
 
-function printOtherProfile(own: JudgeProfile, audited: AuditedArchive): void {
+function printOtherProfile(own: JudgeProfile, audited: AuditedArchive, languages: readonly Language[]): void {
   const { judge, manifest } = audited;
   const build = buildOf(audited) ?? "in the version that the organizer used";
   print("The contest used another judge profile, so verdicts and scores are compared instead of bits.");
+  print(`  this affects ${languages.map((language) => LANGUAGE_NAMES[language]).join(", ")}`);
+  for (const { language, version, hash } of manifest.packs ?? [])
+    if (languages.includes(language) && !own.packs?.some((pack) => pack.hash === hash))
+      print(`  install the contest's pack with \`dikast languages add\`: ${printable(version)}, hash ${hash}`);
   const sandbox = manifest.deterministic ? "" : ", --sandbox docker and the contest's image";
   print(`For a bit-for-bit comparison, run this audit with dikast ${build}${sandbox}.`);
   if (judge?.sandbox !== own.sandbox) return;
@@ -230,19 +243,24 @@ function printOtherProfile(own: JudgeProfile, audited: AuditedArchive): void {
 }
 
 async function compare(sandbox: Sandbox, audited: AuditedArchive, { json }: AuditCommandOptions): Promise<void> {
-  const comparison = sandbox.profile.hash === audited.manifest.judgeProfile ? "bits" : "verdicts";
-  if (comparison === "verdicts" && json !== true) printOtherProfile(sandbox.profile, audited);
+  const comparisonOf = (language: Language): Comparison =>
+    reproduces(sandbox.profile, audited, language) ? "bits" : "verdicts";
+  const used = new Set(audited.kept.map(({ submission }) => submission.language));
+  const changed = [...used].filter((language) => comparisonOf(language) === "verdicts");
+  let comparison: Comparison = changed.length === 0 ? "bits" : "verdicts";
+  if (comparison === "verdicts" && json !== true) printOtherProfile(sandbox.profile, audited, changed);
   const progress = new Progress();
   const counts = { equal: 0, "near-limit": 0, different: 0, "not-judged": 0 };
   let executed = 0;
-  for await (const each of reexecute(sandbox, audited.kept, undefined, comparison)) {
+  for await (const each of reexecute(sandbox, audited.kept, undefined, comparisonOf)) {
     const { kept, certified, found, holds, outcome } = each;
     executed += 1;
+    if (each.comparison === "verdicts") comparison = "verdicts";
     counts[outcome] += 1;
     progress.clear();
     if (json === true)
       printJson({ type: "reexecuted", submission: kept.submission.id, certified, found, holds, outcome });
-    else if (!holds) print(describeDifference(each, comparison));
+    else if (!holds) print(describeDifference(each));
     progress.show(`${executed} of ${audited.kept.length} re-executed`);
   }
   progress.clear();
@@ -260,7 +278,7 @@ async function compare(sandbox: Sandbox, audited: AuditedArchive, { json }: Audi
   print(`${counted(executed, "verdict")} re-executed: ${equal === executed ? all : tally.join(", ")}`);
 }
 
-function describeDifference({ kept, certified, found, outcome }: Reexecuted, comparison: Comparison): string {
+function describeDifference({ kept, certified, found, outcome, comparison }: Reexecuted): string {
   const { id, language, voters } = kept.submission;
   if (outcome === "not-judged")
     return `${styled("yellow", "not judged")}: this sandbox could not judge ${id} (${language})`;

@@ -35,6 +35,7 @@ interface ExportOptions extends SharedOptions {
   readonly apiVersion: ApiVersion;
   readonly sources: boolean;
   readonly bundles: boolean;
+  readonly packs: boolean;
   readonly solutions?: string;
 }
 
@@ -52,6 +53,7 @@ export function registerExport(program: Command): void {
     .option("--archive <file>", "the whole contest as one file: `dikast audit` verifies it offline")
     .option("--no-sources", "with --archive: without the submissions' sources")
     .option("--no-bundles", "with --archive: without statements and tests")
+    .option("--no-packs", "with --archive: without the language packs, which it then only names")
     .option("--solutions <contest>", "with --archive: add the reference solutions and editorials from this folder")
     .option("--feed <file>", "the contest as an event feed (NDJSON) for the ICPC resolver")
     .option(
@@ -106,8 +108,10 @@ Examples:
 
 async function exportFiles(options: ExportOptions): Promise<void> {
   const { archive, submissions, sources, bundles } = options;
+  // A node of an earlier release does not know this field.
+  const packs = options.packs ? {} : { packs: false };
   const wanted = [
-    ...(archive === undefined ? [] : [{ file: path.resolve(archive), archive: { sources, bundles } }]),
+    ...(archive === undefined ? [] : [{ file: path.resolve(archive), archive: { sources, bundles, ...packs } }]),
     ...(submissions === undefined ? [] : [{ file: path.resolve(submissions), archive: null }]),
   ];
   for (const each of wanted) {

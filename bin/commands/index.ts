@@ -16,6 +16,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     web: ["open the contest in your browser", async () => (await import("./web.ts")).registerWeb],
     join: ["join a contest with an invite", async () => (await import("./join.ts")).registerJoin],
     doctor: ["check that this machine is ready", async () => (await import("./doctor.ts")).registerDoctor],
+    languages: ["list languages, and add Java, Kotlin or Go", async () => (await import("./languages.ts")).registerLanguages],
     completion: ["print a tab completion script", async () => (await import("./completion.ts")).registerCompletion],
   },
   Contestants: {

@@ -4,6 +4,8 @@ import path from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { inviteOf } from "../../src/api/service/index.ts";
 import { type Manifest, openManifest } from "../../src/model/index.ts";
+import { packLanguagesOf } from "../../sandbox/packs/using/index.ts";
+import { LANGUAGE_NAMES } from "../../src/model/language-table.ts";
 import { BundleFiles } from "../../src/node/bundles/index.ts";
 import { fastVerifier } from "../../src/node/identity/index.ts";
 import { type Invite, membershipIn, rootOf } from "../../src/node/config/index.ts";
@@ -226,6 +228,12 @@ async function organizeFrom(
   await keepInitialRoster(source.type === "folder" ? source.directory : null, settings.dataDirectory);
   const judging = await sandbox();
   const { profile } = judging;
+  for (const language of read.languages?.filter((id) => !profile.languages.includes(id)) ?? []) {
+    const remedy = packLanguagesOf(profile).includes(language)
+      ? `\`dikast languages add ${language}\``
+      : "--sandbox docker";
+    process.stderr.write(`note: the contest will not offer ${LANGUAGE_NAMES[language]}, which needs ${remedy}\n`);
+  }
   const contest =
     "entries" in read
       ? read

@@ -96,7 +96,10 @@ function createContext(
       const choice = choices[host];
       if (choice === undefined) {
         const advice = `Build it on ${Object.keys(choices).join(" or ")}, and add the file with "dikast languages add FILE"`;
-        throw buildFailure(`the ${language} pack cannot be built on ${host}. ${advice}`);
+        throw new SandboxError(
+          "DIKAST_SANDBOX_PACK_HOST",
+          `the ${language} pack cannot be built on ${host}. ${advice}`,
+        );
       }
       hostTools.add(choice);
       return choice;

@@ -1,5 +1,6 @@
 /** The languages of the embedded sandbox that need a pack. A language without a row cannot be used yet. */
 import type { Language } from "../../src/model/language-table.ts";
+import { GO } from "./go/index.ts";
 import type { PackLanguage } from "./runner/pack-language.ts";
 
-export const PACK_LANGUAGE_TABLE: Readonly<Partial<Record<Language, PackLanguage>>> = {};
+export const PACK_LANGUAGE_TABLE: Readonly<Partial<Record<Language, PackLanguage>>> = { go: GO };

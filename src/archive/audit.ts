@@ -50,8 +50,9 @@ import {
   profileHash,
   profileOfRecord,
 } from "../model/judge-profile.ts";
+import type { PackReference } from "../../sandbox/index.ts";
 import { BundleAudit, problemDirectory } from "./bundle-audit.ts";
-import { bundlesIn } from "./collect.ts";
+import { bundlesIn, packBundlesIn } from "./collect.ts";
 import { type AuditFault, Fault } from "./fault.ts";
 import { ArchiveError, type ArchiveRecord, readArchive, RECORD, type RecordName } from "./format.ts";
 import { MaterialAudit, type StoredMaterial } from "./materials.ts";
@@ -76,6 +77,8 @@ export interface AuditedArchive {
   /** Bundles whose content was opened with its key. */
   readonly opened: number;
   readonly bundles: number;
+  /** The language packs that the archive includes, as files in the audit's directory. */
+  readonly packs: readonly PackReference[];
   /** Observations that do not make the archive invalid. */
   readonly remarks: readonly string[];
   /** The submissions chosen for re-execution. */
@@ -316,7 +319,7 @@ class ArchiveAudit {
       contents: this.#contents,
       keys: this.#keys,
       secrets,
-      wanted: bundlesIn(this.#manifestBytes, this.#contents),
+      wanted: [...bundlesIn(this.#manifestBytes, this.#contents), ...packBundlesIn(manifest)],
       remark: (text) => this.#remarks.push(text),
     });
     this.#wanted = this.#contents.submissions;
@@ -439,6 +442,7 @@ class ArchiveAudit {
       sources: this.#present,
       opened: this.#bundles?.opened ?? 0,
       bundles: this.#bundles?.seen ?? 0,
+      packs: this.#bundles?.packs ?? [],
       remarks: this.#materials.stored.length === 0 ? this.#remarks : [...this.#remarks, UNSIGNED_MATERIALS],
       materials: this.#materials.stored,
       ledger: audit.ledger,

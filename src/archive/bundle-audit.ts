@@ -6,8 +6,11 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { appendFile, mkdir, rm } from "node:fs/promises";
 import path from "node:path";
+import type { PackReference } from "../../sandbox/index.ts";
+import { openPack } from "../../sandbox/packs/using/index.ts";
 import type { AuditedContest } from "../../sessions/index.ts";
 import type { Manifest } from "../model/index.ts";
+import type { PackEntry } from "../model/messages/manifest.ts";
 import { chunkLength, openIndex } from "../node/bundles/index.ts";
 import { openSealed } from "../node/packing/index.ts";
 import type { WantedBundle } from "./collect.ts";
@@ -37,6 +40,7 @@ export class BundleAudit {
   /** Bundles whose content was opened with its key. */
   opened = 0;
   seen = 0;
+  readonly packs: PackReference[] = [];
   readonly #options: BundleAuditOptions;
   #bundle: OpenBundle | undefined;
 
@@ -56,7 +60,10 @@ export class BundleAudit {
       throw new Fault("bundle", `the bundle of ${wanted?.problem ?? "no problem"} does not match the manifest`);
     }
     this.seen += 1;
-    const file = path.join(this.#options.directory, "bundle");
+    const file = path.join(
+      this.#options.directory,
+      wanted.pack === undefined ? "bundle" : `${wanted.pack.language}.pack`,
+    );
     await mkdir(this.#options.directory, { recursive: true });
     await rm(file, { force: true });
     this.#bundle = { ...wanted, index, file, next: 0 };
@@ -71,10 +78,22 @@ export class BundleAudit {
       createHash("sha256").update(payload).digest("hex") === expected;
     if (!isRight) throw new Fault("bundle", `chunk ${bundle.next} of the bundle of ${bundle.problem} was changed`);
     bundle.next += 1;
-    if (bundle.sealed) await appendFile(bundle.file, payload);
+    if (bundle.sealed || bundle.pack !== undefined) await appendFile(bundle.file, payload);
     if (bundle.next < bundle.index.chunkHashes.length) return;
     this.#bundle = undefined;
     if (bundle.sealed) await this.#open(bundle);
+    if (bundle.pack !== undefined) this.#keepPack(bundle.pack, bundle.file);
+  }
+
+  #keepPack({ language, hash }: PackEntry, file: string): void {
+    let found: string | undefined;
+    try {
+      found = openPack(file).hash;
+    } catch {
+      // The organizer signed the bundle's hash, so the archive is right to hold it.
+    }
+    if (found === hash) this.packs.push({ language, hash, path: file });
+    else this.#options.remark(`the bundle of the ${language} pack is not the pack that the manifest names`);
   }
 
   async #open({ problem, revision, file, locked, isStatementOnly }: OpenBundle): Promise<void> {
@@ -105,6 +124,8 @@ export class BundleAudit {
   onEnd(): void {
     if (this.seen === 0 && this.#options.wanted.length > 0)
       this.#options.remark("the archive holds no bundles: no verdict can be re-executed");
+    else if (this.seen === this.#options.wanted.findIndex(({ pack }) => pack !== undefined))
+      this.#options.remark("the archive names its language packs, but does not include them");
     else if (this.seen < this.#options.wanted.length) {
       throw new Fault("bundle", `the bundle of ${this.#options.wanted[this.seen]?.problem ?? ""} is missing`);
     }

@@ -39,7 +39,7 @@ import type { BundleFiles } from "../node/bundles/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 import { KEY_END, type Store } from "../node/store/index.ts";
 import { ArchiveError, type ArchiveRecord } from "./format.ts";
-import type { LockedBundle } from "../model/messages/manifest.ts";
+import type { LockedBundle, PackEntry } from "../model/messages/manifest.ts";
 import { keyIndexOf } from "../model/secrecy.ts";
 import type { ProblemKeys } from "../node/packing/index.ts";
 import { ContestSecrets, type SourceOpener } from "./secrets.ts";
@@ -48,6 +48,8 @@ export interface ArchiveParts {
   /** Without the sources, nothing can be re-executed. */
   readonly sources: boolean;
   readonly bundles: boolean;
+  /** The language packs come with the bundles, unless this is false. The manifest names them either way. */
+  readonly packs?: boolean | undefined;
 }
 
 export interface ArchiveSource {
@@ -93,6 +95,7 @@ export async function* recordsOf(source: ArchiveSource, parts: ArchiveParts): As
   assertMayExport(audit, source, parts.sources);
   if (parts.sources) yield* sourcesOf(source, auditedContest(audit).submissions);
   if (parts.bundles) yield* bundlesOf(files, bundlesIn(manifest, auditedContest(audit)));
+  if (parts.bundles && parts.packs !== false) yield* bundlesOf(files, packBundlesIn(audit.ledger.basis.manifest));
 }
 
 /** Everything is checked before it is exported, because an invalid archive proves nothing. */
@@ -237,6 +240,19 @@ export interface WantedBundle {
   readonly locked?: LockedBundle;
   /** Whether a locked bundle holds this revision's tests instead. */
   readonly isStatementOnly?: boolean;
+  /** Present if the bundle is a language pack. `problem` then is its name in messages. */
+  readonly pack?: PackEntry;
+}
+
+/** They follow the problems' bundles. */
+export function packBundlesIn({ packs = [] }: Manifest): readonly WantedBundle[] {
+  return packs.map((pack) => ({
+    problem: `the ${pack.language} pack`,
+    revision: 0,
+    bundle: pack.bundle,
+    sealed: false,
+    pack,
+  }));
 }
 
 /** In the order of the archive: the manifest's, then the revisions. */

@@ -32,7 +32,7 @@ export { exportArchive, exportSubmissions } from "./files.ts";
 export { ARCHIVE_LINE, ArchiveError, type ArchiveRecord, readArchive, RECORD, writeArchive } from "./format.ts";
 export { MATERIAL_FILE_BYTES_MAX, setMaterials, type StoredMaterial } from "./materials.ts";
 export { pastIn, type PastContest } from "./past.ts";
-export { type Comparison, reexecute, type Reexecuted, type ReexecutionOutcome } from "./reexecution.ts";
+export { type Comparison, reexecute, type Reexecuted, type ReexecutionOutcome, reproduces } from "./reexecution.ts";
 export { combineArchives, gradesInArchive, gradesOf } from "./results.ts";
 export type { Spreadsheet } from "./spreadsheet.ts";
 export type { SourceOpener } from "./secrets.ts";

@@ -4,10 +4,12 @@
  */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import type { JudgeTask, Sandbox } from "../../sandbox/index.ts";
-import type { JudgeResult, Problem, Statement } from "../model/index.ts";
+import type { JudgeProfile, JudgeTask, Sandbox } from "../../sandbox/index.ts";
+import { packProfileOf, programLanguagesOf } from "../../sandbox/packs/using/index.ts";
+import type { JudgeResult, Language, Problem, Statement } from "../model/index.ts";
+import { languageProfileHash, profileOfRecord } from "../model/judge-profile.ts";
 import { PROBLEM_FILE } from "../node/packing/index.ts";
-import type { StoredSubmission } from "./audit.ts";
+import type { AuditedArchive, StoredSubmission } from "./audit.ts";
 import { keyedDigest } from "../model/sealed-verdict.ts";
 
 export type Comparison = "bits" | "verdicts";
@@ -26,6 +28,22 @@ export interface Reexecuted {
   /** True if `outcome` is `equal`. */
   readonly holds: boolean;
   readonly outcome: ReexecutionOutcome;
+  readonly comparison: Comparison;
+}
+
+/** Whether a sandbox has the contest's judge profile for one language, whatever has changed in the others. */
+export function reproduces(
+  own: JudgeProfile,
+  { manifest, judge }: Pick<AuditedArchive, "manifest" | "judge">,
+  language: Language,
+): boolean {
+  const entry = manifest.packs?.find((pack) => pack.language === language);
+  const pack = own.packs?.find((each) => each.language === language);
+  if (entry !== undefined || pack !== undefined)
+    return pack !== undefined && packProfileOf(own, pack) === entry?.profile;
+  if (own.hash === manifest.judgeProfile) return true;
+  if (own.sandbox !== "wasm" || judge === null) return false;
+  return languageProfileHash(own, language) === languageProfileHash(profileOfRecord(judge), language);
 }
 
 /** Profiles aim to stay within a factor of two of native time, and their memory use differs much less. */
@@ -36,16 +54,19 @@ export async function* reexecute(
   sandbox: Sandbox,
   kept: readonly StoredSubmission[],
   signal?: AbortSignal,
-  comparison: Comparison = "bits",
+  wanted: Comparison | ((language: Language) => Comparison) = "bits",
 ): AsyncGenerator<Reexecuted> {
   const judge = async (task: JudgeTask): Promise<JudgeResult> =>
     await sandbox.judge(task, signal === undefined ? {} : { signal });
-  const describe = ({ verdict, scoreMicros, digest }: Statement | JudgeResult): string =>
-    `${verdict} ${scoreMicros}${comparison === "bits" ? ` ${digest}` : ""}`;
   for (const each of kept) {
     const { statement } = each.submission;
     if (statement === null) continue;
     const task = await taskOf(each);
+    const languages = [task.language, ...programLanguagesOf(task.problem)];
+    const isExact = typeof wanted === "string" ? wanted === "bits" : languages.every((id) => wanted(id) === "bits");
+    const comparison = isExact ? "bits" : "verdicts";
+    const describe = ({ verdict, scoreMicros, digest }: Statement | JudgeResult): string =>
+      `${verdict} ${scoreMicros}${isExact ? ` ${digest}` : ""}`;
     const result = await judge(task);
     const digest = each.sourceKey ? keyedDigest(each.sourceKey, statement.submission, result.digest) : result.digest;
     const [certified, found] = [describe(statement), describe({ ...result, digest })];
@@ -53,7 +74,7 @@ export async function* reexecute(
     if (certified === found) outcome = "equal";
     else if (result.verdict === "JE") outcome = "not-judged";
     else if (comparison === "verdicts" && (await isNearLimit(statement, result, task, judge))) outcome = "near-limit";
-    yield { kept: each, certified, found, holds: outcome === "equal", outcome };
+    yield { kept: each, certified, found, holds: outcome === "equal", outcome, comparison };
   }
 }
 

@@ -4,6 +4,7 @@
  */
 import type { Language } from "../../src/model/language.ts";
 import { ALLOCATE, CRASH, EXIT_3, FLOOD, GUESS, LOOP, REJECT, SUM, WRONG } from "./native-programs.ts";
+import { PEEK_AT_HOST } from "./pack-programs.ts";
 
 export type Behaviour =
   | "sum"
@@ -80,6 +81,7 @@ export const PROGRAMS: Readonly<Record<Behaviour, Sources>> = {
     ...REJECT,
   },
   "peek-at-host": {
+    ...PEEK_AT_HOST,
     cpp: `// @FAKE@ print nothing
 #include <bits/stdc++.h>
 int main() {

@@ -28,6 +28,8 @@ export interface LiveNetworkOptions {
   readonly participants: number;
   readonly clusterSize: number;
   readonly sandbox: Sandbox;
+  /** The profile that the contest is made with, if the organizer has language packs that the nodes lack. */
+  readonly organizerProfile?: Sandbox["profile"];
   readonly sessionMs?: number;
   /** A further sage, `sage2`: the machine of another organizer. */
   readonly hasSecondSage?: boolean;
@@ -125,8 +127,13 @@ export class LiveNetwork {
     await Promise.all([...this.#members.keys()].map((name) => this.stop(name)));
   }
 
-  async submit(name: string, problem: string, language: Language, source: string): Promise<Hash> {
-    const filename = `solution.${language === "cpp" ? "cpp" : "py"}`;
+  async submit(
+    name: string,
+    problem: string,
+    language: Language,
+    source: string,
+    filename = `solution.${language === "cpp" ? "cpp" : "py"}`,
+  ): Promise<Hash> {
     const body = { type: "submit", problem, language, filename, source: new TextEncoder().encode(source) };
     const { promise, resolve } = Promise.withResolvers<{ readonly submission?: Hash; readonly reason?: string }>();
     this.node(name).command(body, (reply) => resolve(reply as { readonly submission?: Hash }));
@@ -179,7 +186,7 @@ export class LiveNetwork {
         files: new BundleFiles(path.join(parts.settings.dataDirectory, "bundles")),
         contest: card === undefined ? contest : { ...contest, network: { ...contest.network, sages } },
         signer: fastSigner(parts.secretKey),
-        profile: sandbox.profile,
+        profile: this.#options.organizerProfile ?? sandbox.profile,
         deterministic: true,
         listen: ["/ip4/127.0.0.1/tcp/0"],
         announce: [],

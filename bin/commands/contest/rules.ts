@@ -1,12 +1,13 @@
 /** The sandboxes' capabilities, which the package check needs. */
 import { parseComparisonRules } from "../../../sandbox/judging/index.ts";
+import { installedPacks } from "../../../sandbox/packs/using/index.ts";
 import type { CheckOptions } from "../../../src/packages/check/index.ts";
 import { EMBEDDED_LANGUAGES } from "../../../src/model/language-table.ts";
 
 export function checkRules(): CheckOptions {
   return {
     acceptsValidatorArgs: (args) => parseComparisonRules(args) !== undefined,
-    embeddedLanguages: EMBEDDED_LANGUAGES,
+    embeddedLanguages: [...EMBEDDED_LANGUAGES, ...installedPacks().map(({ language }) => language)],
     nowMs: Date.now(),
   };
 }

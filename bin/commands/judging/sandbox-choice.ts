@@ -2,8 +2,9 @@
 import { InvalidArgumentError, Option } from "commander";
 import { connectBackgroundEvaluator } from "../../evaluator/connect.ts";
 import { type Language, languageNamed, LANGUAGES } from "../../../src/model/language.ts";
-import { substitutionNote } from "../../../src/model/language-table.ts";
+import { LANGUAGE_NAMES, substitutionNote } from "../../../src/model/language-table.ts";
 import type { Sandbox, SourceFile } from "../../../sandbox/index.ts";
+import { packLanguagesOf, withInstalledPacks } from "../../../sandbox/packs/using/index.ts";
 import { CommandError, EXIT_INTERRUPTED } from "../../support/output.ts";
 import { readProgramFiles } from "../../support/program-files.ts";
 
@@ -26,7 +27,7 @@ export async function openSandbox(kind: SandboxKind): Promise<Sandbox> {
     }
     case "wasm": {
       const { createWasmSandbox } = await import("../../../sandbox/wasm/evaluator/index.ts");
-      return await createWasmSandbox();
+      return withInstalledPacks(await createWasmSandbox());
     }
     case "docker": {
       const { createDockerSandbox } = await import("../../../sandbox/docker/index.ts");
@@ -62,8 +63,8 @@ export async function withWarmSandbox<T>(
   language: Language,
   use: (sandbox: Sandbox) => Promise<T>,
 ): Promise<T> {
-  const sandbox =
-    (kind === "wasm" ? await connectBackgroundEvaluator(language) : undefined) ?? (await openSandbox(kind));
+  const background = kind === "wasm" ? await connectBackgroundEvaluator(language) : undefined;
+  const sandbox = background === undefined ? await openSandbox(kind) : withInstalledPacks(background);
   try {
     checkSupported(sandbox, language);
     return await use(sandbox);
@@ -102,6 +103,10 @@ export async function readProgramOf(
 
 function checkSupported(sandbox: Sandbox, language: Language): void {
   if (sandbox.profile.languages.includes(language)) return;
+  if (packLanguagesOf(sandbox.profile).includes(language)) {
+    const message = `${LANGUAGE_NAMES[language]} is not installed; add it with \`dikast languages add ${language}\``;
+    throw new CommandError("DIKAST_NO_LANGUAGE", message);
+  }
   throw new CommandError(
     "DIKAST_NO_LANGUAGE",
     `the ${sandbox.profile.sandbox} sandbox does not support ${language} (it supports ${sandbox.profile.languages.join(", ")})`,

@@ -64,7 +64,11 @@ export async function reportChanges(
     const contest = opened.type === "folder" ? await readContest(opened.directory) : opened.contest;
     await keepAppearance(node.settings.dataDirectory, contest);
     const { files = {} } = organized;
-    const { languages } = node.profile;
+    // A pack that was installed or removed since the start is not a change of the contest's files.
+    const languages = [
+      ...node.profile.languages.filter((id) => !node.profile.packs?.some(({ language }) => language === id)),
+      ...(manifest.packs ?? []).map(({ language }) => language),
+    ];
     const changes = await changesSince({ manifest, files, contest, languages, overrides });
     if (changes.length === 0) return;
     if (json) printJson({ type: "folder-changed", source, changes });

@@ -1,4 +1,5 @@
 /** `dikast web FILE`: serves an archived contest for training, until the command is interrupted. */
+import { withPacks } from "../../../sandbox/packs/using/index.ts";
 import { rmSync } from "node:fs";
 import { mkdir, stat } from "node:fs/promises";
 import path from "node:path";
@@ -29,7 +30,7 @@ export async function serveArchive(
   if (contest === undefined) process.exit(130);
   const dataDirectory = path.join(root, "practice", contest.contest);
   await mkdir(dataDirectory, { recursive: true, mode: 0o700 });
-  const sandbox = await openSandbox(settings);
+  const sandbox = withPacks(await openSandbox(settings), contest.packs);
   const training = new Training(contest, dataDirectory, async () => sandbox, Date.now);
   await training.load();
   const backend = new ArchiveService({

@@ -2,4 +2,6 @@
 import type { PackLanguageId } from "../../../src/model/language-table.ts";
 import type { Recipe } from "../recipe.ts";
 
-export const RECIPES: Readonly<Partial<Record<PackLanguageId, () => Promise<Recipe>>>> = {};
+export const RECIPES: Readonly<Partial<Record<PackLanguageId, () => Promise<Recipe>>>> = {
+  go: async () => (await import("./go/index.ts")).GO_RECIPE,
+};

@@ -1,7 +1,7 @@
 /** Dispatches jobs to run processes, one at a time each, and manages those processes. */
 import { availableParallelism } from "node:os";
 import { isMemoryShort } from "../../../src/platform/index.ts";
-import type { Language } from "../../../src/model/language.ts";
+import { isPackLanguage, type Language } from "../../../src/model/language-table.ts";
 import { SandboxError } from "../../sandbox.ts";
 import type { JudgeOptions, PackReference } from "../../sandbox.ts";
 import { Child } from "./child.ts";
@@ -129,7 +129,9 @@ export class Evaluator {
       // Each job is pinned, or an already warm process would take the jobs of the busy ones.
       await Promise.all([...this.#children].map((child) => this.carryOut(client, job, options, child)));
     };
-    const compiled = languages.filter((language) => sampleOf(language) !== undefined);
+    const isThere = (language: Language): boolean =>
+      !isPackLanguage(language) || options.packs?.some((pack) => pack.language === language) === true;
+    const compiled = languages.filter((language) => sampleOf(language) !== undefined && isThere(language));
     const interpreted = languages.filter((language) => sampleOf(language) === undefined);
     // Run processes are free for others while a compiler gets ready.
     await Promise.all([run(interpreted), this.#compiler.warm(compiled, options.packs).then(() => run(compiled))]);

@@ -50,6 +50,9 @@ export async function rulesOf(
   );
   // A node with another judge does not know the contest's compilers.
   const compilers = node.profile.hash === manifest.judgeProfile ? COMPILERS[node.profile.sandbox] : undefined;
-  const languages = manifest.languages.map((language) => ({ language, compiler: compilers?.[language] ?? null }));
+  const languages = manifest.languages.map((language) => ({
+    language,
+    compiler: manifest.packs?.find((pack) => pack.language === language)?.version ?? compilers?.[language] ?? null,
+  }));
   return { type: "rules", rules: manifest.rules, evaluators: manifest.evaluators, languages, problems };
 }

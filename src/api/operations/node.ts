@@ -54,7 +54,10 @@ export const NODE_OPERATIONS = {
   }),
   /** Writes the contest's archive or, if `archive` is null, a zip of the submissions. */
   export: operation({
-    request: v.object({ file: absolutePath, archive: v.nullable(v.object({ sources: flag, bundles: flag })) }),
+    request: v.object({
+      file: absolutePath,
+      archive: v.nullable(v.object({ sources: flag, bundles: flag, packs: v.optional(flag) })),
+    }),
     allow: ["socket"],
     run: async ({ node }, { file, archive }) => {
       const { writeArchive } = await import("../handlers/downloads.ts");

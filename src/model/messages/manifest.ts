@@ -91,6 +91,20 @@ export const problemEntry = struct({
   finalTests: optional(lockedBundle),
 });
 
+/** A language whose compiler and library travel with the contest (docs/languages.md). */
+export const packEntry = struct({
+  language: oneOf(LANGUAGES),
+  /** For people, such as "Go 1.26.3". */
+  version: text(100),
+  /** The hash of the pack's contents. */
+  hash,
+  /** The bundle that holds the pack's file. It is not encrypted. */
+  bundle: hash,
+  /** The judge profile of this language, which covers the pack and the code that runs it. */
+  profile: hash,
+});
+export type PackEntry = ShapeOf<typeof packEntry>;
+
 export const contestRules = struct({
   type: oneOf(["icpc", "ioi"]),
   penaltyMinutes: integer(0, 10_000),
@@ -129,6 +143,8 @@ export const manifest = struct({
   languages: list(oneOf(LANGUAGES), LANGUAGES.length, 1),
   /** Hash of the judge profile (§7). */
   judgeProfile: hash,
+  /** Absent if the contest needs no language pack. */
+  packs: optional(list(packEntry, LANGUAGES.length, 1)),
   /** A deterministic profile lets disputes be settled by re-execution. */
   deterministic: boolean,
   rules: contestRules,
@@ -204,6 +220,9 @@ export function validateManifest(value: Manifest): string | undefined {
     return "two problems have the same label";
   }
   if (new Set(value.languages).size !== value.languages.length) return "a language is named twice";
+  if (value.packs !== undefined && versionOf(value) < 3) return "language packs need version 3 of the protocol";
+  if (new Set(value.packs?.map((pack) => pack.language)).size !== (value.packs?.length ?? 0))
+    return "a language has two packs";
   if (value.beacon.some((entry) => !sages.has(entry.sage))) return "a beacon commitment names no sage";
   if (new Set(value.beacon.map((entry) => entry.sage)).size !== value.beacon.length) return "a sage has two beacons";
   if (value.registration.policy === "token" && value.registration.tokenHash === null) return "the token is missing";

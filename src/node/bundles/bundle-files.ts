@@ -188,6 +188,11 @@ export class BundleFiles {
     return partial;
   }
 
+  /** The file of a complete bundle. */
+  pathOf(id: Hash): string {
+    return path.resolve(this.#data(id));
+  }
+
   async remove(id: Hash): Promise<void> {
     for (const file of [this.#data(id), this.#index(id), `${this.#data(id)}.partial`]) await rm(file, { force: true });
   }

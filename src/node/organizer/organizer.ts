@@ -7,6 +7,7 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { writeAtomic } from "../../files/index.ts";
 import { beaconChain, tipOf } from "../../../sage/index.ts";
+import type { JudgeProfile } from "../../../sandbox/index.ts";
 import {
   type ContestId,
   contestIdOf,
@@ -40,6 +41,7 @@ import { fingerprintsOf } from "./changes.ts";
 import { DEFAULTS } from "./defaults.ts";
 import { BEACON_LINKS } from "./bounds.ts";
 import { OrganizerError } from "./errors.ts";
+import { addPacks } from "./packs.ts";
 
 export const CONTEST_FILE = "contest.json";
 
@@ -69,7 +71,7 @@ export interface OrganizeOptions {
   readonly files: BundleFiles;
   readonly contest: Contest | PackedContest;
   readonly signer: Signer;
-  readonly profile: { readonly hash: string; readonly languages: readonly Language[] };
+  readonly profile: JudgeProfile | Pick<JudgeProfile, "hash" | "languages">;
   readonly deterministic: boolean;
   readonly listen: readonly string[];
   readonly announce: readonly string[];
@@ -90,6 +92,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
   const listen = await Promise.all(options.listen.map(withFixedPort));
   const addresses = options.announce.length > 0 ? options.announce : listen.flatMap(reachableFrom);
   const { problems, problemKeys } = await packed(options);
+  const packs = "packs" in options.profile ? await addPacks(contest, languages, options.profile, options.files) : [];
   const secret = new Uint8Array(randomBytes(32));
   const token = contest.network.registration === "token" ? toHex(new Uint8Array(randomBytes(12))) : null;
   const others = otherSages(contest, signer.id);
@@ -104,6 +107,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     problems: problems.map((problem) => narrowed(problem, languages)),
     languages,
     judgeProfile: options.profile.hash as Hash,
+    ...(packs.length > 0 ? { packs } : {}),
     deterministic: options.deterministic,
     rules: {
       type: contest.rules,
@@ -231,7 +235,8 @@ function nodeId(text: string): NodeId {
 
 function hash(text: string): Hash {
   const found = parseHash(text);
-  if (found === undefined) throw new OrganizerError("DIKAST_CONTEST_INVALID", `"${text}" is not the tip of a beacon chain`);
+  if (found === undefined)
+    throw new OrganizerError("DIKAST_CONTEST_INVALID", `"${text}" is not the tip of a beacon chain`);
   return found;
 }
 

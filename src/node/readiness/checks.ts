@@ -192,7 +192,34 @@ export interface BundleProgress {
   readonly fault: string | null;
 }
 
-export function bundlesCheck(problems: readonly BundleProgress[]): Check {
+export interface PackProgress {
+  /** The language's name. */
+  readonly name: string;
+  readonly state: "fetching" | "here" | "failed";
+  readonly chunksDone: number;
+  readonly chunksTotal: number;
+  readonly fault: string | null;
+  /** Whether this node has the contest's judge profile for the language. */
+  readonly canJudge: boolean;
+}
+
+export function bundlesCheck(problems: readonly BundleProgress[], packs: readonly PackProgress[] = []): Check {
+  const found = problemsCheck(problems);
+  if (found.state === "fail" || packs.length === 0) return found;
+  const failed = packs.find(({ state }) => state === "failed");
+  if (failed !== undefined) return check("bundles", "fail", `the ${failed.name} pack: ${failed.fault ?? "unusable"}`);
+  const states = packs.map(({ name, state, chunksDone, chunksTotal }) =>
+    state === "here" ? `${name} is here` : `fetching ${name}, ${Math.floor((100 * chunksDone) / (chunksTotal || 1))} %`,
+  );
+  const text = [found.text, ...states].join("; ");
+  if (found.state === "wait" || packs.some(({ state }) => state !== "here")) return check("bundles", "wait", text);
+  const foreign = packs.filter(({ canJudge }) => !canJudge).map(({ name }) => name);
+  if (foreign.length === 0) return check("bundles", "ok", text);
+  const fix = "use the same version of dikast as the organizer";
+  return check("bundles", "warn", `${text}; this node will not judge ${foreign.join(" or ")}`, fix);
+}
+
+function problemsCheck(problems: readonly BundleProgress[]): Check {
   if (problems.length === 0) return check("bundles", "wait", "the contest's problems are not known yet");
   const failed = problems.find(({ state }) => state === "failed");
   if (failed !== undefined)

@@ -11,6 +11,7 @@ import type { Invite } from "../config/index.ts";
 import type { Check } from "./checks.ts";
 
 export {
+  type PackProgress,
   bundlesCheck,
   type Check,
   clockCheck,

@@ -111,7 +111,8 @@ export class ContestProblems {
 
   async hasBundles(): Promise<boolean> {
     const locked = lockedBundlesOf(this.#options.machine.participant).map(({ bundle }) => bundle);
-    for (const bundle of [...this.#entries().flatMap(bundlesOfProblem), ...locked])
+    const packs = this.#options.machine.manifest()?.packs?.map(({ bundle }) => bundle) ?? [];
+    for (const bundle of [...this.#entries().flatMap(bundlesOfProblem), ...locked, ...packs])
       if (!(await this.#options.files.isComplete(bundle))) return false;
     return true;
   }
@@ -120,7 +121,7 @@ export class ContestProblems {
   keepOpenBundles(inMs: number): void {
     const { library, machine } = this.#options;
     const bundles = this.#entries().flatMap(({ openBundle }) => (openBundle === null ? [] : [openBundle]));
-    library.keep(bundles, machine.sage() === null ? inMs : 0);
+    void library.keep(bundles, machine.sage() === null ? inMs : 0);
   }
 
   /** Judging with it waits until its bundle is here. */

@@ -17,8 +17,9 @@ export async function storeJudgeRecord(store: Store, profile: JudgeProfile): Pro
   const key = STORED.judge + profile.hash;
   const known = await store.read({ from: key, to: `${key}\u0000`, countMax: 1 });
   // An audit would reject parts that do not add up to the hash. A caller's own sandbox may hash differently.
-  if (known.length > 0 || profileHash(profile) !== profile.hash) return;
-  const { sandbox, languages, costPerVirtualMs } = profile;
+  const languages = profile.languages.filter((id) => !profile.packs?.some(({ language }) => language === id));
+  if (known.length > 0 || profileHash({ ...profile, languages }) !== profile.hash) return;
+  const { sandbox, costPerVirtualMs } = profile;
   const parts = Object.entries(profile.parts).map(([name, value]) => ({ name, value }));
   const record = { build: await (build ??= readBuild()), sandbox, languages, costPerVirtualMs, parts };
   await store.write([{ key, value: codec.encode(judgeRecord, record) }]);

@@ -1,6 +1,7 @@
 /** Between the machine's evaluation requests and a sandbox. */
-import { type Hash, isLanguage, type JudgeResult } from "../../model/index.ts";
+import { type Hash, isLanguage, type JudgeResult, type Language } from "../../model/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
+import { programLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import type { Judge } from "../driver/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import { timeLimitMsFor } from "../../model/problem.ts";
@@ -20,7 +21,11 @@ export function lockedName(bundle: Hash): string {
   return `#${bundle}`;
 }
 
-export function judgeWith(sandbox: () => Promise<Sandbox>, library: ProblemLibrary): Judge {
+export function judgeWith(
+  sandbox: () => Promise<Sandbox>,
+  library: ProblemLibrary,
+  canJudge: (language: Language) => boolean = () => true,
+): Judge {
   return async (request, { signal, onProgress }) => {
     if (!isLanguage(request.language)) return { type: "abstained", reason: `unknown language ${request.language}` };
     const waiting = AbortSignal.any([signal, AbortSignal.timeout(PROBLEM_WAIT_MS)]);
@@ -28,6 +33,9 @@ export function judgeWith(sandbox: () => Promise<Sandbox>, library: ProblemLibra
     const { problem, directory, release } = await library.use(name, waiting);
     let result: JudgeResult;
     try {
+      const foreign = [request.language, ...programLanguagesOf(problem)].find((language) => !canJudge(language));
+      if (foreign !== undefined)
+        return { type: "abstained", reason: `this version of dikast judges ${foreign} differently` };
       result = await (await sandbox()).judge(
         {
           language: request.language,

@@ -35,6 +35,7 @@ import { appearanceIn } from "../organizer/appearance.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import { openProblem, type ProblemText, type ProblemView, readProblemText } from "./problem-text.ts";
 import { type Trial, type TestRunHooks, tryProgram } from "./test-runs.ts";
+import { ContestPacks } from "./contest-packs.ts";
 import { ContestProblems, type ReleasedKey, type ReplacedNotice } from "./contest-problems.ts";
 import { type ProblemInUse, ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
 import { BUNDLE_CHUNK_BYTES } from "../network/limits.ts";
@@ -122,6 +123,7 @@ export class RunningNode {
   readonly #network: Libp2pNetwork;
   readonly #sandbox: () => Promise<Sandbox>;
   readonly #problems: ContestProblems;
+  readonly #packs: ContestPacks;
   readonly #listeners = new Set<NoticeListener>();
   readonly #unfilteredListeners = new Set<NoticeListener>();
   readonly #logger: Logger;
@@ -154,9 +156,18 @@ export class RunningNode {
     };
     this.#machine = machine;
     this.#network = network;
-    this.#sandbox = options.sandbox;
+    this.#packs = new ContestPacks({
+      manifest: () => machine.manifest(),
+      library,
+      files: this.archived.files,
+      sandbox: options.sandbox,
+      profile,
+      logger: options.logger,
+    });
+    const { sandbox } = this.#packs;
+    this.#sandbox = sandbox;
     const { dataDirectory } = options.settings;
-    this.practice = practiceOn({ id: this.id, dataDirectory, machine, library, sandbox: options.sandbox });
+    this.practice = practiceOn({ id: this.id, dataDirectory, machine, library, sandbox });
     this.#logger = options.logger;
     this.#onArrival = options.onMessage;
     this.#problems = new ContestProblems({
@@ -164,14 +175,14 @@ export class RunningNode {
       machine,
       files: this.archived.files,
       keys: section(options.store, "library/"),
-      sandbox: slots === 0 ? null : options.sandbox,
+      sandbox: slots === 0 ? null : sandbox,
       logger: options.logger,
     });
     this.#driver = new Driver({
       machine,
       store: section(options.store, "machine/"),
       network,
-      judge: judgeWith(options.sandbox, library),
+      judge: judgeWith(sandbox, library, (language) => this.#packs.canJudge(language)),
       slots: Math.max(1, slots),
       now: clock(),
       laneOf,
@@ -196,6 +207,7 @@ export class RunningNode {
       store: section(options.store, "desk/"),
       name: options.settings.name,
       problems: () => this.problems(),
+      files: this.archived.files,
       onNotesChanged: () => this.emit({ type: "desk-changed" }),
       dataDirectory,
       command: async (command) => await this.#ask(command),
@@ -275,6 +287,7 @@ export class RunningNode {
     for (const { id, addresses } of sages) this.#network.remember(id, addresses, true);
     this.#rememberSages();
     this.#problems.expect();
+    this.#packs.expect();
     // Fetches everything, in case another sage fails.
     if (this.organized !== undefined) this.#problems.keepOpenBundles(0);
     void this.#authority.takeOver();
@@ -333,7 +346,11 @@ export class RunningNode {
     const manifest = this.#machine.manifest();
     const { role, phase } = this.#machine.status();
     const problems = this.problems();
-    const toFetch = problems.reduce((sum, { chunksDone, chunksTotal }) => sum + chunksTotal - chunksDone, 0);
+    const packs = this.#packs.progress();
+    const toFetch = [...problems, ...packs].reduce(
+      (sum, { chunksDone, chunksTotal }) => sum + chunksTotal - chunksDone,
+      0,
+    );
     const connected = this.#network.peers().filter((peer) => peer.connected);
     const sages = new Set(this.sages().map(({ id }) => id));
     const expectation = {
@@ -348,7 +365,7 @@ export class RunningNode {
       clockCheck(await this.#network.clocks()),
       this.reachability(),
       registrationCheck(role, phase, { ...this.#machine.registration(), rejection: this.#rejection }),
-      bundlesCheck(problems),
+      bundlesCheck(problems, packs),
       await sandboxCheck(this.#sandbox, expectation),
     ]);
   }
@@ -472,6 +489,7 @@ export class RunningNode {
     if (notice.type === "contest-known" || notice.type === "registered" || notice.type === "roster") {
       this.#rememberSages();
       this.#problems.expect();
+      this.#packs.expect();
     }
     if (notice.type === "registration-rejected")
       this.#rejection = (notice as { readonly reason?: string }).reason ?? "";

@@ -3,6 +3,7 @@ import { hostname } from "node:os";
 import type { ContestId, NodeId } from "../../model/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
 import { LwwMap, LwwMapSync } from "../desk/index.ts";
+import type { BundleFiles } from "../bundles/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
 import { type OtherMachine, OtherMachines } from "../readiness/others.ts";
 import type { Store } from "../store/index.ts";
@@ -18,6 +19,7 @@ export interface OrganizingOptions {
   readonly store: Store;
   /** The name that its owner gave it, or empty. */
   readonly name: string;
+  readonly files?: Pick<BundleFiles, "index">;
   readonly problems: () => readonly ProblemView[];
   readonly onNotesChanged: () => void;
   readonly dataDirectory: string;
@@ -69,9 +71,12 @@ export class Organizing {
       peers: connected,
       bundles: async () => {
         const chunks = new Map(options.problems().map(({ id, chunksTotal }) => [id, chunksTotal]));
-        return (machine.manifest()?.problems ?? []).flatMap(({ id, sealedBundle }) =>
+        const wanted = (machine.manifest()?.problems ?? []).flatMap(({ id, sealedBundle }) =>
           sealedBundle === null ? [] : [{ id: sealedBundle, chunks: chunks.get(id) ?? 0 }],
         );
+        for (const { bundle } of machine.manifest()?.packs ?? [])
+          wanted.push({ id: bundle, chunks: (await options.files?.index(bundle))?.index.chunkHashes.length ?? 0 });
+        return wanted;
       },
     });
   }

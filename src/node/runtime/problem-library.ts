@@ -8,7 +8,7 @@ import { readdir, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import type { ProblemState } from "../../api/views/index.ts";
 import type { Hash, NodeId, Problem } from "../../model/index.ts";
-import { type BundleFiles, fetchBundle } from "../bundles/index.ts";
+import { type BundleFiles, fetchBundle, type FetchOptions } from "../bundles/index.ts";
 import type { Host } from "../network/host.ts";
 import { openSealed, PROBLEM_FILE } from "../packing/index.ts";
 import type { Logger } from "./logging.ts";
@@ -86,6 +86,7 @@ export class ProblemLibrary {
   readonly #keys = new Map<string, Uint8Array>();
   readonly #wakeups = new Set<() => void>();
   readonly #keepFromMs = new Map<Hash, number>();
+  readonly #keeping = new Map<Hash, Promise<void>>();
   readonly #abort = new AbortController();
   #fetchFromMs = performance.now() + FIRST_FETCH_MS;
   #clock = 0;
@@ -171,15 +172,23 @@ export class ProblemLibrary {
     return { problem: entry.unpacked.problem, directory: entry.unpacked.directory, release };
   }
 
-  /** Fetches bundles that only the archive needs, after `inMs`. The earliest deadline wins. */
-  keep(bundles: readonly Hash[], inMs: number): void {
+  /**
+   * Fetches bundles that are not opened here, after `inMs`. The earliest deadline wins. Resolves when they are
+   * complete, or when the node stops.
+   */
+  async keep(bundles: readonly Hash[], inMs: number, onProgress?: FetchOptions["onProgress"]): Promise<void> {
     const fromMs = performance.now() + inMs;
     for (const bundle of bundles) {
       const known = this.#keepFromMs.get(bundle);
       this.#keepFromMs.set(bundle, Math.min(known ?? fromMs, fromMs));
-      if (known === undefined) this.#fetchToKeep(bundle).catch(() => undefined); // The node stops.
+      if (known === undefined)
+        this.#keeping.set(
+          bundle,
+          this.#fetchToKeep(bundle, onProgress).catch(() => undefined),
+        );
     }
     this.#wake();
+    for (const bundle of bundles) await this.#keeping.get(bundle);
   }
 
   close(): void {
@@ -248,7 +257,7 @@ export class ProblemLibrary {
     onFetched?.(problem, bundle);
   }
 
-  async #fetchToKeep(bundle: Hash): Promise<void> {
+  async #fetchToKeep(bundle: Hash, onProgress: FetchOptions["onProgress"] = () => undefined): Promise<void> {
     const { files, host, peers, find } = this.#options;
     const { signal } = this.#abort;
     const leftMs = (): number => (this.#keepFromMs.get(bundle) ?? 0) - performance.now();
@@ -257,7 +266,7 @@ export class ProblemLibrary {
         await this.#pause(leftMs());
         continue;
       }
-      if (await fetchBundle(bundle, { files, host, sources: peers, signal }).catch(() => false)) return;
+      if (await fetchBundle(bundle, { files, host, sources: peers, signal, onProgress }).catch(() => false)) return;
       find?.(bundle);
       await this.#pause(backOff(failures));
       failures += 1;
@@ -353,7 +362,7 @@ async function bytesBelow(directory: string): Promise<number> {
   return bytes;
 }
 
-async function withSignal<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+export async function withSignal<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
   signal.throwIfAborted();
   const { promise, reject } = Promise.withResolvers<never>();
   const onAbort = (): void => reject(signal.reason as Error);

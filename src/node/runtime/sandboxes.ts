@@ -1,5 +1,6 @@
 /** Which sandbox a node uses: its own, or one that several nodes of a machine share over a socket. */
 import type { Sandbox } from "../../../sandbox/index.ts";
+import { withInstalledPacks } from "../../../sandbox/packs/using/index.ts";
 import { setTimeout } from "node:timers/promises";
 import type { Settings } from "../config/index.ts";
 
@@ -16,12 +17,13 @@ export async function openSandbox(
   }
   // Imported lazily, so that a node with a shared evaluator starts faster.
   const { connectEvaluator, createWasmSandbox } = await import("../../../sandbox/wasm/index.ts");
-  if (settings.evaluator !== "") return await patiently(() => connectEvaluator(settings.evaluator));
-  return await createWasmSandbox({
+  if (settings.evaluator !== "") return withInstalledPacks(await patiently(() => connectEvaluator(settings.evaluator)));
+  const sandbox = await createWasmSandbox({
     workers: Math.max(1, settings.slots),
     lowPriority: settings.priority === "low",
     releaseAfterMs: typeof settings.unloadAfter === "number" ? settings.unloadAfter * 60_000 : undefined,
   });
+  return withInstalledPacks(sandbox);
 }
 
 /** A shared evaluator starts together with its nodes, and gets its compilers ready first. */

@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import type { SageConfig } from "../../../sage/index.ts";
+import { packLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import type { ParticipantConfig } from "../../../sessions/index.ts";
 import { type Capabilities, type Hash, LANGUAGES, type NodeId } from "../../model/index.ts";
 import { BundleFiles, serveBundles } from "../bundles/index.ts";
@@ -51,8 +52,10 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const role = isJudge ? "observer" : options.role;
   const evaluates = isJudge || role !== "observer";
   const slots = evaluates ? settings.slots : 0;
+  // The packs of a contest come with it, so a language counts whether or not its pack is installed here.
+  const judged = [...sandbox.profile.languages, ...packLanguagesOf(sandbox.profile)];
   const capabilities: Capabilities = {
-    languages: slots === 0 ? [] : LANGUAGES.filter((language) => sandbox.profile.languages.includes(language)),
+    languages: slots === 0 ? [] : LANGUAGES.filter((language) => judged.includes(language)),
     judgeProfile: sandbox.profile.hash as Hash,
     slots,
   };

@@ -1,4 +1,5 @@
 /** Checks limits, validators and example submissions. */
+import { isPackLanguage } from "../../../model/language-table.ts";
 import { counted } from "../../../model/words.ts";
 import type { Verdict } from "../../../model/verdict.ts";
 import { NO_WORST_SCORE } from "../../errors.ts";
@@ -72,7 +73,9 @@ export function checkValidators(subject: PackageSubject, report: Report): void {
           "warning",
           "validator-language",
           { file: files[0] ?? "" },
-          `an output validator in ${language} needs the Docker sandbox on every node`,
+          isPackLanguage(language)
+            ? `an output validator in ${language} needs its language pack: run \`dikast languages add ${language}\``
+            : `an output validator in ${language} needs the Docker sandbox on every node`,
         );
       break;
     }

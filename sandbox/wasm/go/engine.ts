@@ -1,0 +1,41 @@
+/** Runs Go programs. The library is compiled once, and V8 keeps its optimized code from one program to the next. */
+import type { RunInput, RunLimits, ValidatorOutcome } from "../../engine.ts";
+import type { Pack } from "../../packs/format.ts";
+import type { ProgramIo } from "../interpreter/program-io.ts";
+import type { ProgramEngine, ProgramOf } from "../runner/program-engine.ts";
+import { decodeSegments, endOf } from "./link/memory.ts";
+import { PACK_FILE } from "./pack-files.ts";
+import { type GoModule, notStarted, runGo } from "./run.ts";
+
+/**
+ * The garbage collector lets the heap grow to twice what is alive. Beyond this share of the memory that is left for
+ * the heap, it collects sooner, so that garbage alone does not exceed the limit.
+ */
+const SOFT_LIMIT_SHARE = 0.8;
+
+export class GoEngine implements ProgramEngine<ProgramOf<"pack">> {
+  readonly #library: GoModule;
+  readonly #programs = new WeakMap<ProgramOf<"pack">, GoModule>();
+
+  constructor(pack: Pack) {
+    this.#library = goModule(pack.read(PACK_FILE.library), pack.read(PACK_FILE.libraryMemory));
+  }
+
+  run(compiled: ProgramOf<"pack">, input: RunInput, limits: RunLimits, io?: ProgramIo): ValidatorOutcome {
+    const [code, memory] = compiled.files;
+    // The linker leaves a program empty if its variables fit into no memory.
+    if (code === undefined || memory === undefined)
+      return notStarted({ type: "memory-exceeded" }, limits.memoryBytesMax);
+    const program = this.#programs.get(compiled) ?? goModule(code.bytes, memory.bytes);
+    this.#programs.set(compiled, program);
+    const library = this.#library;
+    const heapBytes = limits.memoryBytesMax - (endOf(program.segments) - endOf(library.segments));
+    // A fixed width keeps the cost of a run the same under different limits.
+    const softLimit = String(Math.floor(Math.max(0, heapBytes) * SOFT_LIMIT_SHARE)).padStart(12, "0");
+    return runGo({ program, library, input, limits, io, environment: { GOMEMLIMIT: softLimit, PWD: "/" } });
+  }
+}
+
+function goModule(code: Uint8Array, memory: Uint8Array): GoModule {
+  return { module: new WebAssembly.Module(code as Uint8Array<ArrayBuffer>), segments: decodeSegments(memory) };
+}

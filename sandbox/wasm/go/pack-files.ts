@@ -1,0 +1,44 @@
+/** What is in the Go pack, and how the recipe makes it from Go's archives. */
+import { meterModule } from "../meter/index.ts";
+import { GO_COST_TABLE } from "./costs.ts";
+import { linkLibrary, linkProgram, type Release } from "./link/linker.ts";
+import { encodeSegments } from "./link/memory.ts";
+import { exportDataOf } from "./link/object-file.ts";
+import { asLibrary } from "./link/wasm-module.ts";
+
+/** Goes up when a pack of an earlier version would no longer work. */
+const FORMAT = 1;
+
+export const PACK_FILE = {
+  compiler: `v${FORMAT}/compiler.wasm`,
+  compilerMemory: `v${FORMAT}/compiler.memory`,
+  library: `v${FORMAT}/library.wasm`,
+  libraryMemory: `v${FORMAT}/library.memory`,
+  libraryIndex: `v${FORMAT}/library.json`,
+  /** The folder with the export data of each package that a program may import. */
+  packages: `v${FORMAT}/packages/`,
+} as const;
+
+export function compilerFiles(archives: ReadonlyMap<string, Uint8Array>, release: Release): [string, Uint8Array][] {
+  const { module, segments } = linkProgram(archives, release);
+  return [
+    [PACK_FILE.compiler, meterModule(module, { costs: GO_COST_TABLE, caches: false, copies: false }).bytes],
+    [PACK_FILE.compilerMemory, encodeSegments(segments)],
+  ];
+}
+
+export function libraryFiles(archives: ReadonlyMap<string, Uint8Array>, release: Release): [string, Uint8Array][] {
+  const { module, segments, index } = linkLibrary(archives, release);
+  const importable = [...archives].filter(([name]) => !/(^|\/)(internal|vendor)(\/|$)/.test(name));
+  return [
+    [PACK_FILE.library, asLibrary(meterGo(module))],
+    [PACK_FILE.libraryMemory, encodeSegments(segments)],
+    [PACK_FILE.libraryIndex, Buffer.from(JSON.stringify(index))],
+    ...importable.map(([name, archive]): [string, Uint8Array] => [PACK_FILE.packages + name, exportDataOf(archive)]),
+  ];
+}
+
+/** The meter must not copy a function into itself: the copy could not be resumed. */
+export function meterGo(module: Uint8Array): Uint8Array {
+  return meterModule(module, { costs: GO_COST_TABLE, copies: false }).bytes;
+}

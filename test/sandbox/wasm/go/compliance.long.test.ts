@@ -1,0 +1,3 @@
+import { testPackLanguage } from "../../../compliance/pack-language.ts";
+
+testPackLanguage("go");
