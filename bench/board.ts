@@ -36,7 +36,7 @@ const BY_CLICK = `(async () => {
   ${SEEN}
   return performance.now() - from;
 })()`;
-/** The document's own clock begins with its address. */
+/** The document's clock starts at navigation. */
 const BY_ADDRESS = `(async () => {${SEEN} return performance.now(); })()`;
 
 async function busyMs(session: CDPSession): Promise<number> {

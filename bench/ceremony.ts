@@ -13,7 +13,7 @@ const [teams = 120, problems = 13, steps = 80] = process.argv.slice(2).map(Numbe
 /** The longest movement takes 1.25 s: the next step comes into it, as an impatient speaker's does. */
 const STEP_MS = 500;
 const FRAME_MS = 1000 / 60;
-/** Later than this a frame was left out. */
+/** A frame that takes longer than this means that one was dropped. */
 const LATE_MS = FRAME_MS * 1.5;
 
 const stage = await openEnded({ teams, problems });

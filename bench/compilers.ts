@@ -45,7 +45,7 @@ interface Outcome {
     | "expected answer"
     | "compiles"
     | "refused by g++"
-    /** It reads memory that is not its own, overflows, …: whatever it does is right. */
+    /** The program has undefined behaviour, so any output is acceptable. */
     | "fault of the program"
     | "differs: compile"
     | "differs: output"
@@ -58,7 +58,7 @@ interface Test {
   readonly answer: string | undefined;
 }
 
-/** Numbers may differ in what no checker looks at: the last places of a `long double`. */
+/** Numbers may differ in digits that no checker compares: the last ones of a `long double`. */
 function areEqual(left: string, right: string): boolean {
   if (left === right) return true;
   const [these = [], those = []] = [left, right].map((text) => text.split(/\s+/u).filter((word) => word !== ""));

@@ -27,8 +27,8 @@ const ROUNDS = Number(process.env["DIKAST_BENCH_ROUNDS"] ?? 7);
 const MEDIUM = 1;
 
 /**
- * What to expect of the classes whose prices the corpus can tell, and how much it takes to move that: prices among
- * others on a machine that executes several instructions at once, branches with their share of mispredictions.
+ * The prior for each class that the corpus can price, and its weight. Prices assume a superscalar machine, and branches
+ * include their share of mispredictions.
  */
 const CLASSES: Partial<Record<CostClass, Expectation>> = {
   local: { price: 1, weight: 0.5 },
@@ -60,7 +60,7 @@ const CLASSES: Partial<Record<CostClass, Expectation>> = {
   jump: { price: 8, weight: 0.1 },
   switch: { price: 100, weight: 0.1 },
 };
-/** Lines of memory that are in no near cache, and in none. */
+/** Lines that miss the near caches, and lines that miss all caches. */
 const WAITS = {
   "scattered.beyondNear": { price: 1_000, weight: 1 },
   "scattered.beyondFar": { price: 5_000, weight: 1 },
@@ -124,7 +124,7 @@ function sampleOf(program: CorpusProgram, nativeTimes: readonly number[]): Sampl
   const metered = new Prepared(program.wasm, true);
   const medium = metered.run(program.sizes[MEDIUM]).cost;
   const runs = program.sizes.map((size, which) => ({
-    // How much more a larger size does, as good as any prices can tell.
+    // How much more work a larger size does, which hardly depends on the prices.
     scale: metered.run(size).cost / medium,
     nativeMs: nativeTimes[which]!,
   }));

@@ -85,7 +85,7 @@ function processorMsPerSecond(before: ReadonlyMap<number, number>, tookMs: numbe
   return Number(((1000 * spent.reduce((sum, ms) => sum + ms, 0)) / spent.length / tookMs).toFixed(1));
 }
 
-/** As the sage tells it, which is never killed. */
+/** Receipts as the sage, which is never killed, reports them. */
 const receipts = new Map<string, number>();
 const verdicts = new Map<string, number>();
 const leaders = new Map<string, string>();

@@ -1,10 +1,13 @@
 /**
- * What a node costs after days: ten real nodes with everyday traffic at ten times the speed, in one process, and one in
- * a process of its own, which tells the memory that it needs once all garbage is collected: what ten keep of the
- * contest grows ten times as fast. `node bench/days.ts [--minutes 60] [--speed 10] [--trouble] [--json]`. Memory, open
- * files and listeners at the end stand beside those of the tenth minute (of the first sixth, where it is shorter);
- * processor time for each message beside that of a control group, which is in that minute then. `--trouble`: two
- * further nodes are killed again and again, and have a full disk (needs the right to mount one).
+ * Measures what a node costs after days. Ten real nodes in one process get everyday traffic at ten times the speed. One
+ * more runs in its own process and reports its memory after a full collection, because the ten together grow ten times
+ * as fast.
+ *
+ * `node bench/days.ts [--minutes 60] [--speed 10] [--trouble] [--json]`
+ *
+ * Memory, open files and listeners at the end are compared with the tenth minute (or the first sixth of a shorter run).
+ * Processor time per message is compared with a control group that is then in that minute. With `--trouble`, two
+ * further nodes are repeatedly killed and get a full disk, which needs the right to mount one.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -37,7 +40,7 @@ const minutes = Number(values.minutes);
 const speed = Number(values.speed);
 const MINUTE_MS = 60_000;
 const PARTICIPANTS = 9;
-/** What a contestant does on an ordinary day, in milliseconds between one time and the next. */
+/** A contestant's activities on an ordinary day, as intervals in milliseconds. */
 const EVERYDAY = { submission: 10 * MINUTE_MS, board: MINUTE_MS, question: 60 * MINUTE_MS } as const;
 const SESSION_MS = 10 * MINUTE_MS;
 const SETTLED_MS = 3 * MINUTE_MS;
@@ -148,7 +151,7 @@ while (minutesGone() < minutes - 0.5) {
   if (!values.json) console.log(JSON.stringify(samples.at(-1)));
   if (!values.control && minutesGone() >= EARLY_END) heldEarly ??= held();
   if (hasControl && minutesGone() >= minutes - EARLY_END - 0.5) {
-    // It has said why: the hour's other figures are worth having.
+    // It has printed the reason, and the other figures are still useful.
     control ??= costsOfControl(EARLY_END, speed, values.trouble).catch(() => [Number.NaN]);
   }
   if (trouble !== undefined && minutesGone() < minutes - 2) {

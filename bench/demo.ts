@@ -13,7 +13,7 @@ import { percentile } from "../bin/demo/report.ts";
 import { median } from "./support/statistics.ts";
 
 const GOAL_MS = { p50: 400, p95: 1_000 };
-/** A verdict's way, by the event of the demo that ends each stage. */
+/** The stages of a verdict, each with the demo event that ends it. */
 const STAGES = [
   ["deliver", "submission-accepted"],
   ["order", "assigned"],

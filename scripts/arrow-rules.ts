@@ -2,11 +2,11 @@
 import path from "node:path/posix";
 
 interface FolderRule {
-  /** Folders of ours, besides the folder itself. */
+  /** The project folders that it may import, besides itself. */
   readonly folders: readonly string[];
   /** Folders whose types it may import, but not their code. */
   readonly types?: readonly string[];
-  /** Packages (a trailing `*` stands for any rest) and `node:`; `any` for everything. */
+  /** Packages and `node:` modules; a trailing `*` is a wildcard, and `any` allows everything. */
   readonly packages: readonly string[] | "any";
   readonly pure: boolean;
 }
@@ -202,7 +202,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
 const IMPORT =
   /\b(?:import|export)\s+(?:type\s+)?[\w$*\s{},]+?\s+from\s*["']([^"']+)["']|\bimport\s*\(?\s*["']([^"']+)["']/g;
 const TYPE_IMPORT = /\b(?:import|export)\s+type\s[^;]*;/g;
-/** What a pure machine must get through an event or hand out as an effect. */
+/** What a pure machine must receive as an event or request as an effect. */
 const IMPURE =
   /\b(Date\.now|new Date\(\s*\)|Math\.random|performance\.|setTimeout|setInterval|setImmediate|queueMicrotask|crypto\.getRandomValues|randomBytes|console\.|process\.|async |await |new Promise|globalThis\.)/;
 
@@ -216,7 +216,7 @@ function within(target: string, folder: string): boolean {
   return target === folder || target.startsWith(`${folder}/`);
 }
 
-/** The common vocabulary, the log's meaning, the service's types: small modules that anyone may name directly. */
+/** Folders of small modules that anyone may import by file: the model, the ledger and the API's types. */
 const NAMED_BY_FILE: ReadonlySet<string> = new Set(["src/model", "src/ledger", "src/api/operations"]);
 
 /** An `index.ts` is the public interface of its folder. */

@@ -1,6 +1,6 @@
 /**
- * Loaded into a node of its own process: its hearts beat as quickly as those of the other nodes of the bench, which no
- * setting offers.
+ * Loaded into a separate node process, to give it the same heartbeat interval as the other nodes. No setting offers
+ * that.
  */
 import process from "node:process";
 import { DEFAULT_TIMING } from "../../sessions/index.ts";

@@ -1,4 +1,4 @@
-/** What a process holds: the things that grow when a node forgets to let go. */
+/** Measures the resources that grow when a node leaks. */
 import { readdirSync } from "node:fs";
 import { platform } from "node:process";
 import v8 from "node:v8";
@@ -7,7 +7,7 @@ import vm from "node:vm";
 export interface Held {
   /** Memory of JavaScript's objects that are in use, in bytes. */
   readonly heap: number;
-  /** Open files and sockets; null where the system does not tell. */
+  /** Open files and sockets, or null if the system does not report them. */
   readonly files: number | null;
   /** Listeners of all event targets, which libp2p's streams and connections are. */
   readonly listeners: number;

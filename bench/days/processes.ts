@@ -40,7 +40,7 @@ export function join({ invite, heartbeatMs }: Joining, name: string, directory: 
   return start(["join", invite, "--name", name, "--data-dir", directory, "--json"], environment, DAY_MS);
 }
 
-/** For a process that is started otherwise: it answers {@link memoryOf}. */
+/** The environment that makes a separately started process answer {@link memoryOf}. */
 export function tellsMemory(file: string): Readonly<Record<string, string>> {
   return { NODE_OPTIONS: `--import=${LOADED[0]?.href}`, BENCH_MEMORY_FILE: file };
 }

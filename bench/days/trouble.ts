@@ -31,7 +31,7 @@ export class Trouble {
     this.#crowded = join(this.#joining, "Dee", path.join(this.#disk, "dee"));
   }
 
-  /** Without a word, as a laptop that runs out of power; it comes back at once. */
+  /** Kills it without warning, like a laptop that loses power. It restarts at once. */
   async kill(): Promise<void> {
     this.counted.kills += 1;
     await end(this.#killed, "SIGKILL");

@@ -7,7 +7,7 @@ import { freePorts, type Group, LIMIT_MS, MEMBERS } from "./group.ts";
 
 /** It demands an election timeout of five heartbeats at least. */
 export const ETCD_TIMERS = { heartbeatMs: 140, electionMs: 700 };
-/** A write is tried so often: one that goes to the dead leader is lost. */
+/** The interval between write attempts, because one that goes to the dead leader is lost. */
 const TRY_MS = 10;
 
 interface Member {

@@ -4,7 +4,7 @@ import { createServer, type AddressInfo } from "node:net";
 export interface Group {
   /** Resolves when all five members are up and follow one leader. */
   readonly ready: () => Promise<void>;
-  /** Kills the leader's process. @returns milliseconds until a new leader has taken a write. */
+  /** Kills the leader's process. @returns the milliseconds until a new leader has accepted a write. */
   readonly failOver: () => Promise<number>;
   /** Starts the killed member again. Resolves as `ready`. */
   readonly restore: () => Promise<void>;
@@ -12,7 +12,7 @@ export interface Group {
 }
 
 export const MEMBERS = 5;
-/** A system that has no leader after so long has failed. */
+/** A system that has no leader after this long has failed. */
 export const LIMIT_MS = 60_000;
 
 /** Ports of 127.0.0.1 that nothing listens at. */

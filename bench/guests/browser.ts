@@ -105,7 +105,7 @@ export class Browser {
       const { page } = await this.ask("problem-page", { problem: "A" });
       if (page.statements.length > 0) this.statementAt = Date.now();
     } catch {
-      // The next event tells more.
+      // The next event retries.
     } finally {
       this.#isReading = false;
     }

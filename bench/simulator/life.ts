@@ -1,7 +1,6 @@
 /**
- * What one node of a simulated contest lived through, to be lived again by it alone: as in a process of its own, no
- * other node's work is in the processor's caches, and no other node's garbage is collected. Messages are read and
- * written as on the wire.
+ * Records one simulated node's events, and replays them on that node alone. As in a separate process, no other node
+ * affects the caches or the collector. Messages are decoded and encoded as on the wire.
  */
 import { PerformanceObserver } from "node:perf_hooks";
 import type { Host } from "../../sim/index.ts";
@@ -45,7 +44,7 @@ export interface Relived {
   readonly gcMicros: number;
 }
 
-/** @param stepped hears each event with the notices that it led to */
+/** @param stepped is called with each event and the notices that it caused */
 export function relive({ boot, events }: Life, stepped: (index: number, notices: readonly string[]) => void): Relived {
   const machine = boot();
   const micros = new Float64Array(events.length);

@@ -20,7 +20,7 @@ export interface LongContestOptions {
   readonly nodes: number;
   readonly hours: number;
   readonly submissions: number;
-  /** Between two looks, in virtual minutes. */
+  /** The interval between samples, in virtual minutes. */
   readonly everyMinutes: number;
   readonly seed: number;
   readonly faults: boolean;
@@ -38,7 +38,7 @@ export interface Holdings {
   readonly storeRecords: number;
   /** Receipts without a verdict. */
   readonly pending: number;
-  /** Everything that waits: tasks, jobs, letters, sources, hand-overs, timers. */
+  /** Everything that is queued: tasks, jobs, requests, sources, transfers and timers. */
   readonly waiting: Readonly<Record<string, number>>;
   /** Memory of this process: all nodes and their disks. */
   readonly heapBytes: number;
@@ -114,7 +114,7 @@ function drawFaults(nodes: number, untilMs: number, random: { integer(bound: num
   return faults;
 }
 
-/** Yields what is held at each look, the last one at the end. */
+/** Yields a sample at each interval, and one at the end. */
 export function* longContest(options: LongContestOptions): Generator<Holdings> {
   const scenario = longScenario(options);
   const contest = new ContestWorld(scenario, idealKeys(scenario.seed));
@@ -176,7 +176,8 @@ function restoredAlone(host: Host): Holdings["alone"] {
 }
 
 /**
- * Measuring all would take longer than the contest: until the end a sage and the node that stored most stand for all.
+ * Measuring every node would take longer than the contest, so until the end only a sage and the node that has stored
+ * the most are measured.
  */
 function largestState(contest: ContestWorld, up: readonly Host[], isLast: boolean): number {
   const byRecords = up.toSorted((a, b) => b.disk.recordCount - a.disk.recordCount);

@@ -15,7 +15,7 @@ import { clockSteps } from "./step-clock.ts";
 const RATES_PER_SECOND = [30, 100, 300, 1000];
 const FROM_MS = 8000;
 const PARTICIPANTS = 25;
-/** Fewer tell nothing. */
+/** Fewer samples are not meaningful. */
 const SEEN_MIN = 20;
 
 const count = Number(process.argv[2] ?? 1500);
@@ -86,7 +86,7 @@ const member = contest.world.hosts.find((host) => host !== leader && council.inc
 const other = contest.world.hosts.find((host) => host.index > 0 && host !== leader && host !== member);
 for (const host of [leader, member, other]) if (host !== undefined) clockSteps(host, note);
 contest.world.runUntil((atMsOf(Math.floor(count / 10)) + 1) * 1000);
-// The compiler's warm-up is no part of it.
+// Excludes the JIT's warm-up.
 costs.clear();
 contest.world.runUntil((atMsOf(count - 1) + 5000) * 1000);
 for (const [name, samples] of [...costs].sort(([a], [b]) => (a < b ? -1 : 1))) {

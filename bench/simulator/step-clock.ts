@@ -5,7 +5,7 @@
 import type { Host } from "../../sim/index.ts";
 import { decodeMessage, encodeMessage, type Event, SUBMISSION_BYTES_MAX } from "../../src/model/index.ts";
 
-/** `finished` is told the processor time of this thread, in microseconds, so that a busy machine does not count. */
+/** `finished` gets this thread's processor time in microseconds, which a busy machine does not affect. */
 export function clockSteps(host: Host, finished: (event: Event, micros: number) => void): void {
   let startedAt = 0;
   host.interceptors = [

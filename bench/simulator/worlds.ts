@@ -61,7 +61,7 @@ export function compression(nodes: number, isBusy: boolean): Compression {
     faults: isBusy ? faults : [],
     workload: isBusy ? workload(718, nodes - 1, 10_000, 10_000, 300) : [],
   });
-  // The compiler's warm-up is no part of it.
+  // Excludes the JIT's warm-up.
   runScenario({ ...scenario, safetyMs: 300_000 });
   return measured([scenario]);
 }

@@ -3,7 +3,7 @@ import { execFileSync, spawn } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 
-/** What `docs/languages.md` promises: what either takes, compiles. */
+/** `docs/languages.md` promises that a source compiles if either standard accepts it. */
 const STANDARDS = ["gnu++20", "gnu++17"] as const;
 type Standard = (typeof STANDARDS)[number];
 
@@ -13,7 +13,7 @@ type Standard = (typeof STANDARDS)[number];
  */
 const QUICK = "-O0";
 const OPTIMIZED = "-O2";
-/** A program that they complain of has no result of its own that others must have, too. */
+/** A program that these sanitizers flag has no defined result to compare. */
 const FAULT_FINDERS = ["-O1", "-g1", "-fsanitize=address,undefined", "-fno-sanitize-recover=all", "-D_GLIBCXX_DEBUG"];
 const COMMON = ["-DONLINE_JUDGE", "-w"];
 const COMPILE_MS = 120_000;

@@ -14,7 +14,7 @@ export interface Sample {
   readonly runs: readonly { readonly scale: number; readonly nativeMs: number }[];
 }
 
-/** Where a price would be without samples, and how many samples would have to disagree to move it far. */
+/** A price's prior, and the number of samples that would have to disagree to move it far. */
 export interface Expectation {
   readonly price: number;
   readonly weight: number;
@@ -24,7 +24,7 @@ const STEPS = 200;
 /** What plain times count beside their logarithms: short runs decide those, long runs these. */
 const PLAIN_WEIGHT = 2;
 
-/** What is looked for. */
+/** The parameters to fit. */
 export interface Fit {
   readonly prices: readonly number[];
   /** What instructions in loops with independent rounds cost, as a part of their prices. */

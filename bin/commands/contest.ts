@@ -1,4 +1,4 @@
-/** `dikast contest …`: making, checking and packing a contest. */
+/** `dikast contest …`: creates, checks and packs a contest. */
 import type { Command } from "commander";
 import { registerCheck } from "./contest/check.ts";
 import { registerCopy } from "./contest/copy.ts";
@@ -10,7 +10,7 @@ import { registerReplace } from "./contest/replace.ts";
 import { registerKeys } from "./contest/secrecy.ts";
 
 export function registerContest(program: Command): void {
-  const contest = program.command("contest").description("make, check and pack a contest; direct the one that runs");
+  const contest = program.command("contest").description("create, check and pack a contest, or manage the running one");
   registerNew(contest);
   registerCopy(contest);
   registerCheck(contest);

@@ -52,7 +52,7 @@ export interface Served {
   readonly page: string | null;
   /** The HTTP API. */
   readonly api: string | null;
-  /** For contestants without an installation, the best one first. */
+  /** The URLs for guests, best first. */
   readonly guests: readonly string[];
 }
 
@@ -61,20 +61,20 @@ export interface DaemonOptions {
   readonly settings: Settings;
   /** The data directory that the user named, which holds the key. Defaults to the contest's folder. */
   readonly root?: string;
-  /** Decides what to take part in; the data directory is locked and the key is there. */
+  /** Chooses the contest. At this point the data directory is locked and the key is loaded. */
   readonly prepare: (context: DaemonContext) => Promise<Prepared>;
   /** `end` stops the node: with an error it becomes the command's failure. */
   readonly onReady: (node: RunningNode, end: (reason: unknown) => void, served: Served, follow: Follow) => void;
   /** Whether to open the page in the user's browser. */
   readonly opensPage?: boolean;
-  /** Ends when standard input does: the parent has died or wants it to stop. */
+  /** Stops when standard input closes, which means that the parent has died or wants it to stop. */
   readonly stopWithInput?: boolean;
 }
 
 /** A node that cannot shut down cleanly within this time exits anyway. */
 const STOP_MS_MAX = 5_000;
 const EXIT_MS_MAX = 300;
-/** A sandbox that is still starting is not waited for longer: its processes end with this one. */
+/** How long to wait for a sandbox that is still starting. Its processes exit with this one anyway. */
 const SANDBOX_STOP_MS_MAX = 500;
 
 /** Runs until a signal, `dikast stop`, or a fatal error. @throws whatever kept the node from starting. */
@@ -187,7 +187,7 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
   const { api } = settings;
   if (api !== "off")
     parts.tools = await openTools({ node: parts.node, service: parts.api.service, at: api, root, logger });
-  // OpenTelemetry's own variables: OTEL_EXPORTER_OTLP_ENDPOINT and its like.
+  // OpenTelemetry's standard variables, such as OTEL_EXPORTER_OTLP_ENDPOINT.
   if (Object.keys(process.env).some((name) => name.startsWith("OTEL_EXPORTER_OTLP_"))) {
     const { startTraces } = await import("./tools.ts");
     parts.stopTraces = startTraces(parts.node, parts.api.service, logger);
@@ -248,7 +248,7 @@ async function showStarting(parts: Parts, { dataDirectory, web }: Settings, open
   if (opens) await showPage(parts.page, dataDirectory);
 }
 
-/** Processor time of this process so far: what starting costs. */
+/** This process's processor time so far, which measures the cost of starting. */
 function cpuMs(): number {
   const { user, system } = process.cpuUsage();
   return Math.round((user + system) / 1_000);
@@ -289,7 +289,7 @@ function listenForEnd(end: (reason: unknown) => void, withInput: boolean): void 
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
     process.on(signal, () => {
       asked += 1;
-      // A second signal means: do not wait.
+      // A repeated signal stops the process without waiting.
       if (asked > 2) process.exit(1);
       end(signal);
     });

@@ -64,7 +64,7 @@ function honesty(scenario: Scenario): (node: number) => boolean {
 
 const SLICE_MICROS = 250_000;
 const CHECKPOINT_SLICES = 8;
-/** Everything is settled for so long before a run ends. */
+/** Everything must stay settled for this many slices before a run ends. */
 const CALM_SLICES = 2;
 
 export function runScenario(scenario: Scenario, options: RunOptions = {}): RunResult {
@@ -140,7 +140,7 @@ function run(scenario: Scenario, options: RunOptions): RunResult {
       const ofSage = given as SageNotice;
       if (ofSage.type === "admitted") admitted.add(contest.nodeOf.get(ofSage.node));
       if (notice.type === "session-started") maps.see(notice.session, notice.clusters);
-      // What a dishonest node believes binds no other: it may have kept it to itself.
+      // A dishonest node's commit binds no one else, because it may never have published it.
       if (notice.type === "block-committed" && context.isHonest(host.index)) {
         if ((log.hashes.get(notice.index) ?? notice.hash) !== notice.hash) context.fork.index ??= notice.index;
         check({ survivesForks: true }, () => log.commit(notice.index, notice.hash));
@@ -207,7 +207,7 @@ function play(
   while (world.now < safetyEnd) slice(safetyEnd);
   heal();
   const livenessEnd = safetyEnd + scenario.livenessMs * 1000;
-  // What the last step told waits for the disk, and the log's model for what is told.
+  // The last step's notices wait for the disk, and the log's model waits for those notices.
   for (let calm = 0; world.now < livenessEnd && calm < CALM_SLICES; ) {
     slice(livenessEnd);
     calm = unsettled(context) === undefined ? calm + 1 : 0;
@@ -223,7 +223,7 @@ function explain(error: unknown): { invariant: string; what: string } {
   return { invariant: "thrown", what: String(error) };
 }
 
-/** What the checkers look at, and blocks; undefined when one of them looks at everything. */
+/** The kinds that the checkers need, plus blocks. Undefined if one of them needs everything. */
 function kindsOf(checkers: readonly Checker[]): ReadonlySet<string> | undefined {
   const kinds = new Set(BLOCK_KINDS);
   for (const checker of checkers) {
@@ -264,7 +264,7 @@ function blocksIn(message: SignedMessage): readonly SignedMessage[] {
   }
 }
 
-/** Who was elected last, for faults that aim at leaders. */
+/** Tracks the latest leaders, for faults that target them. */
 class Leaders {
   readonly #elected = new Map<
     number | null,

@@ -40,7 +40,7 @@ export function decodeText(bytes: Uint8Array, options: { readonly cut?: boolean 
     return { type: "refused", reason: `is damaged: it is not valid ${encoding}`, line: undefined };
   const reason = isMostlyUtf8(body)
     ? "is UTF-8 except for one character here that is in another encoding; type it again"
-    : `is not in UTF-8 but, as it seems, in ${likelyCodePage(body)}; save it as UTF-8`;
+    : `is not in UTF-8 but apparently in ${likelyCodePage(body)}; save it as UTF-8`;
   return { type: "refused", reason, line: lineAt(body, firstInvalidByte(body)) };
 }
 

@@ -17,7 +17,7 @@ export interface ReadLimits {
   readonly limits: Omit<ProblemLimits, "timeMs">;
   readonly timeMs: number | undefined;
   readonly multipliers: TimeMultipliers;
-  /** `validation_passes`; of multi-pass problems only. */
+  /** `validation_passes`, for multi-pass problems. */
   readonly passesMax: number;
 }
 
@@ -37,7 +37,7 @@ export const MODERN_LIMIT_KEYS = [...COMMON_KEYS, "time_multipliers", "time_limi
 /** Name of `time_multipliers` in the 2023-07 draft; same fields. */
 export const OLD_MULTIPLIERS = "time_multiplier";
 
-/** What goes beyond our maximum is lowered, with a warning: few problems need the limit that they state. */
+/** A limit above our maximum is lowered with a warning, because few problems need all that they state. */
 export function readLimits(
   map: YamlMap | undefined,
   format: PackageFormat,
@@ -97,7 +97,7 @@ function modernMultipliers(map: YamlMap | undefined): TimeMultipliers {
 }
 
 export function secondsToMs(seconds: number): number {
-  // Through six digits, so that 1.1 s is 1100 ms and not 1101.
+  // Rounds to six digits first, so that 1.1 s is 1100 ms and not 1101.
   return Math.max(1, Math.ceil(Number((seconds * 1000).toFixed(6))));
 }
 

@@ -74,7 +74,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   "verify-unexpected": "the solution is in the wrong folder, or a test or limit is wrong",
   "verify-skipped": "no action needed; this program is skipped",
   "input-refused": "correct the test, or the validator that refuses it",
-  "time-limit-multiplier": "take the proposed time limit",
+  "time-limit-multiplier": "use the proposed time limit",
   "validator-language": "every participant needs Docker, or the validator must be rewritten in C++ or Python",
   "validator-missing": "put the validator's source into output_validators/, or use the default one",
   "submission-language": "no action needed; this solution is skipped",

@@ -55,7 +55,7 @@ export class FolderReader {
   }
 }
 
-/** A hash of names, sizes and times: the contents would take long. */
+/** Hashes names, sizes and times, because hashing the contents would be slow. */
 async function fingerprintOf(folder: string): Promise<string> {
   const hash = createHash("sha256");
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });

@@ -1,7 +1,4 @@
-/**
- * Judges the packages' own solutions in the background, one package after the other; what is known of an unchanged one
- * is kept.
- */
+/** Judges the packages' reference solutions in the background, one package at a time, and caches the results. */
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { Finding } from "../packages/check/index.ts";
 import type { ProblemPackage } from "../packages/index.ts";
@@ -15,7 +12,7 @@ export interface Judged {
 }
 
 const WAITING: Judged = { state: "waiting", text: "", findings: [], proposal: null };
-/** Packages of a contest, some of them in several versions. */
+/** Enough for a contest's packages, some in several versions. */
 const KEPT_MAX = 1_000;
 
 export interface JuryTask {

@@ -28,7 +28,7 @@ export class Upload {
 
   constructor(contest: string, files: number, bytes: number) {
     if (!isCount(files, UPLOAD_FILES_MAX) || files === 0)
-      throw refused(`these are ${files} files; at most ${UPLOAD_FILES_MAX} can be added at once`);
+      throw refused(`the upload has ${files} files; at most ${UPLOAD_FILES_MAX} can be added at once`);
     if (!isCount(bytes, UPLOAD_BYTES_MAX))
       throw refused(`this is more than ${UPLOAD_BYTES_MAX / 2 ** 30} GiB; add fewer packages at once`);
     this.directory = path.join(contest, `${FOLDER}${this.id}`);

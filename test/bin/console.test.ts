@@ -1,4 +1,4 @@
-/** What a contestant's window says: of the contest's clock, and of this contestant's own things. */
+/** What a contestant's console prints about the contest clock and the contestant's own events. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { NodeConsole } from "../../bin/support/console/index.ts";
@@ -22,7 +22,7 @@ const WAITING: ClockStatus = {
 };
 const RUNNING: ClockStatus = { ...WAITING, phase: "running", endsAt: (START + 120 * MINUTE) as Instant };
 
-/** One look after the other, each with its minute. */
+/** Successive clock readings, each with its minute. */
 function told(...looks: readonly (readonly [number, ClockStatus])[]): readonly string[] {
   return looks.flatMap(([minute, status], index) => {
     const [lastMinute, last] = looks[index - 1] ?? [];

@@ -104,7 +104,7 @@ test("habits: another name, the next contest in the same directories, a try in t
   const given = await run("export", "--submissions", at("all.zip"), "--data-dir", at("sage"), "--contest", "Spring");
   assert.equal(given.code, 0, given.stderr);
 
-  // The folder says otherwise than the contest that was made from it.
+  // The folder no longer matches the contest that was created from it.
   await stopped(sage);
   await writeFile(
     path.join(at("Spring"), "contest.yaml"),

@@ -1,4 +1,4 @@
-/** Which nodes tell their contest on the local network. Without addresses to listen on, so that no socket is opened. */
+/** Which nodes advertise their contest on the local network. They have no listening address, so no socket is opened. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { discoversNearby, startMdnsResponder } from "../../bin/support/nearby.ts";

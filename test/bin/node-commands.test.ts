@@ -1,4 +1,4 @@
-/** Commands that ask the running node, against the real socket and a node that answers as it is told. */
+/** Commands that query the running node, tested against the real socket and a scripted node. */
 import assert from "node:assert/strict";
 import { execFile, spawnSync } from "node:child_process";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
@@ -61,7 +61,7 @@ const REGISTRATIONS = ["Ada", "Bob"].map((displayName) => ({
   reason: null,
 }));
 
-/** As the log has it; what the evaluator tells comes a moment later. */
+/** As it is in the log. The evaluator's details arrive a moment later. */
 const REFUSED_BY_COMPILER = {
   submission: hashOf(new Uint8Array([1])),
   phase: "settled",

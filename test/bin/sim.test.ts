@@ -37,7 +37,7 @@ describe("bin: sim", () => {
     const child = spawn(process.execPath, [MAIN, "sim", "test", "--seeds", "5000", "--json"], { stdio: "pipe" });
     let output = "";
     child.stdout.on("data", (data: Buffer) => {
-      // The first line tells that it listens.
+      // The first line shows that it is listening.
       if (output === "") child.kill("SIGINT");
       output += data.toString();
     });

@@ -1,4 +1,4 @@
-/** `dikast web`: a first page where one joins, the node that comes of it, and the way back to its page. */
+/** `dikast web`: joining on the first page, the resulting node, and reopening its page. */
 import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";

@@ -7,7 +7,7 @@ import { test } from "node:test";
 const ROOT = path.resolve(import.meta.dirname, "../..");
 const PAGES = [...globSync("docs/*.md", { cwd: ROOT }), "README.md", "CONTRIBUTING.md"].sort();
 const FOLDERS = "bench|bin|docs|examples|sage|sandbox|scripts|sessions|sim|src|test|web";
-/** `src/node/`, `sessions/machine.ts`; patterns and names to be filled in (`bench/NAME.ts`) are none. */
+/** Matches `src/node/` and `sessions/machine.ts`, but not patterns or placeholders such as `bench/NAME.ts`. */
 const FILE = new RegExp(`\`(?:node )?((?:${FOLDERS})/[\\w./-]*)(?=[\` ])`, "g");
 const LINK = /\]\((?!https?:|dikast:)([^)#\s]*)(?:#([^)\s]+))?\)/g;
 
@@ -24,7 +24,7 @@ function anchorsOf(text: string): ReadonlySet<string> {
   );
 }
 
-/** What leads nowhere, for a page of the manual. */
+/** The broken references in a page of the manual. */
 function deadEnds(page: string): readonly string[] {
   const text = readFileSync(path.join(ROOT, page), "utf8");
   const prose = text.replace(/^```[\s\S]*?^```/gm, "");

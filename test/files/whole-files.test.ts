@@ -1,4 +1,4 @@
-/** A file that is written whole: after a kill or on a full disk the old content is there, or the new one. */
+/** Atomic writes: after a kill or on a full disk, the file has either the old or the new content. */
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -36,7 +36,7 @@ function smallDisk(context: TestContext, mebibytes: number): string | undefined 
 
 const NO_DISK = "needs the right to mount a small file system (root on Linux)";
 
-/** Leaves `left` bytes, and answers how to make room again. */
+/** Leaves `left` bytes free, and returns a function that frees the space again. */
 function fill(disk: string, left: number): () => void {
   const { bavail, bsize } = statfsSync(disk);
   writeFileSync(path.join(disk, "filler"), Buffer.alloc(Math.max(0, bavail * bsize - left)));

@@ -6,7 +6,7 @@ import type { NodeId } from "../../src/model/index.ts";
 const HOLDING = 7;
 const digest = new Uint8Array(32).fill(1);
 
-/** A signature holds when it ends so. */
+/** A signature is valid if it ends with this byte. */
 function signatureOf(number: number, last = HOLDING): Uint8Array {
   const signature = new Uint8Array(64);
   new DataView(signature.buffer).setUint32(0, number);

@@ -1,7 +1,6 @@
 /**
- * The log that a released version recorded means the same for ever. For a new release: hold a small contest with its
- * commands (a sage, three participants, some submissions, `finalize`), pack what it stored as the others are packed,
- * and add its row.
+ * A log that a released version recorded must keep its meaning. For a new release, run a small contest with its
+ * commands (a sage, three participants, some submissions, `finalize`), pack its data like the others, and add a row.
  */
 import assert from "node:assert/strict";
 import { createReadStream, readFileSync } from "node:fs";

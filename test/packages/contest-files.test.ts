@@ -171,7 +171,7 @@ test("contest files: encodings: UTF-16 is read, a code page is named with its li
   }
   await assert.rejects(read({ "contest.yaml": new Uint8Array(Buffer.from(text, "latin1")) }), {
     name: "ContestError",
-    message: /^contest\.yaml:1: is not in UTF-8 but, as it seems, in Windows-1252/,
+    message: /^contest\.yaml:1: is not in UTF-8 but apparently in Windows-1252/,
   });
   await assert.rejects(read({ "contest.yaml.txt": text }), /rename it to contest\.yaml/);
   const latin = new Uint8Array(Buffer.from("name: Äpfel\n", "latin1"));

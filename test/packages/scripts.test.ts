@@ -12,7 +12,7 @@ interface Row {
   readonly names: readonly string[];
   readonly language?: string;
   readonly sources?: readonly string[];
-  /** `$@` for all from a place on, `$1` for a place; undefined where arguments pass as they come. */
+  /** `$@` for all arguments from a position on, and `$1` for one. Undefined if the arguments are passed unchanged. */
   readonly call?: readonly string[];
   readonly refused?: RegExp;
 }

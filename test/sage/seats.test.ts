@@ -82,7 +82,7 @@ test("seats: the chain in any number of pieces: everybody comes to the same hold
       for (const message of [...heard, ...chain]) apply(seats, message);
       for (const message of chain) apply(seats, message);
       assert.deepEqual(seats.holders(), whole.holders());
-      // Told on in its order it can be applied at once.
+      // Replayed in its own order, the chain applies in one pass.
       const copy = new Seats(manifest);
       for (const message of seats.chain) assert.ok(apply(copy, message));
     }),

@@ -1,4 +1,4 @@
-/** What an evaluator tells a submitter beside the verdict: tests and compiler output (protocol.md §6). */
+/** What an evaluator sends a submitter besides the verdict: test results and compiler output (protocol.md §6). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { submissionsOf } from "../../sessions/index.ts";

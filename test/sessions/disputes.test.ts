@@ -1,4 +1,4 @@
-/** Who hears a dispute, and whose results count (protocol.md §7, §9). */
+/** Who reviews a dispute, and whose results count (protocol.md §7, §9). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mapOf } from "../../src/ledger/clusters/history.ts";

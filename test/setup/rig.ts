@@ -1,4 +1,4 @@
-/** A contest being made, asked as the page asks; its solutions are not judged. */
+/** A contest in setup, called as the page does. Its solutions are not judged. */
 import type { TestContext } from "node:test";
 import type { Setup } from "../../src/api/operations/index.ts";
 import {

@@ -34,7 +34,7 @@ export function start(
   const [program = "", ...rest] = [...through, process.execPath, main, ...args];
   const child = spawn(program, rest, {
     stdio: ["pipe", "pipe", "pipe"],
-    // Nothing of a test is told to this machine's networks, also when its file runs alone.
+    // Tests must not advertise on this machine's networks, even when a file runs alone.
     env: {
       ...process.env,
       NO_COLOR: "1",

@@ -330,7 +330,7 @@ export class ContestSetup {
     this.#commit(entries);
   }
 
-  /** A member of the council is not needed to order: the organizer's own key signs. */
+  /** The organizer's own key signs an admin command, so no council member is needed. */
   order(action: Action): void {
     const nonce = new TextEncoder().encode(`${this.#at}`.padStart(16, "0"));
     const message = this.#sign(this.#sage, ORDER_KIND, order, { nonce, at: this.#at, action });

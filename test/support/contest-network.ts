@@ -111,7 +111,7 @@ export class ContestNetwork {
     return lines.at(-1);
   }
 
-  /** The last leader of the contest that this node told of. */
+  /** The last central leader that this node reported. */
   leaderAt(name: string): string | undefined {
     const line = this.lines(name).findLast((each) => each.type === "leader-elected" && each["scope"] === "central");
     const id = line?.["leader"];
@@ -133,7 +133,7 @@ export class ContestNetwork {
     await eventually(`${count} verdicts at ${name}`, isSettled, LONG_MS);
   }
 
-  /** Another one leads than `old`, as far as `by` knows. */
+  /** Whether `by` knows of a leader other than `old`. */
   async isReplaced(by: string, old: string): Promise<string> {
     const leader = (): string | undefined => this.leaderAt(by);
     await eventually(`another leader than ${old}`, () => leader() !== undefined && leader() !== old, LONG_MS);

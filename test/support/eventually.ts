@@ -14,7 +14,7 @@ export async function eventually(
   assert.fail(`not within ${timeoutMs} ms: ${what}`);
 }
 
-/** An answer that does not come is a failure, with what `state` tells of the reason, and not a quiet wait. */
+/** A reply that never comes fails the test, with the explanation from `state`. */
 export async function within<T>(
   what: string,
   answer: Promise<T>,

@@ -156,7 +156,7 @@ export class LiveNetwork {
     return await within(`the board of ${name}`, promise, ANSWER_MS, () => this.#told());
   }
 
-  /** Who leads in whose eyes. */
+  /** Describes which leader each node follows. */
   #told(): string {
     const told = [...this.#members.values()].map(({ name, node }) => {
       const { phase, central, cluster, session, blocks, pending } = node.status();

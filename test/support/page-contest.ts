@@ -61,7 +61,7 @@ export class PageContest {
     contest.#start("sage", "sage", "--contest", directory, "--lead", "1", "--web", "off");
     contest.#invite = String((await contest.#said("sage", "ready"))["invite"]);
     for (const name of NAMES) contest.join(name);
-    // The sage tells it: a node may be registered before it prints anything.
+    // The sage reports it, because a node may be registered before it prints anything.
     const admitted = (): number => (contest.#running.get("sage")?.stdout() ?? "").split('"type":"admitted"').length - 1;
     await eventually("everybody is registered", () => admitted() >= NAMES.length, LONG_MS);
     return contest;
@@ -89,7 +89,7 @@ export class PageContest {
     return String((await this.#said(READER, "ready"))["page"]);
   }
 
-  /** What the organizers say. */
+  /** Runs an organizer's command. */
   async command(...args: readonly string[]): Promise<void> {
     const ran = await run(...args, "--data-dir", this.directoryOf("sage"));
     if (ran.code !== 0) throw new Error(`${args.join(" ")}: ${ran.stderr}`);

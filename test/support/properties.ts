@@ -1,6 +1,6 @@
 /**
- * fast-check with one seed for all properties: a run that fails does so again, and no run meets what no other has met.
- * `DIKAST_TEST_SEED=N npm test …` looks elsewhere.
+ * fast-check with one fixed seed for all properties, so that failures are reproducible. `DIKAST_TEST_SEED=N npm test …`
+ * uses another seed.
  */
 import { configureGlobal, readConfigureGlobal } from "fast-check";
 

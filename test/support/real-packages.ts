@@ -17,7 +17,7 @@ const PACKAGE_FOLDERS = new Set(["output_validator", "output_validators"]);
 /** Real packages, each pass-fail with the default validator. */
 export const PASS_FAIL_PACKAGES = ["qaly", "smallschedule", "forestforthetrees", "drivinglanes", "different"] as const;
 
-/** Where the real packages lie, or undefined. */
+/** The folder of the real packages, or undefined. */
 export const realPackages: string | undefined = existsSync(PACKAGES) ? PACKAGES : undefined;
 
 export interface AssembledContest extends AsyncDisposable {

@@ -54,7 +54,7 @@ interface Frame {
   targeted: boolean;
 }
 
-/** The innermost open loop, as long as it may turn out to count and nothing else. */
+/** The innermost open loop, while it may still turn out to be a counted loop. */
 interface OpenLoop {
   /** How many frames are open in it. */
   readonly depth: number;
@@ -65,16 +65,16 @@ interface OpenLoop {
   readonly chargeEdit: number;
 }
 
-/** What a round may cost beside what is charged before the loop, unchecked, in relation to it. */
+/** The most that an iteration may cost unchecked, as a multiple of its prepaid part. */
 const UNCHECKED_MAX = 8;
 
 export interface AnalysisContext {
   readonly shape: ModuleShape;
   readonly plans: PlanBuffer;
   readonly costs: CostTable;
-  /** By function index: it may be called otherwise than by `call`. */
+  /** By function index: whether it can be called other than by `call`. */
   readonly addressTaken: Uint8Array;
-  /** Whether accesses that may wait for memory are looked at. */
+  /** Whether accesses that may miss the cache are modelled. */
   readonly caches: boolean;
   readonly managed?: ManagedOptions | undefined;
 }
@@ -93,7 +93,7 @@ export class FunctionAnalyzer {
   readonly #locality: LocalityAnalyzer | undefined;
 
   // The state of the function being read.
-  /** Offsets and kinds of its accesses to look at, and how far they were read. */
+  /** The offsets and kinds of the accesses to probe, and the position in that list. */
   #looks: readonly number[] = [];
   #nextLook = 0;
   #reader: Reader = new Reader(new Uint8Array(0));
@@ -115,9 +115,9 @@ export class FunctionAnalyzer {
   #openLoop: OpenLoop | undefined;
   #usesVector = false;
   #needs = { float32: false, float64: false, count: false, long: false, address: false, vector: false };
-  /** The value on top of the stack was just made by an instruction that makes no NaN of its own. */
+  /** True if the top value was just produced by an instruction that cannot create a NaN. */
   #cleanTop = false;
-  /** It is a constant, and nothing else was done since. */
+  /** True if the top value is a constant from the previous instruction. */
   #constantTop = false;
 
   constructor(context: AnalysisContext) {
@@ -354,8 +354,8 @@ export class FunctionAnalyzer {
   }
 
   /**
-   * The next instruction takes the vector on top and makes NaNs of the same lanes itself: nothing sees the bits in
-   * between.
+   * True if the next instruction consumes this vector and can itself produce NaNs in the same lanes, so its bits are
+   * never observed.
    */
   #goesIntoArithmetic(width: number): boolean {
     const next = new Reader(this.#reader.bytes, this.#reader.offset, this.#reader.end);
@@ -466,7 +466,7 @@ export class FunctionAnalyzer {
         return this.#die();
       case OP.globalGet:
       case OP.globalSet:
-        // Ours come after the module's own: it must not name them.
+        // The meter's globals follow the module's own, and the module must not refer to them.
         if (reader.u32() >= this.#shape.globalCount) malformed("global index");
         return;
       case OP.memoryGrow:
@@ -504,16 +504,14 @@ export class FunctionAnalyzer {
     };
   }
 
-  /** Whether a branch decides about another round: it goes to a loop's start, or out of the innermost loop. */
+  /** Whether a branch controls a loop, by jumping to its start or out of the innermost one. */
   #decidesLoop(label: number): boolean {
     const target = this.#frames.length - 1 - label;
     if (this.#frames[target]?.opcode === OP.loop) return true;
     return target < this.#frames.findLastIndex(({ opcode }) => opcode === OP.loop);
   }
 
-  /**
-   * At a `br_if` to the innermost frame: when it ends a loop that counts, the whole of it is charged before it begins.
-   */
+  /** Called at a `br_if` to the innermost frame. If it ends a counted loop, all iterations are charged in advance. */
   #loopMayCount(): void {
     const loop = this.#openLoop;
     const plans = this.#plans;
@@ -617,7 +615,7 @@ export class FunctionAnalyzer {
     else this.#startRegion();
   }
 
-  /** Nothing runs until the current frame's next arm or end: leave it out, but read through it. */
+  /** The code up to the current frame's next arm or end is unreachable, so it is parsed but omitted. */
   #die(): void {
     const from = this.#reader.offset;
     skipDead(this.#reader, this.#shape);

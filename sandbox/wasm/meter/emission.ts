@@ -29,9 +29,9 @@ export interface MeterIndices {
   readonly pagesMaxGlobal: number;
   readonly stopGlobal: number;
   readonly growFunction: number;
-  /** Those that look lines up: for `scattered` accesses, and then for `chained` ones. */
+  /** The first cache probe function. The one for `scattered` accesses precedes the one for `chained` ones. */
   readonly firstLook: number;
-  /** Those that make what groups stored canonical. */
+  /** The first helper that canonicalizes a group's stores. */
   readonly firstCanonical: number;
   /** Wrapper of imported function `i`: `firstWrapper + i`. */
   readonly firstWrapper: number;
@@ -183,7 +183,7 @@ export class FunctionEmitter {
       this.#local(OP.localTee, this.#stackLocal);
     }
     if (!this.#loopFirst) this.#getFuel();
-    // One test for both: the sign of (fuel | stack).
+    // One test covers both: the sign of (fuel | stack).
     if (this.#tracked && !this.#loopFirst) out.byte(OP.i64Or);
     this.#ifNegative();
     if (this.#cached) this.#flushFuel();
@@ -314,7 +314,7 @@ export class FunctionEmitter {
     this.#local(OP.localSet, this.#fuelLocal);
   }
 
-  /** A tail call takes this frame's place: what this frame took is free again. */
+  /** A tail call replaces this frame, so its stack space is released. */
   #leaveByCall(tracked: boolean): void {
     if (this.#cached) this.#flushFuel();
     if (tracked) this.#storeStack(this.#frameBytes);
@@ -369,8 +369,8 @@ export class FunctionEmitter {
   }
 
   /**
-   * Charges all rounds of a loop. They are (bound − counter) / step, modulo 2^32, or 2^32 / step when that is none;
-   * when it does not come out even, the loop would never end.
+   * Charges all iterations of a loop. Their number is (bound − counter) / step modulo 2^32, or 2^32 / step if that is
+   * zero. If the division is not exact, the loop never ends.
    */
   #prepay({ region, counter, step, bound }: CountedLoop): void {
     const out = this.#out;
@@ -387,7 +387,7 @@ export class FunctionEmitter {
       out.byte(OP.i64Const);
       out.signed(FOREVER);
     }
-    // The distance without the first round.
+    // The distance without the first iteration.
     if (step > 0) boundGet();
     else counterGet();
     if (step > 0) counterGet();
@@ -418,7 +418,7 @@ export class FunctionEmitter {
     this.#out.signed(value | 0);
   }
 
-  /** Where one of the module's own locals is. */
+  /** The new index of one of the module's own locals. */
   #moved(local: number): number {
     return local < this.#paramCount ? local : local + this.#shift;
   }

@@ -1,4 +1,4 @@
-/** Puts the metered module together: every section of the original, with the meter's own items after the module's. */
+/** Assembles the metered module: every section of the original, with the meter's items appended. */
 import { createHash } from "node:crypto";
 import { FunctionAnalyzer } from "./analysis.ts";
 import { stackNeeds } from "./call-graph.ts";
@@ -44,20 +44,20 @@ export const METER_EXPORT = {
   cacheModel: "dikast.cache-model",
 } as const;
 
-/** Part of the judge profile: goes up whenever the same module would be rewritten to count differently. */
+/** Part of the judge profile. Raise it whenever the same module would be counted differently. */
 export const METER_VERSION = 11;
 
 /** The custom section that tells the engine which of the meter's branches are hardly ever taken. */
 export const BRANCH_HINTS = "metadata.code.branch_hint";
 
 const RESERVED_PREFIX = "dikast.";
-/** Sixteen times Pyodide's module would do; bounds memory and time of metering. */
+/** Room for sixteen times Pyodide's module. It bounds the memory and time of metering. */
 export const MODULE_BYTES_MAX = 192 * 1024 * 1024;
 
 /**
- * V8 throws optimized code away when a garbage collection finds no object left of a class that it was made for. Between
- * two modules that is all of the meter, which would take four times as long from then on: what worked on the last one
- * stays, unless it holds much.
+ * V8 discards optimized code when a collection finds no instance of a class that it was specialized for. Between two
+ * modules that would be the whole meter, making it four times slower. So the last module's workers are kept alive,
+ * unless they are large.
  */
 const lastAtWork: object[] = [];
 const KEPT_MODULE_BYTES_MAX = 1024 * 1024;
@@ -75,8 +75,8 @@ export interface MeterOptions {
   readonly fixedPrices?: readonly FixedPrice[];
   readonly costs?: CostTable;
   /**
-   * Charge accesses that wait for memory by a model of caches (default). The model starts empty with each instance:
-   * without it where instances are used again.
+   * Charges for cache misses with a cache model (default). The model starts empty with each instance, so turn it off if
+   * instances are reused.
    */
   readonly caches?: boolean;
   /** Copy small functions that call themselves into themselves (default). */
@@ -123,7 +123,7 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
     plans.regionCosts[plan.entryRegion] = price;
     return plan;
   });
-  // After our own reading, which names what is not allowed more clearly than the engine does.
+  // Checked after our own parsing, whose messages are clearer than the engine's.
   if (!valid) malformed("it does not validate");
 
   const types = new TypeAdditions(shape);
@@ -277,7 +277,7 @@ function emissionContext({ shape, plans, costs, functions, types, addressTaken, 
 interface WrittenCode {
   readonly functionSection: Uint8Array;
   readonly codeSection: Uint8Array;
-  /** Which branches are unlikely, as the branch hinting proposal lays it down. */
+  /** The unlikely branches, in the format of the branch hinting proposal. */
   readonly hintSection: Uint8Array;
 }
 

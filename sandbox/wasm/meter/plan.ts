@@ -12,7 +12,7 @@ export const EDIT = {
   chargeLoop: 1,
   /** Leave out `[from, to)`: it can never run. */
   drop: 2,
-  /** `call` of function `argument`. */
+  /** A `call` of function `argument`. */
   call: 3,
   callIndirect: 4,
   /** `return_call` of function `argument`. */
@@ -34,18 +34,18 @@ export const EDIT = {
   /** A local instruction that names local `argument`, a declared one: their indices move when parameters are added. */
   local: 14,
   /**
-   * Look whether an access waits for memory, before `from`; `argument`: its address's `ACCESS`, and above it the
+   * Probe the cache model before `from`. `argument` has the address's `ACCESS`, and above it the
    * `OPERAND_ABOVE_ADDRESS`.
    */
   probe: 15,
   nothing: 16,
-  /** Charge all rounds of counted loop `argument` before `from`, where it begins, and stop when fuel is out. */
+  /** Charge all iterations of counted loop `argument` before `from`, where it begins, and stop if the fuel runs out. */
   prepay: 17,
   /** Store a float, in `[from, to)`, as one of a group; `argument`: `GROUPED`. */
   groupStore: 18,
   /** Keep the address on top of the stack as number `argument` of a group. */
   keepAddress: 19,
-  /** Look at what group `argument` stored, before `from`. */
+  /** Check the stores of group `argument` for NaNs, before `from`. */
   groupCheck: 20,
   /** Leave out the `nop` in `[from, to)`, and tell the engine that the branch after it is unlikely. */
   unlikely: 21,
@@ -53,10 +53,10 @@ export const EDIT = {
   resume: 22,
 } as const;
 
-/** What lies above an access's address on the stack. */
+/** The operand that is above an access's address on the stack. */
 export const OPERAND_ABOVE_ADDRESS = { nothing: 0, i32: 1, i64: 2, f32: 3, f64: 4 } as const;
 
-/** What lies above the address of a plain access or a load of vectors. */
+/** The operand above the address of a plain access or a vector load. */
 export function operandAboveAddress(opcode: number): number {
   if (opcode < OP.i32Store || opcode === OP.prefixVector) return OPERAND_ABOVE_ADDRESS.nothing;
   if (opcode === OP.i64Store || (opcode >= OP.i64Store8 && opcode <= OP.i64Store32)) return OPERAND_ABOVE_ADDRESS.i64;
@@ -78,7 +78,7 @@ export class PlanBuffer {
   /** Direct calls of defined functions: regions and callees. */
   readonly #callRegions: number[] = [];
   readonly #callees: number[] = [];
-  /** Whether there is any `look`. */
+  /** Whether there is any cache probe. */
   looks = false;
 
   addEdit(kind: number, from: number, to: number, argument: number): void {
@@ -108,7 +108,7 @@ export class PlanBuffer {
     return this.#edits[edit * EDIT_WORDS + 3]!;
   }
 
-  /** Makes something else of an edit, where it is. */
+  /** Changes an edit in place. */
   change(edit: number, kind: number, argument: number, to: number): void {
     this.#edits[edit * EDIT_WORDS] = kind;
     this.#edits[edit * EDIT_WORDS + 2] = to;
@@ -158,7 +158,7 @@ export interface FunctionPlan {
   readonly entryRegion: number;
   /** At its start fuel and stack are checked for the whole function: every call and loop comes after it. */
   readonly checkRegion: number;
-  /** Fuel need not be checked there: a loop does so. */
+  /** True if a loop checks the fuel, so that the entry need not. */
   readonly loopFirst: boolean;
   readonly hasLoop: boolean;
   /** A `try` or `try_table` may resume here with fuel counted elsewhere. */
@@ -193,15 +193,18 @@ export interface FunctionNeeds {
 export interface StoreGroup {
   /** Single floats, not doubles. */
   readonly single: boolean;
-  /** Numbers of kept addresses: first those of stores that may be NaNs, and how far beyond them these lie. */
+  /** The saved addresses: first those of stores that may be NaNs, each with its offset. */
   readonly stores: readonly { readonly kept: number; readonly offset: number }[];
-  /** Then those of what was loaded between them, and of other stores. */
+  /** Then those of the loads between them, and of other stores. */
   readonly others: readonly number[];
   /** Index of its helper. */
   readonly helper: number;
 }
 
-/** A function that makes what lies at its first `stores` parameters canonical, unless it and its `others` lie askew. */
+/**
+ * A function that canonicalizes the values at its first `stores` parameters, unless those and its `others` are
+ * misaligned.
+ */
 
 export interface CanonicalHelper {
   readonly single: boolean;

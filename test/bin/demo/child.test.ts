@@ -1,4 +1,4 @@
-/** What a process of the demo says last is told, though it comes after its end. */
+/** A demo process's last output is reported, even though it arrives after the exit. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";

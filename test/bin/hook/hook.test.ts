@@ -172,7 +172,7 @@ test("hook: install, commit, uninstall: commits succeed at once whatever the hoo
   await repository.commit({ "A/x.py": "one" });
   const log = path.join(repository.directory, ".git/dikast-hook.log");
   await eventually("the log", async () => / postponed: /.test(await readFile(log, "utf8").catch(() => "")), 60_000);
-  // Again is no harm.
+  // Installing it again is harmless.
   assert.equal((await dikast(["hook", "install"], at)).exitCode, 0);
   const removed = await dikast(["hook", "uninstall", "--json"], at);
   assert.deepEqual(removed.json, [{ type: "hook-uninstalled", removed: true }]);

@@ -81,7 +81,7 @@ const standings = (name: string, rules?: Board["rules"]) => ({
   board: boardWith(name, rules),
 });
 
-/** A reader of CSV of its own (RFC 4180). */
+/** An independent CSV reader (RFC 4180). */
 function parsedCsv(text: string): string[][] {
   const rows: string[][] = [];
   assert.ok(text.startsWith("\uFEFF"), "Excel needs the byte order mark");

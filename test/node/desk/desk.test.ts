@@ -53,7 +53,7 @@ test("desk: it is there after a restart; what is too long is refused", async () 
 
 const contest = hashOf(new TextEncoder().encode("desk")) as ContestId;
 
-/** `entitled`: whom it answers. */
+/** `entitled` has the nodes that it answers. */
 async function organizer(name: string, entitled: Set<NodeId>) {
   const network = await createLibp2pNetwork({
     secretKey: secretKeyFor(name),

@@ -1,4 +1,4 @@
-/** A node that is behind hears much catch-up data: what keeps leaders in office is handled before it. */
+/** A node that is behind receives a lot of catch-up data. Heartbeats and votes are handled first. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type MessageKind, nobleSigner, type SignedMessage } from "../../../src/model/index.ts";

@@ -36,7 +36,7 @@ test("timers: after the process stalled: messages that arrived meanwhile come fi
   await once(leader, "connect");
   timers.set(SILENT, (now() + 10) as Instant);
   timers.set(WORK, (now() + 10) as Instant);
-  // The server's word is on its way once its own turn has come.
+  // The server's message is in flight once it has had its turn.
   await new Promise((resolve) => setImmediate(resolve));
   stall(100);
   await worked.promise;

@@ -1,6 +1,5 @@
 /**
- * What a connection is like after days: costs nothing more, loses nothing on slow links, and gossip that was missed can
- * be said again.
+ * Long-lived connections: they get no more expensive, lose nothing on slow links, and missed gossip can be repeated.
  */
 import assert from "node:assert/strict";
 import { once } from "node:events";

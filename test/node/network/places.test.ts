@@ -1,4 +1,4 @@
-/** A sage with fewer places than there are nodes. */
+/** A sage with fewer connection slots than there are nodes. */
 import { test } from "node:test";
 import { type ContestId, hashOf, nobleSigner, signMessage } from "../../../src/model/index.ts";
 import { createLibp2pNetwork, type Libp2pNetwork } from "../../../src/node/network/index.ts";

@@ -4,7 +4,7 @@ import { type DiskLevel, DiskWatch } from "../../../src/node/readiness/index.ts"
 
 const MIB = 2 ** 20;
 
-/** What is told while the disk's free space goes through these MiB. */
+/** The warnings while the disk's free space goes through these values in MiB. */
 async function told(frees: readonly (number | Error)[]): Promise<readonly DiskLevel[]> {
   const levels: DiskLevel[] = [];
   let free: number | Error = 0;

@@ -1,4 +1,4 @@
-/** What contestants read of an interactive problem: the samples' talks, never what the interactor reads. */
+/** What contestants see of an interactive problem: the sample interactions, never the interactor's input. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readProblemText } from "../../../src/node/runtime/problem-text.ts";

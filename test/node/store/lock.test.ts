@@ -74,7 +74,7 @@ test("lock: many at once after a death: exactly one gets it", async (context) =>
   assert.equal(results.filter(({ status }) => status === "fulfilled").length, 1);
 });
 
-/** macOS and Windows: nothing tells when a process started. */
+/** macOS and Windows do not expose a process's start time. */
 const WITHOUT_PROC: LockSystem = { processes: "/nowhere", link };
 
 test("lock: without start times: a living holder answers, and is named", async (context) => {

@@ -76,7 +76,7 @@ test("bundle: any byte altered, or cut anywhere: refused, and nothing is left", 
   for (let at = 0; at < packed.length; at += 1) {
     const altered = packed.slice();
     altered[at] = (altered[at] ?? 0) ^ 0x10;
-    // A changed letter of a name is another valid bundle: what names the bundle (its hash) tells.
+    // Changing a letter of a name gives another valid bundle, which only its hash distinguishes.
     const outcome = await readBundle(inPieces(altered, 50), 1000).then(
       (files) => [...files.keys()].join(),
       (error: { code: string }) => error.code,

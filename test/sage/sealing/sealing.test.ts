@@ -137,7 +137,8 @@ test("sealing: without the key: neither known text nor any pattern is left", () 
   for (const byte of file) counts[byte] = (counts[byte] ?? 0) + 1;
   const expected = file.length / 256;
   const chiSquare = counts.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0);
-  // 255 degrees of freedom: mean 255, standard deviation 22.6; the text and key are fixed, so this is no lottery.
+  // With 255 degrees of freedom the mean is 255 and the standard deviation 22.6. Text and key are fixed, so this is not
+  // flaky.
   assert.ok(chiSquare > 150 && chiSquare < 360, `chi-square ${chiSquare}`);
 });
 

@@ -1,6 +1,4 @@
-/**
- * A container as the engine's API tells it, with a server in the engine's place whose runner says back what it hears.
- */
+/** A container through the engine's API. A mock server replaces the engine, and its runner echoes what it receives. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -24,7 +22,7 @@ function framed(said: Buffer, bytes: number): Buffer {
   return Buffer.concat(frames);
 }
 
-/** How the path of the questions ends that it refuses, and of those that it leaves without an answer. */
+/** The path suffixes of the requests that it refuses, and of those that it never answers. */
 interface Faults {
   fails?: string;
   silent?: string;

@@ -16,7 +16,7 @@ import { HOSTILE_PROGRAMS } from "./programs.ts";
 
 export interface HostileSuiteOptions {
   readonly kind: "wasm" | "docker";
-  /** Tells what is left of a program beside its verdict: processes, containers. Throws if something is. */
+  /** Checks for processes and containers that a program left behind, and throws if there are any. */
   readonly inspect: () => Promise<void> | void;
 }
 

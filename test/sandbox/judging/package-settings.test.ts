@@ -66,7 +66,7 @@ test("package settings: an included driver is the main file", async () => {
     "solution.js",
   ]);
   assert.deepEqual(script.engine.compiled, [["main.js", "solution.js"]]);
-  // A file of that name that the contestant brought is none.
+  // A contestant's own file of that name is ignored.
   const own = await judged("", { "include/python3/helper.py": "\n" }, "python3", ["a.py", "__main__.py"]);
   assert.deepEqual(own.engine.compiled, [["a.py", "__main__.py", "helper.py"]]);
 });

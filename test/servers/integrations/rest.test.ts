@@ -224,7 +224,7 @@ test("rest: a client over its rate limit gets Retry-After; others are served", a
   );
   assert.deepEqual(answers[3], [429, "2"]);
   assert.deepEqual(await ask(other), [200, null]);
-  // Guessing tokens is asking, too.
+  // Guessing tokens is rate-limited too.
   for (let guess = 0; guess < 3; guess += 1) assert.equal((await ask(`guess${guess}`))[0], 401);
   assert.equal((await ask("guess"))[0], 429);
 });

@@ -1,4 +1,4 @@
-/** A node's service that answers as a test tells it. */
+/** A scripted node service. */
 import type { SubmissionView } from "../../../sessions/index.ts";
 import { ApiError } from "../../../src/api/client/index.ts";
 import type { NodeService } from "../../../src/api/service/index.ts";

@@ -182,7 +182,7 @@ test("guests: what is too large is refused before it is read", async (t) => {
 test("guests: a classroom of sixty behind one address joins, registers and submits within a second", () => {
   const limits = GUEST_LIMITS;
   const pupils = Array.from({ length: 60 }, (_, index) => `pupil ${index}`);
-  /** Each pupil so often; the last of them is still served. */
+  /** Each pupil sends this many requests, and the last of them is still served. */
   const isServed = (rate: Rate, times: number, isOneAddress = true): boolean => {
     const limiter = new RateLimiter(rate);
     return pupils.every((pupil) =>

@@ -1,4 +1,4 @@
-/** The page's server with a backend that only remembers, asked by node:http as any program of this machine could. */
+/** The page's server with a recording backend, called through node:http as any local program could. */
 import { writeFileSync } from "node:fs";
 import { type IncomingHttpHeaders, request } from "node:http";
 import path from "node:path";

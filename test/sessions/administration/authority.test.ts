@@ -1,7 +1,4 @@
-/**
- * Who orders after a seat has changed hands (protocol.md §2 "Authority transfer"): the log says it, so all nodes count
- * the same orders.
- */
+/** Who may issue admin commands after a seat is transferred (protocol.md §2). The log decides, so all nodes agree. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { applyBlock } from "../../../src/ledger/fold.ts";

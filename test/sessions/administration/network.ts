@@ -137,7 +137,7 @@ export class AdministeredContest extends TestWorld {
     return this.ask(machine, { type: "order", wish }).at(-1);
   }
 
-  /** `from` signs the seat of the sage over to `to`; only `heardBy` is told. */
+  /** `from` transfers the sage's seat to `to`. Only `heardBy` learns of it. */
   passSeat(serial: number, from: number, to: number, heardBy: readonly number[]): SignedMessage {
     const [giver, taker, sage] = [from, to, this.sage].map((index) => (this.machines[index] as Machine).signer);
     if (giver === undefined || taker === undefined || sage === undefined) throw new Error("no such machine");
@@ -189,7 +189,7 @@ function resultOf(verdict: Verdict): JudgeResult {
   };
 }
 
-/** As transparent as a test wants it: who may read is written on it. */
+/** A fake encryption that lists its readers in plain text. */
 function readableBy(self: NodeId): LetterBox {
   return {
     seal: (readers, plain) => new TextEncoder().encode(JSON.stringify([readers, new TextDecoder().decode(plain)])),

@@ -1,4 +1,4 @@
-/** Orders, questions, the freeze, rejudgings, the end: every node folds the same from the log. */
+/** Admin commands, questions, the freeze, rejudgings and the end: every node folds the same state from the log. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boardOf, mayRead } from "../../../sessions/index.ts";
@@ -147,7 +147,7 @@ test("administration: the freeze: no notice and no answer tells others' verdicts
     );
     assert.ok(told[other]?.some((line) => line.includes(early) && line.includes("verdict-settled")));
   }
-  // Whose it is, and the organizers, read on.
+  // The submitter and the organizers can still read it.
   for (const reader of [0, network.sage]) {
     const all = `${asked(reader)}${told[reader]?.join("")}`;
     assert.deepEqual(verdictsIn(all), ['"JE"', '"RE"', '"TLE"', '"WA"'], `machine ${reader}`);

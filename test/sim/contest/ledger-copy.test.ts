@@ -7,7 +7,7 @@ import { parseBlocks } from "../../../src/ledger/linked-block.ts";
 import type { Ledger } from "../../../src/ledger/state.ts";
 import { codec, committed, LOG_RANGE_BYTES_MAX, STORED } from "../../../src/model/index.ts";
 
-/** Contests in which verdicts are disputed, juries hear them and members are excluded. */
+/** Contests in which verdicts are disputed, panels review them and members are excluded. */
 const SEEDS = [51_626];
 
 describe("simulator: a ledger's copy", () => {

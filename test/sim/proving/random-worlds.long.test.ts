@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import { drawScenario, realKeys, runScenario } from "../../../sim/index.ts";
 import { fastSigner, fastVerifier } from "../../../src/node/identity/fast-crypto.ts";
 
-/** What a campaign of this length must have seen; else its faults or its checkers sleep. */
+/** What a campaign of this length must have reached. Otherwise its faults or its checkers are not working. */
 const MUST_HAPPEN = [
   "a node contradicted itself",
   "assigned again",

@@ -11,7 +11,7 @@ import { oneSpeaker } from "../../../sim/checkers/one-speaker.ts";
 
 const SAGE = 0;
 const HEIR = 1;
-/** Whom only the heir registers. */
+/** The node that registers only with the new holder. */
 const SECRET = 7;
 const LATE = 8;
 const SECOND = 1_000_000;

@@ -1,7 +1,4 @@
-/**
- * Most of the council is gone for good: the sages name another one, and nothing with a receipt is lost (protocol.md
- * §5).
- */
+/** Most of the council is lost. The sages appoint a new one, and nothing with a receipt is lost (protocol.md §5). */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Notice } from "../../../sessions/index.ts";

@@ -19,7 +19,7 @@ class Led {
   /** Central leaders in the order of their terms, by node. */
   readonly leaders: number[] = [];
 
-  /** `slowness`: messages took so many times as long until everybody was there. */
+  /** `slowness` is the factor on message latency until all nodes have joined. */
   constructor(slowness = 1) {
     this.world.observers.push({
       noticed: (host, given) => {

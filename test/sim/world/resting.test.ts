@@ -1,5 +1,5 @@
 /**
- * In a contest of many clusters most have no work: their hearts beat slowly, and nothing is lost or late for it
+ * In a contest of many clusters most are idle. They send heartbeats less often, without losing or delaying anything
  * (protocol.md §8).
  */
 import assert from "node:assert/strict";
@@ -59,7 +59,7 @@ describe("simulator: clusters without work", () => {
       const before = large.heartbeats;
       world.runUntil(20 * SECOND);
       const perSecond = (large.heartbeats - before) / 5;
-      // With ordinary hearts two members of each cluster would hear seven a second.
+      // At the normal rate, two members of each cluster would receive seven heartbeats a second.
       assert.ok(perSecond < (PARTICIPANTS / 3) * 2 * 4, `${perSecond} heartbeats a second`);
       world.runUntil(150 * SECOND);
       assert.equal(new Set(large.told("verdict-settled").map(({ submission }) => submission)).size, 12);

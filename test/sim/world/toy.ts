@@ -32,7 +32,7 @@ export type Reaction = readonly Effect[] | StepResult;
 const ACCEPTED: Validity = { outcome: "accept", code: "ok" };
 
 /**
- * Reacts to each event with the given function; hears into `heard`, which survives crashes because the test owns it.
+ * Reacts to each event with the given function, and records it in `heard`, which the test owns and so survives crashes.
  */
 export function toy(
   signer: Signer,

@@ -61,7 +61,7 @@ const MODULE = craft({
 });
 
 interface Running {
-  /** What the module tells the host until it returns. */
+  /** What the module passes to the host until it returns. */
   readonly start: (ask: (question: number) => number) => readonly number[];
   readonly globals: readonly WebAssembly.Global[];
   readonly pause: () => void;

@@ -1,4 +1,4 @@
-/** Which accesses are looked at: each value's once, as long as it is certain that the first one is come by. */
+/** Which accesses are probed: one per value, provided that the first is always reached. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LocalityAnalyzer } from "../../../../sandbox/wasm/meter/locality.ts";
@@ -15,7 +15,7 @@ const END = 0x0b;
 /** Loads through the first parameter, a pointer. */
 const LOAD = [0x20, 0, 0x28, 2, 0, 0x1a];
 
-/** How many accesses of a function of two integers are looked at. */
+/** The number of probed accesses in a function of two integers. */
 function looks(...code: readonly (number | readonly number[])[]): number {
   const bytes = craft({ types: [[[I32, I32], []]], functions: [{ code: code.flat() }] });
   assert.ok(WebAssembly.validate(Uint8Array.from(bytes)));

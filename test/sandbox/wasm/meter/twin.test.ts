@@ -18,7 +18,7 @@ const ARGUMENT = 12_345n;
 const PLENTY = 10n ** 15n;
 const PARAMS = 2;
 const LOCALS_COUNT = 20;
-/** Accesses that were looked at, in all programs. */
+/** The probed accesses in all programs. */
 let looked = 0;
 
 type Ending = { readonly trapped: true } | { readonly trapped: false; readonly value: bigint };
@@ -49,7 +49,7 @@ function execute(bytes: Uint8Array, fuel: bigint | undefined): Observed {
   return { ending, memory: new Uint8Array(buffer), fuel: fuel === undefined ? 0n : fuelGlobal.value };
 }
 
-/** Which accesses the meter looks at is its own choice; that it does so, and what they pay, is the twin's to check. */
+/** The meter chooses which accesses to probe. The twin checks that it does so, and what they cost. */
 function looksOf({ bytes, accesses }: Encoded): ReadonlyMap<Access, boolean> {
   const shape = readModuleShape(bytes);
   const analyzer = new LocalityAnalyzer(shape);

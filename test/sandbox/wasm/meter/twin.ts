@@ -43,7 +43,7 @@ interface Locals {
   readonly floats: Map<number, number>;
 }
 
-/** Caches as the documentation has them: 1 MiB and 16 MiB, of which one line of 64 is watched and pays for all. */
+/** Caches as documented: 1 MiB and 16 MiB, in which one line in 64 is sampled and pays for all. */
 export class CacheTwin {
   readonly #looks: ReadonlyMap<Access, boolean>;
   readonly #near = new Map<number, number>();
@@ -91,7 +91,7 @@ export class Twin {
     this.#caches = new CacheTwin(looks);
   }
 
-  /** @throws Trap, TooLong */
+  /** @throws Trap or TooLong */
   call(index: number, depth: number, argument: bigint): bigint {
     this.cost += PRICE.entry;
     const callers = this.#locals;
