@@ -78,7 +78,7 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await openRegistration(user);
   const address = await page.locator(".guests-address").innerText();
   const ada = await newPage(address);
-  await ada.getByText("Join with a name").click();
+  await ada.getByText("Join without a login").click();
   await ada.getByLabel("Your name on the scoreboard").fill("Ada");
   await ada.getByLabel("Entry code").fill("BBBB-BBBB");
   await ada.getByRole("button", { name: "Join", exact: true }).click();

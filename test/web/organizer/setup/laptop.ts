@@ -11,7 +11,7 @@ import { seriousViolations } from "../../accessibility.ts";
 import { startBrowser } from "../../browser.ts";
 import { write } from "../../guests/actions.ts";
 
-const LONG_MS = 90_000;
+const LONG_MS = Number(process.env["WAIT_MS"] ?? 90_000);
 
 export async function openLaptop(t: TestContext) {
   const directory = await temporaryDirectory(t);
@@ -20,6 +20,9 @@ export async function openLaptop(t: TestContext) {
   const errors: string[] = [];
   let stop: (() => Promise<void>) | undefined;
   t.after(async () => {
+    if (process.env["SCREENSHOTS"] !== undefined)
+      for (const [number, page] of browser.contexts().flatMap((each) => each.pages()).entries())
+        await page.screenshot({ path: path.join(process.env["SCREENSHOTS"], `last-${number}.png`) });
     await browser.close();
     await stop?.();
     assert.deepEqual(errors, []);
@@ -53,8 +56,8 @@ export async function openLaptop(t: TestContext) {
 
 /** Submits a Python program to the first problem. */
 export async function submit(page: Page, source: string, button = "Submit"): Promise<void> {
-  await page.getByRole("link", { name: /Problems/ }).click();
-  await page.getByRole("main").getByRole("link").first().click();
+  await page.locator('a[href="/problems"]').first().click();
+  await page.locator('.problem-list a[href^="/problems/"]').first().click();
   await page.getByLabel("Language", { exact: true }).selectOption("python3");
   await write(page, source);
   await page.getByRole("button", { name: button, exact: true }).click();
