@@ -43,7 +43,7 @@ import { deliver, deliverAtOnce } from "./submissions/outbox.ts";
 import { beginDetail, settleDetail } from "./submissions/details.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
 import { readableVerdict } from "./secrecy/readable.ts";
-import { deliverAttested } from "./submissions/attesting.ts";
+import { deliverAttested, provenTime } from "./submissions/attesting.ts";
 import { announceRevisions } from "./joining/keys.ts";
 import { onStartLogged, requestStatements } from "./administration/windows.ts";
 
@@ -292,7 +292,8 @@ function onReceived(m: Machine, change: ChangeOf<"received">, index: number): vo
   // The guest's host may die, so every host must be able to report everything.
   const isServed = m.guests.pages.length > 0 && m.live?.ledger.maps.guests.has(submitter) === true;
   if (isServed && !m.details.has(id)) beginDetail(m, id, submitter);
-  const claimedAt = m.live === null ? undefined : unattestedClaim(m.live.ledger, change.submission);
+  const claimedAt =
+    m.live === null ? undefined : unattestedClaim(m.live.ledger, change.submission, provenTime(m, m.live, id));
   if (claimedAt !== undefined && (m.outbox.has(id) || collects(m))) {
     notify(m, { type: "submission-delayed", submission: id, submitter, claimedAt, at: change.submission.at });
   }

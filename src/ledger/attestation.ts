@@ -105,11 +105,16 @@ export function applyAttested(
 /** A delay below this is not worth an organizer's attention, unless the contest ended in between. */
 const NOTABLE_DELAY_MS = 60_000;
 
-/** The time that the submitter claims, if no one attested it and the difference could affect the score. */
+/**
+ * The time that the submitter claims, if no one attested it and the difference could affect the score.
+ * @param attestedAt the time of an attestation that the log does not have yet
+ */
 export function unattestedClaim(
-  { administration }: Ledger,
+  { administration: { timeline } }: Ledger,
   { claimedAt, at, practice, submitter }: LedgerSubmission,
+  attestedAt = at,
 ): Instant | undefined {
-  if (claimedAt === undefined || isOverFor(administration.timeline, submitter, claimedAt)) return undefined;
-  return practice || at - claimedAt >= NOTABLE_DELAY_MS ? claimedAt : undefined;
+  if (claimedAt === undefined || isOverFor(timeline, submitter, claimedAt)) return undefined;
+  const isPractice = practice && (attestedAt >= at || isOverFor(timeline, submitter, attestedAt));
+  return isPractice || Math.min(at, attestedAt) - claimedAt >= NOTABLE_DELAY_MS ? claimedAt : undefined;
 }
