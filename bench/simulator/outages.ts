@@ -19,7 +19,7 @@ const leave = (nodes: readonly number[]) =>
 
 function baseOf(nodes: number, seed: number): Partial<Scenario> {
   const times = { sessionMs: 10 * MINUTE, livenessMs: 6 * MINUTE };
-  return { seed, participants: nodes, joining: "given", attended: "sages", clusterSize: 5, ...times };
+  return { seed, participants: nodes, joining: "given", clusterSize: 5, ...times };
 }
 
 function firstLeader(scenario: Scenario): number {

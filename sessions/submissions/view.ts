@@ -157,16 +157,19 @@ function viewOfQueued(m: Machine, id: Hash, item: OutboxItem): SubmissionView {
     tests: null,
     compileLog: null,
     refusal: item.refusal,
-    ...waitOf(m, id),
+    ...waitOf(m, id, item),
   };
 }
 
-function waitOf(m: Machine, id: Hash): Pick<SubmissionView, "waits" | "attestedAt"> {
+function waitOf(m: Machine, id: Hash, item: OutboxItem): Pick<SubmissionView, "waits" | "attestedAt"> {
   const { live } = m;
   const attestedAt = live === null ? undefined : provenTime(m, live, id);
   const time = attestedAt === undefined ? {} : { attestedAt };
-  if (live === null || !isLeaderless(m)) return time;
-  if (versionOf(live.basis.manifest) < 3) return { waits: LEADERLESS };
+  if (live === null) return time;
+  if (versionOf(live.basis.manifest) < 3) return isLeaderless(m) ? { waits: LEADERLESS } : time;
+  // A leader that has lost its council still sends heartbeats.
+  const isOverdue = item.refusal === null && m.now - item.submission.at > LEADERLESS_AFTER * m.timing.deadMs;
+  if (!isOverdue && !isLeaderless(m)) return time;
   return {
     ...time,
     waits: `${LEADERLESS}; ${attestedAt === undefined ? UNATTESTED : "its time is attested, so the wait costs nothing"}`,

@@ -31,7 +31,7 @@ describe("real processes", { concurrency: true }, () => {
     await network.submit("Bob", "AC");
     assert.ok(Date.now() < end, "the machine is too slow for this test");
     const isWarned = async () => /counts only if an organizer accepts it/.test((await network.status("Bob")).waits);
-    await eventually("Bob is warned", isWarned, 60_000);
+    await eventually("Bob is warned", isWarned, 30_000);
     await eventually("the contest is over", () => Date.now() > end + 4000, 60_000);
     for (const name of ["sage", "Cyd", "Dan"]) network.signal(name, "SIGCONT");
     await network.settled("Ada", 2);

@@ -1,6 +1,7 @@
 /** Slow, busy and unequal machines, and the organizer's machines as a fallback (protocol.md §6.3, §6.7, §6.8). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { statusOf } from "../../../sessions/index.ts";
 import { TRUSTED } from "../../../src/model/index.ts";
 import { ContestWorld, idealKeys, plainScenario, withShortCuts } from "../../../sim/index.ts";
 
@@ -155,6 +156,19 @@ test("with the fallback off the sage only attests; the peers judge when they are
     assert.ok(verdicts.every(({ voters }) => voters.length >= 2 && !voters.includes(world.hosts[0].id)));
     for (const { submission } of contest.taken)
       assert.ok(ledger().submissions.get(submission).at - ledger().basis.startsAt < 10_000);
+  });
+});
+
+test("a submitter is warned that its time is unattested, even if it still hears a leader", () => {
+  play({ participants: 5, clusterSize: 5 }, ({ contest, world, until }) => {
+    until(5);
+    const leader = world.hosts.find((host) => contest.stateOf(host).live.leading !== null);
+    const submitter = world.hosts.findLast((host) => host !== leader);
+    for (const host of world.hosts) if (host !== leader && host !== submitter) world.pause(host.index);
+    const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], source: new Uint8Array(1) };
+    world.command(submitter.index, { type: "submit", ...program }, () => {});
+    until(12);
+    assert.match(statusOf(contest.stateOf(submitter)).waits, /counts only if an organizer accepts it/);
   });
 });
 
