@@ -3,5 +3,6 @@ import type { PackLanguageId } from "../../../src/model/language-table.ts";
 import type { Recipe } from "../recipe.ts";
 
 export const RECIPES: Readonly<Partial<Record<PackLanguageId, () => Promise<Recipe>>>> = {
+  java: async () => (await import("./java.ts")).JAVA_RECIPE,
   go: async () => (await import("./go/index.ts")).GO_RECIPE,
 };

@@ -43,10 +43,12 @@ export const CUT: readonly string[] = [
   "java/nio/charset/Charset#availableCharsets",
   "java/security/*",
   "!java/security/AccessController",
+  "!java/security/BasicPermission",
   "!java/security/GeneralSecurityException",
   "!java/security/MessageDigest",
   "!java/security/MessageDigestSpi",
   "!java/security/NoSuchAlgorithmException",
+  "!java/security/Permission",
   "!java/security/PlainDigest",
   "!java/security/Privileged*",
   "!java/security/SecureRandom",
@@ -59,6 +61,7 @@ export const CUT: readonly string[] = [
   "java/time/chrono/Minguo*",
   "java/time/chrono/ThaiBuddhist*",
   "java/util/Currency",
+  "java/util/FormatProcessor",
   "java/util/JapaneseImperialCalendar",
   "java/util/ResourceBundle#getBundle",
   "java/util/Timer",
@@ -70,6 +73,8 @@ export const CUT: readonly string[] = [
   "java/util/random/RandomGeneratorFactory",
   "java/util/spi/*",
   "java/util/zip/*",
+  "!java/util/zip/CRC32",
+  "!java/util/zip/Checksum",
   "javax/security/*",
   "jdk/internal/event/*",
   "jdk/internal/foreign/*",
@@ -83,6 +88,7 @@ export const CUT: readonly string[] = [
   "jdk/internal/reflect/*",
   "jdk/internal/util/xml/*",
   "jdk/internal/vm/*",
+  "!jdk/internal/vm/SharedThreadContainer",
   "sun/invoke/*",
   "sun/java2d/*",
   "sun/net/*",
@@ -91,7 +97,7 @@ export const CUT: readonly string[] = [
   "sun/reflect/*",
   "sun/security/*",
   "!sun/security/action/*",
-  ...["ByteArrayAccess", "DigestBase", "MD5", "SHA", "SHA2", "SHA5"].map((name) => `!sun/security/provider/${name}`),
+  ...["ByteArrayAccess", "Digest*", "MD5", "SHA", "SHA2", "SHA5"].map((name) => `!sun/security/provider/${name}`),
   "sun/text/*",
   "sun/util/cldr/*",
   "sun/util/locale/provider/*",
@@ -104,12 +110,19 @@ export const EMPTY: readonly string[] = [
   "java/awt/Dimension#<clinit>",
   "java/awt/Rectangle#<clinit>",
   "java/io/FileCleanable",
+  "java/io/ObjectStreamField",
   "java/lang/Object#notify",
   "java/lang/Object#notifyAll",
   "java/util/ResourceBundle#<clinit>",
   "jdk/internal/misc/Blocker",
   "jdk/internal/misc/CDS",
   "jdk/internal/misc/VM#initialize",
+];
+
+/** The JDK loads these by name. */
+export const REFLECTED: readonly string[] = [
+  "java/util/ImmutableCollections$Access",
+  "java/util/concurrent/ThreadLocalRandom$Access",
 ];
 
 /** What submissions can use. */
@@ -144,7 +157,12 @@ export const EXPORTED: readonly string[] = [
   "!java/util/jar/*",
   "!java/util/spi/*",
   "!java/util/zip/*",
+  "java/util/zip/CRC32",
+  "java/util/zip/Checksum",
 ];
+
+/** The parser asks for this service, but uses it only for documentation comments. */
+export const EMPTY_IN_JAVAC: readonly string[] = ["com/sun/tools/javac/api/JavacTrees#instance"];
 
 /** javac gets its files from the driver, and has no annotation processors, plugins or checks of comments. */
 export const CUT_FROM_JAVAC: readonly string[] = [

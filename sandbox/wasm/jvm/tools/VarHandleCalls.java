@@ -16,6 +16,7 @@ import jdk.internal.org.objectweb.asm.tree.*;
 final class VarHandleCalls {
   private static final String HANDLE = "java/lang/invoke/VarHandle";
   private static final String UNSAFE = "jdk/internal/misc/Unsafe";
+  private static final String OFFSET_BY_NAME = "(Ljava/lang/Class;Ljava/lang/String;)J";
   /** Each pattern's index is the number of its operation in the runtime's VarHandle. */
   private static final List<String> OPERATIONS = List.of(
       "get(Volatile|Acquire|Opaque)?", "(set|getAndSet).*", "(weakC|c)ompareAndSet.*", "compareAndExchange.*",
@@ -31,16 +32,17 @@ final class VarHandleCalls {
 
   static byte[] rewrite(String name, byte[] bytes) {
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
-    if (name.startsWith("java/lang/invoke/") || !(text.contains(HANDLE) || text.contains("newUpdater"))) return bytes;
-    return new VarHandleCalls().rewrite(bytes);
+    boolean isAffected = text.contains(HANDLE) || text.contains("newUpdater") || text.contains("objectFieldOffset");
+    return name.startsWith("java/lang/invoke/") || !isAffected ? bytes : new VarHandleCalls().rewrite(bytes);
   }
 
   private byte[] rewrite(byte[] bytes) {
-    new ClassReader(bytes).accept(owner, 0);
+    new ClassReader(bytes).accept(owner, ClassReader.SKIP_DEBUG);
     for (MethodNode method : owner.methods) {
       for (AbstractInsnNode instruction : method.instructions.toArray()) {
         if (!(instruction instanceof MethodInsnNode call)) continue;
         if (call.owner.equals(HANDLE)) redirectAccess(call);
+        else if (call.owner.equals(UNSAFE) && call.name.equals("objectFieldOffset")) skipReflection(method, call);
         else if (call.name.equals("findVarHandle")) redirectLookup(method, call);
         else if (call.name.equals("newUpdater") && UPDATERS.containsKey(call.owner)) redirectUpdater(method, call);
       }
@@ -49,6 +51,13 @@ final class VarHandleCalls {
     ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
     owner.accept(writer);
     return writer.toByteArray();
+  }
+
+  /** Turns `objectFieldOffset(type.getDeclaredField(name))` into `objectFieldOffset(type, name)`. */
+  private static void skipReflection(MethodNode method, MethodInsnNode call) {
+    if (!(call.getPrevious() instanceof MethodInsnNode lookup && lookup.name.equals("getDeclaredField"))) return;
+    method.instructions.remove(lookup);
+    call.desc = OFFSET_BY_NAME;
   }
 
   private void redirectLookup(MethodNode method, MethodInsnNode call) {
@@ -72,7 +81,7 @@ final class VarHandleCalls {
     code.add(new MethodInsnNode(INVOKESTATIC, UNSAFE, "getUnsafe", "()L" + UNSAFE + ";"));
     code.add(new LdcInsnNode(constantType.cst));
     code.add(new LdcInsnNode(constantName.cst));
-    code.add(new MethodInsnNode(INVOKEVIRTUAL, UNSAFE, "objectFieldOffset", "(Ljava/lang/Class;Ljava/lang/String;)J"));
+    code.add(new MethodInsnNode(INVOKEVIRTUAL, UNSAFE, "objectFieldOffset", OFFSET_BY_NAME));
     method.instructions.insertBefore(call, code);
     return true;
   }

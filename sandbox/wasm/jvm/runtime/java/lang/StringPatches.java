@@ -82,3 +82,11 @@ class StringCoding_Patch {
     return count;
   }
 }
+
+class ConditionalSpecialCasing_Patch {
+  /** Whether a Greek sigma ends a word. The original finds words with a break iterator. */
+  static boolean isFinalCased(String text, int index, java.util.Locale locale) {
+    boolean continues = index + 1 < text.length() && Character.isLetter(text.charAt(index + 1));
+    return index > 0 && Character.isLetter(text.charAt(index - 1)) && !continues;
+  }
+}

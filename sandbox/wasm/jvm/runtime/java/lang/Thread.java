@@ -132,6 +132,7 @@ public class Thread implements Runnable {
 
   public final void join() throws InterruptedException { join(0); }
   public final void join(long millis, int nanos) throws InterruptedException { join(millis); }
+  boolean getAndClearInterrupt() { return interrupted(); }
   public void interrupt() { interrupted = true; }
   public boolean isInterrupted() { return interrupted; }
   public final boolean isAlive() { return state == State.RUNNABLE; }

@@ -1,25 +1,14 @@
 package java.security;
 
-import java.util.Locale;
-import sun.security.provider.MD5;
-import sun.security.provider.SHA;
-import sun.security.provider.SHA2;
-import sun.security.provider.SHA5;
+import sun.security.provider.Digests;
 
-/** The common digests, without the search for providers. Kotlin's compiler needs MD5 to name some methods. */
 class MessageDigest_Patch {
   static final boolean skipDebug = true;
 
   static void $clinit() {}
 
   static MessageDigest getInstance(String algorithm) throws NoSuchAlgorithmException {
-    return new PlainDigest(algorithm, switch (algorithm.toUpperCase(Locale.ROOT).replace("-", "")) {
-      case "MD5" -> new MD5();
-      case "SHA", "SHA1" -> new SHA();
-      case "SHA256" -> new SHA2.SHA256();
-      case "SHA512" -> new SHA5.SHA512();
-      default -> throw new NoSuchAlgorithmException(algorithm + " MessageDigest not available");
-    });
+    return new PlainDigest(algorithm, Digests.named(algorithm));
   }
 }
 

@@ -46,9 +46,9 @@ class DecimalFormatSymbols_Patch {
 }
 
 class DecimalFormat_Patch {
-  native void $init(String pattern);
+  native void original$init(String pattern);
 
-  void $init() { $init("#,##0.###"); }
+  void $init() { original$init("#,##0.###"); }
 }
 
 class NumberFormat_Patch {

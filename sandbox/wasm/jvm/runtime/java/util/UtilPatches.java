@@ -15,13 +15,13 @@ class Calendar_Patch {
 
 /** Reads files through streams, because there are no channels. */
 abstract class Scanner_Patch {
-  native void $init(InputStream source);
-  native void $init(Readable source);
+  native void original$init(InputStream source);
+  native void original$init(Readable source);
 
-  void $init(File source) throws FileNotFoundException { $init(new FileInputStream(source)); }
+  void $init(File source) throws FileNotFoundException { original$init(new FileInputStream(source)); }
 
   void $init(File source, CharsetDecoder decoder) throws FileNotFoundException {
-    $init(new InputStreamReader(new FileInputStream(source), decoder));
+    original$init(new InputStreamReader(new FileInputStream(source), decoder));
   }
 }
 
@@ -51,6 +51,24 @@ class Arrays_Patch {
     for (int step; done < bytes; done += step) {
       step = Math.min(Math.min(done, 16_384), bytes - done);
       VM.copy(start + done, start, step);
+    }
+  }
+}
+
+/** Keeps buckets with many collisions fast. The original reads generic signatures, which are not kept. */
+class HashMap_Patch {
+  static Class<?> comparableClassFor(Object key) {
+    if (!(key instanceof Comparable)) return null;
+    for (Class<?> type : key.getClass().getInterfaces()) if (type == Comparable.class) return key.getClass();
+    return null;
+  }
+
+  @SuppressWarnings("unchecked")
+  static int compareComparables(Class<?> type, Object key, Object other) {
+    try {
+      return other == null || other.getClass() != type ? 0 : ((Comparable<Object>) key).compareTo(other);
+    } catch (ClassCastException comparableToAnotherClass) {
+      return 0;
     }
   }
 }

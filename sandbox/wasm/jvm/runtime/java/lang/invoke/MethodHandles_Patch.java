@@ -6,6 +6,7 @@ import java.nio.ByteOrder;
 class MethodHandles_Patch {
   /** Rewritten calls of `findVarHandle` do not need a lookup. */
   static MethodHandles.Lookup lookup() { return null; }
+  static MethodHandles.Lookup privateLookupIn(Class<?> type, MethodHandles.Lookup caller) { return null; }
 
   static VarHandle arrayElementVarHandle(Class<?> arrayType) {
     return new VarHandle(Place.ELEMENT, arrayType.getComponentType(), 0);

@@ -12,6 +12,13 @@ class ThreadPoolExecutor_Patch {
   }
 }
 
+class Executors_Patch {
+  /** The original registers a cleaner. */
+  static ExecutorService newSingleThreadExecutor(ThreadFactory threads) {
+    return Executors.newFixedThreadPool(1, threads);
+  }
+}
+
 class ForkJoinTask_Patch {
   volatile int status;
 

@@ -1,0 +1,58 @@
+/** Java and Kotlin as languages of the sandbox. They differ only in their packs. */
+import type { SourceFile } from "../../../sandbox.ts";
+import type { PackLanguage } from "../../runner/pack-language.ts";
+import { JVM_PARTS, JvmMachine, loadImage } from "../index.ts";
+import { PACK_FILES } from "./pack-files.ts";
+import { NO_RESOURCES } from "./resources.ts";
+import { type JvmDialect, JvmToolchain } from "./toolchain.ts";
+
+/** Goes up whenever the choice of sources or of the main class could change a verdict. */
+const TOOLCHAIN_VERSION = "1";
+
+const JAVA_SAMPLE = `import java.util.*;
+public class Main {
+  public static void main(String[] args) {
+    Scanner in = new Scanner("1 2");
+    List<Integer> numbers = new ArrayList<>();
+    while (in.hasNextInt()) numbers.add(in.nextInt());
+    numbers.sort((a, b) -> b - a);
+    System.out.println("sorted " + numbers);
+  }
+}
+`;
+const KOTLIN_SAMPLE = `fun main() {
+  val numbers = "1 2".split(" ").map { it.toInt() }
+  println("sorted \${numbers.sortedDescending()}")
+}
+`;
+
+export const JAVA: PackLanguage = languageOf({
+  extension: ".java",
+  mainDeclaration: "public static void main(String[] args)",
+  sample: sourceOf("Main.java", JAVA_SAMPLE),
+});
+
+export const KOTLIN: PackLanguage = languageOf({
+  extension: ".kt",
+  mainDeclaration: "fun main()",
+  sample: sourceOf("main.kt", KOTLIN_SAMPLE),
+});
+
+function languageOf(dialect: JvmDialect): PackLanguage {
+  return {
+    parts: { ...JVM_PARTS, "jvm.toolchain": TOOLCHAIN_VERSION },
+    sample: dialect.sample,
+    createToolchain: (pack) => new JvmToolchain(pack, dialect),
+    createEngine: (pack) => {
+      const machine = new JvmMachine(loadImage(pack.read(PACK_FILES.library)));
+      return {
+        run: (program, input, limits, io) =>
+          machine.run({ submission: program.files[0]!.bytes, input, limits, io, host: NO_RESOURCES }),
+      };
+    },
+  };
+}
+
+function sourceOf(name: string, text: string): SourceFile {
+  return { name, bytes: new TextEncoder().encode(text) };
+}

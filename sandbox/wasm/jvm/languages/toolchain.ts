@@ -1,0 +1,103 @@
+/** Compiles Java or Kotlin inside the sandbox, and then translates the class files into a module for the library. */
+import { decodeText } from "../../../../src/model/text.ts";
+import type { CompileLimits, CompileOutcome } from "../../../engine.ts";
+import type { Pack } from "../../../packs/format.ts";
+import type { SourceFile } from "../../../sandbox.ts";
+import { compileOutcome, runLimitsOf } from "../../interpreter/compile-run.ts";
+import type { PackToolchain } from "../../runner/pack-language.ts";
+import { TranslationError } from "../errors.ts";
+import { type ClassSource, type JvmImage, JvmMachine, loadImage, translateSubmission } from "../index.ts";
+import { type ClassArchive, readArchive } from "./class-archive.ts";
+import { findMainClass } from "./main-class.ts";
+import { PACK_FILES, SUBMISSION_FILE } from "./pack-files.ts";
+import { createResourceHost, inFolder, Resources } from "./resources.ts";
+
+export interface JvmDialect {
+  readonly extension: string;
+  /** How the language declares the start of a program, for the message that says that it is missing. */
+  readonly mainDeclaration: string;
+  readonly sample: SourceFile;
+}
+
+interface Loaded {
+  readonly compiler: JvmMachine;
+  readonly resources: Resources;
+  readonly library: JvmImage;
+  /** The translator caches what it parses by the identity of these two functions. */
+  readonly libraryClasses: ClassSource;
+  readonly classPath: ClassSource;
+}
+
+const WARM_UP_LIMITS: CompileLimits = { timeMs: 60_000, memoryMiB: 1024 };
+const NO_INPUT = { args: [], stdin: new Uint8Array() };
+
+export class JvmToolchain implements PackToolchain {
+  readonly #pack: Pack;
+  readonly #dialect: JvmDialect;
+  #loaded: Loaded | undefined;
+
+  constructor(pack: Pack, dialect: JvmDialect) {
+    this.#pack = pack;
+    this.#dialect = dialect;
+  }
+
+  async warm(): Promise<void> {
+    await this.compile([this.#dialect.sample], WARM_UP_LIMITS);
+  }
+
+  async compile(sources: readonly SourceFile[], limits: CompileLimits, signal?: AbortSignal): Promise<CompileOutcome> {
+    signal?.throwIfAborted();
+    this.#loaded ??= load(this.#pack);
+    const { compiler, resources } = this.#loaded;
+    const own = sources.filter(({ name }, index) => index === 0 || name.endsWith(this.#dialect.extension));
+    const texts = inFolder(
+      "sources",
+      own.map(({ name, bytes }) => [name, asUtf8(bytes)]),
+    );
+    const host = createResourceHost(new Resources(texts), resources);
+    const run = compiler.run({ input: NO_INPUT, limits: runLimitsOf(limits), host: host.functions });
+    const program = { type: "pack", language: this.#pack.language, pack: this.#pack.hash, files: [] } as const;
+    const outcome = compileOutcome(program, run);
+    if (outcome.type === "rejected") return outcome;
+    try {
+      if (host.isOverfull) throw new TranslationError("The compiled program is too large.");
+      const bytes = this.#translate(this.#loaded, host.results, own[0]?.name ?? "");
+      return { ...outcome, program: { ...program, files: [{ name: SUBMISSION_FILE, bytes }] } };
+    } catch (error) {
+      if (!(error instanceof TranslationError)) throw error;
+      return { type: "rejected", log: `${outcome.log}error: ${error.message}\n` };
+    }
+  }
+
+  #translate({ library, libraryClasses, classPath }: Loaded, classes: ClassArchive, mainSource: string): Uint8Array {
+    const mainClass = findMainClass(classes, mainSource);
+    if (mainClass === undefined) throw new TranslationError(`The program has no "${this.#dialect.mainDeclaration}".`);
+    return translateSubmission(library, {
+      library: libraryClasses,
+      classPath,
+      classes: new Map(classes),
+      mainClass,
+    });
+  }
+}
+
+function load(pack: Pack): Loaded {
+  const archive = (name: string): ClassArchive => (pack.has(name) ? readArchive(pack.read(name)) : new Map());
+  return {
+    compiler: new JvmMachine(loadImage(pack.read(PACK_FILES.compiler))),
+    resources: new Resources(archive(PACK_FILES.compilerResources)),
+    library: loadImage(pack.read(PACK_FILES.library)),
+    libraryClasses: sourceOf(archive(PACK_FILES.libraryClasses)),
+    classPath: sourceOf(archive(PACK_FILES.classPath)),
+  };
+}
+
+function sourceOf(archive: ClassArchive): ClassSource {
+  return (name) => archive.get(name);
+}
+
+/** Bytes that are not valid UTF-8, which old editors leave in comments, become replacement characters. */
+function asUtf8(bytes: Uint8Array): Uint8Array {
+  const decoded = decodeText(bytes);
+  return Buffer.from(decoded.type === "text" ? decoded.text : new TextDecoder().decode(bytes));
+}

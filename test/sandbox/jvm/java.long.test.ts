@@ -1,0 +1,106 @@
+import assert from "node:assert/strict";
+import { describe, test } from "node:test";
+import { testPackLanguage } from "../../compliance/pack-language.ts";
+import { BINARY } from "../hostile/program.ts";
+import { testDeterminism, testHostile, testPrograms, useLanguage } from "./language-suite.ts";
+
+const main = (body, members = "") =>
+  `import java.io.*; import java.util.*;
+public class Main { ${members} public static void main(String[] args) throws Throwable { ${body} } }`;
+const printing = (name, text = name) =>
+  `class ${name} { public static void main(String[] args) { System.out.print("${text}"); } }\n`;
+
+testPackLanguage("java");
+
+describe("java", () => {
+  const run = useLanguage("java", "Main.java");
+  testPrograms(run, ["Language.java", "Library.java", "Streams.java"]);
+
+  for (const [situation, files, output] of [
+    ["a public class with another name than its file", { "main.java": `public ${printing("Sum")}` }, "Sum"],
+    ["the class named after the file", { "b.java": `public ${printing("A")}${printing("B")}` }, "B"],
+    ["Main", { "x.java": printing("A") + printing("Main") }, "Main"],
+    ["the public one", { "x.java": `${printing("A")}public ${printing("B")}` }, "B"],
+    ["a nested class", { "x.java": `class A { static ${printing("B")} }` }, "B"],
+    ["a class in a package", { "x.java": `package a.b; ${printing("C")}` }, "C"],
+    ["a grader that calls another file", { "Main.java": main("B.main(args);"), "B.java": printing("B") }, "B"],
+    ["a source with a byte order mark", { "x.java": `\ufeff${printing("A", "é")}` }, "é"],
+    ["a source in UTF-16", { "x.java": Buffer.from(`\ufeff${printing("A", "é")}`, "utf16le") }, "é"],
+    ["a source with a comment in Latin-1", { "x.java": Buffer.from(`// café\r\n${printing("A")}`, "latin1") }, "A"],
+  ])
+    test(`starts ${situation}`, async () => {
+      const result = await run(files);
+      assert.equal(result.stdout, output, result.compileLog + result.stderr);
+    });
+
+  test("a compile error has javac's message", async () => {
+    const { verdict, compileLog } = await run('class A {\n  int x = "";\n}');
+    const expected = 'Main.java:2: error: incompatible types: String cannot be converted to int\n  int x = "";\n';
+    assert.deepEqual([verdict, compileLog], ["CE", `${expected}          ^\n1 error\n`]);
+  });
+
+  test("garbage does not count as memory, and colliding keys stay fast", async () => {
+    const { verdict, stdout } = await run(
+      main(`long sum = 0;
+        for (int i = 0; i < 1000; i++) sum += new int[100_000].length;
+        Set<Long> keys = new HashSet<>();
+        for (long i = 0; i < 50_000; i++) keys.add(i << 32 | i);
+        System.out.print(sum + keys.size());`),
+      { timeLimitMs: 1000 },
+    );
+    assert.deepEqual([verdict, stdout], ["AC", "100050000"]);
+  });
+
+  testDeterminism(
+    run,
+    main(`List<Object> kept = new ArrayList<>();
+      for (int i = 0; i < 300_000; i++) { Object made = new int[i % 50]; if (i % 1000 == 0) kept.add(made); }
+      System.out.println(List.of(new HashSet<>(kept), Set.of(1, 2, 3, 4), new Random().nextLong(), Math.random(),
+        UUID.randomUUID(), System.nanoTime(), new Date(), Runtime.getRuntime().freeMemory()));`),
+    main('System.setProperty("a", "b"); Locale.setDefault(Locale.FRANCE); System.out.print(Math.random());'),
+  );
+
+  const recursive = "static int f(int n) { return f(n + 1) + f(n + 2); }";
+  testHostile(run, main('System.out.printf("%.1f %s", 0.5, System.getProperty("a"));'), [
+    ["one huge array", "MLE", main("System.out.print(new long[Integer.MAX_VALUE - 8].length);")],
+    [
+      "catching the lack of memory",
+      "MLE",
+      main("List<Object> all = new ArrayList<>(); for (;;) try { all.add(new int[9999]); } catch (Throwable t) {}"),
+    ],
+    ["a loop that catches everything", "TLE", main("for (;;) try { for (;;); } catch (Throwable t) {}")],
+    [
+      "a loop in a shutdown hook",
+      "TLE",
+      main("Runtime.getRuntime().addShutdownHook(new Thread(() -> { for (;;); }));"),
+    ],
+    ["sleeping", "TLE", main("Thread.sleep(Long.MAX_VALUE);")],
+    ["calling the collector for ever", "TLE", main("for (;;) System.gc();")],
+    ["endless recursion", "RE or MLE", main("f(0);", recursive)],
+    [
+      "threads that start threads",
+      "RE or MLE or TLE",
+      main("f();", "static void f() { for (;;) new Thread(Main::f).start(); }"),
+    ],
+    ["waiting for another thread", "RE", main("synchronized (args) { args.wait(); }"), /Waiting for another thread/],
+    ["an exception", "RE", main("args[0] = null;"), /^Exception in thread "main" java.lang.ArrayIndexOutOfBounds/],
+    ["reading a file", "RE", main('new FileReader("/etc/passwd");'), /FileNotFoundException: \/etc\/passwd/],
+    ["writing a file", "RE", main('new FileWriter("/tmp/x");'), /FileNotFoundException/],
+    ["a socket", "RE", main("new java.net.Socket();"), /java\.net\.Socket.* is not available/],
+    ["a process", "RE", main('new ProcessBuilder("true").start();'), /ProcessBuilder.* is not available/],
+    ["a window", "RE", main("new Thread(() -> new javax.swing.JFrame()).start();"), /JFrame.* is not available/],
+    ["reflection", "RE", main('String.class.getDeclaredField("value");'), /Reflection on java.lang.String/],
+    ["Unsafe", "RE", main("sun.misc.Unsafe.getUnsafe();"), /Unsafe.* is not available/],
+    ["the runtime's classes", "CE", main("dikast.vm.VM.trap();"), /package dikast.vm does not exist/],
+    [
+      "a class with the name of one of the runtime",
+      "CE or RE",
+      "package dikast.vm; class VM { static native int getInt(int at); public static void main(String[] a) { getInt(8); } }",
+    ],
+    ["a native method", "RE", main("f();", "static native void f();"), /Main\.f.* is not available/],
+    ["changing global state", "AC", main('System.setProperty("a", "b"); Locale.setDefault(Locale.GERMANY);')],
+    ["no main method", "CE", "class A { void main() {} }", /has no "public static void main/],
+    ["a binary source", "CE", BINARY],
+    ["deep parentheses", "CE or AC", main(`int x = ${"(".repeat(10_000)}1${")".repeat(10_000)};`)],
+  ]);
+});
