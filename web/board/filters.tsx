@@ -6,10 +6,10 @@ import { category, organization } from "./state.ts";
 
 export function Filters({ board }: { readonly board: Board }) {
   return (
-    <>
+    <div class="board-filters">
       <Filter board={board} field="category" chosen={category} />
       <Filter board={board} field="organization" chosen={organization} />
-    </>
+    </div>
   );
 }
 
@@ -26,7 +26,7 @@ function Filter({ board, field, chosen }: FilterProps) {
   if (values.size === 0) return null;
   return (
     <select
-      class="input board-filter"
+      class="input"
       aria-label={words[field]}
       value={chosen.value}
       onChange={(event) => (chosen.value = event.currentTarget.value)}

@@ -8,7 +8,7 @@ import { humanLanguage, t } from "../texts/index.ts";
 import { registered } from "./key.tsx";
 
 const en = {
-  lead: "Sign in with the login that the organizers gave you.",
+  lead: "Sign in with the login on your card.",
   username: "Username",
   password: "Password",
   signIn: "Sign in",
@@ -21,7 +21,7 @@ const en = {
 };
 
 const es: typeof en = {
-  lead: "Inicia sesión con los datos que te dio la organización.",
+  lead: "Inicia sesión con los datos de tu tarjeta.",
   username: "Usuario",
   password: "Contraseña",
   signIn: "Iniciar sesión",

@@ -60,7 +60,6 @@ export function BoardView() {
                 onInput={(event) => (search.value = event.currentTarget.value)}
               />
             </label>
-            <Filters board={shown} />
             <button
               type="button"
               class="button"
@@ -76,6 +75,7 @@ export function BoardView() {
           </>
         )}
       </div>
+      {!isOnWall && <Filters board={shown} />}
       {(!isOnWall || moment.value !== null) && <TimeSlider />}
       {moment.value === null && <Freeze isFrozen={shown.frozen} isOnWall={isOnWall} />}
       {(status.value?.secrecy?.pretests.length ?? 0) > 0 && <p class="message frozen">{words.provisional}</p>}

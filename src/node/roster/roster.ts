@@ -291,7 +291,7 @@ function assertFree(others: readonly TeamRecord[], { name, username }: Pick<Team
   for (const other of others) {
     const otherKeys = name === undefined ? [] : lookAlikeKeys(other.name);
     if (keys.some((key) => otherKeys.includes(key))) {
-      const reason = keys[0] === otherKeys[0] ? "is taken" : `looks too much like ${other.name}`;
+      const reason = keys[0] === otherKeys[0] ? "is taken" : `looks too much like ${other.name}, which is taken`;
       throw new TeamError("DIKAST_NAME_TAKEN", `the name ${name} ${reason}; choose another one`);
     }
     if (username && other.login !== null && usernameKey(other.login.username) === usernameKey(username))

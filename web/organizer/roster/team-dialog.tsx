@@ -109,12 +109,12 @@ function Form({ onSave, onClose, children }: FormProps) {
       }}
     >
       {children}
+      <div class="dialog-actions roster-confirm">
       {fault.value !== "" && (
         <p class="message tone-bad" role="alert">
           {fault.value}
         </p>
       )}
-      <div class="dialog-actions">
         <button type="button" class="button" onClick={onClose}>
           {t().common.cancel}
         </button>
