@@ -193,6 +193,8 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "sage",
       "sandbox",
       "sim",
+      // A node that signs in as a team runs the same client as a browser.
+      "web/guest-client",
     ],
     packages: "any",
     pure: false,

@@ -21,6 +21,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
   },
   Contestants: {
     begin: ["start your individual window", async () => (await import("./homework.ts")).registerBegin],
+    login: ["sign in as a team of the roster", async () => (await import("./login.ts")).registerLogin],
     problems: ["list the problems", async () => (await import("./problems.ts")).registerProblems],
     statement: ["show a problem's statement", async () => (await import("./problems.ts")).registerStatement],
     run: ["compile and run a program in the sandbox", async () => (await import("./run.ts")).registerRun],

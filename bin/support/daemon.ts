@@ -26,6 +26,7 @@ import { startMdnsResponder } from "./nearby.ts";
 import type { ToolsOptions } from "./tools.ts";
 import { StartupFiles } from "./startup-files.ts";
 import { version } from "./version.ts";
+import { openTeamLogin } from "./team-login.ts";
 
 export type { Membership };
 
@@ -165,6 +166,7 @@ async function start(parts: Parts, options: DaemonOptions, end: (reason: unknown
     node: parts.node,
     dataDirectory: settings.dataDirectory,
     version: version(),
+    teamLogin: await openTeamLogin(parts.node, settings.dataDirectory),
     pageAddress: () => parts.page?.addressWithToken ?? null,
     onStop: () => end("asked to stop"),
   });

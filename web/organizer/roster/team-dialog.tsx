@@ -110,11 +110,11 @@ function Form({ onSave, onClose, children }: FormProps) {
     >
       {children}
       <div class="dialog-actions roster-confirm">
-      {fault.value !== "" && (
-        <p class="message tone-bad" role="alert">
-          {fault.value}
-        </p>
-      )}
+        {fault.value !== "" && (
+          <p class="message tone-bad" role="alert">
+            {fault.value}
+          </p>
+        )}
         <button type="button" class="button" onClick={onClose}>
           {t().common.cancel}
         </button>

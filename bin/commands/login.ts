@@ -1,0 +1,51 @@
+/** `dikast login`: take part from this node with a login of the organizer's roster. */
+import process from "node:process";
+import { createInterface } from "node:readline";
+import { Writable } from "node:stream";
+import type { Command } from "commander";
+import { withApi } from "../support/api.ts";
+import { type SharedOptions, withSharedOptions } from "../support/options.ts";
+import { CommandError, EXIT_INTERRUPTED, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
+
+export function registerLogin(program: Command): void {
+  withSharedOptions(program.command("login"))
+    .description("sign in as a team of the organizer's roster; this node's commands and page then act as that team")
+    .argument("[username]", "the username on your login card")
+    .option("--sign-out", "forget the login")
+    .addHelpText(
+      "after",
+      `
+The command asks for the password, or reads it from standard input. Join as an observer first, so that this machine
+does not get a row of its own on the scoreboard.
+
+Example:
+  dikast join dikast://… --role observer
+  dikast login team001
+`,
+    )
+    .action(async (username: string | undefined, options: SharedOptions & { readonly signOut?: true }) => {
+      if ((username === undefined) !== (options.signOut === true))
+        throw new CommandError("DIKAST_USAGE", "give either a username or --sign-out", EXIT_USAGE);
+      const reply = await withApi(options, async (api) =>
+        username === undefined
+          ? await api.call("team-sign-out", {})
+          : await api.call("team-sign-in", { username, password: await readPassword() }),
+      );
+      if (options.json === true) printJson(reply);
+      else print("name" in reply ? `signed in as ${printable(reply.name)}` : "signed out");
+    });
+}
+
+/** What is typed is not shown. */
+async function readPassword(): Promise<string> {
+  const terminal = process.stdin.isTTY;
+  if (terminal) process.stderr.write("Password: ");
+  const output = new Writable({ write: (_chunk, _encoding, done) => done() });
+  const lines = createInterface({ input: process.stdin, output, terminal });
+  lines.on("SIGINT", () => process.exit(EXIT_INTERRUPTED));
+  const { value } = (await lines[Symbol.asyncIterator]().next()) as { readonly value?: string };
+  lines.close();
+  if (terminal) process.stderr.write("\n");
+  if (value === undefined) throw new CommandError("DIKAST_USAGE", "no password was given", EXIT_USAGE);
+  return value;
+}

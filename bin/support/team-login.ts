@@ -1,0 +1,119 @@
+/** Signs a node's owner in as a team of the roster. The keys stay in the data directory, for the next start. */
+import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { hostsOf } from "../../sessions/index.ts";
+import { ApiError } from "../../src/api/client/index.ts";
+import type { ServiceNode, TeamClient, TeamLogin } from "../../src/api/service/index.ts";
+import type { Guest } from "../../web/guest-client/index.ts";
+
+const FILE = "login.json";
+/** Hosts announce themselves every 15 seconds. */
+const FIND_HOST_MS = 20_000;
+
+interface Saved {
+  /** The host at which the team signed in. The client finds the others from there. */
+  readonly address: string;
+  name: string;
+  /** What a browser would keep in its storage. */
+  readonly storage: Record<string, string>;
+}
+
+export async function openTeamLogin(node: ServiceNode, dataDirectory: string): Promise<TeamLogin> {
+  const login = new StoredLogin(node, path.join(dataDirectory, FILE));
+  await login.restore();
+  return login;
+}
+
+class StoredLogin implements TeamLogin {
+  team: TeamClient | null = null;
+  readonly #node: ServiceNode;
+  readonly #file: string;
+  readonly #listeners = new Set<() => void>();
+  #saved: Saved | undefined;
+
+  constructor(node: ServiceNode, file: string) {
+    this.#node = node;
+    this.#file = file;
+  }
+
+  async restore(): Promise<void> {
+    let saved: Saved;
+    try {
+      saved = JSON.parse(readFileSync(this.#file, "utf8")) as Saved;
+    } catch {
+      // The file is missing or damaged. Signing in again replaces it.
+      return;
+    }
+    this.#use(saved, await this.#open(saved));
+  }
+
+  async signIn(username: string, password: string): Promise<string> {
+    const saved: Saved = { address: await this.#findHost(), name: "", storage: {} };
+    const guest = await this.#open(saved);
+    saved.name = await guest.signIn(username, password);
+    this.#use(saved, guest);
+    this.#save(saved);
+    return saved.name;
+  }
+
+  signOut(): void {
+    rmSync(this.#file, { force: true });
+    [this.#saved, this.team] = [undefined, null];
+    for (const listener of this.#listeners) listener();
+  }
+
+  subscribe(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** An organizer's machine is preferred. @throws ApiError */
+  async #findHost(): Promise<string> {
+    for (const untilMs = Date.now() + FIND_HOST_MS; Date.now() < untilMs; await delay(200)) {
+      const { state } = this.#node;
+      const hosts = hostsOf(state);
+      const host = hosts.find(({ node }) => this.#node.sages().some(({ id }) => id === node)) ?? hosts[0];
+      const address = state.guests.pages[0] ?? host?.pages[0];
+      if (address !== undefined) return address;
+    }
+    throw new ApiError("DIKAST_GUESTS_OFF", "no machine of this contest serves guests; start this node with --guests");
+  }
+
+  async #open(saved: Saved): Promise<Guest> {
+    const { openGuest } = await import("../../web/guest-client/index.ts");
+    const storage = {
+      getItem: (name: string): string | null => saved.storage[name] ?? null,
+      setItem: (name: string, text: string): void => {
+        if (saved.storage[name] === text) return;
+        saved.storage[name] = text;
+        this.#save(saved);
+      },
+      removeItem: (name: string): void => {
+        delete saved.storage[name];
+        this.#save(saved);
+      },
+    };
+    return await openGuest({ address: saved.address, storage, checks: false });
+  }
+
+  #use(saved: Saved, guest: Guest): void {
+    this.#saved = saved;
+    this.team = {
+      id: guest.id,
+      get name() {
+        return guest.name.peek() ?? saved.name;
+      },
+      ask: async (name, ...rest) => await guest.ask(name as "status", ...(rest as [object, () => void])),
+      listen: (onEvent, onLost) => guest.listen(onEvent as never, onLost),
+    };
+    for (const listener of this.#listeners) listener();
+  }
+
+  /** The client expects a signed submission to be stored when the call returns. */
+  #save(saved: Saved): void {
+    if (saved !== this.#saved) return;
+    writeFileSync(`${this.#file}.new`, JSON.stringify(saved), { mode: 0o600, flush: true });
+    renameSync(`${this.#file}.new`, this.#file);
+  }
+}
