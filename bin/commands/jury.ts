@@ -200,7 +200,7 @@ async function showTests(api: ApiClient, submission: string, { json, test: named
       formatMs(each.virtualMs),
       formatBytes(each.memoryBytes),
     ]);
-    print(`\n${table(rows, [2, 3])}`);
+    print(`\n${table([...rows, ...rerun.skipped.map((each) => [printable(each), "not run", "", ""])], [2, 3])}`);
   }
   if (reply === undefined) return;
   const { detail } = reply;

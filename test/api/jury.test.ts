@@ -30,6 +30,8 @@ describe("jury", () => {
       "contest/sum/data/sample/1.ans": "3\n",
       "contest/sum/data/secret/1.in": "20 22\n",
       "contest/sum/data/secret/1.ans": "42\n",
+      "contest/sum/data/secret/2.in": "2 2\n",
+      "contest/sum/data/secret/2.ans": "4\n",
     });
     const { directory } = folder;
     const contest = path.join(directory, "contest");
@@ -47,7 +49,7 @@ describe("jury", () => {
       ["p1", "print 3"],
       ["p2", "sum"],
     ] as const) {
-      const source = Buffer.from(`# @FAKE@ ${text}\n`).toString("base64");
+      const source = Buffer.from(`# @FAKE@ ${text}\nprint(sum(map(int, input().split())) % 97)\n`).toString("base64");
       const { submission } = await serviceOf(name).ask("submit", {
         problem: "A",
         language: "python3",
@@ -87,7 +89,16 @@ describe("jury", () => {
   });
 
   test("a contestant's node: every jury operation is refused", async () => {
-    for (const name of ["jury-submissions", "jury-submission", "jury-tests", "jury-test"])
+    for (const name of [
+      "jury-submissions",
+      "jury-submission",
+      "jury-tests",
+      "jury-test",
+      "jury-similar",
+      "jury-team",
+      "jury-problem",
+      "team-times",
+    ])
       await assert.rejects(serviceOf("p1").call(name, { submission: ids[0], test: "secret/1" }), {
         code: "DIKAST_NOT_AN_ORGANIZER",
       });
@@ -108,6 +119,18 @@ describe("jury", () => {
     assert.match(diff.stdout, /\n-# @FAKE@ print 4\n\+# @FAKE@ print 3\n/);
   });
 
+  test("the command: it overrides a verdict, and shows summaries and similar solutions", async () => {
+    const id = ids[0]?.slice(0, 8) ?? "";
+    assert.match((await run(id, "--override", "ac")).stderr, /needs --reason/);
+    assert.equal((await run(id, "--override", "ac", "--reason", "close enough")).stdout, "the result is overridden\n");
+    assert.equal((await sage.ask("jury-submissions", { verdict: "AC" })).total, 2);
+    assert.match(
+      (await run("--team", "P1", "-p", "A", "--summary")).stdout,
+      /sum +solved in minute 0, 1 attempt\n[^]*2 solved it and 2 tried, of 3\n[^]*AC 2, WA 1/,
+    );
+    assert.match((await run(id, "--similar")).stdout, new RegExp(`^100% +${id} p1 +\\w{8} p2\\n`));
+  });
+
   test("REST: a token with the scope jury reads a test and starts a rejudging", async (t) => {
     const backend = new NodeBackend({ node: network.node("sage"), service: sage, version: "1" });
     const server = await serveTools({
@@ -126,13 +149,37 @@ describe("jury", () => {
       submissions: [{ id: ids[1], team: "p1" }],
     });
     assert.partialDeepStrictEqual(await read(`/${ids[1]}`), { previous: ids[0], files: [{ filename: "a.py" }] });
-    assert.partialDeepStrictEqual(await read(`/${ids[1]}/tests`), { verdict: "WA", tests: [{ test: "secret/1" }] });
+    assert.partialDeepStrictEqual(await read(`/${ids[1]}/tests`), {
+      verdict: "WA",
+      tests: [{ test: "secret/1" }],
+      skipped: ["secret/2"],
+    });
     assert.partialDeepStrictEqual(await read(`/${ids[1]}/tests/secret%2F1`), {
       input: "20 22\n",
       output: "3\n",
       expected: "42\n",
     });
     assert.partialDeepStrictEqual(await read(`/${ids[1]}/tests/none`), { code: 404 });
+    const ask = async (rest: string, body?: object) => {
+      const method = body === undefined ? "GET" : "POST";
+      return await (
+        await fetch(`${server.url}rest/jury/${rest}`, { method, headers, body: JSON.stringify(body) })
+      ).json();
+    };
+    await ask(`submissions/${ids[2]}/overrides`, { verdict: "TLE", reason: "hard-coded" });
+    assert.partialDeepStrictEqual(await read(`/${ids[2]}`), {
+      verdict: "TLE",
+      override: { reason: "hard-coded", judged_verdict: "AC" },
+    });
+    assert.partialDeepStrictEqual(await ask(`submissions/${ids[2]}/overrides`, { points: 5, reason: "x" }), {
+      code: 400,
+    });
+    await ask("teams/p2/extra-time", { seconds: 600 });
+    assert.partialDeepStrictEqual(await ask("teams/p2"), { extra_time: 600, problems: [{ solved: false }] });
+    assert.equal((await ask("teams")).length, 3);
+    assert.partialDeepStrictEqual(await ask("problems/A"), { id: "sum", submissions: 3, tried: 2 });
+    assert.partialDeepStrictEqual(await ask("problems/A/similar"), { compared: 2, pairs: [{ similarity: 1 }] });
+    assert.partialDeepStrictEqual(await ask("problems/Z/similar"), { code: 404 });
     const started = await fetch(`${server.url}rest/jury/submissions/${ids[1]}/rejudgings`, { method: "POST", headers });
     assert.equal(started.status, 201);
     assert.partialDeepStrictEqual((await sage.ask("rejudgings", {})).rejudgings, [

@@ -43,7 +43,7 @@ export function Team({ row, board, onClose }: TeamProps) {
           {attempts.map(({ id, at, problem, verdict, scoreMicros }) => (
             <tr key={id}>
               <td>
-                <ContestTime at={at} />
+                <ContestTime at={at} team={row.team} />
               </td>
               <td title={labels.get(problem)?.name}>{labels.get(problem)?.label ?? problem}</td>
               <td>

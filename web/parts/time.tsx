@@ -1,4 +1,5 @@
 /** Formats times and durations. */
+import type { NodeId } from "../../src/model/index.ts";
 import { contestTimeOf, now } from "../state/time.ts";
 import { humanLanguage } from "../texts/index.ts";
 
@@ -36,8 +37,8 @@ export function wallTime(at: number): string {
 }
 
 /** Shows contest time such as `0:42:10`, or the time of day while the start is unknown. */
-export function ContestTime({ at }: { readonly at: number }) {
-  const elapsed = contestTimeOf(at);
+export function ContestTime({ at, team }: { readonly at: number; readonly team?: NodeId }) {
+  const elapsed = contestTimeOf(at, team);
   return (
     <time dateTime={new Date(at).toISOString()} title={wallTime(at)}>
       {elapsed === null ? wallTime(at) : duration(elapsed, true)}

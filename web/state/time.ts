@@ -1,6 +1,7 @@
 /** The contest clock. */
 import { computed, effect, signal } from "@preact/signals";
 import { elapsedMs, ownTimeline, type Timeline } from "../../src/contest/index.ts";
+import type { NodeId } from "../../src/model/index.ts";
 import { contestNow, life, status } from "./contest.ts";
 import { standings } from "./standings.ts";
 
@@ -50,7 +51,9 @@ export const clock = computed<ClockState>(() => {
   return { type: paused === true ? "paused" : "running", leftMs, durationMs: planned.durationMs };
 });
 
-/** Converts an instant to contest time in ms, excluding pauses. Null while the start is unknown. */
-export function contestTimeOf(at: number): number | null {
-  return timeline.value === null ? null : elapsedMs(timeline.value, at);
+/** Converts an instant to the user's or a team's contest time in ms. Null while the start is unknown. */
+export function contestTimeOf(at: number, team?: NodeId): number | null {
+  const rules = team && standings.value?.fold.rules;
+  const own = rules ? ownTimeline(rules, team) : timeline.value;
+  return own && elapsedMs(own, at);
 }

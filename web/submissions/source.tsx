@@ -6,7 +6,7 @@ import { CopyButton } from "../parts/copy-button.tsx";
 import { bytes } from "../parts/quantity.ts";
 import { duration } from "../parts/time.tsx";
 import { resource } from "../resource.ts";
-import { timeOf } from "../state/contest.ts";
+import { isOwn, timeOf } from "../state/contest.ts";
 import { contestTimeOf } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import { describeResult } from "../state/results.ts";
@@ -59,7 +59,7 @@ export function Source({ submission, others }: SourceProps) {
 }
 
 function timeWords(submission: SubmissionView): string {
-  const elapsed = contestTimeOf(timeOf(submission));
+  const elapsed = contestTimeOf(timeOf(submission), isOwn(submission) ? undefined : submission.submitter);
   return elapsed === null ? "" : duration(elapsed, true);
 }
 

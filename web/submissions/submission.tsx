@@ -69,7 +69,9 @@ export function Submission({ submission, others }: SubmissionProps) {
         </span>
         <Facts submission={submission} />
       </div>
-      {guest.value !== null && verdict !== null && <Verification submission={submission.submission} />}
+      {guest.value !== null && verdict !== null && !submission.override && (
+        <Verification submission={submission.submission} />
+      )}
       <Progress submission={submission} />
       {delay !== null && <p class="message tone-slow">{delay}</p>}
       {submission.claimedAt !== undefined && (

@@ -45,11 +45,14 @@ const writing = new Map<string, Promise<Written>>();
 export async function writeDownload(
   { node, dataDirectory }: ServiceOptions,
   what: DownloadKind,
+  full = false,
 ): Promise<{ readonly type: "download"; readonly file: string } & Written> {
   const contestName = node.manifest()?.name ?? "Contest";
-  const file = FILES[what](contestName);
+  const name = FILES[what](contestName);
+  const file = full ? name.replace(/-standings\./, "-unfrozen-standings.") : name;
   const target = path.join(dataDirectory, FOLDER, file);
-  const work = writing.get(target) ?? write(node, what, target, contestName).finally(() => writing.delete(target));
+  const work =
+    writing.get(target) ?? write(node, what, target, contestName, full).finally(() => writing.delete(target));
   writing.set(target, work);
   return { type: "download", file, ...(await work) };
 }
@@ -63,10 +66,16 @@ export async function downloadAt(dataDirectory: string, file: string): Promise<s
   return found?.isFile() === true ? target : undefined;
 }
 
-async function write(node: ServiceNode, what: DownloadKind, target: string, contestName: string): Promise<Written> {
+async function write(
+  node: ServiceNode,
+  what: DownloadKind,
+  target: string,
+  contestName: string,
+  full: boolean,
+): Promise<Written> {
   await mkdir(path.dirname(target), { recursive: true, mode: 0o700 });
   if (isStandings(what)) {
-    const { board } = await askMachine<"board">({ node }, { type: "board" });
+    const { board } = await askMachine<"board">({ node }, { type: "board", full });
     if (board === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has no scoreboard yet");
     const text = STANDINGS[what]({ contestName, board });
     await writeAtomic(target, text, { mode: 0o600 });

@@ -5,6 +5,7 @@ import { displayNameOf } from "../../ledger/clusters/history.ts";
 import { currentRevision, judgedRevision, testsAt } from "../../ledger/secrecy/tests.ts";
 import type { LedgerSubmission } from "../../ledger/submission.ts";
 import type { Hash, Language, NodeId, Verdict } from "../../model/index.ts";
+import { testsOf } from "../../model/problem.ts";
 import { inspectTest, type TestDetail } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -110,6 +111,8 @@ export interface Rerun {
     readonly virtualMs: number;
     readonly memoryBytes: number;
   }[];
+  /** The tests that judging did not reach. Each can still be run on its own. */
+  readonly skipped: readonly string[];
 }
 
 /** Judges the submission again on this node, without changing its verdict. @throws ApiError, SandboxError */
@@ -118,9 +121,11 @@ export async function rerun(node: ServiceNode, id: Hash, signal: AbortSignal): P
     const task = { ...program, problem, packageDirectory: directory, tests: "all" } as const;
     const { verdict, compileLog, tests } = await sandbox.judge(task, { signal, isTrial: true });
     const { costPerVirtualMs } = sandbox.profile;
+    const run = new Set(tests.map((each) => each.id));
     return {
       verdict,
       compileLog,
+      skipped: verdict === "CE" ? [] : testsOf(problem.root).flatMap((each) => (run.has(each.id) ? [] : [each.id])),
       tests: tests.map((each) => ({
         test: each.id,
         verdict: each.verdict,

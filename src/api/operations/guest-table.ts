@@ -111,7 +111,7 @@ export const GUEST_OPERATIONS = {
     }),
   }),
   /**
-   * Relays a signed start, submission, question or dispute. Once it is on disk, the host retries until it is in the log.
+   * Relays a signed start, submission, question or dispute. Once it is on disk, the host retries until it is logged.
    * Presenting the same message twice, or at two hosts, is harmless.
    */
   present: guestOperation({

@@ -45,11 +45,12 @@ export const NODE_OPERATIONS = {
   }),
   /** Writes a file under `downloads/` in the data directory. The page fetches it with `GET /downloads/FILE`. */
   download: operation({
-    request: v.object({ what: v.picklist(DOWNLOAD_KINDS) }),
+    /** With `full`, an organizer's standings include the results that the freeze hides. */
+    request: v.object({ what: v.picklist(DOWNLOAD_KINDS), full: flag }),
     allow: ["owner"],
-    run: async (context, { what }) => {
+    run: async (context, { what, full }) => {
       const { writeDownload } = await import("../handlers/downloads.ts");
-      return await writeDownload(context, what);
+      return await writeDownload(context, what, full);
     },
   }),
   /** Writes the contest's archive or, if `archive` is null, a zip of the submissions. */

@@ -55,12 +55,12 @@ export const CONTEST_SETTINGS = {
   window: {
     keys: ["individual_window"],
     section: "basics",
-    kind: { type: "duration", minMs: SECOND, maxMs: CONTEST_DURATION_MAX_MS },
+    kind: { type: "duration", minMs: 0, maxMs: CONTEST_DURATION_MAX_MS },
     control: "hours-and-minutes",
     label: "Individual window",
     help:
       "For homework: each contestant gets this much time, from pressing Start at any point in the contest. " +
-      "Statements stay closed until then. It needs evaluators: organizers or solvers.",
+      "Statements stay closed until then. It needs evaluators: organizers or solvers. 0 means no window.",
     ifOmitted: "everyone starts together",
     example: "1:30:00",
   },

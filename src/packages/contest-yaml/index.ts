@@ -80,7 +80,8 @@ export function readContestYaml(text: string, file: string, fail: Fail, warn: Wa
     timeFactors: readTimeFactors(get("timeFactors"), warn),
     libraries: get("libraries"),
     finalTests: get("finalTests"),
-    settings: withDefaults(stated),
+    // The form writes 0 when its fields are cleared.
+    settings: withDefaults({ ...stated, window: stated.window === 0 ? undefined : stated.window }),
     problems: readEntries(get("problems"), warn),
   };
 }

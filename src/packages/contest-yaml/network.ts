@@ -19,7 +19,8 @@ export function readNetwork(map: YamlMap, stated: StatedSettings): ContestNetwor
   if (stated.registration !== "allow-list") allowed?.fail('"allow_list" needs "registration: allow-list"');
   else if (allowed === undefined)
     map.get(...CONTEST_KEYS.registration)?.fail('registration is "allow-list", but "allow_list" is missing');
-  if (stated.window !== undefined && stated.evaluators !== undefined && !isSecretLevel(stated))
+  const hasWindow = (stated.window ?? 0) > 0;
+  if (hasWindow && stated.evaluators !== undefined && !isSecretLevel(stated))
     map.get(...CONTEST_KEYS.evaluators)?.fail(WINDOW_NEEDS_SECRECY);
   return {
     sessionLengthMs: stated.sessionLength,
@@ -27,7 +28,7 @@ export function readNetwork(map: YamlMap, stated: StatedSettings): ContestNetwor
     redundancy: stated.redundancy,
     checksPercent: stated.checksPercent,
     councilSize: stated.councilSize,
-    evaluators: stated.evaluators ?? (stated.window === undefined ? undefined : "organizers"),
+    evaluators: stated.evaluators ?? (hasWindow ? "organizers" : undefined),
     keepRegions: stated.keepRegions,
     registration: stated.registration,
     registrationOpensMs: stated.registrationOpens,

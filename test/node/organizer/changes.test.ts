@@ -30,10 +30,10 @@ interface Made {
   readonly manifest: Manifest;
 }
 
-async function made(context: TestContext): Promise<Made> {
+async function made(context: TestContext, more = ""): Promise<Made> {
   const root = await temporaryDirectory(context);
   const other = { ...PACKAGE, "problem.yaml": String(PACKAGE["problem.yaml"]).replaceAll("4c2a1d04", "4c2a1d05") };
-  const tree = { "contest.yaml": YAML, ...inFolder("hello", PACKAGE), ...inFolder("bye", other) };
+  const tree = { "contest.yaml": YAML + more, ...inFolder("hello", PACKAGE), ...inFolder("bye", other) };
   const folder = await writeTree(path.join(root, "spring"), tree);
   const data = path.join(root, "data");
   await writeTree(data, {});
@@ -95,4 +95,15 @@ test("organizer: a sage that was moved: where it listens, and what invites name,
   assert.deepEqual([named.listen, named.addresses], [moved.listen, ["/dns4/example.org/tcp/9"]]);
   const loaded = await loadOrganized(data);
   assert.deepEqual([loaded?.addresses, loaded?.contest], [named.addresses, organized.contest]);
+});
+
+test("organize: a freeze or a window of 0: the contest has none", async (context) => {
+  const { manifest } = await made(context, "scoreboard_freeze_duration: 0\nindividual_window: 0:00:00\n");
+  assert.deepEqual([manifest.rules.freezeMs, manifest.windowMs, manifest.evaluators], [null, undefined, "all"]);
+});
+
+test("organize: an individual window: it implies secret tests, and refuses another level", async (context) => {
+  const { manifest } = await made(context, "individual_window: 90m\n");
+  assert.deepEqual([manifest.windowMs, manifest.evaluators], [5_400_000, "organizers"]);
+  await assert.rejects(made(context, "individual_window: 90m\nevaluators: all\n"), /needs "evaluators: organizers"/);
 });

@@ -29,3 +29,23 @@ test("page: dashboard: its old path, recent activity, Enter in a dialog, and the
   stage.emit({ type: "status", status: { ...stage.status, phase: "ended" } as never });
   assert.equal(await page.locator(".toast-text").innerText(), "The contest is over");
 });
+
+test("page: dashboard: announcements render Markdown, and an error toast goes away", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  const notices = [{ id: hashOf(2), at: Date.now(), by: "", problem: null, text: "Read **all** of `n`; a*b*c stays." }];
+  const stage = await openDashboard({ clarifications: { type: "clarifications", notices, questions: [] } });
+  t.after(async () => await leave(stage));
+  const page = await (await newContext()).newPage();
+  await page.clock.install();
+  await page.goto(stage.address);
+  await page.getByRole("link", { name: "Clarifications" }).click();
+  const text = page.locator(".said").filter({ hasText: "stays" });
+  assert.equal(await text.innerHTML(), "Read <strong>all</strong> of <code>n</code>; a*b*c stays.");
+
+  // This node has no answer to an admin command.
+  await page.getByRole("button", { name: "Freeze scoreboard" }).click();
+  await page.locator(".toast.tone-bad").waitFor();
+  await page.clock.fastForward(8_000);
+  await page.locator(".toast").waitFor({ state: "detached", timeout: 2_000 });
+});

@@ -38,7 +38,7 @@ export function LatestSubmissions() {
             {latest.value.map((each) => (
               <tr key={each.id}>
                 <td class="muted">
-                  <ContestTime at={each.at} />
+                  <ContestTime at={each.at} team={each.submitter} />
                 </td>
                 <td>
                   <a class="row-link" href={juryPath(each.id)}>

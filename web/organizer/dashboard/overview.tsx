@@ -22,7 +22,9 @@ import {
   waitingBalloons,
   waitingPrints,
 } from "./state.ts";
+import { attendance } from "./start.tsx";
 import { TeamTimes } from "./team-times.tsx";
+import { words as juryWords } from "../jury/texts.ts";
 
 export function OverviewTab() {
   const words = t().dashboard.now;
@@ -110,7 +112,8 @@ function Registered() {
     <div class="card padded dashboard-form">
       <p class="dashboard-large">{words.registered(present.length)}</p>
       <p>
-        {words.ready(ready, own.length)} <a href="/dashboard/teams">{t().dashboard.tabs.teams}</a>
+        {own.length === 0 ? attendance().judging : words.ready(ready, own.length)}{" "}
+        <a href="/dashboard/teams">{t().dashboard.tabs.teams}</a>
       </p>
       {invite != null && (
         <div class="dashboard-invitation">
@@ -126,10 +129,12 @@ function Facts() {
   const words = t().dashboard.now;
   const state = status.value;
   if (state === null || life.value === null) return null;
+  const connected = nodes.value?.filter((each) => each.connected).length ?? 0;
   const facts: readonly (readonly [string, ComponentChildren])[] = [
     [words.judged, state.judged],
     [words.pending, state.pending],
-    [words.teamsThere, `${nodes.value?.filter(({ connected }) => connected).length ?? 0} / ${state.registered}`],
+    ...(state.registered === 0 ? [] : [[words.teamsThere, `${connected} / ${state.registered}`] as const]),
+    ...(state.guests === undefined ? [] : [[juryWords().guests, state.guests] as const]),
   ];
   return (
     <dl class="card padded dashboard-facts">

@@ -80,8 +80,11 @@ export const openQuestions = computed(() =>
     .toSorted((a, b) => a.at - b.at),
 );
 
+/** Homework is not done in a hall, so no balloon waits. */
 export const waitingBalloons = computed(() =>
-  (balloonsReply.value?.balloons ?? []).filter(({ brought, isHidden }) => brought === null && !isHidden),
+  status.value?.window === undefined
+    ? (balloonsReply.value?.balloons ?? []).filter(({ brought, isHidden }) => brought === null && !isHidden)
+    : [],
 );
 export const waitingPrints = computed(() => (printsReply.value?.prints ?? []).filter(({ isPrinted }) => !isPrinted));
 export const delayed = computed(() => (status.value?.final === true ? [] : (life.value?.delayed ?? [])));

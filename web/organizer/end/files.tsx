@@ -5,28 +5,37 @@ import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { Icon } from "../../parts/icon.tsx";
 import { bytes } from "../../parts/quantity.ts";
-import { life } from "../../state/contest.ts";
+import { life, status } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
+import { words as juryWords } from "../jury/texts.ts";
 
 const KINDS: readonly DownloadKind[] = ["archive", "submissions", "html", "csv", "tsv", "json", "feed"];
 
 export function Files() {
   const words = t().end.files;
   const uncollected = life.value?.uncollected ?? 0;
+  const [isFull, setFull] = useState(false);
+  const isFrozen = status.value?.frozen === true;
   return (
     <>
       <p class="muted">{words.more}</p>
+      {isFrozen && (
+        <label class="ceremony-check">
+          <input type="checkbox" checked={isFull} onChange={(event) => setFull(event.currentTarget.checked)} />
+          {juryWords().exportUnfrozen}
+        </label>
+      )}
       {uncollected > 0 && <p class="message tone-slow">{words.uncollected(uncollected)}</p>}
       <ul class="end-files">
         {KINDS.map((kind) => (
-          <File key={kind} kind={kind} />
+          <File key={kind} kind={kind} full={isFrozen && isFull} />
         ))}
       </ul>
     </>
   );
 }
 
-function File({ kind }: { readonly kind: DownloadKind }) {
+function File({ kind, full }: { readonly kind: DownloadKind; readonly full: boolean }) {
   const words = t().end.files;
   const { name, about } = words.kinds[kind];
   const [size, setSize] = useState<number | null>(null);
@@ -34,7 +43,7 @@ function File({ kind }: { readonly kind: DownloadKind }) {
   const save = async (): Promise<void> => {
     setBusy(true);
     try {
-      const written = await call("download", { what: kind });
+      const written = await call("download", { what: kind, full });
       setSize(written.bytes);
       const link = document.createElement("a");
       Object.assign(link, { href: `/downloads/${written.file}`, download: written.file });

@@ -1,5 +1,5 @@
 /** One submission for the jury: its tests, with the first failed one open, and its source. */
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { ReplyOf, RequestOf } from "../../node.ts";
 import { bytes, milliseconds } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";
@@ -83,6 +83,7 @@ async function rejudge({ submission }: Submission): Promise<unknown> {
 
 function Tests({ submission }: { readonly submission: Submission }) {
   const { value: rerun, fault } = useReply("jury-tests", { submission: submission.submission });
+  const section = useRef<HTMLElement>(null);
   const [chosen, setChosen] = useState<string | null>(null);
   if (rerun === null)
     return (
@@ -93,13 +94,23 @@ function Tests({ submission }: { readonly submission: Submission }) {
   const certified = submission.override?.judged.verdict ?? submission.verdict;
   const open = chosen ?? rerun.tests.find(({ verdict }) => verdict !== "AC")?.test;
   const { columns } = t().submissions;
+  const choose = (test: string): void => {
+    setChosen(test);
+    // The test opens above a list that may be long.
+    section.current?.scrollIntoView();
+  };
+  const button = (test: string) => (
+    <button type="button" class="button plain compact" aria-pressed={test === open} onClick={() => choose(test)}>
+      {test}
+    </button>
+  );
   return (
-    <section class="results">
+    <section class="results" ref={section}>
       {certified !== null && certified !== rerun.verdict && <p class="message tone-slow">{words().differs}</p>}
       {rerun.compileLog !== "" && <Output title={words().compiler} text={rerun.compileLog} />}
       {open !== undefined && <Test key={open} submission={submission.submission} test={open} />}
-      <h2>{words().tests}</h2>
-      <div class="card">
+      <h2 hidden={rerun.tests.length === 0}>{words().tests}</h2>
+      <div class="card" hidden={rerun.tests.length === 0}>
         <Table
           caption={words().tests}
           columns={[
@@ -111,21 +122,20 @@ function Tests({ submission }: { readonly submission: Submission }) {
         >
           {rerun.tests.map(({ test, verdict, virtualMs, memoryBytes }) => (
             <tr key={test}>
-              <td>
-                <button
-                  type="button"
-                  class="button plain compact"
-                  aria-pressed={test === open}
-                  onClick={() => setChosen(test)}
-                >
-                  {test}
-                </button>
-              </td>
+              <td>{button(test)}</td>
               <td>
                 <VerdictBadge verdict={verdict} />
               </td>
               <td class="number">{milliseconds(virtualMs)}</td>
               <td class="number">{bytes(memoryBytes)}</td>
+            </tr>
+          ))}
+          {rerun.skipped.map((test) => (
+            <tr key={test}>
+              <td>{button(test)}</td>
+              <td class="muted" colSpan={3}>
+                {words().notRun}
+              </td>
             </tr>
           ))}
         </Table>
@@ -146,13 +156,16 @@ function Test(request: RequestOf<"jury-test">) {
   return (
     <>
       <h2>
-        {words().test} {test}
+        {words().test} {test} <VerdictBadge verdict={verdict} />
       </h2>
       <Output title={words().input} text={input} />
       {turns !== null ? (
         <Turns turns={turns} />
       ) : verdict === "AC" ? (
-        <Output title={words().output} text={output} />
+        <>
+          <Output title={words().output} text={output} />
+          <Output title={t().run.expected} text={expected} />
+        </>
       ) : (
         <Difference title={words().output} mine={output} expected={expected} />
       )}

@@ -1,6 +1,6 @@
 /**
- * The jury's live list. The node filters, and the page loads and renders only the rows near the screen, so its work does
- * not grow with the contest.
+ * The jury's live list. The node filters, and the page loads and renders only the rows near the screen, so its work
+ * does not grow with the contest.
  */
 import { type Signal, signal, useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
@@ -15,6 +15,7 @@ import { t } from "../../texts/index.ts";
 import { juryPath, problemPath, teamPath } from "./paths.ts";
 import { useReply } from "./reply.ts";
 import { words } from "./texts.ts";
+import { rejudgingWords } from "../rejudging/texts.ts";
 
 type Filter = Readonly<Partial<Record<"team" | "problem" | "language" | "verdict", string>>>;
 type Listed = ReplyOf<"jury-submissions">["submissions"][number];
@@ -96,7 +97,7 @@ function Rows({ filter }: { readonly filter: RequestOf<"jury-submissions"> }) {
     <>
       {fault !== null && <p class="message tone-bad">{fault}</p>}
       <p class="muted small" role="status">
-        {value === null ? "…" : total === 0 ? t().rejudging.nothing : words().count(total)}
+        {value === null ? "…" : total === 0 ? rejudgingWords().nothing : words().count(total)}
       </p>
       <div class="card" hidden={total === 0}>
         <table class="table jury-list" aria-rowcount={total + 1}>

@@ -1,4 +1,4 @@
-/** `/jury` lists all teams' submissions. `/jury/ID` shows one, `/jury/team/ID` a team, and `/jury/problem/A` a problem. */
+/** `/jury` lists all submissions. `/jury/ID` shows one, `/jury/team/ID` a team, and `/jury/problem/A` a problem. */
 import { lazy } from "../../parts/lazy.tsx";
 import { route } from "../../router.ts";
 import { status } from "../../state/contest.ts";

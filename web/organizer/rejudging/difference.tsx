@@ -15,13 +15,14 @@ import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { Matrix, type Way } from "./matrix.tsx";
 import { RejudgingState, selectionWords } from "./overview.tsx";
+import { rejudgingWords } from "./texts.ts";
 
 const Sources = lazy(async () => (await import("./sources.tsx")).Sources);
 /** The number of rows before "Show all". */
 const SHOWN = 100;
 
 export function Difference({ id }: { readonly id: Hash }) {
-  const words = t().rejudging;
+  const words = rejudgingWords();
   const reply = useMemo(() => resource("rejudging", { rejudging: id }), [id]);
   const preview = reply.value?.rejudging;
   return (
@@ -37,7 +38,7 @@ export function Difference({ id }: { readonly id: Hash }) {
 }
 
 function Preview({ preview }: { readonly preview: RejudgingPreview }) {
-  const words = t().rejudging;
+  const words = rejudgingWords();
   const { status, judged, submissions, changed, changes, failed, rows } = preview;
   const [way, setWay] = useState<Way | null>(null);
   const [compared, setCompared] = useState<Hash | null>(null);
@@ -94,7 +95,7 @@ function Preview({ preview }: { readonly preview: RejudgingPreview }) {
 
 /** A rejudging that changes nothing needs no confirmation. */
 function Decision({ preview: { id, status, changed } }: { readonly preview: RejudgingPreview }) {
-  const words = t().rejudging;
+  const words = rejudgingWords();
   const apply = async (): Promise<unknown> => await order({ type: "rejudge-apply", rejudging: id });
   if (status !== "judging" && status !== "judged") return null;
   if (status === "judged" && changed === 0)
@@ -141,7 +142,7 @@ function directionOf({ before, after }: Row): "rises" | "falls" | "stays" {
 const SIGNS = { rises: "▲", falls: "▼", stays: "" } as const;
 
 function Rows({ rows }: { readonly rows: readonly Row[] }) {
-  const words = t().rejudging;
+  const words = rejudgingWords();
   const [isAll, setAll] = useState(false);
   const isPoints = standings.value?.fold.rules.type === "ioi";
   const standing = (of: Row["before"]): string => {
@@ -186,7 +187,7 @@ interface ChangesProps {
 }
 
 function Changes({ changes, onCompare }: ChangesProps) {
-  const words = t().rejudging;
+  const words = rejudgingWords();
   const [isAll, setAll] = useState(false);
   const columns = t().submissions.columns;
   const languages: Readonly<Record<string, string>> = t().editor.languages;
@@ -230,7 +231,7 @@ function Changes({ changes, onCompare }: ChangesProps) {
 function More({ onClick }: { readonly onClick: () => void }) {
   return (
     <button type="button" class="button plain" onClick={onClick}>
-      {t().rejudging.filtered}
+      {rejudgingWords().filtered}
     </button>
   );
 }

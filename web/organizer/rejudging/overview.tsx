@@ -10,6 +10,7 @@ import { labelOf, problems } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
+import { rejudgingWords } from "./texts.ts";
 
 const rejudgings = resource("rejudgings", {});
 const rejudgeable = resource("rejudgeable", {});
@@ -18,7 +19,7 @@ type Choice = Pick<Selection, "problem" | "language" | "verdict">;
 const ALL: Choice = { problem: null, language: null, verdict: null };
 
 export function Overview() {
-  const words = t().rejudging;
+  const words = rejudgingWords();
   const known = rejudgings.value?.rejudgings.toSorted((a, b) => b.at - a.at) ?? [];
   return (
     <div class="sheet">
@@ -64,7 +65,7 @@ export function Overview() {
 }
 
 function NewRejudging() {
-  const words = t().rejudging;
+  const words = rejudgingWords();
   const [choice, setChoice] = useState(ALL);
   const [reason, setReason] = useState("");
   const groups = rejudgeable.value?.groups ?? [];
@@ -139,16 +140,16 @@ function nameOf(name: keyof Choice, value: string): string {
 
 /** `A. Double · Python · Wrong answer` */
 export function selectionWords(selection: Selection): string {
-  if (selection.submission !== null) return t().rejudging.one;
+  if (selection.submission !== null) return rejudgingWords().one;
   const parts = NAMES.flatMap((name) => (selection[name] === null ? [] : [nameOf(name, selection[name])]));
-  return parts.length === 0 ? t().rejudging.everything : parts.join(" · ");
+  return parts.length === 0 ? rejudgingWords().everything : parts.join(" · ");
 }
 
 const TONES = { judging: "pending", judged: "slow", applied: "good", cancelled: "quiet" } as const;
 
 export function RejudgingState({ rejudging }: { readonly rejudging: Rejudging }) {
   const { status, judged, submissions } = rejudging;
-  const words = t().rejudging;
+  const words = rejudgingWords();
   return (
     <span class={`verdict tone-${TONES[status]}`}>
       {status === "judging" && <span class="spinner" />}

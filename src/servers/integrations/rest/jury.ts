@@ -72,16 +72,21 @@ export const JURY_ROUTES: readonly Route[] = [
     summary: "Runs a submission again on this node and lists its tests",
     scope: "jury",
     request: ofSubmission,
-    reply: object({ verdict: text, compiler: text, tests: list(object(run)) }),
+    reply: object({
+      verdict: text,
+      compiler: text,
+      tests: list(object(run)),
+      skipped: described(list(text), "The tests that judging did not reach."),
+    }),
     errors: [400, 404],
     answer: async ({ ask, signal }, request) => {
-      const { verdict, compileLog, tests } = await ask("jury-tests", request, { signal });
+      const { verdict, compileLog, tests, skipped } = await ask("jury-tests", request, { signal });
       const runs = tests.map(({ virtualMs, memoryBytes, ...rest }) => ({
         ...rest,
         time: virtualMs / 1000,
         memory: memoryBytes,
       }));
-      return { verdict, compiler: compileLog, tests: runs };
+      return { verdict, compiler: compileLog, tests: runs, skipped };
     },
   }),
   route({
