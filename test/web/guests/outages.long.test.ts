@@ -1,5 +1,8 @@
-/** What a guest reads during a dispute and while the contest has no leader, on real nodes. */
+/** What contestants read during a dispute, and while the contest is busy or has no leader, on real nodes. */
+import assert from "node:assert/strict";
 import { test } from "node:test";
+import { start } from "../../support/command.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { enter, newPage, submit } from "./actions.ts";
@@ -39,4 +42,33 @@ test("guests: a dispute reaches its result, and a submission without a leader sa
   await ada.getByRole("tab", { name: "Submissions (2)" }).waitFor();
   await ada.locator(".mine").getByText("Not delivered yet").waitFor();
   await ada.locator(".mine").getByText("The judges cannot be reached right now.").waitFor();
+});
+
+test("a silent organizer: a guest keeps waiting, and `dikast join` does not blame the invite", { skip: NO_BROWSER }, async (t) => {
+  const room = await Room.open();
+  t.after(async () => await room.close());
+  const browser = await startBrowser(NAME_IS_HERE);
+  t.after(async () => await browser.close());
+  const ada = await newPage(browser);
+  // The host's answers while the sage is slow, and while the log has not confirmed the registration.
+  const codes = ["DIKAST_NO_SAGE", "DIKAST_GUEST_PENDING", "DIKAST_GUEST_PENDING"];
+  await ada.route(/\/register\b/, async (route) => {
+    const code = codes.shift();
+    if (code === undefined) await route.continue();
+    else await route.fulfill({ status: 503, json: { error: { code, message: "busy" } } });
+  });
+  await ada.goto(await room.serveGuests("p1"));
+  await enter(ada, "Ada");
+  await ada.getByText("The problems will appear here when the contest starts.").waitFor();
+  assert.deepEqual(codes, []);
+
+  // A sage ignores requests for another contest, which looks the same to the joining node as an overloaded sage.
+  const sage = room.network.node("sage");
+  const invite = `dikast://${"ab".repeat(32)}?sage=${sage.addresses()[0].replace(/\/p2p\/.*/, "")}/p2p/${sage.id}&v=1`;
+  const flags = ["--sandbox", "fake", "--listen", "none", "--web", "off", "--data-dir", await temporaryDirectory(t)];
+  const joining = start(["join", invite, ...flags]);
+  t.after(() => joining.process.kill("SIGKILL"));
+  await eventually("it reports the silence", () => /still trying/.test(joining.stdout()), 60_000);
+  assert.doesNotMatch(joining.stdout(), /does not know/);
+  t.diagnostic(joining.stdout());
 });
