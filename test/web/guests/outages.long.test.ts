@@ -44,7 +44,9 @@ test("guests: a dispute reaches its result, and a submission without a leader sa
   await ada.locator(".mine").getByText("The judges cannot be reached right now.").waitFor();
 });
 
-test("a silent organizer: a guest keeps waiting, and `dikast join` does not blame the invite", { skip: NO_BROWSER }, async (t) => {
+test("a silent organizer: a guest keeps waiting, and `dikast join` does not blame the invite", {
+  skip: NO_BROWSER,
+}, async (t) => {
   const room = await Room.open();
   t.after(async () => await room.close());
   const browser = await startBrowser(NAME_IS_HERE);
@@ -68,7 +70,10 @@ test("a silent organizer: a guest keeps waiting, and `dikast join` does not blam
   const flags = ["--sandbox", "fake", "--listen", "none", "--web", "off", "--data-dir", await temporaryDirectory(t)];
   const joining = start(["join", invite, ...flags]);
   t.after(() => joining.process.kill("SIGKILL"));
-  await eventually("it reports the silence", () => /still trying/.test(joining.stdout()), 60_000);
+  await eventually(
+    "it reports the silence",
+    () => /is reachable, but has not answered yet/.test(joining.stdout()),
+    60_000,
+  );
   assert.doesNotMatch(joining.stdout(), /does not know/);
-  t.diagnostic(joining.stdout());
 });
