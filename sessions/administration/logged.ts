@@ -60,6 +60,7 @@ export function onTransferLogged(m: Machine, live: Live, message: SignedMessage)
   if (to === m.self) {
     for (const id of live.ledger.submissions.keys()) if (!live.bodies.has(id)) live.uncollected.set(id, 0);
     scheduleCollecting(m, live);
+    requestStatements(m, live);
   } else if (!collects(m)) live.uncollected.clear();
   for (const { id, asker, problem, content, answers, resealed } of live.ledger.administration.questions.values()) {
     if (asker !== m.self || answers.length > 0 || resealed >= live.ledger.administration.seats.chain.length) continue;

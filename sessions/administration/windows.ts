@@ -57,7 +57,7 @@ export function onStartLogged(m: Machine, live: Live, { team, at }: Extract<Ledg
   if (team === m.self) requestStatements(m, live);
 }
 
-/** Asks the trusted judges in turn. If they do not answer, it also asks contestants who have started. */
+/** Asks the trusted judges in turn. If they do not answer, it also asks former sages and started contestants. */
 export function requestStatements(m: Machine, live: Live): void {
   const { ledger } = live;
   const { timeline } = ledger.administration;
@@ -70,7 +70,7 @@ export function requestStatements(m: Machine, live: Live): void {
   const turn = m.secrets.statementRequests;
   m.secrets.statementRequests += 1;
   const started = (Object.keys(timeline.starts ?? {}) as NodeId[]).filter((team) => ledger.maps.members.has(team));
-  for (const holders of [trustedJudges(ledger), turn === 0 ? [] : started]) {
+  for (const holders of [trustedJudges(ledger), turn === 0 ? [] : [...ledger.administration.seats.seats, ...started]]) {
     const others = holders.filter((node) => node !== m.self);
     const holder = others[turn % Math.max(1, others.length)];
     if (holder !== undefined) send(m, holder, "statement-request", { at: m.now });

@@ -354,8 +354,9 @@ export const JOINING_ROUTES = {
     handle(m, body, signer, _from, message) {
       if (m.manifest === null) return ignore("no-manifest-yet");
       if (!isSage(m, signer)) return reject("not-a-sage");
-      // Leaked keys are neither used nor passed on.
-      if (m.manifest.windowMs !== undefined && (m.live === null || isClosed(m))) return ignore("not-entitled");
+      // Leaked keys are neither used nor passed on. A new sage may have its own before the log names it.
+      const isWithheld = m.manifest.windowMs !== undefined && (m.live === null || isClosed(m));
+      if (isWithheld && signer !== m.self) return ignore("not-entitled");
       m.problemKeys = message;
       store(m, { key: PROBLEM_KEYS_KEY, value: codec.encode(signedKeys, message) });
       notifyKeys(m, body);

@@ -70,6 +70,13 @@ test("windows: the statement keys reach only those who have started, and everyon
   assert.deepEqual(holders(), [0, 1, 2, 3, network.sage]);
 });
 
+test("windows: a machine that takes over a sage's seat gets the statement keys", () => {
+  const { network, holders } = homework();
+  network.passSeat(1, network.sage, 3, [0, 1, 2, 3, network.sage]);
+  network.wait(5000);
+  assert.deepEqual(holders(), [3, network.sage]);
+});
+
 test("windows: a leader that lies cannot start a rival, or count a submission outside the team's window", () => {
   const { network, signed } = homework();
   network.run(STARTS_AT + 3 * MINUTE);
