@@ -356,7 +356,7 @@ test("join, doctor, sage: an invalid invite: one sentence with the way out, and 
     ["large.invite", /too large for an invite/],
     ["dikast://xyz", /; copy the whole invite, or ask/],
     [`dikast://${CONTEST}?v=1`, /it names no sage; copy the whole invite/],
-    [`dikast://${CONTEST}?v=7`, /of version 7 of the protocol, .*; install the version that the organizer uses$/],
+    [`dikast://${CONTEST}?v=7`, /for version 7 of the protocol, .*; install the version that the organizer uses$/],
   ] as const;
   for (const [index, [invite, says]] of cases.entries()) {
     const others = index === 0 ? [["sage", "--join", invite] as const, ["doctor", invite] as const] : [];

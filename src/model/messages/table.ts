@@ -221,7 +221,14 @@ export const MESSAGES = {
     "member that follows an older leader",
     "a newer leader's certificate",
   ),
-  heartbeat: row(heartbeat, 1024, "urgent", "leader", "its followers", "shows that the leader is alive, with the log's head"),
+  heartbeat: row(
+    heartbeat,
+    1024,
+    "urgent",
+    "leader",
+    "its followers",
+    "shows that the leader is alive, with the log's head",
+  ),
   echo: row(
     echo,
     LIVENESS_BYTES_MAX,
