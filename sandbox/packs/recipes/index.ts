@@ -4,5 +4,6 @@ import type { Recipe } from "../recipe.ts";
 
 export const RECIPES: Readonly<Partial<Record<PackLanguageId, () => Promise<Recipe>>>> = {
   java: async () => (await import("./java.ts")).JAVA_RECIPE,
+  kotlin: async () => (await import("./kotlin.ts")).KOTLIN_RECIPE,
   go: async () => (await import("./go/index.ts")).GO_RECIPE,
 };

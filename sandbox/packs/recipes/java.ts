@@ -16,7 +16,7 @@ export const JAVA_RECIPE: Recipe = {
   version: `OpenJDK ${JDK_VERSION}`,
   inputs: [new URL(import.meta.url), ...JVM_INPUTS],
   sources: [JDK_SOURCE_CODE],
-  seconds: 90,
+  seconds: 45,
   async build(context) {
     context.step("Preparing OpenJDK", 0);
     const jdk = await Jdk.prepare(context);
@@ -35,7 +35,7 @@ export const JAVA_RECIPE: Recipe = {
   },
 };
 
-export async function buildJavac(jdk: Jdk, base: ClassArchive, resources: ClassArchive): Promise<Uint8Array> {
+async function buildJavac(jdk: Jdk, base: ClassArchive, resources: ClassArchive): Promise<Uint8Array> {
   const patch = `--patch-module=jdk.compiler=${sourceFolder(DRIVER)}`;
   const driver = await jdk.compile(DRIVER, [patch, ...jdk.runtimeFlags("jdk.compiler")]);
   const javac = await jdk.merge(driver, jdk.module("jdk.compiler"), jdk.module("java.compiler"));

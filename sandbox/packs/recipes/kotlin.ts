@@ -28,7 +28,7 @@ export const KOTLIN_RECIPE: Recipe = {
   version: `Kotlin ${VERSION}`,
   inputs: [new URL(import.meta.url), ...JAVA_RECIPE.inputs],
   sources: [`https://github.com/JetBrains/kotlin/tree/v${VERSION}`],
-  seconds: 300,
+  seconds: 120,
   async build(context) {
     context.step("Building the Java pack", 0);
     const java = await context.pack("java");

@@ -15,15 +15,35 @@ export const CUT_FROM_KOTLINC: readonly string[] = [
   "kotlinx/coroutines/*",
   "org/jdom/*",
   "org/jline/*",
-  ...inKotlin(["asJava/*", "ir/backend/js/*", "js/*", "konan/*", "psi2ir/generators/*", "wasm/*"]),
+  ...inKotlin([
+    "asJava/*",
+    "backend/common/serialization/proto/*",
+    "backend/jvm/serialization/proto/*",
+    "ir/backend/js/*",
+    "js/*",
+    "konan/*",
+    "psi2ir/generators/*",
+    "!psi2ir/generators/GeneratorExtensions",
+    "wasm/*",
+  ]),
 ];
 
 export const EMPTY_IN_KOTLINC: readonly string[] = [
   // Node types look up the constructors of PSI elements, which a compilation from the light tree never creates.
   "java/lang/Class#getConstructor",
+  // The log keeps only its errors, which are thrown.
+  "com/intellij/openapi/diagnostic/DefaultLogger",
+  "!com/intellij/openapi/diagnostic/DefaultLogger#error",
+  // It prepares hash tables from a library that is not there.
+  "com/intellij/openapi/util/io/FileUtil#<clinit>",
   // The driver passes no IntelliJ project.
   "kotlin/jvm/internal/Intrinsics#checkNotNullParameter",
-  ...inKotlin(["util/slicedMap/BasicWritableSlice#initSliceDebugNames"]),
+  ...inKotlin([
+    // Folding `::f.name` needs method handles, so it is left to the program.
+    "ir/interpreter/preprocessor/IrInterpreterKCallableNamePreprocessor$Companion#isInterpretableKCallableNameCall",
+    // It names constants for debugging, by reflection.
+    "util/slicedMap/BasicWritableSlice#initSliceDebugNames",
+  ]),
 ];
 
 /** The services that the compiler loads, and the one function that the driver cannot name. */

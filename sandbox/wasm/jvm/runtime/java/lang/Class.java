@@ -61,6 +61,9 @@ public final class Class<T> implements java.io.Serializable, Type {
   public Class<?> arrayType() { return Classes.arrayOf(this); }
   public Class<? super T> getSuperclass() { return isInterface() ? null : (Class<? super T>) Classes.superclass(this); }
   public Class<?>[] getInterfaces() { return Classes.interfaces(this).clone(); }
+  public Type[] getGenericInterfaces() { return getInterfaces(); }
+  public Method getEnclosingMethod() { return null; }
+  public Constructor<?> getEnclosingConstructor() { return null; }
   public boolean isInstance(Object object) { return object != null && Classes.isAssignable(this, object.getClass()); }
   public boolean isAssignableFrom(Class<?> other) { return Classes.isAssignable(this, other); }
   public boolean desiredAssertionStatus() { return false; }

@@ -47,6 +47,7 @@ final class Compiler {
     configuration.put(CommonConfigurationKeys.USE_LIGHT_TREE, true);
     configuration.put(CommonConfigurationKeys.LANGUAGE_VERSION_SETTINGS, language);
     configuration.put(CommonConfigurationKeys.MESSAGE_COLLECTOR_KEY, messages);
+    configuration.put(CommonConfigurationKeys.IGNORE_CONST_OPTIMIZATION_ERRORS, true);
     configuration.put(JVMConfigurationKeys.JVM_TARGET, JvmTarget.JVM_1_8);
     configuration.put(JVMConfigurationKeys.NO_SOURCE_DEBUG_EXTENSION, true);
     FrontendConfigurationKeysKt.setDiagnosticFactoriesStorage(

@@ -9,7 +9,7 @@ import dikast.vm.Heap;
  */
 public final class Driver {
   /** A small compilation allocates less than this, so it never waits for the collector. */
-  private static final int BYTES_BETWEEN_COLLECTIONS = 128 << 20;
+  private static final int BYTES_BETWEEN_COLLECTIONS = 64 << 20;
 
   private static Compiler compiler;
 
@@ -18,10 +18,10 @@ public final class Driver {
   /** Runs when the pack is built. The snapshot then holds what the compiler has learnt about the libraries. */
   public static void boot() {
     Platform.start();
-    Heap.setAllowance(BYTES_BETWEEN_COLLECTIONS);
     compiler = new Compiler();
     if (!compiler.compile("warm-up/")) throw new IllegalStateException("the warm-up failed");
     Heap.collect();
+    Heap.setAllowance(BYTES_BETWEEN_COLLECTIONS);
   }
 
   public static void run() {
