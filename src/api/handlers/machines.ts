@@ -53,7 +53,8 @@ export async function machinesOf(node: ServiceNode): Promise<readonly MachineVie
 /** Empty on an organizer's node that is not a sage. */
 async function registrationsOf(node: ServiceNode): Promise<readonly RegistrationView[]> {
   const reply = await askMachine<"registrations">({ node }, { type: "registrations" }).catch(() => undefined);
-  return reply?.registrations ?? [];
+  // A reset before the start replaces a team's key, and the old one is of no interest.
+  return reply?.registrations.filter((each) => !each.removed || !node.organizing.roster.hasDropped(each.node)) ?? [];
 }
 
 export function organizersOf(node: ServiceNode): readonly OrganizerView[] {

@@ -97,6 +97,11 @@ export class Roster {
     return [...teams.values()].sort((a, b) => COLLATOR.compare(a.name, b.name));
   }
 
+  /** Whether this key was removed from the roster, or replaced by a reset. */
+  hasDropped(id: NodeId): boolean {
+    return this.#options.store.hasDropped(id);
+  }
+
   /** The teams with logins, as a file that can be imported again. Null if there are none. */
   async file(): Promise<string | null> {
     const rows = (await this.teams()).flatMap(({ login, ...team }) => (login === null ? [] : [{ ...team, ...login }]));

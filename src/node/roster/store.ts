@@ -34,6 +34,10 @@ export class TeamStore {
     return teams;
   }
 
+  hasDropped(id: NodeId): boolean {
+    return this.#desk.get(PREFIX + id)?.value === "null";
+  }
+
   records(): readonly TeamRecord[] {
     return [...this.all().values()].flatMap(({ record }) => record ?? []);
   }

@@ -131,6 +131,7 @@ describe("rosters on a real network", () => {
     await sagesAgree();
     await assert.rejects(signIn("p2", old), { code: "DIKAST_WRONG_LOGIN" });
     await assert.rejects(device.register("Ada", null), { code: "DIKAST_REJECTED_BANNED" });
+    assert.equal((await organizer("machines")).machines.filter(({ displayName }) => displayName === "Ada").length, 1);
     const typed = reset.password.toUpperCase().replaceAll("-", " ");
     assert.equal((await signIn("p2", { ...reset, password: typed })).name.value, "Ada");
   });

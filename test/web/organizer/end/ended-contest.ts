@@ -13,9 +13,10 @@ interface Size {
   readonly problems: number;
 }
 
-export async function openEnded(size: Size): Promise<Stage> {
+export async function openEnded(size: Size, detailsOf = (_index: number): object => ({})): Promise<Stage> {
   const made = fakeContest({ ...size, minutesOver: 301 });
-  const { rules, teams, submissions } = made;
+  const { rules, submissions } = made;
+  const teams = made.teams.map((team, index) => ({ ...team, ...detailsOf(index) }));
   const hiddenFrom = (rules.startsAt + FROZEN_AT_MINUTE * MINUTE_MS) as Instant;
   const { status } = made.answers["status"] as { readonly status: object };
   const { life } = made.answers["life"] as { readonly life: object };
