@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { lineOf, start } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import { writeFolder } from "../support/folders.ts";
+import { connectApi } from "../../src/api/client/index.ts";
 
 const FILES = {
   "contest/contest.yaml": "name: Club\nproblems: [sum]\nevaluators: organizers\n",
@@ -108,6 +109,12 @@ test("dikast roster, dikast login and /rest/jury/roster", async (t) => {
   const submit = async () => await command("own", ["submit", at("a.py"), "--problem", "A", "--watch"]);
   const accepted = await submit();
   assert.equal(accepted.code, 0, accepted.stdout + accepted.stderr);
+
+  const socket = await connectApi(at("own"));
+  // The node's page follows these events.
+  for await (const event of socket.stream({ type: "events" }))
+    if (event.type === "hello" && routeOf("<Bit> Flippers").endsWith(event.node)) break;
+  socket.close();
 
   const { password } = (await rest(`${routeOf("<Bit> Flippers")}/reset`, {})).body;
   assert.match((await submit()).stderr, /have reset this login/);

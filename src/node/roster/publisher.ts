@@ -2,6 +2,7 @@
  * Brings the sage's admissions and the log up to date with the stored roster. It compares instead of remembering what
  * it sent, so it also finishes what a crash, a restart or another organizer's machine left undone.
  */
+import { setImmediate } from "node:timers/promises";
 import type { RegistrationView, SageCommand, SageReply } from "../../../sage/index.ts";
 import type { ParticipantCommand, ParticipantReply } from "../../../sessions/index.ts";
 import type { Appearance } from "../../contest/index.ts";
@@ -70,6 +71,8 @@ export async function publishToLog(node: RosterNode, store: TeamStore): Promise<
   for (const { record, revision } of due) {
     if (record === null) continue;
     if (!takesPart(ledger.maps, record.id) && (record.login === null || banned.has(record.id))) continue;
+    // A vault takes a millisecond or two, and a leader must keep answering meanwhile.
+    await setImmediate();
     const entry = { ...entryOf(record, revision), ...vaultOf(ledger.basis.contest, record.login) };
     const { length } = codec.encode(teamEntry, entry);
     if (bytes + length > ENTRIES_BYTES_MAX || entries.length === TEAMS_IN_COMMAND_MAX) {
