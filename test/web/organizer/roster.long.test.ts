@@ -39,12 +39,20 @@ async function solve(page) {
 
 test("rosters: import, print, sign in, edit, filter and reset", { skip: NO_BROWSER }, async (t) => {
   const directory = await temporaryDirectory(t);
-  const files = packageFiles("name: sum\n", { "data/sample/1.in": "1\n", "data/sample/1.ans": "1\n", "submissions/accepted/a.py": "# @FAKE@ print 1\n" });
+  const files = packageFiles("name: sum\n", {
+    "data/sample/1.in": "1\n",
+    "data/sample/1.ans": "1\n",
+    "submissions/accepted/a.py": "# @FAKE@ print 1\n",
+  });
   const zip = zipOf(Object.entries(files).map(([name, content]) => ({ name, content })));
   for (const [name, content] of Object.entries({ "sum.zip": zip, "9b.csv": CLASS_LIST, ...DOMJUDGE }))
     await writeFile(path.join(directory, name), content);
   const flags = ["--json", "--no-open", "--sandbox", "fake", "--listen", "/ip4/127.0.0.1/tcp/0"];
-  const node = start(["web", "--data-dir", path.join(directory, "organizer"), ...flags], { DIKAST_NEARBY: "off", DIKAST_GUESTS: "127.0.0.1:0" }, 400_000);
+  const node = start(
+    ["web", "--data-dir", path.join(directory, "organizer"), ...flags],
+    { DIKAST_NEARBY: "off", DIKAST_GUESTS: "127.0.0.1:0" },
+    400_000,
+  );
   t.after(async () => node.process.kill("SIGINT") && (await node.ended));
   const browser = await startBrowser();
   t.after(async () => await browser.close());
@@ -68,7 +76,10 @@ test("rosters: import, print, sign in, edit, filter and reset", { skip: NO_BROWS
 
   // A list among the problems goes to the class list.
   await steps.beginContest(teacher, "Class 9b");
-  await teacher.pick(page.getByRole("button", { name: "Choose ZIP files" }), ["sum.zip", "9b.csv"].map((name) => path.join(directory, name)));
+  await teacher.pick(
+    page.getByRole("button", { name: "Choose ZIP files" }),
+    ["sum.zip", "9b.csv"].map((name) => path.join(directory, name)),
+  );
   await dialog.getByRole("cell", { name: "zoe.muller" }).waitFor();
   assert.equal(await dialog.getByLabel("Name", { exact: true }).inputValue(), "last-name");
   assert.deepEqual(await seriousViolations(page), []);
@@ -78,7 +89,10 @@ test("rosters: import, print, sign in, edit, filter and reset", { skip: NO_BROWS
   await steps.openRegistration(teacher);
 
   await goToRoster();
-  await teacher.pick(page.getByRole("button", { name: "Import a list" }), Object.keys(DOMJUDGE).map((name) => path.join(directory, name)));
+  await teacher.pick(
+    page.getByRole("button", { name: "Import a list" }),
+    Object.keys(DOMJUDGE).map((name) => path.join(directory, name)),
+  );
   await teacher.press("Add 1 team", dialog);
   await teacher.press("Edit 3");
   await teacher.write(dialog.getByLabel("Category"), "Guests");
@@ -91,7 +105,13 @@ test("rosters: import, print, sign in, edit, filter and reset", { skip: NO_BROWS
   const card = page.locator(".login-cards > article", { hasText: "Zoë Müller" });
   const link = codeIn(await card.locator("path").getAttribute("d"));
   const [address, username, password] = await card.locator("dd").allTextContents();
-  assert.equal(await page.locator(".login-cards h2").allTextContents().then((names) => names.includes("=1+1 <b>Bold")), true);
+  assert.equal(
+    await page
+      .locator(".login-cards h2")
+      .allTextContents()
+      .then((names) => names.includes("=1+1 <b>Bold")),
+    true,
+  );
   await page.emulateMedia({ media: "print" });
   assert.deepEqual([await card.isVisible(), await page.locator(".roster").isVisible()], [true, false]);
   await page.emulateMedia({ media: "screen" });

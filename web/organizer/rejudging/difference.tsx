@@ -15,7 +15,11 @@ import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { Matrix, type Way } from "./matrix.tsx";
 import { RejudgingState, selectionWords } from "./overview.tsx";
+<<<<<<< ours
 import { rejudgingWords } from "./texts.ts";
+=======
+import { rankText } from "../../../src/contest/index.ts";
+>>>>>>> theirs
 
 const Sources = lazy(async () => (await import("./sources.tsx")).Sources);
 /** The number of rows before "Show all". */
@@ -147,8 +151,8 @@ function Rows({ rows }: { readonly rows: readonly Row[] }) {
   const isPoints = standings.value?.fold.rules.type === "ioi";
   const standing = (of: Row["before"]): string => {
     if (of === null) return words.offBoard;
-    if (isPoints) return words.standingPoints(of.rank, points(of.pointsMicros));
-    return words.standing(of.rank, of.solved, of.penaltyMinutes);
+    if (isPoints) return words.standingPoints(rankText(of), points(of.pointsMicros));
+    return words.standing(rankText(of), of.solved, of.penaltyMinutes);
   };
   return (
     <div class="card">
