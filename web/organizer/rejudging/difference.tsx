@@ -15,11 +15,8 @@ import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { Matrix, type Way } from "./matrix.tsx";
 import { RejudgingState, selectionWords } from "./overview.tsx";
-<<<<<<< ours
 import { rejudgingWords } from "./texts.ts";
-=======
 import { rankText } from "../../../src/contest/index.ts";
->>>>>>> theirs
 
 const Sources = lazy(async () => (await import("./sources.tsx")).Sources);
 /** The number of rows before "Show all". */
