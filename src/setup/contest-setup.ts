@@ -2,6 +2,7 @@
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import type { Setup, ProblemChange, ProblemPage, Taken, TestChanges } from "../api/operations/index.ts";
+import type { Language } from "../model/language-table.ts";
 import type { ProblemPackage } from "../packages/index.ts";
 import { shownFiles } from "../packages/shown/index.ts";
 import { renderProblem } from "../statements/index.ts";
@@ -12,6 +13,7 @@ import type { CopyOptions } from "./copy.ts";
 import { copiedFolder, draftsIn, existingFolder, newFolder } from "./folders.ts";
 import { Jury } from "./solution-checks.ts";
 import { PACKAGE_FIXES, type FixInput } from "./fixes.ts";
+import { LanguageChoice } from "./languages.ts";
 import { namedProblems, type ProblemList, withProblems } from "./problem-list.ts";
 import { FolderReader, type Reading } from "./reading.ts";
 import { RehearsalRun } from "./rehearsal.ts";
@@ -37,9 +39,10 @@ export class ContestSetup implements UploadTarget {
   readonly uploads = new Uploads(() => this.#open?.folder ?? this.#tools.home);
   readonly editor: ProblemEditor;
   readonly #tools: SetupTools;
-  readonly #reader: FolderReader;
+  #reader: FolderReader;
   readonly #jury: Jury;
   readonly #rehearsal: RehearsalRun;
+  readonly #languages: LanguageChoice;
   readonly #listeners = new Set<() => void>();
   #open: Open | undefined;
   /** The latest change. The next one waits for it. */
@@ -51,6 +54,11 @@ export class ContestSetup implements UploadTarget {
     this.#reader = new FolderReader(tools.rules);
     this.#jury = new Jury(tools, () => this.#notify());
     this.#rehearsal = new RehearsalRun(tools, () => this.#notify());
+    this.#languages = new LanguageChoice(
+      tools.languages,
+      () => this.#notify(),
+      async () => await this.#checkAgain(),
+    );
     this.editor = new ProblemEditor({
       uploads: this.uploads,
       reading: () => this.#opened().reading,
@@ -93,7 +101,8 @@ export class ContestSetup implements UploadTarget {
     if (this.#open === undefined) return null;
     const { folder } = this.#open;
     const served = this.#tools.servedFrom(folder);
-    return viewOf({ ...this.#open, jury: this.#jury, rehearsal: this.#rehearsal.view, served });
+    const view = viewOf({ ...this.#open, jury: this.#jury, rehearsal: this.#rehearsal.view, served });
+    return { ...view, languages: this.#languages.view };
   }
 
   async endUpload(id: string, replaces: boolean): Promise<Taken> {
@@ -221,6 +230,18 @@ export class ContestSetup implements UploadTarget {
     this.#rehearsal.start(folder, Math.max(participants, reading.contest.network.clusterSize ?? 0));
   }
 
+  addLanguage(language: Language): void {
+    this.#languages.add(language);
+  }
+
+  /** With a new language, more reference solutions and validators can run. */
+  async #checkAgain(): Promise<void> {
+    await this.#jury.close();
+    this.#jury.forget();
+    this.#reader = new FolderReader(this.#tools.rules);
+    if (this.#open !== undefined) await this.#change(async () => {});
+  }
+
   async openRegistration(port: number, announce: string, isNew: boolean): Promise<void> {
     const given = { port: checkedPort(port), announce: announced(announce, port) };
     const { folder, reading } = await this.#change(async (open) => open);
@@ -228,11 +249,13 @@ export class ContestSetup implements UploadTarget {
       const reason = reading.findings.find(({ severity }) => severity === "error")?.message ?? "fix its errors first";
       throw new SetupError("DIKAST_MAKING_UNREADY", `the contest cannot be read: ${reason}`);
     }
+    if (this.#languages.isBusy) throw new SetupError("DIKAST_MAKING_UNREADY", "wait until the language has been added");
     await this.close();
     this.#tools.openRegistration({ folder, ...given, isNew });
   }
 
   async close(): Promise<void> {
+    this.#languages.stop();
     await Promise.all([this.#jury.close(), this.#rehearsal.stop()]);
     await this.uploads.clear();
     clearTimeout(this.#notifyTimer);

@@ -15,4 +15,4 @@ export { HostedContest, type HostedOperations } from "./hosted-contest.ts";
 export { SetupError } from "./errors.ts";
 export { ContestSetup } from "./contest-setup.ts";
 export { callSetupOperation, isSetupOperation, type SetupOperations } from "./operations.ts";
-export type { JudgingHooks, SetupTools, Registration, RehearsalHooks, RehearsalEvent } from "./tools.ts";
+export type { LanguageTools, JudgingHooks, SetupTools, Registration, RehearsalHooks, RehearsalEvent } from "./tools.ts";

@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { operationOn, runOperation, type TypesOf } from "../api/operations/operation.ts";
 import { base64, flag, nothing } from "../api/operations/schemas.ts";
+import { LANGUAGES } from "../model/language-table.ts";
 import type { ContestSetup } from "./contest-setup.ts";
 import { EDITOR_OPERATIONS } from "./editor-operations.ts";
 import { allow, copyFields, done, line, UPLOAD_OPERATIONS, whole } from "./upload-operations.ts";
@@ -122,6 +123,15 @@ const SETUP_OPERATIONS = {
     request: v.object({ problem: line }),
     allow,
     run: async (setup, { problem }) => ({ type: "preview", page: await setup.preview(problem) }),
+  }),
+  /** Starts building a language's pack. The contest's view shows the progress. */
+  "add-language": operation({
+    request: v.object({ language: v.picklist(LANGUAGES) }),
+    allow,
+    run: (setup, { language }) => {
+      setup.addLanguage(language);
+      return DONE;
+    },
   }),
   /** Starts a network on this machine that submits the reference solutions. Null `participants` stops it. */
   rehearse: operation({

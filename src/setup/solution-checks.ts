@@ -66,6 +66,11 @@ export class Jury {
     return await this.#sandbox;
   }
 
+  /** Everything is judged again. */
+  forget(): void {
+    this.#known.clear();
+  }
+
   async close(): Promise<void> {
     this.#tasks = [];
     this.#left.abort(new Error("the setup was closed"));

@@ -1,5 +1,6 @@
 /** What contest setup needs from the command that runs it. */
 import type { Sandbox } from "../../sandbox/index.ts";
+import type { Language } from "../model/language-table.ts";
 import type { CheckOptions, Finding } from "../packages/check/index.ts";
 import type { ProblemPackage } from "../packages/index.ts";
 
@@ -29,7 +30,18 @@ export type RehearsalEvent =
   | { readonly type: "said"; readonly text: string }
   | { readonly type: "judged"; readonly text: string; readonly asExpected: boolean };
 
+export interface LanguageTools {
+  readonly stateOf: (language: Language) => "ready" | "addable" | "docker";
+  /** Builds and installs a language's pack. @throws why it could not. */
+  readonly add: (
+    language: Language,
+    hooks: { readonly signal: AbortSignal; readonly onProgress: (share: number) => void },
+  ) => Promise<void>;
+}
+
 export interface SetupTools {
+  /** Without them, only the built-in languages are offered. */
+  readonly languages?: LanguageTools;
   /** The data directory: new contests get folders below it. */
   readonly home: string;
   readonly rules: () => CheckOptions;

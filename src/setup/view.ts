@@ -25,7 +25,7 @@ export interface Seen {
   readonly served: string | null;
 }
 
-export function viewOf({ folder, reading, jury, rehearsal, served }: Seen): Setup {
+export function viewOf({ folder, reading, jury, rehearsal, served }: Seen): Omit<Setup, "languages"> {
   const { text, contest, findings, packages } = reading;
   const settings: Record<string, string | readonly string[]> = {};
   for (const keys of Object.values(CONTEST_KEYS)) {

@@ -63,7 +63,7 @@ test("packs reach nodes that never had them, whose verdicts survive a dispute an
         () => network.node(name).archived.files.isComplete(bundle),
         180_000,
       );
-  assert.equal((await ask(network, "sage", { type: "open" })).type, "opened");
+  assert.equal((await ask(network, "sage", { type: "open-contest", inMs: 1000 })).type, "opening");
   await network.elected();
 
   for (const [index, language] of languages.entries()) {

@@ -8,6 +8,7 @@ import { rosterOfFolder } from "../../support/hosted-roster.ts";
 import { checkRules } from "../contest/rules.ts";
 import { verifyPackage } from "../contest/verification.ts";
 import { settleTimeLimit } from "../judging/verification.ts";
+import { languageTools } from "./languages.ts";
 import { rehearse } from "./rehearsal.ts";
 
 export function setupFor(
@@ -18,6 +19,7 @@ export function setupFor(
   return new ContestSetup({
     home: path.resolve(root),
     rules: checkRules,
+    languages: languageTools(settings.sandbox),
     openSandbox: async () => await openSandbox(settings),
     measure: async (read, sandbox, signal) => {
       const { timeMs, slowestAcceptedMs } = await settleTimeLimit(

@@ -2,11 +2,41 @@
 import { COST_TABLE, type CostTable } from "../meter/index.ts";
 
 /**
- * Fitted to the native times of `bench/go.ts`. Go's code for WebAssembly passes arguments in memory and checks the
- * stack and the result of every call, which its native code does not, or does for free. So those instructions are
- * cheaper here than for C++.
+ * Fitted to the native times of the programs in `bench/corpus/go`, by scaling groups of the prices for C++. Go's code
+ * for WebAssembly computes every address step by step and passes arguments in memory, which its native code does not.
+ * So integer instructions and calls are cheaper here, and the rounds of loops carry more of the price.
  */
 export const GO_COST_TABLE: CostTable = {
   ...COST_TABLE,
-  instructions: { ...COST_TABLE.instructions, branch: 60, callIndirect: 100 },
+  instructions: {
+    ...COST_TABLE.instructions,
+    local: 0,
+    constant: 0,
+    integer: 5,
+    compare: 1,
+    select: 1,
+    multiply: 17,
+    divide32: 227,
+    divide64: 274,
+    divide32Constant: 15,
+    divide64Constant: 16,
+    float: 12,
+    floatCompare: 20,
+    floatDivide: 73,
+    convert: 20,
+    branch: 30,
+    switch: 32,
+    loopBranch: 28,
+    jump: 16,
+    loop: 94,
+    iteration: 21,
+    call: 5,
+    entry: 5,
+    callIndirect: 77,
+  },
+  scattered: { beyondNear: 2_100, beyondFar: 10_000 },
+  chained: { beyondNear: 1_900, beyondFar: 4_700 },
 };
+
+/** A check of bounds, of nil or of the stack, which the processor predicts. */
+export const CHECK_COST = 0;

@@ -13,6 +13,12 @@ import { type GoModule, notStarted, runGo } from "./run.ts";
  */
 const SOFT_LIMIT_SHARE = 0.8;
 
+/**
+ * No thread marks in the background here. A concurrent collection would stay unfinished while the program allocates
+ * nothing, and make every store of a pointer slow.
+ */
+const ENVIRONMENT = { GODEBUG: "gcstoptheworld=1", PWD: "/" };
+
 export class GoEngine implements ProgramEngine<ProgramOf<"pack">> {
   readonly #library: GoModule;
   readonly #programs = new WeakMap<ProgramOf<"pack">, GoModule>();
@@ -32,7 +38,7 @@ export class GoEngine implements ProgramEngine<ProgramOf<"pack">> {
     const heapBytes = limits.memoryBytesMax - (endOf(program.segments) - endOf(library.segments));
     // A fixed width keeps the cost of a run the same under different limits.
     const softLimit = String(Math.floor(Math.max(0, heapBytes) * SOFT_LIMIT_SHARE)).padStart(12, "0");
-    return runGo({ program, library, input, limits, io, environment: { GOMEMLIMIT: softLimit, PWD: "/" } });
+    return runGo({ program, library, input, limits, io, environment: { ...ENVIRONMENT, GOMEMLIMIT: softLimit } });
   }
 }
 

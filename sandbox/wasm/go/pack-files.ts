@@ -1,6 +1,6 @@
 /** What is in the Go pack, and how the recipe makes it from Go's archives. */
 import { meterModule } from "../meter/index.ts";
-import { GO_COST_TABLE } from "./costs.ts";
+import { CHECK_COST, GO_COST_TABLE } from "./costs.ts";
 import { linkLibrary, linkProgram, type Release } from "./link/linker.ts";
 import { encodeSegments } from "./link/memory.ts";
 import { exportDataOf } from "./link/object-file.ts";
@@ -8,6 +8,9 @@ import { asLibrary } from "./link/wasm-module.ts";
 
 /** Goes up when a pack of an earlier version would no longer work. */
 const FORMAT = 1;
+
+/** The meter must not copy a function into itself: the copy could not be resumed. */
+const METERING = { costs: GO_COST_TABLE, managed: { unlikelyBranchCost: CHECK_COST }, copies: false };
 
 export const PACK_FILE = {
   compiler: `v${FORMAT}/compiler.wasm`,
@@ -22,7 +25,7 @@ export const PACK_FILE = {
 export function compilerFiles(archives: ReadonlyMap<string, Uint8Array>, release: Release): [string, Uint8Array][] {
   const { module, segments } = linkProgram(archives, release);
   return [
-    [PACK_FILE.compiler, meterModule(module, { costs: GO_COST_TABLE, caches: false, copies: false }).bytes],
+    [PACK_FILE.compiler, meterModule(module, { ...METERING, caches: false }).bytes],
     [PACK_FILE.compilerMemory, encodeSegments(segments)],
   ];
 }
@@ -38,7 +41,6 @@ export function libraryFiles(archives: ReadonlyMap<string, Uint8Array>, release:
   ];
 }
 
-/** The meter must not copy a function into itself: the copy could not be resumed. */
 export function meterGo(module: Uint8Array): Uint8Array {
-  return meterModule(module, { costs: GO_COST_TABLE, copies: false }).bytes;
+  return meterModule(module, METERING).bytes;
 }

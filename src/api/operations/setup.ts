@@ -75,6 +75,16 @@ export interface Rehearsal {
   readonly asExpected: number;
 }
 
+export interface SetupLanguage {
+  readonly language: Language;
+  /** `addable`: its pack can be built. `docker`: only the Docker sandbox has it. */
+  readonly state: "ready" | "addable" | "adding" | "docker";
+  /** How much of the build is done, from 0 to 1. */
+  readonly share: number;
+  /** Why the last build failed. */
+  readonly fault: string | null;
+}
+
 export interface Setup {
   /** Absolute. */
   readonly folder: string;
@@ -93,6 +103,7 @@ export interface Setup {
   /** Something is being read or judged. */
   readonly isBusy: boolean;
   readonly rehearsal: Rehearsal | null;
+  readonly languages: readonly SetupLanguage[];
   /** The name of the contest that this data directory opened from the folder earlier. */
   readonly served: string | null;
 }

@@ -2,13 +2,11 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
 import { controlOf, defaultText, type Setting } from "../../../src/contest/settings/index.ts";
-import { EMBEDDED_LANGUAGES as EMBEDDED, LANGUAGES } from "../../../src/model/language-table.ts";
-import { t } from "../../texts/index.ts";
+import { Languages } from "./languages.tsx";
 import { words } from "./texts/index.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-const DOCKER = LANGUAGES.filter((language) => !EMBEDDED.includes(language));
 
 /** Null restores the default. */
 export type Value = string | readonly string[] | null;
@@ -87,7 +85,7 @@ export function Control({ label, row, making, onChange }: ControlProps) {
         />
       );
     case "languages":
-      return <Languages chosen={written} onChange={save} />;
+      return <Languages languages={making.languages} chosen={written} onChange={save} />;
   }
 }
 
@@ -170,36 +168,6 @@ function Start({
         {written !== "" && !isFixed && <option value="written">{written}</option>}
       </select>
       {isFixed && <Moment label={`${label}: ${text.atTime}`} at={at} onChange={onChange} />}
-    </span>
-  );
-}
-
-function Languages({
-  chosen,
-  onChange,
-}: {
-  readonly chosen: string | readonly string[] | undefined;
-  readonly onChange: (value: Value) => void;
-}) {
-  const names = t().editor.languages;
-  const now: readonly string[] = chosen === undefined ? EMBEDDED : typeof chosen === "string" ? [chosen] : chosen;
-  const box = (language: keyof typeof names) => (
-    <label key={language} class="setup-inline">
-      <input
-        type="checkbox"
-        checked={now.includes(language)}
-        onChange={(event) =>
-          onChange(event.currentTarget.checked ? [...now, language] : now.filter((each) => each !== language))
-        }
-      />
-      {names[language]}
-    </label>
-  );
-  return (
-    <span class="setup-languages">
-      {EMBEDDED.map(box)}
-      {DOCKER.map(box)}
-      <small class="muted">{`${DOCKER.map((each) => names[each]).join(", ")}: ${words().settings.needsDocker}`}</small>
     </span>
   );
 }

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { compilerFiles, libraryFiles } from "../../../wasm/go/pack-files.ts";
 import type { Recipe } from "../../recipe.ts";
-import { buildArchives, GO_VERSION, patchSources, unpackGo } from "./toolchain.ts";
+import { buildArchives, buildReplacements, GO_VERSION, patchSources, REPLACEMENTS, unpackGo } from "./toolchain.ts";
 
 /** A program may import these and whatever they import. Each package makes every run start a little later. */
 export const GO_PACKAGES = `bufio bytes cmp container/heap container/list container/ring context encoding/base64
@@ -33,6 +33,8 @@ export const GO_RECIPE: Recipe = {
     context.step("Compiling the compiler", 0.3);
     const compiler = await buildArchives(native, ["cmd/compile"]);
     context.step("Linking", 0.8);
+    const replacements = await buildReplacements(native, library);
+    for (const archives of [library, compiler]) archives.set(REPLACEMENTS, replacements);
     return new Map([
       ["licenses/go/LICENSE", await read("LICENSE")],
       ["licenses/go/PATENTS", await read("PATENTS")],

@@ -1,11 +1,13 @@
 /** Uses the native Go toolchain to build Go's compiler and standard library for WebAssembly. */
-import { readdir, readFile, writeFile } from "node:fs/promises";
+import { copyFile, readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { conda, type RecipeContext } from "../../recipe.ts";
 
 export const GO_VERSION = "1.26.3";
 
-const NATIVE_GO = {
+export const REPLACEMENTS = "internal/faster";
+
+export const NATIVE_GO = {
   "linux-x64": conda(
     "linux-64/go-1.26.3-h1a1113d_0.conda",
     "79ca91d63d14f0eb151a6e3e199b880e277e8485083f7001321b6c3178f877da",
@@ -95,6 +97,29 @@ export async function buildArchives(native: NativeGo, packages: readonly string[
   for (const [, name = "", file = ""] of listed.matchAll(/^(\S+) (.+?)\r?$/gm))
     archives.set(name, await readFile(file));
   return archives;
+}
+
+/** Compiles `faster.go`, which must be linked after the runtime. */
+export async function buildReplacements(
+  native: NativeGo,
+  archives: ReadonlyMap<string, Uint8Array>,
+): Promise<Uint8Array> {
+  const file = (name: string): string => path.join(native.root, name);
+  await copyFile(new URL("./faster.go", import.meta.url), file("faster.go"));
+  await writeFile(file("bits.a"), archives.get("math/bits") ?? "");
+  await writeFile(file("importcfg"), `packagefile math/bits=${file("bits.a")}\n`);
+  const flags = ["-std", "-dwarf=false", "-d=disablenil", "-p", REPLACEMENTS, "-trimpath", native.root];
+  await native.go([
+    "tool",
+    "compile",
+    ...flags,
+    "-importcfg",
+    file("importcfg"),
+    "-o",
+    file("faster.a"),
+    file("faster.go"),
+  ]);
+  return await readFile(file("faster.a"));
 }
 
 function withoutRules(text: string): string {

@@ -12,7 +12,7 @@ import { type Instruction, readInstruction } from "./instructions.ts";
 
 export type Step =
   | { readonly type: "code"; readonly start: number; end: number }
-  | { readonly type: "jump" | "jump if"; target: number }
+  | { readonly type: "jump" | "jump if" | "jump unless"; target: number }
   | { readonly type: "unwind if" | "unreachable" };
 
 export interface BasicBlocks {
@@ -22,6 +22,8 @@ export interface BasicBlocks {
   readonly blockAt: readonly number[];
   /** The blocks that follow a call. */
   readonly resumable: ReadonlySet<number>;
+  /** The blocks that end with a call that never returns. */
+  readonly rare: ReadonlySet<readonly Step[]>;
 }
 
 /** @param reader after the function's first two instructions. Undefined if the function has any other form. */
@@ -40,10 +42,11 @@ export function readBasicBlocks(reader: Reader): BasicBlocks | undefined {
 
   const blocks: Step[][] = Array.from({ length: count }, () => []);
   const resumable = new Set<number>();
+  const rare = new Set<readonly Step[]>();
   for (let block = 0; block < count; block++) {
     const code = readUntilEnd(reader);
     const dispatch = count - 1 - block;
-    const context = { blocks, blockAt, dispatch: hasLoop ? dispatch : -1, unwind: dispatch + Number(hasLoop) };
+    const context = { blocks, blockAt, rare, dispatch: hasLoop ? dispatch : -1, unwind: dispatch + Number(hasLoop) };
     const steps = blocks[block] ?? [];
     const end = translate(code, steps, context);
     if (end === "unknown") return undefined;
@@ -51,7 +54,7 @@ export function readBasicBlocks(reader: Reader): BasicBlocks | undefined {
     if (steps.at(-1)?.type === "unwind if" && block + 1 < count) resumable.add(block + 1);
     steps.push(block + 1 < count ? { type: "jump", target: block + 1 } : { type: "unreachable" });
   }
-  return { blocks, blockAt, resumable };
+  return { blocks, blockAt, resumable, rare };
 }
 
 /** Reads up to the `end` of the enclosing block, which it skips. */
@@ -69,6 +72,7 @@ function readUntilEnd(reader: Reader): readonly Instruction[] {
 interface Context {
   readonly blocks: Step[][];
   readonly blockAt: readonly number[];
+  readonly rare: Set<readonly Step[]>;
   /** The labels of `$dispatch` and `$unwind` as this block sees them. */
   readonly dispatch: number;
   readonly unwind: number;
@@ -101,15 +105,17 @@ function translate(code: readonly Instruction[], steps: Step[], context: Context
       if (conditional !== undefined) steps.push({ type: "jump if", target: conditional });
       else if (inner.some((each) => each.opcode === OP.return)) {
         // A nil check or a stack check. As a block of its own, its call goes to the end of the function.
-        const rare: Step[] = [];
-        if (translate(inner, rare, context) !== "closed") return "unknown";
-        steps.push({ type: "jump if", target: context.blocks.push(rare) - 1 });
+        const aside: Step[] = [];
+        if (translate(inner, aside, context) !== "closed") return "unknown";
+        steps.push({ type: "jump if", target: context.blocks.push(aside) - 1 });
       } else if (inner.some(isBranch)) return "unknown";
       else copy(instruction, code[at + inner.length + 1]);
       at += inner.length + 1;
     } else if (opcode === OP.brIf && instruction.operand === context.unwind) steps.push({ type: "unwind if" });
     else if (isBranch(instruction) || opcode === OP.block || opcode === OP.loop) return "unknown";
     else copy(instruction);
+    const before = code[at - 1]?.opcode;
+    if (opcode === OP.return && (before === OP.call || before === OP.callIndirect)) context.rare.add(steps);
     if (opcode === OP.return || opcode === OP.unreachable) return "closed";
   }
   return "open";

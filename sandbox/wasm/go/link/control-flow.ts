@@ -13,6 +13,9 @@ import { type BasicBlocks, readBasicBlocks, type Step } from "./basic-blocks.ts"
 import { addLocals, readInstruction } from "./instructions.ts";
 import { findLoops, type Nesting, type Region } from "./loops.ts";
 
+/** Tells the meter that the branch after it is hardly ever taken (`meter/managed.ts`). */
+const UNLIKELY = OP.nop;
+
 type Item = number | Region;
 
 /** How to get to a block: the selectors to set, and the item to branch to or the loop to repeat. */
@@ -32,6 +35,7 @@ export function restructure(body: Uint8Array, deferReturn: number): Uint8Array {
   const found = readBasicBlocks(reader);
   if (found === undefined) return body;
   skipEmptyBlocks(found.blocks);
+  for (const steps of found.blocks) branchToRareBlock(steps, found);
   const resumable = new Set(found.resumable);
   if (deferReturn > 0) resumable.add(found.blockAt[deferReturn] ?? 0);
   const successors = found.blocks.map((steps) => steps.flatMap((step) => ("target" in step ? [step.target] : [])));
@@ -55,6 +59,13 @@ function skipEmptyBlocks(blocks: readonly Step[][]): void {
       if (first?.type === "jump") step.target = first.target;
     }
   }
+}
+
+/** Of the two ways on from a check, the rare one becomes the conditional branch, which can be marked as unlikely. */
+function branchToRareBlock(steps: Step[], { blocks, rare }: BasicBlocks): void {
+  const [check, last] = steps.slice(-2);
+  if (check?.type !== "jump if" || last?.type !== "jump" || !rare.has(blocks[last.target] ?? [])) return;
+  steps.splice(-2, 2, { type: "jump unless", target: last.target }, { type: "jump", target: check.target });
 }
 
 class FunctionWriter {
@@ -141,7 +152,7 @@ class FunctionWriter {
     const out = this.#out;
     const { blockAt, resumable } = this.#code;
     if (resumable.size > 0) {
-      out.ops(OP.localGet, 0);
+      out.ops(OP.localGet, 0, UNLIKELY);
       const start = this.#open(OP.if);
       const routes = new Map([...resumable].map((block) => [block, this.#route(top, block)]));
       const intoLoops = [...routes.values()].filter(({ selectors }) => selectors.length > 0);
@@ -166,7 +177,7 @@ class FunctionWriter {
     if (entries === undefined) return;
     const out = this.#out;
     const selector = this.#firstSelector + loop.depth - 1;
-    out.ops(OP.localGet, selector);
+    out.ops(OP.localGet, selector, UNLIKELY);
     this.#open(OP.if);
     out.ops(OP.localGet, selector, OP.i32Const, 0, OP.localSet, selector, OP.brTable);
     out.u32(entries.size);
@@ -183,11 +194,14 @@ class FunctionWriter {
       case "unreachable":
         return out.byte(OP.unreachable);
       case "unwind if":
-        out.byte(OP.brIf);
+        out.ops(UNLIKELY, OP.brIf);
         return out.u32(this.#depth - 1);
       case "jump":
         return this.#jump(this.#route(region, step.target), OP.br);
-      case "jump if": {
+      case "jump if":
+      case "jump unless": {
+        if (step.type === "jump unless") out.byte(OP.i32Eqz);
+        if (this.#code.rare.has(this.#code.blocks[step.target] ?? [])) out.byte(UNLIKELY);
         const route = this.#route(region, step.target);
         if (route.selectors.length === 0) return this.#jump(route, OP.brIf);
         this.#open(OP.if);

@@ -1,10 +1,9 @@
 /** Turns the code of a Go function into the body of a WebAssembly function. */
-import { Reader } from "../../binary/reader.ts";
 import { Writer } from "../../binary/writer.ts";
 import { OP } from "../../meter/opcodes.ts";
 import { TYPE } from "../../meter/snippets.ts";
 import { restructure } from "./control-flow.ts";
-import { addLocals, readInstruction } from "./instructions.ts";
+import { DIVIDE_INDEX, expand } from "./expansions.ts";
 import { AUXILIARY, LinkError, RELOCATION } from "./object-file.ts";
 import { addressOf, dataOf, type Definition, type GoSymbol, slotOf, type SymbolTable } from "./symbols.ts";
 import { type HostFunction, signatureOf } from "./wasm-module.ts";
@@ -13,9 +12,6 @@ import { type HostFunction, signatureOf } from "./wasm-module.ts";
 const NEVER_RETURNS =
   /^runtime\.(morestack(_noctxt)?|gopanic|sigpanic|throw|goPanic\w+|panic(Bounds|divide|shift|dottype[EI]|nildottype))$/;
 const DIVIDE = "runtime.wasmDiv";
-/** Stands for `DIVIDE` until the call is replaced. */
-const DIVIDE_INDEX = 0xfff_ffff;
-const I64_EQ = 0x51;
 /** By `obj.WasmFieldType`. */
 const FIELD_TYPES = [TYPE.i32, TYPE.i64, TYPE.f32, TYPE.f64, TYPE.i32, TYPE.i32];
 
@@ -36,7 +32,6 @@ export function functionBody(definition: Definition, deferReturn: number, contex
   const code = dataOf(definition);
   const out = new Writer(2 * code.length);
   let copied = 0;
-  let divides = false;
   for (const relocation of unit.object.relocations(index)) {
     if (relocation.size === 0) continue;
     // The operand is missing from the code. For a call, the opcode is written again as well.
@@ -48,7 +43,6 @@ export function functionBody(definition: Definition, deferReturn: number, contex
     else if (relocation.type === RELOCATION.import) out.u32(context.importers.indexOf(definition));
     else if (relocation.type !== RELOCATION.call) throw new LinkError(`${definition.name} has an unknown relocation`);
     else if (isCompiled && target.name === DIVIDE) {
-      divides = true;
       out.byte(OP.call);
       out.u32(DIVIDE_INDEX);
     } else {
@@ -57,8 +51,7 @@ export function functionBody(definition: Definition, deferReturn: number, contex
     }
   }
   out.range(code, copied, code.length);
-  const body = divides ? inlineDivisions(out.view()) : out.view();
-  return isCompiled ? restructure(body, deferReturn) : body;
+  return isCompiled ? restructure(expand(out.view()), deferReturn) : out.view();
 }
 
 /** A function of the other module is reached through the table that both share. */
@@ -72,27 +65,6 @@ function writeCall(out: Writer, target: GoSymbol, { firstSlot, endSlot, importer
   out.byte(OP.i32Const);
   out.signed(slot);
   out.ops(OP.callIndirect, target.type === "function" ? target.signature : signatureOf(target.name), 0);
-}
-
-/** Go divides through a helper, because WebAssembly traps when the smallest integer is divided by -1. */
-function inlineDivisions(body: Uint8Array): Uint8Array {
-  const out = new Writer(2 * body.length);
-  const reader = new Reader(body);
-  const dividend = addLocals(reader, out, 2, TYPE.i64);
-  const divisor = dividend + 1;
-  let isByConstant = false;
-  while (!reader.done) {
-    const { opcode, operand, start } = readInstruction(reader);
-    if (opcode !== OP.call || operand !== DIVIDE_INDEX) out.range(body, start, reader.offset);
-    else if (isByConstant) out.byte(OP.i64DivS);
-    else {
-      out.ops(OP.localSet, divisor, OP.localSet, dividend, OP.localGet, divisor, OP.i64Const, 0x7f, I64_EQ);
-      out.ops(OP.if, TYPE.i64, OP.i64Const, 0, OP.localGet, dividend, OP.i64Sub);
-      out.ops(OP.else, OP.localGet, dividend, OP.localGet, divisor, OP.i64DivS, OP.end);
-    }
-    isByConstant = opcode === OP.i64Const && body[start + 1] !== 0x7f;
-  }
-  return out.view();
 }
 
 /** The host function that a `go:wasmimport` function calls, or undefined for an ordinary function. */

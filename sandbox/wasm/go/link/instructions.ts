@@ -28,7 +28,7 @@ export function readInstruction(reader: Reader): Instruction {
 
 /**
  * Copies the declarations of a Go function's locals and adds more. Returns the index of the first new one. A Go
- * function has at most 50 locals, so every index fits into one byte.
+ * function has fewer than 100 locals, so every index fits into one byte.
  */
 export function addLocals(reader: Reader, out: Writer, count: number, type: number): number {
   const groups = reader.u32();

@@ -68,7 +68,7 @@ export function linkLibrary(archives: ReadonlyMap<string, Uint8Array>, release: 
   const own = [...symbols.packages].map(
     ([name, unit]) => [name, unit.symbols.slice(0, unit.object.first.shortHashed)] as const,
   );
-  link.place([...symbols.names.values(), ...own.flatMap(([, list]) => list)]);
+  link.place([...symbols.names.values(), ...own.flatMap(([, list]) => list.filter(({ name }) => name !== ""))]);
   const names = [...symbols.names];
   const index: LibraryIndex = {
     builtins: release.builtins,

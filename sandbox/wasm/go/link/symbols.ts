@@ -167,7 +167,10 @@ export class SymbolTable {
     const isOwn = index < first.shortHashed;
     if (!isOwn && this.#inLibrary(name) !== undefined) return definition;
     const other = this.names.get(name);
-    if (isOwn || other?.type !== "defined" || replaces(definition, other)) this.names.set(name, definition);
+    if (other?.type === "defined" && other.unit.object.isAssembly && isReplacement(definition)) {
+      this.names.set(`${name}.original`, other);
+      this.names.set(name, definition);
+    } else if (isOwn || other?.type !== "defined" || replaces(definition, other)) this.names.set(name, definition);
     if (other?.type === "defined" && definition.kind !== "code" && other.kind !== "code")
       definition.size = other.size = Math.max(size, other.size);
     return definition;
@@ -184,6 +187,11 @@ export function hasPointers(kind: Definition["kind"]): boolean {
 
 export function dataOf({ unit, index }: Definition): Buffer {
   return unit.object.data(index);
+}
+
+/** A Go function with the name of an assembly function of an earlier package takes its place. */
+function isReplacement(definition: Definition): boolean {
+  return definition.kind === "code" && !definition.unit.object.isAssembly && dataOf(definition).length > 0;
 }
 
 /** A variable that `go:linkname` declares in several packages has its content, if any, in one of them. */

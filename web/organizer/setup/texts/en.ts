@@ -85,6 +85,9 @@ export interface SetupTexts {
     readonly yes: Text;
     readonly no: Text;
     readonly needsDocker: Text;
+    readonly addLanguage: Text;
+    readonly addingLanguage: Text;
+    readonly notAvailable: Text;
     readonly keys: Readonly<Record<string, Explained>>;
     readonly choices: Readonly<Record<string, Text>>;
   };
@@ -250,7 +253,10 @@ export const en: SetupTexts = {
     atTime: "at a set time",
     yes: "yes",
     no: "no",
-    needsDocker: "require Docker on the judging machines",
+    needsDocker: "Only with --sandbox docker on every judging machine:",
+    addLanguage: "Add",
+    addingLanguage: "Downloading and building",
+    notAvailable: "not available",
     keys: {},
     choices: {},
   },

@@ -105,7 +105,10 @@ export const es: SetupTexts = {
     atTime: "a una hora fija",
     yes: "sí",
     no: "no",
-    needsDocker: "requieren Docker en las máquinas evaluadoras",
+    needsDocker: "Solo con --sandbox docker en todas las máquinas evaluadoras:",
+    addLanguage: "Añadir",
+    addingLanguage: "Descargando y compilando",
+    notAvailable: "no disponible",
     keys: {
       points_per_test: {
         name: "Puntos por prueba",
