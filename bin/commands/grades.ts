@@ -5,7 +5,7 @@ import { type Command, InvalidArgumentError } from "commander";
 import type { Spreadsheet } from "../../src/archive/index.ts";
 import { writeAtomic } from "../../src/files/index.ts";
 import { withApi } from "../support/api.ts";
-import { type SharedOptions, withSharedOptions } from "../support/options.ts";
+import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { print, printable, printJson, styled, table } from "../support/output.ts";
 
 interface Options extends SharedOptions {
@@ -37,24 +37,23 @@ Examples:
       const grades =
         archive === undefined
           ? await withApi(options, async (api) => await api.call("grades", {}))
-          : await (await import("../../src/archive/index.ts")).gradesInArchive(archive);
+          : await (await import("../../src/archive/index.ts")).gradesInArchive(archive, rootDirectory(options));
       await output(grades, options);
     });
 }
 
 export function registerCombine(program: Command): void {
-  program
-    .command("combine")
+  withSharedOptions(program.command("combine"))
     .description("add up the standings of several contest archives")
     .argument("<archives...>", "files written by `dikast export --archive`")
     .option(...OUT, spreadsheetFile)
     .option("--best <n>", "count only each contestant's n best contests", positive)
-    .option("--json", "print one JSON object per line")
     .addHelpText(
       "after",
       `
 Each archive is audited first. Contestants are matched by name, ignoring letter case. Contests without points are added up
 by problems solved, then by penalty time. If any contest gives points, a problem solved in the others is worth 100.
+An archive of a scoreboard that is still hidden can be read only with the data directory that hosted its contest.
 
 Examples:
   dikast combine week1.dikast-archive week2.dikast-archive
@@ -63,7 +62,7 @@ Examples:
     )
     .action(async (archives: readonly string[], options: Options) => {
       const { combineArchives } = await import("../../src/archive/index.ts");
-      await output(await combineArchives(archives, options.best), options);
+      await output(await combineArchives(archives, rootDirectory(options), options.best), options);
     });
 }
 

@@ -4,8 +4,9 @@ import { stat } from "node:fs/promises";
 import path from "node:path";
 import { combinedSheet, type ContestResults, gradeSheet } from "../contest/grades/index.ts";
 import { counted } from "../model/words.ts";
+import { contestsIn } from "../node/config/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
-import { type AuditedArchive, auditArchive, auditDirectory, type AuditResult } from "./audit.ts";
+import { type AuditedArchive, auditArchive, auditDirectory, type AuditOptions } from "./audit.ts";
 import { type Spreadsheet, spreadsheetOf } from "./spreadsheet.ts";
 
 /** A contest on every school day of a year. */
@@ -20,22 +21,22 @@ export async function gradesOf(results: ContestResults, isRunning: boolean): Pro
   return await spreadsheetOf(`${results.name} grades`, gradeSheet(results), warningsOf(results, isRunning));
 }
 
-/** @throws ResultsError */
-export async function gradesInArchive(file: string): Promise<Spreadsheet> {
-  const audited = await audit(file);
+/** `home` is the data directory. @throws ResultsError */
+export async function gradesInArchive(file: string, home: string): Promise<Spreadsheet> {
+  const audited = await audit(file, home);
   return await gradesOf(resultsOf(audited), audited.log.unfinished.isRunning);
 }
 
 /** With `best`, only so many contests count for each contestant. @throws ResultsError */
-export async function combineArchives(files: readonly string[], best?: number): Promise<Spreadsheet> {
+export async function combineArchives(files: readonly string[], home: string, best?: number): Promise<Spreadsheet> {
   if (files.length > ARCHIVES_MAX) throw new ResultsError(`at most ${ARCHIVES_MAX} archives can be combined`);
   const contests = new Map<string, Pick<ContestResults, "name" | "board"> & { file: string; startsAt: number }>();
   const warnings: string[] = [];
   for (const file of files) {
-    const audited = await audit(file);
+    const audited = await audit(file, home);
     const twin = contests.get(audited.contest)?.file;
     if (twin !== undefined)
-      throw new ResultsError(`${path.basename(twin)} and ${path.basename(file)} are archives of the same contest`);
+      throw new ResultsError(`"${path.basename(twin)}" and "${path.basename(file)}" are archives of the same contest`);
     const results = resultsOf(audited);
     const { name, board } = results;
     contests.set(audited.contest, { file, name, board, startsAt: audited.log.startsAt });
@@ -63,23 +64,29 @@ function resultsOf({ manifest, log, ledger }: AuditedArchive): ContestResults {
   };
 }
 
-/** Results are taken only from an archive that passes the audit. */
-async function audit(file: string): Promise<AuditedArchive> {
-  const name = path.basename(file);
-  if ((await stat(file).catch(() => undefined))?.isFile() !== true) throw new ResultsError(`${file} is not a file`);
-  const result = await auditFile(file);
-  if (!result.ok) throw new ResultsError(`${name} is not a valid contest archive: ${result.fault.reason}`);
-  if (result.audited.ledger.secrecy.sealed.size > 0)
-    throw new ResultsError(
-      `${name} was saved while its verdicts were hidden; finalize the contest or unfreeze the scoreboard, and save the archive again`,
-    );
-  return result.audited;
+/**
+ * Results are taken only from an archive that passes the audit. The verdicts of a scoreboard that was never revealed
+ * are encrypted in it, and only the organizer's data directory has the keys.
+ */
+async function audit(file: string, home: string): Promise<AuditedArchive> {
+  if ((await stat(file).catch(() => undefined))?.isFile() !== true) throw new ResultsError(`"${file}" is not a file`);
+  const audited = await auditWith(file, undefined);
+  if (audited.ledger.secrecy.sealed.size === 0) return audited;
+  const hosted = contestsIn(home).find(({ contest, role }) => contest === audited.contest && role === "sage");
+  const { loadOrganized } = await import("../node/organizer/index.ts");
+  const keys = hosted && (await loadOrganized(hosted.directory))?.problemKeys;
+  if (keys !== undefined) return await auditWith(file, new Map(keys.map(({ problem, key }) => [problem, key])));
+  throw new ResultsError(
+    `"${path.basename(file)}" was saved while its verdicts were hidden; use the machine that hosted the contest, or unfreeze the scoreboard and save the archive again`,
+  );
 }
 
-async function auditFile(file: string): Promise<AuditResult> {
+async function auditWith(file: string, keys: AuditOptions["keys"]): Promise<AuditedArchive> {
   const { directory, cleanUp } = await auditDirectory();
   try {
-    return await auditArchive(createReadStream(file), { verifier: fastVerifier, directory });
+    const result = await auditArchive(createReadStream(file), { verifier: fastVerifier, directory, keys });
+    if (result.ok) return result.audited;
+    throw new ResultsError(`"${path.basename(file)}" is not a valid contest archive: ${result.fault.reason}`);
   } finally {
     await cleanUp();
   }

@@ -67,6 +67,10 @@ export class ContestSetup implements UploadTarget {
     });
   }
 
+  get home(): string {
+    return this.#tools.home;
+  }
+
   /** Calls the listener when {@link view} has changed. */
   listen(listener: () => void): () => void {
     this.#listeners.add(listener);

@@ -45,6 +45,10 @@ export class HostedContest implements UploadTarget {
     this.uploads = new Uploads(() => tools.directory);
   }
 
+  get home(): string {
+    return this.#tools.home;
+  }
+
   /** `request` is untrusted. @throws an error with a `DIKAST_*` code */
   async call(name: keyof HostedOperations, request: unknown): Promise<unknown> {
     return await runOperation(HOSTED_OPERATIONS[name], ["owner"], this, request);

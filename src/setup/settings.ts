@@ -28,7 +28,8 @@ function keysOf(key: string): Keys {
 
 export function withSetting(text: string, key: string, given: Value): string {
   // An empty field means the default.
-  const value = typeof given === "string" && given.trim() === "" ? null : given;
+  const isOff = key === CONTEST_KEYS.window[0] && parseDurationMs(String(given)) === 0;
+  const value = isOff || (typeof given === "string" && given.trim() === "") ? null : given;
   const items = typeof value === "string" ? [value] : (value ?? []);
   if (items.length > ITEMS_MAX || items.some((item) => item.length > VALUE_CHARACTERS_MAX || !item.isWellFormed()))
     throw new SetupError("DIKAST_SETTING", "this is too long for a setting");

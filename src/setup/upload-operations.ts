@@ -16,6 +16,8 @@ export interface TestReplacement {
 }
 
 export interface UploadTarget {
+  /** The data directory. */
+  readonly home: string;
   readonly uploads: Uploads;
   planTests(problem: string, upload: string): Promise<TestChanges>;
   replaceTests(replacement: TestReplacement): Promise<void>;
@@ -68,9 +70,9 @@ export const UPLOAD_OPERATIONS = {
   "combine-standings": operation({
     request: v.object({ upload: line, best: v.nullish(integer(1), null) }),
     allow,
-    run: async ({ uploads }, { upload, best }) => {
+    run: async ({ uploads, home }, { upload, best }) => {
       const { combineArchives } = await import("../archive/index.ts");
-      return await uploads.consume(upload, async ({ files }) => await combineArchives(files, best ?? undefined));
+      return await uploads.consume(upload, async ({ files }) => await combineArchives(files, home, best ?? undefined));
     },
   }),
 };

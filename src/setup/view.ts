@@ -68,6 +68,7 @@ export function viewOf({ folder, reading, jury, rehearsal, served }: Seen): Omit
     durations: {
       [durationKey]: stated?.durationMs ?? CONTEST_DURATION_DEFAULT_MS,
       [freezeKey]: stated?.freezeDurationMs ?? 0,
+      [CONTEST_KEYS.window[0]]: stated?.settings.window ?? 0,
     },
     problems,
     beside: findings.flatMap(({ rule, file }) => (rule === "package-unused" ? [file] : [])),

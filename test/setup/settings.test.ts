@@ -102,3 +102,11 @@ test("making: fixing all findings that need no input takes the time limit from t
   assert.deepEqual([problems.length, beside], [1, ["more"]], "what was left out stays out");
   assert.deepEqual([problem?.package?.timeMs, problem?.package?.timeFrom], [3_000, "contest"]);
 });
+
+test("settings: the form shows an individual window, and 0:00 turns it off", async (t) => {
+  const { ask, making } = await setupRig(t);
+  await ask("set-setting", { key: "individual_window", value: "1:30:00" });
+  assert.equal((await making()).durations["individual_window"], 5_400_000);
+  await ask("set-setting", { key: "individual_window", value: "0:00:00" });
+  assert.equal((await making()).settings["individual_window"], undefined);
+});

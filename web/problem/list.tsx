@@ -1,4 +1,5 @@
 /** The problem list. Before the start it shows the countdown and the download progress. */
+import { isHiddenFreeze } from "../../src/model/hidden-scoreboard.ts";
 import { boardOf } from "../../src/contest/index.ts";
 import type { ProblemView } from "../../src/api/operations/index.ts";
 import { computed } from "@preact/signals";
@@ -101,6 +102,7 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
   const fate = resultOf(id);
   const result = results.value.get(id);
   const limits = isBefore || isArchived.value ? null : rules.value?.problems.find((each) => each.id === id)?.limits;
+  const isHidden = status.value?.frozen === true && isHiddenFreeze(rules.value?.rules.freezeMs ?? null);
   const isScored = board.value?.rules === "ioi";
   return (
     <tr>
@@ -126,7 +128,7 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
           </span>
         </span>
       </td>
-      {!isBefore && <td class="number">{result === undefined ? "" : words.solvedBy(result.solvedBy)}</td>}
+      {!isBefore && <td class="number">{result === undefined || isHidden ? "" : words.solvedBy(result.solvedBy)}</td>}
       <td>
         {state !== "open" ? (
           <span class="muted small">{stateOf(problem)}</span>

@@ -2,7 +2,7 @@
  * The operation table for guests, who take part from a browser alone. Each guest's state here is bounded, and the guest
  * loses nothing if this node fails, because the browser fails over to another host.
  */
-import { isClosed } from "../../../sessions/index.ts";
+import { guestNameOf, isClosed } from "../../../sessions/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import { ApiError } from "../client/errors.ts";
@@ -97,7 +97,8 @@ export class GuestService {
 
   /** The number of guests that this node has seen recently. */
   get count(): number {
-    return this.#sessions.count;
+    // A browser has a key of its own before it signs in, and that is not a guest yet.
+    return this.#sessions.present.filter((key) => guestNameOf(this.#options.node.state, key) !== undefined).length;
   }
 
   others(): readonly GuestHost[] {

@@ -87,9 +87,10 @@ export class GuestSessions {
     return current !== undefined && current !== known.login;
   }
 
-  get count(): number {
+  /** The keys that have made a request recently. */
+  get present(): readonly NodeId[] {
     const since = performance.now() - PRESENT_MS;
-    return new Set([...this.#sessions.values()].flatMap(({ guest, usedMs }) => (usedMs >= since ? [guest] : []))).size;
+    return [...new Set([...this.#sessions.values()].flatMap(({ guest, usedMs }) => (usedMs >= since ? [guest] : [])))];
   }
 
   clear(): void {

@@ -7,6 +7,7 @@ import { ContestTime } from "../../parts/time.tsx";
 import { labelOf, life, problems } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
 import { RunningTests } from "../setup/running-tests.tsx";
+import { editorTexts } from "../setup/texts/editor.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { DelayedSubmissions } from "./delayed.tsx";
@@ -120,6 +121,7 @@ function Replace() {
       >
         {words.replace}
       </ActionButton>
+      {(problem === "" || folder.trim() === "") && <small class="muted">{editorTexts().replace.incomplete}</small>}
       {replacements.length > 0 && (
         <ul class="dashboard-people">
           {replacements.map(({ id, by, at, problem: changed, text }) => (

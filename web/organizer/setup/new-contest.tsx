@@ -97,23 +97,25 @@ export function NewContest() {
                     <Ago at={draft.changedAt} /> · {draft.folder}
                   </small>
                 </span>
-                <button
-                  type="button"
-                  class="button"
-                  aria-label={nextTexts().copyTitle(draft.name)}
-                  onClick={() => (copied.value = draft)}
-                >
-                  {nextTexts().copy}
-                </button>
-                <button
-                  type="button"
-                  class="button"
-                  disabled={isBusy.value}
-                  aria-label={`${text.resume}: ${draft.name}`}
-                  onClick={() => void make({ folder: draft.folder })}
-                >
-                  {text.resume}
-                </button>
+                <div class="setup-buttons">
+                  <button
+                    type="button"
+                    class="button"
+                    aria-label={nextTexts().copyTitle(draft.name)}
+                    onClick={() => (copied.value = draft)}
+                  >
+                    {nextTexts().copy}
+                  </button>
+                  <button
+                    type="button"
+                    class="button"
+                    disabled={isBusy.value}
+                    aria-label={`${text.resume}: ${draft.name}`}
+                    onClick={() => void make({ folder: draft.folder })}
+                  >
+                    {text.resume}
+                  </button>
+                </div>
               </li>
             ))}
           </ul>

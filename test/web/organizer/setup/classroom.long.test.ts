@@ -81,6 +81,7 @@ test("the classroom guide leads from a class list and a folder of tests to grade
   const ada = await newPage(codeIn(await card("Ada").locator("path").last().getAttribute("d")));
   for (const pupil of [zoe, ada]) await pupil.getByText("The problems will appear here").waitFor();
   await page.getByText("25 guests registered").waitFor();
+  await page.getByText("2 guests connected").waitFor();
   await inspect(page, "invite");
 
   await teacher.click(button());
@@ -90,8 +91,8 @@ test("the classroom guide leads from a class list and a folder of tests to grade
   const submitButton = next();
   await submit(ada, RIGHT, submitButton);
   await submit(zoe, NO_NEGATIVES, submitButton);
-  await ada.locator(".mine").getByText("100").waitFor();
-  await zoe.locator(".mine").getByText("75").waitFor();
+  await ada.locator(".mine").getByText("100/100").waitFor();
+  await zoe.locator(".mine").getByText("75/100").waitFor();
   await zoe.getByRole("link", { name: "Scoreboard" }).click();
   await zoe.getByText("The scoreboard is hidden").waitFor();
   await inspect(zoe, "hidden-scoreboard");

@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
+import { rosterIn } from "../../../../bin/support/hosted-roster.ts";
+import { contestsIn } from "../../../../src/node/config/index.ts";
 import { run } from "../../../support/command.ts";
 import { writeTree } from "../../../support/trees.ts";
 import { NO_BROWSER } from "../../browser.ts";
@@ -17,6 +19,7 @@ const ROUNDED = "print(round(int(input()) / 3, 4))\n";
 
 test("a club writes a problem, fixes a test, and adds up two contests", { skip: NO_BROWSER }, async (t) => {
   const { at, command, newPage } = await openLaptop(t);
+  const data = ["--data-dir", at("data")];
   let page = await command("web");
   let user = new User(page);
   const dialog = () => page.getByRole("dialog");
@@ -27,10 +30,6 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
     await user.press("End now");
     await user.press("End now", dialog());
     await page.getByRole("banner").getByText("Contest over").waitFor();
-    await ending.finalize(user);
-    await user.press("Unfreeze scoreboard");
-    await user.press("Unfreeze scoreboard", dialog());
-    await dialog().waitFor({ state: "detached" });
     await (await ending.save(user, "Archive")).saveAs(at(archive));
   };
 
@@ -91,10 +90,10 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await page.getByText("2 guests registered").waitFor();
   await openContest(user);
   await submit(ada, ROUNDED);
-  await ada.locator(".mine").getByText("50").waitFor();
+  await ada.locator(".mine").getByText("50/100").waitFor();
 
   await open("Dashboard");
-  await page.getByRole("link", { name: "Judging" }).click();
+  await page.getByRole("link", { name: /^Judging/ }).click();
   await user.press("A. A third");
   await user.pick(dialog().getByRole("button", { name: "Choose files" }), at("files", "02.ans"));
   await dialog().getByText("1 test will be replaced: 02").waitFor();
@@ -103,14 +102,14 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await page.getByText("The tests were replaced.").first().waitFor();
   await inspect(page, "judging");
   await submit(ada, `${ROUNDED}# again\n`);
-  await ada.locator(".mine").getByText("100").waitFor();
+  await ada.locator(".mine").getByText("100/100").waitFor();
   await finish("week1.dikast-archive");
-  const grades = await run("grades", "--json", "--data-dir", at("data"));
+  const grades = await run("grades", "--json", ...data);
   assert.deepEqual(grades.lines[0].rows, [
     ["Ada", 100, 100, 100, 2, ""],
     ["Bob", 0, 0, 0, 0, "No submissions"],
   ]);
-  const roster = await readFile(at("data", "roster.csv"), "utf8").catch(() => "");
+  const roster = await rosterIn(contestsIn(at("data"))[0].directory);
   await ada.close();
   await page.close();
 
@@ -128,7 +127,7 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await bob.getByText("The problems will appear here").waitFor();
   await openContest(user);
   await submit(bob, "print(3.3333)\n");
-  await bob.locator(".mine").getByText("50").waitFor();
+  await bob.locator(".mine").getByText("50/100").waitFor();
   await finish("week2.dikast-archive");
 
   const archives = [at("week2.dikast-archive"), at("week1.dikast-archive")];
@@ -137,7 +136,7 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   const table = await downloadedRows(page, async () => await user.press("Download as a spreadsheet"));
   assert.deepEqual(table, [
     ["Rank", "Name", "Week 1", "Week 2", "Total"],
-    [1, "Ada", 100, 0, 100],
+    [1, "Ada", 100, 100],
     [2, "Bob", 0, 50, 50],
   ]);
   await user.press("Copy this contest");
@@ -145,8 +144,9 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await page.getByText("The copy is saved.").waitFor();
   assert.match(await readFile(at("data", "made", "week-3", "roster.csv"), "utf8"), new RegExp(password));
   await inspect(page, "results");
-  assert.equal((await run("combine", ...archives, "--out", at("term.csv"))).code, 0);
+  assert.equal((await run("combine", ...archives, ...data, "--out", at("term.csv"))).code, 0);
   assert.match(await readFile(at("term.csv"), "utf8"), /\r\n2,Bob,0,50,50\r\n/);
-  assert.match((await run("combine", archives[0], archives[0])).stderr, /archives of the same contest/);
-  assert.match((await run("grades", at("term.csv"))).stderr, /term\.csv is not a valid contest archive/);
+  assert.match((await run("combine", archives[0], archives[0], ...data)).stderr, /archives of the same contest/);
+  assert.match((await run("grades", at("term.csv"), ...data)).stderr, /is not a valid contest archive/);
+  assert.match((await run("grades", archives[0], "--data-dir", at("files"))).stderr, /its verdicts were hidden/);
 });

@@ -21,7 +21,10 @@ export async function openLaptop(t: TestContext) {
   let stop: (() => Promise<void>) | undefined;
   t.after(async () => {
     if (process.env["SCREENSHOTS"] !== undefined)
-      for (const [number, page] of browser.contexts().flatMap((each) => each.pages()).entries())
+      for (const [number, page] of browser
+        .contexts()
+        .flatMap((each) => each.pages())
+        .entries())
         await page.screenshot({ path: path.join(process.env["SCREENSHOTS"], `last-${number}.png`) });
     await browser.close();
     await stop?.();
@@ -84,7 +87,9 @@ export async function inspect(page: Page, name: string): Promise<void> {
     await page.setViewportSize({ width, height: 800 });
     for (const colorScheme of folder === undefined ? [] : ["dark", "light"]) {
       mkdirSync(folder, { recursive: true });
+      await page.evaluate(() => scrollTo(0, 0));
       await page.emulateMedia({ colorScheme });
+      await page.evaluate(async () => await new Promise(requestAnimationFrame));
       const fullPage = (await page.getByRole("dialog").count()) === 0;
       await page.screenshot({ path: path.join(folder, `${name}-${width}-${colorScheme}.png`), fullPage });
     }

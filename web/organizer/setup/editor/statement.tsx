@@ -61,7 +61,7 @@ export function StatementEditor({ form }: { readonly form: Form }) {
         </label>
         <small class="muted">{text.statementMore}</small>
       </div>
-      <section class="card padded setup-preview" aria-label={text.preview}>
+      <section class={`card padded setup-preview ${timeMs === null ? "automatic" : ""}`} aria-label={text.preview}>
         <small class="muted">{text.preview}</small>
         {typeof page === "string" ? <ErrorMessage text={page} /> : page !== null && <Statement page={page} />}
       </section>

@@ -150,15 +150,20 @@ function Field({ name, title, data, onChange }: FieldProps) {
     return <p class="muted small setup-large">{size === null ? text.deferred : text.large(name, bytes(size))}</p>;
   }
   return (
-    <textarea
-      class="input"
-      aria-label={`${title}: ${name}`}
-      placeholder={name}
-      spellcheck={false}
-      wrap="off"
-      rows={Math.max(ROWS.min, data.text.split("\n", ROWS.max).length)}
-      value={data.text}
-      onInput={(event) => onChange({ type: "typed", text: event.currentTarget.value })}
-    />
+    <div>
+      <small class="muted setup-column" aria-hidden="true">
+        {name}
+      </small>
+      <textarea
+        class="input"
+        aria-label={`${title}: ${name}`}
+        placeholder={name}
+        spellcheck={false}
+        wrap="off"
+        rows={Math.max(ROWS.min, data.text.split("\n", ROWS.max).length)}
+        value={data.text}
+        onInput={(event) => onChange({ type: "typed", text: event.currentTarget.value })}
+      />
+    </div>
   );
 }

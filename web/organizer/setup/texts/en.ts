@@ -174,7 +174,7 @@ export const en: SetupTexts = {
     },
   },
   begin: "Create",
-  drafts: "Drafts",
+  drafts: "Your contests",
   resume: "Continue",
   folder: {
     title: "Open a folder on this machine",

@@ -16,7 +16,7 @@ export const es: SetupTexts = {
     },
   },
   begin: "Crear",
-  drafts: "Borradores",
+  drafts: "Tus concursos",
   resume: "Continuar",
   folder: {
     title: "Abrir una carpeta de esta máquina",
