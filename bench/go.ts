@@ -1,5 +1,5 @@
 /**
- * Go in the embedded sandbox beside the same release of Go on this machine (Linux, x86-64).
+ * Go in the embedded sandbox beside the same Go release, run natively (Linux, x86-64).
  *
  *     node bench/go.ts [PROGRAM …]    processor time and virtual time of the corpus
  *     node bench/go.ts latency        a new submission beside `go run`, and the time of each further test

@@ -234,7 +234,7 @@ export class ContestSetup implements UploadTarget {
     this.#rehearsal.start(folder, Math.max(participants, reading.contest.network.clusterSize ?? 0));
   }
 
-  addLanguage(language: Language): void {
+  async addLanguage(language: Language): Promise<void> {
     this.#languages.add(language);
   }
 

@@ -128,10 +128,7 @@ const SETUP_OPERATIONS = {
   "add-language": operation({
     request: v.object({ language: v.picklist(LANGUAGES) }),
     allow,
-    run: (setup, { language }) => {
-      setup.addLanguage(language);
-      return DONE;
-    },
+    run: (setup, { language }) => done(setup.addLanguage(language)),
   }),
   /** Starts a network on this machine that submits the reference solutions. Null `participants` stops it. */
   rehearse: operation({

@@ -1,4 +1,4 @@
-/** Languages for contest setup. A pack is built by `dikast languages add` in a process of its own, as it takes minutes. */
+/** Languages for contest setup. `dikast languages add` builds a pack in its own process, as that takes minutes. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import process from "node:process";

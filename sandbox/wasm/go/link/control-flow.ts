@@ -61,7 +61,7 @@ function skipEmptyBlocks(blocks: readonly Step[][]): void {
   }
 }
 
-/** Of the two ways on from a check, the rare one becomes the conditional branch, which can be marked as unlikely. */
+/** Makes a check's rare successor the target of the conditional branch, which can be marked as unlikely. */
 function branchToRareBlock(steps: Step[], { blocks, rare }: BasicBlocks): void {
   const [check, last] = steps.slice(-2);
   if (check?.type !== "jump if" || last?.type !== "jump" || !rare.has(blocks[last.target] ?? [])) return;
