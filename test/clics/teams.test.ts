@@ -6,6 +6,7 @@ import { standingsCsv, standingsHtml, standingsJson, standingsTsv } from "../../
 import { boardOf, ceremonyOf, firstStage, nextStage } from "../../src/contest/index.ts";
 import { schemaChecker } from "../support/clics.ts";
 import { ContestSetup } from "../support/contest-maker.ts";
+import { combinedSheet } from "../../src/contest/grades/combined.ts";
 
 const maker = new ContestSetup({
   participants: 4,
@@ -73,4 +74,11 @@ test("ceremony: rows keep their details and their missing rank while results are
   let last;
   for (let stage = firstStage(ceremony); stage !== null; stage = nextStage(ceremony, stage)) last = stage;
   assert.deepEqual(last.rows, board.rows);
+});
+
+test("combined standings: they have the details, and no rank for an unofficial team", () => {
+  const [head, ...rows] = combinedSheet([{ name: "Spring", board }]);
+  assert.deepEqual(head.slice(0, 4), ["Rank", "Name", "Category", "Organization"]);
+  assert.deepEqual(rows.find((row) => row[1] === "Teachers").slice(0, 3), ["", "Teachers", "教师"]);
+  assert.deepEqual(rows.find((row) => row[1] === "Red").slice(0, 4), [1, "Red", "=9b", "<North>"]);
 });
