@@ -36,7 +36,7 @@ export interface ImageRecipe {
   readonly empty?: readonly string[];
   /** These methods are kept, and their classes list their members. */
   readonly reflected?: readonly string[];
-  /** What submissions may use. An image without this list is a tool, which runs by itself. */
+  /** What submissions may use. An image without this list is a tool, which runs on its own. */
   readonly exported?: readonly string[];
   /** These methods are made fast rather than small. */
   readonly hot?: readonly string[];

@@ -2,7 +2,7 @@
 import { malformed } from "../errors.ts";
 import type { Code } from "./class-file.ts";
 
-/** Of a family with one instruction for each kind, only the first is listed. */
+/** Where each kind has an instruction of its own, only the first is listed. */
 // prettier-ignore
 export const JVM = {
   nop: 0,

@@ -18,7 +18,7 @@ export type CallPlan =
 export const SPARE_COLUMNS = 16_384;
 
 export interface Columns {
-  /** Of interface methods, by name and descriptor. */
+  /** The columns of interface methods, by name and descriptor. */
   readonly methods: ReadonlyMap<string, number>;
   readonly count: number;
 }
