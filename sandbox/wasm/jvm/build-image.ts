@@ -6,7 +6,7 @@ import { OBJECT, PRIMITIVES, STRING } from "./classes/descriptors.ts";
 import { Patterns } from "./classes/patterns.ts";
 import { intrinsicOf } from "./code/intrinsics.ts";
 import { ModuleWriter } from "./code/module-writer.ts";
-import { HEAP } from "./code/objects.ts";
+
 import type { Unit } from "./code/unit.ts";
 import { JVM_METER_OPTIONS, JVM_VERSION } from "./costs.ts";
 import { ifAvailable } from "./errors.ts";
@@ -17,7 +17,7 @@ import { Bootstraps } from "./link/bootstraps.ts";
 import { Dispatch } from "./link/dispatch.ts";
 import { Functions } from "./link/functions.ts";
 import { type ClassSource, Library } from "./link/library.ts";
-import { CLASS, Loader, SUPPORT } from "./link/loader.ts";
+import { CLASS, HEAP, Loader, SUPPORT } from "./link/loader.ts";
 import type { Method } from "./link/model.ts";
 import { Reachability } from "./link/reachability.ts";
 import { exportClass, reflectClass, VM } from "./link/roots.ts";

@@ -12,7 +12,7 @@ import { skipDead } from "./dead-code.ts";
 import { EntryCheck } from "./entry-check.ts";
 import { beyondBound, malformed, unsupported } from "../binary/errors.ts";
 import { readBlockType, refuse, skipImmediate, skipNumericImmediate } from "./immediates.ts";
-import { ACCESS_BITS, LocalityAnalyzer } from "./locality.ts";
+import { ACCESS, ACCESS_BITS, LocalityAnalyzer } from "./locality.ts";
 import type { ManagedOptions } from "./managed.ts";
 import { isVector, type ModuleShape, readValueType } from "./module-shape.ts";
 import {
@@ -88,6 +88,7 @@ export class FunctionAnalyzer {
   readonly #iterationCost: number;
   readonly #loopBranchCost: number;
   readonly #steadyPercent: number;
+  readonly #caches: boolean;
   readonly #managed: ManagedOptions | undefined;
 
   readonly #locality: LocalityAnalyzer | undefined;
@@ -122,7 +123,8 @@ export class FunctionAnalyzer {
 
   constructor(context: AnalysisContext) {
     this.#shape = context.shape;
-    this.#locality = context.caches ? new LocalityAnalyzer(context.shape) : undefined;
+    this.#caches = context.caches;
+    this.#locality = context.caches && context.managed === undefined ? new LocalityAnalyzer(context.shape) : undefined;
     this.#plans = context.plans;
     this.#groups = new StoreGroups(context.plans);
     this.#addressTaken = context.addressTaken;
@@ -205,8 +207,11 @@ export class FunctionAnalyzer {
     const offset = reader.offset;
     const opcode = reader.byte();
     this.#recent.add(offset);
-    if (offset === this.#looks[this.#nextLook]) this.#look(opcode, offset);
-    if (opcode === OP.nop && this.#managed !== undefined) return this.#unlikelyBranch(offset, this.#managed);
+    if (offset === this.#looks[this.#nextLook]) {
+      this.#look(opcode, offset, offset, this.#looks[this.#nextLook + 1]!);
+      this.#nextLook += 2;
+    }
+    if (opcode === OP.nop && this.#managed !== undefined) return this.#hint(offset, this.#managed);
     const shape = PLAIN.immediate[opcode]!;
     if (shape === IMM.special) return this.#special(opcode, offset);
     if (opcode === OP.prefixNumeric) return this.#numeric(offset);
@@ -248,9 +253,13 @@ export class FunctionAnalyzer {
   }
 
   /** After a `nop` in managed code. */
-  #unlikelyBranch(offset: number, { unlikelyBranchCost }: ManagedOptions): void {
+  #hint(offset: number, { unlikelyBranchCost }: ManagedOptions): void {
     const reader = this.#reader;
-    const opcode = reader.bytes[reader.offset];
+    const twice = reader.bytes[reader.offset] === OP.nop;
+    if (twice) reader.skip(1);
+    const opcode = reader.bytes[reader.offset]!;
+    if (this.#caches && opcode >= OP.i32Load && opcode < OP.i32Store)
+      return this.#look(opcode, offset, reader.offset, twice ? ACCESS.chained : ACCESS.scattered);
     if (opcode !== OP.if && opcode !== OP.brIf) return;
     this.#groups.close();
     this.#plans.addEdit(EDIT.unlikely, offset, reader.offset, 0);
@@ -291,11 +300,10 @@ export class FunctionAnalyzer {
     if (this.#height > this.#maxHeight) this.#maxHeight = this.#height;
   }
 
-  #look(opcode: number, offset: number): void {
+  #look(opcode: number, from: number, to: number, access: number): void {
     const lies = operandAboveAddress(opcode);
     this.#plans.looks = true;
-    this.#plans.addEdit(EDIT.probe, offset, offset, this.#looks[this.#nextLook + 1]! | (lies << ACCESS_BITS));
-    this.#nextLook += 2;
+    this.#plans.addEdit(EDIT.probe, from, to, access | (lies << ACCESS_BITS));
     const needs = this.#needs;
     needs.address = true;
     if (lies === OPERAND_ABOVE_ADDRESS.i32) needs.count = true;
@@ -447,6 +455,7 @@ export class FunctionAnalyzer {
         if (typeIndex >= this.#shape.types.length) malformed("type index");
         reader.u32();
         this.#callsUnknown = true;
+        if (this.#managed !== undefined) this.#needs.count = true;
         return this.#called(
           opcode === OP.callIndirect ? EDIT.callIndirect : EDIT.returnCallIndirect,
           offset,

@@ -34,29 +34,40 @@ export interface ProbeSnippet {
   readonly out: Writer;
   /** An i32. */
   readonly scratch: number;
+  /** The sample is the first line of every 4 KiB. The test is shorter, and objects lie at no regular distances. */
+  readonly byAddressBits: boolean;
   readonly probeFunction: number;
   readonly getFuel: () => void;
   readonly setFuel: () => void;
 }
 
 /** @returns the offset of a branch that is rarely taken. */
-export function emitCacheProbe({ out, scratch, probeFunction, getFuel, setFuel }: ProbeSnippet): number {
+export function emitCacheProbe({ out, scratch, byAddressBits, probeFunction, getFuel, setFuel }: ProbeSnippet): number {
   const local = (opcode: number): void => {
     out.byte(opcode);
     out.u32(scratch);
   };
+  const hash = (shift: number): void => {
+    out.ops(OP.i32Const, shift, OP.i32ShrU, OP.i32Const);
+    out.signed(HASH | 0);
+    out.byte(OP.i32Mul);
+  };
   local(OP.localTee);
   local(OP.localGet);
-  out.ops(OP.i32Const, LINE_SHIFT, OP.i32ShrU, OP.i32Const);
-  out.signed(HASH | 0);
-  out.byte(OP.i32Mul);
-  local(OP.localTee);
+  if (!byAddressBits) {
+    hash(LINE_SHIFT);
+    local(OP.localTee);
+  }
   out.byte(OP.i32Const);
-  out.signed(2 ** HASH_BITS);
-  out.byte(OP.i32LtU);
+  out.signed(byAddressBits ? (2 ** SAMPLE_SHIFT - 1) << LINE_SHIFT : 2 ** HASH_BITS);
+  out.ops(...(byAddressBits ? [OP.i32And, OP.i32Eqz] : [OP.i32LtU]));
   const branch = out.length;
   out.ops(OP.if, EMPTY_BLOCK);
   local(OP.localGet);
+  if (byAddressBits) {
+    hash(LINE_SHIFT + SAMPLE_SHIFT);
+    out.ops(OP.i32Const, SAMPLE_SHIFT, OP.i32ShrU);
+  }
   getFuel();
   out.byte(OP.call);
   out.u32(probeFunction);

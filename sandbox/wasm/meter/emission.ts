@@ -20,6 +20,7 @@ import { ACCESS, ACCESS_BITS } from "./locality.ts";
 import { EDIT, OPERAND_ABOVE_ADDRESS, type FunctionPlan, type PlanBuffer, type StoreGroup } from "./plan.ts";
 import { CANONICAL_F32, CANONICAL_F64, EMPTY_BLOCK, TYPE, writeCanonical } from "./snippets.ts";
 import { GROUPED } from "./store-group.ts";
+import { Reader } from "../binary/reader.ts";
 import { Writer } from "../binary/writer.ts";
 
 /** Indices of what the meter adds to the module. */
@@ -43,11 +44,15 @@ export interface EmissionContext {
   readonly costs: CostTable;
   /** See `managed.ts`. */
   readonly managed: boolean;
+  /** The type that a function of the given type has in a table of managed code. */
+  readonly tableTypeOf: (typeIndex: number) => number;
   readonly indices: MeterIndices;
   /** Type index of a block without parameters and with the results of the given function type. */
   readonly blockTypeOf: (typeIndex: number) => number;
   /** Whether a function takes part in counting the stack; imported ones do. */
   readonly tracked: (functionIndex: number) => boolean;
+  /** Whether it has a parameter for the stack. All functions in a table of managed code do, even if they ignore it. */
+  readonly takesStack: (functionIndex: number) => boolean;
   /** What callers have charged for a function's entry region. */
   readonly chargedByCallers: (functionIndex: number) => number;
   /** Imported functions are called through wrappers of the `memory` convention. */
@@ -106,7 +111,7 @@ export class FunctionEmitter {
     this.#loopFirst = plan.loopFirst;
     this.#frameBytes = plan.frameBytes;
     const type = shape.types[plan.typeIndex]!;
-    this.#declareLocals(plan, type.params.length);
+    this.#declareLocals(plan, type.params.length, this.#context.takesStack(functionIndex));
     const wrapped = this.#cached && plan.leavesEarly;
 
     this.#prologue(plan, this.#context.chargedByCallers(functionIndex));
@@ -131,13 +136,13 @@ export class FunctionEmitter {
     return this.#unlikely;
   }
 
-  #declareLocals(plan: FunctionPlan, paramCount: number): void {
+  #declareLocals(plan: FunctionPlan, paramCount: number, takesStack: boolean): void {
     const out = this.#out;
     this.#shift = 0;
     this.#paramCount = paramCount;
     if (this.#convention === "register") {
       this.#fuelLocal = paramCount + this.#shift++;
-      if (this.#tracked) this.#stackLocal = paramCount + this.#shift++;
+      if (takesStack) this.#stackLocal = paramCount + this.#shift++;
     }
     const extra: number[] = [];
     const add = (type: number): number => plan.localCount + this.#shift + extra.push(type) - 1;
@@ -230,7 +235,8 @@ export class FunctionEmitter {
         this.#call(argument);
         break;
       case EDIT.callIndirect:
-        this.#callByMemory(true, () => out.range(this.#bytes, plans.from(edit), to));
+        if (this.#context.managed) this.#callTable(new Reader(this.#bytes, plans.from(edit) + 1, to));
+        else this.#callByMemory(true, () => out.range(this.#bytes, plans.from(edit), to));
         break;
       case EDIT.returnCall:
         this.#leaveByCall(this.#context.tracked(argument));
@@ -298,7 +304,19 @@ export class FunctionEmitter {
     }
     this.#getFuel();
     if (tracked) this.#local(OP.localGet, this.#stackLocal);
+    else if (this.#context.takesStack(functionIndex)) this.#out.ops(OP.i64Const, 0);
     this.#local(OP.call, functionIndex);
+    this.#setFuel();
+  }
+
+  /** In managed code. Fuel and stack go below the index of the entry. */
+  #callTable(operands: Reader): void {
+    this.#local(OP.localSet, this.#countLocal);
+    this.#getFuel();
+    this.#local(OP.localGet, this.#stackLocal);
+    this.#local(OP.localGet, this.#countLocal);
+    this.#local(OP.callIndirect, this.#context.tableTypeOf(operands.u32()));
+    this.#out.u32(operands.u32());
     this.#setFuel();
   }
 
@@ -503,6 +521,7 @@ export class FunctionEmitter {
     const branch = emitCacheProbe({
       out: this.#out,
       scratch: this.#addressLocal,
+      byAddressBits: this.#context.managed && access === ACCESS.chained,
       probeFunction: access === ACCESS.chained ? firstLook + 1 : firstLook,
       getFuel: () => this.#getFuel(),
       setFuel: () => this.#setFuel(),

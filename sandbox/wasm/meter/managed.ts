@@ -4,7 +4,10 @@
  *
  * - A `nop` before an `if` or a `br_if` says that the branch is hardly ever taken. It has a lower price, and the engine
  *   moves its code aside. After such a `br_if` no new region begins, so a run that takes it has paid for what it skips.
- * - Every function counts fuel in a local, and loads it again when it catches an exception.
+ * - A `nop` before a load says that it may wait for memory, and two say that the next such load waits for it. No other
+ *   load is shown to the model of caches.
+ * - Fuel and stack travel in registers through tables too, so only exported functions keep their signatures. A function
+ *   that catches an exception loads the fuel that the thrower has stored.
  * - The model of caches is exported, so that the host can empty it and use an instance again.
  */
 import { unsupported } from "../binary/errors.ts";

@@ -112,8 +112,16 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   const sections = new Map<number, Uint8Array>();
   for (const [id, { start, end }] of shape.sections) sections.set(id, bytes.subarray(start, end));
   const addressTaken = findAddressTaken(shape, sections);
+  const exported = managed && findAddressTaken(shape, new Map([...sections].filter(([id]) => id === SECTION.export)));
   const plans = new PlanBuffer();
-  const analyzer = new FunctionAnalyzer({ shape, plans, costs, addressTaken, caches: options.caches ?? true, managed });
+  const analyzer = new FunctionAnalyzer({
+    shape,
+    plans,
+    costs,
+    addressTaken: exported ?? addressTaken,
+    caches: options.caches ?? true,
+    managed,
+  });
   let free: FunctionAnalyzer | undefined;
   const functions = analyzeFunctions(shape, (index, start, end) => {
     const price = priceOf(shape.bytes, start, end, options.fixedPrices ?? []);
@@ -127,7 +135,7 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   if (!valid) malformed("it does not validate");
 
   const types = new TypeAdditions(shape);
-  const context = emissionContext({ shape, plans, costs, functions, types, addressTaken, managed });
+  const context = emissionContext({ shape, plans, costs, functions, types, addressTaken, exported });
   const emitter = new FunctionEmitter(context);
   const code = writeCode(functions, types, context, emitter);
   if (bytes.length <= KEPT_MODULE_BYTES_MAX) lastAtWork.splice(0, 2, analyzer, emitter);
@@ -236,17 +244,22 @@ interface Analyzed {
   readonly functions: readonly FunctionPlan[];
   readonly types: TypeAdditions;
   readonly addressTaken: Uint8Array;
-  readonly managed: ManagedOptions | undefined;
+  /** For managed code: the functions that the host calls. */
+  readonly exported: Uint8Array | undefined;
 }
 
-function emissionContext({ shape, plans, costs, functions, types, addressTaken, managed }: Analyzed): EmissionContext {
+function emissionContext({ shape, plans, costs, functions, types, addressTaken, exported }: Analyzed): EmissionContext {
   const imported = shape.importedFunctionCount;
   const needs = stackNeeds(functions, imported);
-  const conventions = functions.map((plan, i) =>
-    conventionOf(plan, shape.types[plan.typeIndex]!, addressTaken[imported + i] === 1),
-  );
+  const tracked = (index: number): boolean => index < imported || needs[index - imported] === Infinity;
+  const conventions = functions.map((plan, i): Convention => {
+    if (exported === undefined)
+      return conventionOf(plan, shape.types[plan.typeIndex]!, addressTaken[imported + i] === 1);
+    if (plan.tailCalls) unsupported("tail calls in managed code");
+    return exported[imported + i] === 1 ? "memory" : "register";
+  });
   const entryCosts = functions.map((plan, i) =>
-    conventions[i] === "register" ? plans.regionCosts[plan.entryRegion]! : 0,
+    conventions[i] === "register" && addressTaken[imported + i] === 0 ? plans.regionCosts[plan.entryRegion]! : 0,
   );
   plans.chargeCallers((index) => entryCosts[index - imported]!);
   const firstAdded = shape.functionTypes.length;
@@ -256,7 +269,8 @@ function emissionContext({ shape, plans, costs, functions, types, addressTaken, 
     shape,
     plans,
     costs,
-    managed: managed !== undefined,
+    managed: exported !== undefined,
+    tableTypeOf: (typeIndex) => types.register(typeIndex, true),
     indices: {
       fuelGlobal: shape.globalCount,
       stackGlobal: shape.globalCount + 1,
@@ -268,7 +282,8 @@ function emissionContext({ shape, plans, costs, functions, types, addressTaken, 
       firstWrapper: firstCanonical + plans.canonicalHelpers.length,
     },
     blockTypeOf: (typeIndex) => types.resultsOnly(typeIndex),
-    tracked: (index) => index < imported || needs[index - imported] === Infinity,
+    tracked,
+    takesStack: (index) => tracked(index) || (exported !== undefined && addressTaken[index] === 1),
     chargedByCallers: (index) => entryCosts[index - imported]!,
     convention: (index): Convention => conventions[index - imported] ?? "memory",
   };
@@ -308,7 +323,7 @@ function writeCode(
   functions.forEach((plan, i) => {
     const index = shape.importedFunctionCount + i;
     const inRegisters = context.convention(index) === "register";
-    typeIndices.u32(inRegisters ? types.register(plan.typeIndex, context.tracked(index)) : plan.typeIndex);
+    typeIndices.u32(inRegisters ? types.register(plan.typeIndex, context.takesStack(index)) : plan.typeIndex);
     code.block(emitter.emit(index, plan));
     const { unlikelyBranches } = emitter;
     if (unlikelyBranches.length === 0) return;

@@ -139,6 +139,8 @@ export interface CodeShape {
   readonly entries: ReadonlyMap<number, number>;
   /** The local variables that are assigned. */
   readonly assigned: ReadonlySet<number>;
+  /** The local variables that `iinc` changes. */
+  readonly counters: ReadonlySet<number>;
   /** The starts of the blocks that end by throwing. */
   readonly throwing: ReadonlySet<number>;
   /** The start and the end of each backward jump, one after the other. */
@@ -162,6 +164,7 @@ export function shapeOf(code: Code): CodeShape {
 function findShape({ bytes, handlers }: Code): CodeShape {
   const entries = new Map<number, number>([[0, 1]]);
   const assigned = new Set<number>();
+  const counters = new Set<number>();
   const loops: number[] = [];
   const throws: number[] = [];
   let hasDynamicCall = false;
@@ -186,6 +189,7 @@ function findShape({ bytes, handlers }: Code): CodeShape {
     } else if (op === JVM.athrow) throws.push(at);
     else if (op < JVM.ireturn || op > JVM.return) {
       fallsInto[next] = 1;
+      if (op === JVM.iinc) counters.add(bytes[at + 1]!);
       if (op === JVM.invokedynamic) hasDynamicCall = true;
       else if (op >= JVM.istore0 && op < JVM.iastore) assigned.add((op - JVM.istore0) & 3);
       else if (op === JVM.iinc || (op >= JVM.istore && op < JVM.istore0)) assigned.add(bytes[at + 1]!);
@@ -201,5 +205,5 @@ function findShape({ bytes, handlers }: Code): CodeShape {
     if (start > previous) throwing.add(start);
     previous = at;
   }
-  return { entries, assigned, throwing, loops, hasDynamicCall };
+  return { entries, assigned, counters, throwing, loops, hasDynamicCall };
 }

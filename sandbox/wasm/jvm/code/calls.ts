@@ -4,15 +4,16 @@ import { ACCESS } from "../classes/class-file.ts";
 import { KIND } from "../classes/descriptors.ts";
 import { Unavailable } from "../errors.ts";
 import { RECORD } from "../layout.ts";
+import { HEAP } from "../link/loader.ts";
 import type { JavaClass, Method } from "../link/model.ts";
 import { LINKED_INLINE_BYTES_MAX } from "../link/reachability.ts";
 import type { Frame } from "./frame.ts";
 import { foldedCall, intrinsicOf, trap } from "./intrinsics.ts";
-import { constant, fixedWord, int, intOperation, load, type Value, WASM, ZERO } from "./ir.ts";
+import { constant, fixedWord, int, intOperation, load, PROBE, type Value, WASM, ZERO } from "./ir.ts";
 import type { Unit } from "./unit.ts";
 
 /** The longest bytecode that is inlined. Trivial methods are shorter than a call of them. */
-const INLINE_BYTES = { trivial: 6, hot: 40, inLoop: LINKED_INLINE_BYTES_MAX } as const;
+const INLINE_BYTES = { trivial: 6, hot: 48, inLoop: LINKED_INLINE_BYTES_MAX } as const;
 const INLINE_DEPTH_MAX = 8;
 /** Beyond this much inlined bytecode, a function takes longer to compile than it gains. */
 const INLINED_BYTES_MAX = { library: 500, tool: 500, submission: 3_000 } as const;
@@ -70,7 +71,7 @@ function shouldInline(frame: Frame, method: Method): boolean {
   if (code.bytes.length <= INLINE_BYTES.trivial) return true;
   if (!graph.hot || graph.block.cold || graph.inlinedBytes > INLINED_BYTES_MAX[unit.role]) return false;
   if (shape.throwing.has(0) || shape.loops.length > 0) return false;
-  return code.bytes.length <= INLINE_BYTES.hot || frame.inLoop;
+  return code.bytes.length <= INLINE_BYTES.hot || frame.inLoop || method.owner.name === HEAP;
 }
 
 /** Calls the method that the first argument's class has for `declared`. @throws Unavailable */
@@ -89,6 +90,7 @@ export function invokeVirtual(
     return kind === KIND.void ? undefined : constant(kind, 0);
   }
   const record = fixedWord(args[0]!, 0);
+  if (graph.isFirstTouch(args[0]!)) record.probe = PROBE.object;
   const entry =
     plan.type === "slot"
       ? fixedWord(record, unit.data.tableOffset + 4 * plan.index)

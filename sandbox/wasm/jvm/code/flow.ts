@@ -70,7 +70,7 @@ export function isInLoop(block: Block, header: Block): boolean {
   return false;
 }
 
-function redirect(block: Block, from: Block, to: Block): void {
+export function redirect(block: Block, from: Block, to: Block): void {
   block.targets = block.targets.map((target) => (target === from ? to : target));
   if (block.handler === from) block.handler = to;
 }

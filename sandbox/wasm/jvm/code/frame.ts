@@ -10,6 +10,7 @@ import {
   type Failure,
   intOperation,
   mayThrow,
+  type Place,
   type Statement,
   statement,
   type Value,
@@ -25,6 +26,9 @@ export interface Fact {
   readonly index: number;
 }
 
+/** In the place of an index: the subject is not null, or its object has been shown to the model of caches. */
+const NOT_NULL = -1;
+const PROBED = -2;
 const FACTS_MAX = 24;
 const TREE_NODES_MAX = 40;
 const TEMPORARIES_KEPT = 6;
@@ -74,11 +78,20 @@ export class GraphBuilder {
       this.facts = this.facts.filter(({ subject, index }) => subject !== result && index !== result);
   }
 
-  knows(subject: number, index = -1): boolean {
-    return this.facts.some((fact) => fact.subject === subject && (index < 0 || fact.index === index));
+  knows(subject: number, index = NOT_NULL): boolean {
+    for (const fact of this.facts)
+      if (fact.subject === subject && (index === NOT_NULL ? fact.index >= NOT_NULL : fact.index === index)) return true;
+    return false;
   }
 
-  learn(subject: number, index = -1): void {
+  /** Whether an access to this object may wait for memory. The next one will not. */
+  isFirstTouch(object: Value): boolean {
+    if (object.steady || this.unit.role === "tool" || this.knows(object.number, PROBED)) return false;
+    this.learn(object.number, PROBED);
+    return true;
+  }
+
+  learn(subject: number, index = NOT_NULL): void {
     this.facts = [...this.facts.slice(1 - FACTS_MAX), { subject, index }];
   }
 
@@ -110,6 +123,8 @@ export class Frame {
   stack: Value[] = [];
   /** The current instruction is in a loop of this method or of a caller. */
   inLoop = false;
+  /** The local variables that count. */
+  counters: ReadonlySet<number> | undefined;
   /** The method has taken the address of an object. */
   usesAddresses = false;
   /** The variables that are reserved until the method ends. */
@@ -143,7 +158,7 @@ export class Frame {
   local(slot: number, kind: Kind): Value {
     let value = this.#locals.get(slot * 8 + kind);
     if (value === undefined) {
-      value = variable(kind, this.graph.acquire(kind));
+      value = variable(kind, this.graph.acquire(kind), false, kind === KIND.int && this.counters?.has(slot));
       this.owned.push(value.number);
       this.bind(slot, value);
     }
@@ -155,15 +170,15 @@ export class Frame {
     this.#locals.set(slot * 8 + value.kind, value);
   }
 
-  temporary(kind: Kind, nonNull = false): Value {
+  temporary(kind: Kind, like?: Value): Value {
     const index = this.graph.acquire(kind);
     this.temporaries.push(index);
-    return variable(kind, index, nonNull);
+    return variable(kind, index, like?.nonNull, like?.steady);
   }
 
   atom(value: Value): Value {
     if (value.isAtom) return value;
-    const temporary = this.temporary(value.kind, value.nonNull);
+    const temporary = this.temporary(value.kind, value);
     this.graph.add(statement("set", [value], { result: temporary.number }));
     return temporary;
   }
@@ -186,7 +201,7 @@ export class Frame {
     const nonNull = value.kind === KIND.reference && graph.isNonNull(value);
     for (let i = 0; i < stack.length; i++) {
       if (!stack[i]!.uses(index)) continue;
-      const copy = this.temporary(stack[i]!.kind);
+      const copy = this.temporary(stack[i]!.kind, stack[i]);
       graph.add(statement("set", [stack[i]!], { result: copy.number }));
       stack[i] = copy;
     }
@@ -201,9 +216,9 @@ export class Frame {
       if (stack[i]!.changeable || stack[i]!.kind === KIND.reference) stack[i] = this.atom(stack[i]!);
   }
 
-  store(op: number, address: Value, offset: number, value: Value): void {
+  store(op: number, address: Value, offset: number, value: Value, place: Place | undefined): void {
     this.settleLoads();
-    this.graph.add(statement("store", [address, value], { op, number: offset }));
+    this.graph.add(statement("store", [address, value], { op, number: offset, place }));
   }
 
   check(failure: Failure, guard: Value, ...operands: readonly Value[]): void {
@@ -219,7 +234,7 @@ export class Frame {
       this.check("throwNullPointer", intOperation(WASM.eqz, atom));
       if (atom.type === "variable") this.graph.learn(atom.number);
     }
-    return atom.type === "variable" ? variable(atom.kind, atom.number, true) : atom;
+    return atom.type === "variable" ? variable(atom.kind, atom.number, true, atom.steady) : atom;
   }
 
   /** Calls a method without inlining it. By default the garbage collector may run in it. */

@@ -9,9 +9,18 @@ import type { Method } from "../link/model.ts";
 import { findLoops, isInLoop, orderBlocks, rotateLoops, routeThroughSwitch } from "./flow.ts";
 import { type Block, type Graph, not, type Statement, type Value } from "./ir.ts";
 import { markRoots } from "./liveness.ts";
+import { predicateLoops } from "./loops.ts";
+import { useSelects } from "./selects.ts";
 import { parseMethod } from "./parser.ts";
 import { type InitializationTest, StatementWriter, WASM_TYPES } from "./statement-writer.ts";
 import type { Unit } from "./unit.ts";
+
+/** Each tells whether it has changed the graph. */
+const PASSES: readonly ((graph: Graph, blocks: readonly Block[]) => boolean)[] = [
+  useSelects,
+  (_, blocks) => rotateLoops(blocks),
+  predicateLoops,
+];
 
 /** Where a block is written. */
 interface Placement {
@@ -49,8 +58,8 @@ export class FunctionWriter {
     const graph = parseMethod(unit, method);
     let blocks = orderBlocks(graph.entry);
     let reducible = findLoops(blocks);
-    if (reducible && unit.isHot(method) && rotateLoops(blocks))
-      reducible = findLoops((blocks = orderBlocks(graph.entry)));
+    for (const pass of unit.isHot(method) ? PASSES : [])
+      if (reducible && pass(graph, blocks)) reducible = findLoops((blocks = orderBlocks(graph.entry)));
     const roots = markRoots(graph, blocks);
     if (!reducible) findLoops((blocks = orderBlocks(routeThroughSwitch(graph, blocks))));
     this.#places = place(blocks);
@@ -194,14 +203,15 @@ export class FunctionWriter {
     const [yes, no] = block.targets as [Block, Block];
     // Which way is written first: a cold one, a jump back, a jump forward, or the smaller one.
     const rank = (target: Block): number => {
-      if (!this.#isJump(block, target)) return target.cold && !block.cold ? -3 : this.#places[target.order]!.weight;
+      if (target.cold && !block.cold) return -3;
+      if (!this.#isJump(block, target)) return this.#places[target.order]!.weight;
       return target.order <= block.order ? -2 : -1;
     };
     const [first, second] = rank(yes) <= rank(no) ? [yes, no] : [no, yes];
     this.#writer.value(first === yes ? condition : not(condition));
+    if (first.cold && !block.cold) this.#out.byte(OP.nop);
     if (this.#isJump(block, first)) this.#jump(OP.brIf, block, first);
     else {
-      if (first.cold && !block.cold) this.#out.byte(OP.nop);
       this.#open(OP.if);
       this.#tree(first);
       this.#close();

@@ -1,5 +1,6 @@
 /** Methods whose calls become instructions: the raw memory of `dikast.vm.VM`, and arithmetic that WebAssembly has. */
 import { type Kind, KIND, kindOf, PRIMITIVES, signatureOf } from "../classes/descriptors.ts";
+import { HEAP } from "../link/loader.ts";
 import { findField, JavaClass, type Method } from "../link/model.ts";
 import { VM } from "../link/roots.ts";
 import { isLess, negated, widened } from "./arithmetic.ts";
@@ -11,6 +12,7 @@ import {
   LOADS,
   long,
   operation,
+  RAW,
   select,
   statement,
   STORES,
@@ -114,8 +116,14 @@ const get: Intrinsic = (_, [address], method) => {
   return load(kindOf(result), LOADS[result[0]!]!, ...split(address!));
 };
 
+/** The allocator writes only its own words and the headers of new objects. Other code may write any field. */
 const put: Intrinsic = (frame, [address, value], method) => {
-  frame.store(STORES[signatureOf(method.descriptor).parameters[1]![0]!]!, ...split(address!), value!);
+  frame.store(
+    STORES[signatureOf(method.descriptor).parameters[1]![0]!]!,
+    ...split(address!),
+    value!,
+    frame.method.owner.name === HEAP ? RAW : undefined,
+  );
   return undefined;
 };
 
@@ -149,6 +157,7 @@ define([VM], {
     return operation(KIND.int, WASM.none, object!);
   },
   object: instruction(WASM.none),
+  isOutside: instruction(WASM.geU),
   copy: bulk(WASM.copy),
   fill: bulk(WASM.fill),
   call: callEntry,

@@ -3,7 +3,7 @@
  * statement are trees without effects, which cannot fail because checks come before them.
  */
 import { type Kind, KIND } from "../classes/descriptors.ts";
-import type { JavaClass, Method } from "../link/model.ts";
+import type { Field, JavaClass, Method } from "../link/model.ts";
 
 /** WebAssembly's opcodes. Those above 255 follow the prefix 0xfc. */
 // prettier-ignore
@@ -16,7 +16,9 @@ export const WASM = {
   eq: 0x46,
   ne: 0x47,
   ltS: 0x48,
+  ltU: 0x49,
   gtS: 0x4a,
+  gtU: 0x4b,
   leS: 0x4c,
   geS: 0x4e,
   geU: 0x4f,
@@ -99,6 +101,13 @@ export const STORES: Readonly<Record<string, number>> = {
   C: 0x3b,
 };
 
+/** What is read or written: a field, the elements of one type, or memory at an address. */
+export type Place = Field | string;
+export const RAW: Place = "raw";
+
+/** How a load is shown to the meter's model of caches. The number is that of the `nop`s before it. */
+export const PROBE = { none: 0, element: 1, object: 2 } as const;
+
 export class Value {
   readonly type: "constant" | "variable" | "load" | "operation";
   readonly kind: Kind;
@@ -109,6 +118,14 @@ export class Value {
   /** It reads memory that a store or a call may change. */
   changeable = false;
   nonNull = false;
+  /** What a changeable load reads. */
+  place: Place | undefined = undefined;
+  probe: number = PROBE.none;
+  /**
+   * A guess that decides only about prices. As an index it walks through memory in order, and as a reference it is
+   * one that is used all the time, so neither waits for memory.
+   */
+  steady = false;
   /** The number of nodes in the tree. */
   size = 1;
   /** The value of a `long` constant, or what a constant reference stands for. */
@@ -131,6 +148,15 @@ export class Value {
     return this.operands.length === 0;
   }
 
+  /** The same node over other operands. */
+  with(operands: readonly Value[]): Value {
+    const result = new Value(this.type, this.kind, this.op, this.number, operands);
+    result.place = this.place;
+    result.probe = this.probe;
+    result.changeable ||= this.place !== undefined;
+    return result;
+  }
+
   uses(index: number): boolean {
     if (this.type === "variable") return this.number === index;
     for (const operand of this.operands) if (operand.uses(index)) return true;
@@ -144,6 +170,7 @@ export function constant(kind: Kind, value: number, meaning?: Value["meaning"]):
   const result = new Value("constant", kind, 0, value, NONE);
   result.meaning = kind === KIND.long ? (meaning ?? BigInt(value)) : meaning;
   result.nonNull = value !== 0;
+  result.steady = true;
   return result;
 }
 
@@ -151,14 +178,16 @@ export const int = (value: number): Value => constant(KIND.int, value);
 export const long = (value: bigint): Value => constant(KIND.long, Number(value), value);
 export const ZERO = int(0);
 
-export function variable(kind: Kind, index: number, nonNull = false): Value {
+export function variable(kind: Kind, index: number, nonNull = false, steady = false): Value {
   const result = new Value("variable", kind, 0, index, NONE);
   result.nonNull = nonNull;
+  result.steady = steady;
   return result;
 }
 
-export function load(kind: Kind, op: number, address: Value, offset: number): Value {
+export function load(kind: Kind, op: number, address: Value, offset: number, place = RAW): Value {
   const result = new Value("load", kind, op, offset, [address]);
+  result.place = place;
   result.changeable = true;
   return result;
 }
@@ -176,7 +205,9 @@ export function operation(kind: Kind, op: number, ...operands: readonly Value[])
     const folded = fold(op, a!.number, b?.number ?? 0);
     if (folded !== undefined) return constant(kind, folded);
   }
-  return new Value("operation", kind, op, 0, operands);
+  const result = new Value("operation", kind, op, 0, operands);
+  result.steady = (op === WASM.add || op === WASM.sub) && a!.steady && b!.steady;
+  return result;
 }
 
 export const intOperation = (op: number, ...operands: readonly Value[]): Value => operation(KIND.int, op, ...operands);
@@ -245,6 +276,8 @@ export interface Statement {
   readonly number: number;
   readonly method: Method | undefined;
   readonly guard: Value | undefined;
+  /** What a store writes. If it is undefined, that may be anything. */
+  readonly place: Place | undefined;
   /** The garbage collector may run before it returns. */
   readonly collects: boolean;
   /** Its result must be written to the shadow stack. */
@@ -260,6 +293,7 @@ export function statement(type: Statement["type"], operands: readonly Value[], m
     number: more.number ?? 0,
     method: more.method,
     guard: more.guard,
+    place: more.place,
     collects: more.collects ?? false,
     rooted: false,
   };

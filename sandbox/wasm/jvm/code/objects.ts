@@ -4,6 +4,7 @@ import type { Constant } from "../classes/constant-pool.ts";
 import { descriptorOf, KIND, kindOf, OBJECT, shiftOf } from "../classes/descriptors.ts";
 import { Unavailable } from "../errors.ts";
 import { aligned, ARRAY_ELEMENTS, ARRAY_LENGTH, RECORD, typeMark } from "../layout.ts";
+import { HEAP } from "../link/loader.ts";
 import type { Field, JavaClass } from "../link/model.ts";
 import { initialize, invoke, isInitialized } from "./calls.ts";
 import type { Frame } from "./frame.ts";
@@ -16,6 +17,8 @@ import {
   LOADS,
   long,
   not,
+  PROBE,
+  RAW,
   STORES,
   type Value,
   variable,
@@ -23,8 +26,6 @@ import {
   ZERO,
 } from "./ir.ts";
 import type { Unit } from "./unit.ts";
-
-export const HEAP = "dikast/vm/Heap";
 
 /** @throws Unavailable */
 export function constantValue({ data, loader }: Unit, value: Constant): Value {
@@ -49,22 +50,28 @@ export function getStatic(frame: Frame, field: Field): Value {
       return constant(kind, unit.image!.word(field.offset));
   }
   initialize(frame, field.owner);
-  return load(kind, LOADS[field.descriptor[0]!]!, ZERO, unit.data.addressOf(field));
+  const value = load(kind, LOADS[field.descriptor[0]!]!, ZERO, unit.data.addressOf(field), field);
+  value.steady = true;
+  return value;
 }
 
 export function putStatic(frame: Frame, field: Field): void {
   if (field.constant !== undefined) return void frame.pop();
   initialize(frame, field.owner);
-  frame.store(STORES[field.descriptor[0]!]!, ZERO, frame.unit.data.addressOf(field), frame.pop());
+  frame.store(STORES[field.descriptor[0]!]!, ZERO, frame.unit.data.addressOf(field), frame.pop(), field);
 }
 
-export function getField(frame: Frame, { descriptor, offset }: Field): Value {
-  return load(kindOf(descriptor), LOADS[descriptor[0]!]!, frame.nonNull(frame.pop()), offset);
+export function getField(frame: Frame, field: Field): Value {
+  const object = frame.nonNull(frame.pop());
+  const value = load(kindOf(field.descriptor), LOADS[field.descriptor[0]!]!, object, field.offset, field);
+  if (frame.graph.isFirstTouch(object)) value.probe = PROBE.object;
+  value.steady = object.steady && (field.descriptor === "I" || field.descriptor.startsWith("["));
+  return value;
 }
 
-export function putField(frame: Frame, { descriptor, offset }: Field): void {
+export function putField(frame: Frame, field: Field): void {
   const value = frame.pop();
-  frame.store(STORES[descriptor[0]!]!, frame.nonNull(frame.pop()), offset, value);
+  frame.store(STORES[field.descriptor[0]!]!, frame.nonNull(frame.pop()), field.offset, value, field);
 }
 
 /** Checks an index, and returns the element's address as a base and an offset. Null fails as an empty array does. */
@@ -73,7 +80,10 @@ function element(frame: Frame, array: Value, index: Value, shift: number): [Valu
   const i = frame.atom(index);
   const variables = array.type === "variable" && i.type === "variable";
   if (!variables || !graph.knows(array.number, i.number)) {
-    frame.check("throwIndex", intOperation(WASM.geU, i, fixedWord(array, ARRAY_LENGTH)), array, i);
+    const length = fixedWord(array, ARRAY_LENGTH);
+    // A short array that is indexed by constants is used like an object.
+    if (i.type === "constant" && graph.isFirstTouch(array)) length.probe = PROBE.object;
+    frame.check("throwIndex", intOperation(WASM.geU, i, length), array, i);
     if (array.type === "variable") graph.learn(array.number, variables ? i.number : -1);
   }
   if (i.type === "constant" && i.number >= 0 && i.number < 2 ** 24)
@@ -84,7 +94,9 @@ function element(frame: Frame, array: Value, index: Value, shift: number): [Valu
 export function loadElement(frame: Frame, descriptor: string): Value {
   const index = frame.pop();
   const [address, offset] = element(frame, frame.atom(frame.pop()), index, shiftOf(descriptor));
-  return load(kindOf(descriptor), LOADS[descriptor]!, address, offset);
+  const value = load(kindOf(descriptor), LOADS[descriptor]!, address, offset, descriptor);
+  if (!index.steady && frame.unit.role !== "tool") value.probe = PROBE.element;
+  return value;
 }
 
 export function storeElement(frame: Frame, descriptor: string): void {
@@ -105,12 +117,12 @@ export function storeElement(frame: Frame, descriptor: string): void {
     );
     frame.call(loader.helper("checkStore"), [component, value], { guard, collects: false });
   }
-  frame.store(STORES[descriptor]!, address, offset, value);
+  frame.store(STORES[descriptor]!, address, offset, value, descriptor);
 }
 
 function allocate(frame: Frame, helper: string, args: readonly Value[]): Value {
   const object = frame.atom(invoke(frame, frame.unit.loader.helper(helper, HEAP), args)!);
-  return object.type === "variable" ? variable(KIND.reference, object.number, true) : object;
+  return object.type === "variable" ? variable(KIND.reference, object.number, true, true) : object;
 }
 
 export function newObject(frame: Frame, type: JavaClass): Value {
@@ -128,7 +140,7 @@ export function newArrays(frame: Frame, type: JavaClass, dimensions: number): Va
   frame.settleLoads();
   const lengths = frame.popAll(dimensions);
   const list = newArray(frame, loader.load("[I"), int(dimensions));
-  lengths.forEach((length, i) => frame.store(WASM.store, list, ARRAY_ELEMENTS + 4 * i, length));
+  lengths.forEach((length, i) => frame.store(WASM.store, list, ARRAY_ELEMENTS + 4 * i, length, RAW));
   return frame.call(loader.helper("newArrays"), [int(data.recordOf(type)), list, ZERO])!;
 }
 
@@ -143,11 +155,12 @@ function isExact(type: JavaClass): boolean {
 }
 
 /** 1 or 0. Null needs no test of its own: the zeros at address 0 match no class. */
-export function isInstance(frame: Frame, object: Value, type: JavaClass): Value {
+export function isInstance(frame: Frame, object: Value, type: JavaClass, probe = false): Value {
   const { data, loader } = frame.unit;
   if (type.name === OBJECT) return not(not(object));
   const record = data.recordOf(type);
   const actual = fixedWord(object, 0);
+  if (probe) actual.probe = PROBE.object;
   if (isExact(type)) return intOperation(WASM.eq, actual, int(record));
   if (type.component !== undefined)
     return frame.call(loader.helper("isArrayOf"), [actual, int(record)], { collects: false })!;
@@ -160,7 +173,7 @@ export function cast(frame: Frame, value: Value, type: JavaClass): Value {
   const object = frame.atom(value);
   const record = int(data.recordOf(type));
   if (type.component === undefined || isExact(type))
-    frame.check("throwCast", not(isInstance(frame, object, type)), object, record);
+    frame.check("throwCast", not(isInstance(frame, object, type, frame.graph.isFirstTouch(object))), object, record);
   else {
     const guard = intOperation(WASM.ne, fixedWord(object, 0), record);
     frame.call(loader.helper("checkArrayCast"), [object, record], { guard, collects: false });

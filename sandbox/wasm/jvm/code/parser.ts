@@ -57,7 +57,12 @@ export function parseMethod(unit: Unit, method: Method): Graph {
   const entry = graph.block;
   const frame = new Frame(graph, method, undefined);
   const args = method.parameterKinds.map((kind, i) =>
-    variable(kind, graph.acquire(kind), i === 0 && method.hasReceiver),
+    variable(
+      kind,
+      graph.acquire(kind),
+      i === 0 && method.hasReceiver,
+      kind !== KIND.reference || (i === 0 && method.hasReceiver),
+    ),
   );
   if (method.code !== undefined && method.code.handlers.length > 0) graph.caught = graph.acquire(KIND.int);
   if (method.code === undefined) throwUnavailable(frame, new Unavailable(method.fullName));
@@ -133,11 +138,13 @@ class Parser {
     const frame = this.#frame;
     const graph = this.#graph;
     let slot = 0;
+    frame.counters = this.#shape.counters;
     frame.method.parameterKinds.forEach((kind, i) => {
       const value = args[i]!;
       if (value.kind !== kind) malformed(`an argument of ${frame.method.fullName}`);
       if (!this.#shape.assigned.has(slot)) frame.bind(slot, value);
-      else if (frame.caller === undefined) frame.bind(slot, variable(kind, value.number));
+      else if (frame.caller === undefined)
+        frame.bind(slot, variable(kind, value.number, false, frame.counters!.has(slot)));
       else frame.assign(frame.local(slot, kind), value);
       slot += slotsOf(kind);
     });

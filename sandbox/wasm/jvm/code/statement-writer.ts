@@ -97,6 +97,7 @@ export class StatementWriter {
     if (value.type === "variable") return this.local(OP.localGet, value.number);
     if (value.type === "constant") return this.#constant(value);
     for (const operand of value.operands) this.value(operand);
+    for (let i = 0; i < value.probe; i++) this.out.byte(OP.nop);
     if (value.type === "load") this.#access(value.op, value.number);
     else this.#instruction(value.op);
   }

@@ -198,7 +198,7 @@ function recordMethod(site: Site): Code {
   const fields = site.arguments.slice(2).map((_, i) => argument(site, i + 2, "handle").member);
   const code = site.name === "toString" ? newBuilder() : new Assembler();
   const read = (slot: number, { name, descriptor }: (typeof fields)[number]): Assembler =>
-    code.load(ANY, slot).member(JVM.getfield, record, name, descriptor);
+    code.load(ANY, slot).type(JVM.checkcast, record).member(JVM.getfield, record, name, descriptor);
   if (site.name === "toString") {
     append(code.string(`${site.owner.file.nesting?.simpleName ?? record.slice(record.lastIndexOf("/") + 1)}[`), TEXT);
     fields.forEach((field, i) => {

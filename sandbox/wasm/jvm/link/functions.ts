@@ -1,6 +1,9 @@
 /** Gives out the indices of a module's types, functions and table entries as code asks for them. */
-import { type Kind, KIND } from "../classes/descriptors.ts";
-import type { Method } from "./model.ts";
+import { Assembler } from "../classes/assembler.ts";
+import { JVM } from "../classes/bytecode.ts";
+import { ACCESS } from "../classes/class-file.ts";
+import { type Kind, KIND, signatureOf } from "../classes/descriptors.ts";
+import { Method } from "./model.ts";
 
 export interface FunctionType {
   readonly parameters: readonly Kind[];
@@ -33,8 +36,9 @@ export class Functions {
   tableIndexOf(method: Method | undefined): number {
     if (method === undefined) return 0;
     if (method.tableIndex === 0 && method.reached && !method.inImage) {
-      this.indexOf(method);
-      method.tableIndex = this.tableStart + this.table.push(method) - 1;
+      const entry = this.indexOf(method) < this.importCount ? forwarderOf(method) : method;
+      this.indexOf(entry);
+      method.tableIndex = this.tableStart + this.table.push(entry) - 1;
     }
     return method.tableIndex;
   }
@@ -56,4 +60,11 @@ export class Functions {
     }
     return index;
   }
+}
+
+/** The meter adds parameters to the functions in the table, which it cannot do for an import. */
+function forwarderOf({ owner, name, descriptor }: Method): Method {
+  const { parameters, result } = signatureOf(descriptor);
+  const code = new Assembler().loadAll(parameters, 0).member(JVM.invokestatic, owner.name, name, descriptor);
+  return new Method(owner, { name, descriptor, access: ACCESS.static, code: code.return(result).finish() });
 }

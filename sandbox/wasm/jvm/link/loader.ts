@@ -10,6 +10,7 @@ import { aligned, HEADER_BYTES, RECORD_BYTES } from "../layout.ts";
 import { Field, findField, findMethod, JavaClass, Method } from "./model.ts";
 
 export const SUPPORT = "dikast/vm/Support";
+export const HEAP = "dikast/vm/Heap";
 export const CLASS = "java/lang/Class";
 
 export interface LoaderOptions {

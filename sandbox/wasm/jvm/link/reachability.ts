@@ -81,7 +81,8 @@ export class Reachability {
       this.#current = method;
       if (method.code === undefined) continue;
       if (!method.inImage) this.#scan(method, method.code);
-      else if (method.code.bytes.length <= FACTORY_BYTES_MAX) this.#scan(method, method.code, JVM.new);
+      else if (method.isVirtual && method.code.bytes.length <= FACTORY_BYTES_MAX)
+        this.#scan(method, method.code, JVM.new);
     }
     this.#current = undefined;
   }

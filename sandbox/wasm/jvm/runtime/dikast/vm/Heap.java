@@ -60,7 +60,7 @@ public final class Heap {
         putInt(CURSOR, 0);
         putInt(CHUNK_END, 0);
         // In proportion to this collection's work, so that all of them together take linear time.
-        putInt(BUDGET, (int) Math.min(1 << 30, allowance + 2L * work + (top - start) / 8));
+        putInt(BUDGET, (int) Math.min(1 << 30, allowance + 3L * work + (top - start) / 8));
     }
 
     static void begin() {

@@ -46,6 +46,9 @@ public final class VM {
 
     public static native void fill(int to, int byteValue, int bytes);
 
+    /** Whether an index is negative or too large, in one comparison that the translator can move out of a loop. */
+    public static native boolean isOutside(int index, int length);
+
     /** Ends the run with a runtime error. */
     public static native void trap();
 

@@ -26,13 +26,20 @@ class String_Patch {
 
   char charAt(int index) {
     byte[] bytes = value;
-    if (coder != String.LATIN1) return StringUTF16.charAt(bytes, index);
-    if (index < 0 || index >= bytes.length) checkIndex(index, bytes.length);
-    return (char) (VM.getByte(Os.pointer(bytes) + index) & 0xff);
+    if (coder != String.LATIN1) {
+      VM.rare();
+      return StringUTF16.charAt(bytes, index);
+    }
+    if (VM.isOutside(index, bytes.length)) throw outside(index, bytes.length);
+    return (char) (bytes[index] & 0xff);
+  }
+
+  private static RuntimeException outside(int index, int length) {
+    return Preconditions.SIOOBE_FORMATTER.apply("checkIndex", java.util.List.of(index, length));
   }
 
   static void checkIndex(int index, int length) {
-    if (index < 0 || index >= length) Preconditions.checkIndex(index, length, Preconditions.SIOOBE_FORMATTER);
+    if (VM.isOutside(index, length)) throw outside(index, length);
   }
 }
 
@@ -69,9 +76,34 @@ class StringUTF16_Patch {
   static final int LO_BYTE_SHIFT = 8;
 
   static boolean isBigEndian() { return false; }
+
+  static int compress(char[] source, int from, byte[] target, int to, int length) {
+    return StringCoding_Patch.narrow(source, from, target, to, length, 0xff00ff00ff00ff00L);
+  }
 }
 
 class StringCoding_Patch {
+  static int implEncodeAsciiArray(char[] source, int from, byte[] target, int to, int length) {
+    return narrow(source, from, target, to, length, 0xff80ff80ff80ff80L);
+  }
+
+  /** Copies characters until one has a bit of the mask, which is repeated for four of them, and returns their number. */
+  static int narrow(char[] source, int from, byte[] target, int to, int length, long mask) {
+    if (length <= 0) return length;
+    if ((from | to | source.length - length - from | target.length - length - to) < 0)
+      throw new ArrayIndexOutOfBoundsException();
+    int read = Os.pointer(source) + 2 * from;
+    int write = Os.pointer(target) + to;
+    int count = 0;
+    for (long four; count + 4 <= length && ((four = VM.getLong(read + 2 * count)) & mask) == 0; count += 4) {
+      four = (four | four >>> 8) & 0x0000ffff0000ffffL;
+      VM.putInt(write + count, (int) (four | four >>> 16));
+    }
+    for (char c; count < length && ((c = VM.getChar(read + 2 * count)) & mask) == 0; count++)
+      VM.putByte(write + count, (byte) c);
+    return count;
+  }
+
   static int countPositives(byte[] bytes, int from, int length) {
     if (length <= 0) return length;
     if ((from | bytes.length - length - from) < 0) throw new ArrayIndexOutOfBoundsException();

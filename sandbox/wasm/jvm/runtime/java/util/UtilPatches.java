@@ -2,27 +2,9 @@ package java.util;
 
 import dikast.rt.Os;
 import dikast.vm.VM;
-import java.io.File;
-import java.io.FileInputStream;
-import java.io.FileNotFoundException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.CharsetDecoder;
 
 class Calendar_Patch {
   static Calendar createCalendar(TimeZone zone, Locale locale) { return new GregorianCalendar(zone, locale); }
-}
-
-/** Reads files through streams, because there are no channels. */
-abstract class Scanner_Patch {
-  native void original$init(InputStream source);
-  native void original$init(Readable source);
-
-  void $init(File source) throws FileNotFoundException { original$init(new FileInputStream(source)); }
-
-  void $init(File source, CharsetDecoder decoder) throws FileNotFoundException {
-    original$init(new InputStreamReader(new FileInputStream(source), decoder));
-  }
 }
 
 /** HotSpot fills arrays with vector instructions. */
