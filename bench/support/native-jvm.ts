@@ -15,6 +15,8 @@ export interface NativeRun {
 const QUICK_START = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
 const RUN_FLAGS = ["-XX:+UseSerialGC", "-Xss512m", "-Xmx2g", "-Dstdout.encoding=UTF-8", "-DONLINE_JUDGE=true"];
 const TICK_MS = 10;
+/** The exit code after the signal that enforces the limit. */
+const KILLED = 137;
 
 export class NativeJvm {
   readonly #jdk: string;
@@ -38,7 +40,7 @@ export class NativeJvm {
     const command = [join(this.#jdk, "bin", "java"), ...RUN_FLAGS, "-cp", classPath, mainClass.replaceAll("/", ".")];
     const ran = spawnSync("bash", ["-c", script, input, ...command], { cwd: this.#work, maxBuffer: 2 ** 26 });
     const [user = 0, system = 0] = ran.stderr.toString().trim().split("\n").at(-1)!.split(" ").map(Number);
-    const failure = user + system > 0.95 * seconds ? "TLE" : "RE";
+    const failure = user + system > 0.9 * seconds || ran.status === KILLED ? "TLE" : "RE";
     return { verdict: ran.status === 0 ? "AC" : failure, stdout: ran.stdout, ms: Math.round(1000 * (user + system)) };
   }
 

@@ -1,8 +1,9 @@
 /** The JDK as the Java and Kotlin recipes use it: its classes, and its tools, which compile our Java sources. */
-import { globSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { mkdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { SandboxError } from "../../../sandbox.ts";
 import { type ClassArchive, readArchive } from "../../../wasm/jvm/languages/class-archive.ts";
 import { conda, type RecipeContext } from "../../recipe.ts";
 
@@ -32,21 +33,23 @@ const LICENSED_MODULES = ["java.base", "jdk.compiler"];
 export class Jdk {
   readonly #context: RecipeContext;
   readonly #home: string;
+  readonly #programs: string;
   readonly #tools: string;
   /** The compiled classes of `runtime/`. */
   readonly runtime: string;
 
-  private constructor(context: RecipeContext, home: string) {
+  private constructor(context: RecipeContext, home: string, toolHome: string = home) {
     this.#context = context;
     this.#home = home;
+    this.#programs = path.join(toolHome, "bin");
     this.#tools = path.join(context.workDirectory, "tools");
     this.runtime = path.join(context.workDirectory, "runtime");
   }
 
   static async prepare(context: RecipeContext): Promise<Jdk> {
-    context.forHost({ "linux-x64": true });
+    const toolHome = installedJdk(`${process.platform}-${process.arch}`, process.env.JAVA_HOME);
     const unpacked = await context.unpack(JDK, (name) => name.startsWith(`${HOME}/`) && !UNUSED.test(name));
-    const jdk = new Jdk(context, path.join(unpacked, HOME));
+    const jdk = new Jdk(context, path.join(unpacked, HOME), toolHome);
     await jdk.compile("tools", ASM_FLAGS);
     await jdk.compile("runtime", [`--patch-module=java.base=${sourceFolder("runtime")}`]);
     return jdk;
@@ -64,7 +67,7 @@ export class Jdk {
     const options = ["-g:none", "-nowarn", "-proc:none", "-encoding", "UTF-8", "-XDstringConcat=inline", "-d", output];
     await mkdir(output, { recursive: true });
     const args = [...JVM_FLAGS.map((flag) => `-J${flag}`), ...options, ...flags, ...sources];
-    await this.#context.run(path.join(this.#home, "bin", "javac"), args, { cwd });
+    await this.#context.run(path.join(this.#programs, "javac"), args, { cwd });
     return output;
   }
 
@@ -101,15 +104,28 @@ export class Jdk {
   licenses(): readonly (readonly [string, Uint8Array])[] {
     const patterns = LICENSED_MODULES.map((name) => `${name}/*`);
     const names = globSync(patterns, { cwd: path.join(this.#home, "legal") }).toSorted();
-    return names.map((name) => [`licenses/openjdk/${name}`, this.read(`legal/${name}`)]);
+    return names.map((name) => [`licenses/openjdk/${name.replaceAll(path.sep, "/")}`, this.read(`legal/${name}`)]);
   }
 
   async #runTool(command: string, inputs: readonly string[]): Promise<ClassArchive> {
     const output = path.join(this.#context.workDirectory, "archive");
     const args = [...JVM_FLAGS, ...ASM_FLAGS, "-cp", this.#tools, "PackTool", command, output, ...inputs];
-    await this.#context.run(path.join(this.#home, "bin", "java"), args);
+    await this.#context.run(path.join(this.#programs, "java"), args);
     return readArchive(await readFile(output));
   }
+}
+
+/**
+ * The pack's classes always come from the pinned JDK, but its programs run only on x86-64 Linux. Other systems use the
+ * programs of their own JDK, whose directory this returns.
+ * @throws SandboxError if that is needed and missing.
+ */
+export function installedJdk(host: string, javaHome: string | undefined): string | undefined {
+  if (host === "linux-x64") return undefined;
+  const release = path.join(javaHome ?? "", "release");
+  if (javaHome && existsSync(release) && /^JAVA_VERSION="21\b/m.test(readFileSync(release, "utf8"))) return javaHome;
+  const advice = 'Set JAVA_HOME to one, or add a pack that was built elsewhere with "dikast languages add FILE"';
+  throw new SandboxError("DIKAST_SANDBOX_PACK_BUILD", `building this pack on ${host} needs a JDK 21. ${advice}`);
 }
 
 export function sourceFolder(name: string): string {
