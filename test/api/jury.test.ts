@@ -8,6 +8,7 @@ import { NodeBackend, serveTools, TokenBook } from "../../src/servers/integratio
 import { newToken } from "../../src/servers/integrations/tokens/index.ts";
 import { type ApiServer, serveApi } from "../../src/servers/socket/index.ts";
 import { get, onFailure } from "../servers/integrations/rig.ts";
+import { start } from "../support/command.ts";
 import { dikast } from "../support/dikast.ts";
 import { eventually } from "../support/eventually.ts";
 import { type TemporaryFolder, writeFolder } from "../support/folders.ts";
@@ -119,10 +120,14 @@ describe("jury", () => {
     assert.match(diff.stdout, /\n-# @FAKE@ print 4\n\+# @FAKE@ print 3\n/);
   });
 
-  test("the command: it overrides a verdict, and shows summaries and similar solutions", async () => {
+  test("the command: it overrides a verdict, follows the change, and shows summaries and similar solutions", async (t) => {
+    const following = start(["jury", "--follow", "--data-dir", folder.directory]);
+    t.after(() => following.process.kill());
+    await eventually("it lists what there is", () => following.stdout().includes("p2"));
     const id = ids[0]?.slice(0, 8) ?? "";
     assert.match((await run(id, "--override", "ac")).stderr, /needs --reason/);
     assert.equal((await run(id, "--override", "ac", "--reason", "close enough")).stdout, "the result is overridden\n");
+    await eventually("it reports the change", () => following.stdout().endsWith("AC (overridden)\n"));
     assert.equal((await sage.ask("jury-submissions", { verdict: "AC" })).total, 2);
     assert.match(
       (await run("--team", "P1", "-p", "A", "--summary")).stdout,
@@ -141,7 +146,11 @@ describe("jury", () => {
       onFailure,
     });
     t.after(async () => await server.close());
-    const token = await newToken(folder.directory, { name: "jury", scopes: ["jury"], expiresAt: null }, Date.now());
+    const token = await newToken(
+      folder.directory,
+      { name: "jury", scopes: ["jury", "submit"], expiresAt: null },
+      Date.now(),
+    );
     const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
     const read = async (rest: string) => (await get(server, `rest/jury/submissions${rest}`, headers)).body;
     assert.partialDeepStrictEqual(await read("?team=p1&limit=1"), {
@@ -180,6 +189,8 @@ describe("jury", () => {
     assert.partialDeepStrictEqual(await ask("problems/A"), { id: "sum", submissions: 3, tried: 2 });
     assert.partialDeepStrictEqual(await ask("problems/A/similar"), { compared: 2, pairs: [{ similarity: 1 }] });
     assert.partialDeepStrictEqual(await ask("problems/Z/similar"), { code: 404 });
+    const noWindow = await fetch(`${server.url}rest/start`, { method: "POST", headers });
+    assert.match(await noWindow.text(), /no individual windows/);
     const started = await fetch(`${server.url}rest/jury/submissions/${ids[1]}/rejudgings`, { method: "POST", headers });
     assert.equal(started.status, 201);
     assert.partialDeepStrictEqual((await sage.ask("rejudgings", {})).rejudgings, [

@@ -23,6 +23,11 @@ if got != wanted:
     open(sys.argv[3] + "/judgemessage.txt", "w").write("the sum is too small")
 sys.exit(42 if got == wanted else 43)
 `;
+const INTERACTOR = `import sys
+word = open(sys.argv[1]).read().strip()
+print(word, flush=True)
+sys.exit(42 if input() == word else 43)
+`;
 
 /** The names in bold in the guide's first section. */
 async function namesInGuide(): Promise<readonly string[]> {
@@ -34,11 +39,16 @@ async function namesInGuide(): Promise<readonly string[]> {
 test("jury: the guide, from a failed test to an audited override", { skip: NO_BROWSER }, async (t) => {
   const folder = await writeFolder({
     "contest/contest.yaml":
-      "name: Club Round\nduration: 1:00:00\nproblems: [sum]\nlanguages: [python3]\nevaluators: organizers\n" +
+      "name: Club Round\nduration: 1:00:00\nproblems: [sum, echo]\nlanguages: [python3]\nevaluators: organizers\n" +
       "scoreboard_freeze_duration: 1:00:00\nscoreboard_type: score\n",
     "contest/sum/problem.yaml": "name: Sum\nvalidation: custom\nlimits:\n  time_limit: 2\n",
     "contest/sum/problem_statement/problem.en.tex": "\\problemname{Sum}\nAdd $a$ and $b$.\n",
     "contest/sum/output_validators/check/check.py": CHECKER,
+    "contest/echo/problem.yaml": "name: Echo\nvalidation: custom interactive\nlimits:\n  time_limit: 2\n",
+    "contest/echo/problem_statement/problem.en.tex": "\\problemname{Echo}\nRepeat the word.\n",
+    "contest/echo/output_validators/talk/talk.py": INTERACTOR,
+    "contest/echo/data/secret/1.in": "ping\n",
+    "contest/echo/data/secret/1.ans": "ping\n",
     "contest/sum/data/sample/1.in": "1 2\n",
     "contest/sum/data/sample/1.ans": "3\n",
     "contest/sum/data/secret/1.in": "20 22\n",
@@ -66,10 +76,10 @@ test("jury: the guide, from a failed test to an audited override", { skip: NO_BR
   t.after(() => [sage, ada, grace].forEach((api) => api.close()));
   await eventually("both are registered", async () => (await sage.call("machines", {})).machines.length === 2, LONG_MS);
   await sage.call("open-contest", { inMs: 0 });
-  const submit = async (team, text: string) => {
+  const submit = async (team, text: string, problem = "A") => {
     await eventually("it has started", async () => (await team.call("status", {})).status.phase === "running", LONG_MS);
     const source = Buffer.from(text).toString("base64");
-    const { submission } = await team.call("submit", { problem: "A", language: "python3", filename: "a.py", source });
+    const { submission } = await team.call("submit", { problem, language: "python3", filename: "a.py", source });
     await team.request({ type: "watch", submission });
     return submission;
   };
@@ -149,6 +159,10 @@ test("jury: the guide, from a failed test to an audited override", { skip: NO_BR
   const audited = await run("audit", at("archive"), "--keys", at("keys.json"), "--reexecute", "4");
   assert.equal(audited.code, 0, audited.stdout + audited.stderr);
   assert.match(audited.stdout, /overridden: \w{8} WA → WA, 40 points by \S+: half marks for the idea/);
+
+  const talk = await submit(ada, 'input()\nprint("pong")\n', "B");
+  await page.goto(new URL(`/jury/${talk}`, page.url()).href);
+  await page.locator(".results").getByText("pong").waitFor();
 
   await page.goto(new URL(`/jury/${second}`, page.url()).href);
   await user.press("Rejudge");
