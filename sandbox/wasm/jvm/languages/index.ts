@@ -9,19 +9,27 @@ import { type JvmDialect, JvmToolchain } from "./toolchain.ts";
 /** Goes up whenever the choice of sources or of the main class could change a verdict. */
 const TOOLCHAIN_VERSION = "1";
 
-const JAVA_SAMPLE = `import java.util.*;
+/** The samples use what most programs use, so that warming up compiles its machine code. */
+const JAVA_SAMPLE = `import java.io.*;
+import java.util.*;
 public class Main {
-  public static void main(String[] args) {
-    Scanner in = new Scanner("1 2");
-    List<Integer> numbers = new ArrayList<>();
-    while (in.hasNextInt()) numbers.add(in.nextInt());
+  public static void main(String[] args) throws IOException {
+    BufferedReader in = new BufferedReader(new InputStreamReader(new ByteArrayInputStream("1 2\\n3".getBytes())));
+    List<Integer> numbers = new ArrayList<>(List.of(new Scanner(in.readLine()).nextInt()));
+    numbers.add(Integer.parseInt(new StringTokenizer(in.readLine().split(" ")[0]).nextToken()));
     numbers.sort((a, b) -> b - a);
-    System.out.println("sorted " + numbers);
+    Map<Integer, Long> counts = new HashMap<>();
+    for (int number : numbers) counts.merge(number, 1L, Long::sum);
+    PrintWriter out = new PrintWriter(System.out);
+    out.printf("%d %.2f%n", new PriorityQueue<>(numbers).poll(), 0.5);
+    out.flush();
+    System.out.println("counts " + new TreeMap<>(counts) + new Scanner(System.in).hasNext());
   }
 }
 `;
 const KOTLIN_SAMPLE = `fun main() {
-  val numbers = "1 2".split(" ").map { it.toInt() }
+  val numbers = (readLine() ?: "1 2").split(" ").map { it.toInt() }
+  println("%.2f".format(0.5) + numbers.groupingBy { it }.eachCount())
   println("sorted \${numbers.sortedDescending()}")
 }
 `;

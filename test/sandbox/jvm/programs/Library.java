@@ -59,6 +59,17 @@ public class Library {
   static void numbers() {
     BigInteger big = BigInteger.valueOf(3).pow(5000);
     show(big.multiply(big).sqrt().equals(big), big.toString().length(), big.modPow(big, BigInteger.valueOf(1_000_000_007)));
+    Random random = new Random(5);
+    int checksum = 0;
+    for (int i = 0; i < 400; i++) {
+      BigInteger[] three = new BigInteger[3];
+      for (int j = 0; j < 3; j++) {
+        int bits = 2 + random.nextInt(j == 0 ? 1500 : 400);
+        three[j] = random.nextInt(3) == 0 ? BigInteger.ONE.shiftLeft(bits + 31 & -32).subtract(BigInteger.ONE) : new BigInteger(bits, random);
+      }
+      checksum = Objects.hash(checksum, three[0].multiply(three[1]), three[0].pow(2), three[0].modPow(three[1], three[2].setBit(i % 2)));
+    }
+    show(checksum);
     show(BigInteger.TEN.pow(20).nextProbablePrime(), big.gcd(BigInteger.valueOf(81)), BigInteger.TWO.pow(127).subtract(BigInteger.ONE).isProbablePrime(10));
     show(BigDecimal.ONE.divide(new BigDecimal("7"), 20, RoundingMode.HALF_UP), new BigDecimal(2).sqrt(MathContext.DECIMAL128));
     show(Math.floorMod(-7, 3), Math.round(-2.5), Math.hypot(3, 4), Math.pow(2, 10), Math.multiplyHigh(-1L << 40, 1L << 40), Math.cbrt(27));

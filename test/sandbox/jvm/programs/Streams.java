@@ -15,6 +15,8 @@ public class Streams {
     StreamTokenizer tokens = new StreamTokenizer(new StringReader("-1.5 word"));
     while (tokens.nextToken() != StreamTokenizer.TT_EOF) System.out.print(tokens.sval == null ? tokens.nval : tokens.sval);
 
+    for (char half : "😀é".toCharArray()) System.out.print(half);
+
     PrintWriter out = new PrintWriter(new BufferedWriter(new OutputStreamWriter(new FileOutputStream(FileDescriptor.out))));
     out.printf("%n%5d|%-5s|%05.2f|%,d|%x|%e|%b|%c|%10.3g|%S|%%%n", 42, "é", Math.PI, 1234567890L, -1, 1e-7, true, '漢', 12345.678, "ß");
     out.println(String.format(Locale.GERMANY, "%,.2f", 1234.5) + String.format(Locale.ROOT, " %.0f %.20f", 2.5, 0.1));
