@@ -80,8 +80,8 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
       leading.queued.delete(requestIdOf(change.message));
       return;
     case "void":
-      // Its signer was removed as a trusted judge while the verdict waited. Another judge must be able to settle it.
-      if (change.entry === "verdict" && change.fault === "foreign-evaluator") leading.settling.clear();
+      // A signer was banned or removed as a trusted judge while the verdict waited. Others must be able to settle it.
+      if (change.entry === "verdict") leading.settling.clear();
       return;
     case "map":
       if (

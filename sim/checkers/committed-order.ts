@@ -15,6 +15,7 @@ export const committedOrder: CheckerMaker = () => {
   return {
     name: NAME,
     noticed(host, notice) {
+      if (notice.type === "fork" && notice.switched) reached.delete(host.index);
       if (notice.type !== "block-committed") return;
       const before = reached.get(host.index);
       if (before !== undefined && before.incarnation === host.incarnation && notice.index !== before.index + 1) {

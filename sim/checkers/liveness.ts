@@ -64,7 +64,9 @@ function unsettledAt(host: Host, contest: CheckerContext["contest"], isTimeUp: b
   if (state === undefined) return undefined;
   const status = statusOf(state);
   if (status.phase === "joining" || status.phase === "waiting") return `still ${status.phase}`;
-  if ((status.secrecy?.pretests.length ?? 0) > 0) return "the final tests have not decided";
+  // Final tests wait for open disputes, and those wait for the next session.
+  const awaitsSession = status.disputed > 0 && contest.scenario.sessionMs >= contest.scenario.livenessMs;
+  if ((status.secrecy?.pretests.length ?? 0) > 0 && !awaitsSession) return "the final tests have not decided";
   if (status.phase === "ended" && contest.scenario.finalTests !== true) return undefined;
   if (status.central === null) return "knows no central leader";
   if (status.cluster !== null && status.cluster.leader === null)

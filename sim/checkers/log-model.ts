@@ -6,6 +6,7 @@
 import {
   type Block,
   codec,
+  decodeBody,
   type EntryOf,
   type Hash,
   JURY,
@@ -59,6 +60,8 @@ export class LogModel {
   readonly #proves: (entry: EntryOf<"verdict">, submission: ModelSubmission, wasRefilled: boolean) => boolean;
   /** Sessions whose clusters got further members while they ran. */
   readonly #refilled = new Set<number>();
+  /** A ban voids the votes of verdicts that are logged after it. */
+  #hasBan = false;
 
   /** Whether a leader's assignments may be void. */
   readonly #favours: (leader: NodeId) => boolean;
@@ -75,6 +78,7 @@ export class LogModel {
   apply({ block, message }: CommittedBlock): readonly ModelChange[] {
     const changes: ModelChange[] = [];
     for (const entry of block.entries) {
+      this.#hasBan ||= entry.type === "order" && decodeBody("order", entry.message.body)?.action.type === "disqualify";
       if (entry.type === "receipt") changes.push(this.#receive(entry));
       else if (entry.type === "assignment") this.#assign(entry, message.signer);
       else if (entry.type === "verdict") changes.push(this.#settle(entry));
@@ -129,7 +133,7 @@ export class LogModel {
       submission !== undefined &&
       submission.settled === "no" &&
       attempt.some((each) => each.session === session && each.cluster === cluster) &&
-      this.#proves(entry, submission, cluster === TRUSTED || this.#refilled.has(session));
+      this.#proves(entry, submission, cluster === TRUSTED || this.#hasBan || this.#refilled.has(session));
     if (!counts) return { type: "void", entry: "verdict" };
     submission.settled = "verdict";
     submission.verdict = statement;
