@@ -69,7 +69,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   "judging-long": "merge tests, or lower the time limit",
   "time-limit-long": "set a shorter time limit if the reference solutions allow it",
   "input-validator-missing": "no action needed; a validator in input_validators/ would find broken tests",
-  "sample-missing": "tick a test as a sample in the editor, or put one into data/sample",
+  "sample-missing": "press Replace tests and drop sample.in and sample.out, or tick a sample in the editor",
   "secret-missing": "put the tests into data/secret; Polygon: get the full package",
   "verify-unexpected": "the solution is in the wrong folder, or a test or limit is wrong",
   "verify-skipped": "no action needed; this program is skipped",

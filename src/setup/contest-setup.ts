@@ -186,12 +186,13 @@ export class ContestSetup implements UploadTarget {
     );
   }
 
-  async fix(problem: string | null, rule: string | null, input: FixInput): Promise<void> {
+  async fix(problem: string | null, rule: string | null, input: FixInput, skipsStyle = false): Promise<void> {
     await this.#change(async (open) => {
       if (rule !== null) return await this.#fixOne(open, problem, rule, input);
       const { problems, findings } = viewOf({ ...open, jury: this.#jury, rehearsal: null, served: null });
       const all = [{ id: null, findings }, ...problems];
-      for (const { id, findings: own } of all) {
+      for (const { id, findings: found } of all) {
+        const own = found.filter(({ isStyle }) => !(skipsStyle && isStyle));
         // tidy-allow: a released name.
         const rules = new Set(own.flatMap((finding) => (finding.mend?.type === "button" ? [finding.rule] : [])));
         for (const each of rules) await this.#fixOne(open, id, each, input);

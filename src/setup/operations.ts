@@ -104,19 +104,20 @@ const SETUP_OPERATIONS = {
   }),
   /**
    * Fixes every finding of a rule. A null `problem` means the contest itself. A null `rule` applies all automatic fixes
-   * everywhere.
+   * everywhere, except those of style if `skipsStyle` is set.
    */
   // tidy-allow: a released name.
   mend: operation({
     request: v.object({
       problem: v.nullable(line),
       rule: v.nullable(line),
+      skipsStyle: flag,
       value: v.optional(line),
       file: v.optional(v.object({ name: line, source: base64 })),
     }),
     allow,
-    run: (setup, { problem, rule, value, file }) =>
-      done(setup.fix(problem, rule, { value, file: file && { name: file.name, bytes: file.source } })),
+    run: (setup, { problem, rule, value, file, skipsStyle }) =>
+      done(setup.fix(problem, rule, { value, file: file && { name: file.name, bytes: file.source } }, skipsStyle)),
   }),
   /** The problem as contestants will read it. */
   preview: operation({

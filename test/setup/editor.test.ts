@@ -152,3 +152,18 @@ test("setup: a folder of tests without a statement has one error, and its other 
   const shown = findings.filter(({ isStyle }) => !isStyle).map(({ severity, rule }) => `${severity} ${rule}`);
   assert.deepEqual(shown.toSorted(), ["error statement-missing", "warning sample-missing"]);
 });
+
+test("setup: fixing the shown findings does not fix the time limit before a solution was measured", async (t) => {
+  const { ask, drop, making } = await setupRig(t);
+  const files = {
+    "problem.yaml": "name: P\n",
+    "data/secret/1.in": "1\n",
+    "data/secret/1.out": "1\n",
+    "solution.py": "",
+  };
+  await drop(Object.fromEntries(Object.entries(files).map(([name, text]) => [`p/${name}`, text])));
+  // tidy-allow: a released name.
+  await ask("mend", { problem: null, rule: null, skipsStyle: true });
+  const { submissions, timeFrom } = (await making()).problems[0].package;
+  assert.deepEqual([submissions, timeFrom], [1, "none"]);
+});

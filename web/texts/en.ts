@@ -408,7 +408,7 @@ export const en = {
     unnamed: (contest: string) => `Contest ${contest}`,
     as: (name: string) => `as ${name}`,
     make: "Create a contest",
-    makeMore: "All you need is problem packages and this machine. The participants' machines do the judging.",
+    makeMore: "For a class, a club or a championship. This machine is all you need to start.",
     toMake: "Create a contest…",
     organizes: "organizer",
     nearby: "On this network",

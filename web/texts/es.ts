@@ -410,8 +410,7 @@ export const es: Texts = {
     unnamed: (contest) => `Concurso ${contest}`,
     as: (name) => `como ${name}`,
     make: "Crear un concurso",
-    makeMore:
-      "Solo necesitas paquetes de problemas y esta máquina. Las máquinas de los participantes se encargan de evaluar.",
+    makeMore: "Para una clase, un club o un campeonato. Basta con esta máquina para empezar.",
     toMake: "Crear un concurso…",
     organizes: "organizador",
     nearby: "En esta red",

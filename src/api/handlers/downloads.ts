@@ -60,7 +60,7 @@ export async function writeDownload(
 /** The path of a written file, or undefined if there is none of that name. */
 export async function downloadAt(dataDirectory: string, file: string): Promise<string | undefined> {
   // This rules out paths that leave the folder, and files that are still being written.
-  if (!/^[A-Za-z0-9][\w.-]{0,120}$/.test(file) || file.endsWith(".partial")) return undefined;
+  if (!/^[\p{L}\p{N}][\p{L}\p{M}\p{N}_.-]{0,120}$/u.test(file) || file.endsWith(".partial")) return undefined;
   const target = path.join(dataDirectory, FOLDER, file);
   const found = await stat(target).catch(() => undefined);
   return found?.isFile() === true ? target : undefined;

@@ -63,7 +63,7 @@ export function fixOf(finding: Setup["findings"][number]) {
 }
 
 export async function applyFix(request: RequestOf<typeof FIX>): Promise<void> {
-  await withToast(async () => await call(FIX, request));
+  await withToast(async () => await call(FIX, { ...request, skipsStyle: !showsStyle.value }));
 }
 
 export async function change(problem: string, change: RequestOf<"change-problem">["change"]): Promise<boolean> {

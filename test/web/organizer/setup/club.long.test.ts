@@ -34,7 +34,7 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   };
 
   await page.getByRole("link", { name: "Create a contest" }).click();
-  await page.getByLabel("Contest name").fill("Week 1");
+  await page.getByLabel("Contest name").fill("Неделя 1");
   await page.getByRole("radio", { name: /^A class/ }).click();
   await user.press("Create");
   await user.write(page.getByLabel("Duration: hours"), "1");
@@ -71,8 +71,8 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await user.press("Edit: A. A third");
   assert.equal(await page.getByLabel("Test 3: Answer").inputValue(), "7\n");
   await user.press("Cancel");
-  assert.match(await readFile(at("data", "made", "week-1", "contest.yaml"), "utf8"), /^duration: 1:00:00$/m);
-  await writeFile(at("data", "made", "week-1", "roster.csv"), "Name\nBob\n");
+  assert.match(await readFile(at("data", "made", "1", "contest.yaml"), "utf8"), /^duration: 1:00:00$/m);
+  await writeFile(at("data", "made", "1", "roster.csv"), "Name\nBob\n");
 
   await openRegistration(user);
   const address = await page.locator(".guests-address").innerText();
@@ -116,11 +116,11 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   page = await command("web");
   user = new User(page);
   await page.getByRole("link", { name: "Create a contest" }).click();
-  await user.press("Copy Week 1");
+  await user.press("Copy Неделя 1");
   await dialog().getByLabel("Keep the problems").check();
   await inspect(page, "copy");
   await user.press("Copy", dialog());
-  await page.getByRole("heading", { name: "Week 2", level: 1 }).waitFor();
+  await page.getByRole("heading", { name: "Неделя 2", level: 1 }).waitFor();
   await openRegistration(user);
   const [, username, password] = /^Bob,([^,]+),([^,\r]+)/m.exec(roster);
   const bob = await newPage(`${await page.locator(".guests-address").innerText()}/#login=${username}:${password}`);
@@ -135,14 +135,14 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await user.pick(page.getByRole("button", { name: "Choose archives" }), archives);
   const table = await downloadedRows(page, async () => await user.press("Download as a spreadsheet"));
   assert.deepEqual(table, [
-    ["Rank", "Name", "Week 1", "Week 2", "Total"],
+    ["Rank", "Name", "Неделя 1", "Неделя 2", "Total"],
     [1, "Ada", 100, 100],
     [2, "Bob", 0, 50, 50],
   ]);
   await user.press("Copy this contest");
   await user.press("Copy", dialog());
   await page.getByText("The copy is saved.").waitFor();
-  assert.match(await readFile(at("data", "made", "week-3", "roster.csv"), "utf8"), new RegExp(password));
+  assert.match(await readFile(at("data", "made", "3", "roster.csv"), "utf8"), new RegExp(password));
   await inspect(page, "results");
   assert.equal((await run("combine", ...archives, ...data, "--out", at("term.csv"))).code, 0);
   assert.match(await readFile(at("term.csv"), "utf8"), /\r\n2,Bob,0,50,50\r\n/);
