@@ -12,7 +12,14 @@ import {
   versionOf,
 } from "../src/model/index.ts";
 import { notify, setTimer } from "./effects.ts";
-import { enqueue, forwardToNextLeader, onBodyKept, standDown, startLeading } from "./council/leading.ts";
+import {
+  enqueue,
+  forwardToNextLeader,
+  onBodyKept,
+  standDown,
+  startLeading,
+  yieldIfDisplaced,
+} from "./council/leading.ts";
 import { deposeCentralLeader, onCentralLed, tryWin, watchOrStand } from "./election/central-election.ts";
 import { concernsNode, isReserve, learnLoggedLeaders } from "./election/first-clusters.ts";
 import { deposeClusterLeader, onClusterLed, reportLeadership } from "./election/cluster-election.ts";
@@ -55,6 +62,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       onRosterKnown(m, live);
       return;
     case "block-committed":
+      yieldIfDisplaced(m, live);
       if (!passBy(m, live, event.changes, event.block.block.index))
         for (const change of event.changes) onLedgerChange(m, live, change, event.block.block.index);
       afterBlock(m, live, event.changes);

@@ -326,6 +326,18 @@ function yieldToPromises(m: Machine, live: Live): boolean {
   return true;
 }
 
+/**
+ * After a recovery or a lie, blocks that were committed elsewhere can take the place of the block in flight. It can
+ * never commit then. A higher term is not handled here, because its certificate ends this one anyway.
+ */
+export function yieldIfDisplaced(m: Machine, live: Live): void {
+  const { leading, chain } = live;
+  if (leading?.inFlight == null || chain.committed.term > leading.term) return;
+  if (leading.inFlight.end.hash === chain.tail.at(-1)?.hash) return;
+  standDown(m, live);
+  nextRound(m, live, "timeout");
+}
+
 /** Called when another term begins. The queue is forwarded to the new leader. */
 export function standDown(m: Machine, live: Live): void {
   const { leading } = live;
