@@ -35,7 +35,9 @@ const results = computed(() => {
 export function ProblemList() {
   const words = t().problems;
   const all = problems.value ?? [];
-  const isBefore = clock.value.type === "before" || clock.value.type === "unknown";
+  // The problems may load before the clock. A countdown that then vanished would move the list under the pointer.
+  const isBefore =
+    clock.value.type === "before" || (clock.value.type === "unknown" && all.every(({ state }) => state !== "open"));
   return (
     <div class="sheet">
       {isBefore && <Countdown all={all} />}
