@@ -114,6 +114,7 @@ export const EMPTY: readonly string[] = [
   "java/lang/Object#notify",
   "java/lang/Object#notifyAll",
   "java/util/ResourceBundle#<clinit>",
+  "java/util/concurrent/CopyOnWriteArrayList#resetLock",
   "jdk/internal/misc/Blocker",
   "jdk/internal/misc/CDS",
   "jdk/internal/misc/VM#initialize",
@@ -127,6 +128,10 @@ export const REFLECTED: readonly string[] = [
 
 /** What submissions can use. */
 export const EXPORTED: readonly string[] = [
+  // Kotlin's standard library calls these three after VarHandleCalls has rewritten it.
+  "dikast/rt/FieldUpdaters",
+  "jdk/internal/misc/Unsafe#getUnsafe",
+  "jdk/internal/misc/Unsafe#objectFieldOffset",
   "java/awt/Dimension",
   "java/awt/Point",
   "java/awt/Polygon",

@@ -6,12 +6,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import jdk.internal.org.objectweb.asm.ClassReader;
 import jdk.internal.org.objectweb.asm.ClassWriter;
 import jdk.internal.org.objectweb.asm.ModuleVisitor;
 import jdk.internal.org.objectweb.asm.Opcodes;
 import jdk.internal.org.objectweb.asm.tree.AnnotationNode;
 import jdk.internal.org.objectweb.asm.tree.ClassNode;
+import jdk.internal.org.objectweb.asm.tree.MethodNode;
 import jdk.internal.org.objectweb.asm.tree.ModuleExportNode;
 
 /**
@@ -21,6 +23,7 @@ import jdk.internal.org.objectweb.asm.tree.ModuleExportNode;
 final class Signatures {
   private static final int VISIBLE = Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED;
   private static final int WITHOUT_CODE = ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG;
+  private static final Pattern CLASS_IN_DESCRIPTOR = Pattern.compile("L([^;]+);");
 
   static SortedMap<String, byte[]> of(List<SortedMap<String, byte[]>> modules) {
     Map<String, byte[]> all = new TreeMap<>();
@@ -66,13 +69,24 @@ final class Signatures {
     node.innerClasses.removeIf(inner -> inner.outerName == null);
     for (var inner : node.innerClasses) if (inner.outerName.equals(node.name)) wanted.add(inner.name);
     node.fields.removeIf(field -> (field.access & VISIBLE) == 0);
-    node.methods.removeIf(method -> (method.access & VISIBLE) == 0 && !method.name.equals("<init>"));
+    node.methods.removeIf(method -> (method.access & VISIBLE) == 0 && !isPlainConstructor(method));
+    node.fields.forEach(field -> addClassesOf(field.desc, wanted));
+    node.methods.forEach(method -> addClassesOf(method.desc, wanted));
     dropInternal(node.visibleAnnotations);
     node.fields.forEach(field -> dropInternal(field.visibleAnnotations));
     node.methods.forEach(method -> dropInternal(method.visibleAnnotations));
     ClassWriter writer = new ClassWriter(0);
     node.accept(writer);
     return writer.toByteArray();
+  }
+
+  /** Kept even if it is private, so that `new Math()` gets the usual message. */
+  private static boolean isPlainConstructor(MethodNode method) {
+    return method.name.equals("<init>") && method.desc.equals("()V");
+  }
+
+  private static void addClassesOf(String descriptor, Deque<String> wanted) {
+    CLASS_IN_DESCRIPTOR.matcher(descriptor).results().forEach(match -> wanted.add(match.group(1)));
   }
 
   private static void dropInternal(List<AnnotationNode> annotations) {

@@ -62,8 +62,17 @@ final class VarHandleCalls {
 
   private void redirectLookup(MethodNode method, MethodInsnNode call) {
     if (!(call.getPrevious().getPrevious() instanceof LdcInsnNode name)) return;
-    if (!pushOffset(method, call, name.getPrevious(), name)) return;
+    if (!pushOffset(method, call, sourceOf(name.getPrevious()), name)) return;
     redirect(call, HANDLE, "ofField", "(L" + call.owner + ";" + call.desc.substring(1).replace(")", "J)"));
+  }
+
+  /** If an instruction reads a variable, returns the one that computed what was last stored there. */
+  private static AbstractInsnNode sourceOf(AbstractInsnNode instruction) {
+    if (!(instruction instanceof VarInsnNode load)) return instruction;
+    for (AbstractInsnNode at = load; at != null; at = at.getPrevious())
+      if (at instanceof VarInsnNode store && store.getOpcode() == ASTORE && store.var == load.var)
+        return store.getPrevious();
+    return instruction;
   }
 
   private void redirectUpdater(MethodNode method, MethodInsnNode call) {

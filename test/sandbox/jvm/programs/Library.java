@@ -113,6 +113,8 @@ public class Library {
     adder.add(5);
     show(pool.awaitTermination(1, TimeUnit.SECONDS), sorted, adder, new AtomicBoolean().compareAndSet(false, true));
     show(new ConcurrentHashMap<>(sorted), new ConcurrentLinkedQueue<>(List.of(1, 2)).poll(), new AtomicReference<>("a").getAndSet("b"));
+    show(Executors.newCachedThreadPool(task -> { Thread thread = new Thread(task); thread.setDaemon(true); return thread; }).submit(() -> 5).get());
+    show(new CopyOnWriteArrayList<>(List.of(1)).clone(), java.nio.ByteBuffer.allocate(64).asIntBuffer().put(new int[] {1, 2, 3, 4, 5, 6, 7, 8}).get(7));
     show(new LinkedBlockingQueue<>(List.of(4)).take(), ThreadLocal.withInitial(() -> 3).get(), new AtomicInteger(1).incrementAndGet());
   }
 

@@ -6,7 +6,7 @@ import java.util.*;
 
 public class Streams {
   public static void main(String[] args) throws Exception {
-    Scanner in = new Scanner(System.in).useLocale(Locale.US);
+    Scanner in = new Scanner(System.in).useLocale(new Locale("en", "US"));
     System.out.println(in.nextInt() * in.nextLong() + in.nextLine() + in.nextDouble() + in.nextBigInteger() + in.next());
     System.out.println(in.hasNextInt() + " " + in.nextInt() + " " + in.hasNext());
     System.out.println(new Scanner("1,5;x").useLocale(Locale.GERMANY).useDelimiter(";").nextDouble());

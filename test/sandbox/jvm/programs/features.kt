@@ -17,7 +17,7 @@ const val MOD = 1_000_000_000 + 7
 const val NAME = "m" + MOD + 'x' + 1.5 + (1L shl 40)
 @JvmField val table = IntArray(5) { it * it }
 lateinit var late: String
-val lazyValue by lazy { "lazy" }
+val lazyValue by lazy(LazyThreadSafetyMode.PUBLICATION) { "lazy" }
 var observed by Delegates.observable(0) { property, old, new -> println("${property.name} $old $new") }
 
 @JvmInline

@@ -117,6 +117,17 @@ class Unsafe_Patch {
     VM.copy(at(target, to), at(source, from), (int) bytes);
   }
 
+  void copySwapMemory0(Object source, long from, Object target, long to, long bytes, long width) {
+    copyMemory0(source, from, target, to, bytes);
+    for (long element = to; element < to + bytes; element += width) {
+      for (long low = element, high = element + width - 1; low < high; low++, high--) {
+        byte first = getByte(target, low);
+        putByte(target, low, getByte(target, high));
+        putByte(target, high, first);
+      }
+    }
+  }
+
   void park(boolean isAbsolute, long time) {
     if (!isAbsolute && time == 0) throw Platform.deadlock();
     Os.sleep(isAbsolute ? time * 1_000_000 - Os.wallNanos() : time);
