@@ -1,5 +1,6 @@
 /** `dikast open`: an organizer starts a contest that has no start time. */
 import type { Command } from "commander";
+import { isSecretLevel } from "../../src/model/secrecy.ts";
 import { ask } from "../support/api.ts";
 import { secondsOrDuration } from "../support/durations.ts";
 import { registrationsOf } from "../support/nodes.ts";
@@ -18,6 +19,9 @@ export function registerOpen(program: Command): void {
       const reply = await ask(options, { type: "open-contest", inMs: options.in ?? null });
       if (options.json === true) return printJson(reply);
       print("registration is closed, and the contest is starting");
+      // Trusted judges do not need the contestants' machines.
+      const { status } = await ask(options, { type: "status" });
+      if (isSecretLevel({ evaluators: status.secrecy?.level })) return;
       const taking = (await registrationsOf(options)).filter(({ removed }) => !removed).length;
       if (taking < EVALUATORS_MIN)
         print(
