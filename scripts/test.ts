@@ -35,7 +35,8 @@ let child: ChildProcess | undefined;
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => child?.kill(signal));
 process.on("disconnect", () => child?.kill("SIGTERM"));
 
-let code = await run(files, 2);
+// Many long tests spend most of their time waiting for timers and networks, so a third one fills the two cores.
+let code = await run(files, long ? 3 : 2);
 const failed = failedFiles();
 if (code === 1 && args.includes("--again") && failed.length > 0 && failed.length <= AGAIN_MAX) {
   console.log(`\nRetrying, one at a time: ${failed.join(", ")}\n`);
@@ -77,6 +78,8 @@ async function run(chosen: readonly string[], concurrency: number): Promise<numb
         DIKAST_KEEP_WARM: "off",
         DIKAST_KEEP_AWAKE: "off",
         DIKAST_PRIORITY: "normal",
+        // Packs that the developer has installed would add languages to the tests' contests.
+        DIKAST_PACKS_DIRECTORY: path.join(path.dirname(report), "no-packs"),
       },
     },
   );

@@ -20,7 +20,7 @@ const unanswered = { registered: false, withdrawn: false, rejection: null };
 const problem = { label: "A", chunksDone: 1, chunksTotal: 4, fault: null };
 
 const TABLE = [
-  ["right", clockCheck([reading(3)]), "ok", /is right \(3 ms off/],
+  ["right", clockCheck([reading(3)]), "ok", /is correct \(3 ms off/],
   ["seconds off", clockCheck([reading(4_000)]), "warn", /4000 ms behind/],
   ["minutes off", clockCheck([reading(-300_000)]), "fail", /5 min ahead/],
   ["one peer's clock is wrong", clockCheck([reading(1), reading(2), reading(3_600_000)]), "ok", /2 ms off/],

@@ -64,7 +64,12 @@ const REFUSED: readonly (readonly [string, readonly TestEntry[], string, RegExp]
   ],
   ["a file that is a folder, too", [{ name: "a" }, { name: "a/b" }], "DIKAST_ZIP_DUPLICATE", /is a file/],
   ["encrypted", [{ name: "a", flags: 0x801 }], "DIKAST_ZIP_ENCRYPTED", /without a password/],
-  ["another compression", [{ name: "a", method: 12, content: "x" }], "DIKAST_ZIP_METHOD", /another method/],
+  [
+    "another compression",
+    [{ name: "a", method: 12, content: "x" }],
+    "DIKAST_ZIP_METHOD",
+    /a method other than deflate/,
+  ],
   ["an archive inside", [{ name: "data/more.zip", content: "PK" }], "DIKAST_ZIP_NESTED", /inside the archive/],
   ["a claimed size beyond the bounds", [{ name: "a", claimedBytes: 600 * 2 ** 20 }], "DIKAST_ZIP_TOO_LARGE", /bytes/],
   [

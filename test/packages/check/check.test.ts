@@ -159,8 +159,13 @@ const FAULTS: readonly (readonly [string, Readonly<Record<string, string | Uint8
   ],
   [
     "a validator in a language that needs Docker",
+    { "sum/output_validator/v.rs": "fn main() {}\n" },
+    /v.rs: warning: .*needs the Docker sandbox/,
+  ],
+  [
+    "a validator in a language whose pack is not installed",
     { "sum/output_validator/v.java": "class v {}\n" },
-    /v.java: warning: .*needs the Docker sandbox/,
+    /v.java: warning: .*dikast languages add java/,
   ],
   [
     "interactive without an interactor",

@@ -126,7 +126,7 @@ test("import: TPS: a subtask that includes another requires it instead of repeat
 });
 
 test("import: DMOJ: batches, dependencies, tolerances and tests found by their names", async (t) => {
-  const { subtasks, remarks } = await imported(t, DMOJ);
+  const { subtasks, remarks } = await imported(t, { ...DMOJ, "problem.md": "Print the sum.\n" });
   assert.deepEqual(subtasks, ["10 sum of 1", "30 min of 1", "60 min of 1 secret/02-batch-1"]);
   assert.match(remarks, /time and memory limits/);
   const format = String.raw`{ input_format: '(?P<batch>\d)(?P<case>\d)q', output_format: '(?P<batch>\d)(?P<case>\d)a', case_points: [3, 7] }`;
@@ -138,6 +138,7 @@ test("import: DMOJ: batches, dependencies, tolerances and tests found by their n
   );
   const matched = await imported(t, {
     ...files,
+    "problem.md": "Print the number.\n",
     "init.yml": `checker: { name: floats, args: { precision: 2 } }\ntest_cases: ${format}`,
   });
   assert.deepEqual(matched.subtasks, ["3 pass-fail of 2", "7 pass-fail of 1"]);

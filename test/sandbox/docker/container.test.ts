@@ -106,7 +106,7 @@ test("docker: an engine that stalls at any moment: an error after the timeout, a
   // It stalls while a program runs. Before, it must answer in time on a busy machine.
   const { docker, attached } = await engine(t, { silent: "/json" });
   const container = await Container.start(docker, { ...options, timeoutMs: 1_500 });
-  await assert.rejects(container.ask(["run"]), { code: "DIKAST_SANDBOX_RUNNER", message: /says nothing/ });
+  await assert.rejects(container.ask(["run"]), { code: "DIKAST_SANDBOX_RUNNER", message: /has not answered/ });
   assert.equal(container.usable, false);
   await container.remove();
   await eventually("no connection is left", () => attached.every(({ destroyed }) => destroyed));
