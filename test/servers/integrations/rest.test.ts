@@ -63,6 +63,11 @@ const CASES: Readonly<Record<string, readonly (readonly [status: number, change:
     [400, { fault: "DIKAST_API_MALFORMED" }],
     [404, { fault: "DIKAST_UNKNOWN_SUBMISSION" }],
   ],
+  "POST /start": [
+    [201, { type: "" }],
+    [400, { fault: "DIKAST_API_MALFORMED" }],
+    [409, { fault: "DIKAST_NOT_JOINED" }],
+  ],
   "GET /questions": [[200, {}]],
   "POST /questions": [
     [201, { body: QUESTION }],

@@ -1,7 +1,7 @@
 /** The REST API: with a token, a script can do what the node's owner can. */
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import { parseRequest } from "../../../api/operations/schemas.ts";
+import { nothing, parseRequest } from "../../../api/operations/schemas.ts";
 import { DATA_HEADERS } from "../../http/headers.ts";
 import { httpError, methodNotAllowed, notFound, send, tooManyRequests } from "../../http/responses.ts";
 import type { ToolsBackend } from "../backend.ts";
@@ -51,7 +51,7 @@ export async function runRoute(
   backend: ToolsBackend,
   { path, query, request, response }: Omit<Call, "client">,
 ): Promise<{ readonly status: number; readonly body: unknown } | undefined> {
-  const fields = route.method === "GET" ? queryFields(route, query) : await bodyOf(request);
+  const fields = route.method === "GET" || route.request === nothing ? queryFields(route, query) : await bodyOf(request);
   const parsed = parseRequest(route.request, { ...fields, ...pathFields(route, path) });
   const closed = new AbortController();
   response.on("close", () => closed.abort(httpError(400, "the client disconnected")));
