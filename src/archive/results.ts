@@ -24,7 +24,8 @@ export async function gradesOf(results: ContestResults, isRunning: boolean): Pro
 /** `home` is the data directory. @throws ResultsError */
 export async function gradesInArchive(file: string, home: string): Promise<Spreadsheet> {
   const audited = await audit(file, home);
-  return await gradesOf(resultsOf(audited), audited.log.unfinished.isRunning);
+  const results = resultsOf(audited);
+  return await spreadsheetOf(`${results.name} grades`, gradeSheet(results), archiveWarnings(audited, results));
 }
 
 /** With `best`, only so many contests count for each contestant. @throws ResultsError */
@@ -40,7 +41,7 @@ export async function combineArchives(files: readonly string[], home: string, be
     const results = resultsOf(audited);
     const { name, board } = results;
     contests.set(audited.contest, { file, name, board, startsAt: audited.log.startsAt });
-    warnings.push(...warningsOf(results, audited.log.unfinished.isRunning).map((warning) => `${name}: ${warning}`));
+    warnings.push(...archiveWarnings(audited, results).map((warning) => `${name}: ${warning}`));
   }
   const ordered = [...contests.values()].toSorted((a, b) => a.startsAt - b.startsAt);
   return await spreadsheetOf("combined standings", combinedSheet(ordered, best), warnings);
@@ -52,6 +53,11 @@ function warningsOf({ submissions }: ContestResults, isRunning: boolean): readon
     ...(isRunning ? ["the contest has not ended yet"] : []),
     ...(waiting > 0 ? [`${counted(waiting, "submission has", "submissions have")} no verdict yet`] : []),
   ];
+}
+
+/** The log of an ended contest may stop before the end, so only finalizing shows that an archive is complete. */
+function archiveWarnings({ log }: AuditedArchive, results: ContestResults): readonly string[] {
+  return [...(log.finalized === null ? ["the results were not finalized"] : []), ...warningsOf(results, false)];
 }
 
 function resultsOf({ manifest, log, ledger }: AuditedArchive): ContestResults {

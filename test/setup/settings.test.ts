@@ -77,7 +77,7 @@ test("making: settings: a contest shorter than its freeze hides its last fifth",
   await ask("set-setting", { key: "scoreboard_freeze_duration", value: "1:30:00" });
   await ask("set-setting", { key: "duration", value: "1:00:00" });
   const { durations } = await making();
-  assert.deepEqual(durations, { duration: 3_600_000, scoreboard_freeze_duration: 720_000 });
+  assert.deepEqual(durations, { duration: 3_600_000, scoreboard_freeze_duration: 720_000, individual_window: 0 });
 });
 
 test("making: fixing all findings that need no input takes the time limit from the reference solutions", async (t) => {
