@@ -46,6 +46,8 @@ export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
     settled() {
       for (const host of contest.world.hosts) {
         const ledger = host.status === "up" && isHonest(host.index) ? contest.stateOf(host)?.live?.ledger : undefined;
+        // Final tests wait for open disputes, whose next session does not begin in a run with only one.
+        if (scenario.sessionMs >= scenario.livenessMs && (ledger?.disputes.open.size ?? 0) > 0) continue;
         for (const { verdict, assignments, practice } of ledger?.submissions.values() ?? []) {
           const isPretested = verdict !== null && assignments[verdict.statement.attempt - 1]?.revision === 0;
           if (isPretested && !practice && verdict.statement.verdict === "AC")
