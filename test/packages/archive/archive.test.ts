@@ -78,7 +78,7 @@ const REFUSED: readonly (readonly [string, readonly TestEntry[], string, RegExp]
     "DIKAST_ZIP_TOO_LARGE",
     /contains more than/,
   ],
-  ["a bomb by ratio", [{ name: "a", content: zeros(65) }], "DIKAST_ZIP_BOMB", /looks like a bomb/],
+  ["a bomb by ratio", [{ name: "a", content: zeros(65) }], "DIKAST_ZIP_BOMB", /looks like a zip bomb/],
   [
     "a bomb by overlap",
     [
