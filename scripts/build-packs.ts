@@ -1,18 +1,15 @@
 /**
  * `node scripts/build-packs.ts [LANGUAGE …] [--out FOLDER]` builds language packs, or finds them in the cache, and
- * prints their paths. Without a language it builds all that the sandbox can use. It installs nothing.
+ * prints their paths. Without a language it builds all of them. It installs nothing.
  */
 import { copyFileSync, mkdirSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { usablePackLanguages } from "../bin/support/languages.ts";
 import { buildPack, PACK_EXTENSION, recipeOf } from "../sandbox/packs/index.ts";
-import { RECIPES } from "../sandbox/packs/recipes/index.ts";
-import type { PackLanguageId } from "../src/model/language-table.ts";
+import { PACK_LANGUAGES, type PackLanguageId } from "../src/model/language-table.ts";
 
 const { values, positionals } = parseArgs({ options: { out: { type: "string" } }, allowPositionals: true });
-const all = usablePackLanguages().filter((language) => RECIPES[language] !== undefined);
-for (const language of positionals.length > 0 ? (positionals as PackLanguageId[]) : all) {
+for (const language of positionals.length > 0 ? (positionals as PackLanguageId[]) : PACK_LANGUAGES) {
   const startMs = performance.now();
   let shown = "";
   try {

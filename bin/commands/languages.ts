@@ -7,7 +7,6 @@ import {
   buildPack,
   installedPacks,
   installPack,
-  openPack,
   type PackFile,
   packsDirectory,
   recipeOf,
@@ -15,8 +14,14 @@ import {
 } from "../../sandbox/packs/index.ts";
 import { formatBytes } from "../../src/model/format.ts";
 import { languageNamed } from "../../src/model/language.ts";
-import { isPackLanguage, LANGUAGE_NAMES, LANGUAGES, type PackLanguageId } from "../../src/model/language-table.ts";
-import { languageState, usablePackLanguages } from "../support/languages.ts";
+import {
+  isPackLanguage,
+  LANGUAGE_NAMES,
+  LANGUAGES,
+  PACK_LANGUAGES,
+  type PackLanguageId,
+} from "../../src/model/language-table.ts";
+import { languageState } from "../support/languages.ts";
 import {
   columns,
   CommandError,
@@ -61,7 +66,7 @@ Examples:
   languages
     .command("add")
     .description("download and build the pack of a language, or install a pack from a file")
-    .argument("<name-or-file...>", `${usablePackLanguages().join(", ")}, or a .dikast-pack file`)
+    .argument("<name-or-file...>", `${PACK_LANGUAGES.join(", ")}, or a .dikast-pack file`)
     .option("--json", "print JSON Lines")
     .action(async (wanted: readonly string[], options: Options) => {
       const sources = wanted.map(sourceOf);
@@ -112,20 +117,22 @@ function sourceOf(text: string): Source {
   const looksLikeFile = /[./\\]/.test(text);
   if (!looksLikeFile && (languageNamed(text) !== undefined || !existsSync(text)))
     return { language: packLanguageNamed(text) };
-  packLanguageNamed(openPack(text).language);
   return { file: text };
 }
 
 function packLanguageNamed(text: string): PackLanguageId {
   const language = languageNamed(text);
-  const usable = usablePackLanguages();
-  if (language !== undefined && isPackLanguage(language) && usable.includes(language)) return language;
+  if (language !== undefined && isPackLanguage(language)) return language;
   let reason = `there is no language "${printable(text)}"`;
   if (language !== undefined) {
     const why = languageState(language, []) === "built-in" ? "is built in" : "has no pack, and needs --sandbox docker";
     reason = `${LANGUAGE_NAMES[language]} ${why}`;
   }
-  throw new CommandError("DIKAST_NO_LANGUAGE", `${reason}; there are packs for ${usable.join(", ")}`, EXIT_USAGE);
+  throw new CommandError(
+    "DIKAST_NO_LANGUAGE",
+    `${reason}; there are packs for ${PACK_LANGUAGES.join(", ")}`,
+    EXIT_USAGE,
+  );
 }
 
 async function add(source: Source, { json }: Options, signal: AbortSignal): Promise<void> {

@@ -8,5 +8,4 @@ export {
   serveEvaluator,
   type WasmSandboxOptions,
 } from "./evaluator/index.ts";
-export { PACK_LANGUAGE_TABLE } from "./pack-languages.ts";
 export { MeterError, meterModule } from "./meter/index.ts";

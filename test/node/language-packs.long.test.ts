@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { usablePackLanguages } from "../../bin/support/languages.ts";
 import { createWasmSandbox, withPacks } from "../../sandbox/index.ts";
 import { exportArchive } from "../../src/archive/index.ts";
+import { PACK_LANGUAGES } from "../../src/model/language-table.ts";
 import { PACK_PROGRAMS } from "../compliance/pack-programs.ts";
 import { PROGRAMS } from "../compliance/programs.ts";
 import { testPack } from "../sandbox/packs/test-pack.ts";
@@ -30,7 +30,7 @@ async function ask(network, name, command) {
 }
 
 test("packs reach nodes that never had them, whose verdicts survive a dispute and a bit-for-bit audit", async (t) => {
-  const languages = usablePackLanguages();
+  const languages = PACK_LANGUAGES;
   const packs = [];
   for (const language of languages) packs.push(await testPack(language));
   const directory = await temporaryDirectory(t);
@@ -40,8 +40,10 @@ test("packs reach nodes that never had them, whose verdicts survive a dispute an
   const network = await LiveNetwork.start({
     directory,
     contest,
-    participants: 4,
+    // A dispute needs three nodes that had no part in the verdict, and the next session's draw.
+    participants: 9,
     clusterSize: 3,
+    sessionMs: 20_000,
     sandbox,
     organizerProfile: withPacks(sandbox, packs).profile,
     isOpenedByHand: true,
@@ -81,29 +83,25 @@ test("packs reach nodes that never had them, whose verdicts survive a dispute an
   const wrong = await network.submit("p4", "sum", first, PROGRAMS.wrong[first], PACK_PROGRAMS[first].file);
   assert.equal((await network.verdict("p4", wrong)).verdict, "WA");
   const disputed = await ask(network, "p4", { type: "dispute", submission: wrong, reason: "I am sure" });
-  assert.notEqual(disputed.type, "refused", JSON.stringify(disputed));
+  assert.equal(disputed.type, "disputed", JSON.stringify(disputed));
+  const dispute = async () => (await ask(network, "sage", { type: "disputes" })).disputes[0];
+  await eventually("the dispute has ended", async () => Boolean((await dispute())?.endedAt), 90_000);
+  assert.equal((await dispute()).state, "upheld");
 
   const archive = path.join(directory, "packs.archive");
   const noPacks = { env: { DIKAST_PACKS_DIRECTORY: path.join(directory, "installed") } };
   const audit = async (...more) => (await dikast(["audit", archive, "--json", ...more], noPacks)).json;
   const life = async () => (await ask(network, "sage", { type: "life" })).life;
   await eventually("the sage has every source", async () => (await life()).uncollected === 0, 60_000);
-  await eventually(
-    "the dispute is settled",
-    async () => {
-      await exportArchive(sage.archived, archive, { sources: true, bundles: true, packs: false });
-      return (await audit())[0].disputes[0]?.outcome === "upheld";
-    },
-    120_000,
-  );
-
   // This archive only names the packs, and the auditor has none.
+  await exportArchive(sage.archived, archive, { sources: true, bundles: true, packs: false });
   const sizeWithout = (await stat(archive)).size;
   const lacking = await audit("--reexecute", "all");
   assert.deepEqual(
     lacking[0].packs.map(({ hash, included }) => [hash, included]),
     packs.map(({ hash }) => [hash, false]),
   );
+  assert.equal(lacking[0].disputes[0].outcome, "upheld");
   assert.equal(lacking.at(-1).notJudged, languages.length + 1);
 
   await exportArchive(sage.archived, archive, { sources: true, bundles: true });

@@ -48,9 +48,10 @@ export async function sandboxCheck(
         "use the same version of dikast as the organizer",
       );
     }
-    const language = LANGUAGES.filter((each) => languages.includes(each) && sandbox.profile.languages.includes(each))
-      .toSorted((a, b) => speedOf(a) - speedOf(b))
-      .find((each) => PROGRAMS[each] !== undefined);
+    const offered = LANGUAGES.filter((each) => languages.includes(each) && sandbox.profile.languages.includes(each));
+    // If the contest has only languages from packs, a built-in one tests the sandbox.
+    const tried = offered.length > 0 && offered.every((each) => !PROGRAMS[each]) ? sandbox.profile.languages : offered;
+    const language = tried.toSorted((a, b) => speedOf(a) - speedOf(b)).find((each) => PROGRAMS[each] !== undefined);
     const program = language === undefined ? undefined : PROGRAMS[language];
     if (language === undefined || program === undefined)
       return result("warn", `the sandbox (${name}) has none of the contest's languages`);

@@ -22,6 +22,11 @@ export function Languages({
   // A language that contest.yaml names keeps its box, so that it can be taken out.
   const boxes = languages.filter(({ language, state }) => state === "ready" || now.includes(language));
   const docker = inState("docker").map(({ language }) => names[language]);
+  const add = async (language: Setup["languages"][number]["language"]): Promise<void> => {
+    const hasBegun = await withToast(async () => await call("add-language", { language }));
+    // Without a list, the contest offers every language that is installed.
+    if (hasBegun && chosen !== undefined && !now.includes(language)) onChange([...now, language]);
+  };
   return (
     <span class="setup-languages">
       {boxes.map(({ language, state }) => (
@@ -37,12 +42,7 @@ export function Languages({
         </label>
       ))}
       {inState("addable").map(({ language }) => (
-        <button
-          key={language}
-          type="button"
-          class="button"
-          onClick={() => void withToast(async () => await call("add-language", { language }))}
-        >
+        <button key={language} type="button" class="button" onClick={() => void add(language)}>
           {`${text.addLanguage} ${names[language]}`}
         </button>
       ))}
