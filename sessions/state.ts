@@ -273,12 +273,19 @@ export interface Distrust {
   readonly by: Map<NodeId, number>;
   /** The last term whose leader a majority of a council abandoned, or −1. */
   abandonedTerm: number;
+  /**
+   * The first of the leader's consecutive terms in this session. Its deadlines run for the whole tenure, or it could
+   * escape them all by having itself elected again every few seconds.
+   */
+  tenure: number;
+  /** When this node last gave a leader up. */
+  givenUpAt: number;
   /** When to look for overdue verdicts next, and when a leader was last given up over them. */
-  readonly verdicts: { term: number; lookAt: number; blamedAt: number };
+  readonly verdicts: { tenure: number; lookAt: number; blamedAt: number };
   /** When the council was last the one that the lot gives, or this term began. */
-  readonly lot: { term: number; followedAt: Instant };
+  readonly lot: { tenure: number; followedAt: Instant };
   /** The end of the log that the leader has not committed, and since when this node holds it. */
-  stuck: { readonly term: number; readonly end: Hash; readonly since: Instant } | null;
+  stuck: { readonly tenure: number; readonly term: number; readonly end: Hash; readonly since: Instant } | null;
 }
 
 export interface Presented {

@@ -30,6 +30,7 @@ export function giveUpLeader(m: Machine, live: Live): void {
   if (leader === null || leader.leader === m.self) return;
   const term = termOfCertificate(leader);
   live.distrustedTerm = term;
+  live.doubts.givenUpAt = m.now;
   const [view] = live.sessions;
   const cluster = view?.drawn.map.clusterOf.get(leader.leader);
   const told = new Set<NodeId>([
@@ -71,14 +72,18 @@ export function watchProgress(m: Machine, live: Live, { head }: Heartbeat): void
   const { doubts, leader, chain } = live;
   if (leader === null || !councilsInForce(live).some((council) => council.includes(m.self))) return;
   const term = termOfCertificate(leader);
-  watchLot(m, live, term);
-  watchVerdicts(m, live, term);
+  const { tenure, stuck } = doubts;
+  watchLot(m, live, tenure);
+  watchVerdicts(m, live, tenure);
   const end = endOf(chain);
   if (end.term === term && end.head.index <= head.index) {
     doubts.stuck = null;
-  } else if (doubts.stuck?.term !== term || doubts.stuck.end !== end.head.hash) {
-    doubts.stuck = { term, end: end.head.hash, since: m.now };
-  } else if (m.now - doubts.stuck.since >= TIMEOUT_PERIODS * m.timing.censorshipMs) {
+  } else if (stuck?.tenure !== tenure || (stuck.term === end.term && stuck.end !== end.head.hash)) {
+    doubts.stuck = { tenure, term: end.term, end: end.head.hash, since: m.now };
+  } else if (stuck.term !== end.term) {
+    // The first block of yet another term is no progress.
+    doubts.stuck = { ...stuck, term: end.term, end: end.head.hash };
+  } else if (m.now - stuck.since >= TIMEOUT_PERIODS * m.timing.censorshipMs) {
     // The message may be lost, so it is sent again after the same time.
     doubts.stuck = null;
     giveUpLeader(m, live);
@@ -86,11 +91,11 @@ export function watchProgress(m: Machine, live: Live, { head }: Heartbeat): void
 }
 
 /** A leader must not keep a council that suits it. It has time to find out that members of the next one are gone. */
-function watchLot(m: Machine, live: Live, term: number): void {
+function watchLot(m: Machine, live: Live, tenure: number): void {
   const { doubts, ledger } = live;
   if (versionOf(live.basis.manifest) < 3) return;
-  if (doubts.lot.term !== term || councilByLot(ledger).join() === ledger.council.join()) {
-    doubts.lot.term = term;
+  if (doubts.lot.tenure !== tenure || councilByLot(ledger).join() === ledger.council.join()) {
+    doubts.lot.tenure = tenure;
     doubts.lot.followedAt = m.now;
   } else if (m.now - doubts.lot.followedAt >= LOT_DEAD_PERIODS * m.timing.deadMs + m.timing.censorshipMs) {
     doubts.lot.followedAt = m.now;
@@ -107,11 +112,11 @@ const VERDICT_WAIT_MS = 180_000;
  * A leader could log receipts and then sit on the tasks or their verdicts. The council cannot tell that from a lack of
  * evaluators, so it replaces the leader once: tasks that are still waiting afterwards are not held against the next.
  */
-function watchVerdicts(m: Machine, live: Live, term: number): void {
+function watchVerdicts(m: Machine, live: Live, tenure: number): void {
   const { verdicts } = live.doubts;
   const { pending, administration } = live.ledger;
   const waitMs = Math.max(VERDICT_WAIT_MS, 3 * m.timing.assignmentMs);
-  if (verdicts.term !== term) [verdicts.term, verdicts.lookAt] = [term, m.now + waitMs];
+  if (verdicts.tenure !== tenure) [verdicts.tenure, verdicts.lookAt] = [tenure, m.now + waitMs];
   if (m.now < verdicts.lookAt || versionOf(live.basis.manifest) < 3) return;
   for (const { id, loggedAt } of pending.values()) {
     if (loggedAt <= verdicts.blamedAt || administration.waiting.has(id) || administration.inWork.has(id)) continue;

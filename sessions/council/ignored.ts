@@ -9,14 +9,7 @@ import { REQUESTS_MAX } from "../../src/ledger/administration/state.ts";
 import { endsAbsence } from "../../src/ledger/clusters/attendance.ts";
 import { isRevealLogged } from "../../src/ledger/clusters/next-draw.ts";
 import { sessionAt } from "../../src/ledger/clusters/session-clock.ts";
-import {
-  decodeBody,
-  requestIdOf,
-  type Reveal,
-  type SignedMessage,
-  termOfCertificate,
-  versionOf,
-} from "../../src/model/index.ts";
+import { decodeBody, requestIdOf, type Reveal, type SignedMessage, versionOf } from "../../src/model/index.ts";
 import { forward, setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { giveUpLeader } from "./distrust.ts";
@@ -60,7 +53,7 @@ export function onIgnoredTimer(m: Machine, live: Live): void {
   for (const [id, request] of watched) {
     if (!isOpen(m, live, request.message)) watched.delete(id);
     else if (leader !== null && !isBehind) {
-      const term = termOfCertificate(leader);
+      const term = live.doubts.tenure;
       request.reminders = request.term === term ? request.reminders + 1 : 0;
       request.term = term;
       isIgnored ||= request.reminders > 0 && request.reminders % REMINDERS === 0;

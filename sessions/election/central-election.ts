@@ -16,6 +16,7 @@ import {
   sessionOfTerm,
   termOf,
   termOfCertificate,
+  versionOf,
   VOTE_KIND,
   type Vote,
 } from "../../src/model/index.ts";
@@ -299,6 +300,8 @@ export function learnCentralLeader(
 /** Acts on a checked certificate, received or won. Returns whether it is new. */
 export function onCentralLed(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): boolean {
   if (live.leader !== null && termOfCertificate(certificate) <= termOfCertificate(live.leader)) return false;
+  const isReelected = live.leader?.leader === certificate.leader && live.leader.session === certificate.session;
+  if (!isReelected || versionOf(live.basis.manifest) < 3) live.doubts.tenure = termOfCertificate(certificate);
   live.leader = certificate;
   notify(m, {
     type: "leader-elected",

@@ -104,6 +104,12 @@ export function isAbandoned({ leader, doubts }: Live, node: NodeId): boolean {
   return leader?.leader === node && termOfCertificate(leader) === doubts.abandonedTerm;
 }
 
+/** This node has just given the leader up. It does not elect it again before the other members have had their say. */
+export function isJustGivenUp(m: Machine, { leader, doubts, distrustedTerm, basis }: Live, node: NodeId): boolean {
+  if (leader?.leader !== node || termOfCertificate(leader) !== distrustedTerm) return false;
+  return versionOf(basis.manifest) >= 3 && m.now - doubts.givenUpAt < m.timing.censorshipMs / 2;
+}
+
 export function isLeaderHeard(m: Machine, live: Live, session: number): boolean {
   if (live.leader === null || live.leader.session !== session) return false;
   if (!isTrusted(live, live.leader)) return false;

@@ -10,6 +10,7 @@ import {
   castFor,
   CENTRAL_ELECTION_TIMER,
   isAbandoned,
+  isJustGivenUp,
   isLeaderHeard,
   mustAbstain,
   standsAsSage,
@@ -23,7 +24,7 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
   if (view === undefined) return ignore("other-session");
   const { standing } = body;
   if (isDistrusted(live, signer)) return ignore("excluded");
-  if (isAbandoned(live, signer)) return ignore("abandoned");
+  if (isAbandoned(live, signer) || isJustGivenUp(m, live, signer)) return ignore("abandoned");
   if (standing === null && !standsAsSage(m, live, view, signer)) return ignore("no-standing");
   if (standing !== null && (standing.leader !== signer || standing.session !== body.session))
     return reject("no-standing");

@@ -105,8 +105,10 @@ export function newLive(
     doubts: {
       by: new Map(),
       abandonedTerm: -1,
-      lot: { term: -1, followedAt: 0 as Instant },
-      verdicts: { term: -1, lookAt: 0, blamedAt: 0 },
+      tenure: -1,
+      givenUpAt: 0,
+      lot: { tenure: -1, followedAt: 0 as Instant },
+      verdicts: { tenure: -1, lookAt: 0, blamedAt: 0 },
       stuck: null,
     },
     accused: new Map(),

@@ -29,7 +29,7 @@ import type { ParticipantState } from "../../sessions/index.ts";
 import type { Interceptor } from "../world/machine.ts";
 import { defy, grind, hide, impersonate, pack, slander, split } from "./capturing.ts";
 import { favour } from "./favouring.ts";
-import { bias, shelve, steer } from "./steering.ts";
+import { bias, cling, shelve, steer } from "./steering.ts";
 import { copy, fork, voteTwice } from "./two-faced.ts";
 
 export const LIAR_ROLES = [
@@ -82,6 +82,8 @@ export const LIAR_ROLES = [
   "steering",
   /** As central leader logs receipts, but no verdicts. */
   "shelving",
+  /** As central leader ignores submissions, and keeps having itself elected again. */
+  "clinging",
 ] as const;
 export type LiarRole = (typeof LIAR_ROLES)[number];
 
@@ -158,6 +160,8 @@ export function liar(role: LiarRole, context: LiarContext): Interceptor {
       return steer(role, context);
     case "shelving":
       return shelve(role);
+    case "clinging":
+      return cling(role, context);
     default:
       return unreachable(role);
   }

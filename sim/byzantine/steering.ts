@@ -1,4 +1,5 @@
-/** Central leaders that try to choose the draw, or the cluster that judges a task. */
+/** Central leaders that try to choose the draw, or the cluster that judges a task, or to hold the contest up. */
+import { CENTRAL_ELECTION_TIMER } from "../../sessions/index.ts";
 import type { Interceptor } from "../world/machine.ts";
 import type { Plotter } from "./capturing.ts";
 
@@ -39,5 +40,22 @@ export function shelve(name: string): Interceptor {
   return {
     name,
     inbound: (event) => (event.type === "message-received" && event.message.kind === "verdict" ? undefined : event),
+  };
+}
+
+const CLING_MS = 2000;
+
+/** As leader it ignores submissions, and has itself elected again before the council's deadline. */
+export function cling(name: string, { state }: Plotter): Interceptor {
+  return {
+    name,
+    inbound(event) {
+      const machine = state();
+      const live = machine?.live;
+      if (machine === undefined || live?.leading == null) return event;
+      const isDue = live.leading.status === "active" && machine.now - live.leading.openedAt >= CLING_MS;
+      if (isDue && event.type === "timer-fired" && event.timer === CENTRAL_ELECTION_TIMER) live.leading = null;
+      return event.type === "message-received" && event.message.kind === "submission" ? undefined : event;
+    },
   };
 }

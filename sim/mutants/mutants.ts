@@ -90,8 +90,15 @@ export const MUTANTS: readonly Mutant[] = [
     "verdicts-unwatched",
     "the council keeps a leader that logs no verdicts",
     "sessions/council/distrust.ts",
-    "  watchVerdicts(m, live, term);",
+    "  watchVerdicts(m, live, tenure);",
     "",
+  ),
+  one(
+    "tenure-forgotten",
+    "a leader's deadlines start over whenever it is elected again",
+    CENTRAL_ELECTION,
+    "if (!isReelected ||",
+    "if (true ||",
   ),
   one(
     "receipt-unchecked",

@@ -230,6 +230,7 @@ const NEW_LIARS: readonly LiarRole[] = [
   "hiding",
   "steering",
   "shelving",
+  "clinging",
 ];
 
 type BadNode =

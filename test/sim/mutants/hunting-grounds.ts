@@ -93,6 +93,7 @@ const FAMILIES = {
     workload: work(12, 12),
     livenessMs: 240_000,
   }),
+  "tenure-forgotten": ledBy("clinging", { ...ONE_SESSION, ...ONE_CLUSTER, workload: work(5, 5), livenessMs: 30_000 }),
   "nonce-picks-cluster": () => ({ workload: work(1, 8) }),
   "leader-favours": () => ({ workload: work(9, 9) }),
   "receipt-unchecked": ledBy("impersonating", { workload: work(3, 3) }),
