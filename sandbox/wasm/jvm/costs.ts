@@ -13,17 +13,24 @@ export const JVM_COST_TABLE: CostTable = {
     constant: 0,
     integer: 10,
     multiply: 30,
-    load: 8,
-    branch: 80,
+    divide32: 300,
+    divide64: 380,
+    float: 12,
+    floatDivide: 90,
+    load: 7,
+    store: 9,
+    branch: 115,
     jump: 0,
-    callIndirect: 120,
+    callIndirect: 240,
     throw: 200_000,
+    iteration: 22,
   },
+  growPage: 1_200_000,
 };
 
 export const JVM_METER_OPTIONS: MeterOptions = {
   costs: JVM_COST_TABLE,
-  managed: { unlikelyBranchCost: 5 },
+  managed: { unlikelyBranchCost: 4, unwindingCost: 60 },
   keepCustomSections: ["name"],
 };
 

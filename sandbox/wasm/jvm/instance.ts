@@ -1,11 +1,11 @@
 /** An instance of an image's module, with the host's side of its imports. */
 import type { RunInput, RunLimits, RunStatus } from "../../engine.ts";
-import { METER_EXPORT } from "../meter/index.ts";
+import { COST_PER_VIRTUAL_MS, METER_EXPORT } from "../meter/index.ts";
 import { GuestMemory, PAGE_BYTES, RunMeter, WASI_MODULE, WasiSystem } from "../wasi/index.ts";
 import { SHARED } from "./code/module-writer.ts";
 import { JVM_COST_TABLE } from "./costs.ts";
 import type { ImageParts } from "./image.ts";
-import { aligned, CELL, CELLS_END, DATA_START, MEMORY_END, STACK_START } from "./layout.ts";
+import { aligned, CELL, CELLS_END, DATA_START, HEAP_CELLS, MEMORY_END, STACK_START } from "./layout.ts";
 import { VM } from "./link/roots.ts";
 
 const WASI = "dikast/vm/Wasi";
@@ -26,6 +26,8 @@ export interface Session {
 type Import = (...args: never[]) => unknown;
 
 const MESSAGE_BYTES_MAX = 4_096;
+/** Objects never move, so the gaps between them are free of charge, up to this much and up to the limit again. */
+const GAP_BYTES_MAX = 512 * 1024 * 1024;
 
 export class JvmInstance {
   readonly instance: WebAssembly.Instance;
@@ -41,6 +43,7 @@ export class JvmInstance {
   constructor(module: WebAssembly.Module) {
     const runtime: Record<string, Import> = {
       reserve: (end: number) => this.#reserve(end),
+      spend: (nanoseconds: number) => this.#session!.meter.charge((nanoseconds >>> 0) * (COST_PER_VIRTUAL_MS / 1e6)),
       outOfMemory: () => this.#stop({ type: "memory-exceeded" }),
       fail: (address: number, length: number) => {
         const text = Buffer.from(this.bytes.subarray(address, address + Math.min(length, MESSAGE_BYTES_MAX)));
@@ -90,7 +93,9 @@ export class JvmInstance {
     this.growTo(this.#reserved);
     for (const cell of [CELL.stackTop, CELL.stackLimit, CELL.stackPeak]) this.setWord(cell, STACK_START);
     for (const cell of [CELL.heapStart, CELL.heapPeak]) this.setWord(cell, this.#reserved);
-    this.setWord(CELL.heapLimit, Math.min(MEMORY_END, this.#reserved + heapBytesMax) & ~255);
+    const heapLimit = this.#reserved + heapBytesMax + Math.min(heapBytesMax, GAP_BYTES_MAX);
+    this.setWord(CELL.heapLimit, Math.min(MEMORY_END, heapLimit) & ~255);
+    this.setWord(CELL.liveMax, Math.min(MEMORY_END - this.#reserved, heapBytesMax));
   }
 
   /**
@@ -183,6 +188,6 @@ export function bootImage({ module, data, lists, starts, host, bootInput }: Boot
       cause: error,
     });
   }
-  const cells = vm.bytes.slice(0, CELLS_END).fill(0, CELL.mainFunction + 4);
+  const cells = vm.bytes.slice(0, CELLS_END).fill(0, HEAP_CELLS);
   return { cells, data: vm.bytes.slice(DATA_START, aligned(vm.word(CELL.heapPeak), 256)) };
 }

@@ -8,7 +8,7 @@
 const MIB = 1024 * 1024;
 
 export const STACK_START = 65_536;
-export const DATA_START = 120 * MIB;
+export const DATA_START = 248 * MIB;
 /** Java code compares addresses as signed numbers. */
 export const MEMORY_END = 2047 * MIB;
 
@@ -26,7 +26,11 @@ export const CELL = {
   submissionUnit: 284,
   mainClass: 288,
   mainFunction: 292,
+  /** The most bytes that may be alive. Gaps between them do not count, so the heap may reach further. */
+  liveMax: 296,
 } as const;
+/** The cells from here on are the allocator's own, and are zero when a run starts. */
+export const HEAP_CELLS = 300;
 export const CELLS_END = 512;
 
 export const HEADER_BYTES = 4;

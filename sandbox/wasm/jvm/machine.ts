@@ -3,8 +3,10 @@
  * used again and again, and its memory is reset to the snapshot before each run.
  */
 import type { RunInput, RunLimits, ValidatorOutcome } from "../../engine.ts";
+import { type Learning, LearningModule } from "../interpreter/native-code.ts";
 import type { ProgramIo } from "../interpreter/program-io.ts";
 import { dropMemory } from "../interpreter/reclaim.ts";
+import { CODE_KEPT } from "../interpreter/tiering.ts";
 import { METER_EXPORT } from "../meter/index.ts";
 import { RunMeter, WasiSystem } from "../wasi/index.ts";
 import { IMAGE_MODULE } from "./code/module-writer.ts";
@@ -28,24 +30,30 @@ interface Compiled extends TranslatedSubmission {
 
 /** An instance whose run used more is dropped, so that an idle judge holds little memory. */
 const KEPT_BYTES_MAX = 96 * 1024 * 1024;
-/** Frames have more locals than those of C++. The threads that run programs have 1 GiB of stack. */
-const STACK_BYTES_MAX = 900n * 1024n * 1024n;
+
+/**
+ * Inlining gives a function more locals than one of C++ has, but few of them take room in the engine's frame. The
+ * threads that run programs have 1 GiB of stack.
+ */
+const STACK_BYTES_MAX = 768n * 1024n * 1024n;
 /** The shadow stack is used this far beyond its limit by the frame that passes it. */
 const FRAME_BYTES_MAX = 128 * 1024;
 
 export class JvmMachine {
   readonly #image: JvmImage;
   readonly #module: WebAssembly.Module;
+  readonly #code: LearningModule | undefined;
   readonly #compiled = new WeakMap<Uint8Array, Compiled>();
   #vm: JvmInstance | undefined;
   /** The submission whose functions are in the instance's table. */
   #linked: { readonly submission: Compiled; readonly instance: WebAssembly.Instance } | undefined;
   #trace = "";
 
-  /** @param module the image's module, if the caller has compiled it. */
-  constructor(image: JvmImage, module?: WebAssembly.Module) {
+  /** @param codeCache where machine code is kept, so that the next process need not compile it again. */
+  constructor(image: JvmImage, codeCache?: Pick<Learning, "cache" | "kind" | "wireHash">) {
     this.#image = image;
-    this.#module = module ?? new WebAssembly.Module(image.module as Uint8Array<ArrayBuffer>);
+    this.#code = codeCache && new LearningModule(image.module, { ...codeCache, ...CODE_KEPT });
+    this.#module = this.#code?.module ?? new WebAssembly.Module(image.module as Uint8Array<ArrayBuffer>);
   }
 
   /** In an image with names: where the last run's last exception was thrown. */
@@ -53,10 +61,7 @@ export class JvmMachine {
     return this.#trace;
   }
 
-  /** The instance that the next run will use, if there is one. */
-  get instance(): WebAssembly.Instance | undefined {
-    return this.#vm?.instance;
-  }
+  
 
   run({ submission, input, limits, io, host }: JvmRun): ValidatorOutcome {
     const system = new WasiSystem({ input, limits, io });
@@ -74,6 +79,7 @@ export class JvmMachine {
     const { exports } = vm.instance;
     (exports[METER_EXPORT.stop] as WebAssembly.Global).value = 0;
     const meter = new RunMeter(vm.instance, limits, 0);
+    
     (exports[METER_EXPORT.stack] as WebAssembly.Global).value = STACK_BYTES_MAX;
     vm.begin({ system, meter, host }, end, limits.memoryBytesMax);
     const error = vm.start(this.#image.header.entry, 0, false);
@@ -81,6 +87,7 @@ export class JvmMachine {
     this.#trace = error instanceof Error && status.type === "trapped" ? `${error.stack}\n${vm.trace}` : vm.trace;
     const heapBytes = vm.word(CELL.heapPeak) - vm.word(CELL.heapStart);
     const usedBytes = heapBytes + vm.word(CELL.stackPeak) - STACK_START;
+    this.#code?.learn(vm.instance);
     this.#release(vm, usedBytes);
     return {
       status,

@@ -45,7 +45,7 @@ const CLASS_BYTES_MAX = 16 * MIB;
 const CODE_BYTES_MAX = 32 * MIB;
 const DATA_BYTES_MAX = 32 * MIB;
 /** The shadow stack then ends after a million frames, before the meter's stack does. */
-const COUNTED_FRAME_BYTES = 48;
+const COUNTED_FRAME_BYTES = 176;
 const OVERFLOW_CLASSES: ReadonlySet<string | undefined> = new Set([
   "java/lang/StackOverflowError",
   "java/lang/VirtualMachineError",

@@ -252,6 +252,11 @@ export class FunctionAnalyzer {
     this.#cleanTop = CLEAN_FLOAT_PRODUCERS.has(opcode);
   }
 
+  #countStack(): void {
+    this.#callsUnknown = true;
+    this.#entryCheck.need(this.#region, false);
+  }
+
   /** After a `nop` in managed code. */
   #hint(offset: number, { unlikelyBranchCost }: ManagedOptions): void {
     const reader = this.#reader;
@@ -387,6 +392,7 @@ export class FunctionAnalyzer {
       case OP.try:
         if (opcode === OP.try) this.#hasHandler = true;
         if (opcode === OP.try) this.#openLoop = undefined;
+        if (opcode === OP.try && this.#managed !== undefined) this.#countStack();
         return this.#open(opcode);
       case OP.loop:
         return this.#loop(offset);
@@ -465,6 +471,8 @@ export class FunctionAnalyzer {
       }
       case OP.throw:
       case OP.rethrow:
+        // The handler compares its stack with the thrower's, so both must count it.
+        if (this.#managed !== undefined) this.#countStack();
         this.#openLoop = undefined;
         reader.u32();
         plans.addEdit(EDIT.throw, offset, offset, 0);
@@ -607,7 +615,7 @@ export class FunctionAnalyzer {
       this.#move(this.#shape.types[tag]!.params.length);
     }
     const { offset } = this.#reader;
-    if (opcode !== OP.else && this.#managed !== undefined) this.#plans.addEdit(EDIT.resume, offset, offset, 0);
+    if (opcode !== OP.else && this.#managed !== undefined) this.#plans.addEdit(EDIT.resume, offset, offset, this.#managed.unwindingCost);
     this.#startRegion();
   }
 

@@ -229,7 +229,7 @@ export class FunctionEmitter {
         this.#unlikely.push(out.length);
         break;
       case EDIT.resume:
-        this.#loadFuel();
+        this.#resume(argument);
         break;
       case EDIT.call:
         this.#call(argument);
@@ -253,6 +253,7 @@ export class FunctionEmitter {
         break;
       case EDIT.throw:
         if (this.#cached) this.#flushFuel();
+        if (this.#context.managed) this.#storeStack();
         break;
       case EDIT.refFunc:
         this.#local(OP.refFunc, this.#redirect(argument));
@@ -324,13 +325,23 @@ export class FunctionEmitter {
     if (this.#cached) this.#flushFuel();
     if (tracked) this.#storeStack();
     instruction();
-    if (this.#cached) this.#loadFuel();
-  }
-
-  #loadFuel(): void {
+    if (!this.#cached) return;
     this.#global(OP.globalGet, this.#context.indices.fuelGlobal);
     this.#local(OP.localSet, this.#fuelLocal);
   }
+
+  #resume(pricePerByte: number): void {
+    const { fuelGlobal, stackGlobal } = this.#context.indices;
+    this.#global(OP.globalGet, fuelGlobal);
+    this.#local(OP.localGet, this.#stackLocal);
+    this.#global(OP.globalGet, stackGlobal);
+    this.#out.ops(OP.i64Sub, OP.i64Const);
+    this.#out.signed(pricePerByte);
+    this.#out.ops(OP.i64Mul, OP.i64Sub);
+    this.#setFuel();
+  }
+
+  
 
   /** A tail call replaces this frame, so its stack space is released. */
   #leaveByCall(tracked: boolean): void {

@@ -49,7 +49,7 @@ export const EDIT = {
   groupCheck: 20,
   /** Leave out the `nop` in `[from, to)`, and tell the engine that the branch after it is unlikely. */
   unlikely: 21,
-  /** A handler begins at `from`: other frames have used fuel since this one last saw it. */
+  /** A handler begins at `from`: other frames have used fuel. `argument`: the price of a byte of them. */
   resume: 22,
 } as const;
 

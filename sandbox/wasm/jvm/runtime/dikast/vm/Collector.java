@@ -122,6 +122,12 @@ final class Collector {
         return end;
     }
 
+    static int markedBytes(int start, int end) {
+        int bits = 0;
+        for (int at = start; at < end; at += 256) bits += Integer.bitCount(getInt(wordOf(at)));
+        return bits << 3;
+    }
+
     /** The end of the last marked object, or else {@code start}, which is a multiple of 256. */
     static int endOfMarks(int start, int end) {
         for (int at = end & -256; at >= start; at -= 256) {

@@ -24,6 +24,8 @@ public final class Heap {
     private static final int BUDGET = HEAP_CELLS + 24;
     private static final int RESERVED = HEAP_CELLS + 28;
     private static final int PAUSES = HEAP_CELLS + 32;
+    /** What the last collection found alive. */
+    private static final int LIVE = HEAP_CELLS + 36;
 
     /** A chunk stays in the processor's first cache between being cleared and being used. */
     private static final int CHUNK_BYTES = 16384;
@@ -36,16 +38,16 @@ public final class Heap {
     /** Sets the least number of bytes that are allocated between two collections. */
     public static void setAllowance(int bytes) {
         allowance = bytes;
-        putInt(BUDGET, bytes);
+        setBudget(bytes);
     }
 
     /** An upper bound of the bytes in use. */
     public static long used() {
-        return getInt(TOP) - getInt(HEAP_START);
+        return Math.min(limit(), getInt(TOP) - getInt(HEAP_START));
     }
 
     public static long limit() {
-        return getInt(HEAP_LIMIT) - getInt(HEAP_START);
+        return getInt(LIVE_MAX);
     }
 
     public static void collect() {
@@ -53,6 +55,7 @@ public final class Heap {
         int start = getInt(HEAP_START);
         int work = Collector.mark(getInt(TOP));
         int top = Collector.endOfMarks(start, getInt(TOP));
+        putInt(LIVE, Collector.markedBytes(start, top));
         putInt(TOP, top);
         putInt(GAPS_END, top);
         putInt(SMALL_SEARCH, start);
@@ -60,7 +63,12 @@ public final class Heap {
         putInt(CURSOR, 0);
         putInt(CHUNK_END, 0);
         // In proportion to this collection's work, so that all of them together take linear time.
-        putInt(BUDGET, (int) Math.min(1 << 30, allowance + 3L * work + (top - start) / 8));
+        setBudget(allowance + 3L * work + (top - start) / 8);
+    }
+
+    /** A collection comes before the limit is passed by much, but a nearly full heap is not collected all the time. */
+    private static void setBudget(long wanted) {
+        putInt(BUDGET, (int) Math.min(wanted, Math.max(limit() - getInt(LIVE), limit() / 32)));
     }
 
     static void begin() {
@@ -69,7 +77,7 @@ public final class Heap {
         if (allowance == 0) allowance = DEFAULT_ALLOWANCE;
         putInt(TOP, start);
         putInt(RESERVED, start);
-        putInt(BUDGET, allowance);
+        setBudget(allowance);
     }
 
     /** Clears all garbage before a snapshot is taken, so that the snapshot compresses well. */
@@ -124,7 +132,10 @@ public final class Heap {
     }
 
     private static int refill(int size) {
-        if (getInt(BUDGET) < size && getInt(TOP) != getInt(HEAP_START)) collect();
+        if (getInt(BUDGET) < size) {
+            if (getInt(TOP) != getInt(HEAP_START)) collect();
+            if (size > limit() - getInt(LIVE)) outOfMemory();
+        }
         int at = size >= LARGE_BYTES ? takeLarge(size) : takeChunk(size);
         if (at != 0) return at;
         collect();

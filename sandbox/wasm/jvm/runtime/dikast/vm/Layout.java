@@ -9,11 +9,11 @@ public final class Layout {
 
     static final int MIB = 1 << 20;
     static final int STACK_START = 65536;
-    static final int STACK_END = 48 * MIB;
+    static final int STACK_END = 176 * MIB;
     /** One bit for each 8 bytes of the first 2 GiB. */
     static final int BITMAP = STACK_END;
     static final int MARK_STACK = BITMAP + 32 * MIB;
-    static final int DATA_START = 120 * MIB;
+    static final int DATA_START = 248 * MIB;
 
     // Cells that the host knows.
     static final int STACK_TOP = 256;
@@ -26,8 +26,9 @@ public final class Layout {
     static final int SUBMISSION_UNIT = 284;
     static final int MAIN_CLASS = 288;
     static final int MAIN_FUNCTION = 292;
+    static final int LIVE_MAX = 296;
     /** The cells from here on are the heap's own, and are zero when a run starts. */
-    static final int HEAP_CELLS = 296;
+    static final int HEAP_CELLS = 300;
 
     // A unit is the image or the submission. It has three lists that end with 0.
     static final int UNIT_RECORDS = 0;

@@ -77,6 +77,9 @@ public final class VM {
 
     // Functions of the host.
 
+    /** Charges virtual time, for a shortcut that would otherwise make a program much faster than on a JVM. */
+    public static native void spend(int nanoseconds);
+
     /** Makes the memory reach up to this address. */
     static native void reserve(int end);
 

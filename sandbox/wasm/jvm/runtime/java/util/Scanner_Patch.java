@@ -1,5 +1,6 @@
 package java.util;
 
+import dikast.vm.VM;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
@@ -16,6 +17,11 @@ import java.util.regex.Pattern;
  * regular expressions, which HotSpot runs several times faster than we do. Everything else takes the original way.
  */
 abstract class Scanner_Patch {
+  /** The shortcut saves the judge time, but a program pays about what HotSpot needs. */
+  static final int NUMBER_NS = 400;
+  static final int WORD_NS = 200;
+  static final int TOKENS_PER_CHARGE = 64;
+
   static Pattern WHITESPACE_PATTERN;
   static Pattern FIND_ANY_PATTERN;
   CharBuffer buf;
@@ -34,6 +40,7 @@ abstract class Scanner_Patch {
   int plainStart;
   boolean plainIsNumber;
   int plainModCount;
+  int plainCount;
 
   native void original$init(InputStream source);
   native void original$init(Readable source);
@@ -118,6 +125,7 @@ abstract class Scanner_Patch {
     matchValid = false;
     plainIsNumber = isNumber;
     plainModCount = ++modCount;
+    if (++plainCount % TOKENS_PER_CHARGE == 0) VM.spend(TOKENS_PER_CHARGE * (isNumber ? NUMBER_NS : WORD_NS));
   }
 
   private static boolean isSpace(char c) {
