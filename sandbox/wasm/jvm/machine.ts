@@ -61,8 +61,6 @@ export class JvmMachine {
     return this.#trace;
   }
 
-  
-
   run({ submission, input, limits, io, host }: JvmRun): ValidatorOutcome {
     const system = new WasiSystem({ input, limits, io });
     const program = submission && this.#compile(submission);
@@ -79,7 +77,7 @@ export class JvmMachine {
     const { exports } = vm.instance;
     (exports[METER_EXPORT.stop] as WebAssembly.Global).value = 0;
     const meter = new RunMeter(vm.instance, limits, 0);
-    
+
     (exports[METER_EXPORT.stack] as WebAssembly.Global).value = STACK_BYTES_MAX;
     vm.begin({ system, meter, host }, end, limits.memoryBytesMax);
     const error = vm.start(this.#image.header.entry, 0, false);

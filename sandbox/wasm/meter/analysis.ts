@@ -615,7 +615,8 @@ export class FunctionAnalyzer {
       this.#move(this.#shape.types[tag]!.params.length);
     }
     const { offset } = this.#reader;
-    if (opcode !== OP.else && this.#managed !== undefined) this.#plans.addEdit(EDIT.resume, offset, offset, this.#managed.unwindingCost);
+    if (opcode !== OP.else && this.#managed !== undefined)
+      this.#plans.addEdit(EDIT.resume, offset, offset, this.#managed.unwindingCost ?? 0);
     this.#startRegion();
   }
 

@@ -341,8 +341,6 @@ export class FunctionEmitter {
     this.#setFuel();
   }
 
-  
-
   /** A tail call replaces this frame, so its stack space is released. */
   #leaveByCall(tracked: boolean): void {
     if (this.#cached) this.#flushFuel();

@@ -19,7 +19,7 @@ import { TYPE } from "./snippets.ts";
 export interface ManagedOptions {
   readonly unlikelyBranchCost: number;
   /** What a handler pays for each byte of the frames that the exception has left: the engine searches every one. */
-  readonly unwindingCost: number;
+  readonly unwindingCost?: number;
   /** The meter's globals are imported from the module with this name, so that two instances share one account. */
   readonly stateFrom?: string;
 }

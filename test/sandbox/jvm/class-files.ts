@@ -12,7 +12,8 @@ export function classFile(name, { superName = "java/lang/Object", methods }) {
   const add = (...bytes) => u16(pool.push(bytes));
   const text = (value) => add(1, ...u16(Buffer.byteLength(value)), ...Buffer.from(value));
   const type = (value) => add(7, ...text(value));
-  const member = (tag) => (owner, own, descriptor) => add(tag, ...type(owner), ...add(12, ...text(own), ...text(descriptor)));
+  const member = (tag) => (owner, own, descriptor) =>
+    add(tag, ...type(owner), ...add(12, ...text(own), ...text(descriptor)));
   const bodies = Object.entries(methods).flatMap(([key, given]) => {
     const names = [...text(key.slice(0, key.indexOf("("))), ...text(key.slice(key.indexOf("(")))];
     if (given === null) return [...u16(PUBLIC_STATIC | NATIVE), ...names, 0, 0];
@@ -20,7 +21,20 @@ export function classFile(name, { superName = "java/lang/Object", methods }) {
     const attribute = [0, 9, 0, 9, ...u32(code.length), ...code, 0, 0, 0, 0];
     return [...u16(PUBLIC_STATIC), ...names, 0, 1, ...text("Code"), ...u32(attribute.length), ...attribute];
   });
-  const rest = [0, 1, ...type(name), ...type(superName), 0, 0, 0, 0, ...u16(Object.keys(methods).length), ...bodies, 0, 0];
+  const rest = [
+    0,
+    1,
+    ...type(name),
+    ...type(superName),
+    0,
+    0,
+    0,
+    0,
+    ...u16(Object.keys(methods).length),
+    ...bodies,
+    0,
+    0,
+  ];
   return Buffer.from([...u32(0xcafe_babe), 0, 0, 0, 65, ...u16(pool.length + 1), ...pool.flat(), ...rest]);
 }
 

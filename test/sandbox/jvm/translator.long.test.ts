@@ -10,8 +10,12 @@ import { classFile, randomFrom } from "./class-files.ts";
 
 const MAIN = "main([Ljava/lang/String;)V";
 const LIMITS = { costMax: 1e10, memoryBytesMax: 2 ** 26, stdoutBytesMax: 2 ** 16, stderrBytesMax: 2 ** 16 };
-const [ICONST_0, BIPUSH, ILOAD_0, ILOAD_1, ISTORE_0, ISTORE_1, IADD, IMUL, IAND, IINC] = [3, 16, 26, 27, 59, 60, 96, 104, 126, 132];
-const [IFEQ, IFLE, GOTO, IRETURN, RETURN, GETSTATIC, INVOKEVIRTUAL, INVOKESTATIC] = [153, 158, 167, 172, 177, 178, 182, 184];
+const [ICONST_0, BIPUSH, ILOAD_0, ILOAD_1, ISTORE_0, ISTORE_1, IADD, IMUL, IAND, IINC] = [
+  3, 16, 26, 27, 59, 60, 96, 104, 126, 132,
+];
+const [IFEQ, IFLE, GOTO, IRETURN, RETURN, GETSTATIC, INVOKEVIRTUAL, INVOKESTATIC] = [
+  153, 158, 167, 172, 177, 178, 182, 184,
+];
 
 let image, machine, library;
 before(async () => {
@@ -27,17 +31,24 @@ function translate(classes) {
 }
 
 function run(submission) {
-  const outcome = machine.run({ submission, input: { args: [], stdin: Buffer.of() }, limits: LIMITS, host: NO_RESOURCES });
+  const outcome = machine.run({
+    submission,
+    input: { args: [], stdin: Buffer.of() },
+    limits: LIMITS,
+    host: NO_RESOURCES,
+  });
   return Buffer.concat([outcome.stdout, outcome.stderr]).toString();
 }
 
-/** Prints what `f()` returns. */
-function printing(code) {
-  const main = ({ field, method }) => [
+const main = ({ field, method }) =>
+  [
     [GETSTATIC, ...field("java/lang/System", "out", "Ljava/io/PrintStream;")],
     [INVOKESTATIC, ...method("Main", "f", "()I")],
     [INVOKEVIRTUAL, ...method("java/io/PrintStream", "print", "(I)V"), RETURN],
   ].flat();
+
+/** Prints what `f()` returns. */
+function printing(code) {
   return classFile("Main", { methods: { [MAIN]: main, "f()I": code } });
 }
 
@@ -46,7 +57,11 @@ function randomGraph(random) {
   const count = 2 + random(9);
   const blocks = Array.from({ length: count }, () => ({ term: random(100), targets: [random(count), random(count)] }));
   const [START, SIZE] = [5, 26];
-  const jump = (op, from, block) => [op, ((START + block * SIZE - from) >> 8) & 255, (START + block * SIZE - from) & 255];
+  const jump = (op, from, block) => [
+    op,
+    ((START + block * SIZE - from) >> 8) & 255,
+    (START + block * SIZE - from) & 255,
+  ];
   const code = blocks.flatMap(({ term, targets }, i) => {
     const at = START + i * SIZE;
     return [
@@ -93,14 +108,19 @@ test("translator: a damaged class is translated or refused with a message (seed 
   }
 });
 
+const extending = (superName) => () =>
+  translate({ Main: classFile("Main", { superName, methods: { [MAIN]: [RETURN] } }) });
+
 test("translator: a class that extends itself or a final class of the library is refused", () => {
-  const extending = (superName) => () => translate({ Main: classFile("Main", { superName, methods: { [MAIN]: [RETURN] } }) });
   assert.throws(extending("Main"), /Main extends itself/);
   assert.throws(extending("java/lang/String"), /Extending java\.lang\.String is not available/);
 });
 
 test("translator: a submission cannot call raw memory, or a private method of the library", () => {
-  for (const [owner, name] of [["dikast/vm/VM", "getInt"], ["java/lang/Integer", "stringSize"]]) {
+  for (const [owner, name] of [
+    ["dikast/vm/VM", "getInt"],
+    ["java/lang/Integer", "stringSize"],
+  ]) {
     const code = ({ method }) => [ICONST_0, INVOKESTATIC, ...method(owner, name, "(I)I"), IRETURN];
     assert.match(run(translate({ Main: printing(code) })), new RegExp(`${name} is not available`));
   }

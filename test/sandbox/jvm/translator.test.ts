@@ -47,7 +47,10 @@ test("bytecode: a jump out of the method and a switch that is longer than it are
 test("patches: a method replaces, is added, declares, or keeps the original under another name", () => {
   const original = classFile("A", { methods: { "f()V": [0, 177], "g()V": [0, 0, 177], "<clinit>()V": [0, 177] } });
   const methods = { "f()V": RETURN, "original$f()V": null, "g()V": null, "h()V": RETURN, "$clinit()V": RETURN };
-  const merged = applyPatch(readClassFile(original, "library"), readClassFile(classFile("A_Patch", { methods }), "patch"));
+  const merged = applyPatch(
+    readClassFile(original, "library"),
+    readClassFile(classFile("A_Patch", { methods }), "patch"),
+  );
   const lengths = Object.fromEntries(merged.methods.map(({ name, code }) => [name, code.bytes.length]));
   assert.deepEqual(lengths, { f: 1, g: 3, "<clinit>": 1, original$f: 2, h: 1 });
 });
@@ -55,9 +58,20 @@ test("patches: a method replaces, is added, declares, or keeps the original unde
 test("patterns: the longest one decides", () => {
   const patterns = new Patterns(["a/*", "!a/b/*", "a/b/C", "!a/b/C#f", "x/Y#g"]);
   const classes = ["a/A", "a/b/B", "a/b/C", "a/b/C$D", "a/b/Cc", "x/Y"];
-  assert.deepEqual(classes.filter((name) => patterns.hasClass(name)), ["a/A", "a/b/C", "a/b/C$D"]);
-  const methods = [["a/b/C", "f"], ["a/b/C", "g"], ["x/Y", "f"], ["x/Y", "g"]];
-  assert.deepEqual(methods.map(([type, name]) => patterns.hasMethod(type, name)), [false, true, false, true]);
+  assert.deepEqual(
+    classes.filter((name) => patterns.hasClass(name)),
+    ["a/A", "a/b/C", "a/b/C$D"],
+  );
+  const methods = [
+    ["a/b/C", "f"],
+    ["a/b/C", "g"],
+    ["x/Y", "f"],
+    ["x/Y", "g"],
+  ];
+  assert.deepEqual(
+    methods.map(([type, name]) => patterns.hasMethod(type, name)),
+    [false, true, false, true],
+  );
 });
 
 test("rows: each finds its own entries, no two start at one place, and the table is small (seed 2)", () => {
@@ -67,13 +81,21 @@ test("rows: each finds its own entries, no two start at one place, and the table
     return { columns, values: columns.map((column) => 1 + i * 2000 + column) };
   });
   const { table, starts } = packRows(rows, 2000);
-  rows.forEach(({ columns, values }, i) => assert.deepEqual(columns.map((column) => table[starts[i] + column]), values));
+  rows.forEach(({ columns, values }, i) =>
+    assert.deepEqual(
+      columns.map((column) => table[starts[i] + column]),
+      values,
+    ),
+  );
   assert.equal(new Set(starts).size, rows.length);
   assert.ok(table.length < 40_000, `${table.length} entries`);
 });
 
 test("layout: the runtime has the same numbers as the translator", () => {
-  const source = readFileSync(new URL("../../../sandbox/wasm/jvm/runtime/dikast/vm/Layout.java", import.meta.url), "utf8");
+  const source = readFileSync(
+    new URL("../../../sandbox/wasm/jvm/runtime/dikast/vm/Layout.java", import.meta.url),
+    "utf8",
+  );
   const { CELL, RECORD, RECORD_BYTES, HEAP_CELLS, STACK_START, DATA_START } = layout;
   const numbers = { ...CELL, ...RECORD, RECORD_BYTES, HEAP_CELLS, STACK_START, DATA_START };
   for (const [key, value] of Object.entries(numbers)) {

@@ -6,6 +6,7 @@ import type { Writer } from "../../binary/writer.ts";
 import { OP } from "../../meter/opcodes.ts";
 import { EMPTY_BLOCK } from "../../meter/snippets.ts";
 import type { Method } from "../link/model.ts";
+import { clearDeadRoots } from "./dead-roots.ts";
 import { findLoops, isInLoop, orderBlocks, rotateLoops, routeThroughSwitch } from "./flow.ts";
 import { type Block, type Graph, not, type Statement, type Value } from "./ir.ts";
 import { markRoots } from "./liveness.ts";
@@ -60,7 +61,9 @@ export class FunctionWriter {
     let reducible = findLoops(blocks);
     for (const pass of unit.isHot(method) ? PASSES : [])
       if (reducible && pass(graph, blocks)) reducible = findLoops((blocks = orderBlocks(graph.entry)));
-    const roots = markRoots(graph, blocks);
+    const liveness = markRoots(graph, blocks);
+    const roots = liveness.variables;
+    if (unit.role === "submission" && roots.length > 0) clearDeadRoots(method, blocks, liveness);
     if (!reducible) findLoops((blocks = orderBlocks(routeThroughSwitch(graph, blocks))));
     this.#places = place(blocks);
     this.#caught = graph.caught;

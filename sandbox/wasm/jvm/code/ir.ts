@@ -266,14 +266,15 @@ export interface Statement {
    * - `callTable`: of the table entry that the last operand names. `number` is its type.
    * - `check`: if `guard` holds, calls `method` with the operands, which throws. A cast of null never fails.
    * - `keep`: does nothing, but its operands are alive until here.
+   * - `clear`: zeroes the slots of the shadow stack whose bits are set in `number`.
    */
-  readonly type: "set" | "store" | "bulk" | "call" | "callTable" | "check" | "keep";
+  readonly type: "set" | "store" | "bulk" | "call" | "callTable" | "check" | "keep" | "clear";
   readonly operands: readonly Value[];
   /** The variable that it assigns, or -1. */
   readonly result: number;
   readonly op: number;
   /** The offset of a store. For a call that initializes a class, the address of its flag. */
-  readonly number: number;
+  number: number;
   readonly method: Method | undefined;
   readonly guard: Value | undefined;
   /** What a store writes. If it is undefined, that may be anything. */

@@ -6,8 +6,17 @@
 import { KIND } from "../classes/descriptors.ts";
 import { type Block, type Graph, mayThrow, type Statement, type Value } from "./ir.ts";
 
-/** Marks the statements whose results are roots, and returns the variables that need a slot. */
-export function markRoots(graph: Graph, blocks: readonly Block[]): number[] {
+type Observer = (statement: Statement, isLive: (variable: number) => boolean) => void;
+
+export interface Roots {
+  /** The variables that need a slot. */
+  readonly variables: readonly number[];
+  /** Goes backwards through a block, and tells for each statement which variables are alive before it. */
+  visit(block: Block, observe: Observer): void;
+}
+
+/** Marks the statements whose results are roots. */
+export function markRoots(graph: Graph, blocks: readonly Block[]): Roots {
   const bits = new Int32Array(graph.kinds.length).fill(-1);
   let count = 0;
   let collects = false;
@@ -18,7 +27,7 @@ export function markRoots(graph: Graph, blocks: readonly Block[]): number[] {
       if (graph.kinds[each.result] === KIND.reference && bits[each.result]! < 0) bits[each.result] = count++;
     }
   }
-  if (!collects || count === 0) return [];
+  if (!collects || count === 0) return { variables: [], visit: () => undefined };
   const liveness = new Liveness(bits, count, blocks.length);
   const backwards = blocks.toReversed();
   const hasLoops = blocks.some((block) => block.predecessors.some((other) => other.order >= block.order));
@@ -26,7 +35,7 @@ export function markRoots(graph: Graph, blocks: readonly Block[]): number[] {
     changed = false;
     for (const block of backwards) changed = liveness.visit(block) || changed;
   }
-  return [...liveness.rooted];
+  return { variables: [...liveness.rooted], visit: (block, observe) => liveness.visit(block, observe) };
 }
 
 /** Two sets of variables at each place: those that are used later, and those that are used after a collection. */
@@ -47,12 +56,15 @@ class Liveness {
   }
 
   /** @returns whether the sets at the block's start have changed. */
-  visit(block: Block): boolean {
+  visit(block: Block, observe?: Observer): boolean {
     const now = this.#now.fill(0);
     const size = now.length;
     for (const { order } of block.targets) for (let i = 0; i < size; i++) now[i]! |= this.#atStart[order * size + i]!;
     if (block.value !== undefined) this.#use(block.value);
-    for (let i = block.statements.length - 1; i >= 0; i--) this.#statement(block.statements[i]!, block.handler);
+    for (let i = block.statements.length - 1; i >= 0; i--) {
+      this.#statement(block.statements[i]!, block.handler);
+      observe?.(block.statements[i]!, (variable) => this.#isLive(variable, block.handler));
+    }
     let changed = false;
     for (let i = 0, at = block.order * size; i < size; i++, at++) {
       changed ||= this.#atStart[at] !== now[i];
@@ -86,6 +98,12 @@ class Liveness {
       now[i]! |= live;
       now[words + i]! |= live;
     }
+  }
+
+  #isLive(variable: number, handler: Block | undefined): boolean {
+    const bit = this.#bits[variable]!;
+    const inHandler = handler === undefined ? 0 : this.#atStart[handler.order * 2 * this.#words + (bit >> 5)]!;
+    return ((this.#now[bit >> 5]! | inHandler) & (1 << (bit & 31))) !== 0;
   }
 
   /** It assigns a constant, or a parameter that never changes. */

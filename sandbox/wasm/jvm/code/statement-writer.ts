@@ -117,6 +117,7 @@ export class StatementWriter {
     const { out } = this;
     const { type, guard, result } = statement;
     if (type === "keep") return;
+    if (type === "clear") return this.#clear(statement.number);
     const start = out.length;
     if (guard !== undefined) this.unlikelyIf(guard);
     if (statement.rooted) this.local(OP.localGet, this.#frame);
@@ -141,6 +142,15 @@ export class StatementWriter {
   unlikelyIf(condition: Value): void {
     this.value(condition);
     this.out.ops(OP.nop, OP.if, EMPTY_BLOCK);
+  }
+
+  #clear(slots: number): void {
+    for (let rest = slots, offset = 0; rest !== 0; rest >>>= 1, offset += 4) {
+      if ((rest & 1) === 0) continue;
+      this.local(OP.localGet, this.#frame);
+      this.int(0);
+      this.#access(WASM.store, offset);
+    }
   }
 
   #callTable(type: number): void {

@@ -1,10 +1,10 @@
 /** Java and Kotlin as languages of the sandbox. They differ only in their packs. */
 import type { SourceFile } from "../../../sandbox.ts";
 import type { PackLanguage } from "../../runner/pack-language.ts";
-import { JVM_PARTS, JvmMachine, loadImage } from "../index.ts";
-import { PACK_FILES } from "./pack-files.ts";
+import { JVM_PARTS } from "../index.ts";
+
 import { NO_RESOURCES } from "./resources.ts";
-import { type JvmDialect, JvmToolchain } from "./toolchain.ts";
+import { type JvmDialect, JvmToolchain, machineOf } from "./toolchain.ts";
 
 /** Goes up whenever the choice of sources or of the main class could change a verdict. */
 const TOOLCHAIN_VERSION = "1";
@@ -50,9 +50,9 @@ function languageOf(dialect: JvmDialect): PackLanguage {
   return {
     parts: { ...JVM_PARTS, "jvm.toolchain": TOOLCHAIN_VERSION },
     sample: dialect.sample,
-    createToolchain: (pack) => new JvmToolchain(pack, dialect),
-    createEngine: (pack) => {
-      const machine = new JvmMachine(loadImage(pack.read(PACK_FILES.library)));
+    createToolchain: (pack, options) => new JvmToolchain(pack, dialect, options),
+    createEngine: (pack, options) => {
+      const machine = machineOf(pack, "library", options);
       return {
         run: (program, input, limits, io) =>
           machine.run({ submission: program.files[0]!.bytes, input, limits, io, host: NO_RESOURCES }),

@@ -4,7 +4,8 @@ import type { CompileLimits, CompileOutcome } from "../../../engine.ts";
 import type { Pack } from "../../../packs/format.ts";
 import type { SourceFile } from "../../../sandbox.ts";
 import { compileOutcome, runLimitsOf } from "../../interpreter/compile-run.ts";
-import type { PackToolchain } from "../../runner/pack-language.ts";
+import { DiskCache } from "../../interpreter/disk-cache.ts";
+import type { PackLanguageOptions, PackToolchain } from "../../runner/pack-language.ts";
 import { TranslationError } from "../errors.ts";
 import { type ClassSource, type JvmImage, JvmMachine, loadImage, translateSubmission } from "../index.ts";
 import { type ClassArchive, readArchive } from "./class-archive.ts";
@@ -34,10 +35,12 @@ const NO_INPUT = { args: [], stdin: new Uint8Array() };
 export class JvmToolchain implements PackToolchain {
   readonly #pack: Pack;
   readonly #dialect: JvmDialect;
+  readonly #options: PackLanguageOptions;
   #loaded: Loaded | undefined;
 
-  constructor(pack: Pack, dialect: JvmDialect) {
+  constructor(pack: Pack, dialect: JvmDialect, options: PackLanguageOptions) {
     this.#pack = pack;
+    this.#options = options;
     this.#dialect = dialect;
   }
 
@@ -47,7 +50,7 @@ export class JvmToolchain implements PackToolchain {
 
   async compile(sources: readonly SourceFile[], limits: CompileLimits, signal?: AbortSignal): Promise<CompileOutcome> {
     signal?.throwIfAborted();
-    this.#loaded ??= load(this.#pack);
+    this.#loaded ??= load(this.#pack, this.#options);
     const { compiler, resources } = this.#loaded;
     const own = sources.filter(({ name }, index) => index === 0 || name.endsWith(this.#dialect.extension));
     const texts = inFolder(
@@ -81,10 +84,20 @@ export class JvmToolchain implements PackToolchain {
   }
 }
 
-function load(pack: Pack): Loaded {
+/** A machine for one of the pack's images, which keeps its machine code for later processes. */
+export function machineOf(
+  pack: Pack,
+  image: "compiler" | "library",
+  { cacheDirectory }: PackLanguageOptions,
+): JvmMachine {
+  const codeCache = { cache: new DiskCache(cacheDirectory), kind: `${pack.language}-${image}`, wireHash: pack.hash };
+  return new JvmMachine(loadImage(pack.read(PACK_FILES[image])), codeCache);
+}
+
+function load(pack: Pack, options: PackLanguageOptions): Loaded {
   const archive = (name: string): ClassArchive => (pack.has(name) ? readArchive(pack.read(name)) : new Map());
   return {
-    compiler: new JvmMachine(loadImage(pack.read(PACK_FILES.compiler))),
+    compiler: machineOf(pack, "compiler", options),
     resources: new Resources(archive(PACK_FILES.compilerResources)),
     library: loadImage(pack.read(PACK_FILES.library)),
     libraryClasses: sourceOf(archive(PACK_FILES.libraryClasses)),

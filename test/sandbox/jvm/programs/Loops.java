@@ -44,6 +44,11 @@ public class Loops {
     return sum;
   }
 
+  static int testCase() {
+    int[] table = new int[20_000_000];
+    return Arrays.toString(Arrays.copyOf(table, 2)).length() + table.length;
+  }
+
   static void scan() {
     String text = "12 -3 +4 0007 2147483647 9999999999 1,000 x-y - \u00e9t\u00e9 5\r\nrest of line\n" + "123456 ".repeat(500) + "9";
     Scanner in = new Scanner(text);
@@ -75,6 +80,12 @@ public class Loops {
       System.out.println(hash);
     }
     scan();
+    // The limit has no room for two of these arrays.
+    for (int i = 0; i < 3; i++) {
+      long[] table = new long[10_000_000];
+      hash += Objects.hash(i, "" + i) + table[i];
+    }
+    System.out.println(hash + testCase() + testCase());
     for (int i = 0; i < 500_000; i++) edges.add(List.of(new int[] {Math.max(0, i - 1), 1}, new int[] {i + 1, 1}));
     edges.add(List.of());
     Thread deep = new Thread(null, () -> System.out.println(search(1, 0)), "", 1 << 28);

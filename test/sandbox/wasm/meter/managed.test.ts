@@ -37,8 +37,9 @@ function start(codes, prices, managed = {}, imports = {}) {
   return { exports, cost };
 }
 
+const body = (hint) => [[BLOCK, EMPTY, GET, 0, ...hint, BR_IF, 0, ...MULTIPLY, END]];
+
 test("managed code: an unlikely branch has its own price, and what it skips is paid for", () => {
-  const body = (hint) => [[BLOCK, EMPTY, GET, 0, ...hint, BR_IF, 0, ...MULTIPLY, END]];
   const prices = { multiply: 1000, branch: 50 };
   const [plain, hinted] = [[], [NOP]].map((hint) => start(body(hint), prices, { unlikelyBranchCost: 3 }).cost);
   assert.deepEqual([plain(0), plain(1), hinted(0), hinted(1)], [1050, 50, 1003, 1003]);
@@ -78,8 +79,9 @@ test("managed code: a second module charges the account of the first", () => {
   assert.equal(first.exports[METER_EXPORT.fuel].value, FUEL - 7n);
 });
 
+const load = (hint) => [[CONST, ...signed(8192), ...hint, LOAD, 2, 0, DROP]];
+
 test("managed code: only marked loads wait for memory, and the host can empty the model", () => {
-  const load = (hint) => [[CONST, ...signed(8192), ...hint, LOAD, 2, 0, DROP]];
   assert.equal(start(load([]), {}).cost(0), 0);
   const { exports, cost } = start(load([NOP, NOP]), {});
   const miss = 64 * COST_TABLE.chained.beyondFar;
