@@ -60,7 +60,9 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
     closeInputs(ledger, block.at);
   }
   // The council refuses the blocks of a banned leader, but it may learn of the ban a moment too late.
-  const isBanned = block.term === ledger.term && ledger.attendance.barred.has(ledger.central?.leader as NodeId);
+  const [first] = block.entries;
+  const leader = first?.type === "term" ? first.certificate.leader : ledger.central?.leader;
+  const isBanned = ledger.attendance.barred.has(leader as NodeId);
   if (block.term > ledger.term) {
     const session = sessionOfTerm(block.term);
     if (ledger.term < 0 || session !== sessionOfTerm(ledger.term)) {
@@ -72,7 +74,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   const favoured = new Set<LogEntry>(favours.map(({ entry }) => entry));
   for (const entry of block.entries) {
     if (favoured.has(entry)) changes.push(voided("assignment", "not-least-loaded"));
-    else if (isBanned && entry.type !== "council") changes.push(voided(entry.type, "banned-leader"));
+    else if (isBanned && !STRUCTURAL.has(entry.type)) changes.push(voided(entry.type, "banned-leader"));
     else changes.push(...applyEntry(ledger, entry, block, verifier));
   }
   if (favours.length > 0) changes.push(...excludeLeader(ledger, block));
@@ -90,6 +92,9 @@ function excludeLeader(ledger: Ledger, block: Block): readonly LedgerChange[] {
   suspendVotes(ledger, node, block.index);
   return [{ type: "excluded", node, offence: "wrong-assignment" }];
 }
+
+/** These entries decide who may sign the next blocks, so they cannot be void. */
+const STRUCTURAL: ReadonlySet<LogEntry["type"]> = new Set(["term", "council", "recovery"]);
 
 const AFFECT_FITNESS: ReadonlySet<LedgerChange["type"]> = new Set(["excluded", "quarantined", "released", "ordered"]);
 
