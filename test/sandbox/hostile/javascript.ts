@@ -1,6 +1,6 @@
 /**
  * Hostile programs in JavaScript. (Every single refusal of the embedded sandbox:
- * `test/sandbox/wasm/javascript/hostile.test.ts`.)
+ * `test/sandbox/wasm/javascript/hostile.long.test.ts`.)
  */
 import type { Verdict } from "../../../src/model/verdict.ts";
 import type { HostileProgram, HostileRow } from "./program.ts";

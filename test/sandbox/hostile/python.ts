@@ -1,6 +1,6 @@
 /**
  * Hostile programs in Python. (Every single refusal of the embedded sandbox:
- * `test/sandbox/wasm/python/hostile.test.ts`.)
+ * `test/sandbox/wasm/python/hostile.long.test.ts`.)
  */
 import type { Verdict } from "../../../src/model/verdict.ts";
 import type { HostileProgram, HostileRow } from "./program.ts";
