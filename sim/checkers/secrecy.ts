@@ -72,8 +72,13 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     if (action?.type === "freeze") freezeFrom ??= at;
     if (action?.type === "unfreeze") freezeFrom = null;
     if (action?.type !== "judge") return;
-    if (!action.trusted) removed.set(action.node, removed.get(action.node) ?? index);
-    else if (!entitled.has(`${action.node}/*`)) entitled.set(`${action.node}/*`, index);
+    if (!action.trusted) {
+      removed.set(action.node, removed.get(action.node) ?? index);
+      return;
+    }
+    // A judge that is trusted again is entitled to the keys that were put in use while it was removed.
+    removed.delete(action.node);
+    if (!entitled.has(`${action.node}/*`)) entitled.set(`${action.node}/*`, index);
   };
 
   const onVerdict = ({ certificate: { statement, votes } }: EntryOf<"verdict">, index: number): void => {
