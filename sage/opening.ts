@@ -2,7 +2,7 @@
 import { versionOf } from "../src/model/index.ts";
 import { everybodyOf, presentOf, type Sage } from "./state.ts";
 
-/** Guests alone are enough if the sages may order and judge for them. Otherwise nobody could lead the contest. */
+/** Guests alone are enough if the sages may order and judge for them. Otherwise no one could lead the contest. */
 export function hasParticipants(s: Sage): boolean {
   const hasFallback = versionOf(s.manifest) >= 3 && s.manifest.fallback !== false;
   return (hasFallback ? everybodyOf(s) : presentOf(s)) > 0;

@@ -23,7 +23,7 @@ interface NamedKey {
   readonly key: Uint8Array | undefined;
 }
 
-/** The keys of a problem that `node` may have. Spare source keys and final tests are not among them until they are in use. */
+/** The keys of a problem that `node` may have. Spare source keys and final tests are included only once in use. */
 function keysDueTo(m: Machine, { ledger }: Live, node: NodeId, problem: string): readonly NamedKey[] {
   const sourceKeys = sourceKeysOf(entryOf(m, problem)).slice(0, currentSourceKey(ledger, problem) + 1);
   const isTrusted = isTrustedJudge(ledger, node);

@@ -9,7 +9,7 @@ import {
 import { Randomness } from "../engine/random.ts";
 
 const SECRET_SHARE = 0.2;
-/** Of the secret contests. */
+/** The share of secret contests that have final tests. */
 const FINAL_TESTS_SHARE = 0.25;
 
 export function withDrawnSecrets(scenario: Scenario): Scenario {

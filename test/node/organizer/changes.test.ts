@@ -1,4 +1,4 @@
-/** What a contest's folder says otherwise than the contest that was made from it. */
+/** How a contest's folder differs from the contest that was created from it. */
 import assert from "node:assert/strict";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
