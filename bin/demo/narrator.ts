@@ -172,6 +172,8 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
     case "submission-attested":
     case "submission-retimed":
     case "suspected":
+    case "verdict-overridden":
+    case "window-opened":
     case "keys-released":
     case "roster-signed":
     case "revealed":

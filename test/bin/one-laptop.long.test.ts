@@ -19,16 +19,26 @@ const LONG_MS = 90_000;
 /** Guests may submit once every two seconds. */
 const PAUSE_MS = 2000;
 
-for (const [evaluators, helpers] of [["organizers", 1], ["all", 3]] as const)
+for (const [evaluators, helpers] of [
+  ["organizers", 1],
+  ["all", 3],
+] as const)
   test(`one laptop: evaluators: ${evaluators}: it judges alone, and machines that join later help`, async (t) => {
     const directory = await temporaryDirectory(t);
     const files = Object.entries(PACKAGE).map(([name, content]) => [`hello/${name}`, content]);
     const settings = `registration: token\nevaluators: ${evaluators}\nsession_length: 6s\n`;
-    const contest = await writeTree(path.join(directory, "contest"), { ...Object.fromEntries(files), "contest.yaml": settings });
+    const contest = await writeTree(path.join(directory, "contest"), {
+      ...Object.fromEntries(files),
+      "contest.yaml": settings,
+    });
     const stops = [];
     t.after(async () => await Promise.all(stops.toReversed().map(async (stop) => await stop())));
     const node = async (name: string, ...args: readonly string[]) => {
-      const running = start([...args, "--json", "--slots", "1", "--data-dir", path.join(directory, name)], ENVIRONMENT, 300_000);
+      const running = start(
+        [...args, "--json", "--slots", "1", "--data-dir", path.join(directory, name)],
+        ENVIRONMENT,
+        300_000,
+      );
       stops.push(async () => running.process.kill("SIGKILL") && (await running.ended));
       return await lineOf(running, "ready", LONG_MS);
     };
@@ -58,5 +68,9 @@ for (const [evaluators, helpers] of [["organizers", 1], ["all", 3]] as const)
       const helper = await node(`helper ${count}`, "join", invite, "--role", "juror");
       assert.doesNotMatch(helper.guests[0], /judge-/, "the judges' token is not in the guests' link");
     }
-    await eventually("another machine judges", async () => (await signersOfTwo()).some((id) => id !== sage.node), LONG_MS);
+    await eventually(
+      "another machine judges",
+      async () => (await signersOfTwo()).some((id) => id !== sage.node),
+      LONG_MS,
+    );
   });

@@ -32,7 +32,11 @@ test("homework, real nodes: nothing opens a statement before the own start, not 
   const dikast = async (name: string, ...args: readonly string[]) => {
     const dataDirectory = path.join(root, name);
     const socket = await serveApi({ node: network.node(name), dataDirectory, version: "1", onStop: ignore });
-    return await run(...args, "--data-dir", dataDirectory).finally(async () => await socket.close());
+    try {
+      return await run(...args, "--data-dir", dataDirectory);
+    } finally {
+      await socket.close();
+    }
   };
   const reads = async (name: string, word: string) =>
     JSON.stringify((await api(name).ask("problem-page", { problem: "a" }).catch(ignore)) ?? "").includes(word);
@@ -65,7 +69,7 @@ test("homework, real nodes: nothing opens a statement before the own start, not 
   await until("p1 has the new statement", async () => await reads("p1", "wombats"));
   const [{ sealedBundle, key }] = ledger("p1").administration.revisions.get("a");
   // A modified node can fetch any bundle.
-  network.node("p2").library.keep([sealedBundle], 0);
+  void network.node("p2").library.keep([sealedBundle], 0);
   await contest.fetched("p2");
   await until("p2 has the new bundle", async () => await network.node("p2").archived.files.isComplete(sealedBundle));
   const chunks = network.node("p2").archived.files.chunks(sealedBundle);

@@ -27,7 +27,7 @@ describe("java", () => {
     ["a source with a byte order mark", { "x.java": `\ufeff${printing("A", "é")}` }, "é"],
     ["a source in UTF-16", { "x.java": Buffer.from(`\ufeff${printing("A", "é")}`, "utf16le") }, "é"],
     ["a source with a comment in Latin-1", { "x.java": Buffer.from(`// café\r\n${printing("A")}`, "latin1") }, "A"],
-  ])
+  ] as const)
     test(`starts ${situation}`, async () => {
       const result = await run(files);
       assert.equal(result.stdout, output, result.compileLog + result.stderr);

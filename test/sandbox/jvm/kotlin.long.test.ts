@@ -19,7 +19,7 @@ describe("kotlin", () => {
     ["a suspending main function", { "a.kt": `suspend ${main("print(1)").trim()}` }],
     ["the first of two files", { "b.kt": main("print(a.one())"), "a.kt": `package a\nfun one() = 1${main("")}` }],
     ["a source from Windows", { "a.kt": `\ufeff${main("\r\nprint(1)\r\n")}` }],
-  ])
+  ] as const)
     test(`starts ${situation}`, async () => {
       const result = await run(files);
       assert.equal(result.stdout, "1", result.compileLog + result.stderr);

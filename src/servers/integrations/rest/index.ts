@@ -51,7 +51,8 @@ export async function runRoute(
   backend: ToolsBackend,
   { path, query, request, response }: Omit<Call, "client">,
 ): Promise<{ readonly status: number; readonly body: unknown } | undefined> {
-  const fields = route.method === "GET" || route.request === nothing ? queryFields(route, query) : await bodyOf(request);
+  const fields =
+    route.method === "GET" || route.request === nothing ? queryFields(route, query) : await bodyOf(request);
   const parsed = parseRequest(route.request, { ...fields, ...pathFields(route, path) });
   const closed = new AbortController();
   response.on("close", () => closed.abort(httpError(400, "the client disconnected")));
