@@ -76,7 +76,11 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
     committed({ index, block, message }) {
       // It may have been elected while its ban was still uncommitted. Its first block then commits the ban.
       const opensTerm = block.entries[0]?.type === "term";
-      if (!opensTerm && (banned.get(message.signer) ?? index) < index - 1 && isHonest(contest.nodeOf.get(message.signer) ?? -1))
+      if (
+        !opensTerm &&
+        (banned.get(message.signer) ?? index) < index - 1 &&
+        isHonest(contest.nodeOf.get(message.signer) ?? -1)
+      )
         throw new Violation(NAME, `a banned node leads block ${index}`);
       if (
         sessionOfTerm(block.term) !== session ||
