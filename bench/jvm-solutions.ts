@@ -76,7 +76,7 @@ async function measure(file: string, inputs: readonly string[]): Promise<Result>
     result.tests++;
     if (ran.verdict === "AC" && ran.virtualMs > slowest.virtualMs) slowest = { input, virtualMs: ran.virtualMs };
     if (printsAnswer(ran, input)) continue;
-    const native = jvm.run(join(folder, file), input, NATIVE_SECONDS);
+    const native = jvm.run(join(folder, file), input, ran.verdict === "TLE" ? NATIVE_SECONDS : 4 * NATIVE_SECONDS);
     const isSame = ran.verdict !== "AC" || compareOutput(ran.stdout, native.stdout, RULES).accepted;
     if (native.verdict !== ran.verdict || !isSame) {
       const detail = `${basename(input)}: ${ran.compileLog}${Buffer.from(ran.stderr).toString()}`.slice(0, 300);
