@@ -24,7 +24,7 @@ export const GO_COST_TABLE: CostTable = {
     floatCompare: 20,
     floatDivide: 73,
     convert: 20,
-    branch: 30,
+    branch: 38,
     switch: 32,
     loopBranch: 28,
     jump: 16,
@@ -34,8 +34,8 @@ export const GO_COST_TABLE: CostTable = {
     entry: 5,
     callIndirect: 77,
   },
-  scattered: { beyondNear: 2_100, beyondFar: 10_000 },
-  chained: { beyondNear: 1_900, beyondFar: 4_700 },
+  scattered: { beyondNear: 2_700, beyondFar: 10_000 },
+  chained: { beyondNear: 2_600, beyondFar: 4_700 },
 };
 
 /** A check of bounds, of nil or of the stack, which the processor predicts. */

@@ -1,25 +1,25 @@
 /** What is in the Go pack, and how the recipe makes it from Go's archives. */
-import { meterModule } from "../meter/index.ts";
+import { METER_VERSION, meterModule } from "../meter/index.ts";
 import { CHECK_COST, GO_COST_TABLE } from "./costs.ts";
 import { linkLibrary, linkProgram, type Release } from "./link/linker.ts";
 import { encodeSegments } from "./link/memory.ts";
 import { exportDataOf } from "./link/object-file.ts";
 import { asLibrary } from "./link/wasm-module.ts";
 
-/** Goes up when a pack of an earlier version would no longer work. */
-const FORMAT = 1;
+/** A pack of another format lacks the files. Its library is metered already, so the meter's version counts too. */
+const FORMAT = `format-1.${METER_VERSION}`;
 
 /** The meter must not copy a function into itself: the copy could not be resumed. */
-const METERING = { costs: GO_COST_TABLE, managed: { unlikelyBranchCost: CHECK_COST }, copies: false };
+const METERING = { costs: GO_COST_TABLE, managed: { unlikelyBranchCost: CHECK_COST, findsLoads: true }, copies: false };
 
 export const PACK_FILE = {
-  compiler: `v${FORMAT}/compiler.wasm`,
-  compilerMemory: `v${FORMAT}/compiler.memory`,
-  library: `v${FORMAT}/library.wasm`,
-  libraryMemory: `v${FORMAT}/library.memory`,
-  libraryIndex: `v${FORMAT}/library.json`,
+  compiler: `${FORMAT}/compiler.wasm`,
+  compilerMemory: `${FORMAT}/compiler.memory`,
+  library: `${FORMAT}/library.wasm`,
+  libraryMemory: `${FORMAT}/library.memory`,
+  libraryIndex: `${FORMAT}/library.json`,
   /** The folder with the export data of each package that a program may import. */
-  packages: `v${FORMAT}/packages/`,
+  packages: `${FORMAT}/packages/`,
 } as const;
 
 export function compilerFiles(archives: ReadonlyMap<string, Uint8Array>, release: Release): [string, Uint8Array][] {

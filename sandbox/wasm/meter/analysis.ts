@@ -124,7 +124,8 @@ export class FunctionAnalyzer {
   constructor(context: AnalysisContext) {
     this.#shape = context.shape;
     this.#caches = context.caches;
-    this.#locality = context.caches && context.managed === undefined ? new LocalityAnalyzer(context.shape) : undefined;
+    const findsLoads = context.managed === undefined || context.managed.findsLoads === true;
+    this.#locality = context.caches && findsLoads ? new LocalityAnalyzer(context.shape) : undefined;
     this.#plans = context.plans;
     this.#groups = new StoreGroups(context.plans);
     this.#addressTaken = context.addressTaken;

@@ -44,6 +44,7 @@ export interface EmissionContext {
   readonly costs: CostTable;
   /** See `managed.ts`. */
   readonly managed: boolean;
+  readonly marksLoads: boolean;
   /** The type that a function of the given type has in a table of managed code. */
   readonly tableTypeOf: (typeIndex: number) => number;
   readonly indices: MeterIndices;
@@ -530,7 +531,7 @@ export class FunctionEmitter {
     const branch = emitCacheProbe({
       out: this.#out,
       scratch: this.#addressLocal,
-      byAddressBits: this.#context.managed && access === ACCESS.chained,
+      byAddressBits: this.#context.marksLoads && access === ACCESS.chained,
       probeFunction: access === ACCESS.chained ? firstLook + 1 : firstLook,
       getFuel: () => this.#getFuel(),
       setFuel: () => this.#setFuel(),

@@ -20,6 +20,8 @@ export interface ManagedOptions {
   readonly unlikelyBranchCost: number;
   /** What a handler pays for each byte of the frames that the exception has left: the engine searches every one. */
   readonly unwindingCost?: number;
+  /** The code marks no loads, so the meter finds those that may wait for memory, as it does in other code. */
+  readonly findsLoads?: boolean;
   /** The meter's globals are imported from the module with this name, so that two instances share one account. */
   readonly stateFrom?: string;
 }

@@ -135,7 +135,10 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   if (!valid) malformed("it does not validate");
 
   const types = new TypeAdditions(shape);
-  const context = emissionContext({ shape, plans, costs, functions, types, addressTaken, exported });
+  const context = {
+    ...emissionContext({ shape, plans, costs, functions, types, addressTaken, exported }),
+    marksLoads: managed !== undefined && managed.findsLoads !== true,
+  };
   const emitter = new FunctionEmitter(context);
   const code = writeCode(functions, types, context, emitter);
   if (bytes.length <= KEPT_MODULE_BYTES_MAX) lastAtWork.splice(0, 2, analyzer, emitter);
@@ -270,6 +273,7 @@ function emissionContext({ shape, plans, costs, functions, types, addressTaken, 
     plans,
     costs,
     managed: exported !== undefined,
+    marksLoads: false,
     tableTypeOf: (typeIndex) => types.register(typeIndex, true),
     indices: {
       fuelGlobal: shape.globalCount,

@@ -142,6 +142,9 @@ class Link {
     placeAll("data");
     this.#variables = { start, end: placeAll("zeros with pointers") };
     placeAll("zeros");
+    // Pointers to values without a size are all equal, whether they are allocated or global.
+    const nothing = addressOf(this.symbols.named("runtime.zerobase"));
+    for (const symbol of this.#used) if (symbol.kind === "zeros" && symbol.size === 0) symbol.address = nothing;
     if (end > STATIC_BYTES_MAX) throw new TooLargeError("the global variables take more than 2 GB");
     if (moduleDataSymbol.type === "defined") moduleDataSymbol.address = MODULE_DATA_ADDRESS;
 

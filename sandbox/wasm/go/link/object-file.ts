@@ -43,7 +43,15 @@ export const PACKAGE = {
   own: 0x7fff_fffb,
 } as const;
 
-export const RELOCATION = { address: 1, offset: 5, call: 7, methodOffset: 26, import: 96, initOrder: 99 } as const;
+export const RELOCATION = {
+  address: 1,
+  offset: 5,
+  call: 7,
+  methodOffset: 26,
+  keep: 27,
+  import: 96,
+  initOrder: 99,
+} as const;
 
 export const AUXILIARY = {
   type: 0,

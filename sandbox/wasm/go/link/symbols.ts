@@ -53,6 +53,7 @@ export interface Unit {
   readonly symbols: GoSymbol[];
 }
 
+const KEEPING_NOTES: readonly number[] = [RELOCATION.keep, RELOCATION.initOrder];
 const NO_SYMBOL: GoSymbol = { type: "undefined", name: "" };
 
 export class SymbolTable {
@@ -141,7 +142,7 @@ export class SymbolTable {
     for (const root of roots) use(root);
     for (const { unit, index, kind } of used) {
       for (const relocation of unit.object.relocations(index))
-        if (relocation.size > 0 || relocation.type === RELOCATION.initOrder) use(this.resolve(unit, relocation));
+        if (relocation.size > 0 || KEEPING_NOTES.includes(relocation.type)) use(this.resolve(unit, relocation));
       for (const auxiliary of unit.object.auxiliaries(index)) {
         const { type } = auxiliary;
         const isNeeded = type === AUXILIARY.type ? hasPointers(kind) : type !== AUXILIARY.functionInfo;

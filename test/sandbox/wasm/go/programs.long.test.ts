@@ -82,6 +82,18 @@ const PRINTS = {
     ),
     "true true true\ntrue [1:2] 3:4",
   ],
+  "reflect finds the type under a named map, and pointers to empty values are equal": [
+    program(
+      `made := reflect.MakeMap(reflect.MapOf(reflect.TypeOf(key{}), reflect.TypeOf(true)))
+      made.SetMapIndex(reflect.ValueOf(key{1, 2, 3}), reflect.ValueOf(true))
+      var named set
+      reflect.ValueOf(&named).Elem().Set(made)
+      pointers = append(pointers, &empty, new(struct{}))
+      fmt.Println(named[key{1, 2, 3}], pointers[0] == pointers[1])`,
+      "type key struct { a, b int32; c float64 }\ntype set map[key]bool\nvar empty struct{}\nvar pointers []*struct{}",
+    ),
+    "true true",
+  ],
   "generics, iterators, goroutines and timers": [
     program(`next, stop := iter.Pull(slices.Values(slices.Sorted(maps.Keys(map[string]int{"b": 1, "a": 2}))))
       defer stop()
