@@ -3,7 +3,13 @@
  * whatever happens to the others. Also, an eligible node that follows no live leader has a timer that makes it stand.
  * This needs its own check, because the next session's election would hide one that never ends.
  */
-import { CENTRAL_ELECTION_TIMER, DEFAULT_TIMING, isBehindAcknowledged, type ParticipantState, type Timing } from "../../sessions/index.ts";
+import {
+  CENTRAL_ELECTION_TIMER,
+  DEFAULT_TIMING,
+  isBehindAcknowledged,
+  type ParticipantState,
+  type Timing,
+} from "../../sessions/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import { CLUSTER_SIZE_MIN } from "../../src/ledger/clusters/cluster-map.ts";
 import { nodeCount } from "../contest/scenario.ts";
