@@ -113,6 +113,7 @@ async function makeContest(page: Page): Promise<void> {
   if (await name.isVisible()) {
     await name.fill("Spring Contest 2027");
     await name.press("Enter");
+    await page.getByRole("heading", { name: "Spring Contest 2027", level: 1 }).waitFor();
     await page.getByLabel("Choose a folder").setInputFiles(path.join(ROOT, "examples", "demo"));
   }
   await page.getByText("All solutions get the expected verdict").nth(4).waitFor();
