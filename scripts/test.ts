@@ -35,8 +35,8 @@ let child: ChildProcess | undefined;
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => child?.kill(signal));
 process.on("disconnect", () => child?.kill("SIGTERM"));
 
-// Many long tests spend most of their time waiting for timers and networks, so a third one fills the two cores.
-let code = await run(files, long ? 3 : 2);
+// Many tests spend much of their time waiting for timers and networks, so a third file fills the two cores.
+let code = await run(files, 3);
 const failed = failedFiles();
 if (code === 1 && args.includes("--again") && failed.length > 0 && failed.length <= AGAIN_MAX) {
   console.log(`\nRetrying, one at a time: ${failed.join(", ")}\n`);
