@@ -427,7 +427,7 @@ test("status, board, submit: an older Node runs them in one process, with the sa
   });
   const outcomeOf = async (binary: string, args: string[]) => {
     const launch = ["--require", "./alone.cjs", path.join(root, "bin/dikast"), ...args, "--data-dir", directory];
-    const options = { cwd: directory, env: { ...process.env, XDG_CACHE_HOME: directory } };
+    const options = { cwd: directory };
     const { code, stdout, stderr } = await promisify(execFile)(binary, launch, options).catch((error) => error);
     return { code, stdout, stderr };
   };

@@ -1,6 +1,7 @@
 /** Real processes: neither an outage across the end of the contest nor slow machines cost a submission anything. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { RECEIPT_AGE_MAX_MS } from "../../../src/ledger/fold.ts";
 import { run } from "../../support/command.ts";
 import { ContestNetwork } from "../../support/contest-network.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -25,6 +26,7 @@ describe("real processes", { concurrency: true }, () => {
 
     // The council has no majority, but the sage attests Ada's submission. No one is there to attest Bob's.
     for (const name of ["Cyd", "Dan"]) network.signal(name, "SIGSTOP");
+    const sentAt = Date.now();
     await network.submit("Ada", "AC");
     const attested = await network.said("Ada", "submission-attested");
     network.signal("sage", "SIGSTOP");
@@ -32,13 +34,16 @@ describe("real processes", { concurrency: true }, () => {
     assert.ok(Date.now() < end, "the machine is too slow for this test");
     const isWarned = async () => /counts only if an organizer accepts it/.test((await network.status("Bob")).waits);
     await eventually("Bob is warned", isWarned, 30_000);
-    await eventually("the contest is over", () => Date.now() > end + 4000, 60_000);
+    // A leader that is still running has queued Bob's submission, and may date the receipt back by this much.
+    await eventually("the contest is over", () => Date.now() > end + RECEIPT_AGE_MAX_MS + 1000, 90_000);
     for (const name of ["sage", "Cyd", "Dan"]) network.signal(name, "SIGCONT");
     await network.settled("Ada", 2);
     await network.settled("Bob", 2);
 
     await eventually("Ada's counts", async () => !(await onlySubmissionOf(network, "Ada")).practice, 60_000);
-    assert.equal((await onlySubmissionOf(network, "Ada")).receivedAt, attested.at);
+    // If Ada or Bob leads, the receipt was proposed before the attestation and commits after the outage.
+    const { receivedAt } = await onlySubmissionOf(network, "Ada");
+    assert.ok(sentAt <= receivedAt && receivedAt <= attested.at, `${sentAt} <= ${receivedAt} <= ${attested.at}`);
     assert.equal((await onlySubmissionOf(network, "Bob")).practice, true);
     const { submission, claimedAt } = await network.said("Bob", "submission-delayed");
     const warnings = () => network.lines("sage").filter(({ type }) => type === "submission-delayed");
