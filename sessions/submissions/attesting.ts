@@ -103,13 +103,14 @@ export function restoreAttested(m: Machine, live: Live, key: string, value: Uint
   merge(m, live, key.slice(STORED.attested.length) as Hash, decodeBody("submissions", value)?.messages ?? []);
 }
 
-/** At the submitter, a guest's host or the leader. The caller has the leader look at it afterwards. */
+/** At the submitter, a guest's host, an attestor or the leader. The caller has the leader look at it afterwards. */
 export function onAttestation(m: Machine, live: Live, { submission }: Attestation, message: SignedMessage): Validity {
   const { ledger, leading } = live;
   const { signer } = message;
   const wasOnCouncil = recentCouncils(ledger, m.now).some(({ council }) => council.includes(signer));
   if (!isAttestor(live, signer) && !wasOnCouncil) return ignore("not-an-attestor");
-  if (!m.outbox.has(submission)) {
+  const isOwn = m.outbox.has(submission);
+  if (!isOwn && live.attested.get(submission)?.submission == null) {
     if (leading === null) return ignore("not-mine");
     merge(m, live, submission, [message]);
     setTimer(m, ATTESTED_TIMER, m.timing.retryMinMs);
@@ -120,8 +121,22 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   const before = provenTime(m, live, submission);
   hold(m, live, submission, [message]);
   const at = provenTime(m, live, submission);
-  if (before === undefined && at !== undefined) notify(m, { type: "submission-attested", submission, at });
+  if (!isOwn || before !== undefined || at === undefined) return ACCEPT;
+  notify(m, { type: "submission-attested", submission, at });
+  shareProof(m, live, live.attested.get(submission) as Attested);
   return ACCEPT;
+}
+
+/**
+ * A sage's attestation is a proof on its own. A council's is complete only at the submitter, which may leave, so each
+ * signer gets all of it.
+ */
+function shareProof(m: Machine, { ledger }: Live, { attestations }: Attested): void {
+  const signers = [...attestations.keys()];
+  if (signers.some((signer) => ledger.administration.seats.isHolder(signer))) return;
+  for (const to of signers) {
+    for (const message of attestations.values()) if (to !== m.self && to !== message.signer) forward(m, to, message);
+  }
 }
 
 /** The time that the attestations at this node prove. */
@@ -165,6 +180,7 @@ function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   const isLogged = live.ledger.submissions.has(id);
   const messages = [...held.attestations.values(), ...(isLogged || held.submission === null ? [] : [held.submission])];
   if (live.leader !== null) for (const message of messages) forward(m, live.leader.leader, message);
+  if (!isLogged && m.outbox.has(id) && provenTime(m, live, id) !== undefined) shareProof(m, live, held);
   held.attempts += 1;
   if (isLogged || held.submission === null) held.offers += 1;
   held.retryAt = later(m.now, backOff(m, held.attempts));
@@ -178,9 +194,10 @@ function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
     const body = decodeBody("submission", submission.body);
     return body === undefined || validateSubmission(m, live, body, submission.signer)?.retryMs === null;
   }
-  const proven = provenTime(m, live, id);
-  const earliest = proven ?? Math.min(...[...held.attestations.values()].map(timeOf));
-  return !isGain(live, id, earliest, logged.at) || held.offers >= (proven === undefined ? OFFERS_MAX : 8 * OFFERS_MAX);
+  // A proof is offered for as long as the log can take it, because the leader may be out of reach for any time.
+  if (provenTime(m, live, id) !== undefined) return attestedEntry(live, id, logged.at, m.now) === undefined;
+  const earliest = Math.min(...[...held.attestations.values()].map(timeOf));
+  return !isGain(live, id, earliest, logged.at) || held.offers >= OFFERS_MAX;
 }
 
 /** The submissions that this node holds and that an honest leader would accept now. */
