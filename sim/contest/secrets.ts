@@ -1,5 +1,5 @@
 /** The secrets of a simulated contest: its keys, the organizer's orders about them, and contestants who pry. */
-import type { AdminCommand, ParticipantReply } from "../../sessions/index.ts";
+import type { AdminCommand, ParticipantReply, ParticipantState } from "../../sessions/index.ts";
 import {
   concat,
   type ContestId,
@@ -30,6 +30,7 @@ import {
 } from "../../src/model/secrecy.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import { Randomness } from "../engine/random.ts";
+import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 import { isParticipant, nodesFrom, type Scenario } from "./scenario.ts";
 
@@ -117,6 +118,7 @@ interface SecretsWorld {
   readonly world: World;
   readonly contest: ContestId;
   readonly keys: IdealKeys;
+  stateOf(host: Host): ParticipantState | undefined;
 }
 
 /** Gives the scenario's orders at the first sage, one after the other. */
@@ -145,7 +147,10 @@ export class SecretsScript {
     const planned = scenario.orders?.[index];
     if (planned === undefined) return;
     world.after(4 * RETRY_MICROS, () => this.#order());
-    if (world.now < planned.atMs * 1000 || world.hosts[0]?.status !== "up") return;
+    const [sage] = world.hosts;
+    if (world.now < planned.atMs * 1000 || sage?.status !== "up") return;
+    // A second copy of an order that is still on its way could be logged after the next order, and undo it.
+    if ((this.#at.stateOf(sage)?.requests.size ?? 0) > 0) return;
     const { order } = planned;
     const wish: AdminCommand =
       order.type === "judge"
