@@ -22,6 +22,7 @@ import type { Live, Machine } from "./state.ts";
 import { restoreRecovery } from "./recovery/councils.ts";
 import { OUTBOX_KEY_PREFIX, restoreOutboxItem } from "./submissions/outbox.ts";
 import { restoreKey } from "./secrecy/key-exchange.ts";
+import { restoreJustification } from "./evidence/justification.ts";
 import { restoreAttested } from "./submissions/attesting.ts";
 
 const PREFIX = "session/";
@@ -56,6 +57,7 @@ export function* restoring(m: Machine): Restoring<void> {
     restorePromise(live, key, value);
     restoreRecovery(live, key, value);
     restoreAttested(m, live, key, value);
+    restoreJustification(live, key, value);
     if (key.startsWith(STORED.fork)) live.forks.seen.push(Number(key.slice(STORED.fork.length)));
   }
   restoreAcknowledged(live, few.find(({ key }) => key === STORED.acknowledged)?.value);

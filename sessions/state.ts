@@ -200,6 +200,8 @@ export interface Live {
   readonly forks: Forks;
   /** council/scrutiny: the highest block that this node may have acknowledged. Null before protocol 3. */
   acknowledged: LogHead | null;
+  /** evidence/justification */
+  justification: Evidence | null;
   /** submissions/attesting */
   readonly attested: Map<Hash, Attested>;
   /** council/ignored */

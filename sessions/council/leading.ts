@@ -25,6 +25,7 @@ import {
   versionOf,
 } from "../../src/model/index.ts";
 import { buggify, clearTimer, emit, forward, notify, setTimer, signed } from "../effects.ts";
+import { justificationFor } from "../evidence/justification.ts";
 import { deadNodes } from "../liveness/dead-nodes.ts";
 import { nextRound } from "../election/central-election.ts";
 import { roundBound } from "../election/intervals.ts";
@@ -113,6 +114,7 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
   const view = live.sessions[0];
   if (view === undefined) return;
   leading.status = "opening";
+  const { certificate } = leading;
   const before = new Set(endOf(live.chain).councils.flat());
   // From protocol 3 on a new term keeps the council, and `upkeep.ts` moves to the one that the lot gives.
   const hasLots = versionOf(live.basis.manifest) >= 3;
@@ -126,19 +128,18 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
   const recovered: readonly LogEntry[] = recovery === null ? [] : [{ type: "recovery", recovery }];
   const isNewSession = live.ledger.term < 0 || sessionOfTerm(live.ledger.term) !== sessionOfTerm(leading.term);
   const unlogged = [...view.leaders.values()].filter(
-    (certificate) =>
-      isNewSession || (live.ledger.leaders.get(certificate.cluster as number)?.round ?? -1) < certificate.round,
+    ({ cluster, round }) => isNewSession || (live.ledger.leaders.get(cluster as number)?.round ?? -1) < round,
   );
   // A certificate has one vote for each member of its cluster's majority.
-  const votes = Math.max(1, ...unlogged.map((certificate) => certificate.votes.length));
+  const votes = Math.max(1, ...unlogged.map((each) => each.votes.length));
   const leaders = unlogged
     .slice(0, hasLots && recovery !== null ? 0 : Math.floor(VOTES_PER_BLOCK_MAX / votes))
-    .map((certificate): LogEntry => ({ type: "cluster-leader", certificate }));
+    .map((each): LogEntry => ({ type: "cluster-leader", certificate: each }));
   propose(
     m,
     live,
     leading,
-    [{ type: "term", certificate: leading.certificate, council }, ...recovered, ...leaders],
+    [{ type: "term", certificate, council }, ...recovered, ...justificationFor(live, certificate), ...leaders],
     [],
   );
 }

@@ -64,10 +64,7 @@ export function contradictsAcknowledged({ acknowledged }: Live, head: LogHead): 
   return acknowledged?.term === head.term && acknowledged.index >= head.index && acknowledged.hash !== head.hash;
 }
 
-/**
- * Whether this node's log ends below a block that it acknowledged. A vote would then be evidence against it, so it does
- * not vote until the log has passed that block.
- */
+/** Whether this node's log ends below a block that it acknowledged. Its votes must then say so. */
 export function isBehindAcknowledged({ acknowledged, chain }: Live): boolean {
   return acknowledged !== null && compareHeads(endOf(chain).head, acknowledged) < 0;
 }

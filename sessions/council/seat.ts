@@ -33,7 +33,7 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
   const blocks = parseBlocks(body.blocks);
   if (blocks === undefined) return reject("malformed-block");
   const fork = forkIn(live, blocks);
-  if (fork !== undefined) accuse(m, live, "fork", signer, fork);
+  if (fork !== undefined) accuse(m, live, "fork", fork[0].signer, fork);
   const tail = linkTail(live.rules, live.chain, blocks);
   if (tail === "gap" || tail === "parent-uncommitted") {
     noteHead(m, live, signer, (blocks[0]?.block.index ?? 0) - 1);
@@ -74,7 +74,7 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
 }
 
 /** Finds a block that conflicts with a stored one of the same term and index. */
-function forkIn(live: Live, blocks: readonly ParsedBlock[]): readonly SignedMessage[] | undefined {
+function forkIn(live: Live, blocks: readonly ParsedBlock[]): readonly [SignedMessage, SignedMessage] | undefined {
   for (const { block, hash, message } of blocks) {
     const held = live.chain.tail.find((each) => each.block.index === block.index);
     if (held !== undefined && held.block.term === block.term && held.hash !== hash) return [held.message, message];

@@ -22,6 +22,7 @@ import {
 } from "../../src/model/index.ts";
 import { forward, emit, notify, publish, sendAll, setTimer, signed } from "../effects.ts";
 import { accuse } from "../evidence/accusation.ts";
+import { countsDropped } from "../evidence/justification.ts";
 import { endOf } from "../../src/ledger/chain.ts";
 import { compareHeads } from "../../src/ledger/linked-block.ts";
 import { requestTail, noteHead } from "../log/catch-up.ts";
@@ -33,8 +34,8 @@ import {
   ballotOf,
   castFor,
   CENTRAL_ELECTION_TIMER,
+  hasDropped,
   isTrusted,
-  mustAbstain,
   standingOf,
   votersOf,
 } from "./central-scope.ts";
@@ -212,10 +213,14 @@ export function onCentralVote(m: Machine, live: Live, body: Vote, signer: NodeId
   if (body.session !== election.session || body.round !== election.round) return ignore("other-round");
   if (body.candidate !== m.self || body.head === null) return ignore("other-candidate");
   if (!election.role.asked.has(signer)) return ignore("not-asked");
-  election.role.votes.set(signer, { head: body.head, signature });
+  election.role.votes.set(signer, castOf(body, signature));
   if (compareHeads(body.head, endOf(live.chain).head) > 0) requestTail(m, live, signer);
   tryWin(m, live);
   return ACCEPT;
+}
+
+function castOf({ head, dropped }: Vote, signature: Uint8Array): CastVote {
+  return dropped === true ? { head, dropped, signature } : { head, signature };
 }
 
 /** A voter has promised a higher round in this session, so the next round must exceed it. */
@@ -243,10 +248,11 @@ export function tryWin(m: Machine, live: Live): void {
   const election = live.centralElection;
   if (election.role.type !== "candidate") return;
   askVoters(m, live, false);
-  if (mustAbstain(m, live)) return;
+  if (live.forks.replay !== null || (hasDropped(m, live) && !countsDropped(live, m.self))) return;
   const end = endOf(live.chain);
   const given = [...election.role.votes].filter(
-    ([, cast]) => cast.head !== null && compareHeads(cast.head, end.head) <= 0,
+    ([voter, { head, dropped }]) =>
+      head !== null && compareHeads(head, end.head) <= 0 && (dropped !== true || countsDropped(live, voter)),
   );
   const term = termOf(election.session, election.round);
   if (
@@ -257,7 +263,7 @@ export function tryWin(m: Machine, live: Live): void {
   // It promises only now, when its own vote is the last one that it needs.
   const ballot = castFor(m, live, term, m.self);
   const { signature } = signed(m, VOTE_KIND, ballot);
-  const usable: (readonly [NodeId, CastVote])[] = [...given, [m.self, { head: ballot.head, signature }]];
+  const usable: (readonly [NodeId, CastVote])[] = [...given, [m.self, castOf(ballot, signature)]];
   const certificate: LeaderCertificate = {
     cluster: null,
     session: election.session,

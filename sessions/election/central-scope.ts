@@ -42,12 +42,11 @@ export function standsAsSage(m: Machine, live: Live, view: SessionView, node: No
 }
 
 /**
- * Whether a vote would be evidence against this node. A sage cannot be accused of that, and recoveries need its vote.
+ * Whether a plain vote would be evidence against this node. A sage cannot be accused of that, and recoveries need its
+ * vote.
  */
-export function mustAbstain(m: Machine, live: Live): boolean {
-  return (
-    live.forks.replay !== null || (isBehindAcknowledged(live) && !live.ledger.administration.seats.wasSage(m.self))
-  );
+export function hasDropped(m: Machine, live: Live): boolean {
+  return isBehindAcknowledged(live) && !live.ledger.administration.seats.wasSage(m.self);
 }
 
 export function ballotOf(election: Election): Ballot {
@@ -76,6 +75,7 @@ export function castFor(m: Machine, live: Live, term: number, candidate: NodeId)
     round: roundOfTerm(term),
     candidate,
     head: endOf(live.chain).head,
+    ...(hasDropped(m, live) ? { dropped: true } : {}),
   };
   live.promised = term;
   live.castVote = ballot;

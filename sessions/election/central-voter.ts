@@ -1,7 +1,16 @@
 /** A council member casts at most one vote per term (protocol.md §4, central scope). */
-import { later, type NodeId, sessionOfTerm, termOf, VOTE_KIND, type VoteRequest } from "../../src/model/index.ts";
+import {
+  later,
+  type NodeId,
+  sessionOfTerm,
+  termOf,
+  type Vote,
+  VOTE_KIND,
+  type VoteRequest,
+} from "../../src/model/index.ts";
 import { send, setTimer } from "../effects.ts";
 import { isDistrusted } from "../evidence/accusation.ts";
+import { justificationOf } from "../evidence/justification.ts";
 import { endOf } from "../../src/ledger/chain.ts";
 import type { Election, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
@@ -12,7 +21,6 @@ import {
   isAbandoned,
   isJustGivenUp,
   isLeaderHeard,
-  mustAbstain,
   standsAsSage,
   votersOf,
 } from "./central-scope.ts";
@@ -40,11 +48,10 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
   const election = live.centralElection;
   if (election.role.type === "candidate" && !isOvertaken(m, live, term, signer)) return ignore("standing");
   if (isVoteLocked(m, election, body.session)) return ignore("waits-for-announcement");
-  if (mustAbstain(m, live)) return ignore("behind-own-acknowledgement");
+  if (live.forks.replay !== null) return ignore("switching-branches");
   if (standing !== null && validateClusterCertificate(live.rules, standing, cluster) !== undefined)
     return reject("bad-standing");
-  const ballot = castFor(m, live, term, signer);
-  send(m, signer, VOTE_KIND, ballot);
+  sendVote(m, live, castFor(m, live, term, signer));
   if (body.session === election.session) {
     election.round = Math.max(election.round, body.round);
     const voteLockedUntil = later(m.now, announcementWait(m, votersOf(live)));
@@ -52,6 +59,12 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
     setTimer(m, CENTRAL_ELECTION_TIMER, electionTimeout(m, votersOf(live), election.failures));
   }
   return ACCEPT;
+}
+
+function sendVote(m: Machine, live: Live, ballot: Vote): void {
+  const justification = ballot.dropped === true ? justificationOf(live) : undefined;
+  if (justification !== undefined) send(m, ballot.candidate, "evidence", justification);
+  send(m, ballot.candidate, VOTE_KIND, ballot);
 }
 
 /**
@@ -82,6 +95,6 @@ function voteAgain(m: Machine, live: Live, term: number, signer: NodeId): Validi
     }
     return ignore("promised");
   }
-  send(m, signer, VOTE_KIND, castVote);
+  sendVote(m, live, castVote);
   return ACCEPT;
 }

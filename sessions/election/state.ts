@@ -45,5 +45,6 @@ export type ElectionRole =
 
 export interface CastVote {
   readonly head: LogHead | null;
+  readonly dropped?: true;
   readonly signature: Uint8Array;
 }

@@ -16,6 +16,7 @@ import { voteIn } from "../../src/ledger/certificates/leader.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { evidenceHolds } from "../../src/ledger/certificates/evidence.ts";
+import { keepJustification } from "./justification.ts";
 
 /** Accused nodes whose evidence waits for the log. */
 const ACCUSED_MAX = 64;
@@ -28,17 +29,19 @@ export function accuse(
   accused: NodeId,
   messages: readonly SignedMessage[],
 ): void {
-  if (accused === m.self || live.accused.has(accused) || live.ledger.excluded.has(accused)) return;
+  if (accused === m.self) return;
   const size = messages.reduce((sum, message) => sum + encodeMessage(message).length, 0);
   if (size > EVIDENCE_BYTES_MAX / 2) return;
   const found: Evidence = { offence, accused, messages };
-  if (!evidenceHolds(live.rules, live.basis.manifest.deterministic, found)) return;
+  keepJustification(m, live, found);
+  if (isDistrusted(live, accused) || !evidenceHolds(live.rules, live.basis.manifest.deterministic, found)) return;
   publish(m, signed(m, "evidence", found));
   hold(m, live, found);
 }
 
 /** Handles evidence that another node collected. */
 export function onEvidence(m: Machine, live: Live, body: Evidence): Validity {
+  keepJustification(m, live, body);
   if (live.accused.has(body.accused) || live.ledger.excluded.has(body.accused)) return ignore("known");
   if (!live.ledger.maps.members.has(body.accused)) return reject("not-in-roster");
   if (!evidenceHolds(live.rules, live.basis.manifest.deterministic, body)) return reject("no-proof");

@@ -48,6 +48,7 @@ export function newLive(
     folding,
     forks: { probe: null, pausedUntil: new Map(), replay: null, dropped: null, seen: [] },
     acknowledged: null,
+    justification: null,
     attested: new Map(),
     watched: new Map(),
     attendance: { roll: null, falseReports: { term: -1, count: 0 }, presenceTries: 0 },

@@ -14,6 +14,7 @@ import {
   type Verifier,
 } from "../../src/model/index.ts";
 import { emit, store } from "../effects.ts";
+import { accuseForkers } from "../evidence/forkers.ts";
 import { requestBodies, withoutBody } from "../council/bodies.ts";
 import type { InternalEvent, Live, Machine, ParticipantEffect } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
@@ -98,8 +99,11 @@ function follow(
   if (tail === "wrong-previous" && suspectFork(m, live, from, head.index)) return ignore("other-branch");
   if (typeof tail === "string") return reject(tail);
   const behind = live.chain.tail.length === 0 ? live.chain.committed : undefined;
+  const held = live.chain.tail;
   const done = commit(live.rules, live.chain, tail, body.acks);
   if (typeof done === "string") return reject(done);
+  // Without a lie, an acknowledged block is only ever replaced by one of a later term.
+  if (held.length > 0 && isBehindAcknowledged(live)) accuseForkers(m, live, [[body]], held);
   if (behind !== undefined) noteFollowing(body, { behind, verifier: live.rules.verifier, blocks: done });
   followOn(m, live, groups, done, body, from, message);
   return ACCEPT;

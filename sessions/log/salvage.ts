@@ -1,6 +1,6 @@
 /** Carries what matters from the losing branch of a fork into the log that counts (protocol.md §5, "Forks"). */
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
-import { ackOf, linked, parseBlocks, type ParsedBlock } from "../../src/ledger/linked-block.ts";
+import { parseBlocks, type ParsedBlock } from "../../src/ledger/linked-block.ts";
 import {
   type Committed,
   decodeBody,
@@ -20,7 +20,6 @@ import {
 import { submitRequest } from "../administration/requests.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { forward, setTimer, signed } from "../effects.ts";
-import { accuse, voteMessage } from "../evidence/accusation.ts";
 import type { Live, Machine } from "../state.ts";
 import { hold, isAttestor } from "../submissions/attesting.ts";
 import { keepSubmission } from "../submissions/outbox.ts";
@@ -96,34 +95,6 @@ export function onSalvageRead(m: Machine, live: Live, read: string, [record]: re
   if (message.signer !== m.self) hold(m, live, id, [message]);
   else if (!m.outbox.has(id)) keepSubmission(m, id, message, body);
   return true;
-}
-
-/** The lie is at the start of both branches. */
-const EXAMINED_GROUPS_MAX = 8;
-
-/** Two committed branches without a recovery need a node that signed for both. */
-export function accuseForkers(m: Machine, live: Live, ...branches: readonly (readonly Committed[])[]): void {
-  const groups = branches.flatMap((branch) => branch.slice(0, EXAMINED_GROUPS_MAX));
-  const acks = groups.flatMap(({ blocks, acks: signatures }) => {
-    const body = encodeBody("ack", ackOf(linked(live.chain.committed, parseBlocks(blocks)?.at(-1) as ParsedBlock)));
-    return signatures.map(({ member, signature }) => ({ kind: "ack", signer: member, body, signature }));
-  });
-  const votes = entriesOf(groups).flatMap((entry) =>
-    entry.type === "term" ? entry.certificate.votes.map((cast) => voteMessage(entry.certificate, cast)) : [],
-  );
-  const blocks = groups.flatMap((group) => group.blocks);
-  const pairs = [
-    ["fork", blocks, blocks],
-    ["double-ack", acks, acks],
-    ["double-vote", votes, votes],
-    ["hidden-block", acks, votes],
-  ] as const;
-  for (const [offence, firsts, seconds] of pairs) {
-    for (const one of firsts) {
-      if (live.ledger.administration.seats.wasSage(one.signer)) continue;
-      for (const two of seconds) if (one.signer === two.signer) accuse(m, live, offence, one.signer, [one, two]);
-    }
-  }
 }
 
 /** The dropped blocks are shown this many times, at growing intervals, since the message may be lost. */

@@ -6,6 +6,7 @@ import { type Committed, decodeBody, type RosterCertificate, type StoredRecord }
 import { standDown } from "../council/leading.ts";
 import { storeAcknowledged } from "../council/scrutiny.ts";
 import { emit, notify } from "../effects.ts";
+import { accuseForkers } from "../evidence/forkers.ts";
 import { continueJoining } from "../joining/joining.ts";
 import { newLive } from "../joining/new-contest.ts";
 import type { Live, Machine, Replay, Rival } from "../state.ts";
@@ -13,7 +14,7 @@ import { LOG_KEY_PREFIX, logKey } from "./catch-up.ts";
 import { OWN_LEDGER } from "./folding.ts";
 import { onCommitted, tailKey, VOID_KEY_PREFIX } from "./following.ts";
 import { restoreCommitted } from "./restoring.ts";
-import { accuseForkers, salvageBlocks, showDropped } from "./salvage.ts";
+import { salvageBlocks, showDropped } from "./salvage.ts";
 
 const VOIDS_READ = "switch/voids";
 const LOG_READ = "switch/log";
@@ -76,7 +77,7 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, dropped, droppedKey
   emit(m, { type: "roster-known" });
   for (const group of rival.groups) onCommitted(m, fresh, group, m.self, null);
   for (const id of old.uncollected.keys()) if (fresh.ledger.submissions.has(id)) fresh.uncollected.set(id, 0);
-  accuseForkers(m, fresh, dropped, rival.groups);
+  accuseForkers(m, fresh, [dropped, rival.groups], old.chain.tail);
   showDropped(m, fresh, dropped);
   notify(m, { type: "log-replaced", from: rival.index });
   notify(m, { type: "board-changed", index: fresh.chain.committed.head.index });
@@ -88,6 +89,7 @@ function carryOver(old: Live, fresh: Live): void {
   fresh.promised = old.promised;
   fresh.castVote = old.castVote;
   fresh.acknowledged = old.acknowledged;
+  fresh.justification = old.justification;
   fresh.recovery.signed = old.recovery.signed;
   fresh.recovery.known = old.recovery.known;
   fresh.forks.seen.push(...old.forks.seen);

@@ -211,7 +211,42 @@ export function split(name: string, plotter: Plotter): Interceptor {
   };
 }
 
-/** As a voter it reports the end of its log as it was at its previous vote, hiding what it acknowledged since. */
+/**
+ * As leader on the council it commits a block with a bare majority, after the others have acknowledged a longer branch.
+ * Then it never votes again, so the next election needs those others.
+ */
+export function strand(name: string, plotter: Plotter): Interceptor {
+  let hasLied = false;
+  return {
+    name,
+    outbound(effects) {
+      if (hasLied) return effects.filter((effect) => effect.type !== "send" || effect.message.kind !== "vote");
+      const live = plotter.state()?.live;
+      const flight = live?.leading?.inFlight;
+      const council = live?.ledger.council ?? [];
+      if (flight == null || !council.includes(plotter.signer.id)) return effects;
+      const content = flight.end.block;
+      const proposal = decodeBody("append", flight.message.body);
+      if (proposal?.blocks.length !== 1 || !content.entries.some(({ type }) => type === "receipt")) return effects;
+      hasLied = true;
+      const other = { ...content, at: content.at + 1 };
+      const first = sign(plotter, "block", other);
+      const next = { ...other, index: other.index + 1, previous: hashOf(first.body), entries: [] };
+      const message = sign(plotter, "append", { ...proposal, blocks: [first, sign(plotter, "block", next)] });
+      const stranded = council.filter((node) => node !== plotter.signer.id).slice(Math.floor(council.length / 2));
+      return effects.map((effect) =>
+        effect.type === "send" && effect.message === flight.message && stranded.includes(effect.to)
+          ? { ...effect, message }
+          : effect,
+      );
+    },
+  };
+}
+
+/**
+ * As a voter it reports the end of its log as it was at its previous vote, hiding what it acknowledged since. Half of
+ * the time it claims to have dropped those blocks.
+ */
 export function hide(name: string, plotter: Plotter): Interceptor {
   let earlier: LogHead | null = null;
   return {
@@ -223,7 +258,8 @@ export function hide(name: string, plotter: Plotter): Interceptor {
         if (!isOwnVote || vote?.head == null) return effect;
         const head = earlier ?? vote.head;
         earlier = vote.head;
-        return { ...effect, message: sign(plotter, "vote", { ...vote, head }) };
+        const claim = plotter.random.integer(2) === 0 ? ({ dropped: true } as const) : {};
+        return { ...effect, message: sign(plotter, "vote", { ...vote, head, ...claim }) };
       }),
   };
 }

@@ -27,7 +27,7 @@ import {
 import type { RandomStream } from "../engine/random.ts";
 import type { ParticipantState } from "../../sessions/index.ts";
 import type { Interceptor } from "../world/machine.ts";
-import { defy, grind, hide, impersonate, pack, slander, split } from "./capturing.ts";
+import { defy, grind, hide, impersonate, pack, slander, split, strand } from "./capturing.ts";
 import { favour } from "./favouring.ts";
 import { bias, cling, shelve, steer } from "./steering.ts";
 import { copy, fork, voteTwice } from "./two-faced.ts";
@@ -84,6 +84,8 @@ export const LIAR_ROLES = [
   "shelving",
   /** As central leader ignores submissions, and keeps having itself elected again. */
   "clinging",
+  /** As central leader gets part of the council to acknowledge a branch that loses, and then stops voting. */
+  "stranding",
 ] as const;
 export type LiarRole = (typeof LIAR_ROLES)[number];
 
@@ -150,6 +152,8 @@ export function liar(role: LiarRole, context: LiarContext): Interceptor {
       return impersonate(role, context);
     case "defying":
       return defy(role);
+    case "stranding":
+      return strand(role, context);
     case "splitting":
       return split(role, context);
     case "hiding":

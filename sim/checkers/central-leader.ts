@@ -3,13 +3,7 @@
  * whatever happens to the others. Also, an eligible node that follows no live leader has a timer that makes it stand.
  * This needs its own check, because the next session's election would hide one that never ends.
  */
-import {
-  CENTRAL_ELECTION_TIMER,
-  DEFAULT_TIMING,
-  isBehindAcknowledged,
-  type ParticipantState,
-  type Timing,
-} from "../../sessions/index.ts";
+import { CENTRAL_ELECTION_TIMER, DEFAULT_TIMING, type ParticipantState, type Timing } from "../../sessions/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import { CLUSTER_SIZE_MIN } from "../../src/ledger/clusters/cluster-map.ts";
 import { nodeCount } from "../contest/scenario.ts";
@@ -26,7 +20,7 @@ interface Wait {
   readonly living: ReadonlyMap<Host, number>;
 }
 
-export const centralLeader: CheckerMaker = ({ contest, isHonest, contradicted }) => {
+export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
   const { scenario, world } = contest;
   const timing = { ...DEFAULT_TIMING, ...scenario.timing };
   const graceMs = Object.keys(scenario.liars).length === 0 ? 0 : GIVEN_UP_AFTER * timing.censorshipMs;
@@ -58,9 +52,7 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest, contradicted })
     // An identity that runs twice may lead the only cluster with a log that no other node shares. It runs for election
     // again and again, and never wins.
     if (scenario.twin !== null && nodeCount(scenario) - scenario.sages < 2 * CLUSTER_SIZE_MIN) return undefined;
-    // After a lie, members that acknowledged the losing block cannot vote. It may take a recovery to free them.
-    const voters = states.filter(({ live }) => contradicted.size === 0 || live === null || !isBehindAcknowledged(live));
-    const nodes = new Set<NodeId>(voters.map(({ self }) => self));
+    const nodes = new Set<NodeId>(living.map(({ id }) => id));
     const holds = (members: readonly NodeId[]): boolean =>
       members.filter((member) => nodes.has(member)).length > members.length / 2;
     const sessions = new Set(

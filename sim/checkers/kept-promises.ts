@@ -29,6 +29,7 @@ import {
   type Vote,
   vote,
 } from "../../src/model/index.ts";
+import { voteIn } from "../../src/ledger/certificates/leader.ts";
 import { bodyHash } from "./body-hash.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { isBelow, Pledges } from "./pledges.ts";
@@ -69,14 +70,14 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
     }
   };
   /** A central vote reports the voter's log head, which must include everything that it acknowledged. */
-  const sealed = (node: number, cast: Pick<Vote, "session" | "round" | "head">): void => {
+  const sealed = (node: number, cast: Pick<Vote, "session" | "round" | "head" | "dropped">): void => {
     if (!isHonest(node)) {
       if (pledgesOf(node).seal(cast)) contradicted.add(node);
       return;
     }
     const most = held.get(node);
     // A resent old vote describes the past. And after two blocks are committed at one index, one of them is dropped.
-    if (most === undefined || cast.head === null || contradicted.size > 0) return;
+    if (most === undefined || cast.head === null || cast.dropped === true || contradicted.size > 0) return;
     if (termOf(cast.session, cast.round) > most.term && isBelow(cast.head, most)) {
       const told = `${cast.head.term}/${cast.head.index} after it held ${most.term}/${most.index}`;
       throw new Violation(NAME, `node ${node} seals ${told}`);
@@ -96,11 +97,11 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
   };
   const certified = (certificate: LeaderCertificate): void => {
     const { cluster, session, round, leader } = certificate;
-    for (const { voter, head } of certificate.votes) {
-      const node = contest.nodeOf.get(voter);
+    for (const cast of certificate.votes) {
+      const node = contest.nodeOf.get(cast.voter);
       if (node === undefined) continue;
       if (isHonest(node)) voted(node, { cluster, session, round, candidate: leader });
-      else sealed(node, { session, round, head });
+      else sealed(node, voteIn(certificate, cast));
     }
   };
   /** A candidate's own vote appears only in its announcement. Forged votes are ignored. */
@@ -108,10 +109,9 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
     const certificate = codec.decode(leaderCertificate, body, ELECTION_BYTES_MAX);
     const own = certificate?.votes.find(({ voter }) => voter === certificate.leader);
     if (certificate === undefined || own === undefined || contest.nodeOf.get(certificate.leader) !== node) return;
-    const { cluster, session, round, leader } = certificate;
-    const cast = { cluster, session, round, candidate: leader, head: own.head };
+    const cast = voteIn(certificate, own);
     const digest = signingDigest(VOTE_KIND, contest.contest, codec.encode(vote, cast));
-    if (!contest.keys.verifier.verify(digest, own.signature, leader)) return;
+    if (!contest.keys.verifier.verify(digest, own.signature, certificate.leader)) return;
     voted(node, cast);
     if (!isHonest(node)) sealed(node, cast);
   };

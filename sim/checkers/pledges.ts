@@ -20,9 +20,9 @@ export class Pledges {
     return this.#sealed.some((vote) => vote.term > block.term && isBelow(vote.head, block));
   }
 
-  /** True when it contradicts what was signed before. */
-  seal({ session, round, head }: Pick<Vote, "session" | "round" | "head">): boolean {
-    if (head === null) return false;
+  /** True when it contradicts what was signed before. A `dropped` vote promises nothing, so it excuses no fork. */
+  seal({ session, round, head, dropped }: Pick<Vote, "session" | "round" | "head" | "dropped">): boolean {
+    if (head === null || dropped === true) return false;
     const term = termOf(session, round);
     this.#sealed.push({ term, head });
     return this.#acknowledged.some((block) => term > block.term && isBelow(head, block));

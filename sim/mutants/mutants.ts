@@ -122,6 +122,13 @@ export const MUTANTS: readonly Mutant[] = [
     "if (switches) return;",
   ),
   one(
+    "dropped-uncounted",
+    "members that acknowledged a losing block cannot elect the next leader",
+    "sessions/evidence/justification.ts",
+    "return justification !== undefined && justification.accused !== voter;",
+    "return false;",
+  ),
+  one(
     "fork-loses-times",
     "the receipts of a dropped branch are not attested",
     "sessions/log/salvage.ts",

@@ -231,6 +231,7 @@ const NEW_LIARS: readonly LiarRole[] = [
   "steering",
   "shelving",
   "clinging",
+  "stranding",
 ];
 
 type BadNode =

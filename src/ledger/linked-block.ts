@@ -18,6 +18,7 @@ import {
   type ContestId,
   codec,
   type EntryOf,
+  type Evidence,
   type Hash,
   hashOf,
   type Instant,
@@ -31,6 +32,7 @@ import {
   type Verifier,
   verifyMessage,
 } from "../model/index.ts";
+import { evidenceHolds } from "./certificates/evidence.ts";
 import { type CertificateCheck, validateCentralCertificate } from "./certificates/leader.ts";
 import { majorityOfEach } from "./certificates/quorum.ts";
 
@@ -74,6 +76,7 @@ export type LinkError =
   | "unexpected-recovery"
   | "bad-certificate"
   | "ignores-sealed-head"
+  | "unjustified-vote"
   | "bad-council"
   | "council-not-drawn"
   /** The block changes the council, which can be checked only when the block before it is known to be committed. */
@@ -256,9 +259,28 @@ function validateNewTerm(rules: LogRules, view: LogView, next: Block, signer: No
   if (certificate.votes.some((cast) => cast.head !== null && compareHeads(cast.head, view.head) > 0)) {
     return "ignores-sealed-head";
   }
+  const dropping = certificate.votes.flatMap((cast) => (cast.dropped === true ? [cast.voter] : []));
+  if (dropping.length > 0) {
+    const found = rest.find((entry) => entry.type === "evidence");
+    const isJustified = found !== undefined && !dropping.includes(found.accused) && justifies(rules, view, found);
+    if (!isJustified) return "unjustified-vote";
+  }
   return validateCentralCertificate(rules, certificate, councilsBefore(view, next)) === undefined
     ? undefined
     : "bad-certificate";
+}
+
+/**
+ * Whether this evidence lets `dropped` votes count in the next term. Such a vote could hide a committed block without
+ * being evidence of that. So it counts only in a block that exposes someone else who could have forked the log.
+ */
+export function justifies(rules: LogRules, view: LogView, found: Evidence): boolean {
+  return rules.isDrawn !== undefined && isInOffice(view, found.accused) && evidenceHolds(rules, false, found);
+}
+
+/** Whether this node leads the log, or sits on a council in force. */
+export function isInOffice({ leader, councils }: LogView, node: NodeId): boolean {
+  return leader === node || councils.some((council) => council.includes(node));
 }
 
 function councilsSetBy(next: Block): readonly (readonly NodeId[])[] {

@@ -38,6 +38,8 @@ export const STORED = {
   fork: "session/fork/",
   /** The highest block that this node acknowledged, if its log no longer reaches that far. */
   acknowledged: "session/acknowledged",
+  /** The evidence that lets votes count which dropped an acknowledged block. */
+  justification: "session/justification",
   /** Submissions and attestations that this node holds until the log has their time. */
   attested: "session/attested/",
   /** The parts of each judge profile that this node has run with, by the profile's hash. */

@@ -6,15 +6,14 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 
-const MODEL = new URL("../../sim/spin/log.pml", import.meta.url);
 const isInstalled = spawnSync("spin", ["-V"]).status === 0 && spawnSync("gcc", ["--version"]).status === 0;
 const skip = isInstalled ? false : "Spin or gcc is not installed";
 
-function check(defines: readonly string[]): string {
+function check(defines: readonly string[], model = "log.pml"): string {
   const cwd = mkdtempSync(path.join(tmpdir(), "dikast-spin-"));
   try {
-    copyFileSync(MODEL, path.join(cwd, "log.pml"));
-    execFileSync("spin", [...defines.map((name) => `-D${name}`), "-a", "log.pml"], { cwd });
+    copyFileSync(new URL(`../../sim/spin/${model}`, import.meta.url), path.join(cwd, model));
+    execFileSync("spin", [...defines.map((name) => `-D${name}`), "-a", model], { cwd });
     execFileSync("gcc", ["-DSAFETY", "-w", "-o", "pan", "pan.c"], { cwd });
     return spawnSync(path.join(cwd, "pan"), ["-w22"], { cwd, encoding: "utf8" }).stdout;
   } finally {
@@ -37,5 +36,17 @@ for (const [what, defines] of [
 for (const broken of ["NO_JOINT", "NO_ORDER", "NO_SALVAGE"]) {
   test(`spin: the broken variant ${broken} fails`, { skip }, () => {
     assert.match(check([broken]), /assertion violated/);
+  });
+}
+
+test("spin: after a lie the honest members can still elect a leader, and no fork lacks evidence", { skip }, () => {
+  const report = check([], "dropped.pml");
+  assert.match(report, /errors: 0/, report);
+  assert.doesNotMatch(report, /Search not completed|max search depth too small/);
+});
+
+for (const broken of ["NO_JUSTIFICATION", "NO_DROPPED"]) {
+  test(`spin: the broken variant ${broken} fails`, { skip }, () => {
+    assert.match(check([broken], "dropped.pml"), /assertion violated/);
   });
 }

@@ -31,6 +31,7 @@ const LIAR_ABOUT: Readonly<Record<Exclude<LiarRole, "copying">, string>> = {
   grinding: "send each submission under many nonces, looking for a friendly cluster",
   impersonating: "as central leaders log submissions that their submitters never signed",
   defying: "as central leaders ignore the organizer's commands",
+  stranding: "as central leaders get part of the council to acknowledge a losing branch, and stop voting",
   splitting: "as central leaders get two blocks committed for one place",
   hiding: "vote with an old end of their log",
   biasing: "as central leaders leave the sages' reveals out of the log",

@@ -83,7 +83,7 @@ function isFork(one: SignedMessage, two: SignedMessage): boolean {
 function hidesBlock(one: SignedMessage, two: SignedMessage): boolean {
   const held = opened(ACK_KIND, ack, one, ELECTION_BYTES_MAX);
   const cast = opened(VOTE_KIND, vote, two, ELECTION_BYTES_MAX);
-  if (held === undefined || cast?.cluster !== null || cast.head === null) return false;
+  if (held === undefined || cast?.cluster !== null || cast.head === null || cast.dropped === true) return false;
   const isBelow = (cast.head.term - held.term || cast.head.index - held.index) < 0;
   return isBelow && termOf(cast.session, cast.round) > held.term;
 }

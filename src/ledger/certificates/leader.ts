@@ -30,7 +30,7 @@ export function validateClusterCertificate(
   const cast = certificate.votes;
   if (new Set(cast.map((one) => one.voter)).size !== cast.length) return "duplicate-voter";
   if (cast.some((one) => !voters.includes(one.voter))) return "foreign-voter";
-  if (cast.some((one) => one.head !== null)) return "misplaced-head";
+  if (cast.some((one) => one.head !== null || one.dropped === true)) return "misplaced-head";
   if (cast.length < majorityOf(voters.length)) return "no-majority";
   return votesHold(check, certificate) ? undefined : "forged-vote";
 }
@@ -86,5 +86,6 @@ export function voteIn(certificate: LeaderCertificate, cast: LeaderCertificate["
     round: certificate.round,
     candidate: certificate.leader,
     head: cast.head,
+    ...(cast.dropped === true ? { dropped: true } : {}),
   };
 }

@@ -1,5 +1,5 @@
 /** Elections (protocol.md §4): requests, votes, certificates; the same for one cluster and for the central leader. */
-import { bytes, hash, integer, list, nodeId, nullable, type ShapeOf, struct } from "../codec.ts";
+import { bytes, hash, integer, list, literal, nodeId, nullable, optional, type ShapeOf, struct } from "../codec.ts";
 import type { NodeId } from "../ids.ts";
 import { SIGNATURE_BYTES } from "../signing.ts";
 import { CLUSTERS_MAX, SESSIONS_MAX } from "./roster.ts";
@@ -32,6 +32,9 @@ export type LogHead = ShapeOf<typeof logHead>;
 /** A cluster's index, or null for the central scope. */
 export const scope = nullable(integer(0, CLUSTERS_MAX));
 
+/** Since protocol 3: the voter acknowledged a block above its head, and dropped it when a conflicting one committed. */
+const dropped = optional(literal(true));
+
 /**
  * The statement that a voter signs: its one vote in a scope, session and round. A central vote is also the `Sealed`
  * promise of §5 and reports the voter's log head.
@@ -42,6 +45,7 @@ export const vote = struct({
   round: integer(0, ROUNDS_MAX),
   candidate: nodeId,
   head: nullable(logHead),
+  dropped,
 });
 export type Vote = ShapeOf<typeof vote>;
 
@@ -54,6 +58,7 @@ export const leaderCertificate = struct({
     struct({
       voter: nodeId,
       head: nullable(logHead),
+      dropped,
       signature: bytes(SIGNATURE_BYTES, SIGNATURE_BYTES),
     }),
     VOTERS_MAX,

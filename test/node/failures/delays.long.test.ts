@@ -43,7 +43,7 @@ describe("real processes", { concurrency: true }, () => {
     await eventually("Ada's counts", async () => !(await onlySubmissionOf(network, "Ada")).practice, 60_000);
     // If Ada or Bob leads, the receipt was proposed before the attestation and commits after the outage.
     const { receivedAt } = await onlySubmissionOf(network, "Ada");
-    assert.ok(sentAt <= receivedAt && receivedAt <= attested.at, `${sentAt} <= ${receivedAt} <= ${attested.at}`);
+    assert.ok(sentAt <= receivedAt && receivedAt <= attested.at, [sentAt, receivedAt, attested.at].join(" <= "));
     assert.equal((await onlySubmissionOf(network, "Bob")).practice, true);
     const { submission, claimedAt } = await network.said("Bob", "submission-delayed");
     const warnings = () => network.lines("sage").filter(({ type }) => type === "submission-delayed");

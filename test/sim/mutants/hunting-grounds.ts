@@ -103,6 +103,7 @@ const FAMILIES = {
     workload: work(4, 8, 6000),
   }),
   "fork-kept": sageCutOff,
+  "dropped-uncounted": ledBy("stranding", { ...ONE_SESSION, ...ONE_CLUSTER, workload: work(5, 5), safetyMs: 100_000 }),
   "fork-loses-times": sageCutOff,
   "attestation-ignored": sageCutOff,
   "guest-among-members": () => ({ participants: 4, guests: range(0, 3).map(() => ({ comesMs: 0, submissions: [] })) }),

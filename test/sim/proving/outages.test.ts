@@ -41,6 +41,28 @@ test("outages: a leader commits two blocks for one place: it is excluded, and th
   assert.ok(forked?.sometimes["excluded for fork"] !== undefined, JSON.stringify(forked?.sometimes));
 });
 
+test("outages: a leader strands part of the council on a losing branch: it is replaced with no sage online", () => {
+  const runs = [1, 2, 3, 4, 5].map((liar) =>
+    runScenario(
+      plainScenario({
+        participants: 5,
+        clusterSize: 5,
+        sessionMs: 600_000,
+        liars: { [liar]: "stranding" },
+        faults: [{ type: "crash", atMs: 4000, node: 0, downMs: 1e9 }],
+        leftDown: [0],
+        workload: [work(5000, (liar % 5) + 1), work(8000, (liar % 5) + 1)],
+        livenessMs: 20_000,
+      }),
+    ),
+  );
+  assert.deepEqual(
+    runs.flatMap(({ failure }) => failure ?? []),
+    [],
+  );
+  assert.ok(runs.some(({ sometimes }) => sometimes["excluded for fork"] !== undefined));
+});
+
 test("outages: evaluators that need ten times the timeout: a late verdict, and no dead letter", () => {
   const timing = { assignmentMs: 4000, evaluationSilentMs: 2000 };
   const scenario = plainScenario({
