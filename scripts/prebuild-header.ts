@@ -3,15 +3,21 @@
  * that was built there; without a directory it gets this machine's compiler ready, as a checkout does when it installs
  * itself. Half a minute the first time on a machine, then both come from the cache that the sandbox uses.
  */
+import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { isMainThread, Worker, workerData } from "node:worker_threads";
 import { createClangToolchain, shipHeader } from "../sandbox/wasm/clang/toolchain.ts";
 import { defaultCacheDirectory } from "../sandbox/wasm/evaluator/options.ts";
+import { COMPILE_PROCESS_FLAGS } from "../sandbox/wasm/evaluator/process-flags.ts";
 
 /** Clang recurses over deeply nested sources. */
 const STACK_MIB = 256;
 
-if (isMainThread) {
+if (isMainThread && process.execArgv.join() !== COMPILE_PROCESS_FLAGS.join()) {
+  // Evaluators can load the machine code that this run saves only if it had their flags.
+  const args = [...COMPILE_PROCESS_FLAGS, import.meta.filename, ...process.argv.slice(2)];
+  process.exitCode = spawnSync(process.execPath, args, { stdio: "inherit" }).status ?? 1;
+} else if (isMainThread) {
   const [directory] = process.argv.slice(2);
   const worker = new Worker(new URL(import.meta.url), {
     resourceLimits: { stackSizeMb: STACK_MIB },

@@ -75,6 +75,7 @@ export const CASES = {
         heartbeatMs: 4 * MINUTE,
         suspectMs: 14 * MINUTE,
         deadMs: 30 * MINUTE,
+        evaluationSilentMs: 60 * MINUTE,
         censorshipMs: 30 * MINUTE,
         recoveryMs: 150 * MINUTE,
         electionTimeoutMinMs: MINUTE,

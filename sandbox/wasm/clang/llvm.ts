@@ -24,6 +24,12 @@ import { PAGE_BYTES, ToolInstance, type ToolState } from "./tool-instance.ts";
  */
 const KEPT_AFTER: ReadonlySet<number> = new Set([1, 5, 16, 28, 40, 52, 64, 76, 88, 100, 200, 400]);
 
+/**
+ * V8 publishes optimized functions only when its whole queue is done, which on a busy machine is long after the compile
+ * that filled it. So the code is also saved this much later, if it has grown.
+ */
+const LOOK_AGAIN_MS = 15_000;
+
 /** What LLVM says before it aborts. */
 const OUT_OF_MEMORY = /LLVM ERROR: out of memory/;
 
@@ -109,7 +115,8 @@ export class Llvm {
       rewrittenModule(installation, calls, cache),
     );
     this.#memoryPagesMin = new DataView(entry.buffer, entry.byteOffset).getUint32(0);
-    const learning = { cache, kind: "clang-code", wireHash: this.version, keptAfter: KEPT_AFTER };
+    const saving = { keptAfter: KEPT_AFTER, lookAgainMs: LOOK_AGAIN_MS };
+    const learning = { cache, kind: "clang-code", wireHash: this.version, ...saving };
     this.#learning = new LearningModule(entry.subarray(PAGES_BYTES), learning, options.module);
     // The engine has its own copy. Ours are freed by the first `tidy`.
     this.#droppedBytes = 3 * entry.length;
