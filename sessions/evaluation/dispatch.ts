@@ -109,9 +109,13 @@ export function sendAssignment(m: Machine, live: Live, submission: LedgerSubmiss
   const last = submission.assignments.at(-1);
   // sessions/secrecy hands out the tasks of trusted judges and panels.
   if (last === undefined || isReservedCluster(last.cluster)) return;
-  const { session, cluster, revision } = last;
   setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, timeLeft(m, live, submission));
   watchMachines(m, live);
+  sendToClusterLeader(live, submission, last);
+}
+
+function sendToClusterLeader(live: Live, submission: LedgerSubmission, last: Assigned): void {
+  const { session, cluster, revision } = last;
   const message = live.bodies.get(submission.id);
   const leader = live.sessions.find((view) => view.session === session)?.leaders.get(cluster)?.leader;
   if (message === undefined || leader === undefined || isRedrawn(live, last)) return;
@@ -176,12 +180,16 @@ export function moveStrandedTasks(m: Machine, live: Live, leading: Leading): voi
   }
 }
 
-/** A new cluster leader gets its predecessor's tasks, and tasks that were waiting for any leader are assigned. */
+/**
+ * A new cluster leader gets its predecessor's tasks, and tasks that were waiting for any leader are assigned. The
+ * timeouts keep running, or a leader could hold a task forever by calling one election after another.
+ */
 function onClusterLeaderLogged(m: Machine, live: Live, cluster: number): void {
   const { scheduler, pending } = live.ledger;
   for (const [id, task] of scheduler.assigned) {
     const submission = task.cluster === cluster ? pending.get(id) : undefined;
-    if (submission !== undefined) sendAssignment(m, live, submission);
+    const last = submission?.assignments.at(-1);
+    if (submission !== undefined && last !== undefined) sendToClusterLeader(live, submission, last);
   }
   assignUnassigned(m, live);
 }

@@ -211,16 +211,18 @@ export function split(name: string, plotter: Plotter): Interceptor {
   };
 }
 
+const WITHHELD: ReadonlySet<string> = new Set(["append", "vote"]);
+
 /**
  * As leader on the council it commits a block with a bare majority, after the others have acknowledged a longer branch.
- * Then it never votes again, so the next election needs those others.
+ * Then it neither proposes nor votes again, so the next election needs those others.
  */
 export function strand(name: string, plotter: Plotter): Interceptor {
   let hasLied = false;
   return {
     name,
     outbound(effects) {
-      if (hasLied) return effects.filter((effect) => effect.type !== "send" || effect.message.kind !== "vote");
+      if (hasLied) return effects.filter((effect) => effect.type !== "send" || !WITHHELD.has(effect.message.kind));
       const live = plotter.state()?.live;
       const flight = live?.leading?.inFlight;
       const council = live?.ledger.council ?? [];

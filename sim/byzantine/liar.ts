@@ -29,7 +29,7 @@ import type { ParticipantState } from "../../sessions/index.ts";
 import type { Interceptor } from "../world/machine.ts";
 import { defy, grind, hide, impersonate, pack, slander, split, strand } from "./capturing.ts";
 import { favour } from "./favouring.ts";
-import { bias, cling, shelve, steer } from "./steering.ts";
+import { bias, cling, shelve, squat, steer } from "./steering.ts";
 import { copy, fork, voteTwice } from "./two-faced.ts";
 
 export const LIAR_ROLES = [
@@ -86,6 +86,8 @@ export const LIAR_ROLES = [
   "clinging",
   /** As central leader gets part of the council to acknowledge a branch that loses, and then stops voting. */
   "stranding",
+  /** As cluster leader ignores its tasks, and keeps having itself elected again. */
+  "squatting",
 ] as const;
 export type LiarRole = (typeof LIAR_ROLES)[number];
 
@@ -152,6 +154,8 @@ export function liar(role: LiarRole, context: LiarContext): Interceptor {
       return impersonate(role, context);
     case "defying":
       return defy(role);
+    case "squatting":
+      return squat(role, context);
     case "stranding":
       return strand(role, context);
     case "splitting":

@@ -1,5 +1,5 @@
-/** Central leaders that try to choose the draw, or the cluster that judges a task, or to hold the contest up. */
-import { CENTRAL_ELECTION_TIMER } from "../../sessions/index.ts";
+/** Leaders that try to choose the draw, or the cluster that judges a task, or to hold the contest up. */
+import { CENTRAL_ELECTION_TIMER, CLUSTER_ELECTION_TIMER } from "../../sessions/index.ts";
 import type { Interceptor } from "../world/machine.ts";
 import type { Plotter } from "./capturing.ts";
 
@@ -56,6 +56,22 @@ export function cling(name: string, { state }: Plotter): Interceptor {
       const isDue = live.leading.status === "active" && machine.now - live.leading.openedAt >= CLING_MS;
       if (isDue && event.type === "timer-fired" && event.timer === CENTRAL_ELECTION_TIMER) live.leading = null;
       return event.type === "message-received" && event.message.kind === "submission" ? undefined : event;
+    },
+  };
+}
+
+/** As cluster leader it ignores its tasks, and has itself elected again at every heartbeat. */
+export function squat(name: string, { state }: Plotter): Interceptor {
+  return {
+    name,
+    inbound(event) {
+      if (event.type === "message-received" && event.message.kind === "assign") return undefined;
+      const machine = state();
+      const election = machine?.live?.clusterElection;
+      if (machine === undefined || election?.role.type !== "settled" || event.type !== "timer-fired") return event;
+      if (election.role.certificate.leader !== machine.self || !event.timer.startsWith("heartbeat")) return event;
+      election.role = { type: "voter", candidate: machine.self, voteLockedUntil: machine.now };
+      return { ...event, timer: CLUSTER_ELECTION_TIMER };
     },
   };
 }

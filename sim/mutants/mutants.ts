@@ -129,6 +129,13 @@ export const MUTANTS: readonly Mutant[] = [
     "return false;",
   ),
   one(
+    "timeout-restarted",
+    "each election in a cluster postpones the timeouts of its tasks",
+    "sessions/evaluation/dispatch.ts",
+    "last !== undefined) sendToClusterLeader(live, submission, last);",
+    "last !== undefined) sendAssignment(m, live, submission);",
+  ),
+  one(
     "fork-loses-times",
     "the receipts of a dropped branch are not attested",
     "sessions/log/salvage.ts",

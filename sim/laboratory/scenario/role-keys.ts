@@ -37,6 +37,7 @@ const LIAR_ABOUT: Readonly<Record<Exclude<LiarRole, "copying">, string>> = {
   biasing: "as central leaders leave the sages' reveals out of the log",
   steering: "as central leaders keep tasks from their clusters and assign them again",
   shelving: "as central leaders log receipts but no verdicts",
+  squatting: "as cluster leaders ignore their tasks and keep having themselves elected again",
   clinging: "as central leaders ignore submissions and keep having themselves elected again",
   stirring: "provoke endless elections",
   favouring: "as central leaders give tasks to the cluster they like",
