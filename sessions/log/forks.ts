@@ -105,8 +105,8 @@ function readRival(
   groups: readonly Committed[],
 ): { readonly rival: Rival | null; readonly last: number } | "earlier" | "invalid" {
   // The lot and the late joiners of the other branch are checked after a switch, when there is a ledger for it.
-  const { verifier, contest, isRecovery } = live.rules;
-  const rules = { verifier, contest, isRecovery, isCouncil: () => true };
+  const { verifier, contest, isRecovery, allowsDroppedVotes } = live.rules;
+  const rules = { verifier, contest, isRecovery, allowsDroppedVotes, isCouncil: () => true };
   let rival = before;
   let last = -1;
   for (const group of groups) {

@@ -44,6 +44,7 @@ export function genesisOf(
       verifier,
       contest,
       isRecovery,
+      allowsDroppedVotes: hasLots,
       isCouncil: (council) => (hasLots && isOfSages(council)) || isValidCouncil(current(), council),
       ...(hasLots ? { isDrawn: (council) => council.join() === councilByLot(current()).join() } : {}),
     },

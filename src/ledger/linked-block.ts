@@ -61,6 +61,8 @@ export interface LogRules extends CertificateCheck {
   readonly isCouncil: (council: readonly NodeId[]) => boolean;
   /** Whether a majority of the sages signed it. */
   readonly isRecovery: (recovery: Recovery) => boolean;
+  /** True since protocol 3. */
+  readonly allowsDroppedVotes: boolean;
   /** Since protocol 3: whether the lot gives this council, according to the ledger of the committed log. */
   readonly isDrawn?: (council: readonly NodeId[]) => boolean;
 }
@@ -275,7 +277,7 @@ function validateNewTerm(rules: LogRules, view: LogView, next: Block, signer: No
  * being evidence of that. So it counts only in a block that exposes someone else who could have forked the log.
  */
 export function justifies(rules: LogRules, view: LogView, found: Evidence): boolean {
-  return rules.isDrawn !== undefined && isInOffice(view, found.accused) && evidenceHolds(rules, false, found);
+  return rules.allowsDroppedVotes && isInOffice(view, found.accused) && evidenceHolds(rules, false, found);
 }
 
 /** Whether this node leads the log, or sits on a council in force. */

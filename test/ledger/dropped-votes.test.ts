@@ -12,7 +12,7 @@ const council = [candidate.id, voter.id, liar.id].sort();
 const head = { index: 4, term: 5, hash: hashOf(new Uint8Array([2])) };
 const view = { head, councils: [council], term: 5, leader: liar.id, at: 0, base: head.hash, recovered: 0 };
 const protocol2 = { verifier: nobleVerifier, contest, isCouncil: () => true, isRecovery: () => false };
-const protocol3 = { ...protocol2, isDrawn: () => true };
+const protocol3 = { ...protocol2, allowsDroppedVotes: true };
 
 const sign = (signer, kind, body) => signMessage(signer, contest, kind, encodeBody(kind, body));
 const ballot = { cluster: null, session: 0, round: 7, candidate: candidate.id, head };
