@@ -1,5 +1,7 @@
 /** Carries what matters from the losing branch of a fork into the log that counts (protocol.md §5, "Forks"). */
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import { attestedTime } from "../../src/ledger/attestation.ts";
+import { type LogHistory, newLogHistory, recordBlock } from "../../src/ledger/forks.ts";
 import { parseBlocks, type ParsedBlock } from "../../src/ledger/linked-block.ts";
 import {
   type Committed,
@@ -40,19 +42,13 @@ function entriesOf(groups: readonly Committed[]): readonly LogEntry[] {
  */
 export function salvageBlocks(m: Machine, live: Live, groups: readonly Committed[]): void {
   const { ledger } = live;
+  const history = newLogHistory();
+  for (const { block } of blocksOf(groups)) recordBlock(history, block);
   for (const entry of entriesOf(groups)) {
     if (entry.type === "receipt") salvageReceipt(m, live, entry);
     else if (entry.type === "admission") watchRequest(m, live, entry.message);
-    else if (entry.type === "attested" && isAttestor(live, m.self)) {
-      const id = decodeBody("attestation", (entry.messages[0] as SignedMessage).body)?.submission;
-      if (id !== undefined)
-        hold(
-          m,
-          live,
-          id,
-          entry.messages.filter((message) => isGenuine(m, message)),
-        );
-    } else if (
+    else if (entry.type === "attested") salvageAttested(m, live, entry, history);
+    else if (
       entry.type === "order" ||
       entry.type === "question" ||
       entry.type === "dispute" ||
@@ -67,6 +63,15 @@ export function salvageBlocks(m: Machine, live: Live, groups: readonly Committed
 
 function isGenuine(m: Machine, message: SignedMessage): boolean {
   return verifyMessage(m.config.verifier, m.contest, message);
+}
+
+/** The council that signed these may have existed only on the dropped branch, so this node signs their time again. */
+function salvageAttested(m: Machine, live: Live, { messages }: EntryOf<"attested">, { councils }: LogHistory): void {
+  const submission = decodeBody("attestation", (messages[0] as SignedMessage).body)?.submission;
+  if (submission === undefined || !isAttestor(live, m.self)) return;
+  const genuine = messages.filter((message) => isGenuine(m, message));
+  const at = attestedTime(live.ledger, submission, genuine, m.now, councils);
+  hold(m, live, submission, at === undefined ? genuine : [signed(m, "attestation", { submission, at }), ...genuine]);
 }
 
 function salvageReceipt(m: Machine, live: Live, { submission, at }: EntryOf<"receipt">): void {

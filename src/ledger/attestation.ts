@@ -27,6 +27,7 @@ export function attestedTime(
   submission: Hash,
   messages: Iterable<SignedMessage>,
   now: number,
+  councils = recentCouncils(ledger, now),
 ): number | undefined {
   const times = new Map<NodeId, number>();
   for (const { kind, signer, body } of messages) {
@@ -34,7 +35,7 @@ export function attestedTime(
     if (said?.submission === submission) times.set(signer, said.at);
   }
   const proved = ledger.administration.seats.holders().flatMap((sage) => times.get(sage) ?? []);
-  for (const { council, at: from } of recentCouncils(ledger, now)) {
+  for (const { council, at: from } of councils) {
     const sorted = council.flatMap((member) => times.get(member) ?? []).sort((a, b) => a - b);
     const at = sorted[majorityOf(council.length) - 1];
     if (at !== undefined && at >= from - CLOCK_SLACK_MS) proved.push(at);
