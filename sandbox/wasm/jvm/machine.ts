@@ -119,8 +119,7 @@ export class JvmMachine {
     bytes.set(image.data, DATA_START);
     clearCacheModel(vm.instance);
     if (submission === undefined) return vm;
-    if (this.#linked?.submission === submission) clearCacheModel(this.#linked.instance);
-    else {
+    if (this.#linked?.submission !== submission) {
       const imports = { [IMAGE_MODULE]: vm.instance.exports } as WebAssembly.Imports;
       this.#linked = { submission, instance: new WebAssembly.Instance(submission.compiled, imports) };
     }

@@ -261,11 +261,11 @@ export class FunctionAnalyzer {
   /** After a `nop` in managed code. */
   #hint(offset: number, { unlikelyBranchCost }: ManagedOptions): void {
     const reader = this.#reader;
-    const twice = reader.bytes[reader.offset] === OP.nop;
-    if (twice) reader.skip(1);
+    let access: number = ACCESS.scattered;
+    for (; access < ACCESS.written && reader.bytes[reader.offset] === OP.nop; access++) reader.skip(1);
     const opcode = reader.bytes[reader.offset]!;
     if (this.#caches && opcode >= OP.i32Load && opcode < OP.i32Store)
-      return this.#look(opcode, offset, reader.offset, twice ? ACCESS.chained : ACCESS.scattered);
+      return this.#look(opcode, offset, reader.offset, access);
     if (opcode !== OP.if && opcode !== OP.brIf) return;
     this.#groups.close();
     this.#plans.addEdit(EDIT.unlikely, offset, reader.offset, 0);

@@ -531,8 +531,8 @@ export class FunctionEmitter {
     const branch = emitCacheProbe({
       out: this.#out,
       scratch: this.#addressLocal,
-      byAddressBits: this.#context.marksLoads && access === ACCESS.chained,
-      probeFunction: access === ACCESS.chained ? firstLook + 1 : firstLook,
+      byAddressBits: this.#context.marksLoads && access !== ACCESS.scattered,
+      probeFunction: firstLook + access,
       getFuel: () => this.#getFuel(),
       setFuel: () => this.#setFuel(),
     });

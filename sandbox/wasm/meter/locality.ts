@@ -18,8 +18,10 @@ export const ACCESS = {
   scattered: 0,
   /** Computed from an earlier such load, so each waits for the previous one. */
   chained: 1,
+  /** Managed code has just written there, so the line is in the cache from now on. */
+  written: 2,
 } as const;
-export const ACCESS_BITS = 1;
+export const ACCESS_BITS = 2;
 
 const PASSES_MAX = 3;
 /** Deeper loops count as part of the one around them; bounds the work for hostile modules. */

@@ -4,11 +4,12 @@
  *
  * - A `nop` before an `if` or a `br_if` says that the branch is hardly ever taken. It has a lower price, and the engine
  *   moves its code aside. After such a `br_if` no new region begins, so a run that takes it has paid for what it skips.
- * - A `nop` before a load says that it may wait for memory, and two say that the next such load waits for it. No other
- *   load is shown to the model of caches.
+ * - A `nop` before a load says that it may wait for memory, and two say that the next such load waits for it. Three
+ *   bring the line into the model of caches for free. No other load is shown to that model.
  * - Fuel and stack travel in registers through tables too, so only exported functions keep their signatures. A function
  *   that catches an exception loads the fuel that the thrower has stored.
- * - The model of caches is exported, so that the host can empty it and use an instance again.
+ * - The model of caches is exported, so that the host can empty it and use an instance again. A module that
+ *   imports its memory and its account imports that model too.
  */
 import { unsupported } from "../binary/errors.ts";
 import { EXTERNAL } from "../binary/module.ts";
@@ -42,4 +43,13 @@ export function importsWithState(
       out.ops(EXTERNAL.global, i < 2 ? TYPE.i64 : TYPE.i32, 1);
     }),
   );
+}
+
+/** The import section with the memory of another module's model of caches, which has one page. */
+export function importsWithModel(section: Uint8Array | undefined, from: string, name: string): Uint8Array {
+  return appendToVector(section, 1, (out) => {
+    out.name(from);
+    out.name(name);
+    out.ops(EXTERNAL.memory, 1, 1, 1);
+  });
 }

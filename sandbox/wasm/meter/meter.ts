@@ -2,14 +2,14 @@
 import { createHash } from "node:crypto";
 import { FunctionAnalyzer } from "./analysis.ts";
 import { stackNeeds } from "./call-graph.ts";
-import { COST_TABLE, type CostTable, FREE_COST_TABLE } from "./cost-table.ts";
+import { type CacheCosts, COST_TABLE, type CostTable, FREE_COST_TABLE } from "./cost-table.ts";
 import { canonicalFunction, growFunction, importWrapper } from "./added-functions.ts";
 import { probeFunction } from "./cache-model.ts";
 import { type Convention, conventionOf } from "./conventions.ts";
 import { type EmissionContext, FunctionEmitter } from "./emission.ts";
 import { beyondBound, malformed, unsupported } from "../binary/errors.ts";
 import { inlineRecursion } from "./inlining.ts";
-import { importsWithState, type ManagedOptions } from "./managed.ts";
+import { importsWithModel, importsWithState, type ManagedOptions } from "./managed.ts";
 import { type ModuleShape, readModuleShape } from "./module-shape.ts";
 import { type FunctionPlan, PlanBuffer } from "./plan.ts";
 import { EXTERNAL, SECTION } from "../binary/module.ts";
@@ -135,10 +135,8 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   if (!valid) malformed("it does not validate");
 
   const types = new TypeAdditions(shape);
-  const context = {
-    ...emissionContext({ shape, plans, costs, functions, types, addressTaken, exported }),
-    marksLoads: managed !== undefined && managed.findsLoads !== true,
-  };
+  const marksLoads = managed !== undefined && managed.findsLoads !== true;
+  const context = emissionContext({ shape, plans, costs, functions, types, addressTaken, exported, marksLoads });
   const emitter = new FunctionEmitter(context);
   const code = writeCode(functions, types, context, emitter);
   if (bytes.length <= KEPT_MODULE_BYTES_MAX) lastAtWork.splice(0, 2, analyzer, emitter);
@@ -146,7 +144,13 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
     index < shape.importedFunctionCount ? context.indices.firstWrapper + index : index;
   const tables = sections.get(SECTION.table);
   if (tables !== undefined) sections.set(SECTION.table, tableSection(tables));
-  if (plans.looks) sections.set(SECTION.memory, memorySection(sections.get(SECTION.memory)));
+  // Two modules that work on one memory must also share its model.
+  if (plans.looks && managed?.stateFrom !== undefined && !sections.has(SECTION.memory))
+    sections.set(
+      SECTION.import,
+      importsWithModel(sections.get(SECTION.import), managed.stateFrom, METER_EXPORT.cacheModel),
+    );
+  else if (plans.looks) sections.set(SECTION.memory, memorySection(sections.get(SECTION.memory)));
   sections.set(SECTION.function, code.functionSection);
   const state = [METER_EXPORT.fuel, METER_EXPORT.stack, METER_EXPORT.pagesMax, METER_EXPORT.stop];
   if (managed?.stateFrom === undefined)
@@ -249,9 +253,16 @@ interface Analyzed {
   readonly addressTaken: Uint8Array;
   /** For managed code: the functions that the host calls. */
   readonly exported: Uint8Array | undefined;
+  readonly marksLoads: boolean;
 }
 
-function emissionContext({ shape, plans, costs, functions, types, addressTaken, exported }: Analyzed): EmissionContext {
+/** The prices of the probe functions, in the order of `ACCESS`. */
+function probeCosts({ scattered, chained }: CostTable, marksLoads: boolean): readonly CacheCosts[] {
+  return marksLoads ? [scattered, chained, { beyondNear: 0, beyondFar: 0 }] : [scattered, chained];
+}
+
+function emissionContext(analyzed: Analyzed): EmissionContext {
+  const { shape, plans, costs, functions, types, addressTaken, exported, marksLoads } = analyzed;
   const imported = shape.importedFunctionCount;
   const needs = stackNeeds(functions, imported);
   const tracked = (index: number): boolean => index < imported || needs[index - imported] === Infinity;
@@ -267,13 +278,13 @@ function emissionContext({ shape, plans, costs, functions, types, addressTaken, 
   plans.chargeCallers((index) => entryCosts[index - imported]!);
   const firstAdded = shape.functionTypes.length;
   const firstLook = firstAdded + (shape.memory === undefined ? 0 : 1);
-  const firstCanonical = firstLook + (plans.looks ? 2 : 0);
+  const firstCanonical = firstLook + (plans.looks ? probeCosts(costs, marksLoads).length : 0);
   return {
     shape,
     plans,
     costs,
     managed: exported !== undefined,
-    marksLoads: false,
+    marksLoads,
     tableTypeOf: (typeIndex) => types.register(typeIndex, true),
     indices: {
       fuelGlobal: shape.globalCount,
@@ -313,7 +324,7 @@ function writeCode(
   const added: { readonly typeIndex: number; readonly body: Uint8Array }[] = [];
   if (shape.memory !== undefined) added.push({ typeIndex: types.grow(), body: growFunction(context) });
   if (context.plans.looks)
-    for (const costs of [context.costs.scattered, context.costs.chained])
+    for (const costs of probeCosts(context.costs, context.marksLoads))
       added.push({ typeIndex: types.look(), body: probeFunction(costs) });
   for (const helper of context.plans.canonicalHelpers)
     added.push({ typeIndex: types.canonical(helper.stores + helper.others), body: canonicalFunction(helper) });

@@ -1,6 +1,6 @@
 /** The order, dominators and loops of a graph's blocks. */
 import { KIND } from "../classes/descriptors.ts";
-import { Block, type Graph, int, statement, variable } from "./ir.ts";
+import { Block, type Graph, int, intOperation, not, statement, variable, WASM } from "./ir.ts";
 
 /** The blocks that can be reached, in reverse postorder, with their predecessors. */
 export function orderBlocks(entry: Block): Block[] {
@@ -97,6 +97,36 @@ export function routeThroughSwitch(graph: Graph, blocks: readonly Block[]): Bloc
     for (const latch of latches) redirect(latch, block, jump);
   }
   return entry;
+}
+
+/**
+ * Kotlin ends a round of `for (i in a..b)` with `if (i == b) break; i++`. This counts first and tests last, as other
+ * loops do. Both sides of the test may overflow, but they do it together.
+ * @returns whether a loop was changed.
+ */
+export function countBeforeTesting(blocks: readonly Block[]): boolean {
+  let changed = false;
+  for (const latch of blocks) {
+    const { loop, statements, predecessors } = latch;
+    if (latch.exit !== "goto" || latch.targets[0] !== loop || statements.length !== 1 || predecessors.length !== 1)
+      continue;
+    const [count, tester] = [statements[0]!, predecessors[0]!];
+    if (count.type !== "set" || count.operands[0]!.op !== WASM.add || tester.exit !== "branch") continue;
+    const [counter, step] = count.operands[0]!.operands;
+    if (counter?.type !== "variable" || counter.number !== count.result || step?.type !== "constant") continue;
+    const exit = tester.targets.find((target) => !isInLoop(target, loop!));
+    const test = tester.targets[0] === latch ? tester.value! : not(tester.value!);
+    const [tested, bound] = test.type === "operation" && test.op === WASM.ne ? test.operands : [];
+    if (exit === undefined || tested?.type !== "variable" || tested.number !== counter.number) continue;
+    if (!bound!.isAtom || bound!.uses(counter.number)) continue;
+    const undo = new Block();
+    undo.statements.push({ ...count, operands: [intOperation(WASM.sub, counter, step)] });
+    undo.end("goto", undefined, exit);
+    tester.statements.push(count);
+    tester.end("branch", intOperation(WASM.ne, counter, intOperation(WASM.add, bound!, step)), loop!, undo);
+    changed = true;
+  }
+  return changed;
 }
 
 const ROTATED_STATEMENTS_MAX = 8;

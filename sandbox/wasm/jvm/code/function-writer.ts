@@ -7,7 +7,7 @@ import { OP } from "../../meter/opcodes.ts";
 import { EMPTY_BLOCK } from "../../meter/snippets.ts";
 import type { Method } from "../link/model.ts";
 import { clearDeadRoots } from "./dead-roots.ts";
-import { findLoops, isInLoop, orderBlocks, rotateLoops, routeThroughSwitch } from "./flow.ts";
+import { countBeforeTesting, findLoops, isInLoop, orderBlocks, rotateLoops, routeThroughSwitch } from "./flow.ts";
 import { type Block, type Graph, not, type Statement, type Value } from "./ir.ts";
 import { markRoots } from "./liveness.ts";
 import { predicateLoops } from "./loops.ts";
@@ -19,6 +19,7 @@ import type { Unit } from "./unit.ts";
 /** Each tells whether it has changed the graph. */
 const PASSES: readonly ((graph: Graph, blocks: readonly Block[]) => boolean)[] = [
   useSelects,
+  (_, blocks) => countBeforeTesting(blocks),
   (_, blocks) => rotateLoops(blocks),
   predicateLoops,
 ];

@@ -12,6 +12,7 @@ import {
   LOADS,
   long,
   operation,
+  PROBE,
   RAW,
   select,
   statement,
@@ -157,6 +158,7 @@ define([VM], {
     return operation(KIND.int, WASM.none, object!);
   },
   object: instruction(WASM.none),
+  getWritten: (frame, args, method) => Object.assign(get(frame, args, method)!, { probe: PROBE.written }),
   isOutside: instruction(WASM.geU),
   copy: bulk(WASM.copy),
   fill: bulk(WASM.fill),

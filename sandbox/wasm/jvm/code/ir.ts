@@ -106,7 +106,7 @@ export type Place = Field | string;
 export const RAW: Place = "raw";
 
 /** How a load is shown to the meter's model of caches. The number is that of the `nop`s before it. */
-export const PROBE = { none: 0, element: 1, object: 2 } as const;
+export const PROBE = { none: 0, element: 1, object: 2, written: 3 } as const;
 
 export class Value {
   readonly type: "constant" | "variable" | "load" | "operation";

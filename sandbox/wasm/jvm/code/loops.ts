@@ -293,7 +293,9 @@ class LoopCopy {
       return undefined;
     const { number } = step.rest;
     const [strict, loose] = number > 0 ? [WASM.ltS, WASM.leS] : [WASM.gtS, WASM.geS];
-    if (number === 0 || Math.abs(number) >= COUNTER_MAX || (test.op !== strict && test.op !== loose)) return undefined;
+    // Single steps cannot skip the bound, and the copy runs only if the counter starts on this side of it.
+    const isBounded = test.op === strict || test.op === loose || (test.op === WASM.ne && Math.abs(number) === 1);
+    if (number === 0 || Math.abs(number) >= COUNTER_MAX || !isBounded) return undefined;
     this.#goesUp = number > 0;
     return test.op === loose ? bound.rest : intOperation(WASM.sub, bound.rest, int(Math.sign(number)));
   }

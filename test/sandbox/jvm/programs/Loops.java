@@ -16,6 +16,16 @@ public class Loops {
     (a, from, to) -> { for (int i = to; i > from; i--) a[7 - i]++; },
     (a, from, to) -> { for (int i = to, k = 2; i >= from; i--, k++) a[k] += a[i]; },
     (a, from, to) -> { int i = from; do a[i]++; while (++i < to); },
+    (a, from, to) -> { int i = from; for (; ; i++) { a[i] += i; if (i == to) break; } hash += i; },
+    (a, from, to) -> { int i = from; for (; ; i--) { a[i] += i; if (i == to) break; } hash += i; },
+    (a, from, to) -> { int i = from; for (; ; i += 2) { a[i]++; if (i == to) break; } hash += i; },
+    (a, from, to) -> { int i = to - 2; for (; ; i++) { hash += Integer.valueOf(i).hashCode(); if (i == to) break; } hash += i; },
+    (a, from, to) -> {
+      Map<Object, Integer> map = new HashMap<>();
+      hash += map.getOrDefault(from, 9);
+      for (Object key : new Object[] {(long) to, 1, 17, (short) 6, null, Integer.MIN_VALUE, to}) map.put(key, map.size());
+      hash += map.getOrDefault(from, 9) + (Integer.valueOf(from + 120) == Integer.valueOf(from + 120) ? 100 : 0);
+    },
     (a, from, to) -> { for (int i = from; i < to && a[i] != 5; i++) if (i > 0) a[i - 1] = a[from]; },
     (a, from, to) -> { for (int i = 0; i < 6; i++) { hash += i; a[2] += a[2] + 60 / from + a[to]; } },
     (a, from, to) -> { for (int i = 0; i < 6; i++) if (a != null && from > 1) hash += a[from] / to; },

@@ -89,3 +89,8 @@ test("managed code: only marked loads wait for memory, and the host can empty th
   new Uint8Array(exports[METER_EXPORT.cacheModel].buffer).fill(0);
   assert.equal(cost(0), miss);
 });
+
+test("managed code: a line that was just written costs no wait for memory", () => {
+  const { cost } = start([[...load([NOP, NOP, NOP])[0], ...load([NOP, NOP])[0]]], {});
+  assert.equal(cost(0), 0);
+});

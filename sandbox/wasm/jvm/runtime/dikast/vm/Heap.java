@@ -29,6 +29,8 @@ public final class Heap {
 
     /** A chunk stays in the processor's first cache between being cleared and being used. */
     private static final int CHUNK_BYTES = 16384;
+    /** The meter's model of caches follows objects in the first line of every so many bytes. */
+    private static final int SAMPLE_BYTES = 4096;
     private static final int LARGE_BYTES = 512;
     private static final int RESERVE_STEP = 1 << 18;
     private static final int DEFAULT_ALLOWANCE = 4 * MIB;
@@ -161,6 +163,9 @@ public final class Heap {
             if (at == 0) return 0;
             end = at + CHUNK_BYTES;
         }
+        // Otherwise reading a new object would be charged as a wait for memory.
+        for (int line = at + SAMPLE_BYTES - 1 & -SAMPLE_BYTES; line < end; line += SAMPLE_BYTES)
+            putInt(line, VM.getWritten(line));
         putInt(BUDGET, getInt(BUDGET) - (end - at));
         putInt(CURSOR, at + size);
         putInt(CHUNK_END, end);

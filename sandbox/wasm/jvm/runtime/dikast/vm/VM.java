@@ -49,6 +49,9 @@ public final class VM {
     /** Whether an index is negative or too large, in one comparison that the translator can move out of a loop. */
     public static native boolean isOutside(int index, int length);
 
+    /** Reads a word, and tells the meter's model of caches that the processor has just written its line. */
+    static native int getWritten(int address);
+
     /** Ends the run with a runtime error. */
     public static native void trap();
 

@@ -1,8 +1,21 @@
 package java.lang;
 
-// Most input consists of short decimal numbers, which need no table of digits and cannot overflow.
+import dikast.vm.VM;
+
+class Integer$IntegerCache_Patch {
+  static Integer[] cache;
+}
 
 class Integer_Patch {
+  /** The processor nearly always predicts whether a value is cached, so the test has the price of a check. */
+  @SuppressWarnings("removal")
+  static Integer valueOf(int value) {
+    if (VM.isOutside(value + 128, 256)) return new Integer(value);
+    VM.rare();
+    return Integer$IntegerCache_Patch.cache[value + 128];
+  }
+
+  /** Most input consists of short decimal numbers, which need no table of digits and cannot overflow. */
   static int parseInt(String text) {
     long value = Long_Patch.parseShortDecimal(text, 9);
     return value == Long.MIN_VALUE ? Integer.parseInt(text, 10) : (int) value;
@@ -28,5 +41,14 @@ class Long_Patch {
       value = 10 * value + digit;
     }
     return start == 0 ? value : -value;
+  }
+}
+
+class Math_Patch {
+  /** HotSpot turns a square into a multiplication, and StrictMath gives the same result. */
+  static double pow(double base, double exponent) {
+    if (exponent == 2) return base * base;
+    VM.rare();
+    return StrictMath.pow(base, exponent);
   }
 }

@@ -37,8 +37,31 @@ class Arrays_Patch {
   }
 }
 
-/** Keeps buckets with many collisions fast. The original reads generic signatures, which are not kept. */
-class HashMap_Patch {
+abstract class HashMap_Patch {
+  HashMap.Node<?, ?>[] table;
+
+  native HashMap.Node<?, ?> original$getNode(Object key);
+
+  /**
+   * HotSpot specializes a lookup for the class of keys that it has seen, which is most often Integer. Two integers
+   * with the same hash are equal, so this needs no virtual call.
+   */
+  HashMap.Node<?, ?> getNode(Object key) {
+    HashMap.Node<?, ?>[] buckets = table;
+    if (buckets != null && key instanceof Integer number) {
+      int hash = number ^ number >>> 16;
+      HashMap.Node<?, ?> first = buckets[hash & buckets.length - 1];
+      if (first == null) {
+        VM.rare();
+        return null;
+      }
+      if (first.hash == hash && first.key instanceof Integer) return first;
+    }
+    VM.rare();
+    return original$getNode(key);
+  }
+
+  /** Keeps buckets with many collisions fast. The original reads generic signatures, which are not kept. */
   static Class<?> comparableClassFor(Object key) {
     if (!(key instanceof Comparable)) return null;
     for (Class<?> type : key.getClass().getInterfaces()) if (type == Comparable.class) return key.getClass();
