@@ -4,23 +4,24 @@
  *
  *     node bench/java.ts --jdk DIRECTORY [--part start|programs] [--only NAME,…] [--rounds N] [--pack FILE]
  *
- * It runs only on Linux.
+ * With `--kotlin DIRECTORY`, it measures Kotlin and `corpus/kotlin` instead. It runs only on Linux.
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { parseArgs } from "node:util";
 import { buildPack, recipeOf } from "../sandbox/packs/index.ts";
 import type { RunResult } from "../sandbox/sandbox.ts";
 import { createWasmSandbox } from "../sandbox/wasm/evaluator/index.ts";
 import { medianAndRange, medianAndWorst, row } from "./support/interpreter-bench.ts";
-import { childrenMs } from "./support/native-jvm.ts";
+import { childrenMs, kotlincArguments } from "./support/native-jvm.ts";
 import { median } from "./support/statistics.ts";
 
 const { values } = parseArgs({
   options: {
     jdk: { type: "string" },
+    kotlin: { type: "string" },
     part: { type: "string" },
     only: { type: "string" },
     rounds: { type: "string", default: "1" },
@@ -37,12 +38,53 @@ const SUBMISSIONS = 7;
 const TESTS = 50;
 
 const work = mkdtempSync(join(tmpdir(), "dikast-java-"));
-const pack = values.pack ?? (await buildPack(await recipeOf("java"))).path;
+const language = values.kotlin === undefined ? javaLanguage() : kotlinLanguage(values.kotlin);
+const pack = values.pack ?? (await buildPack(await recipeOf(language.id))).path;
 const sandbox = await createWasmSandbox({ workers: 1, lazy: true, packs: [pack] });
 
+interface JvmLanguage {
+  readonly id: "java" | "kotlin";
+  readonly extension: string;
+  readonly classPath: string;
+  /** The class that `Main` with this extension is compiled to. */
+  readonly mainClass: string;
+  compile(files: readonly string[]): void;
+  sumPlus(number: number): string;
+  /** What makes a class of the corpus a whole program. */
+  entry(name: string): string;
+}
+
+function javaLanguage(): JvmLanguage {
+  return {
+    id: "java",
+    extension: "java",
+    classPath: work,
+    mainClass: "Main",
+    compile: (files) => execFileSync(javac, ["-nowarn", "-d", work, ...files]),
+    sumPlus: (number) => `import java.util.*;
+      public class Main { public static void main(String[] args) {
+        Scanner in = new Scanner(System.in);
+        System.out.println(in.nextInt() + in.nextInt() + ${number});
+      } }`,
+    entry: () => "",
+  };
+}
+
+function kotlinLanguage(home: string): JvmLanguage {
+  return {
+    id: "kotlin",
+    extension: "kt",
+    classPath: [work, join(home, "lib", "kotlin-stdlib.jar")].join(delimiter),
+    mainClass: "MainKt",
+    compile: (files) => execFileSync(java, [...kotlincArguments(home), "-nowarn", "-d", work, ...files]),
+    sumPlus: (number) => `fun main() = println(readln().split(" ").sumOf { it.toInt() } + ${number})`,
+    entry: (name) => `fun main() = ${name}.main()`,
+  };
+}
+
 async function run(name: string, source: string, stdin = "", timeLimitMs = LIMITS.timeLimitMs): Promise<RunResult> {
-  const sources = [{ name: `${name}.java`, bytes: Buffer.from(source) }];
-  return await sandbox.run({ language: "java", sources, stdin: Buffer.from(stdin), ...LIMITS, timeLimitMs });
+  const sources = [{ name: `${name}.${language.extension}`, bytes: Buffer.from(source) }];
+  return await sandbox.run({ language: language.id, sources, stdin: Buffer.from(stdin), ...LIMITS, timeLimitMs });
 }
 
 async function wallMs(action: () => unknown): Promise<number> {
@@ -51,16 +93,8 @@ async function wallMs(action: () => unknown): Promise<number> {
   return performance.now() - start;
 }
 
-function sumPlus(number: number): string {
-  return `import java.util.*;
-    public class Main { public static void main(String[] args) {
-      Scanner in = new Scanner(System.in);
-      System.out.println(in.nextInt() + in.nextInt() + ${number});
-    } }`;
-}
-
 async function judgeSum(number: number, a: number): Promise<void> {
-  const result = await run("Main", sumPlus(number), `${a} 2\n`);
+  const result = await run("Main", language.sumPlus(number), `${a} 2\n`);
   if (Number(Buffer.from(result.stdout).toString()) !== a + 2 + number) throw new Error(`a sum got ${result.verdict}`);
 }
 
@@ -72,35 +106,41 @@ async function measureStart(): Promise<void> {
   // The sandbox keeps what it has compiled, so every run of the benchmark needs new sources.
   const base = Date.now() % 1e9;
   const first = await wallMs(() => judgeSum(base, 1));
-  const times = { submission: [] as number[], test: [] as number[], javac: [] as number[], java: [] as number[] };
+  const times = { submission: [] as number[], test: [] as number[], compiler: [] as number[], java: [] as number[] };
+  const file = join(work, `Main.${language.extension}`);
+  const args = [...JVM_FLAGS, "-cp", language.classPath, language.mainClass];
   for (let i = 1; i <= SUBMISSIONS; i++) {
     times.submission.push(await wallMs(() => judgeSum(base + i, 1)));
-    writeFileSync(join(work, "Main.java"), sumPlus(i));
-    times.javac.push(await wallMs(() => execFileSync(javac, ["Main.java"], { cwd: work })));
-    times.java.push(await wallMs(() => execFileSync(java, [...JVM_FLAGS, "Main"], { cwd: work, input: "1 2\n" })));
+    writeFileSync(file, language.sumPlus(i));
+    times.compiler.push(await wallMs(() => language.compile([file])));
+    times.java.push(await wallMs(() => execFileSync(java, args, { input: "1 2\n" })));
   }
   for (let i = 0; i < TESTS; i++) times.test.push(await wallMs(() => judgeSum(base + SUBMISSIONS, i)));
   console.log(`the first submission of a new evaluator: ${first.toFixed(0)} ms`);
-  compare("a new submission, and javac plus java", median(times.submission), median(times.javac) + median(times.java));
+  const nativeMs = median(times.compiler) + median(times.java);
+  compare("a new submission, and the compiler plus java", median(times.submission), nativeMs);
   compare("one further test, and java", median(times.test), median(times.java));
 }
 
 async function measurePrograms(): Promise<void> {
-  const files = globSync(join(import.meta.dirname, "corpus", "java", "*.java")).toSorted();
-  execFileSync(javac, ["-nowarn", "-d", work, join(import.meta.dirname, "support", "Timed.java"), ...files]);
+  const files = globSync(join(import.meta.dirname, "corpus", language.id, `*.${language.extension}`)).toSorted();
+  execFileSync(javac, ["-nowarn", "-d", work, join(import.meta.dirname, "support", "Timed.java")]);
+  language.compile(files);
   const text = files.map((file) => readFileSync(file, "utf8")).join("\n");
-  const imports = text.match(/^import .*\n/gm)!.join("");
-  const classes = new Map([...text.matchAll(/^class (\w+) [^]*?^}\n/gm)].map(([source, name]) => [name!, source]));
+  const imports = [...new Set(text.match(/^import .*\n/gm))].join("");
+  const classes = new Map(
+    [...text.matchAll(/^(?:class|object) (\w+) [^]*?^}\n/gm)].map(([source, name]) => [name!, source]),
+  );
   const shared = [...classes.values()].filter((source) => !source.includes(" main(")).join("");
   const ratios = { real: [] as number[], process: [] as number[], virtual: [] as number[] };
   console.log(row("program", "HotSpot", "process", "real", "virtual", "real/", "virtual/"));
   for (const [name, own] of classes) {
     if (!own.includes(" main(") || values.only?.split(",").includes(name) === false) continue;
-    const source = imports + own + shared;
+    const source = imports + own + shared + language.entry(name);
     await run(name, source, "", WARMING_MS);
     let [nativeMs, processMs, realMs, virtualMs] = [Infinity, Infinity, Infinity, 0];
     for (let round = 0; round < Number(values.rounds); round++) {
-      const native = spawnSync(java, [...JVM_FLAGS, "-cp", work, "Timed", name]);
+      const native = spawnSync(java, [...JVM_FLAGS, "-cp", language.classPath, "Timed", name]);
       const [main = NaN, whole = NaN] = native.stderr.toString().split(" ").map(Number);
       const before = childrenMs();
       const result = await run(name, source);

@@ -1,122 +1,167 @@
 /**
- * Runs Java and Kotlin solutions on their problems' tests, and compares them with a real JVM.
+ * Judges a jury's Java, Kotlin and Go solutions on their problems' tests. It runs only on Linux.
  *
- *     node bench/jvm-solutions.ts FOLDER --jdk DIRECTORY [--kotlin DIRECTORY] [--tests N] [--timed] [--results FILE]
+ *     node bench/pack-solutions.ts FOLDER --jdk DIRECTORY --kotlin DIRECTORY [--language ID] [--results FILE]
  *
- * FOLDER holds problems at any depth, with their programs under `submissions` or `solutions`. Each runs on its
- * problem's N largest tests (default all). Where it does not print the answer, because it is wrong or slow or the
- * problem has several answers, it must do what it does on the JVM. With `--timed`, its slowest test is timed on both.
- * Every result is appended to the results file, and solutions that it already has are skipped.
- * `--pack FILE` takes packs that are already built. It runs only on Linux.
+ * FOLDER holds problems at any depth, with their programs under `submissions` or `solutions`. A program is expected to
+ * be accepted, unless its folder names another verdict. One that gets an unexpected verdict also runs natively on the
+ * deciding test. Every result is appended to the results file, and solutions that it already has are skipped.
+ * `--pack FILE` takes packs that are already built.
  */
-import { appendFileSync, existsSync, globSync, readFileSync, statSync } from "node:fs";
-import { basename, join, resolve } from "node:path";
+import { appendFileSync, existsSync, globSync, readFileSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { compareOutput, parseComparisonRules } from "../sandbox/judging/default-validator.ts";
 import { buildPack, recipeOf } from "../sandbox/packs/index.ts";
-import type { RunResult } from "../sandbox/sandbox.ts";
 import { createWasmSandbox } from "../sandbox/wasm/evaluator/index.ts";
-import { childrenMs, NativeJvm } from "./support/native-jvm.ts";
-import { median } from "./support/statistics.ts";
+import { PACK_LANGUAGES, type PackLanguageId } from "../src/model/language-table.ts";
+import type { Verdict } from "../src/model/verdict.ts";
+import { readPackage } from "../src/packages/index.ts";
+import { GO_WORK, openNativeGo } from "./support/native-go.ts";
+import { NativeJvm, type NativeRun, runLimited } from "./support/native-jvm.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     jdk: { type: "string" },
     kotlin: { type: "string" },
-    tests: { type: "string", default: "Infinity" },
-    timed: { type: "boolean", default: false },
+    language: { type: "string", multiple: true, default: [...PACK_LANGUAGES] },
     results: { type: "string" },
     pack: { type: "string", multiple: true },
   },
 });
 if (positionals[0] === undefined || values.jdk === undefined) throw new Error("name a folder of problems, and --jdk");
 const folder = resolve(positionals[0]);
-const resultsFile = values.results ?? join(folder, "jvm-solutions.jsonl");
+const resultsFile = values.results ?? join(folder, "pack-solutions.jsonl");
 
-const LIMITS = { timeLimitMs: 6000, memoryLimitMiB: 2048, outputLimitMiB: 64 };
-/** A program that is too slow here counts as too slow on the JVM if it needs this long there. */
-const NATIVE_SECONDS = 3;
-/** Below this, the JVM's start decides the native time. */
-const COMPARABLE_MS = 100;
-const RULES = parseComparisonRules(["float_tolerance", "1e-6"])!;
+const EXTENSIONS: Readonly<Record<PackLanguageId, string>> = { java: "java", kotlin: "kt", go: "go" };
+const LIMITS = { memoryLimitMiB: 2048, outputLimitMiB: 64 };
+/** For problems that state no time limit. */
+const DEFAULT_SECONDS = 6;
+const DEFAULT_TOLERANCE = "1e-6";
+
+interface Judged {
+  readonly verdict: Verdict;
+  readonly tests: number;
+  /** The test that decided, or the slowest one if all were passed. */
+  readonly input?: string | undefined;
+  readonly stdout?: Uint8Array;
+  readonly message?: string;
+  readonly virtualMs?: number;
+}
 
 interface Result {
   readonly file: string;
-  /** `answers` if it printed every answer, `as native` if it differed only as on the JVM, or what went wrong. */
-  readonly outcome: string;
+  /** `as native` is an unexpected verdict that the native toolchain gets too, with the same output. */
+  readonly outcome: "expected" | "as native" | "different";
   readonly tests: number;
   readonly detail?: string;
-  readonly times?: { readonly virtualMs: number; readonly realMs: number; readonly nativeMs: number };
+  /** The part of the time limit that its slowest test took. */
+  readonly share?: number;
 }
 
-function testsOf(file: string): readonly string[] {
-  const problem = join(folder, file.replace(/\/(submissions|solutions)\/.*/, ""));
+function expectedVerdict(file: string): Verdict {
+  const label = basename(dirname(file));
+  if (label.startsWith("time_limit") || label.startsWith("slow")) return "TLE";
+  return label === "wrong_answer" ? "WA" : label === "run_time_error" ? "RE" : "AC";
+}
+
+function textOf(file: string): string {
+  return existsSync(file) ? readFileSync(file, "utf8") : "";
+}
+
+function secondsOf(problem: string): number {
+  const inIni = /^timelimit\W+([\d.]+)/m.exec(textOf(join(problem, "domjudge-problem.ini")))?.[1];
+  return Number(inIni ?? textOf(join(problem, ".timelimit"))) || DEFAULT_SECONDS;
+}
+
+function isAnswer(stdout: Uint8Array, answer: Uint8Array, problem: string): boolean {
+  const tolerance = /float_\w*tolerance ([\d.eE-]+)/.exec(textOf(join(problem, "problem.yaml")))?.[1];
+  const rules = parseComparisonRules(["float_tolerance", tolerance ?? DEFAULT_TOLERANCE])!;
+  return compareOutput(stdout, answer, rules).accepted;
+}
+
+function testsOf(problem: string): readonly { readonly input: string; readonly answer: string }[] {
   const inputs = globSync("**/*.in", { cwd: problem }).map((name) => join(problem, name));
-  const bySize = inputs.toSorted().toSorted((a, b) => statSync(b).size - statSync(a).size);
-  return bySize.slice(0, Number(values.tests));
+  return inputs.toSorted().flatMap((input) => {
+    const answer = [".ans", ".out"].map((extension) => input.replace(/\.in$/, extension)).find(existsSync);
+    return answer === undefined ? [] : [{ input, answer }];
+  });
 }
 
-async function run(file: string, input: string): Promise<RunResult> {
-  const sources = [{ name: basename(file), bytes: readFileSync(join(folder, file)) }];
-  const language = file.endsWith(".kt") ? "kotlin" : "java";
-  return await sandbox.run({ language, sources, stdin: readFileSync(input), ...LIMITS });
-}
-
-function printsAnswer({ verdict, stdout }: RunResult, input: string): boolean {
-  const answer = [".ans", ".out"].map((extension) => input.replace(/\.in$/, extension)).find(existsSync);
-  return verdict === "AC" && answer !== undefined && compareOutput(stdout, readFileSync(answer), RULES).accepted;
-}
-
-async function measure(file: string, inputs: readonly string[]): Promise<Result> {
-  const result = { file, outcome: "answers", tests: 0 };
-  let slowest = { input: "", virtualMs: 0 };
-  for (const input of inputs) {
-    const ran = await run(file, input);
-    result.tests++;
-    if (ran.verdict === "AC" && ran.virtualMs > slowest.virtualMs) slowest = { input, virtualMs: ran.virtualMs };
-    if (printsAnswer(ran, input)) continue;
-    const native = jvm.run(join(folder, file), input, ran.verdict === "TLE" ? NATIVE_SECONDS : 4 * NATIVE_SECONDS);
-    const isSame = ran.verdict !== "AC" || compareOutput(ran.stdout, native.stdout, RULES).accepted;
-    if (native.verdict !== ran.verdict || !isSame) {
-      const detail = `${basename(input)}: ${ran.compileLog}${Buffer.from(ran.stderr).toString()}`.slice(0, 300);
-      return { ...result, outcome: `${ran.verdict} here, ${native.verdict} natively`, detail };
-    }
-    result.outcome = "as native";
-    if (ran.verdict !== "AC") return { ...result, detail: ran.verdict };
+async function judge(language: PackLanguageId, file: string, directory: string): Promise<Judged> {
+  const sources = [{ name: basename(file), bytes: readFileSync(file) }];
+  const timeLimitMs = 1000 * secondsOf(directory);
+  if (globSync("output_validator*/*", { cwd: directory }).length > 0) {
+    const read = (await readPackage(directory)).problem;
+    const problem = { ...read, limits: { ...read.limits, timeMs: timeLimitMs } };
+    const result = await sandbox.judge({ language, sources, problem, packageDirectory: directory, tests: "all" });
+    const virtualMs = Math.max(...result.tests.map(({ cost }) => cost)) / sandbox.profile.costPerVirtualMs;
+    return { verdict: result.verdict, tests: result.tests.length, message: result.compileLog, virtualMs };
   }
-  if (!values.timed || slowest.virtualMs < COMPARABLE_MS) return result;
-  const before = childrenMs();
-  await run(file, slowest.input);
-  const realMs = childrenMs() - before;
-  const nativeMs = jvm.run(join(folder, file), slowest.input, LIMITS.timeLimitMs / 1000).ms;
-  return { ...result, times: { virtualMs: Math.round(slowest.virtualMs), realMs, nativeMs } };
+  let tests = 0;
+  let wrong: Judged | undefined;
+  let slowest = { input: "", virtualMs: -1 };
+  for (const { input, answer } of testsOf(directory)) {
+    const ran = await sandbox.run({ language, sources, stdin: readFileSync(input), timeLimitMs, ...LIMITS });
+    tests++;
+    const message = `${ran.compileLog}${Buffer.from(ran.stderr).toString()}`;
+    if (ran.verdict !== "AC") return { verdict: ran.verdict, tests, input, message };
+    // The problem may have several answers, so the other tests still run.
+    if (!isAnswer(ran.stdout, readFileSync(answer), directory))
+      wrong ??= { verdict: "WA", tests, input, stdout: ran.stdout };
+    if (ran.virtualMs > slowest.virtualMs) slowest = { input, virtualMs: ran.virtualMs };
+  }
+  return { verdict: "AC", ...(tests > 0 ? slowest : {}), ...wrong, tests };
+}
+
+async function runNatively(language: PackLanguageId, file: string, input: string, seconds: number): Promise<NativeRun> {
+  if (language !== "go") return jvm.run(file, input, seconds);
+  const go = await openNativeGo();
+  const program = join(GO_WORK, "solution");
+  try {
+    go("build", "-o", program, file);
+  } catch {
+    return { verdict: "CE", stdout: new Uint8Array(), ms: 0 };
+  }
+  return runLimited([program], input, seconds, GO_WORK);
+}
+
+async function measure(language: PackLanguageId, file: string): Promise<Result> {
+  const directory = join(folder, file.replace(/\/(submissions|solutions)\/.*/, ""));
+  const judged = await judge(language, join(folder, file), directory);
+  const { verdict, tests, input, stdout, message = "", virtualMs = NaN } = judged;
+  const expected = expectedVerdict(file);
+  const seconds = secondsOf(directory);
+  if (verdict === expected) return { file, outcome: "expected", tests, share: virtualMs / 1000 / seconds };
+  const here = `${verdict} instead of ${expected} in ${seconds} s`;
+  if (input === undefined) return { file, outcome: "different", tests, detail: `${here}: ${message.slice(0, 200)}` };
+  const native = await runNatively(language, join(folder, file), input, Math.ceil(3 * seconds));
+  const nativeVerdict = native.ms > 1000 * seconds && stdout === undefined ? "TLE" : native.verdict;
+  const isSame =
+    stdout === undefined
+      ? nativeVerdict === verdict
+      : nativeVerdict === "AC" && isAnswer(stdout, native.stdout, directory);
+  const detail = `${here} on ${basename(input)}; natively ${native.verdict} in ${native.ms} ms: ${message.slice(0, 200)}`;
+  return { file, outcome: isSame ? "as native" : "different", tests, detail };
 }
 
 function readResults(): readonly Result[] {
-  const lines = existsSync(resultsFile) ? readFileSync(resultsFile, "utf8").split("\n") : [];
+  const lines = textOf(resultsFile).split("\n");
   return lines.filter((line) => line !== "").map((line) => JSON.parse(line) as Result);
 }
 
-function report(language: string, results: readonly Result[]): void {
-  const count = (outcome: string): number => results.filter((each) => each.outcome === outcome).length;
+function report(language: PackLanguageId): void {
+  const results = readResults().filter(({ file, tests }) => file.endsWith(`.${EXTENSIONS[language]}`) && tests > 0);
+  const count = (outcome: Result["outcome"]): number => results.filter((each) => each.outcome === outcome).length;
   for (const { file, outcome, detail } of results)
-    if (outcome !== "answers" && outcome !== "as native") console.log(`${file}: ${outcome}: ${detail}`);
+    if (outcome !== "expected") console.log(`${file}: ${outcome}: ${detail}`);
   const tests = results.reduce((sum, each) => sum + each.tests, 0);
   console.log(`${language}: ${results.length} solutions on ${tests} tests`);
-  console.log(`  ${count("answers")} print every answer, and ${count("as native")} more do what they do on the JVM`);
-  const timed = results.flatMap(({ times }) => times ?? []);
-  if (timed.length === 0) return;
-  const real = timed.map(({ realMs, nativeMs }) => realMs / nativeMs);
-  const virtual = timed.map(({ virtualMs, nativeMs }) => virtualMs / nativeMs);
-  const close = virtual.filter((ratio) => ratio >= 0.5 && ratio <= 2).length;
-  const figures = [median(real), Math.max(...real)].map((ratio) => ratio.toFixed(2));
-  console.log(`  ${timed.length} timed; real time over native (median, worst): ${figures.join(", ")}`);
-  console.log(`  virtual time over native: median ${median(virtual).toFixed(2)}, ${close} within 2x`);
+  console.log(`  ${count("expected")} as expected, ${count("as native")} as native, ${count("different")} different`);
 }
 
-const EXTENSIONS = { java: "java", kotlin: "kt" } as const;
-const languages = values.kotlin === undefined ? (["java"] as const) : (["java", "kotlin"] as const);
+const languages = values.language as PackLanguageId[];
 const packs = [...(values.pack ?? [])];
 if (packs.length === 0) for (const language of languages) packs.push((await buildPack(await recipeOf(language))).path);
 const sandbox = await createWasmSandbox({ workers: 1, lazy: true, packs });
@@ -125,14 +170,9 @@ try {
   for (const language of languages) {
     const done = new Set(readResults().map(({ file }) => file));
     const files = globSync(`**/{submissions,solutions}/**/*.${EXTENSIONS[language]}`, { cwd: folder });
-    for (const file of files.filter((each) => !done.has(each)).toSorted()) {
-      const inputs = testsOf(file);
-      if (inputs.length > 0) appendFileSync(resultsFile, `${JSON.stringify(await measure(file, inputs))}\n`);
-    }
-    report(
-      language,
-      readResults().filter(({ file }) => file.endsWith(`.${EXTENSIONS[language]}`)),
-    );
+    for (const file of files.filter((each) => !done.has(each)).toSorted())
+      appendFileSync(resultsFile, `${JSON.stringify(await measure(language, file))}\n`);
+    report(language);
   }
 } finally {
   await sandbox.close();

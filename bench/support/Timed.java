@@ -8,10 +8,14 @@ import java.lang.reflect.Method;
  */
 public class Timed {
   public static void main(String[] args) throws Exception {
-    Method main = Class.forName(args[0]).getMethod("main", String[].class);
+    Class<?> type = Class.forName(args[0], false, Timed.class.getClassLoader());
+    // A Kotlin program is an object, and its main function takes no arguments.
+    boolean isObject = type.getFields().length > 0 && type.getFields()[0].getName().equals("INSTANCE");
+    Method main = isObject ? type.getMethod("main") : type.getMethod("main", String[].class);
     main.setAccessible(true);
     long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-    main.invoke(null, (Object) new String[0]);
+    if (isObject) main.invoke(type.getField("INSTANCE").get(null));
+    else main.invoke(null, (Object) new String[0]);
     double own = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start) / 1e6;
     for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans())
       own += collector.getCollectionTime();

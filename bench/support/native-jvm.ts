@@ -8,7 +8,7 @@ import { findMainClass } from "../../sandbox/wasm/jvm/languages/main-class.ts";
 export interface NativeRun {
   readonly verdict: "AC" | "CE" | "RE" | "TLE";
   readonly stdout: Uint8Array;
-  /** The processor time of the whole JVM. */
+  /** The processor time of the whole process. */
   readonly ms: number;
 }
 
@@ -36,12 +36,8 @@ export class NativeJvm {
     const { mainClass } = this.#compiled;
     if (mainClass === undefined) return { verdict: "CE", stdout: new Uint8Array(), ms: 0 };
     const classPath = [this.#classes, join(this.#kotlin, "lib", "kotlin-stdlib.jar")].join(delimiter);
-    const script = `ulimit -t ${seconds}; TIMEFORMAT='%3U %3S'; time "$@" <"$0" 2>/dev/null`;
     const command = [join(this.#jdk, "bin", "java"), ...RUN_FLAGS, "-cp", classPath, mainClass.replaceAll("/", ".")];
-    const ran = spawnSync("bash", ["-c", script, input, ...command], { cwd: this.#work, maxBuffer: 2 ** 26 });
-    const [user = 0, system = 0] = ran.stderr.toString().trim().split("\n").at(-1)!.split(" ").map(Number);
-    const failure = user + system > 0.9 * seconds || ran.status === KILLED ? "TLE" : "RE";
-    return { verdict: ran.status === 0 ? "AC" : failure, stdout: ran.stdout, ms: Math.round(1000 * (user + system)) };
+    return runLimited(command, input, seconds, this.#work);
   }
 
   close(): void {
@@ -56,14 +52,7 @@ export class NativeJvm {
     const isKotlin = source.endsWith(".kt");
     const copy = join(this.#work, isKotlin || publicClass === undefined ? basename(source) : `${publicClass}.java`);
     copyFileSync(source, copy);
-    const kotlinc = [
-      "-cp",
-      join(this.#kotlin, "lib", "kotlin-compiler.jar"),
-      "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler",
-    ];
-    const compiler = isKotlin
-      ? [...kotlinc, "-kotlin-home", this.#kotlin]
-      : ["-m", "jdk.compiler/com.sun.tools.javac.Main"];
+    const compiler = isKotlin ? kotlincArguments(this.#kotlin) : ["-m", "jdk.compiler/com.sun.tools.javac.Main"];
     const args = [...QUICK_START, ...compiler, "-d", this.#classes, copy];
     if (spawnSync(join(this.#jdk, "bin", "java"), args).status !== 0) return undefined;
     const names = globSync("**/*.class", { cwd: this.#classes });
@@ -72,6 +61,21 @@ export class NativeJvm {
     );
     return findMainClass(new Map(classes), basename(source));
   }
+}
+
+/** What `java` needs in order to start Kotlin's compiler. */
+export function kotlincArguments(home: string): readonly string[] {
+  const jar = join(home, "lib", "kotlin-compiler.jar");
+  return ["-cp", jar, "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", "-kotlin-home", home];
+}
+
+/** Runs a native program on an input file, with a limit on its processor time. */
+export function runLimited(command: readonly string[], input: string, seconds: number, cwd: string): NativeRun {
+  const script = `ulimit -t ${seconds}; TIMEFORMAT='%3U %3S'; time "$@" <"$0" 2>/dev/null`;
+  const ran = spawnSync("bash", ["-c", script, input, ...command], { cwd, maxBuffer: 2 ** 26 });
+  const [user = 0, system = 0] = ran.stderr.toString().trim().split("\n").at(-1)!.split(" ").map(Number);
+  const failure = user + system > 0.9 * seconds || ran.status === KILLED ? "TLE" : "RE";
+  return { verdict: ran.status === 0 ? "AC" : failure, stdout: ran.stdout, ms: Math.round(1000 * (user + system)) };
 }
 
 /** The processor time so far of this process's running children, which are the sandbox. */
