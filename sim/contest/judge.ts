@@ -34,7 +34,9 @@ function planOf(source: Uint8Array): Plan {
   const known = VERDICTS.find((each) => each === verdict);
   const costMs = Number(cost);
   // A liar may have garbled it.
-  const isPlan = known !== undefined && costMs >= 0 && costMs <= COST_MS_MAX;
+  // A garbled source may have run two numbers together.
+  const isIntact = String(costMs) === cost && serial !== undefined;
+  const isPlan = known !== undefined && isIntact && costMs >= 0 && costMs <= COST_MS_MAX;
   return isPlan ? { verdict: known, costMs, serial: Number(serial) } : { verdict: "CE", costMs: 1, serial: 1 };
 }
 
