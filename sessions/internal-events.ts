@@ -176,6 +176,7 @@ function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: num
       break;
     case "map":
       onMapLogged(m, live, change.session);
+      logLeadersAgain(m, live, change.session);
       greetNextCluster(m, live, change.session);
       break;
     case "received":
@@ -358,6 +359,13 @@ function logClusterLeader(m: Machine, live: Live, certificate: LeaderCertificate
 
 function logKnownLeaders(m: Machine, live: Live): void {
   for (const certificate of live.sessions[0]?.leaders.values() ?? []) logClusterLeader(m, live, certificate);
+}
+
+/** A new draw within the session makes the log forget the clusters' leaders, even if the clusters stay the same. */
+function logLeadersAgain(m: Machine, live: Live, session: number): void {
+  if (live.leading === null || sessionOfTerm(live.leading.term) !== session) return;
+  live.leading.leadersQueued.clear();
+  logKnownLeaders(m, live);
 }
 
 function isMapDue(m: Machine, live: Live): boolean {

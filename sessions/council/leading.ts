@@ -308,8 +308,8 @@ export function onAppendRefused(
   if (leading === null || body.term !== leading.term || body.promised <= leading.term) return ignore("old-term");
   if (!endOf(live.chain).councils.some((council) => council.includes(signer))) return ignore("not-a-member");
   if (sessionOfTerm(body.promised) !== sessionOfTerm(leading.term)) return ignore("next-session");
-  const sinceMs = m.now - (live.sessions[0]?.enteredAt ?? m.now);
-  if (roundOfTerm(body.promised) > roundBound(m, sinceMs)) return ignore("unheard-of-round");
+  const bound = roundBound(m, live, sessionOfTerm(leading.term));
+  if (roundOfTerm(body.promised) > bound) return ignore("unheard-of-round");
   leading.refusals.set(signer, body.promised);
   return ACCEPT;
 }

@@ -234,8 +234,7 @@ export function onVoteRefused(
   const { role, session, round } = election;
   if (role.type !== "candidate" || term !== termOf(session, round)) return ignore("not-standing");
   if (!role.asked.has(signer) || sessionOfTerm(promised) !== session) return ignore("not-asked");
-  const sinceMs = m.now - (live.sessions[0]?.enteredAt ?? m.now);
-  if (roundOfTerm(promised) >= roundBound(m, sinceMs)) return ignore("unheard-of-round");
+  if (roundOfTerm(promised) >= roundBound(m, live, session)) return ignore("unheard-of-round");
   role.refusedBelow = Math.max(role.refusedBelow, roundOfTerm(promised));
   return ACCEPT;
 }

@@ -44,7 +44,7 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
     return ignore("leader-alive");
   }
   if (term <= live.promised) return voteAgain(m, live, term, signer);
-  if (body.round > roundBound(m, m.now - view.enteredAt)) return ignore("unheard-of-round");
+  if (body.round > roundBound(m, live, view.session)) return ignore("unheard-of-round");
   const election = live.centralElection;
   if (election.role.type === "candidate" && !isOvertaken(m, live, term, signer)) return ignore("standing");
   if (isVoteLocked(m, election, body.session)) return ignore("waits-for-announcement");

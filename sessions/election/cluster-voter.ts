@@ -34,7 +34,7 @@ export function onClusterVoteRequest(m: Machine, live: Live, body: VoteRequest, 
   if (role.type === "settled" && body.round <= role.certificate.round) return ignore("old-round");
   if (!mayVote(m, body.session, body.round)) return ignore("voted");
   if (role.type === "voter" && m.now < role.voteLockedUntil) return ignore("waits-for-announcement");
-  if (body.round > roundBound(m, m.now - view.enteredAt)) return ignore("unheard-of-round");
+  if (body.round > roundBound(m, live, view.session)) return ignore("unheard-of-round");
   if (role.type === "candidate" && !isOvertaken(m, live, election, view, body, signer)) return ignore("standing");
   election.round = Math.max(election.round, body.round);
   const voteLockedUntil = later(m.now, announcementWait(m, view.members));

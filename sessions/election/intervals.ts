@@ -3,6 +3,7 @@
  * order of candidates in a round is drawn by lot from the session's beacon and the round, so two candidates rarely
  * collide and a failed candidate comes later in the next round.
  */
+import { sessionStart } from "../../src/ledger/clusters/session-clock.ts";
 import { compareText, sortitionRank } from "../../src/ledger/clusters/cluster-map.ts";
 import { beaconOf } from "../../src/ledger/clusters/history.ts";
 import { buggify, randomWait } from "../effects.ts";
@@ -111,7 +112,9 @@ const ANNOUNCEMENT_ROUND_TRIPS = 3 / 2;
  * The highest round that honest nodes can have reached by now, since almost every round takes an election timeout.
  * Higher rounds are forged, to exhaust the session's rounds or to make voters promise an unwinnable one.
  */
-export function roundBound(m: Machine, sinceMs: number): number {
+export function roundBound(m: Machine, { basis }: Live, session: number): number {
+  // Rounds carry on when the clusters are drawn again, so the time counts from the session's start.
+  const sinceMs = m.now - sessionStart(basis, session);
   const honest = ROUNDS_SLACK + Math.floor((ROUNDS_PER_TIMEOUT * Math.max(0, sinceMs)) / m.timing.electionTimeoutMinMs);
   return Math.min(ROUNDS_MAX - 1, honest);
 }

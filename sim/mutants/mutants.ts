@@ -452,7 +452,7 @@ export const MUTANTS: readonly Mutant[] = [
     "refusals-obeyed",
     "one member's word that it promised a higher term stops a leader",
     "sessions/council/leading.ts",
-    'if (roundOfTerm(body.promised) > roundBound(m, sinceMs)) return ignore("unheard-of-round");\n  leading.refusals.set(signer, body.promised);',
+    'if (roundOfTerm(body.promised) > bound) return ignore("unheard-of-round");\n  leading.refusals.set(signer, body.promised);',
     "leading.refusals.set(signer, body.promised);\n  yieldToPromises(m, live);",
   ),
 ];
