@@ -2,7 +2,7 @@
  * Invariant 9: while enough other nodes are present, no verdict rests on a node that was quarantined or excluded before
  * its task was assigned. If no node lies, none is quarantined.
  */
-import { type Block, JURY, type NodeId, type Statement } from "../../src/model/index.ts";
+import { type Block, decodeBody, JURY, type NodeId, type Statement } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "9-quarantine";
@@ -30,12 +30,17 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
     scenario.twin === null &&
     // A node that forgot its vote may give another one.
     !scenario.faults.some(({ type }) => type === "wipe");
+  /** The block of each ban. It also concerns tasks that were assigned before. */
+  const bannedAt = new Map<NodeId, number>();
   const isBarred = (node: NodeId, assigned: number, settled: number): boolean =>
+    (bannedAt.get(node) ?? settled) < settled ||
     (suspended.get(node) ?? []).some(({ from, until }) => from < assigned && settled < until);
   const rests: Resting[] = [];
   const look = (index: number, block: Block): void => {
     for (const entry of block.entries) {
       if (entry.type === "assignment") assignedAt.set(`${entry.submission}/${entry.attempt}`, index);
+      const action = entry.type === "order" ? decodeBody("order", entry.message.body)?.action : undefined;
+      if (action?.type === "disqualify" && !bannedAt.has(action.node)) bannedAt.set(action.node, index);
       if (entry.type !== "verdict" || entry.certificate.statement.cluster >= JURY) continue;
       const { statement, votes } = entry.certificate;
       const known = model.submissions.get(statement.submission);
