@@ -22,7 +22,7 @@ import { type Leading, type Live, type Machine, type Proposal } from "../state.t
 import { countReceipt, limitFault } from "../../src/ledger/scheduling/limits.ts";
 import type { Placed } from "../../src/ledger/scheduling/placement.ts";
 import { reservedClusterFor } from "../../src/ledger/secrecy/route.ts";
-import { clusterFor } from "../evaluation/fallback.ts";
+import { clusterFor, mayFallBack } from "../evaluation/fallback.ts";
 import { deadLetterFor, proofOfDecline } from "../evaluation/no-verdict-reason.ts";
 import { attestedEntry } from "../submissions/attesting.ts";
 
@@ -187,7 +187,7 @@ function addAssignment(
   const submission = live.ledger.pending.get(id);
   if (submission === undefined || !live.bodies.has(id) || cut.assigned.has(id)) return;
   if (after !== undefined && after !== submission.assignments.length) return;
-  const deadLetter = deadLetterFor(live, submission);
+  const deadLetter = deadLetterFor(live, submission, mayFallBack(m, live, submission));
   cut.bytes += ENTRY_BYTES_GUESS * (1 + 2 * (deadLetter?.abstentions?.length ?? 0));
   if (deadLetter === undefined) assign(m, live, cut, submission);
   else cut.entries.push(deadLetter);

@@ -7,6 +7,7 @@ import {
   type EntryOf,
   type NodeId,
   type SignedMessage,
+  TRUSTED,
   versionOf,
 } from "../../src/model/index.ts";
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
@@ -69,6 +70,7 @@ const ATTEMPTS_EVER_MAX = 900;
 export function deadLetterFor(
   { basis, leading }: Live,
   { id, assignments, triesFrom }: LedgerSubmission,
+  mayFallBack: boolean,
 ): EntryOf<"dead-letter"> | undefined {
   if (leading === null || assignments.length - triesFrom < basis.manifest.attemptsMax) return undefined;
   const entry = { type: "dead-letter", submission: id, reason: leading.noVerdictReasons.get(id) ?? "" } as const;
@@ -77,5 +79,7 @@ export function deadLetterFor(
   if (abstained?.attempt === assignments.length && abstained.moved) {
     return abstained.isBusy ? undefined : { ...entry, abstentions: [...abstained.members.values()] };
   }
-  return entry.reason === "" || leading.stillJudged.has(id) ? undefined : entry;
+  // If the evaluators only disagree, the organizer's machines can still decide.
+  const isUndecided = mayFallBack && abstained === undefined && !assignments.some(({ cluster }) => cluster === TRUSTED);
+  return entry.reason === "" || leading.stillJudged.has(id) || isUndecided ? undefined : entry;
 }
