@@ -249,8 +249,8 @@ export const MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: CENTRAL_ELECTION,
-        find: "cast.head !== null && compareHeads(cast.head, end.head) <= 0",
-        replace: "cast.head !== null",
+        find: "head !== null && compareHeads(head, end.head) <= 0",
+        replace: "head !== null",
       },
       {
         file: "src/ledger/linked-block.ts",
