@@ -107,9 +107,9 @@ export function onCatchUpTimer(m: Machine, live: Live): void {
   // After a fork none of the usual sources has the blocks, but the node that spoke of them does.
   const claimant = peers.length === 0 || catchUp.attempts % 2 === 0 ? catchUp.claimant : null;
   const peer = claimant ?? peers[nextInteger(m.random, Math.max(1, peers.length))];
-  if (peer === undefined) return;
-  // A head that no peer can supply is eventually forgotten, because the node that claimed it may have lied.
-  if (catchUp.attempts > CLAIM_ATTEMPTS_MAX) {
+  // A head that no peer can supply is forgotten, because the node that claimed it may have lied. The next claim starts
+  // over.
+  if (peer === undefined || catchUp.attempts > CLAIM_ATTEMPTS_MAX) {
     catchUp.target = catchUp.awaited = chain.committed.head.index;
     catchUp.asked = null;
     catchUp.attempts = 0;
