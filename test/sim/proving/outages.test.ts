@@ -22,6 +22,23 @@ test("outages: the sage is cut off with three contestants: one log afterwards, a
   assert.ok(lostMs <= 2000, `${lostMs} ms`);
 });
 
+test("outages: the sage is cut off alone and then hears of a few blocks by gossip: it returns to the peers' log", () => {
+  const { failure, forkedAt } = runScenario(
+    plainScenario({
+      participants: 5,
+      clusterSize: 5,
+      sessionMs: 600_000,
+      timing: { recoveryMs: 6000 },
+      faults: [{ type: "partition", atMs: 5000, side: [0], oneWay: false, forMs: 20_000 }],
+      workload: [work(4990, 1), work(4995, 2), ...[16_000, 20_000, 24_000, 25_010, 25_020].map((at) => work(at, 3))],
+      safetyMs: 26_000,
+      livenessMs: 30_000,
+    }),
+  );
+  assert.equal(failure, undefined);
+  assert.notEqual(forkedAt, undefined);
+});
+
 test("outages: a leader commits two blocks for one place: it is excluded, and the nodes end on one log", () => {
   const runs = [1, 2, 3, 4, 5].map((liar) =>
     runScenario(
