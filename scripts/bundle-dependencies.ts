@@ -20,6 +20,9 @@ const UNUSED = [
   /^(?:tests?|examples?|docs?|benchmarks?|perf|coverage|\.github)$/,
   /^dist\/(?:test$|index\.min\.js$|typedoc-urls\.json$)/,
   /^(?:readme|changelog|history)[^/]*\.md$/i,
+  /^dist\/temml(?:\.min)?\.js$/,
+  // dikast does not run on these systems.
+  /^prebuilds\/(?:android-|win32-ia32)/,
   // Nested dependencies are copied as packages of their own.
   /^node_modules$/,
 ];
