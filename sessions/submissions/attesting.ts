@@ -192,7 +192,11 @@ function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
     const { submission } = held;
     if (submission === null) return !m.outbox.has(id) && live.ledger.administration.finalized !== null;
     const body = decodeBody("submission", submission.body);
-    return body === undefined || validateSubmission(m, live, body, submission.signer)?.retryMs === null;
+    if (body === undefined) return true;
+    const refusal = validateSubmission(m, live, body, submission.signer);
+    // A late admission may have been dropped in the same fork as the receipt, and is then logged again.
+    if (refusal?.code === "not-in-roster") return live.ledger.administration.finalized !== null;
+    return refusal?.retryMs === null;
   }
   // A proof is offered for as long as the log can take it, because the leader may be out of reach for any time.
   if (provenTime(m, live, id) !== undefined) return attestedEntry(live, id, logged.at, m.now) === undefined;
