@@ -107,6 +107,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       onSeatPassed(m, live);
       // A new holder has more to do with a losing branch than a council member had.
       if (mayAdministerSoon(m, live, m.self)) live.forks.reviewed.clear();
+      startWatching(m, live);
       return;
     case "member-died":
       onMemberDied(m, live, event.member);

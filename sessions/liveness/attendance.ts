@@ -17,6 +17,8 @@ import { giveUpLeader } from "../council/distrust.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { enqueue } from "../council/leading.ts";
 import { backOff, forward, lastHeardAt, send, sendAll, setTimer, signed } from "../effects.ts";
+import { hasDropped } from "../election/central-scope.ts";
+import { justificationOf } from "../evidence/justification.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Leading, Live, Machine } from "../state.ts";
 import { deadNodes, isClusterLost, isHeardWithin } from "./dead-nodes.ts";
@@ -107,6 +109,12 @@ export function reportPresence(m: Machine, live: Live): void {
   const since = hasLostSeat(ledger, m.self) ? undefined : ledger.attendance.absent.get(m.self);
   attendance.presenceTries = since === undefined ? 0 : attendance.presenceTries + 1;
   if (since === undefined) return;
+  // After a fork this node can neither acknowledge nor vote until the log has passed what it signed on the other branch.
+  // A council with a majority of such members would stop the log for good.
+  if (hasDropped(m, live) && justificationOf(live) === undefined) {
+    setTimer(m, PRESENCE_TIMER, m.timing.deadMs);
+    return;
+  }
   const message = signed(m, "presence", { since });
   const witnesses =
     attendance.presenceTries > TRIES_ALONE ? [...ledger.council, ...ledger.administration.seats.holders()] : [];

@@ -24,6 +24,38 @@ describe("simulator: faults that campaigns found", () => {
     });
   }
 
+  for (const seed of [2, 3]) {
+    it(`seed ${seed}: members that acknowledged the same term on the losing branch do not stop the log`, () => {
+      const s = begin({ seed, participants: 7, councilSize: 3, timing: TIMING, sessionMs: 60_000 });
+      s.cutUntil(100);
+      // Both sides are in the second session now, and the losing side's log gets longer than the other.
+      for (let second = 75; second < 95; second += 2) {
+        s.until(second);
+        s.submit(s.near[0]);
+      }
+      s.submit(s.far[0]);
+      s.until(103);
+      s.world.crash(0);
+      s.until(112);
+      const solution = s.submit(s.near[1]);
+      s.until(118);
+      assert.equal(s.describe(solution, s.far[0]), "AC at 112 s");
+      s.until(220);
+      assert.equal(s.ledger(s.far[0]).attendance.absent.size, 0);
+    });
+  }
+
+  it("a node that received the sage's seat during the contest takes over from a dead council", () => {
+    const s = begin({ participants: 6, councilSize: 3, timing: TIMING });
+    const [holder, submitter] = s.near;
+    s.command(0, { type: "transfer", to: s.id(holder), addresses: [] });
+    s.until(25);
+    for (const node of [0, ...s.far]) s.world.crash(node);
+    const solution = s.submit(submitter);
+    s.until(90);
+    assert.match(s.describe(solution, holder), /^AC/);
+  });
+
   it("a cluster that is drawn again with the same members gets its leader back into the log", () => {
     const s = begin({ participants: 3, councilSize: 3, timing: TIMING });
     const leader = s.state(s.leader());
