@@ -41,7 +41,7 @@ import { onHosting } from "./guests/hosts.ts";
 import { onGuestAdmitted, onGuestRejected } from "./guests/registering.ts";
 import { isSage, JOINING_ROUTES } from "./joining/joining.ts";
 import { onLateAdmission } from "./joining/late-joiner.ts";
-import { onSeatClaim } from "./joining/team-seat.ts";
+import { onSeatClaim, relayToTeammates } from "./joining/team-seat.ts";
 import { onTimeAnswer, onTimeRequest } from "./liveness/clock.ts";
 import { onStatusReply, onEcho, onHeartbeat, onHello } from "./liveness/heartbeats.ts";
 import { answerBodies } from "./administration/background.ts";
@@ -290,7 +290,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     handle: (m, live, body, signer, from, message) => onSubmission(m, live, body, signer, from, message),
   }),
   shortage: members("shortage", {
-    handle: (m, live, body, signer) => {
+    handle: (m, live, body, signer, from, message) => {
+      relayToTeammates(m, live, body.submission, from, message);
       const validity = onShortage(m, live, body, signer);
       if (validity === ACCEPT) notifyWatchers(m, body.submission);
       return validity;
@@ -322,8 +323,9 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   }),
   hindrance: members("hindrance", { handle: (m, live, body, signer) => onNoVerdictReason(m, live, body, signer) }),
   progress: evaluators("progress", {
-    handle(m, live, body, signer) {
+    handle(m, live, body, signer, from, message) {
       onTaskProgress(m, live, body, signer);
+      if (body.total > 0) relayToTeammates(m, live, body.submission, from, message);
       const detailOf = m.details.get(body.submission);
       if (detailOf === undefined || body.total === 0 || body.done <= (detailOf.progress?.done ?? -1)) return ACCEPT;
       detailOf.progress = { done: body.done, total: body.total };
@@ -333,7 +335,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     },
   }),
   detail: evaluators("detail", {
-    handle(m, live, body, signer) {
+    handle(m, live, body, signer, from, message) {
+      relayToTeammates(m, live, body.submission, from, message);
       const verdict = live.ledger.submissions.get(body.submission)?.verdict ?? null;
       return heardDetail(m, body.submission, verdict, signer, body) ? ACCEPT : ignore("not-mine");
     },

@@ -130,6 +130,8 @@ export interface Joining {
   isNameRefused?: boolean;
   /** Set while the owner is signed in as a team. The driver sets it again after a restart. */
   teamProof?: TeamProof | null;
+  /** The team's other nodes that have reported to this one as the seat's holder, the latest first. */
+  teammates?: readonly { readonly node: NodeId; readonly proof: TeamProof }[];
 }
 
 export interface Peer {

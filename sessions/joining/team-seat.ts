@@ -3,13 +3,14 @@
  * §2 "Team seats"). The claim is never stored: after a restart or a fork, the node just looks again.
  */
 import {
+  NODES_PER_LOGIN_MAX,
   openSeatClaim,
   type SeatClaim,
   type SeatClaimError,
   seatOf,
   validateSeatClaim,
 } from "../../src/ledger/clusters/team-seats.ts";
-import { type LogEntry, type NodeId, type SignedMessage, supports } from "../../src/model/index.ts";
+import { type Hash, type LogEntry, type NodeId, type SignedMessage, supports } from "../../src/model/index.ts";
 import { isValidTeamProof, TEAM_SEAT_KIND, type TeamProof } from "../../src/model/messages/team-seats.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { enqueue } from "../council/leading.ts";
@@ -49,24 +50,32 @@ export function teamSeatStatus(m: Machine): TeamSeatStatus | null {
 
 export function claimTeamSeat(m: Machine, { ledger, leader }: Live, proof: TeamProof): void {
   const { capabilities, region } = m.config;
-  const claim = { proof, serial: seatOf(ledger, proof.team).serial, capabilities, region };
-  const isFree = validateSeatClaim(ledger, m.self, claim) === undefined;
-  m.joining.attempt = isFree ? m.joining.attempt + 1 : 0;
-  if (!isFree) return;
+  const { holder, serial } = seatOf(ledger, proof.team);
+  const claim = { proof, serial, capabilities, region };
+  const fault = validateSeatClaim(ledger, m.self, claim);
+  m.joining.attempt = fault === undefined ? m.joining.attempt + 1 : 0;
+  if (fault === "taken" && holder !== null && holder !== m.self) send(m, holder, TEAM_SEAT_KIND, claim);
+  if (fault !== undefined) return;
   const message = signed(m, TEAM_SEAT_KIND, claim);
   const witnesses =
     m.joining.attempt > TRIES_ALONE ? [...ledger.council, ...ledger.administration.seats.holders()] : [];
   for (const node of new Set([...(leader === null ? [] : [leader.leader]), ...witnesses])) forward(m, node, message);
 }
 
-/** The leader logs the claim. Other nodes reply with who leads. */
+/** The leader logs the claim, and the seat's holder remembers its teammate. Other nodes reply with who leads. */
 export function onSeatClaim(m: Machine, live: Live, claim: SeatClaim, message: SignedMessage, from: NodeId): Validity {
   const { leading, ledger } = live;
   const fault = supports(live.basis.manifest, "teamSeats")
     ? validateSeatClaim(ledger, message.signer, claim)
     : "old-protocol";
-  if (fault !== undefined) return ignore(fault);
+  const isTeammate = fault === "taken" && seatOf(ledger, claim.proof.team).holder === m.self;
+  if (fault !== undefined && !isTeammate) return ignore(fault);
   if (!isValidTeamProof(m.config.verifier, m.contest, message.signer, claim.proof)) return reject("forged");
+  if (isTeammate) {
+    const others = (m.joining.teammates ?? []).filter(({ node }) => node !== message.signer);
+    m.joining.teammates = [{ node: message.signer, proof: claim.proof }, ...others].slice(0, NODES_PER_LOGIN_MAX);
+    return ACCEPT;
+  }
   if (leading === null) {
     watchRequest(m, live, message);
     send(m, from, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
@@ -76,6 +85,15 @@ export function onSeatClaim(m: Machine, live: Live, claim: SeatClaim, message: S
   const isQueued = leading.queue.some((each) => each.type === "entry" && claimsFor(each.entry, claim.proof.team));
   if (!isQueued) enqueue(m, live, { type: "entry", entry: { type: "team-seat", message } });
   return ACCEPT;
+}
+
+/** Evaluators send their reports to the node that has the team's seat, which passes them on to the team's others. */
+export function relayToTeammates(m: Machine, { ledger }: Live, id: Hash, from: NodeId, message: SignedMessage): void {
+  if (from !== message.signer && from !== m.self) return;
+  const team = ledger.submissions.get(id)?.submitter;
+  for (const { node, proof } of m.joining.teammates ?? [])
+    if (proof.team === team && proof.login?.key === ledger.administration.teams.get(proof.team)?.login)
+      forward(m, node, message);
 }
 
 function claimsFor(entry: LogEntry, team: NodeId): boolean {

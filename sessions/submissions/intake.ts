@@ -7,6 +7,7 @@ import {
   type Submission,
   submissionIdOf,
 } from "../../src/model/index.ts";
+import { nodeOf } from "../../src/ledger/clusters/team-seats.ts";
 import { forward, send, store } from "../effects.ts";
 import { keepBodies } from "../council/bodies.ts";
 import { watchPresented } from "../council/censorship.ts";
@@ -52,6 +53,9 @@ export function onSubmission(
   const refusal = validateSubmission(m, live, body, signer);
   if (refusal !== undefined) {
     refuse(m, signer, id, refusal.code, refusal.retryMs);
+    // Messages to a team reach the hosts and the node that has its seat, but not the team's other nodes.
+    const isReached = from === m.self || from === nodeOf(live.ledger, signer) || m.guests.hosts.has(from);
+    if (live.ledger.maps.guests.has(signer) && !isReached) refuse(m, from, id, refusal.code, refusal.retryMs);
     return ACCEPT;
   }
   if (!hasRoomOverall(leading.overall, m.now)) {

@@ -20,7 +20,7 @@ import type { Ledger, LedgerChange, TeamSeat } from "../state.ts";
 import { admitMember, teamOf } from "./history.ts";
 
 /** Each node stays a member for the whole contest, so one login cannot add them without limit. */
-const NODES_PER_LOGIN_MAX = 8;
+export const NODES_PER_LOGIN_MAX = 8;
 const UNCLAIMED: TeamSeat = { holder: null, serial: 0, nodes: [], formerNodes: 0 };
 
 export type SeatClaim = BodyOf<typeof TEAM_SEAT_KIND>;

@@ -77,7 +77,9 @@ export function runDeferred(ledger: Ledger): readonly LedgerChange[] {
 function execute(ledger: Ledger, order: LoggedAdminCommand): Extract<LedgerChange, { readonly type: "ordered" }> {
   const { orders } = ledger.administration;
   const { action, at } = order;
-  const fault = validateAdminCommand(ledger, action, at);
+  // A new freeze may hide final results, but not one from an organizer who did not know of them.
+  const isTooLate = action.type === "freeze" && ledger.administration.finalized !== null;
+  const fault = isTooLate ? "finalized" : validateAdminCommand(ledger, action, at);
   const meaning = fault === undefined ? "applies" : meaningOf(action, fault);
   if (meaning === "conflicts") return { type: "ordered", order, fault: fault as AdminCommandError };
   const subject = subjectOf(action);

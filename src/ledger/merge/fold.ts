@@ -55,11 +55,12 @@ export function applyMerge(
     if (!verifyMessage(verifier, basis.contest, fact.message)) return [voided("merge", "forged")];
     return mergeSigned(ledger, draft, { ...fact, at }, verifier);
   });
-  if (administration.finalized === null) {
+  const isFinal = administration.finalized !== null;
+  if (!isFinal) {
     mergeTimeline(ledger);
     changes.push(...reclassify(ledger, draft));
-    mergeFreeze(ledger, [frozenBefore, body.frozenFrom], block.at);
   }
+  mergeFreeze(ledger, [frozenBefore, isFinal ? null : body.frozenFrom], block.at);
   administration.merges = [...administration.merges.filter(({ fork }) => fork !== body.fork), draft];
   return [...changes, { type: "merged", request: id, merge: draft }];
 }

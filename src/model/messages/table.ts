@@ -303,8 +303,8 @@ export const MESSAGES = {
     TEAM_SEAT_BYTES_MAX,
     "normal",
     "node of a team",
-    "central leader, council, sage",
-    "takes the team's seat",
+    "central leader, council, sage, the seat's holder",
+    "takes the team's seat, or asks its holder to pass on reports",
   ),
   presence: row(presence, 64, "normal", "absent member", "central leader, council, sage", "this member is back"),
   attestation: row(

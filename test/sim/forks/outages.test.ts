@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boardOf } from "../../../src/contest/index.ts";
 import { submissionIdOf } from "../../../src/model/index.ts";
+import { hiddenFrom } from "../../../src/ledger/administration/orders.ts";
 import { begin, type Script } from "./script.ts";
 
 const findingsOf = (s: Script) => s.merges().flatMap(({ findings }) => findings.map(({ type }) => type));
@@ -89,6 +90,29 @@ test("forks: the contest is ended early and finalized: that branch wins, and the
   assert.deepEqual([s.describe(unaware), s.describe(withKeys)], ["AC at 201 s, practice", "AC at 320 s, practice"]);
   assert.deepEqual(findingsOf(s), ["after-finalization"]);
 });
+
+for (const [type, isFrozen] of [
+  ["freeze", false],
+  ["unfreeze", true],
+]) {
+  test(`forks: ${type} from a sage that did not know of the finalization leaves the final results public`, () => {
+    const s = begin({ sages: 3, participants: 6 });
+    if (isFrozen) s.order({ type: "freeze" });
+    s.cutUntil(260, [0, 1]);
+    s.until(30);
+    s.command(0, { type: "order", wish: { type: "notice", problem: null, text: "The network is down." } });
+    s.until(200);
+    s.order({ type: "extend", byMs: -3_390_000 });
+    s.until(230);
+    s.order({ type: "finalize" });
+    s.order({ type }, 2);
+    s.until(320);
+    s.assertRepaired();
+    assert.notEqual(s.ledger(3).administration.finalized, null);
+    assert.equal(hiddenFrom(s.ledger(3), s.state(3).now), null);
+    assert.equal(s.ledger(3).administration.merges[0].failed.length, isFrozen ? 0 : 1);
+  });
+}
 
 test("forks: the contest is ended early on the losing side: it stays over, and the other side's solution counts", () => {
   const s = begin();

@@ -7,7 +7,7 @@ import { FaultInjector } from "../../../sim/faults/injector.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
 import { applySeatClaim } from "../../../src/ledger/clusters/team-seats.ts";
 import { isSolver } from "../../../src/ledger/secrecy/solvers.ts";
-import { encodeBody, PANEL, signMessage } from "../../../src/model/index.ts";
+import { encodeBody, PANEL, signMessage, submissionIdOf } from "../../../src/model/index.ts";
 import { proveTeamNode } from "../../../src/model/messages/team-seats.ts";
 
 /** `nodes` lists the team of each node after the sage. `submissions` has the times of each team's correct solutions. */
@@ -84,6 +84,28 @@ describe("simulator: team seats", () => {
     s.until(50);
     assert.deepEqual(s.status(1, 6), ["taken", "holder"]);
     assert.deepEqual(s.state(0).live.sessions[0].drawn.map.clusters.flat().sort(), [2, 3, 4, 5, 6].map(s.id).sort());
+  });
+
+  it("the team's second node gets the test results and the refusals of its own submissions", () => {
+    const s = begin({ nodes: [0, 1, 2, 0], signsInMs: (node) => (node === 4 ? 5000 : 500) });
+    const submit = (at) => {
+      const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], nonce: new Uint8Array(16) };
+      const body = encodeBody("submission", { ...program, source: new TextEncoder().encode("// WA 50 1"), at });
+      const message = signMessage(s.team(0), s.contest.contest, "submission", body);
+      s.contest.world.command(4, { type: "present", message });
+      return submissionIdOf(message);
+    };
+    s.until(10);
+    const judged = submit(s.state(4).now);
+    s.until(15);
+    assert.deepEqual(s.status(1, 4), ["holder", "taken"]);
+    assert.notEqual(s.state(4).details.get(judged).tests, null);
+
+    s.order({ type: "disqualify", node: s.team(0).id, out: true, reason: "" });
+    s.until(15.003);
+    const refused = submit(s.state(4).now);
+    s.until(20);
+    assert.equal(s.state(4).outbox.get(refused).refusal, "disqualified");
   });
 
   it("the login is reset: a node with the old one loses the seat although it stays online", () => {
