@@ -35,6 +35,7 @@ import { timingWith } from "./timing.ts";
 import { onSecrecyEvent, onSecrecyTimer } from "./secrecy/duties.ts";
 import { newSecrets } from "./secrecy/state.ts";
 import { onReviewRead } from "./log/review.ts";
+import { newDetailUsage } from "./submissions/details.ts";
 
 export type { ParticipantEffect, ParticipantEvent } from "./state.ts";
 /** Opaque to drivers: read it through the views. */
@@ -75,6 +76,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     requests: new Map(),
     watches: new Map(),
     details: new Map(),
+    detailUsage: newDetailUsage(),
     castVote: null,
     guests: newGuests(),
     secrets: newSecrets(),

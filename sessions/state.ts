@@ -90,6 +90,7 @@ export interface Machine {
   readonly watches: Map<Hash, Set<string>>;
   /** Details of this node's submissions that are not in the log. */
   readonly details: Map<Hash, SubmissionDetail>;
+  readonly detailUsage: DetailUsage;
   /** election/cluster-scope: the last vote in this node's own cluster. */
   castVote: Vote | null;
   /** guests/ */
@@ -186,6 +187,15 @@ export interface SubmissionDetail {
   sealed?: Uint8Array | undefined;
   /** Reports from evaluators that knew the verdict before this node did. details.ts bounds them. */
   early: ReadonlyMap<NodeId, EvaluatorReport>;
+}
+
+/** Running totals, because a host hears of every guest's submission. */
+export interface DetailUsage {
+  readonly own: { count: number; bytes: number };
+  readonly guests: { count: number; bytes: number };
+  earlyBytes: number;
+  /** The details that got a report or were forgotten. Only a driver that stores them sets this, and it empties it. */
+  changed: Set<Hash> | null;
 }
 
 /** The details that an evaluator sends to the submitter beside the verdict. */
@@ -428,7 +438,12 @@ export type InternalEvent =
    * `won` is true if this node has just won. Its own certificate from before a restart does not make it the leader
    * again.
    */
-  | { readonly type: "cluster-led"; readonly certificate: LeaderCertificate; readonly won: boolean }
+  | {
+      readonly type: "cluster-led";
+      readonly certificate: LeaderCertificate;
+      readonly won: boolean;
+      readonly isLogged?: true;
+    }
   | { readonly type: "own-cluster-led"; readonly certificate: LeaderCertificate }
   | { readonly type: "central-led"; readonly certificate: LeaderCertificate; readonly won: boolean }
   /** This node cast its central vote, so it acknowledges and commits nothing from a lower term. */

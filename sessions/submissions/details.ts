@@ -1,7 +1,7 @@
 /** Evaluators' reports on this node's submissions, beyond the log. Only the most recent ones are stored. */
 import type { Hash, NodeId } from "../../src/model/index.ts";
 import type { LedgerVerdict } from "../../src/ledger/submission.ts";
-import type { Machine, SubmissionDetail, EvaluatorReport } from "../state.ts";
+import type { DetailUsage, Machine, SubmissionDetail, EvaluatorReport } from "../state.ts";
 
 /** The number of own submissions, and separately of guests', whose test results and compiler output are kept. */
 const DETAILS_MAX = 1000;
@@ -13,23 +13,39 @@ const DETAILS_BYTES_MAX = 16 * 1024 * 1024;
 const TEST_BYTES = 128;
 /** The number of evaluators' reports that are buffered per submission before its verdict is known. */
 const EARLY_MAX = 4;
-/** The same limit for all submissions together. A report has at most half a MiB. */
-const EARLY_TOTAL_MAX = 32;
+/** The memory limit for all buffered reports. Under load most reports are faster than the log. */
+const EARLY_BYTES_MAX = 16 * 1024 * 1024;
+/** Memory for a report without tests or messages. */
+const REPORT_BYTES = 1024;
 const NONE: ReadonlyMap<NodeId, EvaluatorReport> = new Map();
+
+export function newDetailUsage(): DetailUsage {
+  return { own: { count: 0, bytes: 0 }, guests: { count: 0, bytes: 0 }, earlyBytes: 0, changed: null };
+}
 
 /** Own and guests' submissions have separate limits. */
 export function beginDetail(m: Machine, id: Hash, submitter: NodeId): void {
+  if (m.details.has(id)) return;
   const isGuests = submitter !== m.self;
-  m.details.set(id, { isGuests, shortage: null, progress: null, tests: null, compileLog: null, early: NONE });
-  const alike = [...m.details].filter(([, each]) => each.isGuests === isGuests);
-  let left = alike.length;
-  for (const [old] of alike) {
-    if (left <= (isGuests ? GUEST_DETAILS_MAX : DETAILS_MAX)) return;
-    // Its progress is still being reported.
-    if (m.outbox.has(old)) continue;
-    m.details.delete(old);
-    left -= 1;
-  }
+  restoreDetail(m, id, isGuests, { tests: null, compileLog: null });
+  const usage = usageOf(m, isGuests);
+  // The progress of a submission in the outbox is still being reported.
+  forgetOldest(
+    m,
+    isGuests,
+    () => usage.count > (isGuests ? GUEST_DETAILS_MAX : DETAILS_MAX),
+    (old) => m.outbox.has(old),
+  );
+}
+
+/** Call this for the oldest submission first. */
+export function restoreDetail(m: Machine, id: Hash, isGuests: boolean, report: Report): void {
+  const known = m.details.get(id);
+  if (known !== undefined) forget(m, id, known);
+  m.details.set(id, { isGuests, shortage: null, progress: null, early: NONE, ...report });
+  const usage = usageOf(m, isGuests);
+  usage.count += 1;
+  usage.bytes += bytesOf(report);
 }
 
 /**
@@ -47,19 +63,13 @@ export function heardDetail(
   const own = m.details.get(id);
   if (own === undefined) return false;
   if (verdict?.voters.includes(from) === true) {
-    noteDetail(m, own, report);
+    noteDetail(m, id, own, report);
     return true;
   }
-  if (verdict !== null || (!own.early.has(from) && isFull(m, own))) return false;
-  own.early = new Map(own.early).set(from, report);
+  const isFull = own.early.size >= EARLY_MAX && !own.early.has(from);
+  if (verdict !== null || isFull || m.detailUsage.earlyBytes >= EARLY_BYTES_MAX) return false;
+  setEarly(m, own, new Map(own.early).set(from, report));
   return true;
-}
-
-function isFull(m: Machine, own: SubmissionDetail): boolean {
-  if (own.early.size >= EARLY_MAX) return true;
-  let total = 0;
-  for (const each of m.details.values()) total += each.early.size;
-  return total >= EARLY_TOTAL_MAX;
 }
 
 /** The verdict determines whose report counts. */
@@ -68,26 +78,55 @@ export function settleDetail(m: Machine, id: Hash, voters: readonly NodeId[]): v
   if (own === undefined || own.early.size === 0) return;
   for (const voter of voters) {
     const report = own.early.get(voter);
-    if (report !== undefined) noteDetail(m, own, report);
+    if (report !== undefined) noteDetail(m, id, own, report);
   }
-  own.early = NONE;
+  setEarly(m, own, NONE);
 }
 
-function noteDetail(m: Machine, own: SubmissionDetail, report: EvaluatorReport): void {
+function setEarly({ detailUsage }: Machine, own: SubmissionDetail, early: SubmissionDetail["early"]): void {
+  for (const report of own.early.values()) detailUsage.earlyBytes -= REPORT_BYTES + bytesOf(report);
+  for (const report of early.values()) detailUsage.earlyBytes += REPORT_BYTES + bytesOf(report);
+  own.early = early;
+}
+
+function noteDetail(m: Machine, id: Hash, own: SubmissionDetail, report: EvaluatorReport): void {
+  const usage = usageOf(m, own.isGuests);
+  usage.bytes += bytesOf(report) - bytesOf(own);
   own.tests = report.tests;
   own.compileLog = report.compileLog;
   own.sealed = report.sealed;
-  let bytes = 0;
-  for (const each of m.details.values()) if (each.isGuests === own.isGuests) bytes += bytesOf(each);
+  m.detailUsage.changed?.add(id);
+  forgetOldest(
+    m,
+    own.isGuests,
+    () => usage.bytes > DETAILS_BYTES_MAX,
+    (old) => old === id,
+  );
+}
+
+function forgetOldest(m: Machine, isGuests: boolean, isOver: () => boolean, isKept: (id: Hash) => boolean): void {
   for (const [id, each] of m.details) {
-    if (bytes <= DETAILS_BYTES_MAX) return;
-    if (each === own || each.isGuests !== own.isGuests) continue;
-    bytes -= bytesOf(each);
-    m.details.delete(id);
+    if (!isOver()) return;
+    if (each.isGuests === isGuests && !isKept(id)) forget(m, id, each);
   }
 }
 
-function bytesOf({ tests, compileLog, sealed }: SubmissionDetail): number {
+function forget(m: Machine, id: Hash, detail: SubmissionDetail): void {
+  const usage = usageOf(m, detail.isGuests);
+  usage.count -= 1;
+  usage.bytes -= bytesOf(detail);
+  setEarly(m, detail, NONE);
+  m.details.delete(id);
+  m.detailUsage.changed?.add(id);
+}
+
+function usageOf({ detailUsage }: Machine, isGuests: boolean): DetailUsage["own"] {
+  return isGuests ? detailUsage.guests : detailUsage.own;
+}
+
+type Report = Pick<SubmissionDetail, "tests" | "compileLog" | "sealed">;
+
+function bytesOf({ tests, compileLog, sealed }: Report): number {
   let bytes = (tests?.length ?? 0) * TEST_BYTES + (compileLog?.length ?? 0) + (sealed?.length ?? 0);
   for (const test of tests ?? []) bytes += test.id.length;
   return bytes;

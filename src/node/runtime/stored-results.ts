@@ -2,6 +2,7 @@
  * Makes test results and compiler messages durable. They are not part of the protocol: the state machine only collects
  * them, and bounds their number and size.
  */
+import { restoreDetail } from "../../../sessions/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
 import { type Event, fromHex, type Hash, type StoreWrite, type TestResult, toHex } from "../../model/index.ts";
 import type { Machine } from "../driver/index.ts";
@@ -20,8 +21,7 @@ interface StoredResult {
 
 export class StoredResults implements Machine {
   readonly #machine: NodeMachine;
-  /** What was stored last for each submission. A new report replaces the list of tests. */
-  readonly #stored = new Map<Hash, readonly TestResult[] | null>();
+  readonly #changed = new Set<Hash>();
 
   constructor(machine: NodeMachine) {
     this.#machine = machine;
@@ -37,46 +37,29 @@ export class StoredResults implements Machine {
     // The machine forgets the oldest first.
     for (const { id, isGuests, tests, compileLog, sealed } of results.toSorted((a, b) => a.at - b.at)) {
       const report = { tests, compileLog, sealed: sealed === undefined ? undefined : fromHex(sealed) };
-      this.#machine.participant.details.set(id, {
-        isGuests,
-        shortage: null,
-        progress: null,
-        early: new Map(),
-        ...report,
-      });
-      this.#stored.set(id, tests);
+      restoreDetail(this.#machine.participant, id, isGuests, report);
     }
+    this.#machine.participant.detailUsage.changed = this.#changed;
   }
 
   /** New results are written before anyone is notified of them. */
   step(event: Event): ReturnType<NodeMachine["step"]> {
     const result = this.#machine.step(event);
-    const isReport = event.type === "message-received" && event.message.kind === "detail";
-    const mayHaveChanged = isReport || result.effects.some(({ type }) => type === "notify");
-    const writes = mayHaveChanged ? this.#changes(event.at) : [];
-    return writes.length === 0 ? result : { ...result, effects: [{ type: "store", writes }, ...result.effects] };
+    if (this.#changed.size === 0) return result;
+    const writes = [...this.#changed].map((id) => this.#writeOf(id, event.at));
+    this.#changed.clear();
+    return { ...result, effects: [{ type: "store", writes }, ...result.effects] };
   }
 
   checkInvariants(): void {
     this.#machine.checkInvariants();
   }
 
-  #changes(at: number): readonly StoreWrite[] {
-    const { details } = this.#machine.participant;
-    const writes: StoreWrite[] = [];
-    for (const [id, { isGuests, tests, compileLog, sealed }] of details) {
-      if (compileLog === null || this.#stored.get(id) === tests) continue;
-      const result: StoredResult = { at, isGuests, tests, compileLog, sealed: sealed && toHex(sealed) };
-      writes.push({ key: PREFIX + id, value: new TextEncoder().encode(JSON.stringify(result)) });
-      this.#stored.set(id, tests);
-    }
-    // Results are forgotten only to make room for a new one.
-    if (writes.length === 0) return writes;
-    for (const id of this.#stored.keys()) {
-      if (details.has(id)) continue;
-      writes.push({ key: PREFIX + id, value: undefined });
-      this.#stored.delete(id);
-    }
-    return writes;
+  #writeOf(id: Hash, at: number): StoreWrite {
+    const detail = this.#machine.participant.details.get(id);
+    if (detail?.compileLog == null) return { key: PREFIX + id, value: undefined };
+    const { isGuests, tests, compileLog, sealed } = detail;
+    const result: StoredResult = { at, isGuests, tests, compileLog, sealed: sealed && toHex(sealed) };
+    return { key: PREFIX + id, value: new TextEncoder().encode(JSON.stringify(result)) };
   }
 }
