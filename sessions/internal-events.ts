@@ -13,6 +13,7 @@ import {
 } from "../src/model/index.ts";
 import { notify, setTimer } from "./effects.ts";
 import {
+  passRivalTerm,
   enqueue,
   forwardToNextLeader,
   onBodyKept,
@@ -36,7 +37,7 @@ import { onBackgroundBody, pumpBackground } from "./administration/background.ts
 import { collects, scheduleCollecting } from "./administration/collecting.ts";
 import { afterBlock, onOrdered, onQuestionLogged, onTransferLogged } from "./administration/logged.ts";
 import { deliverRequests, deliverRequestsAtOnce, dropRequest } from "./administration/requests.ts";
-import { logTransfers, mayAdministerSoon, onSeatPassed } from "./administration/transfers.ts";
+import { logTransfers, mayAdministerSoon, offerTransfers } from "./administration/transfers.ts";
 import type { LedgerChange, LedgerSubmission, LedgerVerdict } from "../src/ledger/state.ts";
 import type { InternalEvent, Live, Machine } from "./state.ts";
 import { resumeSigned, startWatching } from "./recovery/recovery.ts";
@@ -72,6 +73,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       followWork(m, live);
       return;
     case "cluster-led":
+      if (event.isLogged === true && isFromEarlierDraw(live, event.certificate)) return;
       onClusterLed(m, live, event.certificate, event.won);
       logClusterLeader(m, live, event.certificate);
       watchOrStand(m, live);
@@ -104,7 +106,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       onAccused(m, live, event.accused);
       return;
     case "seat-passed":
-      onSeatPassed(m, live);
+      offerTransfers(m, live);
       // A new holder has more to do with a losing branch than a council member had.
       if (mayAdministerSoon(m, live, m.self)) live.forks.reviewed.clear();
       startWatching(m, live);
@@ -117,6 +119,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       return;
     case "blocks-dropped":
       reviewBranch(m, live, event.rival);
+      passRivalTerm(m, live, event.rival);
       return;
     case "tail-adopted":
       tryWin(m, live);
@@ -128,6 +131,12 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
     default:
       unreachable(event);
   }
+}
+
+/** A node that catches up folds many blocks in one step, and the clusters may have been drawn again in a later one. */
+function isFromEarlierDraw({ ledger }: Live, certificate: LeaderCertificate): boolean {
+  const current = ledger.leaders.get(certificate.cluster as number);
+  return certificate.session === ledger.scheduler.session && current !== certificate;
 }
 
 /** Starts the contest's timers. */
@@ -168,6 +177,7 @@ function onNewCentralLeader(m: Machine, live: Live, certificate: LeaderCertifica
   reportLeadership(m, live, true);
   deliverAttested(m, live, true);
   reportPresence(m, live);
+  offerTransfers(m, live);
   deliverAtOnce(m);
   deliverRequestsAtOnce(m);
 }
@@ -179,7 +189,7 @@ function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: num
       break;
     case "cluster-leader":
       if (concernsNode(m, live, change.certificate))
-        m.pending.push({ type: "cluster-led", certificate: change.certificate, won: false });
+        m.pending.push({ type: "cluster-led", certificate: change.certificate, won: false, isLogged: true });
       break;
     case "map":
       onMapLogged(m, live, change.session);
@@ -253,6 +263,7 @@ function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: num
     case "present":
       // A node that takes its team's seat may read the statements if the team has started.
       if (change.node === m.self) requestStatements(m, live);
+      if (change.node === m.self) offerTransfers(m, live);
       break;
     case "retimed":
       notify(m, { type: "submission-retimed", submission: change.submission.id, at: change.at });

@@ -36,11 +36,11 @@ export function logTransfers(m: Machine, live: Live): void {
   }
 }
 
-/** A seat transfer was announced. The leader logs it, and the new holder makes sure that the leader knows. */
-export function onSeatPassed(m: Machine, live: Live): void {
+/** The leader logs a transfer. Both the old and the new holder tell it, because either may have been cut off. */
+export function offerTransfers(m: Machine, live: Live): void {
   const leader = live.leader?.leader;
   if (leader === m.self) logTransfers(m, live);
-  else if (leader !== undefined && mayAdministerSoon(m, live, m.self) && !mayOrder(live.ledger, m.self))
+  else if (leader !== undefined && mayAdministerSoon(m, live, m.self) !== mayOrder(live.ledger, m.self))
     sendTransfers(m, leader);
 }
 

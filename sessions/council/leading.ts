@@ -33,7 +33,7 @@ import { roundBound } from "../election/intervals.ts";
 import { endOf, moveCommitted } from "../../src/ledger/chain.ts";
 import { linked } from "../../src/ledger/linked-block.ts";
 import { applyCommitted, keepTail } from "../log/following.ts";
-import type { Leading, Live, Machine, Proposal } from "../state.ts";
+import type { Leading, Live, Machine, Proposal, Rival } from "../state.ts";
 import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
 import { councilsInForce, pendingRecovery } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -346,6 +346,21 @@ export function yieldIfDisplaced(m: Machine, live: Live): void {
   const { leading, chain } = live;
   if (leading?.inFlight == null || chain.committed.term > leading.term) return;
   if (leading.inFlight.end.hash === chain.tail.at(-1)?.hash) return;
+  standDown(m, live);
+  nextRound(m, live, "timeout");
+}
+
+/**
+ * The council of a branch that lost to this one cannot serve until the log has passed what it acknowledged there. A
+ * higher term does that at once.
+ */
+export function passRivalTerm(m: Machine, live: Live, { chain, history, index }: Rival): void {
+  const { leading, ledger, centralElection } = live;
+  const { term } = chain.committed.head;
+  const isOutage = history.recoveries.length > 0 || ledger.history.recoveries.some((each) => each.index >= index);
+  if (leading === null || !isOutage || term < leading.term || sessionOfTerm(term) !== centralElection.session) return;
+  if (roundOfTerm(term) > roundBound(m, live, centralElection.session)) return;
+  centralElection.round = Math.max(centralElection.round, roundOfTerm(term));
   standDown(m, live);
   nextRound(m, live, "timeout");
 }

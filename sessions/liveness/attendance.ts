@@ -109,8 +109,8 @@ export function reportPresence(m: Machine, live: Live): void {
   const since = hasLostSeat(ledger, m.self) ? undefined : ledger.attendance.absent.get(m.self);
   attendance.presenceTries = since === undefined ? 0 : attendance.presenceTries + 1;
   if (since === undefined) return;
-  // After a fork this node can neither acknowledge nor vote until the log has passed what it signed on the other branch.
-  // A council with a majority of such members would stop the log for good.
+  // After a fork this node can neither acknowledge nor vote until the log has passed what it signed on the other
+  // branch. A council with a majority of such members would stop the log for good.
   if (hasDropped(m, live) && justificationOf(live) === undefined) {
     setTimer(m, PRESENCE_TIMER, m.timing.deadMs);
     return;

@@ -31,6 +31,7 @@ import {
 } from "../../sage/index.ts";
 import {
   authorities,
+  AUTHORITIES_KIND,
   codec,
   type Effect,
   type Event,
@@ -40,6 +41,7 @@ import {
   type Restoring,
   rosterCertificate,
   type Seats,
+  signMessage,
   type StepResult,
   type StoredRecord,
   supports,
@@ -179,10 +181,19 @@ function banFromLog(participant: ParticipantState, event: SageEvent): readonly E
   return effects.filter((effect) => effect.type !== "reply");
 }
 
+/** A sage that missed the announcement of a transfer hears of it only from the log, which the session machine reads. */
+function transfersForOwnSage({ config: { signer }, contest, joining }: ParticipantState): Effect {
+  const body = codec.encode(authorities, { messages: joining.seats?.chain ?? [] });
+  return { type: "send", to: signer.id, message: signMessage(signer, contest, AUTHORITIES_KIND, body) };
+}
+
 function stepBoth(participant: ParticipantState, sage: SageState, event: Event): StepResult {
   const toParticipant = (): StepResult => {
+    const known = event.type === "started" ? sage.seats.chain.length : participant.joining.seats?.chain.length;
     const { effects, validity } = handleEvent(participant, event as ParticipantEvent);
-    return { effects: withOwnQuestions(participant, sage, event, effects), validity };
+    const hasNews = (participant.joining.seats?.chain.length ?? 0) > (known ?? 0);
+    const all = hasNews ? [...effects, transfersForOwnSage(participant)] : effects;
+    return { effects: withOwnQuestions(participant, sage, event, all), validity };
   };
   const toSage = (): StepResult => {
     const { effects, validity } = handleSageEvent(sage, event as SageEvent);

@@ -40,7 +40,6 @@ describe("simulator: faults that campaigns found", () => {
       const solution = s.submit(s.near[1]);
       s.until(118);
       assert.equal(s.describe(solution, s.far[0]), "AC at 112 s");
-      s.until(220);
       assert.equal(s.ledger(s.far[0]).attendance.absent.size, 0);
     });
   }
@@ -54,6 +53,21 @@ describe("simulator: faults that campaigns found", () => {
     const solution = s.submit(submitter);
     s.until(90);
     assert.match(s.describe(solution, holder), /^AC/);
+  });
+
+  it("a sage that gets its seat back while it is cut off admits late joiners afterwards", () => {
+    const s = begin({ participants: 7, councilSize: 3, timing: TIMING, lateJoiners: { 7: 60_000 } });
+    const holder = s.near.find((node) => node !== 7);
+    s.command(0, { type: "transfer", to: s.id(holder), addresses: [] });
+    s.until(25);
+    s.cutUntil(40, [0]);
+    s.until(27);
+    s.command(holder, { type: "give-back", seat: s.id(0), addresses: [] });
+    s.until(35);
+    s.world.crash(holder);
+    s.until(80);
+    assert.deepEqual(s.ledger().administration.seats.holders(), [s.id(0)]);
+    assert.ok(s.ledger().maps.members.has(s.id(7)));
   });
 
   it("a cluster that is drawn again with the same members gets its leader back into the log", () => {
