@@ -68,7 +68,9 @@ export function showDropped(m: Machine, { forks, ledger }: Live): void {
   if (dropped === null) return;
   // A seat may have been transferred on the dropped branch.
   const sages = [...ledger.administration.seats.holders(), ...(m.joining.seats?.holders() ?? [])];
-  for (const node of new Set([...sages, ...ledger.council])) if (node !== m.self) forward(m, node, dropped.message);
+  // This node is among them if it was no sage when it left the branch, and has become one.
+  for (const node of new Set([...sages, ...ledger.council.filter((member) => member !== m.self)]))
+    forward(m, node, dropped.message);
   dropped.showings += 1;
   const isMissing = missingFacts(ledger, dropped.awaited).length > 0;
   if (dropped.showings < (isMissing ? OWN_SHOWINGS_MAX : SHOWINGS_MAX)) {

@@ -63,7 +63,10 @@ function finishReview(m: Machine, live: Live, review: Replay): void {
   // member may believe it too, because its word cannot reach back beyond its time in office.
   const isHeir =
     mayOrder(fresh.ledger, m.self) && blocks.some(({ entries }) => entries.some(({ type }) => type === "authority"));
-  const isVouched = rival.history.recoveries.length > 0 && (isHeir || !mayAdministerSoon(m, live, m.self));
+  const tookOver = blocks.some(({ entries }) =>
+    entries.some((entry) => entry.type === "recovery" && entry.recovery.votes.some(({ sage }) => sage === m.self)),
+  );
+  const isVouched = rival.history.recoveries.length > 0 && (isHeir || tookOver || !mayAdministerSoon(m, live, m.self));
   salvage(m, live, {
     index: rival.index,
     ledger: fresh.ledger,

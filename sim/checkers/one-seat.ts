@@ -26,7 +26,9 @@ export const oneSeat: CheckerMaker = ({ contest, isHonest }) => {
     const up = world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
     const ledger = longest(contest, up)?.ledger;
     if (ledger === undefined) return undefined;
-    const { teams, disqualified } = ledger.administration;
+    const { teams, disqualified, merges } = ledger.administration;
+    // After a finalization, a login that was reset on the other side of a fork is reported and not applied.
+    if (merges.some(({ failed }) => failed.some(({ order }) => order.action.type === "teams"))) return undefined;
     for (const team of new Set(teamOf.values())) {
       const entry = teams.get(team);
       const hosts = up.filter(({ id }) => teamOf.get(id) === team);

@@ -70,6 +70,22 @@ describe("simulator: faults that campaigns found", () => {
     assert.ok(s.ledger().maps.members.has(s.id(7)));
   });
 
+  it("a sage merges its own branch when it reclaims a seat that it had passed to a node that is gone", () => {
+    const s = begin({ participants: 6, councilSize: 3, timing: TIMING });
+    const [holder] = s.near;
+    s.cutUntil(80, [0]);
+    s.command(0, { type: "order", wish: { type: "extend", byMs: 60_000 } });
+    s.until(60);
+    const notice = s.order({ type: "notice", problem: null, text: "The network is down." });
+    s.submit(s.far[0]);
+    s.world.crash(holder);
+    s.command(0, { type: "transfer", to: s.id(holder), addresses: [] });
+    s.until(90);
+    s.command(0, { type: "reclaim", addresses: [] });
+    s.until(150);
+    assert.ok(s.ledger(s.far[0]).administration.notices.some(({ id }) => id === notice));
+  });
+
   it("a cluster that is drawn again with the same members gets its leader back into the log", () => {
     const s = begin({ participants: 3, councilSize: 3, timing: TIMING });
     const leader = s.state(s.leader());
