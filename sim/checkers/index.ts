@@ -27,6 +27,7 @@ import { settledOnce } from "./settled-once.ts";
 import { sourcesHeld } from "./sources-held.ts";
 import { staysCommitted } from "./stays-committed.ts";
 import { steadyLeader } from "./steady-leader.ts";
+import { secrecyAcrossForks } from "./secrecy-across-forks.ts";
 import { secrecy } from "./secrecy.ts";
 
 export const CHECKERS: readonly CheckerMaker[] = [
@@ -50,6 +51,7 @@ export const CHECKERS: readonly CheckerMaker[] = [
   steadyLeader,
   guestsApart,
   secrecy,
+  secrecyAcrossForks,
   finalTests,
   lots,
   draws,

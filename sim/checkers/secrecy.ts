@@ -24,9 +24,6 @@ import type { Host } from "../world/host.ts";
 import { type Checker, type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "11-secrecy";
-/** The text of a simulated source. */
-const SOURCE = /\/\/ (?:AC|WA|TLE|MLE|OLE|RE|CE) [\d.]+ \d+/;
-const CARRIERS = ["submission", "submissions", "append", "assign", "ask"];
 
 /** A node got a problem's key, or ran its tests, when the log had this many blocks. */
 interface Access {
@@ -118,9 +115,6 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     const isGuests = submitter !== undefined && contest.guests.ids.has(submitter);
     if (progress !== undefined && progress.total > 0 && submitter !== undefined && submitter !== to)
       if (!isGuests || frozen.has(progress.submission)) fail(`node ${host.index} tells a rival how many tests passed`);
-    const detail = message.kind === "detail" ? decodeBody("detail", message.body) : undefined;
-    if (detail?.tests.some(({ id }) => id.startsWith("secret/")) === true)
-      fail(`node ${host.index} reports the figures of a hidden test`);
   };
 
   const onReply = (host: Host, reply: ParticipantReply): void => {
@@ -144,7 +138,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
   return {
     name: NAME,
     needsFixedRules: true,
-    kinds: [...CARRIERS, "keys", "problem-keys", "progress", "detail"],
+    kinds: ["keys", "problem-keys", "progress"],
     stepped(host, _event, effects) {
       if (!isHonest(host.index)) return;
       for (const effect of effects) {
@@ -159,8 +153,6 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     },
     sent(host, { kind, body }) {
       if (!isHonest(host.index)) return;
-      if (CARRIERS.includes(kind) && SOURCE.test(Buffer.from(body).toString("latin1")))
-        fail(`node ${host.index} sent a source in plain text`);
       if (kind === "problem-keys" && roots.some(({ key }) => Buffer.from(body).includes(Buffer.from(key))))
         fail(`node ${host.index} published a root key`);
     },
