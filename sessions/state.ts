@@ -1,30 +1,28 @@
 /** The state of one node. Each field belongs to the module named beside it; others only read it. */
-import {
-  type Admission,
-  type Committed,
-  type ContestId,
-  type Effect,
-  type Event,
-  type Evidence,
-  type Hash,
-  type Instant,
-  type LeaderCertificate,
-  type LogHead,
-  type Manifest,
-  type NodeId,
-  type RandomState,
-  type Recovery,
-  type RecoveryStatement,
-  type Reveal,
-  type Roster,
-  type RosterCertificate,
-  type Seats,
-  type SignedMessage,
-  type Statement,
-  type StoredRecord,
-  type Submission,
-  type TestResult,
-  type Vote,
+import type {
+  Admission,
+  Committed,
+  ContestId,
+  Effect,
+  Event,
+  Evidence,
+  Hash,
+  Instant,
+  LeaderCertificate,
+  LogHead,
+  Manifest,
+  NodeId,
+  RandomState,
+  Recovery,
+  RecoveryStatement,
+  Reveal,
+  Roster,
+  RosterCertificate,
+  Seats,
+  SignedMessage,
+  Statement,
+  StoredRecord,
+  Vote,
 } from "../src/model/index.ts";
 import type { TeamProof } from "../src/model/messages/team-seats.ts";
 import type { SessionMap } from "../src/ledger/clusters/history.ts";
@@ -54,6 +52,7 @@ export type {
   StandbyTask,
 } from "./evaluation/state.ts";
 import type { Fact } from "../src/model/messages/merge.ts";
+import type { OutboxItem, SubmissionDetail, DetailUsage, Attested } from "./submissions/state.ts";
 
 export type ParticipantEvent = Event<ParticipantCommand>;
 export type ParticipantEffect = Effect<Notice, ParticipantReply>;
@@ -145,17 +144,6 @@ export interface Peer {
   rttMs: number | null;
 }
 
-export interface OutboxItem {
-  readonly message: SignedMessage;
-  readonly submission: Submission;
-  refusal: string | null;
-  /** When this node got it, or restarted. */
-  readonly since: Instant;
-  /** Not before this instant, after a refusal with a time. */
-  retryAt: Instant;
-  attempts: number;
-}
-
 /** A command, question or dispute of this node that is not logged yet. */
 export interface WaitingRequest {
   readonly message: SignedMessage;
@@ -165,44 +153,6 @@ export interface WaitingRequest {
   readonly heldUntil?: number;
   retryAt: Instant;
   attempts: number;
-}
-
-/** evaluation/shortage: machines that could judge a submission. */
-export interface Shortage {
-  readonly there: number;
-  readonly needed: number;
-  /** The missing machine is a trusted judge. */
-  readonly trusted?: true;
-}
-
-export interface SubmissionDetail {
-  /** True if the signer is a guest that this node may serve. */
-  readonly isGuests: boolean;
-  /** The leader's last shortage report, valid until `until`. */
-  shortage: (Shortage & { readonly until: number }) | null;
-  progress: { readonly done: number; readonly total: number } | null;
-  tests: readonly TestResult[] | null;
-  compileLog: string | null;
-  /** For a guest at a secret level: the test results and compiler output, which only its browser can decrypt. */
-  sealed?: Uint8Array | undefined;
-  /** Reports from evaluators that knew the verdict before this node did. details.ts bounds them. */
-  early: ReadonlyMap<NodeId, EvaluatorReport>;
-}
-
-/** Running totals, because a host hears of every guest's submission. */
-export interface DetailUsage {
-  readonly own: { count: number; bytes: number };
-  readonly guests: { count: number; bytes: number };
-  earlyBytes: number;
-  /** The details that got a report or were forgotten. Only a driver that stores them sets this, and it empties it. */
-  changed: Set<Hash> | null;
-}
-
-/** The details that an evaluator sends to the submitter beside the verdict. */
-export interface EvaluatorReport {
-  readonly tests: readonly TestResult[] | null;
-  readonly compileLog: string | null;
-  readonly sealed?: Uint8Array;
 }
 
 /** The state of a contest whose roster is known. */
@@ -335,18 +285,6 @@ export interface RecoveryState {
   /** Some other node asked this one for the leader. */
   greetedAt: Instant;
   rollCall: { readonly at: Instant; readonly head: Hash } | null;
-}
-
-/** Attestations of one submission that the log does not reflect yet. */
-export interface Attested {
-  /** Null if this node does not have it, or has it in its outbox. */
-  submission: SignedMessage | null;
-  readonly attestations: Map<NodeId, SignedMessage>;
-  readonly since: Instant;
-  retryAt: Instant;
-  attempts: number;
-  /** How often the attestations were sent without the submission. */
-  offers: number;
 }
 
 /** log/ */

@@ -10,7 +10,6 @@ import {
   type EvaluationOutcome,
   type Event,
   type Hash,
-  type Instant,
   type JudgeResult,
   JURY,
   type NodeId,
@@ -31,7 +30,6 @@ import {
 import { challengeVerdict } from "../disputes/challenge.ts";
 import { sameFinding } from "../../src/ledger/disputes/finding.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submission.ts";
-import { isInDebt } from "../../src/ledger/scheduling/work.ts";
 import { taskId } from "./task.ts";
 import { clearTimer, emit, notify, send, sendAll, setTimer, signed } from "../effects.ts";
 import type { EvaluationDone, EvaluationJob, Live, Machine } from "../state.ts";
@@ -51,6 +49,7 @@ import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 import { hashIn } from "../../src/ledger/forks.ts";
 import { contradictsDroppedResult } from "./dropped-results.ts";
 import { statementOf } from "./statement.ts";
+import { fairest } from "./task-order.ts";
 
 export const EVALUATION_TIMER_PREFIX = "evaluation/";
 /** The maximum queue length at one evaluator. Beyond it the evaluator abstains, and the leader asks others. */
@@ -58,9 +57,6 @@ const QUEUE_MAX = 1024;
 /** The number of results that are kept for the submitter, and for a new leader that asks again. */
 const DONE_MAX = 512;
 const TESTS_REPORTED_MAX = 2000;
-/** A low-priority task waits at most this long for live tasks. After that it would be reassigned needlessly. */
-const LANE_WAIT_MAX_MS = 10_000;
-
 /** Returns the submission inside an assignment, or an error code. */
 export function openAssignment(m: Machine, body: Assignment): Submission | string {
   const { message } = body;
@@ -155,35 +151,6 @@ export function onTaskLogged(m: Machine, live: Live, submission: Hash, attempt: 
 function disputePanelIn(live: Live, { submission, attempt }: Task): readonly NodeId[] | undefined {
   const { jury } = live.ledger.disputes.open.get(submission) ?? {};
   return jury?.attempt === attempt ? jury.members : undefined;
-}
-
-/** A submitter that has used more judging than it gave lets contributors go first for this long. */
-const DEBT_WAIT_MAX_MS = 60_000;
-
-/**
- * Live tasks go before rejudgings, practice and disputes, unless those have waited long. Within a queue, the least
- * recently served participant goes first, so one that submits a lot delays no one else (§6.2).
- */
-export function fairest(live: Live, now: Instant): readonly [string, EvaluationJob] | undefined {
-  const { queue, served } = live.evaluator;
-  if (queue.size === 0) return undefined;
-  const order = new Map([...served].map((submitter, index) => [submitter, index]));
-  let best: readonly [string, EvaluationJob] | undefined;
-  let bestTurn = Number.POSITIVE_INFINITY;
-  for (const [id, job] of queue) {
-    const owes = isInDebt(live.ledger, job.submitter) && now - job.progressAt < DEBT_WAIT_MAX_MS;
-    const lane = isBehind(live, job, now) ? 2 : owes ? 1 : 0;
-    const turn = (order.get(job.submitter) ?? -1) + lane * (served.size + 1);
-    if (turn < bestTurn) [best, bestTurn] = [[id, job], turn];
-    if (turn < 0) break;
-  }
-  return best;
-}
-
-/** Whether it is a background task, of which the leader assigns only a few at a time. */
-function isBehind(live: Live, { task, progressAt }: EvaluationJob, now: Instant): boolean {
-  const isBackground = task.cluster === JURY || live.ledger.administration.inWork.has(task.submission);
-  return isBackground && now - progressAt < LANE_WAIT_MAX_MS;
 }
 
 function startNext(m: Machine, live: Live): void {

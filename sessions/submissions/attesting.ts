@@ -22,7 +22,8 @@ import {
 } from "../../src/model/index.ts";
 import { backOff, forward, notify, setTimer, signed, store } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
-import type { Attested, Live, Machine } from "../state.ts";
+import type { Live, Machine } from "../state.ts";
+import type { Attested } from "./state.ts";
 import { validateSubmission } from "./admissible.ts";
 import { isBeingMerged } from "../log/merging.ts";
 

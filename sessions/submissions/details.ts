@@ -1,7 +1,8 @@
 /** Evaluators' reports on this node's submissions, beyond the log. Only the most recent ones are stored. */
 import type { Hash, NodeId } from "../../src/model/index.ts";
 import type { LedgerVerdict } from "../../src/ledger/submission.ts";
-import type { DetailUsage, Machine, SubmissionDetail, EvaluatorReport } from "../state.ts";
+import type { Machine } from "../state.ts";
+import type { DetailUsage, SubmissionDetail, EvaluatorReport } from "./state.ts";
 
 /** The number of own submissions, and separately of guests', whose test results and compiler output are kept. */
 const DETAILS_MAX = 1000;

@@ -227,17 +227,17 @@ function stir({ contest, signer, others, random }: LiarContext): NonNullable<Int
       if (effect.type !== "send") continue;
       const { to, message } = effect;
       if (message.kind === ACK_KIND) {
-        const said = codec.decode(ack, message.body, MESSAGE_BYTES_MAX);
-        if (said === undefined) continue;
-        const { term } = said;
-        const head = { index: said.index, term, hash: said.hash };
+        const body = codec.decode(ack, message.body, MESSAGE_BYTES_MAX);
+        if (body === undefined) continue;
+        const { term } = body;
+        const head = { index: body.index, term, hash: body.hash };
         const promised = term + 1 + random.integer(2) * 60_000;
         stirred.push({ type: "send", to, message: sign("append-refused", appendRefused, { term, promised, head }) });
       } else if (message.kind === VOTE_KIND || message.kind === "vote-request") {
         const shape = message.kind === VOTE_KIND ? vote : voteRequest;
-        const said = codec.decode<Pick<Vote, "cluster" | "session">>(shape, message.body, MESSAGE_BYTES_MAX);
-        if (said === undefined || said.cluster === null) continue;
-        const { cluster, session } = said;
+        const body = codec.decode<Pick<Vote, "cluster" | "session">>(shape, message.body, MESSAGE_BYTES_MAX);
+        if (body === undefined || body.cluster === null) continue;
+        const { cluster, session } = body;
         const asked = { cluster, session, round: ROUNDS_MAX - random.integer(2), standing: null };
         stirred.push({ type: "send", to, message: sign("vote-request", voteRequest, asked) });
       }

@@ -30,19 +30,19 @@ export function validateCertificate(
   { submitter, signers: before }: Pick<ModelSubmission, "submitter" | "signers">,
   wasRefilled: boolean,
 ): string | undefined {
-  const said = certificate.statement;
+  const signed = certificate.statement;
   const signers = new Set(certificate.votes.map((vote) => vote.evaluator));
   signers.delete(submitter);
-  const isReserved = said.cluster === TRUSTED || said.cluster === PANEL;
+  const isReserved = signed.cluster === TRUSTED || signed.cluster === PANEL;
   const isMajority =
-    isReserved || (said.cluster === JURY && isSecretLevel(contest.scenario))
-      ? isReservedVerdict(contest, said, signers, wasRefilled)
-      : said.cluster === JURY
-        ? isJuryVerdict(maps.juryOf(said.submission, said.attempt) ?? [], signers, before.length)
-        : isClusterVerdict(contest, maps, said, signers, wasRefilled);
+    isReserved || (signed.cluster === JURY && isSecretLevel(contest.scenario))
+      ? isReservedVerdict(contest, signed, signers, wasRefilled)
+      : signed.cluster === JURY
+        ? isJuryVerdict(maps.juryOf(signed.submission, signed.attempt) ?? [], signers, before.length)
+        : isClusterVerdict(contest, maps, signed, signers, wasRefilled);
   if (!isMajority)
-    return `${signers.size} signers are no majority of cluster ${said.cluster} in session ${said.session}`;
-  const digest = signingDigest(RESULT_KIND, contest.contest, codec.encode(statement, said));
+    return `${signers.size} signers are no majority of cluster ${signed.cluster} in session ${signed.session}`;
+  const digest = signingDigest(RESULT_KIND, contest.contest, codec.encode(statement, signed));
   const isGenuine = certificate.votes.every((vote) =>
     contest.keys.verifier.verify(digest, vote.signature, vote.evaluator),
   );
@@ -85,18 +85,18 @@ function isReservedVerdict(
 function isClusterVerdict(
   contest: ContestWorld,
   maps: SeenMaps,
-  said: Statement,
+  signed: Statement,
   signers: ReadonlySet<NodeId>,
   wasRefilled: boolean,
 ): boolean {
   const isProved = maps
-    .clustersOf(said.session, said.cluster)
+    .clustersOf(signed.session, signed.cluster)
     .some((cluster) => [...signers].filter((signer) => cluster.includes(signer)).length * 2 > cluster.length);
   if (!isProved || !wasRefilled) return isProved;
   // The cluster was refilled while it judged, so whose votes count depends on the log's order.
   return contest.world.hosts.some((host) => {
-    const logged = contest.stateOf(host)?.live?.ledger.submissions.get(said.submission);
-    return logged?.verdict?.statement.attempt === said.attempt;
+    const logged = contest.stateOf(host)?.live?.ledger.submissions.get(signed.submission);
+    return logged?.verdict?.statement.attempt === signed.attempt;
   });
 }
 
@@ -126,9 +126,9 @@ export const certifiedVerdict: CheckerMaker = ({ contest, isHonest, maps, model 
       const submission = model.submissions.get(entry.certificate.statement.submission);
       if (submission === undefined) throw new Violation(NAME, `block ${index} judges an unknown submission`);
       // A jury's second certificate, or one of a hearing that ended, counts for nothing.
-      const { statement: said, votes } = entry.certificate;
-      if (said.cluster === JURY && model.isVoid(entry)) {
-        const jury = isSecretLevel(contest.scenario) ? [] : (maps.juryOf(said.submission, said.attempt) ?? []);
+      const { statement: signed, votes } = entry.certificate;
+      if (signed.cluster === JURY && model.isVoid(entry)) {
+        const jury = isSecretLevel(contest.scenario) ? [] : (maps.juryOf(signed.submission, signed.attempt) ?? []);
         if (3 * votes.length >= 2 * jury.length) continue;
       }
       const fault = validateCertificate(contest, maps, entry, submission, false);

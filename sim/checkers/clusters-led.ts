@@ -15,7 +15,7 @@ const TRIES = 12;
 interface Wait {
   readonly round: number;
   readonly term: number;
-  readonly life: number;
+  readonly incarnation: number;
   readonly sinceMs: number;
 }
 
@@ -53,8 +53,8 @@ export const clustersLed: CheckerMaker = ({ contest, isHonest }) => {
           (leading.ledger.leaders.get(view.cluster ?? -1)?.round ?? -1) < certificate.round;
         const known = waits.get(host);
         if (!isAwaited) waits.delete(host);
-        else if (known?.round !== certificate.round || known.term !== term || known.life !== host.incarnation) {
-          waits.set(host, { round: certificate.round, term, life: host.incarnation, sinceMs: world.now / 1000 });
+        else if (known?.round !== certificate.round || known.term !== term || known.incarnation !== host.incarnation) {
+          waits.set(host, { round: certificate.round, term, incarnation: host.incarnation, sinceMs: world.now / 1000 });
         } else if (world.now / 1000 - known.sinceMs > limitMs) {
           const what = `cluster ${view.cluster} of session ${view.session}`;
           throw new Violation(

@@ -50,11 +50,6 @@ export class CommittedLog {
     this.#advance();
   }
 
-  /** Committed blocks whose contents were never seen. */
-  get unresolved(): number {
-    return this.hashes.size - this.#next;
-  }
-
   #advance(): void {
     for (;;) {
       const hash = this.hashes.get(this.#next);

@@ -16,7 +16,7 @@ const ROUNDS = 4;
 /** A period without a leader, within one session and one incarnation of a node. */
 interface Wait {
   readonly session: number;
-  readonly life: number;
+  readonly incarnation: number;
   readonly sinceMs: number;
 }
 
@@ -52,8 +52,8 @@ export const electionsEnd: CheckerMaker = ({ contest, isHonest }) => {
           continue;
         }
         const known = waits.get(host);
-        if (known?.session !== status.session || known.life !== host.incarnation) {
-          waits.set(host, { session: status.session, life: host.incarnation, sinceMs: nowMs });
+        if (known?.session !== status.session || known.incarnation !== host.incarnation) {
+          waits.set(host, { session: status.session, incarnation: host.incarnation, sinceMs: nowMs });
           continue;
         }
         if (nowMs - known.sinceMs <= limitMs) continue;

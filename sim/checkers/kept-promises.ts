@@ -79,21 +79,21 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
     // A resent old vote describes the past. And after two blocks are committed at one index, one of them is dropped.
     if (most === undefined || cast.head === null || cast.dropped === true || contradicted.size > 0) return;
     if (termOf(cast.session, cast.round) > most.term && isBelow(cast.head, most)) {
-      const told = `${cast.head.term}/${cast.head.index} after it held ${most.term}/${most.index}`;
-      throw new Violation(NAME, `node ${node} seals ${told}`);
+      const what = `${cast.head.term}/${cast.head.index} after it held ${most.term}/${most.index}`;
+      throw new Violation(NAME, `node ${node} seals ${what}`);
     }
   };
-  const acknowledged = (node: number, said: Pick<Ack, "term" | "index">): void => {
+  const acknowledged = (node: number, body: Pick<Ack, "term" | "index">): void => {
     if (!isHonest(node)) {
-      if (pledgesOf(node).acknowledge(said)) contradicted.add(node);
+      if (pledgesOf(node).acknowledge(body)) contradicted.add(node);
       return;
     }
-    if (said.term < (promised.get(node) ?? -1)) {
-      const told = `term ${said.term} after promising ${promised.get(node)}`;
-      throw new Violation(NAME, `node ${node} acknowledges ${told}`);
+    if (body.term < (promised.get(node) ?? -1)) {
+      const what = `term ${body.term} after promising ${promised.get(node)}`;
+      throw new Violation(NAME, `node ${node} acknowledges ${what}`);
     }
     const most = held.get(node);
-    if (most === undefined || isBelow(most, said)) held.set(node, said);
+    if (most === undefined || isBelow(most, body)) held.set(node, body);
   };
   const certified = (certificate: LeaderCertificate): void => {
     const { cluster, session, round, leader } = certificate;
@@ -118,8 +118,8 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
   /**
    * A leader's acknowledgement of its own blocks appears only here. Honest members' were checked when they sent them.
    */
-  const told = ({ blocks: said, acks }: Committed): void => {
-    const last = said.at(-1);
+  const onCommitted = ({ blocks: messages, acks }: Committed): void => {
+    const last = messages.at(-1);
     const end = last === undefined ? undefined : codec.decode(block, last.body, BLOCK_BYTES_MAX);
     for (const { member } of acks) {
       const node = contest.nodeOf.get(member);
@@ -152,16 +152,17 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
         sealed(node, cast);
       }
     } else if (message.kind === ACK_KIND) {
-      const said = codec.decode(ack, message.body, SMALL_BYTES_MAX);
-      if (said !== undefined) acknowledged(node, said);
+      const body = codec.decode(ack, message.body, SMALL_BYTES_MAX);
+      if (body !== undefined) acknowledged(node, body);
     } else if (message.kind === "leader") {
       announced(node, message.body);
     } else if (message.kind === "committed") {
-      const said = codec.decode(committed, message.body, MESSAGE_BYTES_MAX);
-      if (said !== undefined) told(said);
+      const body = codec.decode(committed, message.body, MESSAGE_BYTES_MAX);
+      if (body !== undefined) onCommitted(body);
     } else if (message.kind === "log-range" && !isHonest(node)) {
       // It may have sent its block only in reply to range requests.
-      for (const group of codec.decode(logRange, message.body, LOG_RANGE_BYTES_MAX)?.committed ?? []) told(group);
+      for (const group of codec.decode(logRange, message.body, LOG_RANGE_BYTES_MAX)?.committed ?? [])
+        onCommitted(group);
     } else if (message.kind === "append") {
       for (const each of codec.decode(append, message.body, MESSAGE_BYTES_MAX)?.blocks ?? []) {
         if (seen.has(each.body)) continue;

@@ -15,22 +15,22 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
   const receipts = new Map<Hash, number>();
   const outcomes = new Map<Hash, string>();
   /** The outcomes that were reported in one incarnation of a node. */
-  const lives = new Map<string, Set<Hash>>();
+  const byIncarnation = new Map<string, Set<Hash>>();
   /** Dead letters that the log took up again, and submissions whose time an attestation may have moved. */
   const retried = new Set<Hash>();
   const attested = new Set<Hash>();
-  const record = (life: string, submission: Hash, outcome: string): void => {
+  const record = (incarnation: string, submission: Hash, outcome: string): void => {
     if (retried.has(submission)) {
       outcomes.delete(submission);
       return;
     }
     const before = outcomes.get(submission);
-    if (before !== undefined && before !== outcome) throw new Violation(NAME, `told to be ${before} and ${outcome}`);
+    if (before !== undefined && before !== outcome) throw new Violation(NAME, `reported as ${before} and ${outcome}`);
     outcomes.set(submission, outcome);
-    let told = lives.get(life);
-    if (told === undefined) lives.set(life, (told = new Set()));
-    if (told.has(submission)) throw new Violation(NAME, `node ${life} settled a submission twice`);
-    told.add(submission);
+    let reported = byIncarnation.get(incarnation);
+    if (reported === undefined) byIncarnation.set(incarnation, (reported = new Set()));
+    if (reported.has(submission)) throw new Violation(NAME, `node ${incarnation} settled a submission twice`);
+    reported.add(submission);
   };
   return {
     name: NAME,
@@ -47,7 +47,7 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
       const { type } = notice;
       if (notice.type === "dead-letter-retried") retried.add(notice.submission);
       if (type !== "submission-accepted" && type !== "verdict-settled" && type !== "dead-letter") return;
-      const life = `${host.index} of life ${host.incarnation}`;
+      const incarnation = `${host.index} in incarnation ${host.incarnation}`;
       if (notice.type === "submission-accepted") {
         const before = receipts.get(notice.submission);
         if (before !== undefined && before !== notice.at && !hasLots(contest.scenario))
@@ -55,21 +55,22 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
         receipts.set(notice.submission, notice.at);
       } else if (notice.type === "verdict-settled") {
         // A verdict that this node cannot decrypt yet looks like a judge error, which no evaluator signs.
-        if (notice.verdict !== "JE") record(life, notice.submission, `${notice.verdict} of attempt ${notice.attempt}`);
-      } else if (notice.type === "dead-letter") record(life, notice.submission, "a dead letter");
+        if (notice.verdict !== "JE")
+          record(incarnation, notice.submission, `${notice.verdict} of attempt ${notice.attempt}`);
+      } else if (notice.type === "dead-letter") record(incarnation, notice.submission, "a dead letter");
     },
     settled() {
       for (const [id, at] of receipts) {
         if (model.submissions.get(id)?.at !== at && !attested.has(id))
-          throw new Violation(NAME, "a receipt was told that is not in the log");
+          throw new Violation(NAME, "a receipt was reported that is not in the log");
       }
       for (const submission of model.submissions.values()) {
         const verdict = submission.first && openedStatement(contest, submission, submission.first);
         if (submission.settled === "no") throw new Violation(NAME, "a submission with a receipt was never settled");
         const logged = verdict === undefined ? "a dead letter" : `${verdict.verdict} of attempt ${verdict.attempt}`;
-        const told = retried.has(submission.id) ? undefined : outcomes.get(submission.id);
-        if (told !== undefined && told !== logged)
-          throw new Violation(NAME, `told ${told}, but the log says ${logged}`);
+        const reported = retried.has(submission.id) ? undefined : outcomes.get(submission.id);
+        if (reported !== undefined && reported !== logged)
+          throw new Violation(NAME, `reported ${reported}, but the log says ${logged}`);
       }
       for (const { submission, planned } of contest.taken) {
         const isLost = !model.submissions.has(submission);

@@ -163,9 +163,9 @@ class Browser {
     if (!isEnrolled && !this.#crowd.registered.has(this.#guest)) return this.#register(host, state);
     for (const id of this.#unlogged.keys())
       if (state.live?.ledger.submissions.has(id) === true) this.#unlogged.delete(id);
-    const life = `${host.index}/${host.incarnation}`;
-    if (life === this.#entered || state.live === null) return;
-    this.#entered = life;
+    const incarnation = `${host.index}/${host.incarnation}`;
+    if (incarnation === this.#entered || state.live === null) return;
+    this.#entered = incarnation;
     for (const message of this.#unlogged.values()) this.#present(host, message);
   }
 

@@ -152,13 +152,13 @@ export class SecretsScript {
     // A second copy of an order that is still on its way could be logged after the next order, and undo it.
     if ((this.#at.stateOf(sage)?.requests.size ?? 0) > 0) return;
     const { order } = planned;
-    const wish: AdminCommand =
+    const command: AdminCommand =
       order.type === "judge"
         ? { ...order, node: keys.signer(order.node).id, name: `node ${order.node}` }
         : order.type === "disqualify"
           ? { ...order, node: keys.signer(order.node).id, out: true, reason: "" }
           : order;
-    world.command(0, { type: "order", wish } as { readonly type: string }, (body) => {
+    world.command(0, { type: "order", wish: command } as { readonly type: string }, (body) => {
       const reply = body as ParticipantReply;
       const isInForce =
         reply.type === "failed" && ["frozen", "not-frozen", "unknown-judge", "unknown-node"].includes(reply.code);

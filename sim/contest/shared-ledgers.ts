@@ -41,13 +41,13 @@ interface Shared {
 
 /** Undefined when some are not remembered. */
 function changesOf({ changes }: Shared, blocks: readonly LinkedBlock[]): (readonly LedgerChange[])[] | undefined {
-  const told: (readonly LedgerChange[])[] = [];
+  const found: (readonly LedgerChange[])[] = [];
   for (const { hash } of blocks) {
     const known = changes.get(hash);
     if (known === undefined) return undefined;
-    told.push(known);
+    found.push(known);
   }
-  return told;
+  return found;
 }
 
 export class SharedLedgers {
@@ -113,10 +113,10 @@ export class SharedLedgers {
     if (held === undefined || held.ledger !== ledger || end === undefined)
       throw new InvariantError("a ledger of another node");
     const there = this.#byHead.get(end.hash);
-    const told = there && changesOf(there, blocks);
-    if (there !== undefined && told !== undefined) {
+    const changes = there && changesOf(there, blocks);
+    if (there !== undefined && changes !== undefined) {
       this.#hold(host, there);
-      return { ledger: there.ledger, changes: told };
+      return { ledger: there.ledger, changes };
     }
     const own = held.users === 1 ? held : this.#another(held);
     this.#hold(host, own);

@@ -20,10 +20,6 @@ export class FourAryHeap implements EventQueue {
     return this.#size === 0 ? Number.POSITIVE_INFINITY : (this.#times[0] as number);
   }
 
-  get nextSequence(): number {
-    return this.#size === 0 ? Number.POSITIVE_INFINITY : (this.#sequences[0] as number);
-  }
-
   push(time: number, sequence: number, payload: number): void {
     if (this.#size === this.#times.length) this.#grow();
     const times = this.#times;

@@ -16,7 +16,8 @@ import {
 } from "../contest/scenario.ts";
 import { Randomness, type RandomStream } from "../engine/random.ts";
 import type { Fault, FaultType } from "../faults/fault.ts";
-import { drawFault, drawLatencyModel } from "./generate.ts";
+import { drawLatencyModel } from "./generate.ts";
+import { drawFault } from "./generate-faults.ts";
 
 /** The contest has started by then. */
 const STARTED_MS = 4000;

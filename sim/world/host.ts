@@ -111,10 +111,6 @@ export class Host {
     );
   }
 
-  get timerCount(): number {
-    return this.#timers.size;
-  }
-
   /** How soon a timer fires, in microseconds; undefined when it is not set. */
   timerIn(key: TimerKey): number | undefined {
     const micros = this.#timers.get(key)?.micros;

@@ -1,7 +1,7 @@
 /** How much a leader takes on, and whose task an evaluator begins next (protocol.md §6.2). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fairest } from "../../sessions/evaluation/evaluator.ts";
+import { fairest } from "../../sessions/evaluation/task-order.ts";
 import { type Bucket, hasRoomOverall, overallBucket, takeToken } from "../../sessions/submissions/rate.ts";
 import type { Live } from "../../sessions/state.ts";
 import { hashOf, type Instant, JURY, type NodeId } from "../../src/model/index.ts";

@@ -74,7 +74,7 @@ export class Recorder {
   readonly #submissions = new Map<string, RecordedSubmission>();
   readonly #lines: (readonly [number, number, string])[] = [];
   readonly #sentMs = new WeakMap<SignedMessage, number>();
-  readonly #told = new Set<string>();
+  readonly #recorded = new Set<string>();
   #isCut = false;
 
   /** Before the run begins. */
@@ -133,8 +133,8 @@ export class Recorder {
     if (DULL.test(text)) return;
     if (text.startsWith("! ")) {
       // Every node reports most of these, and the first report is enough.
-      if (this.#told.has(text)) return;
-      this.#told.add(text);
+      if (this.#recorded.has(text)) return;
+      this.#recorded.add(text);
     }
     if (this.#lines.length < LINES_MAX) this.#lines.push([Number(atMs), Number(node), readable(text)]);
     else this.#isCut = true;

@@ -125,11 +125,11 @@ class LittlesLaw {
     const { fromMs, toMs } = this.#watched;
     for (const since of this.#since.values()) this.#stayedMs += this.#within(since, toMs);
     this.#since.clear();
-    const [counted, told] = [meanOf(this.#samples), this.#stayedMs / (toMs - fromMs)];
+    const [counted, derived] = [meanOf(this.#samples), this.#stayedMs / (toMs - fromMs)];
     // Few submissions: one sample more or less is a large share.
     const noise = 4 * Math.sqrt((counted + 1) / this.#samples.length);
-    if (Math.abs(counted - told) > LITTLE_TOLERANCE * counted + noise)
-      throw new RangeError(`Little's law is violated: ${counted} submissions were pending, ${told} by their stays`);
+    if (Math.abs(counted - derived) > LITTLE_TOLERANCE * counted + noise)
+      throw new RangeError(`Little's law is violated: ${counted} submissions were pending, ${derived} by their stays`);
     return counted;
   }
 }

@@ -2,12 +2,6 @@ import type { StandingsView, SubmissionView } from "../../../sessions/index.ts";
 import type { Explanation, StressFault } from "../../model/explanation.ts";
 import type { Hash, NodeId, Verdict } from "../../model/index.ts";
 
-/** A file of a submission; `source` is base64. */
-export interface SourceText {
-  readonly filename: string;
-  readonly source: string;
-}
-
 /** One run of the operation `try`. */
 export interface TestRun {
   /** The sample's name. Null for custom input. */

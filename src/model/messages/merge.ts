@@ -66,4 +66,3 @@ export const merge = struct({
   /** In their original order. */
   facts: list(fact, FACTS_MAX),
 });
-export type MergeBody = ShapeOf<typeof merge>;

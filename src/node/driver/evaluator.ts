@@ -34,10 +34,6 @@ export class Evaluator {
     this.#events = events;
   }
 
-  get runningCount(): number {
-    return this.#running.size;
-  }
-
   start(request: EvaluationRequest): void {
     if (this.#closed || this.#running.has(request.task)) return;
     if (this.#waiting.length >= EVALUATIONS_WAITING_MAX) {

@@ -1,0 +1,248 @@
+/** What a node does about each change that a committed block makes to its ledger. */
+import { unattestedClaim } from "../src/ledger/attestation.ts";
+import {
+  type LeaderCertificate,
+  type NodeId,
+  type Offence,
+  type RosterGuest,
+  sessionOfTerm,
+  unreachable,
+  type Verdict,
+} from "../src/model/index.ts";
+import { notify } from "./effects.ts";
+import { enqueue, standDown } from "./council/leading.ts";
+import { deposeCentralLeader } from "./election/central-election.ts";
+import { concernsNode } from "./election/first-clusters.ts";
+import { deposeClusterLeader } from "./election/cluster-election.ts";
+import { onChange } from "./evaluation/dispatch.ts";
+import { learnAuthorities } from "./joining/joining.ts";
+import { onAssignmentLogged, onSettledAtEvaluator } from "./evaluation/evaluator.ts";
+import { onContradicted, onDisputed, onDisputeResolved, onDisputePanelDrawn } from "./disputes/logged.ts";
+import { forget } from "./forgetting.ts";
+import { type ChangeOf, notifyOfChange } from "./log/notifications.ts";
+import { greetNextCluster } from "./liveness/heartbeats.ts";
+import { collects } from "./administration/collecting.ts";
+import { onOrdered, onQuestionLogged, onTransferLogged } from "./administration/logged.ts";
+import { deliverRequestsAtOnce, dropRequest } from "./administration/requests.ts";
+import { offerTransfers } from "./administration/transfers.ts";
+import type { LedgerChange, LedgerSubmission, LedgerVerdict } from "../src/ledger/state.ts";
+import type { Live, Machine } from "./state.ts";
+import { followEnd, onMapLogged } from "./session.ts";
+import { onGuestLogged } from "./guests/registering.ts";
+import { reportPresence } from "./liveness/attendance.ts";
+import { readSource } from "./log/salvage.ts";
+import { deliver } from "./submissions/outbox.ts";
+import { beginDetail, settleDetail } from "./submissions/details.ts";
+import { notifyWatchers } from "./submissions/watches.ts";
+import { readableVerdict } from "./secrecy/readable.ts";
+import { provenTime } from "./submissions/attesting.ts";
+import { onStartLogged, requestStatements } from "./administration/windows.ts";
+import { mergeSummary } from "./administration/merge-view.ts";
+
+export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: number): void {
+  switch (change.type) {
+    case "term":
+      m.pending.push({ type: "central-led", certificate: change.certificate, won: false });
+      break;
+    case "cluster-leader":
+      if (concernsNode(m, live, change.certificate))
+        m.pending.push({ type: "cluster-led", certificate: change.certificate, won: false, isLogged: true });
+      break;
+    case "map":
+      onMapLogged(m, live, change.session);
+      logLeadersAgain(m, live, change.session);
+      greetNextCluster(m, live, change.session);
+      break;
+    case "received":
+      onReceived(m, change, index);
+      break;
+    case "assigned":
+      onAssigned(m, change, index);
+      onAssignmentLogged(m, live, change.submission.id, change.attempt);
+      break;
+    case "settled":
+      onSettled(m, live, change, index);
+      break;
+    case "dead-letter":
+      onDeadLetter(m, live, change.submission);
+      break;
+    case "excluded":
+      onExcluded(m, live, change.node, change.offence);
+      break;
+    case "quarantined":
+    case "released":
+      notify(m, change);
+      break;
+    case "contradicted":
+      onContradicted(m, change.challenge);
+      break;
+    case "disputed":
+      onDisputed(m, change.hearing, change.challenge);
+      break;
+    case "jury":
+      onDisputePanelDrawn(m, live, change.hearing, change.jury);
+      break;
+    case "heard":
+      onDisputeResolved(m, live, change.submission, change.heard);
+      break;
+    case "rejudged":
+      onRejudged(m, live, change);
+      break;
+    case "ordered":
+      onOrdered(m, live, change);
+      if (change.order.action.type === "disqualify" && live.ledger.excluded.has(change.order.action.node))
+        depose(m, live, change.order.action.node);
+      break;
+    case "asked":
+      onQuestionLogged(m, change);
+      break;
+    case "started":
+      onStartLogged(m, live, change);
+      if (change.team === m.self) followEnd(m, live);
+      break;
+    case "resealed":
+      dropRequest(m, change.request);
+      break;
+    case "authority":
+      learnAuthorities(m, [change.message]);
+      onTransferLogged(m, live, change.message);
+      break;
+    case "admitted":
+      onAdmitted(m, change.member);
+      break;
+    case "recovered":
+      notify(m, { type: "council-recovered", council: change.council });
+      reportPresence(m, live);
+      break;
+    case "absent":
+      if (change.nodes.includes(m.self)) reportPresence(m, live);
+      break;
+    case "present":
+      // A node that takes its team's seat may read the statements if the team has started.
+      if (change.node === m.self) requestStatements(m, live);
+      if (change.node === m.self) offerTransfers(m, live);
+      break;
+    case "retimed":
+      notify(m, { type: "submission-retimed", submission: change.submission.id, at: change.at });
+      notify(m, { type: "board-changed", index });
+      notifyWatchers(m, change.submission.id);
+      break;
+    case "retried":
+      notify(m, { type: "dead-letter-retried", submission: change.submission.id });
+      break;
+    case "merged":
+      onMerged(m, live, change, index);
+      break;
+    case "void":
+      notify(m, { type: "refused", kind: change.entry, from: live.leader?.leader ?? m.self, code: change.fault });
+      break;
+    default:
+      unreachable(change);
+  }
+  onChange(m, live, change);
+}
+
+function onMerged(m: Machine, live: Live, { request, merge }: ChangeOf<"merged">, index: number): void {
+  dropRequest(m, request);
+  deliverRequestsAtOnce(m);
+  const { expected } = live.forks;
+  if (expected !== null && [...expected.submissions].every((id) => live.ledger.submissions.has(id)))
+    live.forks.expected = null;
+  if (collects(m))
+    for (const id of merge.submissions) if (live.ledger.submissions.get(id)?.block === index) readSource(m, id);
+  notify(m, { type: "fork-merged", ...mergeSummary(m, live, merge) });
+  notify(m, { type: "board-changed", index });
+  followEnd(m, live);
+  requestStatements(m, live);
+}
+
+function onAdmitted(m: Machine, { id, displayName }: RosterGuest): void {
+  notify(m, { type: "latecomer", node: id, displayName });
+  onGuestLogged(m, id, displayName);
+  if (id === m.self) deliver(m);
+}
+
+/** After the evidence is logged, no node follows the accused. */
+function onExcluded(m: Machine, live: Live, node: NodeId, offence: Offence): void {
+  live.accused.delete(node);
+  notify(m, { type: "excluded", node, offence });
+  depose(m, live, node);
+}
+
+function depose(m: Machine, live: Live, node: NodeId): void {
+  deposeClusterLeader(m, live, node);
+  if (node === m.self) standDown(m, live);
+  else if (live.leader?.leader === node) deposeCentralLeader(m, live);
+}
+
+function onReceived(m: Machine, change: ChangeOf<"received">, index: number): void {
+  const { id, submitter } = change.submission;
+  // The guest's host may die, so every host must be able to report everything.
+  const isServed = m.guests.pages.length > 0 && m.live?.ledger.maps.guests.has(submitter) === true;
+  if (isServed && !m.details.has(id)) beginDetail(m, id, submitter);
+  const claimedAt =
+    m.live === null ? undefined : unattestedClaim(m.live.ledger, change.submission, provenTime(m, m.live, id));
+  if (claimedAt !== undefined && (m.outbox.has(id) || collects(m))) {
+    notify(m, { type: "submission-delayed", submission: id, submitter, claimedAt, at: change.submission.at });
+  }
+  notifyOfChange(m, change, index);
+  notifyWatchers(m, id);
+}
+
+function onAssigned(m: Machine, change: ChangeOf<"assigned">, index: number): void {
+  notifyOfChange(m, change, index);
+  notifyWatchers(m, change.submission.id);
+}
+
+function onSettled(m: Machine, live: Live, change: ChangeOf<"settled">, index: number): void {
+  const { submission, verdict } = change;
+  const { id } = submission;
+  notifyOfChange(m, change, index);
+  settleDetail(m, id, verdict.voters);
+  forget(m, live, submission);
+  onSettledAtEvaluator(m, live, submission, verdict);
+}
+
+/** The old verdict is in force until the rejudging is applied. */
+function onRejudged(m: Machine, live: Live, change: Extract<LedgerChange, { readonly type: "rejudged" }>): void {
+  const { submission } = change;
+  const [before, after] = [change.before, change.verdict].map((verdict) =>
+    nameOf(verdict && readableVerdict(m, submission, verdict)),
+  ) as [Verdict, Verdict];
+  notify(m, { type: "rejudged", submission: submission.id, before, after });
+  forget(m, live, submission);
+  onSettledAtEvaluator(m, live, submission, null);
+}
+
+function nameOf(verdict: LedgerVerdict | null): Verdict {
+  return verdict?.statement.verdict ?? "JE";
+}
+
+function onDeadLetter(m: Machine, live: Live, submission: LedgerSubmission): void {
+  const { id, submitter, problem } = submission;
+  notify(m, { type: "dead-letter", submission: id, submitter, problem });
+  forget(m, live, submission);
+}
+
+/** The central leader logs clusters' leaders as they come, so that they get work. */
+export function logClusterLeader(m: Machine, live: Live, certificate: LeaderCertificate): void {
+  const { leading } = live;
+  if (leading?.status !== "active" || certificate.cluster === null) return;
+  if (certificate.session !== sessionOfTerm(leading.term)) return;
+  const logged = live.ledger.leaders.get(certificate.cluster);
+  if (logged !== undefined && logged.round >= certificate.round) return;
+  if ((leading.leadersQueued.get(certificate.cluster) ?? -1) >= certificate.round) return;
+  leading.leadersQueued.set(certificate.cluster, certificate.round);
+  enqueue(m, live, { type: "entry", entry: { type: "cluster-leader", certificate } });
+}
+
+export function logKnownLeaders(m: Machine, live: Live): void {
+  for (const certificate of live.sessions[0]?.leaders.values() ?? []) logClusterLeader(m, live, certificate);
+}
+
+/** A new draw within the session makes the log forget the clusters' leaders, even if the clusters stay the same. */
+function logLeadersAgain(m: Machine, live: Live, session: number): void {
+  if (live.leading === null || sessionOfTerm(live.leading.term) !== session) return;
+  live.leading.leadersQueued.clear();
+  logKnownLeaders(m, live);
+}

@@ -1,0 +1,63 @@
+/** What a node keeps about its own and its guests' submissions, beside the log. */
+import type { Hash, Instant, NodeId, SignedMessage, Submission, TestResult } from "../../src/model/index.ts";
+
+export interface OutboxItem {
+  readonly message: SignedMessage;
+  readonly submission: Submission;
+  refusal: string | null;
+  /** When this node got it, or restarted. */
+  readonly since: Instant;
+  /** Not before this instant, after a refusal with a time. */
+  retryAt: Instant;
+  attempts: number;
+}
+
+/** evaluation/shortage: machines that could judge a submission. */
+export interface Shortage {
+  readonly there: number;
+  readonly needed: number;
+  /** The missing machine is a trusted judge. */
+  readonly trusted?: true;
+}
+
+export interface SubmissionDetail {
+  /** True if the signer is a guest that this node may serve. */
+  readonly isGuests: boolean;
+  /** The leader's last shortage report, valid until `until`. */
+  shortage: (Shortage & { readonly until: number }) | null;
+  progress: { readonly done: number; readonly total: number } | null;
+  tests: readonly TestResult[] | null;
+  compileLog: string | null;
+  /** For a guest at a secret level: the test results and compiler output, which only its browser can decrypt. */
+  sealed?: Uint8Array | undefined;
+  /** Reports from evaluators that knew the verdict before this node did. details.ts bounds them. */
+  early: ReadonlyMap<NodeId, EvaluatorReport>;
+}
+
+/** Running totals, because a host hears of every guest's submission. */
+export interface DetailUsage {
+  readonly own: { count: number; bytes: number };
+  readonly guests: { count: number; bytes: number };
+  earlyBytes: number;
+  /** The details that got a report or were forgotten. Only a driver that stores them sets this, and it empties it. */
+  changed: Set<Hash> | null;
+}
+
+/** The details that an evaluator sends to the submitter beside the verdict. */
+export interface EvaluatorReport {
+  readonly tests: readonly TestResult[] | null;
+  readonly compileLog: string | null;
+  readonly sealed?: Uint8Array;
+}
+
+/** Attestations of one submission that the log does not reflect yet. */
+export interface Attested {
+  /** Null if this node does not have it, or has it in its outbox. */
+  submission: SignedMessage | null;
+  readonly attestations: Map<NodeId, SignedMessage>;
+  readonly since: Instant;
+  retryAt: Instant;
+  attempts: number;
+  /** How often the attestations were sent without the submission. */
+  offers: number;
+}
