@@ -96,7 +96,7 @@ function teamOf(ledger: Ledger, action: Action): string | null {
     return names.slice(0, TEAMS_NAMED_MAX).join(", ") + (names.length > TEAMS_NAMED_MAX ? ", …" : "");
   }
   const node =
-    action.type === "disqualify" || action.type === "extra-time"
+    action.type === "disqualify" || action.type === "extra-time" || action.type === "restart-window"
       ? action.node
       : action.type === "answer"
         ? ledger.administration.questions.get(action.question)?.asker

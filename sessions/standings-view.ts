@@ -2,7 +2,13 @@
  * The data from which a page computes the scoreboard of any moment: the logged submissions, without the verdicts that
  * the freeze hides from this node.
  */
-import { type JudgedSubmission, type ScoringRules, type Team, teamDetailsOf } from "../src/contest/index.ts";
+import {
+  type JudgedSubmission,
+  type ScoringRules,
+  type Team,
+  teamDetailsOf,
+  withoutOwnTimes,
+} from "../src/contest/index.ts";
 import { hiddenFrom } from "../src/ledger/administration/orders.ts";
 import { judged, type LedgerSubmission } from "../src/ledger/submission.ts";
 import type { Hash, Instant } from "../src/model/index.ts";
@@ -27,7 +33,12 @@ export function standingsView(m: Machine): StandingsView | null {
   if (live === null) return null;
   const { rules, teams } = live.ledger.standings;
   if (isClosed(m))
-    return { rules: { ...rules, starts: {}, extraMs: {} }, teams: [], submissions: [], ...hiddenAndBlocks(m) };
+    return {
+      rules: { ...withoutOwnTimes(rules), starts: {}, extraMs: {} },
+      teams: [],
+      submissions: [],
+      ...hiddenAndBlocks(m),
+    };
   return {
     rules,
     teams: [...teams.values()].map((team) => ({ id: team.id, displayName: team.displayName, ...teamDetailsOf(team) })),

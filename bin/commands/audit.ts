@@ -154,6 +154,7 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
       excluded: log.excluded,
       overrides: overridesIn(log),
       extraTime: log.timeline.extraMs ?? {},
+      restarts: log.timeline.restarts ?? {},
       remarks,
       judge: { ...(judge && profileOfRecord(judge)), profile: manifest.judgeProfile, build: buildOf(audited) },
       packs: (manifest.packs ?? []).map((pack) => ({
@@ -189,6 +190,8 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
   for (const [team, name] of log.names) {
     const extraMs = log.timeline.extraMs?.[team] ?? 0;
     if (extraMs > 0) print(`  extra time: ${printable(name)} ${formatDuration(extraMs)}`);
+    const restarts = log.timeline.restarts?.[team]?.length ?? 0;
+    if (restarts > 0) print(`  window restarted: ${printable(name)}, ${counted(restarts, "time")}`);
   }
   for (const node of log.excluded)
     print(`  ${styled("yellow", `proved to have lied: ${printable(log.names.get(node) ?? "")} ${shortId(node)}`)}`);

@@ -1,4 +1,4 @@
-/** `dikast begin` and `dikast contest extra-time`: individual windows and extra time. */
+/** `dikast begin`, `dikast contest extra-time` and `restart-window`: individual windows and extra time. */
 import type { Command } from "commander";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { formatDuration } from "../../src/model/format.ts";
@@ -50,6 +50,21 @@ export function registerExtraTime(contest: Command): void {
         const wish = { type: "extra-time", node, extraMs, reason: options.reason } as const;
         const done = `${printable(displayName)} has ${extraMs === 0 ? "no" : `${formatDuration(extraMs)} of`} extra time`;
         await deliver(api, options, { type: "order", wish }, done);
+      });
+    });
+}
+
+export function registerRestartWindow(contest: Command): void {
+  withSharedOptions(contest.command("restart-window"))
+    .description("let a team press Start again, for a whole new window; its submissions keep counting")
+    .argument("<team>", "its name, or a part of it")
+    .option("--reason <text>", "for the audit log, which every machine has", "")
+    .action(async (named: string, options: ExtraTimeOptions) => {
+      await withApi(options, async (api) => {
+        const { team: node, displayName, extraMs } = await api.call("jury-team", { team: named });
+        const wish = { type: "restart-window", node, reason: options.reason } as const;
+        const extra = extraMs === 0 ? "" : `, and keeps ${formatDuration(extraMs)} of extra time`;
+        await deliver(api, options, { type: "order", wish }, `${printable(displayName)} can start again${extra}`);
       });
     });
 }

@@ -151,6 +151,8 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   NO_STATEMENT: "The problem has no statement in that language.",
   NO_TIME_LIMIT: "The problem states no time limit.",
   NO_TOKEN: "The contest has no entry code, so its invites cannot expire.",
+  NO_RESTARTS: "The contest is too old to restart a window. Give extra time instead.",
+  NO_START: "The team has not pressed Start, so its window cannot be restarted.",
   NO_WINDOW: "The contest has no individual windows.",
   OPENING: "The contest is already starting.",
   OPEN_TESTS: "The contest keeps its tests secret, but the new tests are not encrypted for trusted judges.",

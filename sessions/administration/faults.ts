@@ -63,6 +63,8 @@ const SENTENCES: Readonly<Record<Exclude<AdministrationFailure, "unjudged" | "un
   "no-window": "this contest has no individual windows; it starts for everyone at once",
   "not-a-contestant": "only registered contestants can start",
   "started-already": "you have already started",
+  "no-start": "this team has not pressed Start, so there is no window to restart",
+  "no-restarts": "this contest was created by a version of dikast that cannot restart windows; give extra time instead",
   "start-paused": "the contest is paused; start when it resumes",
   "too-many": "too many requests are waiting; try again later",
 };

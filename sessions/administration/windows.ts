@@ -2,7 +2,7 @@
  * Individual windows at a node. Sages do not publish the statement keys of such a contest. A node asks for them once
  * the log entitles it, and a holder checks that in its own ledger before it answers (docs/guides/homework.md).
  */
-import { endOf, ownTimeline, type Timeline, withOvertime } from "../../src/contest/index.ts";
+import { currentStart, endOf, ownTimeline, type Timeline, withOvertime } from "../../src/contest/index.ts";
 import { isClosedTo, isContestant, validateStart } from "../../src/ledger/administration/windows.ts";
 import { nodeOf } from "../../src/ledger/clusters/team-seats.ts";
 import { trustedJudges } from "../../src/ledger/secrecy/judges.ts";
@@ -28,7 +28,7 @@ export function windowView(m: Machine): WindowView | undefined {
   if (live === null) return { durationMs: windowMs, startedAt: null, isClosed: true, mayStart: false };
   const { ledger } = live;
   const { timeline } = ledger.administration;
-  const startedAt = timeline.starts?.[self] ?? null;
+  const startedAt = currentStart(timeline, self) ?? null;
   return {
     durationMs:
       startedAt === null ? windowMs + (timeline.extraMs?.[self] ?? 0) : ownTimeline(timeline, self).durationMs,

@@ -25,7 +25,7 @@ import type { Live, Machine } from "../state.ts";
 import { validateNewSubmission, keepSubmission, notStartedMessage } from "../submissions/outbox.ts";
 import { reply } from "../submissions/watches.ts";
 import { isCountersigned, isCurrentLogin, LOGIN_RESET } from "../../src/ledger/administration/teams.ts";
-import { validateStartMessage } from "../../src/ledger/administration/windows.ts";
+import { loggedStart, validateStartMessage } from "../../src/ledger/administration/windows.ts";
 import { START_KIND } from "../../src/model/messages/jury.ts";
 
 /** Limits on unsettled submissions: per guest, per host, and their memory. */
@@ -54,7 +54,7 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
   if (message.kind === SUBMISSION_KIND) return respond(submitForGuest(m, live, message), true);
   if (message.kind !== QUESTION_KIND && message.kind !== DISPUTE_KIND && message.kind !== START_KIND)
     return respond(failed("not-a-guest", "guests can only start, submit, ask and dispute"), true);
-  const done = doneWith(live, message);
+  const done = doneWith(live, message, m.now);
   if (done !== undefined) return respond(done, true);
   const id = requestIdOf(message);
   const waiting = m.requests.get(id);
@@ -103,9 +103,9 @@ function roomFailure(m: Machine, message: SignedMessage): Omit<Failed, "type"> |
 }
 
 /** If the request is already logged, returns the reply that the guest missed. */
-function doneWith({ ledger }: Live, message: SignedMessage): ParticipantReply | undefined {
+function doneWith({ ledger }: Live, message: SignedMessage, now: number): ParticipantReply | undefined {
   const id: Hash = requestIdOf(message);
-  const at = message.kind === START_KIND ? ledger.administration.timeline.starts?.[message.signer] : undefined;
+  const at = message.kind === START_KIND ? loggedStart(ledger.administration.timeline, message, now) : undefined;
   if (at !== undefined) return { type: "started", id, at };
   if (!ledger.administration.requests.has(id)) return undefined;
   const asked = ledger.administration.questions.get(id);

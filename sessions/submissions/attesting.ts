@@ -3,7 +3,7 @@
  * without a receipt signs the time, stores both, and delivers them itself: the submitter may leave, and cannot take an
  * attested submission back.
  */
-import { isOver, ownTimeline } from "../../src/contest/index.ts";
+import { isOver, ownTimelineAt } from "../../src/contest/index.ts";
 import { attestedTime, recentCouncils, validateTime } from "../../src/ledger/attestation.ts";
 import {
   type Attestation,
@@ -150,7 +150,7 @@ export function provenTime(m: Pick<Machine, "now">, { attested, ledger }: Live, 
 function isGain({ ledger, attested }: Live, id: Hash, attestedAt: number, loggedAt: number): boolean {
   const submitter = ledger.submissions.get(id)?.submitter ?? attested.get(id)?.submission?.signer;
   const shared = ledger.administration.timeline;
-  const timeline = submitter === undefined ? shared : ownTimeline(shared, submitter);
+  const timeline = submitter === undefined ? shared : ownTimelineAt(shared, submitter, attestedAt);
   return loggedAt - attestedAt >= GAIN_MIN_MS || (isOver(timeline, loggedAt) && !isOver(timeline, attestedAt));
 }
 

@@ -26,7 +26,8 @@ import {
   utcText,
   supports,
 } from "../../src/model/index.ts";
-import { awaitsStart, isOverFor, isPaused } from "../../src/contest/index.ts";
+import { isOverFor, isPaused } from "../../src/contest/index.ts";
+import { mustStartFirst } from "../../src/ledger/administration/windows.ts";
 import type { CommandFailure, ParticipantCommand } from "../commands.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
 import { backOff, forward, notify, setTimer, signed, store } from "../effects.ts";
@@ -116,7 +117,7 @@ export function validateNewSubmission(
   if (isPaused(administration.timeline, m.now)) return fail("paused", pauseReason(administration.pausedFor));
   if (administration.disqualified.has(submitter))
     return fail("disqualified", "the organizers have disqualified this participant");
-  if (awaitsStart(administration.timeline, submitter) && !isOverFor(administration.timeline, submitter, m.now))
+  if (mustStartFirst(administration.timeline, submitter, m.now))
     return fail("not-started", "your time has not started; press Start on the page, or run `dikast begin`");
   const files = { ...command, companions: command.companions ?? [] };
   const problem = manifest.problems.find((each) => each.id === command.problem);

@@ -1,5 +1,5 @@
 /** Everything that honest nodes have shown their users as committed, on any branch of the log. */
-import { type Pause, signedBoardOf } from "../../src/contest/index.ts";
+import { type Pause, signedBoardOf, type Timeline } from "../../src/contest/index.ts";
 import type { LoggedAdminCommand } from "../../src/ledger/administration/state.ts";
 import { competes } from "../../src/ledger/clusters/history.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
@@ -27,6 +27,18 @@ export interface SeenFinalization {
 }
 
 /** A request that was retried across a partition can be committed on both branches, at different times. */
+interface LaterStart {
+  readonly team: NodeId;
+  readonly at: number;
+}
+
+function laterStartsOf({ laterStarts = {} }: Timeline): ReadonlyMap<string, LaterStart> {
+  const all = Object.entries<readonly number[]>(laterStarts).flatMap(([team, times]) =>
+    times.map((at) => ({ team: team as NodeId, at })),
+  );
+  return new Map(all.map((start) => [`start/${start.team}/${start.at}`, start]));
+}
+
 export class Sightings {
   readonly submissions = new Map<Hash, SeenSubmission>();
   /** Each command that took effect, with every time at which it did. */
@@ -41,6 +53,7 @@ export class Sightings {
   /** The highest serial number of each seat's transfers. */
   readonly transfers = new Map<NodeId, number>();
   readonly finalizations = new Map<Hash, SeenFinalization>();
+  readonly laterStarts = new Map<string, LaterStart>();
   hasPublishedKeys = false;
 
   add(ledger: Ledger): void {
@@ -55,6 +68,7 @@ export class Sightings {
       if (known !== at) this.restarted.add(team as NodeId);
       this.starts.set(team as NodeId, Math.min(at, known));
     }
+    for (const [key, start] of laterStartsOf(timeline)) this.laterStarts.set(key, start);
     for (const id of administration.questions.keys()) this.questions.add(id);
     for (const id of maps.guests.keys()) this.contestants.add(id);
     for (const member of maps.latecomers) if (competes(member)) this.contestants.add(member.id);
@@ -90,7 +104,8 @@ export class Sightings {
     this.finalizations.set(finalized.board, seen);
     const { maps } = ledger;
     const starts = Object.keys(timeline.starts ?? {}).map((team) => `start/${team}`);
-    for (const id of [...orders.map((order) => order.id), ...starts]) seen.includes.add(id);
+    for (const id of [...orders.map((order) => order.id), ...starts, ...laterStartsOf(timeline).keys()])
+      seen.includes.add(id);
     for (const known of [questions, maps.members, maps.guests]) for (const id of known.keys()) seen.includes.add(id);
     seen.rows ??= rowsOf(ledger);
   }

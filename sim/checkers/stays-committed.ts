@@ -131,6 +131,10 @@ function* brokenTimeline(seen: Sightings, ledger: Ledger, isBinding: IsBinding):
     const startsAt = timeline.starts?.[team] ?? Number.POSITIVE_INFINITY;
     if (isBinding(`start/${team}`) && startsAt > at) yield "a team's window has lost its start";
   }
+  for (const [key, { team, at }] of seen.laterStarts) {
+    const isKept = timeline.laterStarts?.[team]?.some((start) => start <= at) === true;
+    if (isBinding(key) && !isKept) yield "a restarted window has lost its start";
+  }
 }
 
 function* brokenSubmissions(seen: Sightings, ledger: Ledger, isInResults: IsBinding): Generator<string> {
@@ -181,6 +185,8 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
     }
     case "extra-time":
       return administration.timeline.extraMs?.[action.node] === action.extraMs;
+    case "restart-window":
+      return administration.timeline.restarts?.[action.node]?.some((restartedAt) => restartedAt <= at) === true;
     case "disqualify":
       return administration.disqualified.has(action.node) === action.out;
     case "judge":

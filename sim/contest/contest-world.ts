@@ -212,7 +212,16 @@ export class ContestWorld {
     });
   }
 
-  #request(planned: PlannedRequest): void {
+  /** A team whose window was restarted presses Start a little later, once on each of its devices. */
+  startAgain(team: NodeId): void {
+    const random = this.world.randomness.stream(-1, `start-again/${team}/${this.world.now}`);
+    const later = (press: () => void): void => void this.world.after(random.between(1000, 8000) * 1000, press);
+    const contestant = this.nodeOf.get(team);
+    if (contestant !== undefined) later(() => this.#request({ type: "start", contestant }));
+    for (const browser of this.guests.browsers.get(team) ?? []) later(() => browser.request({ type: "start" }));
+  }
+
+  #request(planned: Omit<PlannedRequest, "atMs">): void {
     const again = (): void => this.retry(() => this.#request(planned));
     if (this.world.hosts[planned.contestant]?.status !== "up") return again();
     const command = planned.type === "start" ? { type: "start" } : { type: "ask", problem: null, text: "Is n > 0?" };

@@ -62,6 +62,7 @@ export class GuestCrowd {
   readonly registered = new Set<number>();
   /** The newest login key of each team whose login was reset. Only its first device signs in again. */
   readonly logins = new Map<string, Signer>();
+  readonly browsers = new Map<string, readonly Pick<Browser, "request">[]>();
   readonly #place: GuestLocation;
   readonly #signers: readonly Signer[];
   readonly #hosts: readonly number[];
@@ -85,6 +86,7 @@ export class GuestCrowd {
       const browsers = nodesFrom(0, devices).map(
         (device) => new Browser(this.#place, guest, device, this.#signers[guest] as Signer, this.#hosts, this),
       );
+      this.browsers.set((this.#signers[guest] as Signer).id, browsers);
       for (const browser of browsers) world.at(comesMs * 1000, () => browser.look());
       for (const [index, { atMs, ...planned }] of submissions.entries())
         world.at(atMs * 1000, () => browsers[index % devices]?.submit(index, planned));
@@ -218,7 +220,7 @@ class Browser {
   }
 
   /** Presses Start or asks a question, and tries the next host if this one refuses. */
-  request(planned: PlannedRequest): void {
+  request(planned: Pick<PlannedRequest, "type">): void {
     const { world, contest } = this.#place;
     const again = (): void => {
       this.#host = (this.#host + 1) % Math.max(1, this.#hosts.length);

@@ -159,6 +159,12 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
       extraMs: random.between(1000, 10_000),
       reason,
     })),
+  "restart-window": ({ ledger, random }) =>
+    withAny(random, Object.keys(ledger.administration.timeline.starts ?? {}) as NodeId[], (node) => ({
+      type: "restart-window",
+      node,
+      reason,
+    })),
   finalize: ({ scenario, random }) => ({
     type: "finalize",
     ...(isSecretLevel(scenario) && random.chance(0.3) ? { withholdKeys: true } : {}),

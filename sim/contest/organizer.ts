@@ -22,6 +22,7 @@ interface OrganizedWorld {
   readonly nodeOf: ReadonlyMap<NodeId, number>;
   stateOf(host: Host): ParticipantState | undefined;
   retry(attempt: () => void): void;
+  startAgain(team: NodeId): void;
 }
 
 /** A running node that has the log, and the organizer in front of it. */
@@ -131,6 +132,7 @@ export class Organizer {
     this.#at.world.command(node, body, (answer) => {
       const reply = answer as ParticipantReply;
       if (reply.type === "failed") onRefused?.();
+      if (reply.type === "ordered" && command.type === "restart-window") this.#at.startAgain(command.node);
       if (reply.type !== "ordered" || command.type !== "teams") return;
       for (const { id, login } of command.teams) {
         const signer = login && this.#logins.get(login);

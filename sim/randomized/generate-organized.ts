@@ -131,7 +131,10 @@ function drawContest(seed: number): Scenario {
     workload: drawWorkload(stream("workload"), nodesFrom(sages, participants), moment, hasDeadLetters),
     guests,
     agenda: {
-      steps: drawSteps(stream("steps"), sages, moment, hasDeadLetters),
+      steps: [
+        ...drawSteps(stream("steps"), sages, moment, hasDeadLetters),
+        ...(hasWindows ? drawRestarts(stream("restarts"), sages, moment) : []),
+      ],
       requests: drawRequests(stream("requests"), contestants, moment, hasWindows),
       closesMs,
     },
@@ -203,6 +206,14 @@ function drawSteps(random: RandomStream, sages: number, moment: Moment, hasDeadL
       return types.map((type, index) => ({ atMs: (atMs += index * random.between(2000, 10_000)), seat, type }));
     })
     .sort((a, b) => a.atMs - b.atMs);
+}
+
+function drawRestarts(random: RandomStream, sages: number, moment: Moment): PlannedStep[] {
+  return Array.from({ length: random.pick([0, 1, 2, 4]) }, () => ({
+    atMs: moment(random),
+    seat: random.integer(sages),
+    type: "restart-window" as const,
+  }));
 }
 
 function drawRequests(

@@ -1,5 +1,5 @@
 /** The live endpoints: state, submissions, judgements, runs and clarifications. */
-import { cellOf, elapsedMs, endOf, ownTimeline, withOvertime } from "../contest/index.ts";
+import { cellOf, elapsedMs, endOf, ownElapsedMs, withOvertime } from "../contest/index.ts";
 import type { Hash, Instant } from "../model/index.ts";
 import { judged, type LedgerSubmission, type LedgerVerdict } from "../ledger/submission.ts";
 import { judgementTypeOf } from "./configuration.ts";
@@ -70,7 +70,7 @@ export function submissionObjectOf(view: ContestView, submission: LedgerSubmissi
 
 /** With individual windows this counts from the team's own start, so that clients compute the same penalties. */
 function contestTimeOf({ ledger }: ContestView, { submitter }: LedgerSubmission, at: Instant): string {
-  return durationOf(elapsedMs(ownTimeline(ledger.administration.timeline, submitter), at));
+  return durationOf(ownElapsedMs(ledger.administration.timeline, submitter, at));
 }
 
 function judgementIdOf(submission: LedgerSubmission, attempt: number): string {

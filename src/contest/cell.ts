@@ -1,8 +1,7 @@
 /** One team's standing in one problem, as a pure function of its submissions in the order of their receipts. */
 import type { BoardCell } from "./board.ts";
 import type { JudgedSubmission, ScoredProblem, ScoringRules } from "./rules.ts";
-import { elapsedMs } from "./timeline.ts";
-import { isOverFor, ownTimeline } from "./windows.ts";
+import { isScored, ownElapsedMs } from "./windows.ts";
 
 type Scale = Pick<ScoredProblem, "pointsMicros" | "fullScoreMicros" | "worstScoreMicros">;
 type Score = Pick<JudgedSubmission, "verdict" | "scoreMicros" | "awardedMicros">;
@@ -19,7 +18,7 @@ export function cellOf(
   submissions: readonly JudgedSubmission[],
   hiddenFrom: number | null,
 ): Omit<BoardCell, "first"> {
-  const counted = submissions.filter((each) => each.afterEnd === true || !isOverFor(rules, each.submitter, each.at));
+  const counted = submissions.filter((each) => isScored(rules, each));
   if (counted.length > 1) counted.sort((a, b) => a.at - b.at || a.index - b.index);
   const isHidden = (each: JudgedSubmission): boolean => hiddenFrom !== null && each.at >= hiddenFrom;
   return rules.type === "icpc"
@@ -142,5 +141,5 @@ export function isPending(each: JudgedSubmission): boolean {
 }
 
 function minutesOf(rules: ScoringRules, each: JudgedSubmission): number {
-  return Math.max(0, Math.floor(elapsedMs(ownTimeline(rules, each.submitter), each.at) / MINUTE_MS));
+  return Math.max(0, Math.floor(ownElapsedMs(rules, each.submitter, each.at) / MINUTE_MS));
 }

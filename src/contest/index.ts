@@ -36,6 +36,17 @@ export {
 } from "./standings.ts";
 export { rankText, type TeamDetails, teamDetailsOf } from "./team-details.ts";
 export { elapsedMs, endOf, instantOf, isOver, isPaused, type Pause, type Timeline } from "./timeline.ts";
-export { awaitsStart, extraTimeFromNow, isOverFor, isOverForAll, ownTimeline, withOvertime } from "./windows.ts";
+export {
+  awaitsStart,
+  currentStart,
+  extraTimeFromNow,
+  isOverFor,
+  isOverForAll,
+  ownElapsedMs,
+  ownTimeline,
+  ownTimelineAt,
+  withoutOwnTimes,
+  withOvertime,
+} from "./windows.ts";
 export * from "../compat/contest.ts";
 export { coresNeeded, describeCores, describeLevel, type JudgingLoad } from "./secrecy-advice.ts";

@@ -7,8 +7,7 @@ import type { Board, BoardCell, BoardRow } from "./board.ts";
 import { cellOf, isFull, isPending } from "./cell.ts";
 import type { JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
 import { teamDetailsOf } from "./team-details.ts";
-import { elapsedMs, isOver } from "./timeline.ts";
-import { ownTimeline } from "./windows.ts";
+import { isScored, ownElapsedMs } from "./windows.ts";
 
 /** By team. */
 export type Submissions = ReadonlyMap<NodeId, readonly JudgedSubmission[]>;
@@ -179,14 +178,13 @@ function firstSolvers(
   const places = new Map(wanted.map(({ id }, index) => [id, index]));
   for (const [team, made] of submissions) {
     if (!teams.has(team) || teams.get(team)?.unofficial) continue;
-    const own = ownTimeline(rules, team);
     for (const logged of made) {
       // With individual windows, the first team is the one that took the least time.
-      const each = rules.starts === undefined ? logged : { ...logged, at: elapsedMs(own, logged.at) as Instant };
+      const each =
+        rules.starts === undefined ? logged : { ...logged, at: ownElapsedMs(rules, team, logged.at) as Instant };
       const index = places.get(each.problem);
       if (index === undefined || isBefore(best[index], each)) continue;
-      if ((isOver(own, logged.at) && logged.afterEnd !== true) || (hiddenFrom !== null && logged.at >= hiddenFrom))
-        continue;
+      if (!isScored(rules, logged) || (hiddenFrom !== null && logged.at >= hiddenFrom)) continue;
       if (isFull(rules, wanted[index] as ScoredProblem, each)) best[index] = each;
       else if (isPending(each) && !isBefore(waiting[index], each)) waiting[index] = each;
     }

@@ -1,8 +1,7 @@
 /** Virtual participation: a finished contest's submissions, moved to a new start time. */
 import type { Instant } from "../model/index.ts";
 import type { JudgedSubmission, ScoringRules } from "./rules.ts";
-import { elapsedMs } from "./timeline.ts";
-import { ownTimeline } from "./windows.ts";
+import { ownElapsedMs, withoutOwnTimes } from "./windows.ts";
 
 export interface Replay {
   /** The contest's rules with the new start and without pauses. */
@@ -18,14 +17,14 @@ export function replayFrom(
   submissions: readonly JudgedSubmission[],
   startsAt: Instant,
 ): Replay {
-  const { windowMs = original.durationMs, starts: _starts, extraMs: _extraMs, ...shared } = original;
+  const { windowMs = original.durationMs, ...shared } = withoutOwnTimes(original);
   const durationMs = Math.min(windowMs, original.durationMs);
   return {
     rules: { ...shared, startsAt, durationMs, pauses: [] },
     submissions: submissions
       .map((each) => ({
         ...each,
-        at: (startsAt + elapsedMs(ownTimeline(original, each.submitter), each.at)) as Instant,
+        at: (startsAt + ownElapsedMs(original, each.submitter, each.at)) as Instant,
       }))
       .toSorted((a, b) => a.at - b.at || a.index - b.index),
     endsAt: (startsAt + durationMs) as Instant,

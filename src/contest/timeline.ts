@@ -16,11 +16,15 @@ export interface Timeline {
   readonly durationMs: number;
   /** In order and without overlap. Only the last one may be unfinished. */
   readonly pauses?: readonly Pause[];
-  /** The length of individual windows, if the contest has them. See `windows.ts` for these three fields. */
+  /** The length of individual windows, if the contest has them. See `windows.ts` for the remaining fields. */
   readonly windowMs?: number;
-  /** When each team pressed Start. */
+  /** When each team first pressed Start. */
   readonly starts?: Readonly<Record<NodeId, Instant>>;
   readonly extraMs?: Readonly<Record<NodeId, number>>;
+  /** When an organizer restarted each team's window, in order. */
+  readonly restarts?: Readonly<Record<NodeId, readonly Instant[]>>;
+  /** When each team pressed Start after a restart, in order. */
+  readonly laterStarts?: Readonly<Record<NodeId, readonly Instant[]>>;
 }
 
 /** The contest time at `at`, in milliseconds since the start (negative before it). Pauses do not count. */

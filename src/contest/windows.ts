@@ -1,14 +1,35 @@
 /** A team's own time: an individual window that opens when the team presses Start, and extra time. */
-import type { NodeId } from "../model/index.ts";
+import type { Instant, NodeId } from "../model/index.ts";
+import type { JudgedSubmission } from "./rules.ts";
 import { elapsedMs, isOver, type Timeline } from "./timeline.ts";
 
 /**
  * The timeline by which the team's submissions count. A window closes with the contest at the latest, and extra time
- * comes on top of that. A team that has not started yet has the contest's timeline.
+ * comes on top of that. A team that has yet to press Start has the contest's timeline.
  */
 export function ownTimeline(timeline: Timeline, team: NodeId): Timeline {
+  return timelineFrom(timeline, team, currentStart(timeline, team));
+}
+
+/** The timeline of a submission made at `at`. After a restart, earlier submissions stay in their own window. */
+export function ownTimelineAt(timeline: Timeline, team: NodeId, at: number): Timeline {
+  const later = timeline.laterStarts?.[team]?.findLast((start) => start <= at);
+  return timelineFrom(timeline, team, later ?? timeline.starts?.[team]);
+}
+
+/** The team's own contest time at `at`. */
+export function ownElapsedMs(timeline: Timeline, team: NodeId, at: number): number {
+  return elapsedMs(ownTimelineAt(timeline, team, at), at);
+}
+
+/** Undefined until the team presses Start, and again from a restart until it does so once more. */
+export function currentStart({ starts, restarts, laterStarts }: Timeline, team: NodeId): Instant | undefined {
+  const last = laterStarts?.[team]?.at(-1) ?? starts?.[team];
+  return last !== undefined && last > (restarts?.[team]?.at(-1) ?? -1) ? last : undefined;
+}
+
+function timelineFrom(timeline: Timeline, team: NodeId, startsAt: Instant | undefined): Timeline {
   const extraMs = timeline.extraMs?.[team] ?? 0;
-  const startsAt = timeline.starts?.[team];
   const { durationMs, windowMs = durationMs, pauses = [] } = timeline;
   if (startsAt === undefined)
     return extraMs === 0 ? timeline : { startsAt: timeline.startsAt, durationMs: durationMs + extraMs, pauses };
@@ -20,7 +41,15 @@ export function ownTimeline(timeline: Timeline, team: NodeId): Timeline {
 }
 
 export function isOverFor(timeline: Timeline, team: NodeId, at: number): boolean {
-  return isOver(ownTimeline(timeline, team), at);
+  return isOver(ownTimelineAt(timeline, team, at), at);
+}
+
+/**
+ * Whether a submission that is not practice is scored. After a restart all of them are, because the extra time that
+ * an earlier window had may have been taken back for the new one.
+ */
+export function isScored(timeline: Timeline, { submitter, at, afterEnd }: JudgedSubmission): boolean {
+  return afterEnd === true || timeline.restarts?.[submitter] !== undefined || !isOverFor(timeline, submitter, at);
 }
 
 /** The total extra time with which the team has `leftMs` left at `at`. */
@@ -30,8 +59,8 @@ export function extraTimeFromNow(timeline: Timeline, team: NodeId, at: number, l
 }
 
 /** Whether the team has yet to press Start. */
-export function awaitsStart({ windowMs, starts }: Timeline, team: NodeId): boolean {
-  return windowMs !== undefined && starts?.[team] === undefined;
+export function awaitsStart(timeline: Timeline, team: NodeId): boolean {
+  return timeline.windowMs !== undefined && currentStart(timeline, team) === undefined;
 }
 
 /** The contest's timeline, lengthened until the last team's extra time ends. */
@@ -48,4 +77,10 @@ export function withOvertime(timeline: Timeline): Timeline {
 /** Results and keys may be revealed only when no team can submit any more. */
 export function isOverForAll(timeline: Timeline, at: number): boolean {
   return isOver(withOvertime(timeline), at);
+}
+
+/** The timeline without anything that concerns single teams. */
+export function withoutOwnTimes<T extends Timeline>(timeline: T): T {
+  const { starts: _starts, extraMs: _extraMs, restarts: _restarts, laterStarts: _laterStarts, ...shared } = timeline;
+  return shared as T;
 }

@@ -5,9 +5,8 @@
 import {
   type Board,
   boardOf,
-  elapsedMs,
   isOverForAll,
-  ownTimeline,
+  ownElapsedMs,
   signedBoardOf,
   type Timeline,
 } from "../../src/contest/index.ts";
@@ -224,7 +223,7 @@ export function auditedContest({ ledger, chain }: LogAudit): AuditedContest {
       problem: submission.problem,
       language: submission.language,
       at: submission.at,
-      elapsedMs: elapsedMs(ownTimeline(ledger.administration.timeline, submission.submitter), submission.at),
+      elapsedMs: ownElapsedMs(ledger.administration.timeline, submission.submitter, submission.at),
       index: submission.index,
       practice: submission.practice,
       statement: submission.verdict?.statement ?? null,

@@ -49,6 +49,8 @@ export const CAPABILITIES = {
   revokedSolves: 4,
   /** A team of the roster that signs in on its own node is a member, with one seat. */
   teamSeats: 4,
+  /** An organizer can let a team open its individual window again. */
+  restarts: 4,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

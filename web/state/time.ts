@@ -1,6 +1,6 @@
 /** The contest clock. */
 import { computed, effect, signal } from "@preact/signals";
-import { elapsedMs, ownTimeline, type Timeline } from "../../src/contest/index.ts";
+import { elapsedMs, ownTimeline, ownTimelineAt, type Timeline } from "../../src/contest/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import { contestNow, life, status } from "./contest.ts";
 import { standings } from "./standings.ts";
@@ -53,7 +53,9 @@ export const clock = computed<ClockState>(() => {
 
 /** Converts an instant to the user's or a team's contest time in ms. Null while the start is unknown. */
 export function contestTimeOf(at: number, team?: NodeId): number | null {
-  const rules = team && standings.value?.fold.rules;
-  const own = rules ? ownTimeline(rules, team) : timeline.value;
+  // A submission from before one's own start belongs to a window that was restarted.
+  const contestant = team ?? (at < (timeline.value?.startsAt ?? 0) ? status.value?.node : undefined);
+  const rules = contestant && standings.value?.fold.rules;
+  const own = rules && contestant ? ownTimelineAt(rules, contestant, at) : timeline.value;
   return own && elapsedMs(own, at);
 }

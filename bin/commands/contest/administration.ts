@@ -9,7 +9,7 @@ import { type SharedOptions, withSharedOptions } from "../../support/options.ts"
 import { signedDuration } from "../../support/durations.ts";
 import { byPrefix, FORCE_HELP, sendAdminCommand, sendIrreversibleCommand } from "../../support/admin-commands.ts";
 import { counted, print, printable, printJson, shortId, styled, table } from "../../support/output.ts";
-import { registerExtraTime } from "../homework.ts";
+import { registerExtraTime, registerRestartWindow } from "../homework.ts";
 import { mergeText } from "./merges.ts";
 
 export function registerAdministration(contest: Command): void {
@@ -33,6 +33,7 @@ export function registerAdministration(contest: Command): void {
       await sendAdminCommand(options, { type: "extend", byMs: signedDuration(text) }, done);
     });
   registerExtraTime(contest);
+  registerRestartWindow(contest);
   withSharedOptions(contest.command("pause"))
     .description("stop the contest's clock: no submissions until you resume; the end moves by the length of the pause")
     .option("--reason <text>", "shown to all participants", "")

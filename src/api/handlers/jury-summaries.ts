@@ -1,6 +1,6 @@
 /** The jury's page for a team and for a problem. Both look behind the freeze. */
 import { boardOf } from "../../../sessions/index.ts";
-import { type BoardCell, type BoardRow, endOf, ownTimeline, type Timeline } from "../../contest/index.ts";
+import { type BoardCell, type BoardRow, currentStart, endOf, ownTimeline, type Timeline } from "../../contest/index.ts";
 import { rankedOf } from "../../ledger/clusters/history.ts";
 import type { Instant, NodeId } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
@@ -16,7 +16,7 @@ export interface TeamTime {
 }
 
 export function timeOf(timeline: Timeline, team: NodeId): TeamTime {
-  const startedAt = timeline.windowMs === undefined ? timeline.startsAt : (timeline.starts?.[team] ?? null);
+  const startedAt = timeline.windowMs === undefined ? timeline.startsAt : (currentStart(timeline, team) ?? null);
   const endsAt = startedAt === null ? null : endOf(ownTimeline(timeline, team));
   return { startedAt, endsAt, extraMs: timeline.extraMs?.[team] ?? 0 };
 }

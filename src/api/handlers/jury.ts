@@ -1,6 +1,6 @@
 /** The jury's view of submissions. Nodes store no outputs, so tests are shown by running the program again. */
 import { logOf, submissionOf, type SubmissionView } from "../../../sessions/index.ts";
-import { elapsedMs, isFull, ownTimeline, pointsOf } from "../../contest/index.ts";
+import { isFull, ownElapsedMs, pointsOf } from "../../contest/index.ts";
 import { displayNameOf } from "../../ledger/clusters/history.ts";
 import { currentRevision, judgedRevision, testsAt } from "../../ledger/secrecy/tests.ts";
 import { judged, type LedgerSubmission } from "../../ledger/submission.ts";
@@ -206,6 +206,6 @@ export function viewOf(node: ServiceNode, { id, submitter, at }: LedgerSubmissio
   return {
     ...(submissionOf(node.state, id) as SubmissionView),
     displayName: nameOf(node, submitter),
-    elapsedMs: timeline === undefined ? 0 : elapsedMs(ownTimeline(timeline, submitter), at),
+    elapsedMs: timeline === undefined ? 0 : ownElapsedMs(timeline, submitter, at),
   };
 }

@@ -47,7 +47,7 @@ import { applySecrecyCommand, validateAgainstSecrecy, validateSecrecyCommand } f
 import { rotateSourceKey } from "../secrecy/source-keys.ts";
 import { applyTeams, describedTeamsOf, validateTeams } from "./teams.ts";
 import { applyOverride, validateOverride } from "./overrides.ts";
-import { applyExtraTime, setTimeline, validateExtraTime } from "./windows.ts";
+import { applyExtraTime, applyRestart, setTimeline, validateExtraTime, validateRestart } from "./windows.ts";
 
 /** Decodes an admin command. Neither its signature nor its signer's authority is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -108,6 +108,8 @@ function validateAction(ledger: Ledger, action: Action, at: number): AdminComman
       return validateOverride(ledger, action);
     case "extra-time":
       return validateExtraTime(ledger, action, at);
+    case "restart-window":
+      return validateRestart(ledger, action.node, at);
     case "pause":
       if (isOverForAll(administration.timeline, at)) return "over";
       return isPaused(administration.timeline, at) ? "paused" : undefined;
@@ -269,6 +271,9 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       return;
     case "extra-time":
       applyExtraTime(ledger, action);
+      return;
+    case "restart-window":
+      applyRestart(ledger, action.node);
       return;
     case "pause":
       administration.pausedFor = action.reason;

@@ -2,6 +2,7 @@
 import {
   awaitsStart,
   elapsedMs,
+  isOver,
   isOverFor,
   isOverForAll,
   isPaused,
@@ -56,16 +57,39 @@ export function validateStart(ledger: Ledger, team: NodeId, at: number): StartEr
   if (!awaitsStart(timeline, team)) return "started-already";
   if (at < timeline.startsAt) return "not-started";
   if (isPaused(timeline, at)) return "start-paused";
-  return finalized !== null || isOverFor(timeline, team, at) ? "over" : undefined;
+  return finalized !== null || isOver(ownTimeline(timeline, team), at) ? "over" : undefined;
 }
 
 /** The caller checks the signatures. */
 export function validateStartMessage(ledger: Ledger, message: SignedMessage, at: number): StartError | undefined {
   const body = message.kind === START_KIND ? decodeBody(START_KIND, message.body) : undefined;
   if (body === undefined) return "not-a-contestant";
-  return isCurrentLogin(ledger, message.signer, body.login?.key)
-    ? validateStart(ledger, message.signer, at)
-    : "login-reset";
+  if (!isCurrentLogin(ledger, message.signer, body.login?.key)) return "login-reset";
+  const restartedAt = ledger.administration.timeline.restarts?.[message.signer]?.at(-1) ?? -1;
+  return (
+    validateStart(ledger, message.signer, at) ?? (Math.min(body.at, at) > restartedAt ? undefined : "started-already")
+  );
+}
+
+/** The time of the restart that this message, logged at `at`, follows. Undefined for the team's first start. */
+export function restartBefore({ restarts }: Timeline, message: SignedMessage, at: number): Instant | undefined {
+  const signedAt = Math.min(decodeBody(START_KIND, message.body)?.at ?? 0, at);
+  return restarts?.[message.signer]?.findLast((restartedAt) => restartedAt < signedAt);
+}
+
+/** When the window that this message asks for was opened, if it was. */
+export function loggedStart(timeline: Timeline, message: SignedMessage, at: number): Instant | undefined {
+  const restartedAt = restartBefore(timeline, message, at);
+  if (restartedAt === undefined) return timeline.starts?.[message.signer];
+  return timeline.laterStarts?.[message.signer]?.find((start) => start > restartedAt);
+}
+
+/** Each restart opens one window. If a fork leaves two starts for it, the first one counts. */
+export function addLaterStart(ledger: Ledger, team: NodeId, at: Instant): void {
+  const { restarts, laterStarts } = ledger.administration.timeline;
+  const all = [...(laterStarts?.[team] ?? []), at].sort((a, b) => a - b);
+  const firsts = (restarts?.[team] ?? []).flatMap((restartedAt) => all.find((start) => start > restartedAt) ?? []);
+  setTimeline(ledger, { laterStarts: { ...laterStarts, [team]: [...new Set(firsts)] } });
 }
 
 /** Only the team's own signature opens its window, so a leader cannot run down a rival's time. */
@@ -81,14 +105,44 @@ export function applyStart(
   if (!verifyMessage(verifier, ledger.basis.contest, message) || !isCountersigned(verifier, ledger, message))
     return voided("start", "forged");
   const at = block.at as Instant;
-  setTimeline(ledger, { starts: { ...ledger.administration.timeline.starts, [team]: at } });
+  const { starts } = ledger.administration.timeline;
+  if (starts?.[team] === undefined) setTimeline(ledger, { starts: { ...starts, [team]: at } });
+  else addLaterStart(ledger, team, at);
   return { type: "started", team, at };
 }
 
-/** Whether a submission of this time comes before the team's window. After the end it is practice instead. */
+/** Whether a submission of this time comes before the team's first window. After the end it is practice instead. */
 export function isBeforeWindow(timeline: Timeline, team: NodeId, at: number): boolean {
   if (timeline.windowMs === undefined) return false;
-  return awaitsStart(timeline, team) ? !isOverFor(timeline, team, at) : at < ownTimeline(timeline, team).startsAt;
+  const startsAt = timeline.starts?.[team];
+  return startsAt === undefined ? !isOverFor(timeline, team, at) : at < startsAt;
+}
+
+export function mustStartFirst(timeline: Timeline, team: NodeId, at: number): boolean {
+  return awaitsStart(timeline, team) && !isOver(ownTimeline(timeline, team), at);
+}
+
+type RestartError = "no-restarts" | "no-window" | "no-start" | "over";
+
+/** A window closes with the contest, so after its end only extra time can help. */
+export function validateRestart(ledger: Ledger, team: NodeId, at: number): RestartError | undefined {
+  const { timeline } = ledger.administration;
+  if (!supports(ledger.basis.manifest, "restarts")) return "no-restarts";
+  if (timeline.windowMs === undefined) return "no-window";
+  if (awaitsStart(timeline, team)) return "no-start";
+  return isOver(timeline, at) ? "over" : undefined;
+}
+
+/**
+ * A restart takes nothing away: what the team submits until its next start still belongs to the old window. The times
+ * are read from the commands, because a merge can add a command or move it to an earlier time.
+ */
+export function applyRestart(ledger: Ledger, team: NodeId): void {
+  const { orders, timeline } = ledger.administration;
+  const times = orders.flatMap(({ action, at }) =>
+    action.type === "restart-window" && action.node === team ? [at] : [],
+  );
+  setTimeline(ledger, { restarts: { ...timeline.restarts, [team]: times.sort((a, b) => a - b) } });
 }
 
 type ExtraTime = Extract<Action, { readonly type: "extra-time" }>;

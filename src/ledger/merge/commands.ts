@@ -3,6 +3,7 @@ import { type Action, type Instant, requestIdOf } from "../../model/index.ts";
 import type { SignedFact } from "../../model/messages/merge.ts";
 import { carryOut, openOrder, validateAdminCommand } from "../administration/orders.ts";
 import type { AdminCommandError, LoggedAdminCommand } from "../administration/state.ts";
+import { applyRestart } from "../administration/windows.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import type { DeferredCommand, MergeDraft } from "./state.ts";
 
@@ -16,6 +17,7 @@ export function mergeCommand(ledger: Ledger, draft: MergeDraft, { message, at }:
   const place = orders.findIndex(({ id }) => id === order.id);
   if (place >= 0) {
     if (at < (orders[place] as LoggedAdminCommand).at) orders[place] = order;
+    if (order.action.type === "restart-window") applyRestart(ledger, order.action.node);
     return [];
   }
   if (draft.commands.some(({ id }) => id === order.id) || deferred.some((each) => each.order.id === order.id))
@@ -108,6 +110,7 @@ function subjectOf(action: Action): string | undefined {
 function meaningOf(action: Action, fault: AdminCommandError): "applies" | "redundant" | "conflicts" {
   if (fault === "finalized") return action.type === "finalize" ? "redundant" : "conflicts";
   if (fault === "final-tests-begun") return "conflicts";
+  if (action.type === "restart-window") return "applies";
   if (DERIVED.has(action.type) || fault === "too-short" || fault === "not-overridden") return "applies";
   // The ruling has been public since before the merge.
   if (fault === "wrongly-sealed" && action.type === "override" && action.ruling.type === "open") return "applies";

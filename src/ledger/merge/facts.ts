@@ -17,6 +17,7 @@ import { type Fact, MERGE_KIND, type ReceiptFact, type SignedFact } from "../../
 import { openAdmission } from "../administration/late-admission.ts";
 import { openOrder } from "../administration/orders.ts";
 import type { LoggedAdminCommand } from "../administration/state.ts";
+import { loggedStart } from "../administration/windows.ts";
 import { takesPart } from "../clusters/history.ts";
 import type { Ledger } from "../state.ts";
 import type { LedgerSubmission } from "../submission.ts";
@@ -98,7 +99,7 @@ function timeOf(ledger: Ledger, commands: Commands, { message, at }: SignedFact)
   const { administration, maps } = ledger;
   const id = requestIdOf(message);
   if (message.kind === ORDER_KIND) return commands.get(id)?.at;
-  if (message.kind === START_KIND) return administration.timeline.starts?.[message.signer];
+  if (message.kind === START_KIND) return loggedStart(administration.timeline, message, at);
   if (message.kind === QUESTION_KIND)
     return administration.requests.has(id) ? (administration.questions.get(id)?.at ?? at) : undefined;
   if (message.kind === AUTHORITY_KIND)

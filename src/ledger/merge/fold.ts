@@ -21,7 +21,7 @@ import { mayOrder } from "../administration/authority.ts";
 import { admit, openAdmission } from "../administration/late-admission.ts";
 import { hiddenFrom } from "../administration/orders.ts";
 import { openQuestion, recordQuestion } from "../administration/questions.ts";
-import { isContestant, setTimeline } from "../administration/windows.ts";
+import { addLaterStart, isContestant, loggedStart, restartBefore, setTimeline } from "../administration/windows.ts";
 import { participantIn, takesPart } from "../clusters/history.ts";
 import { recordReceipt } from "../receipts.ts";
 import { sealLater } from "../secrecy/freeze.ts";
@@ -129,15 +129,17 @@ function mergeSigned(ledger: Ledger, draft: MergeDraft, fact: SignedFact, verifi
   return [admit(ledger, admission)];
 }
 
-/** A team has one window, which opens when it first pressed Start on either branch. */
+/** A window opens when the team first pressed Start for it on either branch. */
 function mergeStart(ledger: Ledger, draft: MergeDraft, { message, at }: SignedFact): readonly LedgerChange[] {
   const { timeline, finalized } = ledger.administration;
   const team = message.signer;
-  const known = timeline.starts?.[team];
+  const known = loggedStart(timeline, message, at);
   if (timeline.windowMs === undefined || !isContestant(ledger, team) || finalized !== null || known === at) return [];
-  if (known !== undefined && !draft.startedTwice.includes(team)) draft.startedTwice.push(team);
+  const isFirst = restartBefore(timeline, message, at) === undefined;
+  if (isFirst && known !== undefined && !draft.startedTwice.includes(team)) draft.startedTwice.push(team);
   if (known !== undefined && known < at) return [];
-  setTimeline(ledger, { starts: { ...timeline.starts, [team]: at } });
+  if (isFirst) setTimeline(ledger, { starts: { ...timeline.starts, [team]: at } });
+  else addLaterStart(ledger, team, at as Instant);
   draft.starts += 1;
   return [{ type: "started", team, at: at as Instant }];
 }

@@ -36,9 +36,14 @@ export const juryActions = [
     extraMs: integer(0, DURATION_MS_MAX),
     reason: text(REASON_CHARACTERS_MAX),
   }),
+  /** Lets a team that has started press Start once more, for a whole new window. */
+  struct({ type: literal("restart-window"), node: nodeId, reason: text(REASON_CHARACTERS_MAX) }),
 ] as const;
 
-/** Signed by a contestant. The window opens at the time of the block that logs it, whatever `at` says. */
+/**
+ * Signed by a contestant. The window opens at the time of the block that logs it. `at` only ties the message to a
+ * restart, so that no one can open a team's new window with its old message.
+ */
 export const start = struct({ at: integer(0, INSTANT_MAX), login: countersignature });
 
 export const statementRequest = struct({ at: integer(0, INSTANT_MAX) });

@@ -5,11 +5,14 @@ import { boardOf, handleEvent, standingsView, statusOf } from "../../../sessions
 import { idealKeys } from "../../../sim/index.ts";
 import {
   boardOf as boardOfStandings,
+  cellOf,
+  isOverFor,
   newStandings,
   ownTimeline,
   record,
   replayFrom,
 } from "../../../src/contest/index.ts";
+import { validateStartMessage } from "../../../src/ledger/administration/windows.ts";
 import { validateTime } from "../../../src/ledger/attestation.ts";
 import { applyBlock } from "../../../src/ledger/fold.ts";
 import { encodeBody, hashOfText, signMessage, validateManifest } from "../../../src/model/index.ts";
@@ -135,6 +138,38 @@ test("extra time: one team submits after the end, and nothing is revealed or fin
   assert.equal(network.order({ type: "unfreeze" }).type, "ordered");
   assert.partialDeepStrictEqual(network.board().rows[0], { displayName: "team 1", solved: 1, penaltyMinutes: 3 });
   assert.equal(network.order({ type: "finalize" }).type, "ordered");
+});
+
+test("windows: after a restart, only a new Start opens a whole window, and earlier submissions keep their time", () => {
+  const { network, signed } = homework();
+  const { signer: team } = network.machines[1];
+  const restart = () => network.order({ type: "restart-window", node: team.id, reason: "" });
+  const status = () => statusOf(network.machines[1].state);
+  assert.equal(restart().code, "no-start");
+  const { at: firstAt } = network.ask(1, { type: "start" }, 2000).at(-1);
+  network.order({ type: "extra-time", node: team.id, extraMs: MINUTE, reason: "" });
+  network.run(firstAt + 4 * MINUTE);
+  assert.equal(status().phase, "ended");
+
+  assert.equal(restart().type, "ordered");
+  assert.equal(network.order({ type: "extra-time", node: team.id, extraMs: 0, reason: "" }).type, "ordered");
+  assert.partialDeepStrictEqual(status(), { phase: "running", window: { startedAt: null, mayStart: true } });
+  assert.throws(() => network.submit(1, "y"), /not-started/);
+  const { ledger } = network.machines[0].state.live;
+  assert.equal(validateStartMessage(ledger, signed(team, "start", { at: firstAt }), network.now), "started-already");
+
+  network.wait(MINUTE);
+  const { at: secondAt } = network.ask(1, { type: "start" }, 2000).at(-1);
+  assert.equal(status().endsAt, secondAt + 2 * MINUTE);
+  assert.equal(network.ask(1, { type: "start" }).at(-1).code, "started-already");
+  const { rules } = network.machines[0].state.live.ledger.standings;
+  const minutesOf = (at) =>
+    cellOf(rules, PROBLEMS[0], [{ submitter: team.id, at, index: 0, verdict: "AC" }], null).minutes;
+  assert.deepEqual([firstAt + 2.5 * MINUTE, secondAt + 1.5 * MINUTE].map(minutesOf), [2, 1]);
+  const isPractice = (at) => isOverFor(rules, team.id, at);
+  assert.deepEqual([secondAt - 1, secondAt, secondAt + 2 * MINUTE].map(isPractice), [true, false, true]);
+  network.run(STARTS_AT + 10 * MINUTE);
+  assert.equal(restart().code, "over");
 });
 
 test("windows: times count from the own start without pauses, and the closing cuts a window short", () => {

@@ -1,7 +1,9 @@
-/** The button and the dialog that give one team extra time, or its whole window again. */
+/** The buttons and dialogs that give one team extra time, or a whole new window. */
 import { useState } from "preact/hooks";
 import { call, type ReplyOf } from "../../node.ts";
+import { duration } from "../../parts/time.tsx";
 import { contestNow, status } from "../../state/contest.ts";
+import { now } from "../../state/time.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { order } from "../commands.ts";
 import { FormDialog } from "./form-dialog.tsx";
@@ -10,62 +12,99 @@ const MINUTE_MS = 60_000;
 const MINUTES_MAX = 31 * 24 * 60;
 
 type TeamTime = ReplyOf<"team-times">["teams"][number];
+type Mode = "total" | "from-now" | "restart";
 
 export function ExtraTimeButton({ of }: { readonly of: TeamTime }) {
   /** Decided when the dialog opens, so that its field does not change its meaning while someone types. */
-  const [mode, setMode] = useState<"total" | "from-now" | null>(null);
+  const [mode, setMode] = useState<Mode | null>(null);
   if (status.value?.final === true) return null;
   const words = juryTexts();
-  const windowMs = of.startedAt === null ? undefined : status.value?.window?.durationMs;
   const open = (): void => {
     const endsAt = of.startedAt === null ? (status.peek()?.endsAt ?? null) : of.endsAt;
     const endWithExtra = endsAt !== null && of.startedAt === null ? endsAt + of.extraMs : endsAt;
     setMode(endWithExtra !== null && endWithExtra <= contestNow() ? "from-now" : "total");
   };
-  const send = async (field: (name: string) => string): Promise<"done" | "kept"> => {
-    const [minutesMs, reason] = [Number(field("minutes")) * MINUTE_MS, field("reason")];
-    const fromNowMs = field("other") !== "" ? windowMs : mode === "from-now" ? minutesMs : undefined;
-    if (fromNowMs === 0) throw new Error(words.needsMinutes);
-    if (fromNowMs !== undefined) {
-      await call("reopen-time", { team: of.team, fromNowMs, reason });
-      return "done";
-    }
-    if (minutesMs === of.extraMs) return "done";
-    return await order({ type: "extra-time", node: of.team, extraMs: minutesMs, reason });
-  };
+  const close = (): void => setMode(null);
   return (
     <>
       <button type="button" class="button compact" onClick={open}>
         {words.extraTime}
-      </button>
-      {mode !== null && (
-        <FormDialog
-          title={`${words.extraTime}: ${of.displayName}`}
-          submit={words.save}
-          other={windowMs === undefined ? undefined : words.restart}
-          onSubmit={send}
-          onClose={() => setMode(null)}
-        >
-          <p>{mode === "total" ? words.extraTimeMore : words.reopenMore}</p>
-          <label class="field">
-            {mode === "total" ? words.extraMinutes : words.minutesFromNow}
-            <input
-              class="input"
-              type="number"
-              name="minutes"
-              required
-              min={0}
-              max={MINUTES_MAX}
-              defaultValue={mode === "total" ? String(Math.round(of.extraMs / MINUTE_MS)) : "0"}
-            />
-          </label>
-          <label class="field">
-            {words.publicReason}
-            <input class="input" name="reason" maxLength={200} autocomplete="off" />
-          </label>
-          {windowMs !== undefined && <p class="muted small">{words.restartMore}</p>}
-        </FormDialog>
+      </button>{" "}
+      {status.value?.window !== undefined && of.startedAt !== null && (
+        <RestartButton onClick={() => setMode("restart")} />
       )}
+      {mode === "restart" && <RestartDialog of={of} onClose={close} />}
+      {mode !== null && mode !== "restart" && <ExtraTimeDialog of={of} isTotal={mode === "total"} onClose={close} />}
     </>
+  );
+}
+
+/** A window closes with the contest, so there is none to restart after its end. */
+function RestartButton({ onClick }: { readonly onClick: () => void }) {
+  if ((status.value?.endsAt ?? Number.POSITIVE_INFINITY) <= now.value) return null;
+  return (
+    <button type="button" class="button compact" onClick={onClick}>
+      {juryTexts().restart}
+    </button>
+  );
+}
+
+interface DialogProps {
+  readonly of: TeamTime;
+  readonly onClose: () => void;
+}
+
+function ExtraTimeDialog({ of, isTotal, onClose }: DialogProps & { readonly isTotal: boolean }) {
+  const words = juryTexts();
+  const send = async (field: (name: string) => string): Promise<"done" | "kept"> => {
+    const [extraMs, reason] = [Number(field("minutes")) * MINUTE_MS, field("reason")];
+    if (isTotal)
+      return extraMs === of.extraMs ? "done" : await order({ type: "extra-time", node: of.team, extraMs, reason });
+    if (extraMs === 0) throw new Error(words.needsMinutes);
+    await call("reopen-time", { team: of.team, fromNowMs: extraMs, reason });
+    return "done";
+  };
+  return (
+    <FormDialog title={`${words.extraTime}: ${of.displayName}`} submit={words.save} onSubmit={send} onClose={onClose}>
+      <p>{isTotal ? words.extraTimeMore : words.reopenMore}</p>
+      <Minutes label={isTotal ? words.extraMinutes : words.minutesFromNow} initialMs={isTotal ? of.extraMs : 0} />
+      <Reason />
+    </FormDialog>
+  );
+}
+
+function RestartDialog({ of, onClose }: DialogProps) {
+  const words = juryTexts();
+  const send = async (field: (name: string) => string): Promise<"done" | "kept"> => {
+    const [extraMs, reason] = [Number(field("minutes")) * MINUTE_MS, field("reason")];
+    const result = await order({ type: "restart-window", node: of.team, reason });
+    return extraMs === of.extraMs ? result : await order({ type: "extra-time", node: of.team, extraMs, reason });
+  };
+  return (
+    <FormDialog title={`${words.restart}: ${of.displayName}`} submit={words.restart} onSubmit={send} onClose={onClose}>
+      <p>{words.restartMore}</p>
+      {/* Extra time that reopened the old window can amount to days, so it is not carried over unasked. */}
+      {of.extraMs > 0 && <Minutes label={words.extraAfterRestart(duration(of.extraMs, true))} initialMs={0} />}
+      <Reason />
+    </FormDialog>
+  );
+}
+
+function Minutes({ label, initialMs }: { readonly label: string; readonly initialMs: number }) {
+  const initial = String(Math.round(initialMs / MINUTE_MS));
+  return (
+    <label class="field">
+      {label}
+      <input class="input" type="number" name="minutes" required min={0} max={MINUTES_MAX} defaultValue={initial} />
+    </label>
+  );
+}
+
+function Reason() {
+  return (
+    <label class="field">
+      {juryTexts().publicReason}
+      <input class="input" name="reason" maxLength={200} autocomplete="off" />
+    </label>
   );
 }

@@ -235,6 +235,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
       dismiss: "Submission dismissed",
       override: "Result overridden",
       "extra-time": "Extra time",
+      "restart-window": "Window restarted",
       replace: "Tests replaced",
       judge: "Trusted judge added",
       "open-verdicts": "Frozen verdicts decrypted",

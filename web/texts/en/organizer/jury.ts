@@ -32,7 +32,9 @@ export const juryTexts = translated("organizer/jury", {
   minutesFromNow: "Minutes from now",
   needsMinutes: "Enter how many minutes the contestant gets.",
   restart: "Restart the window",
-  restartMore: "Restarting gives the full time again, from now on. Earlier submissions keep counting.",
+  restartMore:
+    "This contestant sees the Start button again, and gets the full time once they press it. Earlier submissions keep counting.",
+  extraAfterRestart: (before: string) => `Extra minutes in the new window (the old one had ${before})`,
   extraMinutes: "Extra minutes in total",
   publicReason: "Reason (optional; the log is public)",
   similar: "Similar solutions",

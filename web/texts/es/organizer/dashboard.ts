@@ -231,6 +231,7 @@ export const dashboard: Translation<typeof dashboardTexts> = {
       dismiss: "Envío descartado",
       override: "Resultado modificado",
       "extra-time": "Tiempo extra",
+      "restart-window": "Tiempo reiniciado",
       replace: "Casos reemplazados",
       judge: "Juez de confianza añadido",
       "open-verdicts": "Veredictos congelados descifrados",

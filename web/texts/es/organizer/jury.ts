@@ -7,7 +7,9 @@ export const jury: Translation<typeof juryTexts> = {
   minutesFromNow: "Minutos desde ahora",
   needsMinutes: "Indica cuántos minutos recibe el concursante.",
   restart: "Reiniciar su tiempo",
-  restartMore: "Reiniciar le da otra vez el tiempo completo, desde ahora. Los envíos anteriores siguen contando.",
+  restartMore:
+    "Este concursante vuelve a ver el botón Empezar y tiene el tiempo completo desde que lo pulsa. Los envíos anteriores siguen contando.",
+  extraAfterRestart: (before: string) => `Minutos extra en el nuevo intento (el anterior tenía ${before})`,
   all: "Todos",
   count: (count) => (count === 1 ? "1 envío" : `${count.toLocaleString("es")} envíos`),
   pointsUpTo: (max) => `Puntos (de 0 a ${max})`,
