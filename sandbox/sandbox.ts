@@ -2,6 +2,7 @@
  * The one interface of all sandboxes: `wasm` (embedded, deterministic), `docker` (native toolchains), `fake` (a model).
  * One compliance suite (`test/compliance/sandbox`) runs against each. Contract: sandbox.md.
  */
+import type { CheckerMessage } from "../src/model/checker-messages.ts";
 import type { Explanation, StressFault } from "../src/model/explanation.ts";
 import type { Language } from "../src/model/language.ts";
 import type { LibraryFile, Problem } from "../src/model/problem.ts";
@@ -68,6 +69,8 @@ export interface TestReport {
   readonly turns: readonly Turn[] | null;
   /** What is wrong, in words that contestants may read. */
   readonly remark: string;
+  /** What the default checker found, which `remark` says in English. */
+  readonly mismatch?: CheckerMessage;
   /** Why the program failed, as far as this run shows it. `explainRun` finds out more. */
   readonly explanation?: Explanation;
   /** In words for judges; of tasks that verify a package only. */

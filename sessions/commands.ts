@@ -2,6 +2,7 @@
  * Commands that a person or a tool sends to its own node, and the replies (the bodies of `reply` effects, JSON except
  * for bytes).
  */
+import type { ErrorDetails } from "../src/model/error-details.ts";
 import type { TeamProof } from "../src/model/messages/team-seats.ts";
 import type { Board } from "../src/contest/index.ts";
 import type { Hash, Language, NodeId, Rejection, SignedMessage, SourceFile } from "../src/model/index.ts";
@@ -83,4 +84,9 @@ export type ParticipantReply =
   | { readonly type: "status"; readonly status: Status }
   | { readonly type: "board"; readonly board: Board | null }
   | { readonly type: "peers"; readonly peers: readonly PeerView[] }
-  | { readonly type: "failed"; readonly code: CommandFailure; readonly reason: string };
+  | {
+      readonly type: "failed";
+      readonly code: CommandFailure;
+      readonly reason: string;
+      readonly details?: ErrorDetails;
+    };

@@ -1,13 +1,36 @@
-/** Says a failure in the reader's language. The node sends a code beside its English message. */
+/** Says a failure in the reader's language. The node sends a code and parameters beside its English message. */
+import type { ErrorDetails } from "../src/model/error-details.ts";
+import { bytes } from "./parts/quantity.ts";
 import { guest } from "./state/guest.ts";
-import { t } from "./texts/index.ts";
+import type { errors } from "./texts/en/errors.ts";
+import { locale, t } from "./texts/index.ts";
 import { translation } from "./texts/translated.ts";
-import { isUnreachable } from "./transport.ts";
+import { isUnreachable, type NodeError } from "./transport.ts";
+import { withoutCommands } from "./without-commands.ts";
+
+type Errors = typeof errors;
 
 export function errorText(error: unknown): string {
-  const { code, message } = (error ?? {}) as { readonly code?: unknown; readonly message?: unknown };
+  const { code, message, details } = (error ?? {}) as Partial<NodeError>;
   if (isUnreachable(error)) return guest.peek() === null ? t().frame.lost : t().guest.noHost;
-  const known = translation.peek()["errors"] as Readonly<Record<string, string | undefined>> | undefined;
-  const name = String(code).replace(/^DIKAST_/, "");
-  return known?.[name] ?? known?.[name.replace(/^REJECTED_.*/, "REJECTED")] ?? String(message ?? error);
+  const known = translation.peek()["errors"] as Errors | undefined;
+  const name = String(code).replace(/^DIKAST_/, "") as Exclude<keyof Errors, "details">;
+  const sentence = known?.[name] ?? (name.startsWith("REJECTED_") ? known?.REJECTED : undefined);
+  if (known === undefined || sentence === undefined) return withoutCommands(String(message ?? error));
+  return [sentence, ...detailTexts(known.details, details ?? {})].join(" ");
+}
+
+function detailTexts(words: Errors["details"], details: ErrorDetails): readonly string[] {
+  const { bytesMax, charactersMax, filesMax, submissionsMax, waitSeconds, languages, filename, pausedFor } = details;
+  const number = (count: number): string => count.toLocaleString(locale());
+  return [
+    bytesMax && words.bytesMax(bytes(bytesMax)),
+    charactersMax && words.charactersMax(number(charactersMax)),
+    filesMax && words.filesMax(number(filesMax)),
+    submissionsMax && words.submissionsMax(number(submissionsMax)),
+    waitSeconds && words.waitSeconds(new Intl.RelativeTimeFormat(locale()).format(waitSeconds, "second")),
+    languages && words.languages(languages.map((language) => t().editor.languages[language]).join(", ")),
+    filename && words.filename(filename),
+    pausedFor && words.pausedFor(pausedFor),
+  ].filter((text): text is string => Boolean(text));
 }

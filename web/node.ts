@@ -55,7 +55,7 @@ export async function stream<N extends Name>(
   try {
     return await transport.ask(name, request, onProgress, signal);
   } catch (error) {
-    throw error instanceof NodeError ? new NodeError(error.code, errorText(error)) : error;
+    throw error instanceof NodeError ? new NodeError(error.code, errorText(error), error.details) : error;
   }
 }
 

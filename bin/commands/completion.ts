@@ -32,6 +32,9 @@ function entriesOf(command: Command, path: string): readonly Entry[] {
   ];
 }
 
+/** Prints the running contest's labels. They come from its organizer, so only plain ones reach the shell. */
+const LABELS = `dikast problems --json 2>/dev/null | grep -o '"label":"[A-Za-z0-9_]*"' | cut -d'"' -f4`;
+
 /** For bash and zsh: follows the words typed so far, and sets `names` and `flags` for the command that they name. */
 function lookup(entries: readonly Entry[], typed: string): string {
   const cases = entries.map(
@@ -52,6 +55,7 @@ function bash(entries: readonly Entry[]): string {
 ${lookup(entries, '"${COMP_WORDS[@]:1:COMP_CWORD-1}"')}
   word=\${COMP_WORDS[COMP_CWORD]}
   [[ \${COMP_WORDS[COMP_CWORD-1]} == -* ]] && names=""
+  case \${COMP_WORDS[COMP_CWORD-1]} in --problem|statement) names=$(${LABELS}) ;; esac
   [[ $word == -* ]] && names=$flags
   COMPREPLY=($(compgen -W "$names" -- "$word"))
 }
@@ -62,6 +66,7 @@ function zsh(entries: readonly Entry[]): string {
   return `_dikast() {
 ${lookup(entries, '"${(@)words[2,CURRENT-1]}"')}
   [[ $words[CURRENT-1] == -* ]] && names=""
+  case $words[CURRENT-1] in --problem|statement) names=$(${LABELS}) ;; esac
   [[ $PREFIX == -* ]] && names=$flags
   compadd -- \${=names} || _files
 }
@@ -83,5 +88,9 @@ function fish(entries: readonly Entry[]): string {
   end
   test "$at" = "$argv[1]"
 end
+function __dikast_labels
+  contains -- (commandline -opc)[-1] --problem statement; and ${LABELS}
+end
+complete -c dikast -a '(__dikast_labels)'
 ${rules.join("\n")}`;
 }

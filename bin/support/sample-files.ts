@@ -2,6 +2,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { statementFiles } from "../../src/model/statement-files.ts";
+import { plainStatement } from "./statement-text.ts";
 
 /** A file of a problem's package, with its content in base64. */
 interface PackageFile {
@@ -46,6 +47,10 @@ export async function writeStatement(directory: string, label: string, files: re
     const target = path.join(folderOf(directory, label), isStatement ? "statement" : first, ...name);
     await mkdir(path.dirname(target), { recursive: true });
     await writeFile(target, file.bytes, "base64");
+    const asText = (source: string): string => source.replace(/\.tex$/, ".txt");
+    // Few contestants have LaTeX, or the style files that a statement needs.
+    if (statements.has(file.path) && !files.some((other) => other.path === asText(file.path)))
+      await writeFile(asText(target), `${plainStatement(Buffer.from(file.bytes, "base64").toString(), "tex")}\n`);
   }
 }
 

@@ -1,17 +1,21 @@
-/**
- * Statements for a terminal: the commands that problem statements use, turned into plain text; formulas stay as they
- * are.
- */
+/** Statements for a terminal: the usual commands and formulas as plain text. Rarer commands stay as they are. */
 
 import type { StatementType } from "../../src/model/statement-files.ts";
 
 export function plainStatement(text: string, type: StatementType): string {
-  const lines = (type === "tex" ? fromTex(text) : type === "html" ? fromHtml(text) : text).replaceAll("\r\n", "\n");
+  const plain =
+    type === "tex"
+      ? fromTex(text)
+      : type === "html"
+        ? withPlainFormulas(fromHtml(text))
+        : type === "md"
+          ? withPlainFormulas(text)
+          : text;
+  const lines = plain.replaceAll("\r\n", "\n");
   return lines.replaceAll(/\n{3,}/g, "\n\n").trim();
 }
 
 const RULES: readonly (readonly [RegExp, string])[] = [
-  [/(^|[^\\])%.*$/gm, "$1"],
   [/\\problemname\{[^{}]*\}\s*/g, ""],
   [/\\(?:section|subsection|paragraph)\*?\{([^{}]*)\}/g, "\n$1\n"],
   [/\\(?:begin|end)\{(?:itemize|enumerate|center|figure|quote)\}(?:\[[^\]]*\])?/g, ""],
@@ -29,7 +33,44 @@ const RULES: readonly (readonly [RegExp, string])[] = [
 ];
 
 function fromTex(text: string): string {
-  return RULES.reduce((done, [pattern, replacement]) => done.replaceAll(pattern, replacement), text);
+  const withoutComments = text.replaceAll(/(^|[^\\])%.*$/gm, "$1");
+  return RULES.reduce(
+    (done, [pattern, replacement]) => done.replaceAll(pattern, replacement),
+    withPlainFormulas(withoutComments),
+  );
+}
+
+/** Code and escaped dollars are matched first, so that they stay. As in Markdown, `$5 and $6` is no formula. */
+const CODE_OR_FORMULA =
+  /```[^`]{0,10000}```|`[^`'\n]{1,500}`|\\[\\$]|\${2,3}([^$]{1,2000})\${2,3}|\$([^$]{1,2000})\$(?!\d)|\\[([](.{1,2000}?)\\[)\]]/gs;
+
+const SYMBOLS = new Map(
+  `le=≤ leq=≤ leqslant=≤ ge=≥ geq=≥ geqslant=≥ ne=≠ neq=≠ lt=< gt=> cdot=· times=× div=÷ pm=± oplus=⊕ approx=≈ equiv=≡ in=∈
+  to=→ ldots=… dots=… cdots=… infty=∞ sum=Σ prod=Π sqrt=√ pi=π mid=| lfloor=⌊ rfloor=⌋ lceil=⌈ rceil=⌉ ell=ℓ bmod=mod
+  min=min max=max log=log gcd=gcd left= right= quad=`
+    .split(/\s+/)
+    .map((pair) => pair.split("=") as [string, string]),
+);
+
+const grouped = (term: string): string => (/^[\w.]+$/.test(term) ? term : `(${term})`);
+
+function withPlainFormulas(text: string): string {
+  return text.replaceAll(CODE_OR_FORMULA, (all, ...groups: (string | undefined)[]) => {
+    const formula = groups[0] ?? groups[1] ?? groups[2];
+    return formula === undefined ? all : plainFormula(formula);
+  });
+}
+
+function plainFormula(formula: string): string {
+  return formula
+    .replaceAll(/\\(?:text\w{0,2}|math\w{2,3}|operatorname)\{([^{}]*)\}/g, "$1")
+    .replaceAll(/([_^]|\\sqrt)\{([^{}]*)\}/g, (_, sign: string, term: string) => sign + grouped(term))
+    .replaceAll(/\\[dt]?frac\{([^{}]*)\}\{([^{}]*)\}/g, (_, a: string, b: string) => `${grouped(a)}/${grouped(b)}`)
+    .replaceAll(/\\([a-z]+)/gi, (command, name: string) => SYMBOLS.get(name) ?? command)
+    .replaceAll(/\\[,;: ]/g, " ")
+    .replaceAll("{,}", ",")
+    .replaceAll(/\\([{}])/g, "$1")
+    .trim();
 }
 
 const MARKS = new Map(Object.entries({ sup: "^", sub: "_", img: "[image]" }));

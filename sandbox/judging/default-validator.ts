@@ -5,6 +5,7 @@
  *
  * Where the reference works on C strings, this works on bytes: a NUL is a character like any other.
  */
+import { type CheckerMessage, describeCheckerMessage } from "../../src/model/checker-messages.ts";
 import { isSpace, parseFloatToken } from "./tokens.ts";
 
 export interface ComparisonRules {
@@ -18,7 +19,9 @@ export interface ComparisonRules {
   readonly floatRelativeTolerance: number;
 }
 
-export type Comparison = { readonly accepted: true } | { readonly accepted: false; readonly message: string };
+export type Comparison =
+  | { readonly accepted: true }
+  | { readonly accepted: false; readonly message: string; readonly mismatch: CheckerMessage };
 
 /** Parses the validator's command line. Returns undefined if it is invalid, which is the package's fault (JE). */
 export function parseComparisonRules(args: readonly string[]): ComparisonRules | undefined {
@@ -81,9 +84,7 @@ class Comparer {
       if (this.#answerAt === answer.length) break;
       const answerEnd = tokenEnd(answer, this.#answerAt);
       if (this.#outputAt === output.length) {
-        return this.#wrong(
-          `the output ends where the answer continues with ${shown(answer, this.#answerAt, answerEnd)}`,
-        );
+        return this.#wrong("output-short", { expected: shown(answer, this.#answerAt, answerEnd) });
       }
       const outputEnd = tokenEnd(output, this.#outputAt);
       const tokenFault = this.#compareToken(outputEnd, answerEnd);
@@ -93,7 +94,7 @@ class Comparer {
     }
     if (this.#outputAt === output.length) return { accepted: true };
     const end = tokenEnd(output, this.#outputAt);
-    return this.#wrong(`the answer ends where the output continues with ${shown(output, this.#outputAt, end)}`);
+    return this.#wrong("output-long", { got: shown(output, this.#outputAt, end) });
   }
 
   /** White space of both files up to their next tokens; where it matters, byte for byte. */
@@ -103,14 +104,13 @@ class Comparer {
     const exact = this.#rules.spaceChangeSensitive;
     while (this.#answerAt < answer.length && isSpace(answer[this.#answerAt] as number)) {
       if (exact) {
-        if (answer[this.#answerAt] !== output[this.#outputAt])
-          return this.#wrong("white space differs from the answer's");
+        if (answer[this.#answerAt] !== output[this.#outputAt]) return this.#wrong("space-differs");
         this.#outputAt += 1;
       }
       this.#answerAt += 1;
     }
     while (this.#outputAt < output.length && isSpace(output[this.#outputAt] as number)) {
-      if (exact) return this.#wrong("more white space than in the answer");
+      if (exact) return this.#wrong("space-extra");
       this.#outputAt += 1;
     }
     return undefined;
@@ -123,23 +123,19 @@ class Comparer {
     }
     const length = answerEnd - this.#answerAt;
     if (outputEnd - this.#outputAt === length && this.#sameText(length)) return undefined;
-    return this.#wrong(
-      `expected ${shown(this.#answer, this.#answerAt, answerEnd)}, got ${shown(this.#output, this.#outputAt, outputEnd)}`,
-    );
+    return this.#wrong("token-differs", this.#tokens(outputEnd, answerEnd));
   }
 
   #compareNumber(expected: number, outputEnd: number, answerEnd: number): Comparison | undefined {
     const got = this.#numberAt(this.#output, this.#outputAt, outputEnd);
     if (got === undefined) {
-      return this.#wrong(`expected a number, got ${shown(this.#output, this.#outputAt, outputEnd)}`);
+      return this.#wrong("not-a-number", { got: shown(this.#output, this.#outputAt, outputEnd) });
     }
     const difference = Math.abs(expected - got);
     const { floatAbsoluteTolerance, floatRelativeTolerance } = this.#rules;
     if (difference <= floatAbsoluteTolerance || difference <= floatRelativeTolerance * Math.abs(expected))
       return undefined;
-    return this.#wrong(
-      `expected ${shown(this.#answer, this.#answerAt, answerEnd)}, got ${shown(this.#output, this.#outputAt, outputEnd)}: they differ by ${difference}`,
-    );
+    return this.#wrong("number-differs", { ...this.#tokens(outputEnd, answerEnd), difference: String(difference) });
   }
 
   #numberAt(bytes: Uint8Array, start: number, end: number): number | undefined {
@@ -162,14 +158,19 @@ class Comparer {
     return true;
   }
 
-  /** Lines are counted only here: most comparisons never need them. */
-  #wrong(message: string): Comparison {
-    const outputLine = lineAt(this.#output, this.#outputAt);
-    const answerLine = lineAt(this.#answer, this.#answerAt);
+  #tokens(outputEnd: number, answerEnd: number): Pick<CheckerMessage, "expected" | "got"> {
     return {
-      accepted: false,
-      message: `line ${outputLine} of the output (line ${answerLine} of the answer): ${message}`,
+      expected: shown(this.#answer, this.#answerAt, answerEnd),
+      got: shown(this.#output, this.#outputAt, outputEnd),
     };
+  }
+
+  /** Lines are counted only here: most comparisons never need them. */
+  #wrong(code: CheckerMessage["code"], tokens: Partial<CheckerMessage> = {}): Comparison {
+    const line = lineAt(this.#output, this.#outputAt);
+    const answerLine = lineAt(this.#answer, this.#answerAt);
+    const mismatch = { code, line, answerLine, expected: "", got: "", difference: "", ...tokens };
+    return { accepted: false, message: describeCheckerMessage(mismatch), mismatch };
   }
 }
 

@@ -1,4 +1,5 @@
 /** Records what a submission did on one test, for the person who is trying it. It is never part of a result. */
+import type { CheckerMessage } from "../../src/model/checker-messages.ts";
 import type { Explanation } from "../../src/model/explanation.ts";
 import type { TestCase } from "../../src/model/problem.ts";
 import type { Verdict } from "../../src/model/verdict.ts";
@@ -42,7 +43,11 @@ export class TestRecorder {
     else this.#turns.push({ from, parts: [said] });
   };
 
-  reportOf(test: TestCase, { verdict, cost, memoryBytes, remark }: TestOutcome, isInteractive: boolean): TestReport {
+  reportOf(
+    test: TestCase,
+    { verdict, cost, memoryBytes, remark, mismatch }: TestOutcome,
+    isInteractive: boolean,
+  ): TestReport {
     const { status, stdout = NOTHING, stderr = NOTHING } = this.#outcome ?? {};
     const explanation = this.#outcome && this.#explain(this.#outcome);
     return {
@@ -58,6 +63,7 @@ export class TestRecorder {
         ? this.#turns.map(({ from, parts }) => ({ from, bytes: new Uint8Array(Buffer.concat(parts)) }))
         : null,
       remark,
+      ...(mismatch && { mismatch }),
       ...(explanation && { explanation }),
     };
   }
@@ -77,4 +83,5 @@ export interface TestOutcome {
   readonly message: string;
   /** For contestants: the validator's message to the team, or how the program ended. */
   readonly remark: string;
+  readonly mismatch?: CheckerMessage;
 }

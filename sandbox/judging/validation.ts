@@ -205,16 +205,16 @@ function stopped(outcome: RunOutcome, verdict: Verdict): TestOutcome {
 
 const ENDED_WELL: Judged = { verdict: "AC", score: NO_SCORE, message: "", remark: "" };
 
-type Judged = Pick<TestOutcome, "verdict" | "score" | "message" | "remark">;
+type Judged = Pick<TestOutcome, "verdict" | "score" | "message" | "remark" | "mismatch">;
 
 function judgeByComparison(outcome: RunOutcome, answer: Uint8Array, test: TestCase): TestOutcome {
   const rules = parseComparisonRules(test.validatorArgs);
   if (rules === undefined)
     throw new JudgeError(`the default validator does not take "${test.validatorArgs.join(" ")}"`);
   const comparison = compareOutput(outcome.stdout, answer, rules);
-  const message = comparison.accepted ? "" : comparison.message;
-  const verdict = comparison.accepted ? "AC" : "WA";
-  return measured(outcome, { verdict, score: NO_SCORE, message, remark: message });
+  if (comparison.accepted) return measured(outcome, { verdict: "AC", score: NO_SCORE, message: "", remark: "" });
+  const { message, mismatch } = comparison;
+  return measured(outcome, { verdict: "WA", score: NO_SCORE, message, remark: message, mismatch });
 }
 
 function validatorInput(

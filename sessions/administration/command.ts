@@ -178,5 +178,6 @@ function isFull(m: Machine): boolean {
 function textFailure(text: string): Failed | undefined {
   if (text.trim() === "") return failed("empty", "the text is empty");
   if (text.length <= LETTER_CHARACTERS_MAX) return undefined;
-  return failed("too-long", `the text has ${text.length} characters; at most ${LETTER_CHARACTERS_MAX} are allowed`);
+  const reason = `the text has ${text.length} characters; at most ${LETTER_CHARACTERS_MAX} are allowed`;
+  return { ...failed("too-long", reason), details: { charactersMax: LETTER_CHARACTERS_MAX } };
 }

@@ -1,4 +1,5 @@
 /** Error replies to administration commands. */
+import type { ErrorDetails } from "../../src/model/error-details.ts";
 import { counted } from "../../src/model/index.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import type { AdministrationFailure } from "./commands.ts";
@@ -9,6 +10,7 @@ export interface Failed {
   readonly type: "failed";
   readonly code: AdministrationFailure;
   readonly reason: string;
+  readonly details?: ErrorDetails;
 }
 
 export function failed(code: AdministrationFailure, reason: string): Failed {

@@ -1,4 +1,5 @@
 /** Error replies to dispute commands. */
+import type { ErrorDetails } from "../../src/model/error-details.ts";
 import { DISPUTE_REASON_CHARACTERS_MAX } from "../../src/model/index.ts";
 import type { DisputeFailure } from "./commands.ts";
 import { DISPUTES_LOST_MAX } from "../../src/ledger/disputes/state.ts";
@@ -8,6 +9,7 @@ export interface DisputeFailed {
   readonly type: "failed";
   readonly code: DisputeFailure | "not-joined" | "too-long";
   readonly reason: string;
+  readonly details?: ErrorDetails;
 }
 
 const SENTENCES: Readonly<Record<DisputeFailed["code"], string>> = {
@@ -31,5 +33,6 @@ const SENTENCES: Readonly<Record<DisputeFailed["code"], string>> = {
 };
 
 export function disputeFailed(code: DisputeFailed["code"]): DisputeFailed {
-  return { type: "failed", code, reason: SENTENCES[code] };
+  const details = code === "too-long" ? { details: { charactersMax: DISPUTE_REASON_CHARACTERS_MAX } } : {};
+  return { type: "failed", code, reason: SENTENCES[code], ...details };
 }

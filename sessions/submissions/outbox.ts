@@ -26,6 +26,7 @@ import {
   utcText,
   supports,
 } from "../../src/model/index.ts";
+import type { ErrorDetails } from "../../src/model/error-details.ts";
 import { isOverFor, isPaused } from "../../src/contest/index.ts";
 import { mustStartFirst } from "../../src/ledger/administration/windows.ts";
 import type { CommandFailure, ParticipantCommand } from "../commands.ts";
@@ -94,10 +95,11 @@ export function notStartedMessage({ manifest, now }: Pick<Machine, "manifest" | 
 interface Failure {
   readonly code: CommandFailure;
   readonly reason: string;
+  readonly details?: ErrorDetails;
 }
 
-function fail(code: CommandFailure, reason: string): Failure {
-  return { code, reason };
+function fail(code: CommandFailure, reason: string, details?: ErrorDetails): Failure {
+  return { code, reason, ...(details && { details }) };
 }
 
 type Program = Pick<SubmitCommand, "problem" | "language" | "filename" | "source" | "companions">;
@@ -114,7 +116,9 @@ export function validateNewSubmission(
   if (!takesPart(live.ledger.maps, submitter))
     return fail("not-joined", "this node does not take part in the contest, or not yet: `dikast doctor` says why");
   const { administration } = live.ledger;
-  if (isPaused(administration.timeline, m.now)) return fail("paused", pauseReason(administration.pausedFor));
+  const { pausedFor } = administration;
+  if (isPaused(administration.timeline, m.now))
+    return fail("paused", pauseReason(pausedFor), pausedFor === "" ? undefined : { pausedFor });
   if (administration.disqualified.has(submitter))
     return fail("disqualified", "the organizers have disqualified this participant");
   if (mustStartFirst(administration.timeline, submitter, m.now))
@@ -128,17 +132,23 @@ export function validateNewSubmission(
     return fail(
       "language-not-allowed",
       `${LANGUAGE_NAMES[command.language]} is not offered; ${who} allows ${languages.join(", ")}`,
+      { languages },
     );
   }
   // A guest's source is encrypted already.
   if (sourceBytesOf(files) > (submitter === m.self ? problem.sourceBytesMax : sentBytesMax(problem))) {
-    return fail("source-too-large", `at most ${problem.sourceBytesMax} bytes are allowed`);
+    return fail("source-too-large", `at most ${problem.sourceBytesMax} bytes are allowed`, {
+      bytesMax: problem.sourceBytesMax,
+    });
   }
-  if (sourceFilesOf(files).some(({ filename }) => !FILENAME.test(filename) || filename.length > 100)) {
-    return fail("bad-filename", "the file name may contain only letters, digits, ., _, + and -");
-  }
+  const bad = sourceFilesOf(files).find(({ filename }) => !FILENAME.test(filename) || filename.length > 100);
+  if (bad !== undefined)
+    return fail("bad-filename", "the file name may contain only letters, digits, ., _, + and -", {
+      filename: bad.filename.slice(0, 100),
+    });
   if (!hasDistinctNames(files)) return fail("bad-filename", "two files have the same name");
-  if (files.companions.length > COMPANIONS_MAX) return fail("bad-filename", `at most ${COMPANIONS_MAX + 1} files`);
+  if (files.companions.length > COMPANIONS_MAX)
+    return fail("bad-filename", `at most ${COMPANIONS_MAX + 1} files`, { filesMax: COMPANIONS_MAX + 1 });
   const { submissionsMax } = problem;
   if (submissionsMax !== null && !isOverFor(administration.timeline, submitter, m.now)) {
     const waiting = [...m.outbox].filter(
@@ -146,7 +156,9 @@ export function validateNewSubmission(
         message.signer === submitter && submission.problem === problem.id && !live.ledger.submissions.has(id),
     ).length;
     if (countOf(live.ledger.limits, submitter, problem.id) + waiting >= submissionsMax)
-      return fail("too-many", `the contest allows ${submissionsMax} submissions for ${problem.label}`);
+      return fail("too-many", `the contest allows ${submissionsMax} submissions for ${problem.label}`, {
+        submissionsMax,
+      });
   }
   if (submitter === m.self && ownOutbox(m).length >= OUTBOX_MAX)
     return fail("outbox-full", `${OUTBOX_MAX} submissions are already waiting for their verdicts`);

@@ -2,7 +2,7 @@
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import path from "node:path";
-import { combinedSheet, type ContestResults, gradeSheet } from "../contest/grades/index.ts";
+import { combinedSheet, type ContestResults, gradeSheet, type ListedTeam } from "../contest/grades/index.ts";
 import { type Caveat, caveatsOf } from "../ledger/administration/caveats.ts";
 import { counted } from "../model/words.ts";
 import { contestsIn } from "../node/config/index.ts";
@@ -32,8 +32,26 @@ export async function gradesOf(
 /** `home` is the data directory. @throws ResultsError */
 export async function gradesInArchive(file: string, home: string): Promise<Spreadsheet> {
   const audited = await audit(file, home);
-  const results = resultsOf(audited);
-  return await spreadsheetOf(`${results.name} grades`, gradeSheet(results), archiveWarnings(audited, results));
+  const classList = await classListOf(audited, home);
+  const results = { ...resultsOf(audited), classList };
+  const hadList = [...audited.ledger.administration.teams.values()].some(({ enrolled }) => enrolled === true);
+  const warnings = [...archiveWarnings(audited, results), ...(hadList && classList.size === 0 ? [NO_CLASS_LIST] : [])];
+  return await spreadsheetOf(`${results.name} grades`, gradeSheet(results), warnings);
+}
+
+const NO_CLASS_LIST =
+  "the rows are in alphabetical order, because only the machine that hosted the contest, or its backup, has the class list";
+
+/** Archives are handed out to contestants, so a list's private columns stay in the host's data directory. */
+async function classListOf({ contest }: AuditedArchive, home: string): Promise<ReadonlyMap<string, ListedTeam>> {
+  const directory = hostedDirectory(contest, home);
+  const { readFolderRoster } = await import("../node/roster/index.ts");
+  const rows = directory === undefined ? [] : ((await readFolderRoster(directory))?.rows ?? []);
+  return new Map(rows.map(({ name, listed }, position) => [name, { headings: [], rows: [], ...listed, position }]));
+}
+
+function hostedDirectory(id: string, home: string): string | undefined {
+  return contestsIn(home).find(({ contest, role }) => contest === id && role === "sage")?.directory;
 }
 
 /** With `best`, only so many contests count for each contestant. @throws ResultsError */
@@ -90,9 +108,9 @@ async function audit(file: string, home: string): Promise<AuditedArchive> {
   if ((await stat(file).catch(() => undefined))?.isFile() !== true) throw new ResultsError(`"${file}" is not a file`);
   const audited = await auditWith(file, undefined);
   if (audited.ledger.secrecy.sealed.size === 0) return audited;
-  const hosted = contestsIn(home).find(({ contest, role }) => contest === audited.contest && role === "sage");
+  const hosted = hostedDirectory(audited.contest, home);
   const { loadOrganized } = await import("../node/organizer/index.ts");
-  const keys = hosted && (await loadOrganized(hosted.directory))?.problemKeys;
+  const keys = hosted === undefined ? undefined : (await loadOrganized(hosted))?.problemKeys;
   if (keys !== undefined) return await auditWith(file, new Map(keys.map(({ problem, key }) => [problem, key])));
   throw new ResultsError(
     `"${path.basename(file)}" was saved while its verdicts were hidden; use the machine that hosted the contest, or unfreeze the scoreboard and save the archive again`,

@@ -81,7 +81,7 @@ export function problemsOf(view: ContestView): readonly ApiObject[] {
   const { ledger, submissions, hiddenFrom } = view;
   const { problems, rules } = ledger.basis.manifest;
   if (!showsProblems(view)) return [];
-  // The manifest does not say how many tests there are, but an accepted submission ran all of them.
+  // A node without the tests does not know how many there are, but an accepted submission ran all of them.
   const tests = new Map<string, number>();
   for (const { problem, verdict, at: received } of submissions) {
     if (hiddenFrom !== null && received >= hiddenFrom) continue;
@@ -94,7 +94,7 @@ export function problemsOf(view: ContestView): readonly ApiObject[] {
     ordinal,
     ...looksOf(view, id),
     ...limitsOf(view, id),
-    test_data_count: tests.get(id) ?? 0,
+    test_data_count: view.knowledge?.testCounts?.get(id) ?? tests.get(id) ?? 0,
     ...(rules.type === "ioi" ? { max_score: pointsOf(pointsMicros) } : {}),
   }));
 }

@@ -20,6 +20,8 @@ export type ApiObject = Readonly<Record<string, unknown>>;
 export interface Knowledge {
   /** The limits of the problems that are open on this node. */
   readonly limits: ReadonlyMap<string, ProblemLimits>;
+  /** The number of tests of the problems whose tests this node has. */
+  readonly testCounts?: ReadonlyMap<string, number>;
   /** The cost of a virtual millisecond in the contest's judge profile, if it is known. */
   readonly costPerVirtualMs: number | null;
   /** Evaluators send test results only to the submitter, so this is null on other nodes. */

@@ -66,7 +66,8 @@ export function submissionOf(
   const { key, contest, at, manifest } = context;
   const { language, filename, companions = [] } = program;
   const bad = [program, ...companions].find((file) => !FILENAME.test(file.filename));
-  if (bad !== undefined) throw new NodeError("DIKAST_BAD_FILENAME", `${bad.filename} is not a valid file name`);
+  if (bad !== undefined)
+    throw new NodeError("DIKAST_BAD_FILENAME", `${bad.filename} is not a valid file name`, { filename: bad.filename });
   const plain: Submission = {
     problem:
       manifest.problems.find(({ id, label }) => id === program.problem || label === program.problem)?.id ??

@@ -56,7 +56,9 @@ export function sealedSubmission(context: SecretContext, plain: Submission, keyI
   const channel = channelOf(context, plain.problem, index);
   if (problem === undefined || channel === undefined) return plain;
   if (sourceBytesOf(plain) > problem.sourceBytesMax)
-    throw new NodeError("DIKAST_SOURCE_TOO_LARGE", `at most ${problem.sourceBytesMax} bytes are allowed`);
+    throw new NodeError("DIKAST_SOURCE_TOO_LARGE", `at most ${problem.sourceBytesMax} bytes are allowed`, {
+      bytesMax: problem.sourceBytesMax,
+    });
   const names = sourceFilesOf(plain).map(({ filename }) => filename);
   if (new Set(names).size !== names.length) throw new NodeError("DIKAST_BAD_FILENAME", "two files have the same name");
   return { ...plain, ...sealProgram(channel, plain.nonce, plain, index) };

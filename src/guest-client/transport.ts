@@ -1,5 +1,6 @@
 /** The interface for requests and events, and the parsing of HTTP replies. Nodes' pages and guests share both. */
 import type { Operations, PageEvent } from "../api/operations/index.ts";
+import type { ErrorDetails } from "../model/error-details.ts";
 
 export type Name = keyof Operations;
 export type RequestOf<N extends Name> = Operations[N]["request"];
@@ -11,10 +12,12 @@ type AnyProgress = ProgressOf<Name>;
 /** A refusal with the node's error code, or {@link UNREACHABLE}. */
 export class NodeError extends Error {
   readonly code: string;
+  readonly details: ErrorDetails | undefined;
 
-  constructor(code: string, message: string) {
+  constructor(code: string, message: string, details?: ErrorDetails) {
     super(message);
     this.code = code;
+    this.details = details;
   }
 }
 
@@ -80,8 +83,9 @@ export async function reading<T>(promise: Promise<T>, signal: AbortSignal | unde
 }
 
 function checked(body: unknown): unknown {
-  const fault = (body as { readonly error?: { readonly code?: unknown; readonly message?: unknown } } | null)?.error;
-  if (typeof fault === "object" && fault !== null) throw new NodeError(String(fault.code), String(fault.message));
+  const fault = (body as { readonly error?: Partial<NodeError> } | null)?.error;
+  if (typeof fault === "object" && fault !== null)
+    throw new NodeError(String(fault.code), String(fault.message), fault.details);
   return body;
 }
 

@@ -31,7 +31,7 @@ export async function openGuests(
   try {
     const isAsked = guests !== "off" || url !== undefined;
     const downloads = path.join(rootOf(directory), DOWNLOADS_FOLDER);
-    const shared = { client: pageClient(), servers, downloads, previous: await previousAddress(directory) };
+    const shared = { client: pageClient(), servers, downloads, earlier: await earlierAddresses(directory) };
     const isReadOnly = options.node.isReadOnly === true;
     return await Guests.open({ ...shared, node, desk, directory, place, isAsked, isReadOnly, tls, token, url });
   } catch (error) {
@@ -50,13 +50,11 @@ export async function openGuests(
   }
 }
 
-/** The guests' address of the latest other contest that had one. */
-async function previousAddress(own: string): Promise<SavedGuests | undefined> {
-  for (const { directory } of contestsIn(rootOf(own))) {
-    const saved = directory === own ? undefined : await loadGuests(directory);
-    if (saved !== undefined && saved.port !== 0) return saved;
-  }
-  return undefined;
+/** The guests' addresses of the other contests that had one, latest first. */
+async function earlierAddresses(own: string): Promise<readonly SavedGuests[]> {
+  const others = contestsIn(rootOf(own)).filter(({ directory }) => directory !== own);
+  const saved = await Promise.all(others.map(async ({ directory }) => await loadGuests(directory)));
+  return saved.filter(({ port }) => port !== 0);
 }
 
 function nameOf(place: GuestsAddress): string {

@@ -5,6 +5,7 @@ import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { writeSamples, writeStatement } from "../../bin/support/sample-files.ts";
+import { plainStatement } from "../../bin/support/statement-text.ts";
 import { dikast } from "../support/dikast.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
@@ -26,8 +27,15 @@ test("statements: saved with their images and attachments, and never outside the
   assert.deepEqual(written.map((name) => name.replaceAll(path.sep, "/")).sort(), [
     "A/attachments/a.txt",
     "A/statement/problem.en.tex",
+    "A/statement/problem.en.txt",
     "A/statement/x.png",
   ]);
+});
+
+test("statements: formulas are plain text in a terminal, and code and prices stay", () => {
+  const tex = String.raw`Given $1 \le n \leq 10^{5}$ and $a_{i+1} \ne 1\,000$, pay \$5 for \(\frac{n}{2k+1}\).`;
+  assert.equal(plainStatement(tex, "tex"), "Given 1 ≤ n ≤ 10^5 and a_(i+1) ≠ 1 000, pay $5 for n/(2k+1).");
+  assert.equal(plainStatement("$1000$ or `$x$`, $5 and $6", "md"), "1000 or `$x$`, $5 and $6");
 });
 
 test("samples: numbered in natural order, beside the contestant's files, and never outside the folder", async (t) => {
@@ -66,8 +74,10 @@ for (const [shell, driver] of Object.entries(DRIVERS)) {
   const skip = spawnSync(shell, ["--version"]).status !== 0 && `${shell} is not installed`;
   test(`completion: ${shell}: commands, subcommands and options`, { skip }, async () => {
     const { stdout: script } = await dikast(["completion", shell]);
+    const answer = `echo '{"problems":[{"label":"A1"},{"label":"A2"},{"label":"B"},{"label":"A$(x)"}]}'`;
+    const contest = shell === "fish" ? `function dikast; ${answer}; end` : `dikast() { ${answer}; }`;
     const candidates = (line: string) =>
-      spawnSync(shell, ["-c", `${script}\n${driver(line)}`], { encoding: "utf8" })
+      spawnSync(shell, ["-c", `${script}\n${contest}\n${driver(line)}`], { encoding: "utf8" })
         .stdout.trim()
         .split("\n")
         .sort();
@@ -75,5 +85,7 @@ for (const [shell, driver] of Object.entries(DRIVERS)) {
     assert.deepEqual(candidates("dikast clarify ans"), ["answer"]);
     assert.deepEqual(candidates("dikast test a.cpp --wat"), ["--watch"]);
     assert.deepEqual(candidates("dikast clarify list --una"), ["--unanswered"]);
+    assert.deepEqual(candidates("dikast submit a.cpp --problem A"), ["A1", "A2"]);
+    assert.deepEqual(candidates("dikast statement B"), ["B"]);
   });
 }

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { compareOutput, parseComparisonRules } from "../../sandbox/judging/default-validator.ts";
 import { endOf, extraTimeFromNow, ownTimeline } from "../../src/contest/index.ts";
-import { CHECKER_MESSAGES, parseCheckerMessage } from "../../src/model/checker-messages.ts";
 import { seemsStuck } from "../../web/organizer/class/progress.ts";
+import { withoutCommands } from "../../web/without-commands.ts";
 
 const MINUTE = 60_000;
 
@@ -42,8 +42,8 @@ test("extra time from now ends that much later than now, whenever the window clo
 });
 
 const explained = (output: string, answer: string, ...args: string[]) => {
-  const { message } = compareOutput(Buffer.from(output), Buffer.from(answer), parseComparisonRules(args));
-  return Object.values(parseCheckerMessage(message)).filter((value) => value !== "");
+  const { mismatch } = compareOutput(Buffer.from(output), Buffer.from(answer), parseComparisonRules(args));
+  return Object.values(mismatch).filter((value) => value !== "");
 };
 
 test("checker messages: each explanation of the default checker has a code and its parameters", () => {
@@ -58,11 +58,25 @@ test("checker messages: each explanation of the default checker has a code and i
   ];
   assert.deepEqual(
     all.map(([code]) => code),
-    Object.keys(CHECKER_MESSAGES),
+    ["output-short", "output-long", "space-differs", "space-extra", "not-a-number", "number-differs", "token-differs"],
   );
   assert.deepEqual(all.slice(-2), [
-    ["number-differs", 1, '"1"', '"2"', "1"],
-    ["token-differs", 2, '"split"', '""a","'],
+    ["number-differs", 1, 1, '"1"', '"2"', "1"],
+    ["token-differs", 2, 2, '"split"', '""a","'],
   ]);
-  assert.equal(parseCheckerMessage("the path is too long"), undefined);
+});
+
+test("messages in the page: advice that names a command or an option is left out", () => {
+  for (const [message, shown] of [
+    ["there is no such team; see `dikast roster list`", "there is no such team"],
+    ["gina is taken; choose another one with --name", "gina is taken; choose another one"],
+    ["1 question is not answered (dikast clarify list); wait", "1 question is not answered; wait"],
+    [
+      "it does not answer: use a cable. If it is elsewhere, start it with --internet",
+      "it does not answer: use a cable",
+    ],
+    ["this node does not take part: `dikast doctor` says why", "this node does not take part"],
+    ["the time 9:00 has passed; choose another one", "the time 9:00 has passed; choose another one"],
+  ])
+    assert.equal(withoutCommands(message), shown);
 });

@@ -4,6 +4,7 @@ import { milliseconds } from "../parts/quantity.ts";
 import { resource } from "../resource.ts";
 import { status } from "../state/contest.ts";
 import { outageTexts } from "../texts/en/outages.ts";
+import { withoutCommands } from "../without-commands.ts";
 import { nameOf } from "./state.ts";
 import { connectionTexts } from "../texts/en/connections.ts";
 
@@ -35,7 +36,7 @@ export function Connections() {
       <h2>{words.title}</h2>
       <p class="muted">{words.summary(network.directPeers, network.relayedPeers)}</p>
       {network.dependents.length > 0 && <p>{words.dependents(network.dependents.length)}</p>}
-      {network.trouble !== null && <p role="status">{words.trouble(network.trouble)}</p>}
+      {network.trouble !== null && <p role="status">{words.trouble(withoutCommands(network.trouble))}</p>}
       <OwnWork />
       <ul class="own-proofs">
         {shown.map(({ id, path }) => (

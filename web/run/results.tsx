@@ -112,7 +112,7 @@ export function Run({
           {run.exitCode !== null && run.exitCode !== 0 && ` · ${words.exitCode(run.exitCode)}`}
         </span>
       </summary>
-      {!isPlain && <p class="remark">{checkerText(run.remark ?? "")}</p>}
+      {!isPlain && <p class="remark">{checkerText(run, run.remark ?? "")}</p>}
       {explained && <Explained {...explained} files={runner?.files} />}
       {/* After a crash, standard error matters more than the output. */}
       {run.verdict === "RE" && errors}

@@ -2,6 +2,7 @@
 import { computed, signal } from "@preact/signals";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
+import { errorText } from "../error-text.ts";
 import { onEvent } from "../events.ts";
 import { resource } from "../resource.ts";
 import { guest } from "./guest.ts";
@@ -60,7 +61,7 @@ onEvent((event) => {
     starting.value = [];
     ended.value = null;
   }
-  if (event.type === "ended") ended.value = event.message;
+  if (event.type === "ended") ended.value = errorText(event);
   if (event.type === "starting") starting.value = [...starting.value, event];
   if (event.type === "status") statusReply.update((reply) => ({ ...reply, status: event.status }));
 });

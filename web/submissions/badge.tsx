@@ -5,6 +5,7 @@ import { VerdictBadge } from "../parts/verdict.tsx";
 import { describeResult, type Judged } from "../state/results.ts";
 import { now } from "../state/time.ts";
 import { t } from "../texts/index.ts";
+import { withoutCommands } from "../without-commands.ts";
 
 /** A submission that is undelivered for longer than this is waiting for a leader. */
 const DELIVERY_MS = 3000;
@@ -65,7 +66,7 @@ export function Delay({ submission }: { readonly submission: SubmissionView }) {
       {details !== undefined && (
         <details>
           <summary>{t().submissions.delayDetails}</summary>
-          <span lang="en">{details}</span>
+          <span lang="en">{withoutCommands(details)}</span>
         </details>
       )}
     </div>

@@ -41,7 +41,7 @@ export function TestView({ detail }: Pick<ReplyOf<"test-detail">, "detail">) {
         <Difference mine={detail.output} expected={detail.expected} />
       )}
       {detail.checkerMessage !== "" && (detail.explanation === undefined || detail.verdict === "WA") && (
-        <Output title={practiceTexts().checker} text={checkerText(detail.checkerMessage)} />
+        <Output title={practiceTexts().checker} text={checkerText(detail, detail.checkerMessage)} />
       )}
       {detail.errors !== "" && <Output title={t().run.errors} text={detail.errors} />}
       {detail.truncated && <p class="muted small">{practiceTexts().truncated}</p>}

@@ -1,10 +1,12 @@
 /** The one error class of the API: handlers throw it, servers send it, and the socket client throws it again. */
+import type { ErrorDetails } from "../../model/error-details.ts";
 
 export interface ApiErrorOptions extends ErrorOptions {
   /** The HTTP status, if it does not follow from the code. */
   readonly status?: number;
   /** Extra HTTP headers, such as `retry-after`. */
   readonly headers?: Readonly<Record<string, string>>;
+  readonly details?: ErrorDetails | undefined;
 }
 
 /** A request was refused or could not be carried out. `code` is stable; docs/reference/errors.md lists all codes. */
@@ -13,12 +15,14 @@ export class ApiError extends Error {
   readonly code: string;
   readonly status: number | undefined;
   readonly headers: Readonly<Record<string, string>>;
+  readonly details: ErrorDetails | undefined;
 
-  constructor(code: string, message: string, { status, headers = {}, ...options }: ApiErrorOptions = {}) {
+  constructor(code: string, message: string, { status, headers = {}, details, ...options }: ApiErrorOptions = {}) {
     super(message, options);
     this.code = code;
     this.status = status;
     this.headers = headers;
+    this.details = details;
   }
 }
 
@@ -31,16 +35,23 @@ export interface Failed {
   readonly type: "failed";
   readonly code: string;
   readonly reason: string;
+  readonly details?: ErrorDetails;
 }
 
 /** Turns a machine's refusal into an error: `not-joined` becomes `DIKAST_NOT_JOINED`. */
 export function refused(failed: Failed): ApiError {
-  return new ApiError(`DIKAST_${failed.code.toUpperCase().replaceAll("-", "_")}`, failed.reason, { cause: failed });
+  const code = `DIKAST_${failed.code.toUpperCase().replaceAll("-", "_")}`;
+  return new ApiError(code, failed.reason, { cause: failed, details: failed.details });
 }
 
 /** What a client is told about any error. */
-export function errorBody(error: unknown): { readonly code: string; readonly message: string } {
+export function errorBody(error: unknown): {
+  readonly code: string;
+  readonly message: string;
+  readonly details?: ErrorDetails;
+} {
   const code = (error as { readonly code?: unknown } | null)?.code;
   const message = error instanceof Error ? error.message : String(error);
-  return { code: typeof code === "string" ? code : "DIKAST_FAILURE", message };
+  const details = error instanceof ApiError ? error.details : undefined;
+  return { code: typeof code === "string" ? code : "DIKAST_FAILURE", message, ...(details && { details }) };
 }

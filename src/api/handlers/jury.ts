@@ -22,7 +22,7 @@ export interface JuryFilter {
   readonly team?: string | undefined;
   readonly problem?: string | undefined;
   readonly language?: Language | undefined;
-  readonly verdict?: Verdict | "pending" | "partial" | undefined;
+  readonly verdict?: Verdict | "pending" | "partial" | "disputed" | undefined;
   /** The start of a submission's id. */
   readonly id?: string | undefined;
   readonly offset: number;
@@ -42,10 +42,15 @@ export function listSubmissions(
       (problem === undefined || each.problem === problem) &&
       (language === undefined || each.language === language) &&
       (ofTeam === undefined || ofTeam.has(each.submitter)) &&
-      (verdict === undefined || (verdict === "partial" ? isPartial(node, each) : verdictOf(each) === verdict)),
+      (verdict === undefined || hasResult(node, each, verdict)),
   );
   const page = matching.reverse().slice(offset, offset + limit);
   return { total: matching.length, submissions: page.map((each) => viewOf(node, each)) };
+}
+
+function hasResult(node: ServiceNode, submission: LedgerSubmission, result: JuryFilter["verdict"]): boolean {
+  if (result === "disputed") return node.state.live?.ledger.disputes.open.has(submission.id) === true;
+  return result === "partial" ? isPartial(node, submission) : verdictOf(submission) === result;
 }
 
 /** Whether it earns some of its problem's points, but not all. */

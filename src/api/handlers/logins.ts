@@ -25,6 +25,7 @@ export async function unlock(node: ServiceNode, locator: Hash | null, request: U
     throw new ApiError(
       "DIKAST_LOGIN_LOCKED",
       `too many wrong passwords; try again in ${counted(answer.seconds, "second")}`,
+      { details: { waitSeconds: answer.seconds } },
     );
   throw new ApiError(
     "DIKAST_NO_SAGE",

@@ -17,7 +17,7 @@ export const JURY_OPERATIONS = {
       team: v.optional(v.pipe(text(100), v.description("A node id, or part of a team's name."))),
       problem: v.optional(problem),
       language: v.optional(language),
-      verdict: v.optional(v.picklist([...VERDICTS, "pending", "partial"])),
+      verdict: v.optional(v.picklist([...VERDICTS, "pending", "partial", "disputed"])),
       id: v.optional(v.pipe(text(64), v.description("The start of a submission's id."))),
       offset: v.optional(integer(0), 0),
       limit: v.optional(integer(1, 10_000), 100),

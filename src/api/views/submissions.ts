@@ -1,4 +1,5 @@
 import type { StandingsView, SubmissionView } from "../../../sessions/index.ts";
+import type { CheckerMessage } from "../../model/checker-messages.ts";
 import type { Explanation, StressFault } from "../../model/explanation.ts";
 import type { Hash, NodeId, Verdict } from "../../model/index.ts";
 
@@ -19,6 +20,10 @@ export interface TestRun {
   /** The dialogue of an interactive problem. Null for other problems. */
   readonly turns: readonly { readonly from: "judge" | "submission"; readonly text: string }[] | null;
   readonly remark: string | null;
+  /** What the default checker found, which `remark` says in English. */
+  readonly mismatch?: CheckerMessage;
+  /** The problem's checker is secret, so the output was only compared with the sample's answer. */
+  readonly isWithoutChecker?: true;
   /** Why the program failed, as far as this run shows it. A request with `explain` finds out more. */
   readonly explanation?: Explanation;
   /** Without a problem: why the program was stopped, in the sandbox's own words. */

@@ -37,11 +37,13 @@ export function caveatsOf(ledger: Ledger, at: number): readonly Caveat[] {
     const matters = submission !== undefined && (submission.practice || ledger.standings.rules.type === "icpc");
     return matters && unattestedClaim(ledger, submission) !== undefined;
   }).length;
+  // An override stands, whatever the panel finds.
+  const undecided = [...ledger.disputes.open.values()].filter(({ submission }) => submission.override === undefined);
   const counts = [
     { type: "unjudged", count: unjudged },
     { type: "judge-errors", count: deadLetters },
     { type: "delayed", count: delayed },
-    { type: "disputes", count: disputes },
+    { type: "disputes", count: Math.min(disputes, undecided.length) },
   ] as const;
   return [
     ...(isOverForAll(administration.timeline, at) ? [] : [{ type: "running" } as const]),

@@ -3,6 +3,7 @@ import { open } from "node:fs/promises";
 import path from "node:path";
 import type { JudgeTask, Sandbox, TestReport } from "../../../sandbox/index.ts";
 import { explainRun, questionOf, taskOfTest } from "../../../sandbox/judging/index.ts";
+import type { CheckerMessage } from "../../model/checker-messages.ts";
 import type { Explanation } from "../../model/explanation.ts";
 import type { Problem, Verdict } from "../../model/index.ts";
 import { testsOf } from "../../model/problem.ts";
@@ -28,6 +29,8 @@ export interface TestDetail {
   readonly turns: readonly { readonly from: "judge" | "submission"; readonly text: string }[] | null;
   /** What the checker said about the output. */
   readonly checkerMessage: string;
+  /** The same as a code with parameters, if the default checker said it. */
+  readonly mismatch?: CheckerMessage;
   /** Why the program failed. It has the reruns' findings only if they were asked for. */
   readonly explanation?: Explanation;
   /** True if any of the texts is only the beginning. */
@@ -69,6 +72,7 @@ export async function inspectTest(
     errors: textOf(report.stderr),
     turns: report.turns?.map(({ from, bytes }) => ({ from, text: textOf(bytes) })) ?? null,
     checkerMessage: report.judgeMessage || report.remark,
+    ...(report.mismatch && { mismatch: report.mismatch }),
     ...(explanation && { explanation }),
     truncated: report.isCut || input.truncated || expected.truncated,
   };

@@ -77,6 +77,14 @@ export function lookAlikesAmong(names: readonly string[]): ReadonlyMap<string, s
 
 const LATIN: Readonly<Record<string, string>> = { ß: "ss", æ: "ae", œ: "oe", ø: "o", ł: "l", đ: "d", ı: "i", þ: "th" };
 
+/** A long name loses its middle words, and then all but the initial of the first. Only a single word is ever cut. */
+function shortened(words: readonly string[]): string {
+  const [first = "", last = ""] = [words[0], words.at(-1)];
+  const forms = words.length < 2 ? [words] : [words, [first, last], [first.charAt(0), last], [last]];
+  const fitting = forms.map((each) => each.join(".")).find(({ length }) => length <= GENERATED_USERNAME_MAX);
+  return fitting ?? last.slice(0, GENERATED_USERNAME_MAX);
+}
+
 /** `Zoë Müller` becomes `zoe.muller`. A name in another script gets `team1`, which any keyboard can type. */
 function newUsername(name: string, taken: Set<string>, counts: Map<string, number>): string {
   const letters = name
@@ -87,7 +95,7 @@ function newUsername(name: string, taken: Set<string>, counts: Map<string, numbe
     Array.from(letters, (letter) => LATIN[letter] ?? letter)
       .join("")
       .match(/[a-z\d]+/g) ?? [];
-  const base = words.join(".").slice(0, GENERATED_USERNAME_MAX).replace(/\.$/, "");
+  const base = shortened(words);
   const isUsable = /[a-z]/.test(base);
   let username = isUsable ? base : "team1";
   const stem = isUsable ? base : "team";

@@ -331,6 +331,10 @@ export class RunningNode {
     return await this.#access.statement(text);
   }
 
+  async testCount(...wanted: Parameters<ProblemAccess["testCount"]>): Promise<number> {
+    return await this.#access.testCount(...wanted);
+  }
+
   async withTests<T>(tests: TestsWanted, signal: AbortSignal, work: TestsWork<T>): Promise<T> {
     return await this.#access.withTests(tests, signal, work);
   }

@@ -2,11 +2,14 @@
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { TryResult } from "../../api/views/index.ts";
 import type { Hash } from "../../model/index.ts";
+import { testsOf } from "../../model/problem.ts";
 import type { ContestProblems } from "./contest-problems.ts";
 import { lockedName, revisionName } from "./judging.ts";
 import type { ProblemInUse, ProblemLibrary } from "./problem-library.ts";
 import { openProblem, type ProblemText, readProblemText } from "./problem-text.ts";
 import { type TestRunHooks, type TestRunRequest, tryProgram } from "../test-runs/index.ts";
+
+const COUNT_MS_MAX = 5_000;
 
 export interface TestsWanted {
   readonly problem: string;
@@ -41,6 +44,14 @@ export class ProblemAccess {
     // After a replacement, the statement comes from the new package.
     const revision = this.#library.latest(view.id);
     return { ...(await readProblemText(this.#library, [{ ...view, id: revision }], revision)), id: view.id };
+  }
+
+  /** Counts the latest tests. `secretTests` names their bundle if they are secret. @throws if they are not here */
+  async testCount(problem: string, secretTests: Hash | undefined): Promise<number> {
+    const name = secretTests === undefined ? this.#library.latest(problem) : lockedName(secretTests);
+    const inUse = await this.#library.use(name, AbortSignal.timeout(COUNT_MS_MAX));
+    inUse.release();
+    return testsOf(inUse.problem.root).length;
   }
 
   /** Lends the sandbox and one revision of a problem's tests. */

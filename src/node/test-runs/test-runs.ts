@@ -113,9 +113,10 @@ async function stressTest(
   if (stress === undefined) return tried;
   const { nextSeed, failure, fault } = stress;
   if (failure !== undefined) {
-    const report = withCheckerNote(failure.report, opened?.problem);
+    const { report } = failure;
     const hasChecker = opened !== undefined && opened.problem.validator.type !== "default";
-    const run = testRunOf(report, sandbox, false, new Map([[report.id, textOf(failure.answer)]]));
+    const answers = new Map([[report.id, textOf(failure.answer)]]);
+    const run = withCheckerNote(testRunOf(report, sandbox, false, answers), opened?.problem);
     return {
       ...tried,
       stress: { nextSeed, failure: { seed: failure.seed, input: textOf(failure.input), run, hasChecker } },
@@ -126,9 +127,9 @@ async function stressTest(
   return { ...tried, stress: { nextSeed, fault: { ...fault, ...texts } } };
 }
 
-function withCheckerNote(report: TestReport, problem: Problem | undefined): TestReport {
-  const isUnchecked = problem?.hasSecretValidator === true && report.verdict === "WA";
-  return isUnchecked ? { ...report, remark: COMPARED_WITHOUT_CHECKER } : report;
+function withCheckerNote(run: TestRun, problem: Problem | undefined): TestRun {
+  const isUnchecked = problem?.hasSecretValidator === true && run.verdict === "WA";
+  return isUnchecked ? { ...run, remark: COMPARED_WITHOUT_CHECKER, isWithoutChecker: true } : run;
 }
 
 async function runOn(
@@ -145,7 +146,7 @@ async function runOn(
     isTrial: true,
     onProgress: ({ done, total }) => onNews({ type: "try-progress", phase: "running", done, total }),
     onTest: (report) => {
-      const run = testRunOf(withCheckerNote(report, opened.problem), sandbox, isSample, expected);
+      const run = withCheckerNote(testRunOf(report, sandbox, isSample, expected), opened.problem);
       runs.push(run);
       onNews({ type: "try-run", run });
     },
@@ -172,6 +173,7 @@ function testRunOf(
     expected: expected.get(id) ?? null,
     turns: turns?.map(({ from, bytes }) => ({ from, text: textOf(bytes) })) ?? null,
     remark: remark === "" ? null : remark,
+    ...(report.mismatch && { mismatch: report.mismatch }),
     ...(explanation && { explanation }),
   };
 }

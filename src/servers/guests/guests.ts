@@ -26,8 +26,8 @@ export interface GuestsOptions extends Pick<GuestServerOptions, "client" | "down
   readonly isAsked: boolean;
   /** The servers that the contests of this process share. */
   readonly servers?: GuestServers;
-  /** The previous contest's address. A new contest takes it over, so that login cards keep working. */
-  readonly previous?: SavedGuests | undefined;
+  /** The other contests' addresses, latest first. A new contest takes one over, so that login cards keep working. */
+  readonly earlier?: readonly SavedGuests[];
   /** True if the contest cannot take guests. */
   readonly isReadOnly?: boolean;
 }
@@ -63,6 +63,8 @@ export class Guests extends OrganizerBackend {
   #attachment: Attachment | undefined;
   #fault: string | null = null;
   #saved = NOTHING_SAVED;
+  /** The contest whose address this one has taken over. Undefined once the organizer has chosen. */
+  #previous: SavedGuests | undefined;
 
   readonly operations = {
     guests: backendOperation({ request: nothing, allow: ["organizer"], run: (): Reply => this.#reply() }),
@@ -70,12 +72,17 @@ export class Guests extends OrganizerBackend {
     "serve-guests": backendOperation({
       request: v.object({ isOn: v.boolean(), publicAddress: v.nullish(text(300)), tls: v.nullish(tlsFiles) }),
       allow: ["organizer"],
-      run: async (_, { isOn, publicAddress = this.#saved.publicAddress, tls = this.#saved.tls }): Promise<Reply> => {
+      run: async (_, { isOn, publicAddress = this.#saved.publicAddress, tls: given }): Promise<Reply> => {
+        // A lesson that follows a homework takes after the last lesson, and the other way round.
+        const isNew = this.#previous !== undefined;
+        if (isNew) this.#previous = this.#options.earlier?.find((each) => each.publicAddress === publicAddress);
+        const tls = given === undefined ? ((isNew ? this.#previous : this.#saved)?.tls ?? null) : given;
         if (publicAddress !== null) publicOriginOf(publicAddress, 0, false);
         if (tls !== null) checkCertificate(tls);
         if (tls?.cert !== this.#saved.tls?.cert) await this.#end();
         this.#saved = { ...this.#saved, isOn, isRefused: !isOn, publicAddress, tls };
         await this.#turn(isOn);
+        this.#previous = undefined;
         await saveGuests(this.#options.directory, this.#saved);
         return this.#reply();
       },
@@ -93,7 +100,8 @@ export class Guests extends OrganizerBackend {
   static async open(options: GuestsOptions): Promise<Guests> {
     const guests = new Guests(options);
     const saved = await loadGuests(options.directory);
-    const { publicAddress = null, tls = null } = options.previous ?? {};
+    guests.#previous = saved.port === 0 ? options.earlier?.[0] : undefined;
+    const { publicAddress = null, tls = null } = guests.#previous ?? {};
     guests.#saved = saved.port === 0 ? { ...saved, publicAddress, tls } : saved;
     if (options.isReadOnly === true) return guests;
     if (options.isAsked) await guests.#start();
@@ -159,11 +167,11 @@ export class Guests extends OrganizerBackend {
 
   async #start(): Promise<void> {
     if (this.#attachment !== undefined) return;
-    const { client, desk, directory, isReadOnly, limits, place, previous, token, url } = this.#options;
+    const { client, desk, directory, isReadOnly, limits, place, token, url } = this.#options;
     if (isReadOnly === true) throw new ApiError("DIKAST_READ_ONLY", "this contest is open only for reading");
     // A proxy forwards to one port, so there is no falling back to another.
     const port = place.port ?? (url === undefined ? null : GUESTS_PORT);
-    const known = [this.#saved.port, "shared" as const, previous?.port ?? 0].filter((each) => each !== 0);
+    const known = [this.#saved.port, "shared" as const, this.#previous?.port ?? 0].filter((each) => each !== 0);
     const ports = [...known, GUESTS_PORT, 0];
     const listening = {
       address: place.address ?? undefined,

@@ -28,8 +28,9 @@ export function methodNotAllowed(allow: string): ApiError {
 }
 
 export function tooManyRequests(message: string, retrySeconds: number, code = "DIKAST_API_BUSY"): ApiError {
-  const headers = { "retry-after": String(Math.max(1, Math.ceil(retrySeconds))) };
-  return new ApiError(code, message, { status: 429, headers });
+  const waitSeconds = Math.max(1, Math.ceil(retrySeconds));
+  const headers = { "retry-after": String(waitSeconds) };
+  return new ApiError(code, message, { status: 429, headers, details: { waitSeconds } });
 }
 
 /** Decodes one segment of a URL's path. @throws ApiError */

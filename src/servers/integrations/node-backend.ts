@@ -5,6 +5,7 @@ import type { NodeService } from "../../api/service/index.ts";
 import type { Appearance } from "../../contest/index.ts";
 import { mayOrder } from "../../ledger/administration/authority.ts";
 import { plannedLedger } from "../../ledger/planned.ts";
+import { testsAt } from "../../ledger/secrecy/tests.ts";
 import type { Ledger } from "../../ledger/state.ts";
 import { type Hash, type ProblemLimits, type RosterMember, type SourceFile } from "../../model/index.ts";
 import type { Knowledge } from "../../clics/index.ts";
@@ -24,6 +25,7 @@ export type ToolsNode = Pick<
   | "subscribe"
   | "problems"
   | "statement"
+  | "testCount"
   | "command"
   | "peers"
   | "counters"
@@ -45,6 +47,7 @@ export class NodeBackend implements ToolsBackend {
   readonly service: Pick<NodeService, "ask">;
   readonly #node: ToolsNode;
   readonly #limits = new Map<string, ProblemLimits>();
+  readonly #testCounts = new Map<string, number>();
   readonly #asked = new Set<string>();
   /** A stand-in ledger until the roster is known. */
   #planned: { readonly manifest: object; readonly ledger: Ledger } | undefined;
@@ -58,6 +61,8 @@ export class NodeBackend implements ToolsBackend {
     this.version = version;
     node.subscribe(({ type }) => {
       if (REGISTERING.has(type)) this.#readRegistered();
+      // A problem's tests and limits may have been replaced.
+      if (type === "contest-changed" || type === "problem-changed") this.#asked.clear();
     });
     this.#readRegistered();
     this.#readAppearance();
@@ -90,6 +95,7 @@ export class NodeBackend implements ToolsBackend {
     this.#readAppearance();
     return {
       limits: this.#limits,
+      testCounts: this.#testCounts,
       costPerVirtualMs: this.#node.profile.costPerVirtualMs,
       testsOf: (submission) => testsOf(this.#node.state, submission),
       appearance: this.#appearance,
@@ -155,8 +161,13 @@ export class NodeBackend implements ToolsBackend {
   }
 
   #readLimits(problem: string): void {
-    if (this.#limits.has(problem) || this.#asked.has(problem)) return;
+    if (this.#asked.has(problem)) return;
     this.#asked.add(problem);
+    const ledger = this.#node.state.live?.ledger;
+    this.#node.testCount(problem, ledger && testsAt(ledger, problem).secretTests?.bundle).then(
+      (count) => void this.#testCounts.set(problem, count),
+      () => undefined,
+    );
     this.#node.statement(problem).then(
       ({ limits }) => void this.#limits.set(problem, limits),
       // The next request retries.

@@ -79,6 +79,7 @@ test("default validator: a wrong answer: the message names lines and tokens", ()
   assert.deepEqual(comparison, {
     accepted: false,
     message: 'line 4 of the output (line 2 of the answer): expected "3", got "4"',
+    mismatch: { code: "token-differs", line: 4, answerLine: 2, expected: '"3"', got: '"4"', difference: "" },
   });
 });
 

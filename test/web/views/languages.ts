@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
+import { refused } from "../../../src/api/client/errors.ts";
 import { storedEntries, storeEntry } from "../../../src/api/handlers/page-storage.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -40,6 +41,7 @@ const run = {
   expected: "2\n",
   turns: null,
   remark,
+  mismatch: { code: "token-differs", line: 1, answerLine: 1, expected: '"2"', got: '"7"', difference: "" },
 };
 const statements = ["en", "de", "zh-CN"].map((language) => ({
   ...PROBLEM.statements[0],
@@ -60,7 +62,8 @@ const ANSWERS = {
     questions: [],
   },
   submit: () => {
-    throw Object.assign(new Error("the contest does not allow cpp"), { code: "DIKAST_LANGUAGE_NOT_ALLOWED" });
+    const details = { languages: ["python3", "java"] };
+    throw refused({ type: "failed", code: "language-not-allowed", reason: "the contest does not allow cpp", details });
   },
 };
 
@@ -159,9 +162,9 @@ test("page: languages: in a pseudo-language, a contestant's views show no text o
   await assertTranslated("a refusal and the settings");
 });
 
-for (const [locale, statement, explanation] of [
-  ["de-AT", "42 de", 'Zeile 1: Erwartet wurde "2", ausgegeben "7".'],
-  ["zh-CN", "42 zh-CN", '第 1 行：期望 "2"，实际为 "7"。'],
+for (const [locale, statement, explanation, refusal] of [
+  ["de-AT", "42 de", 'Zeile 1: Erwartet wurde "2", ausgegeben "7".', "nicht erlaubt. Erlaubt: Python, Java."],
+  ["zh-CN", "42 zh-CN", '第 1 行：期望 "2"，实际为 "7"。', "可用语言：Python, Java。"],
 ])
   test(`page: languages: ${locale} gets its statement and the checker's explanation, and fits a phone`, {
     skip: NO_BROWSER,
@@ -171,6 +174,8 @@ for (const [locale, statement, explanation] of [
     await visit("problems/A");
     await page.getByText(statement).waitFor();
     await checkView(page, `problem-${locale}`);
+    await page.locator(".editor-bar .button.primary").click();
+    await page.locator(".toasts").getByText(refusal).waitFor();
     await visit(`submissions/${failed.submission}`);
     await page.getByText(explanation).waitFor();
     await page.locator(".square").last().click();

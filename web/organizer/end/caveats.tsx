@@ -1,8 +1,9 @@
 /** Names everything that may still change the results, each with the button that settles it. */
-import { computed } from "@preact/signals";
+import { computed, effect } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import type { Caveat } from "../../../src/ledger/administration/caveats.ts";
 import { call } from "../../node.ts";
+import { toast } from "../../parts/announce.tsx";
 import { Icon } from "../../parts/icon.tsx";
 import { resource } from "../../resource.ts";
 import { labelOf, life, status } from "../../state/contest.ts";
@@ -11,6 +12,8 @@ import { mergeTexts } from "../../texts/en/organizer/merges.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { EndNow } from "../dashboard/clock-controls.tsx";
+import { juryPath, mainFilter } from "../jury/paths.ts";
+import { saveSpreadsheet } from "../setup/spreadsheet.ts";
 
 const reply = resource("caveats", {});
 
@@ -54,7 +57,12 @@ export function CaveatList({ shown }: { readonly shown: readonly Caveat[] }) {
       {shown.map((caveat) => {
         const [text, action] = describe(caveat);
         return (
-          <li key={"rejudging" in caveat ? caveat.rejudging : text} class="message tone-slow">
+          <li
+            key={
+              "rejudging" in caveat ? caveat.rejudging : `${caveat.type}/${"problem" in caveat ? caveat.problem : ""}`
+            }
+            class="message tone-slow"
+          >
             <span>{text}</span>
             {status.value?.final !== true && action}
           </li>
@@ -62,6 +70,23 @@ export function CaveatList({ shown }: { readonly shown: readonly Caveat[] }) {
       })}
     </ul>
   );
+}
+
+/** Resolves when no verdict is awaited any more. */
+async function judged(): Promise<void> {
+  let stop: (() => void) | undefined;
+  await new Promise<void>((resolve) => {
+    stop = effect(() => {
+      if (caveats.value?.some(({ type }) => type === "unjudged" || type === "disputes") === false) resolve();
+    });
+  });
+  stop?.();
+}
+
+export async function saveGrades(format: "xlsx" | "csv"): Promise<void> {
+  const sheet = await call("grades", {});
+  saveSpreadsheet(sheet, format);
+  if (sheet.warnings.length > 0) toast(gradeTexts().downloaded, { tone: "slow" });
 }
 
 const button = (label: string, onAction: () => Promise<unknown>) => (
@@ -77,11 +102,19 @@ function describe(caveat: Caveat): readonly [text: string, action?: ComponentChi
       {words.review}
     </a>
   );
+  const reviewOrWait = (verdict: string) => (
+    <>
+      <a class="button compact" href={juryPath()} onClick={() => (mainFilter.value = { verdict })}>
+        {words.review}
+      </a>
+      {button(words.downloadWhenDone, async () => await judged().then(async () => await saveGrades("xlsx")))}
+    </>
+  );
   switch (caveat.type) {
     case "running":
       return [words.running, status.value?.phase === "running" ? <EndNow class="compact" /> : review("/dashboard")];
     case "unjudged":
-      return [words.unjudged(caveat.count)];
+      return [words.unjudged(caveat.count), reviewOrWait("pending")];
     case "judge-errors":
       return [
         words.judgeErrors(caveat.count),
@@ -93,10 +126,10 @@ function describe(caveat: Caveat): readonly [text: string, action?: ComponentChi
     case "delayed":
       return [words.delayed(caveat.count), review("/dashboard/judging")];
     case "disputes":
-      return [words.disputes(caveat.count)];
+      return [words.disputes(caveat.count), reviewOrWait("disputed")];
     case "rejudging": {
-      const { rejudging, judged, count } = caveat;
-      if (judged < count) return [words.rejudging(judged, count), review(`/rejudging/${rejudging}`)];
+      const { rejudging, judged: done, count } = caveat;
+      if (done < count) return [words.rejudging(done, count), review(`/rejudging/${rejudging}`)];
       return [
         words.unapplied(count),
         <>

@@ -17,9 +17,11 @@ export function Files() {
   const uncollected = life.value?.uncollected ?? 0;
   const [isFull, setFull] = useState(false);
   const isFrozen = status.value?.frozen === true;
+  const level = status.value?.secrecy?.level;
+  const isEncrypted = isFrozen && (level === "organizers" || level === "solvers");
   return (
     <>
-      <p class="muted">{words.more}</p>
+      <p class={isEncrypted ? "message tone-slow" : "muted"}>{isEncrypted ? words.noBackup : words.more}</p>
       {isFrozen && (
         <label class="ceremony-check">
           <input type="checkbox" checked={isFull} onChange={(event) => setFull(event.currentTarget.checked)} />

@@ -189,7 +189,7 @@ function Test(request: RequestOf<"jury-test">) {
         <Difference title={juryTexts().output} mine={output} expected={expected} />
       )}
       {checkerMessage !== "" && (reply.detail.explanation === undefined || verdict === "WA") && (
-        <Output title={juryTexts().checker} text={checkerText(checkerMessage)} />
+        <Output title={juryTexts().checker} text={checkerText(reply.detail, checkerMessage)} />
       )}
       {errors !== "" && <Output title={t().run.errors} text={errors} />}
       {truncated && <p class="muted small">{juryTexts().truncated}</p>}

@@ -2,7 +2,7 @@
  * The jury's live list. The node filters, and the page loads and renders only the rows near the screen, so its work
  * does not grow with the contest.
  */
-import { type Signal, signal, useSignal } from "@preact/signals";
+import { type Signal, useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { VERDICTS } from "../../../src/model/verdict.ts";
 import type { ReplyOf, RequestOf } from "../../node.ts";
@@ -12,21 +12,17 @@ import { labelOf, problems } from "../../state/contest.ts";
 import { rules } from "../../state/rules.ts";
 import { SubmissionBadge } from "../../submissions/badge.tsx";
 import { t } from "../../texts/index.ts";
-import { juryPath, problemPath, teamPath } from "./paths.ts";
+import { type Filter, juryPath, mainFilter, problemPath, teamPath } from "./paths.ts";
 import { useReply } from "./reply.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { rejudgingTexts } from "../../texts/en/organizer/rejudging.ts";
 
-type Filter = Readonly<Partial<Record<"team" | "problem" | "language" | "verdict", string>>>;
 type Listed = ReplyOf<"jury-submissions">["submissions"][number];
 
 /** The same as in jury.css. */
 const ROW_REM = 2.75;
 /** Rows are loaded in blocks, from one block above the screen to one below it. */
 const BLOCK_ROWS = 50;
-
-/** The main list's filter outlives a visit to a submission. */
-const mainFilter = signal<Filter>({});
 
 /** `only` fixes the team or the problem, and hides its filter. */
 export function SubmissionList({ only }: { readonly only?: Pick<Filter, "team" | "problem"> }) {
@@ -66,6 +62,7 @@ export function SubmissionList({ only }: { readonly only?: Pick<Filter, "team" |
           options={[
             ...[...VERDICTS, "pending" as const].map((each) => [each, t().verdicts[each]] as const),
             ...(rules.value?.rules.type === "ioi" ? [["partial", t().submissions.partial] as const] : []),
+            ["disputed", juryTexts().disputed],
           ]}
         />
       </div>

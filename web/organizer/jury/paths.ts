@@ -1,5 +1,11 @@
 /** The addresses of the jury's views. */
+import { signal } from "@preact/signals";
 import { labelOf, status } from "../../state/contest.ts";
+
+export type Filter = Readonly<Partial<Record<"team" | "problem" | "language" | "verdict", string>>>;
+
+/** The main list's filter outlives a visit to a submission, and a link can set it. */
+export const mainFilter = signal<Filter>({});
 
 /** A sage does not submit, so its Submissions view is the jury's. A contestant who organizes keeps their own. */
 export function juryPath(submission?: string): string {

@@ -7,7 +7,7 @@ import { Icon } from "../../parts/icon.tsx";
 import { QrCode } from "../../parts/qr-code.tsx";
 import { status } from "../../state/contest.ts";
 import { ActionButton } from "../action-button.tsx";
-import { handOut } from "../setup/handed-out.ts";
+import { guests, handOut } from "../setup/handed-out.ts";
 import { teams } from "./state.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
 
@@ -32,6 +32,7 @@ export function PrintCards({ only, class: kind = "" }: PrintCardsProps) {
 /** A card needs the guests' address, so this turns guest access on if it is off. */
 async function printCards(printed: readonly RosterTeam[]): Promise<void> {
   if (!(await call("guests", {})).isOn) await call("serve-guests", { isOn: true });
+  await guests.reload();
   const { addresses, fault } = await call("guests", {});
   if (addresses[0] === undefined) throw new Error(fault ?? rosterTexts().noAddress);
   const address = guestAddressOf(addresses[0]);

@@ -3,9 +3,9 @@ import { useEffect } from "preact/hooks";
 import { resource } from "../../resource.ts";
 import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { PrintCards } from "../roster/cards.tsx";
-import { handedOut } from "./handed-out.ts";
+import { guests, handedOut, handOut } from "./handed-out.ts";
 
-export const guests = resource("guests", {});
+export { guests };
 export const presence = resource("presence", {});
 
 /** Guests and this machine's addresses change without an event. */
@@ -24,13 +24,15 @@ export function AddressWarning() {
   const words = classTexts();
   const origins = guests.value?.addresses.map((each) => new URL(each).origin) ?? [];
   const [now] = origins;
-  const before = handedOut.value;
-  if (now === undefined || before === "" || origins.includes(before)) return null;
+  const before = handedOut();
+  // With a public address, the private ones no longer reach everyone.
+  const working = guests.value?.publicAddress == null ? origins : [now];
+  if (now === undefined || before === undefined || working.includes(before)) return null;
   return (
     <p class="message tone-bad" role="alert">
       <span>{words.moved(before, now)}</span>
       <PrintCards class="compact" />
-      <button type="button" class="button compact" onClick={() => (handedOut.value = now)}>
+      <button type="button" class="button compact" onClick={() => handOut(now)}>
         {words.movedDone}
       </button>
     </p>

@@ -1,6 +1,7 @@
 /** The switch for guest access, with the guests' address for a projector or a poster. */
 import { signal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
+import { withoutCommands } from "../../without-commands.ts";
 import { call } from "../../node.ts";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { Icon } from "../../parts/icon.tsx";
@@ -16,8 +17,9 @@ import { handOut } from "./handed-out.ts";
 import { WANTS_GUESTS } from "./state.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
-async function turn(isOn: boolean): Promise<void> {
-  await call("serve-guests", { isOn });
+/** An empty `address` removes the public one, and undefined keeps it. */
+async function turn(isOn: boolean, address?: string): Promise<void> {
+  await call("serve-guests", { isOn, ...(address === undefined ? {} : { publicAddress: address || null }) });
   await guests.reload();
 }
 
@@ -31,10 +33,11 @@ export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: stri
   const isOn = reply?.isOn === true;
   useGuests();
   useEffect(() => {
-    if (location.hash !== WANTS_GUESTS) return;
+    const [wanted, given] = location.hash.split("=");
+    if (wanted !== WANTS_GUESTS) return;
     history.replaceState(null, "", location.pathname);
     // If this fails, the button below is still there.
-    turn(true).catch(() => undefined);
+    turn(true, given && decodeURIComponent(given)).catch(() => undefined);
   }, []);
   if (reply === null) return null;
   const [address, ...others] = reply.addresses;
@@ -43,7 +46,7 @@ export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: stri
       <div class="setup-section">
         <h2>{text.title}</h2>
         <p class="muted">{text.lead}</p>
-        {reply.fault !== null && <p class="message tone-bad">{text.failed(reply.fault)}</p>}
+        {reply.fault !== null && <p class="message tone-bad">{text.failed(withoutCommands(reply.fault))}</p>}
         {address !== undefined && (
           <>
             <AddressWarning />
@@ -62,6 +65,7 @@ export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: stri
               <strong>{text.count(reply.count)}.</strong>{" "}
               {others.length > 0 && text.also(others.map((each) => each.split("/#")[0]).join(", "))}
             </p>
+            {reply.publicAddress !== null && <p class="muted">{text.forward(reply.port)}</p>}
             {reply.others.length === 0 ? (
               <p class="muted">{text.alone}</p>
             ) : (

@@ -1,8 +1,21 @@
+/** Remembers the address on the cards or the poster, so that the page can warn when it no longer works. */
+import { resource } from "../../resource.ts";
+import { status } from "../../state/contest.ts";
 import { stored } from "../../state/settings.ts";
 
-/** The origin on the cards or the poster that were last handed out. Cards last a term, so it spans contests. */
-export const handedOut = stored("handed-out-address", "", (value) => typeof value === "string");
+export const guests = resource("guests", {});
+
+const originIn = (key: string) => stored(`handed-out-address/${key}`, "", (value) => typeof value === "string");
+
+/** Cards last a term, so a contest without its own has the latest ones. A lesson's and a homework's can differ. */
+function origins(): readonly ReturnType<typeof originIn>[] {
+  return [originIn(status.value?.contest ?? ""), originIn(guests.value?.publicAddress == null ? "local" : "public")];
+}
+
+export function handedOut(): string | undefined {
+  return origins().find(({ value }) => value !== "")?.value;
+}
 
 export function handOut(address: string): void {
-  handedOut.value = new URL(address).origin;
+  for (const origin of origins()) origin.value = new URL(address).origin;
 }

@@ -9,6 +9,7 @@ import { isClass } from "../../state/classroom.ts";
 import { status } from "../../state/contest.ts";
 import { stored } from "../../state/settings.ts";
 import { locale } from "../../texts/index.ts";
+import { withoutCommands } from "../../without-commands.ts";
 import { ClockControls } from "../dashboard/clock-controls.tsx";
 import { TrustedJudges } from "../dashboard/judges.tsx";
 import { attendance } from "../dashboard/start.tsx";
@@ -57,7 +58,9 @@ export function Invitation() {
             <h2>{text.machines}</h2>
             <p class="muted">{text.lead}</p>
             {reply?.reachability != null && reply.reachability.state !== "ok" && !isClass.value && (
-              <p class="muted small">{connectionTexts().invite(reply.reachability.text, reply.reachability.fix)}</p>
+              <p class="muted small">
+                {withoutCommands(connectionTexts().invite(reply.reachability.text, reply.reachability.fix))}
+              </p>
             )}
             <label class="field">
               {text.text}

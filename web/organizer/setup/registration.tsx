@@ -4,12 +4,16 @@ import type { Setup } from "../../../src/api/operations/index.ts";
 import { urlAt } from "../../base.ts";
 import { call } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
+import { stored } from "../../state/settings.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { Choice } from "./choice.tsx";
 import { attempt, WANTS_GUESTS } from "./state.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
 const PORT = 9000;
+
+/** Homework is set week after week, at the same address. */
+const publicHost = stored("public-host", "", (value) => typeof value === "string");
 
 export function Registration({ making }: { readonly making: Setup }) {
   const text = setupTexts().opening;
@@ -57,7 +61,7 @@ function Where({ served, errors, isClass, onClose }: WhereProps) {
   const [isFar, setFar] = useState(false);
   const [isNew, setNew] = useState(false);
   const [hasGuests, setGuests] = useState(isClass);
-  const [host, setHost] = useState("");
+  const [host, setHost] = useState(publicHost.peek());
   const [port, setPort] = useState(String(PORT));
   const [fault, setError] = useState("");
   const [isBusy, setBusy] = useState(false);
@@ -66,7 +70,12 @@ function Where({ served, errors, isClass, onClose }: WhereProps) {
     const refused = await attempt(async () => {
       const place = isFar ? { port: Number(port), announce: host } : { port: 0, announce: "" };
       const { path } = (await call("open-registration", { ...place, isNew })) as { readonly path?: string };
-      location.assign(urlAt(path, `/make${hasGuests ? WANTS_GUESTS : ""}`));
+      if (isFar) publicHost.value = host;
+      // A port in this field is the one for machines. A contest that continues keeps the address that it had.
+      const address = isFar ? host.trim().replace(/:\d+$/, "") : "";
+      const guests =
+        served !== null && !isNew && !isFar ? WANTS_GUESTS : `${WANTS_GUESTS}=${encodeURIComponent(address)}`;
+      location.assign(urlAt(path, `/make${hasGuests ? guests : ""}`));
     });
     if (refused !== null) setBusy(false);
     setError(refused ?? "");
@@ -127,7 +136,7 @@ function Where({ served, errors, isClass, onClose }: WhereProps) {
           <input type="checkbox" checked={hasGuests} onChange={(event) => setGuests(event.currentTarget.checked)} />
           <span>
             {text.guests.name}
-            <small class="muted">{text.guests.more}</small>
+            <small class="muted">{isFar ? text.guests.far : text.guests.more}</small>
           </span>
         </label>
         {errors > 0 && <p class="message tone-bad">{text.errors(errors)}</p>}

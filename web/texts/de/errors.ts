@@ -1,6 +1,6 @@
 import type { errors as english } from "../en/errors.ts";
 
-export const errors: Partial<typeof english> = {
+export const errors: typeof english = {
   API_BUSY: "Der Rechner des Wettbewerbs ist ausgelastet. Versuche es gleich noch einmal.",
   API_TOO_LARGE: "Das ist zu groß zum Senden.",
   ARCHIVED: "In einem archivierten Wettbewerb ist das nicht möglich.",
@@ -25,9 +25,11 @@ export const errors: Partial<typeof english> = {
   LOGIN_RESET: "Die Jury hat deinen Zugang zurückgesetzt. Melde dich mit dem neuen Passwort an.",
   NOT_A_CONTESTANT: "Das können nur Teilnehmende.",
   NOT_A_PARTICIPANT: "Das können nur Teilnehmende.",
+  NOT_DETERMINISTIC: "In diesem Wettbewerb ist kein Einspruch möglich. Bitte die Jury um eine Neubewertung.",
   NOT_FOUND: "Das wurde nicht gefunden.",
   NOT_JOINED: "Der Wettbewerb hat noch nicht begonnen.",
   NOT_REGISTERED: "Du bist für diesen Wettbewerb nicht registriert.",
+  NOT_SETTLED: "Diese Einsendung hat noch kein Ergebnis.",
   NOT_STARTED: "Deine Zeit läuft noch nicht.",
   NOT_YOURS: "Das gehört jemand anderem.",
   NO_EDITOR: "Kein Editor auf diesem Rechner wartet auf die Aufgabe.",
@@ -35,6 +37,7 @@ export const errors: Partial<typeof english> = {
   NO_LANGUAGE: "Diese Programmiersprache kann hier nicht ausgeführt werden.",
   NO_SAGE: "Der Rechner der Jury antwortet nicht. Versuche es gleich noch einmal.",
   NO_SOURCE: "Der Quelltext ist hier nicht verfügbar.",
+  OTHER_ATTEMPT: "Das Ergebnis dieser Einsendung hat sich geändert.",
   OUTBOX_FULL: "Zu viele deiner Einsendungen warten. Warte erst ein Ergebnis ab.",
   OVER: "Der Wettbewerb ist vorbei.",
   PAUSED: "Der Wettbewerb ist pausiert.",
@@ -54,4 +57,14 @@ export const errors: Partial<typeof english> = {
   UNKNOWN_PROBLEM: "Diese Aufgabe gibt es nicht.",
   UNKNOWN_SUBMISSION: "Diese Einsendung gibt es nicht.",
   WRONG_LOGIN: "Benutzername oder Passwort ist falsch.",
+  details: {
+    bytesMax: (size) => `Erlaubt sind höchstens ${size}.`,
+    charactersMax: (count) => `Höchstzahl der Zeichen: ${count}.`,
+    filesMax: (count) => `Höchstzahl der Dateien: ${count}.`,
+    submissionsMax: (count) => `Erlaubte Einsendungen für diese Aufgabe: ${count}.`,
+    waitSeconds: (when) => `Der nächste Versuch ist ${when} möglich.`,
+    languages: (names) => `Erlaubt: ${names}.`,
+    filename: (name) => `Benenne ${name} um, nur mit A–Z, Ziffern, „.“, „_“, „+“ und „-“.`,
+    pausedFor: (reason) => `Grund: ${reason}`,
+  },
 };

@@ -288,6 +288,8 @@ export const main: Translation<typeof t> = {
       "Dein Code wurde kompiliert, aber nicht ausgeführt: Diese Aufgabe hat keine Beispiele, die hier laufen. Verwende Eigene Tests.",
   },
   checker: {
+    secret:
+      "Der Checker ist geheim, daher wurde deine Ausgabe mit der Beispielausgabe verglichen. Eine andere Antwort kann auch richtig sein.",
     "output-short": ({ line, expected }) => `Zeile ${line}: Deine Ausgabe endet, erwartet wurde aber ${expected}.`,
     "output-long": ({ line, got }) => `Zeile ${line}: Deine Ausgabe sollte enden, geht aber mit ${got} weiter.`,
     "space-differs": ({ line }) => `Zeile ${line}: Leerzeichen oder Zeilenumbrüche weichen ab.`,

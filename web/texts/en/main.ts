@@ -280,6 +280,8 @@ export const t = translated("main", {
     nothingRan: "Your code compiled but was not run: this problem has no samples that can run here. Use Custom tests.",
   },
   checker: {
+    secret:
+      "The checker is secret, so your output was compared with the sample answer. A different answer may be accepted too.",
     "output-short": ({ line, expected }: CheckerMessage) =>
       `Line ${line}: your output ends, but ${expected} was expected.`,
     "output-long": ({ line, got }: CheckerMessage) =>

@@ -1,6 +1,6 @@
 import type { errors as english } from "../en/errors.ts";
 
-export const errors: Partial<typeof english> = {
+export const errors: typeof english = {
   API_BUSY: "La máquina del concurso está ocupada. Inténtalo de nuevo en un momento.",
   API_TOO_LARGE: "Es demasiado grande para enviarlo.",
   ARCHIVED: "No es posible en un concurso archivado.",
@@ -26,9 +26,11 @@ export const errors: Partial<typeof english> = {
   LOGIN_RESET: "La organización ha restablecido tu acceso. Inicia sesión con la contraseña nueva.",
   NOT_A_CONTESTANT: "Solo los concursantes pueden hacerlo.",
   NOT_A_PARTICIPANT: "Solo los concursantes pueden hacerlo.",
+  NOT_DETERMINISTIC: "En este concurso no se pueden reclamar los veredictos. Pide a la organización que lo reevalúe.",
   NOT_FOUND: "No se ha encontrado.",
   NOT_JOINED: "El concurso no ha empezado.",
   NOT_REGISTERED: "No te has inscrito en este concurso.",
+  NOT_SETTLED: "Este envío aún no tiene veredicto.",
   NOT_STARTED: "Tu tiempo todavía no ha empezado.",
   NOT_YOURS: "Esto pertenece a otro concursante.",
   NO_EDITOR: "Ningún editor de esta máquina está esperando el problema.",
@@ -36,6 +38,7 @@ export const errors: Partial<typeof english> = {
   NO_LANGUAGE: "Este lenguaje no se puede ejecutar aquí.",
   NO_SAGE: "La máquina de la organización no responde. Inténtalo de nuevo en un momento.",
   NO_SOURCE: "El código fuente no está disponible aquí.",
+  OTHER_ATTEMPT: "El veredicto de este envío ha cambiado.",
   OUTBOX_FULL: "Tienes demasiados envíos en espera. Espera antes un veredicto.",
   OVER: "El concurso ha terminado.",
   PAUSED: "El concurso está en pausa.",
@@ -55,4 +58,14 @@ export const errors: Partial<typeof english> = {
   UNKNOWN_PROBLEM: "Ese problema no existe.",
   UNKNOWN_SUBMISSION: "Ese envío no existe.",
   WRONG_LOGIN: "El usuario o la contraseña no son correctos.",
+  details: {
+    bytesMax: (size) => `El límite es de ${size}.`,
+    charactersMax: (count) => `Máximo de caracteres: ${count}.`,
+    filesMax: (count) => `Máximo de archivos: ${count}.`,
+    submissionsMax: (count) => `Envíos permitidos en este problema: ${count}.`,
+    waitSeconds: (when) => `Puedes volver a intentarlo ${when}.`,
+    languages: (names) => `Permitidos: ${names}.`,
+    filename: (name) => `Cambia el nombre de ${name} y usa solo A–Z, cifras, «.», «_», «+» y «-».`,
+    pausedFor: (reason) => `Motivo: ${reason}`,
+  },
 };

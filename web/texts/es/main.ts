@@ -3,6 +3,8 @@ import type { Translation } from "../translated.ts";
 
 export const main: Translation<typeof t> = {
   checker: {
+    secret:
+      "El corrector es secreto, así que tu salida se comparó con la del ejemplo. Otra respuesta también podría ser correcta.",
     "output-short": ({ line, expected }) => `Línea ${line}: tu salida termina, pero se esperaba ${expected}.`,
     "output-long": ({ line, got }) => `Línea ${line}: tu salida debería terminar, pero sigue con ${got}.`,
     "space-differs": ({ line }) => `Línea ${line}: los espacios o los saltos de línea no coinciden.`,

@@ -1,6 +1,6 @@
 import type { errors as english } from "../en/errors.ts";
 
-export const errors: Partial<typeof english> = {
+export const errors: typeof english = {
   API_BUSY: "La machine du concours est occupée. Réessayez dans un instant.",
   API_TOO_LARGE: "C’est trop volumineux pour être envoyé.",
   ARCHIVED: "Ce n’est pas possible dans un concours archivé.",
@@ -26,9 +26,12 @@ export const errors: Partial<typeof english> = {
   LOGIN_RESET: "Les organisateurs ont réinitialisé vos identifiants. Connectez-vous avec le nouveau mot de passe.",
   NOT_A_CONTESTANT: "Seuls les participants peuvent faire cela.",
   NOT_A_PARTICIPANT: "Seuls les participants peuvent faire cela.",
+  NOT_DETERMINISTIC:
+    "Les verdicts de ce concours ne peuvent pas être contestés. Demandez une réévaluation aux organisateurs.",
   NOT_FOUND: "Introuvable.",
   NOT_JOINED: "Le concours n’a pas commencé.",
   NOT_REGISTERED: "Vous n’êtes pas inscrit à ce concours.",
+  NOT_SETTLED: "Cette soumission n’a pas encore de verdict.",
   NOT_STARTED: "Votre temps n’a pas encore commencé.",
   NOT_YOURS: "Cela appartient à un autre participant.",
   NO_EDITOR: "Aucun éditeur de cette machine n’attend le problème.",
@@ -36,6 +39,7 @@ export const errors: Partial<typeof english> = {
   NO_LANGUAGE: "Ce langage ne peut pas être exécuté ici.",
   NO_SAGE: "La machine des organisateurs ne répond pas. Réessayez dans un instant.",
   NO_SOURCE: "Le code source n’est pas disponible ici.",
+  OTHER_ATTEMPT: "Le verdict de cette soumission a changé.",
   OUTBOX_FULL: "Trop de vos soumissions sont en attente. Attendez d’abord un verdict.",
   OVER: "Le concours est terminé.",
   PAUSED: "Le concours est en pause.",
@@ -55,4 +59,14 @@ export const errors: Partial<typeof english> = {
   UNKNOWN_PROBLEM: "Ce problème n’existe pas.",
   UNKNOWN_SUBMISSION: "Cette soumission n’existe pas.",
   WRONG_LOGIN: "L’identifiant ou le mot de passe est incorrect.",
+  details: {
+    bytesMax: (size) => `La limite est de ${size}.`,
+    charactersMax: (count) => `Nombre maximal de caractères : ${count}.`,
+    filesMax: (count) => `Nombre maximal de fichiers : ${count}.`,
+    submissionsMax: (count) => `Soumissions autorisées pour ce problème : ${count}.`,
+    waitSeconds: (when) => `Vous pourrez réessayer ${when}.`,
+    languages: (names) => `Langages autorisés : ${names}.`,
+    filename: (name) => `Renommez ${name} en n’utilisant que A–Z, des chiffres, « . », « _ », « + » et « - ».`,
+    pausedFor: (reason) => `Motif : ${reason}`,
+  },
 };

@@ -286,6 +286,8 @@ export const main: Translation<typeof t> = {
       "Votre code a compilé mais n’a pas été exécuté : aucun exemple de ce problème ne peut tourner ici. Utilisez les tests personnels.",
   },
   checker: {
+    secret:
+      "Le vérificateur est secret : votre sortie a été comparée à celle de l’exemple. Une autre réponse peut aussi être acceptée.",
     "output-short": ({ line, expected }) => `Ligne ${line} : votre sortie s’arrête, mais ${expected} était attendu.`,
     "output-long": ({ line, got }) => `Ligne ${line} : votre sortie devrait s’arrêter, mais continue par ${got}.`,
     "space-differs": ({ line }) => `Ligne ${line} : les espaces ou les retours à la ligne diffèrent.`,

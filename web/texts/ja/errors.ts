@@ -1,6 +1,6 @@
 import type { errors as english } from "../en/errors.ts";
 
-export const errors: Partial<typeof english> = {
+export const errors: typeof english = {
   API_BUSY: "コンテストのマシンが混雑しています。少し待ってからやり直してください。",
   API_TOO_LARGE: "大きすぎて送信できません。",
   ARCHIVED: "アーカイブされたコンテストではできません。",
@@ -25,9 +25,11 @@ export const errors: Partial<typeof english> = {
   LOGIN_RESET: "運営がログイン情報をリセットしました。新しいパスワードでログインしてください。",
   NOT_A_CONTESTANT: "参加者だけができる操作です。",
   NOT_A_PARTICIPANT: "参加者だけができる操作です。",
+  NOT_DETERMINISTIC: "このコンテストでは判定に異議を申し立てられません。運営にリジャッジを依頼してください。",
   NOT_FOUND: "見つかりません。",
   NOT_JOINED: "コンテストはまだ始まっていません。",
   NOT_REGISTERED: "このコンテストに登録していません。",
+  NOT_SETTLED: "この提出にはまだ結果がありません。",
   NOT_STARTED: "あなたの競技時間はまだ始まっていません。",
   NOT_YOURS: "これは他の参加者のものです。",
   NO_EDITOR: "このマシンには問題を待ち受けているエディタがありません。",
@@ -35,6 +37,7 @@ export const errors: Partial<typeof english> = {
   NO_LANGUAGE: "この言語はここでは実行できません。",
   NO_SAGE: "運営のマシンが応答しません。少し待ってからやり直してください。",
   NO_SOURCE: "ソースコードはここにはありません。",
+  OTHER_ATTEMPT: "この提出の結果は変更されました。",
   OUTBOX_FULL: "ジャッジ待ちの提出が多すぎます。先に結果をお待ちください。",
   OVER: "コンテストは終了しました。",
   PAUSED: "コンテストは一時停止中です。",
@@ -54,4 +57,14 @@ export const errors: Partial<typeof english> = {
   UNKNOWN_PROBLEM: "その問題はありません。",
   UNKNOWN_SUBMISSION: "その提出はありません。",
   WRONG_LOGIN: "ユーザー名かパスワードが違います。",
+  details: {
+    bytesMax: (size) => `上限は ${size} です。`,
+    charactersMax: (count) => `最大 ${count} 文字です。`,
+    filesMax: (count) => `最大 ${count} ファイルです。`,
+    submissionsMax: (count) => `この問題に提出できるのは ${count} 回までです。`,
+    waitSeconds: (when) => `${when}に再試行できます。`,
+    languages: (names) => `使える言語：${names}。`,
+    filename: (name) => `${name} の名前を変更してください。使える文字は A–Z、数字、「.」「_」「+」「-」です。`,
+    pausedFor: (reason) => `理由：${reason}`,
+  },
 };

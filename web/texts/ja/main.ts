@@ -270,6 +270,7 @@ export const main: Translation<typeof t> = {
       "コンパイルは成功しましたが、ここで実行できるサンプルがないため実行していません。コードテストを使ってください。",
   },
   checker: {
+    secret: "チェッカーは非公開のため、出力を出力例と比較しました。別の答えでも正解になることがあります。",
     "output-short": ({ line, expected }) => `${line} 行目：出力が終わっていますが、${expected} が必要です。`,
     "output-long": ({ line, got }) => `${line} 行目：出力は終わるはずですが、${got} が続いています。`,
     "space-differs": ({ line }) => `${line} 行目：空白か改行が違います。`,

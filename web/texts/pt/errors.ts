@@ -1,6 +1,6 @@
 import type { errors as english } from "../en/errors.ts";
 
-export const errors: Partial<typeof english> = {
+export const errors: typeof english = {
   API_BUSY: "A máquina da competição está ocupada. Tente de novo em instantes.",
   API_TOO_LARGE: "É grande demais para enviar.",
   ARCHIVED: "Isso não é possível em uma competição arquivada.",
@@ -25,9 +25,11 @@ export const errors: Partial<typeof english> = {
   LOGIN_RESET: "A organização redefiniu seu acesso. Entre com a nova senha.",
   NOT_A_CONTESTANT: "Somente competidores podem fazer isso.",
   NOT_A_PARTICIPANT: "Somente competidores podem fazer isso.",
+  NOT_DETERMINISTIC: "Os vereditos desta competição não podem ser contestados. Peça à organização um rejulgamento.",
   NOT_FOUND: "Não encontrado.",
   NOT_JOINED: "A competição ainda não começou.",
   NOT_REGISTERED: "Você não se inscreveu nesta competição.",
+  NOT_SETTLED: "Esta submissão ainda não tem veredito.",
   NOT_STARTED: "Seu tempo ainda não começou.",
   NOT_YOURS: "Isso pertence a outro competidor.",
   NO_EDITOR: "Nenhum editor desta máquina está aguardando o problema.",
@@ -35,6 +37,7 @@ export const errors: Partial<typeof english> = {
   NO_LANGUAGE: "Esta linguagem não pode ser executada aqui.",
   NO_SAGE: "A máquina da organização não responde. Tente de novo em instantes.",
   NO_SOURCE: "O código-fonte não está disponível aqui.",
+  OTHER_ATTEMPT: "O veredito desta submissão mudou.",
   OUTBOX_FULL: "Muitas submissões suas estão na fila. Aguarde um veredito primeiro.",
   OVER: "A competição terminou.",
   PAUSED: "A competição está pausada.",
@@ -54,4 +57,14 @@ export const errors: Partial<typeof english> = {
   UNKNOWN_PROBLEM: "Esse problema não existe.",
   UNKNOWN_SUBMISSION: "Essa submissão não existe.",
   WRONG_LOGIN: "O usuário ou a senha está errado.",
+  details: {
+    bytesMax: (size) => `O limite é de ${size}.`,
+    charactersMax: (count) => `Máximo de caracteres: ${count}.`,
+    filesMax: (count) => `Máximo de arquivos: ${count}.`,
+    submissionsMax: (count) => `Submissões permitidas neste problema: ${count}.`,
+    waitSeconds: (when) => `Você pode tentar de novo ${when}.`,
+    languages: (names) => `Permitidas: ${names}.`,
+    filename: (name) => `Renomeie ${name}, usando apenas A–Z, dígitos, “.”, “_”, “+” e “-”.`,
+    pausedFor: (reason) => `Motivo: ${reason}`,
+  },
 };

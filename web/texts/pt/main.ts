@@ -283,6 +283,8 @@ export const main: Translation<typeof t> = {
       "Seu código compilou, mas não foi executado: nenhum exemplo deste problema pode rodar aqui. Use Meus testes.",
   },
   checker: {
+    secret:
+      "O verificador é secreto, por isso sua saída foi comparada com a do exemplo. Outra resposta também pode ser aceita.",
     "output-short": ({ line, expected }) => `Linha ${line}: sua saída termina, mas era esperado ${expected}.`,
     "output-long": ({ line, got }) => `Linha ${line}: sua saída deveria terminar, mas continua com ${got}.`,
     "space-differs": ({ line }) => `Linha ${line}: os espaços ou as quebras de linha diferem.`,

@@ -1,6 +1,6 @@
 import type { errors as english } from "../en/errors.ts";
 
-export const errors: Partial<typeof english> = {
+export const errors: typeof english = {
   API_BUSY: "Компьютер соревнования занят. Повторите чуть позже.",
   API_TOO_LARGE: "Слишком большой объём для отправки.",
   ARCHIVED: "В архивном соревновании это невозможно.",
@@ -25,9 +25,11 @@ export const errors: Partial<typeof english> = {
   LOGIN_RESET: "Организаторы сбросили ваш пароль. Войдите с новым паролем.",
   NOT_A_CONTESTANT: "Это доступно только участникам.",
   NOT_A_PARTICIPANT: "Это доступно только участникам.",
+  NOT_DETERMINISTIC: "В этом соревновании нельзя оспорить вердикт. Попросите организаторов перетестировать посылку.",
   NOT_FOUND: "Не найдено.",
   NOT_JOINED: "Соревнование ещё не началось.",
   NOT_REGISTERED: "Вы не зарегистрированы на это соревнование.",
+  NOT_SETTLED: "У этой посылки ещё нет вердикта.",
   NOT_STARTED: "Ваше время ещё не началось.",
   NOT_YOURS: "Это принадлежит другому участнику.",
   NO_EDITOR: "На этом компьютере нет редактора, ожидающего задачу.",
@@ -35,6 +37,7 @@ export const errors: Partial<typeof english> = {
   NO_LANGUAGE: "Этот язык программирования здесь запустить нельзя.",
   NO_SAGE: "Компьютер организаторов не отвечает. Повторите чуть позже.",
   NO_SOURCE: "Исходный код здесь недоступен.",
+  OTHER_ATTEMPT: "Вердикт этой посылки изменился.",
   OUTBOX_FULL: "Слишком много ваших посылок в очереди. Сначала дождитесь вердикта.",
   OVER: "Соревнование окончено.",
   PAUSED: "Соревнование приостановлено.",
@@ -54,4 +57,14 @@ export const errors: Partial<typeof english> = {
   UNKNOWN_PROBLEM: "Такой задачи нет.",
   UNKNOWN_SUBMISSION: "Такой посылки нет.",
   WRONG_LOGIN: "Неверный логин или пароль.",
+  details: {
+    bytesMax: (size) => `Ограничение: ${size}.`,
+    charactersMax: (count) => `Максимум символов: ${count}.`,
+    filesMax: (count) => `Максимум файлов: ${count}.`,
+    submissionsMax: (count) => `Разрешено посылок по этой задаче: ${count}.`,
+    waitSeconds: (when) => `Повторить можно ${when}.`,
+    languages: (names) => `Разрешены: ${names}.`,
+    filename: (name) => `Переименуйте ${name}: допустимы только A–Z, цифры, «.», «_», «+» и «-».`,
+    pausedFor: (reason) => `Причина: ${reason}`,
+  },
 };

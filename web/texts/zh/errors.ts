@@ -1,6 +1,6 @@
 import type { errors as english } from "../en/errors.ts";
 
-export const errors: Partial<typeof english> = {
+export const errors: typeof english = {
   API_BUSY: "比赛主机正忙，请稍后再试。",
   API_TOO_LARGE: "内容过大，无法发送。",
   ARCHIVED: "已归档的比赛不支持此操作。",
@@ -25,9 +25,11 @@ export const errors: Partial<typeof english> = {
   LOGIN_RESET: "主办方已重置你的账号，请用新密码登录。",
   NOT_A_CONTESTANT: "只有参赛选手可以执行此操作。",
   NOT_A_PARTICIPANT: "只有参赛选手可以执行此操作。",
+  NOT_DETERMINISTIC: "本场比赛的评测结果不能申诉。请联系主办方重测。",
   NOT_FOUND: "未找到。",
   NOT_JOINED: "比赛尚未开始。",
   NOT_REGISTERED: "你没有报名这场比赛。",
+  NOT_SETTLED: "该提交还没有评测结果。",
   NOT_STARTED: "你的计时尚未开始。",
   NOT_YOURS: "这属于另一位选手。",
   NO_EDITOR: "本机没有正在等待接收题目的编辑器。",
@@ -35,6 +37,7 @@ export const errors: Partial<typeof english> = {
   NO_LANGUAGE: "这里无法运行该编程语言。",
   NO_SAGE: "主办方的机器没有响应，请稍后再试。",
   NO_SOURCE: "这里没有源代码。",
+  OTHER_ATTEMPT: "该提交的评测结果已改变。",
   OUTBOX_FULL: "你有太多提交正在等待，请先等待评测结果。",
   OVER: "比赛已结束。",
   PAUSED: "比赛已暂停。",
@@ -53,4 +56,14 @@ export const errors: Partial<typeof english> = {
   UNKNOWN_PROBLEM: "没有这道题。",
   UNKNOWN_SUBMISSION: "没有这次提交。",
   WRONG_LOGIN: "用户名或密码错误。",
+  details: {
+    bytesMax: (size) => `上限为 ${size}。`,
+    charactersMax: (count) => `最多 ${count} 个字符。`,
+    filesMax: (count) => `最多 ${count} 个文件。`,
+    submissionsMax: (count) => `本题最多可提交 ${count} 次。`,
+    waitSeconds: (when) => `可在${when}重试。`,
+    languages: (names) => `可用语言：${names}。`,
+    filename: (name) => `请重命名 ${name}，只能使用 A–Z、数字、“.”、“_”、“+”和“-”。`,
+    pausedFor: (reason) => `原因：${reason}`,
+  },
 };

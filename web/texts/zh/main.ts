@@ -266,6 +266,7 @@ export const main: Translation<typeof t> = {
     nothingRan: "代码已编译但没有运行：这道题没有能在这里运行的样例。请使用自定义测试。",
   },
   checker: {
+    secret: "本题的 Special Judge 不公开，因此你的输出只与样例输出做了比较。其他答案也可能正确。",
     "output-short": ({ line, expected }) => `第 ${line} 行：输出已结束，但期望还有 ${expected}。`,
     "output-long": ({ line, got }) => `第 ${line} 行：输出应当结束，却还有 ${got}。`,
     "space-differs": ({ line }) => `第 ${line} 行：空格或换行不一致。`,

@@ -24,5 +24,5 @@ test("setup offers only what it can judge, and its button adds Go", { skip: NO_B
   await user.press("Add Go", languages);
   await languages.getByRole("checkbox", { name: "Go", exact: true, checked: true }).waitFor();
   assert.ok(existsSync(at("packs", "go.dikast-pack")));
-  assert.match(await languages.innerText(), /Only with --sandbox docker on every judging machine: Rust/);
+  assert.match(await languages.innerText(), /Only if every judging machine judges with Docker: Rust/);
 });

@@ -33,6 +33,8 @@ export const endTexts = translated("organizer/end", {
   },
   files: {
     more: "Keep at least the archive: it contains the whole contest.",
+    noBackup:
+      "Until you show the scoreboard, the archive's verdicts are encrypted, and only this machine can read its grades. To keep them elsewhere, download the grades, or a backup from the home page.",
     kinds: {
       html: { name: "Scoreboard (HTML)", about: "to publish or print" },
       csv: { name: "Scoreboard (CSV)", about: "for spreadsheets" },

@@ -11,7 +11,9 @@ export const gradeTexts = translated("organizer/grades", {
   retry: "Judge again",
   delayed: (count: number) => `${counted(count, "submission")} arrived late because of a connection problem.`,
   review: "Review",
-  disputes: (count: number) => `${counted(count, "dispute is", "disputes are")} still being decided.`,
+  downloadWhenDone: "Wait, then download",
+  disputes: (count: number) =>
+    `${counted(count, "dispute is", "disputes are")} still being decided. An override settles one at once.`,
   rejudging: (judged: number, count: number) => `A rejudging is running: ${judged} of ${count} submissions are done.`,
   unapplied: (count: number) => `The rejudging of ${counted(count, "submission")} is finished, but does not count yet.`,
   apply: "Apply",

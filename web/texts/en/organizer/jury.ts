@@ -24,6 +24,7 @@ export const juryTexts = translated("organizer/jury", {
   points: "Points",
   previous: "Previous attempt",
   save: "Save",
+  disputed: "Disputed",
   extraTime: "Extra time",
   extraTimeMore:
     "This team's time ends that much later, even if that is after the contest's end. The results can be revealed once it is over.",

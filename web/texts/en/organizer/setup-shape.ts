@@ -112,7 +112,7 @@ export interface SetupTexts {
     readonly where: Text;
     readonly near: Explained;
     readonly far: Explained;
-    readonly guests: Explained;
+    readonly guests: Explained & { readonly far: Text };
     readonly address: Text;
     readonly port: Text;
     readonly again: (name: string) => string;
@@ -150,6 +150,7 @@ export interface SetupTexts {
     readonly large: Text;
     readonly poster: Text;
     readonly count: Counted;
+    readonly forward: (port: number) => string;
     readonly also: (addresses: string) => string;
     readonly alone: Text;
     readonly others: (names: string) => string;

@@ -129,7 +129,11 @@ export const setupTexts = translated<SetupTexts>("organizer/setup", {
     where: "Where are the participants?",
     near: { name: "On this network", more: "For example, the same school, office or Wi-Fi." },
     far: { name: "On other networks too", more: "Your router must forward the port to this machine." },
-    guests: { name: "Turn on guest access", more: "Contestants take part from a browser, with nothing to install." },
+    guests: {
+      name: "Turn on guest access",
+      more: "Contestants take part from a browser, with nothing to install.",
+      far: "Their cards get the public address. Your router must forward the guests' port too, usually 8080.",
+    },
     address: "Public address of this machine",
     port: "Port",
     again: (name) => `Registration for "${name}" was already opened from this folder.`,
@@ -172,6 +176,7 @@ export const setupTexts = translated<SetupTexts>("organizer/setup", {
     large: "Show full screen",
     poster: "Print a poster for guests",
     count: (count) => (count === 0 ? "No guests connected" : `${counted(count, "guest")} connected`),
+    forward: (port) => `For guests on other networks, your router must forward port ${port} to this machine.`,
     also: (addresses) => `This machine is also reachable at ${addresses}.`,
     alone:
       "Guests have no backup host. Join from a second machine as a judge, and press Turn on guest access on its Network page.",

@@ -31,6 +31,8 @@ export const end: Translation<typeof endTexts> = {
   },
   files: {
     more: "Conserva al menos el archivo del concurso: lo contiene todo.",
+    noBackup:
+      "Hasta que muestres la clasificación, los veredictos del archivo están cifrados y solo este ordenador puede leer sus notas. Para guardarlas en otro sitio, descarga las notas o una copia de seguridad desde la página de inicio.",
     kinds: {
       html: { name: "Clasificación (HTML)", about: "para publicar o imprimir" },
       csv: { name: "Clasificación (CSV)", about: "para hojas de cálculo" },

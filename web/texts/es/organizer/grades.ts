@@ -15,6 +15,7 @@ export const grades: Translation<typeof gradeTexts> = {
   retry: "Evaluar de nuevo",
   delayed: (count) =>
     `${plural(count, { one: "# envío llegó", other: "# envíos llegaron" })} tarde por un problema de conexión.`,
+  downloadWhenDone: "Esperar y descargar",
   review: "Revisar",
   disputes: (count) =>
     `${plural(count, { one: "Queda # impugnación", other: "Quedan # impugnaciones" })} por resolver.`,

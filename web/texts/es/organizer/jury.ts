@@ -32,6 +32,7 @@ export const jury: Translation<typeof juryTexts> = {
   points: "Puntos",
   previous: "Intento anterior",
   save: "Guardar",
+  disputed: "Reclamado",
   extraTime: "Tiempo extra",
   extraTimeMore:
     "El tiempo de este equipo termina más tarde, aunque sea después del final del concurso. Los resultados se pueden revelar cuando termine.",

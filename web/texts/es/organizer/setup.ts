@@ -237,7 +237,11 @@ export const setup: Translation<typeof setupTexts> = {
     where: "¿Dónde están los participantes?",
     near: { name: "En esta red", more: "Por ejemplo, la misma escuela, oficina o red wifi." },
     far: { name: "También en otras redes", more: "Tu router debe redirigir el puerto a esta máquina." },
-    guests: { name: "Activar el acceso de invitados", more: "Se participa desde un navegador, sin instalar nada." },
+    guests: {
+      name: "Activar el acceso de invitados",
+      more: "Se participa desde un navegador, sin instalar nada.",
+      far: "Sus tarjetas llevan la dirección pública. Tu router debe redirigir también el puerto de invitados, normalmente el 8080.",
+    },
     address: "Dirección pública de esta máquina",
     port: "Puerto",
     again: (name) => `La inscripción de «${name}» ya se abrió desde esta carpeta.`,
@@ -281,6 +285,7 @@ export const setup: Translation<typeof setupTexts> = {
     poster: "Imprimir un cartel para invitados",
     count: (count) =>
       count === 0 ? "No hay invitados conectados" : counted(count, "invitado conectado", "invitados conectados"),
+    forward: (port) => `Para los invitados de otras redes, tu router debe redirigir el puerto ${port} a esta máquina.`,
     also: (addresses) => `Esta máquina también es accesible en ${addresses}.`,
     alone:
       "Los invitados no tienen servidor de respaldo. Únete como juez desde otra máquina y activa el acceso de invitados en su página Red.",

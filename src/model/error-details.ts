@@ -1,0 +1,17 @@
+/** The parameters of a refusal. They travel beside its code, so that the page can say them in any language. */
+import type { Language } from "./language.ts";
+
+export interface ErrorDetails {
+  readonly bytesMax?: number;
+  readonly charactersMax?: number;
+  readonly filesMax?: number;
+  /** For one problem. */
+  readonly submissionsMax?: number;
+  /** How long to wait before trying again. */
+  readonly waitSeconds?: number;
+  /** The languages that are allowed instead. */
+  readonly languages?: readonly Language[];
+  readonly filename?: string;
+  /** The organizers' own words. */
+  readonly pausedFor?: string;
+}
