@@ -41,7 +41,7 @@ test("addresses: inside a VMware machine: its own adapter is the real one", () =
 
 test("browser: a Windows user with an accent: the shell gets the plain path", () => {
   const file = "C:\\Users\\Müller\\.dikast\\dikast-page-1.html";
-  assert.equal(openCommand(file, "win32").at(-1), file);
+  assert.equal(openCommand(file, "win32").at(-1), `"${file}"`);
 });
 
 test("network: no route on the own subnet: only macOS blames the Local Network permission", () => {

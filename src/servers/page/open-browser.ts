@@ -3,7 +3,7 @@
  * of the machine can see a command line, and it would show the token.
  */
 import { spawn } from "node:child_process";
-import { existsSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import path from "node:path";
@@ -28,13 +28,23 @@ const FILE_MS = 30_000;
 
 /** Resolves once the system has been asked. Returns false if it has no way to open a page. */
 export async function openBrowser(address: string, directory: string): Promise<boolean> {
-  const file = path.join(readableFolder(directory), `dikast-page-${process.pid}.html`);
+  const folder = readableFolder(directory);
+  const file = path.join(folder, `dikast-page-${process.pid}.html`);
   const html = `<!doctype html><meta charset="utf-8"><title>dikast</title><meta http-equiv="refresh" content="0;url=${address}"><a href="${address}">dikast</a>\n`;
   await writeFile(file, html, { mode: 0o600, flush: true });
-  const remove = (): void => rmSync(file, { force: true });
-  setTimeout(remove, FILE_MS).unref();
-  process.once("exit", remove);
+  setTimeout(() => rmSync(file, { force: true }), FILE_MS).unref();
+  // A command that finds dikast running exits before the browser has read its file, so a later exit removes that.
+  process.once("exit", () => removeOldFiles(folder));
   return await started(openCommand(file));
+}
+
+function removeOldFiles(folder: string): void {
+  try {
+    for (const name of readdirSync(folder).filter((each) => /^dikast-page-\d+\.html$/.test(each)))
+      if (statSync(path.join(folder, name)).mtimeMs < Date.now() - FILE_MS) rmSync(path.join(folder, name));
+  } catch {
+    // Another process has removed the file, or the whole folder.
+  }
 }
 
 /** Browsers installed as snaps cannot read hidden folders. */
@@ -44,15 +54,18 @@ function readableFolder(directory: string): string {
   return isHidden && isSnap ? homedir() : directory;
 }
 
-/** Windows gets the plain path, because its shell does not decode a URL's escapes as UTF-8. */
+/**
+ * Windows gets the plain path, because its shell does not decode a URL's escapes as UTF-8. `rundll32 url.dll` would
+ * lose the letters outside the system's code page. Explorer splits an argument at commas unless it is quoted.
+ */
 export function openCommand(file: string, platform: string = process.platform): readonly [string, ...string[]] {
-  if (platform === "win32") return ["rundll32", "url.dll,FileProtocolHandler", file];
+  if (platform === "win32") return ["explorer.exe", `"${file}"`];
   return [platform === "darwin" ? "open" : "xdg-open", pathToFileURL(file).href];
 }
 
 async function started([command, ...args]: readonly [string, ...string[]]): Promise<boolean> {
   const { promise, resolve } = Promise.withResolvers<boolean>();
-  const child = spawn(command, args, { stdio: "ignore", detached: true });
+  const child = spawn(command, args, { stdio: "ignore", detached: true, windowsVerbatimArguments: true });
   child.on("error", () => resolve(false));
   child.on("spawn", () => resolve(true));
   child.unref();
