@@ -1,8 +1,11 @@
 /** The Windows installer and uninstaller, under Wine. */
 import assert from "node:assert/strict";
 import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
 import { test } from "node:test";
 import { eventually } from "../support/eventually.ts";
+import { releasedSample } from "../support/released.ts";
+import { NO_BROWSER, startBrowser } from "../web/browser.ts";
 import { downloads, lacking, succeeds } from "./machines.ts";
 import { openWindows, PROFILE } from "./wine.ts";
 
@@ -10,10 +13,12 @@ const FOLDER = `${PROFILE}\\AppData\\Local\\Programs\\dikast`;
 /** Longer than a string of NSIS, and with a variable that must not be expanded. */
 const OWN_PATH = ["%USERPROFILE%\\bin", ...Array.from({ length: 150 }, (_, at) => `C:\\tools\\${at}`)].join(";");
 
-/** Upgrading and uninstalling stop the evaluator in a hidden console, which crashes in a Wine without fonts. */
-const NO_CONSOLE = "this Wine cannot make a console";
+const WAIT_MS = 300_000;
+/** Stands in for the default browser, which takes a moment to start before it reads the file. */
+const BROWSER = `const { appendFileSync, readFileSync } = require("node:fs");
+setTimeout(() => appendFileSync("C:\\\\opened.txt", readFileSync(process.argv[2])), 2000);`;
 
-test("Windows: the installer", { skip: lacking("makensis") }, async (t) => {
+test("Windows: the installer", { skip: lacking("makensis") || NO_BROWSER }, async (t) => {
   const [download, windows] = await Promise.all([downloads("windows-installer"), openWindows()]);
   t.after(windows.stop);
   const setup = windows.copyIn(download("setup.exe"));
@@ -47,38 +52,71 @@ test("Windows: the installer", { skip: lacking("makensis") }, async (t) => {
     assert.equal(shortcuts().length, 1);
   });
 
-  await t.test(
-    "the Start menu's entry serves the page, and a running dikast is not overwritten",
-    { skip: NO_CONSOLE },
-    async () => {
-      // Wine cannot follow a shortcut to this user's folder, so its command is run directly.
-      const click = `${FOLDER}\\app\\bin\\launch\\click.cjs`;
-      assert.ok(
-        readFileSync(windows.at("AppData", "Roaming", shortcuts()[0])).includes(Buffer.from(`"${click}"`, "utf16le")),
-      );
-      const started = windows.start([`${FOLDER}\\runtime\\node.exe`, click]);
-      const access = windows.at(".dikast", "page.json");
-      await eventually("the page has a port", () => existsSync(access), 120_000);
-      const { port } = JSON.parse(readFileSync(access, "utf8"));
-      assert.match(await (await fetch(`http://127.0.0.1:${port}/`)).text(), /dikast/);
-      await succeeds(windows.start([setup, "/S"]), 2);
-      assert.ok(existsSync(installed("app", "package.json")));
-      await windows.run("taskkill", "/f", "/im", "node.exe");
-      assert.match((await started.ended).stdout, /press Quit in the page/);
-    },
-  );
+  const browser = await startBrowser();
+  t.after(() => browser.close());
+  using sample = releasedSample("23db08c");
+  const opened = windows.at("..", "..", "opened.txt");
+  /** Starts something as a click does, in a console of its own, and follows it into the browser. */
+  const click = async (...command) => {
+    writeFileSync(opened, "");
+    await windows.run("start", ...command);
+    const address = () => /href="(.*?)"/.exec(readFileSync(opened, "utf8"))?.[1];
+    await eventually("the browser is opened", () => address() !== undefined, WAIT_MS);
+    const page = await browser.newPage();
+    page.setDefaultTimeout(WAIT_MS);
+    await page.goto(address());
+    return page;
+  };
+  const quit = async (page) => {
+    await page.getByRole("button", { name: "Quit" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Quit" }).click();
+    await page.getByText("You can close this tab").waitFor();
+    const hasEnded = async () => !(await windows.run("tasklist")).stdout.includes("node.exe");
+    await eventually("no process is left", hasEnded, WAIT_MS);
+  };
+  // Wine looks for file types only in the machine's part of the registry.
+  for (const name of ["dikast", "dikast.archive", ".dikast-archive"])
+    await windows.run("reg", "copy", `HKCU\\Software\\Classes\\${name}`, `HKCR\\${name}`, "/s", "/f");
+  writeFileSync(windows.at("browser.cjs"), BROWSER);
+  await windows.run("reg", "add", "HKCR\\.html", "/ve", "/d", "htmlfile", "/f");
+  const browse = `"${FOLDER}\\runtime\\node.exe" "${PROFILE}\\browser.cjs" "%1"`;
+  await windows.run("reg", "add", "HKCR\\htmlfile\\shell\\open\\command", "/ve", "/d", browse, "/f");
 
-  await t.test(
-    "an upgrade removes the old version's files, and adds no second entry to the PATH",
-    { skip: NO_CONSOLE },
-    async () => {
-      writeFileSync(installed("app", "old.js"), "");
-      await windows.run(setup, "/S");
-      assert.deepEqual([existsSync(installed("app", "old.js")), await userPath()], [false, `${OWN_PATH};${FOLDER}`]);
-    },
-  );
+  let home;
+  await t.test("the Start menu's entry opens the page", async () => {
+    // Wine cannot follow a shortcut to this user's folder, so its command is run directly.
+    const script = `${FOLDER}\\app\\bin\\launch\\click.cjs`;
+    const shortcut = readFileSync(windows.at("AppData", "Roaming", shortcuts()[0]));
+    assert.ok(shortcut.includes(Buffer.from(`"${script}"`, "utf16le")));
+    home = await click(`${FOLDER}\\runtime\\node.exe`, script);
+    await home.getByPlaceholder("dikast://").waitFor();
+  });
 
-  await t.test("the uninstaller removes everything but the user's data", { skip: NO_CONSOLE }, async () => {
+  await t.test("a link opens the running dikast's page with its invite", async () => {
+    const invite = /dikast:\/\/\S+/.exec(readFileSync(path.join(sample.directory, "contest.invite"), "utf8"))[0];
+    const page = await click(invite);
+    assert.equal(await page.getByPlaceholder("dikast://").inputValue(), invite);
+  });
+
+  await t.test("a running dikast is not overwritten, and quits from its page", async () => {
+    await succeeds(windows.start([setup, "/S"]), 2);
+    assert.ok(existsSync(installed("app", "package.json")));
+    await quit(home);
+  });
+
+  await t.test("an archive opens with a click", async () => {
+    const page = await click(windows.copyIn(path.join(sample.directory, "contest.dikast-archive")));
+    await page.getByRole("link", { name: "Scoreboard" }).first().waitFor();
+    await quit(page);
+  });
+
+  await t.test("an upgrade removes the old version's files, and adds no second entry to the PATH", async () => {
+    writeFileSync(installed("app", "old.js"), "");
+    await windows.run(setup, "/S");
+    assert.deepEqual([existsSync(installed("app", "old.js")), await userPath()], [false, `${OWN_PATH};${FOLDER}`]);
+  });
+
+  await t.test("the uninstaller removes everything but the user's data", async () => {
     await windows.run(`${FOLDER}\\uninstall-dikast.exe`, "/S");
     // It continues from a temporary copy, and changes the PATH last.
     await eventually("the PATH is as before", async () => (await userPath()) === OWN_PATH, 120_000);
@@ -89,6 +127,6 @@ test("Windows: the installer", { skip: lacking("makensis") }, async (t) => {
       "Microsoft\\Windows\\CurrentVersion\\Uninstall\\dikast",
     ])
       assert.equal(await registry(`Software\\${key}`), "", key);
-    assert.ok(existsSync(windows.at(".dikast", "page.json")));
+    assert.ok(existsSync(windows.at(".dikast", "practice")));
   });
 });

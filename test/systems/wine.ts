@@ -11,18 +11,11 @@ export const PROFILE = `C:\\users\\${USER}`;
 
 /** Wine's other dependencies are for sound and graphics, and would take minutes to install. */
 const PACKAGES = [
-  "base-files",
-  "dash",
-  "libc-bin",
-  "libc6",
-  "libgcc-s1",
-  "liblzma5",
-  "libunwind8",
-  "libwine",
-  "libz-mingw-w64",
-  "wine",
-  "wine64",
-];
+  ["base-files", "dash", "libc-bin", "libc6", "libgcc-s1", "liblzma5", "libunwind8"],
+  ["libwine", "libz-mingw-w64", "wine", "wine64"],
+  // A console needs a font. With FreeType but without Fontconfig, every program that asks for one crashes.
+  ["fonts-wine", "libfreetype6", "libbrotli1", "libbz2-1.0", "libpng16-16t64", "zlib1g", "libfontconfig1", "libexpat1"],
+].flat();
 
 const PROCESSES_MAX = 60;
 
@@ -37,12 +30,16 @@ function windowsProcesses(): number {
 }
 
 function wineRoot(): Promise<string> {
-  return cachedFolder("wine-10", async (root) => {
+  return cachedFolder("wine-10-with-fonts", async (root) => {
     await unpackDebianPackages(root, "amd64", PACKAGES);
     // Debian's installation script does the same: it marks this library as a part of Wine.
     const zlib = readFileSync(path.join(root, "usr/x86_64-w64-mingw32/lib/zlib1.dll"));
     zlib.fill(0, 0x40, 0x60).write("Wine builtin DLL", 0x40);
     writeFileSync(path.join(root, "usr/lib/x86_64-linux-gnu/wine/x86_64-windows/zlib1.dll"), zlib);
+    writeFileSync(
+      path.join(root, "usr/share/fonts.conf"),
+      "<fontconfig><dir>/usr/share/wine/fonts</dir><cachedir>/tmp</cachedir></fontconfig>",
+    );
   });
 }
 
@@ -66,7 +63,9 @@ export async function openWindows(mounts: readonly string[] = []) {
     WINEPREFIX: prefix,
     WINEDEBUG: "-all",
     WINELOADER: "/usr/lib/wine/wine64",
-    WINEDLLOVERRIDES: "mscoree,mshtml,winemenubuilder.exe=",
+    // A crash would start the debugger, and if that crashed for the same reason, another one, without end.
+    WINEDLLOVERRIDES: "mscoree,mshtml,winemenubuilder.exe,winedbg.exe=",
+    FONTCONFIG_FILE: "/usr/share/fonts.conf",
   };
   const linux = (...command: string[]) => startWith(work, [...container, ...command], environment);
   const start = (command: readonly string[], more = {}) =>
