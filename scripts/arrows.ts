@@ -9,7 +9,9 @@ import { aliasLayerProblems, arrowProblems, importGraph, layerProblems } from ".
 import { importCircles } from "./import-circles.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
-const files = globSync("{bin,src,sage,sessions,sandbox,sim,web}/**/*.{ts,tsx}", { cwd: ROOT }).sort();
+const files = globSync(["{bin,src,sage,sessions,sandbox,sim,web}/**/*.{ts,tsx}", "bin/**/*.{cjs,mjs}"], {
+  cwd: ROOT,
+}).sort();
 const texts = new Map(
   files.map((file) => [file.replaceAll(path.sep, "/"), readFileSync(path.join(ROOT, file), "utf8")]),
 );

@@ -13,7 +13,7 @@ import path from "node:path";
 import { parseArgs } from "node:util";
 import { bundleDependencies } from "./bundle-dependencies.ts";
 import { packCompiler } from "./pack-compiler.ts";
-import { makeBundle } from "./make-bundle.ts";
+import { makeBundle } from "../bin/launch/checkout/make-bundle.ts";
 import { BUNDLED } from "../bin/launch/bundles.cjs";
 import { buildCommit } from "../src/host/version.ts";
 import { buildClient } from "../src/servers/page/index.ts";
@@ -24,6 +24,7 @@ const { values } = parseArgs({
   options: { quick: { type: "boolean" }, "no-packs": { type: "boolean" }, out: { type: "string" } },
 });
 const DIST = path.resolve(values.out ?? path.join(ROOT, "dist"));
+const CHECKOUT_ONLY = path.join(ROOT, "bin", "launch", "checkout");
 const SOURCE_FOLDERS = ["bin", "src", "sage", "sessions", "sandbox", "sim"];
 
 if (values.out === undefined) rmSync(DIST, { recursive: true, force: true });
@@ -38,6 +39,7 @@ if (compiled.status !== 0) process.exit(1);
 // What the sources read at run time: headers and runtimes of the toolchains, scenarios, the demo contest.
 const assets = globSync(`{${SOURCE_FOLDERS.join(",")}}/**/*`, { cwd: ROOT, withFileTypes: true })
   .filter((entry) => entry.isFile() && !entry.name.endsWith(".ts") && !entry.name.startsWith("dikast"))
+  .filter((entry) => entry.parentPath !== CHECKOUT_ONLY)
   .map((entry) => path.relative(ROOT, path.join(entry.parentPath, entry.name)));
 for (const asset of assets) {
   mkdirSync(path.dirname(path.join(DIST, asset)), { recursive: true });
@@ -51,7 +53,7 @@ await buildClient(ROOT, path.join(DIST, "web"));
 const unsupported = browserProblems(path.join(DIST, "web"));
 if (unsupported.length > 0) throw new Error(`the oldest supported browsers lack: ${unsupported.join("; ")}`);
 
-const headers = path.join(ROOT, "scripts", "prebuild-header.ts");
+const headers = path.join(CHECKOUT_ONLY, "prebuild-header.ts");
 const precompiled = spawnSync(process.execPath, [headers, DIST], { cwd: ROOT, stdio: "inherit" });
 if (precompiled.status !== 0) process.exit(1);
 await packCompiler(path.join(DIST, "sandbox", "wasm", "clang", "prebuilt"), values.quick === true ? 3 : 19);

@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { say, sharedNodeDirectory } from "../bin/launch/runtime.cjs";
-import { bootstrap, ROOT } from "./bootstrap.mjs";
+import { bootstrap, ROOT } from "../bin/launch/checkout/bootstrap.mjs";
 
 /** Where npm was called: for a Git URL elsewhere than in npm's temporary clone. */
 const calledIn = path.resolve(process.env.INIT_CWD ?? ROOT);

@@ -1,6 +1,6 @@
 /**
  * Runs a short command from its own bundle, with V8's code cache. Loading the same code as modules takes several times
- * as long as the command itself. `scripts/make-bundle.ts` writes the bundles.
+ * as long as the command itself. `checkout/make-bundle.ts` writes the bundles.
  *
  * A bundle's first line is a comment with JSON: its `id`, and in a checkout the `inputs` it was made from and their
  * `stamp`. The rest is one function expression.

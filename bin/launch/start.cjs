@@ -12,7 +12,7 @@ function start(args) {
     return;
   }
   const { fail, findNode, nodeBinary, runUnder } = require("./runtime.cjs");
-  const isCheckout = existsSync(path.join(ROOT, "scripts", "bootstrap.mjs"));
+  const isCheckout = existsSync(path.join(__dirname, "checkout"));
   const binary = findNode(isCheckout ? path.join(ROOT, ".tools", "node") : undefined);
   if (binary === undefined && !isCheckout) {
     nodeBinary().then((installed) => runUnder(installed, __filename, args), fail);
@@ -33,8 +33,8 @@ function start(args) {
     return;
   }
   // A checkout may also lack its dependencies or its Node. The bootstrap installs what is missing.
-  const entry = name === undefined ? "bin/main.ts" : "scripts/rebundle.ts";
-  void import("../../scripts/bootstrap.mjs").then(({ bootstrap }) => bootstrap(entry, args));
+  const entry = name === undefined ? "bin/main.ts" : "bin/launch/checkout/rebundle.ts";
+  void import("./checkout/bootstrap.mjs").then(({ bootstrap }) => bootstrap(entry, args));
 }
 
 start(process.argv.slice(2));

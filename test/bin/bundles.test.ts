@@ -4,7 +4,7 @@ import path from "node:path";
 import process from "node:process";
 import { test } from "node:test";
 import { BUNDLED, bundleFor, isPortable, PORTABLE, runBundle } from "../../bin/launch/bundles.cjs";
-import { makeBundle } from "../../scripts/make-bundle.ts";
+import { makeBundle } from "../../bin/launch/checkout/make-bundle.ts";
 import { start } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";

@@ -7,7 +7,7 @@ import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { isPortable } from "../../bin/launch/bundles.cjs";
 import { isNewEnough } from "../../bin/launch/runtime.cjs";
-import { makeBundle } from "../../scripts/make-bundle.ts";
+import { makeBundle } from "../../bin/launch/checkout/make-bundle.ts";
 import { FakeSandbox } from "../../sandbox/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { serveApi } from "../../src/servers/socket/index.ts";

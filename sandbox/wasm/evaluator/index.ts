@@ -14,3 +14,4 @@ export { connectEvaluator } from "./client.ts";
 export { createWasmSandbox } from "./create.ts";
 export { type EvaluatorHost, serveEvaluator } from "./host.ts";
 export { defaultCacheDirectory, type WasmSandboxOptions } from "./options.ts";
+export { COMPILE_PROCESS_FLAGS } from "./process-flags.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { installPlan } from "../../scripts/install-plan.mjs";
+import { installPlan } from "../../bin/launch/checkout/install-plan.mjs";
 
 const committed = JSON.parse(readFileSync(new URL("../../package-lock.json", import.meta.url), "utf8"));
 const REGISTRY = "https://example.org/npm/";

@@ -3,13 +3,13 @@
  * it is used, which costs about as much as running it from the sources.
  */
 import path from "node:path";
-import { bundleFor, runBundle } from "../bin/launch/bundles.cjs";
+import { bundleFor, runBundle } from "../bundles.cjs";
 import { makeBundle } from "./make-bundle.ts";
 
-const root = path.resolve(import.meta.dirname, "..");
+const root = path.resolve(import.meta.dirname, "..", "..", "..");
 const directory = path.join(root, ".tools", "commands");
 const name = bundleFor(process.argv.slice(2)) ?? "help";
 
 // If bundling fails, the sources either work or report the error better.
 await makeBundle(name, { root, extension: "ts", directory }).catch(() => undefined);
-if (!runBundle(root, directory, name)) await import("../bin/main.ts");
+if (!runBundle(root, directory, name)) await import("../../main.ts");

@@ -1,14 +1,12 @@
 /**
- * `node scripts/prebuild-header.ts DIRECTORY` puts the precompiled C++ header and clang's snapshot into the package
- * that was built there; without a directory it gets this machine's compiler ready, as a checkout does when it installs
- * itself. Half a minute the first time on a machine, then both come from the cache that the sandbox uses.
+ * Builds the precompiled C++ header and clang's snapshot into the sandbox's cache, which takes half a minute the first
+ * time on a machine. Given the folder of a built package, it copies both into that package.
  */
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { isMainThread, Worker, workerData } from "node:worker_threads";
-import { createClangToolchain, shipHeader } from "../sandbox/wasm/clang/toolchain.ts";
-import { defaultCacheDirectory } from "../sandbox/wasm/evaluator/options.ts";
-import { COMPILE_PROCESS_FLAGS } from "../sandbox/wasm/evaluator/process-flags.ts";
+import { createClangToolchain, shipHeader } from "../../../sandbox/wasm/clang/index.ts";
+import { COMPILE_PROCESS_FLAGS, defaultCacheDirectory } from "../../../sandbox/wasm/evaluator/index.ts";
 
 /** Clang recurses over deeply nested sources. */
 const STACK_MIB = 256;

@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { build, type Plugin } from "esbuild";
-import { BUNDLED, PORTABLE, stampOf } from "../bin/launch/bundles.cjs";
-import { writeAtomic } from "../src/files/index.ts";
+import { BUNDLED, PORTABLE, stampOf } from "../bundles.cjs";
+import { writeAtomic } from "../../../src/files/index.ts";
 
 export interface BundleOptions {
   /** A checkout, or the built package. */
@@ -14,7 +14,7 @@ export interface BundleOptions {
 }
 
 /** Besides its sources, a checkout's bundle depends on these. The lock files stand for all of node_modules. */
-const OTHER_INPUTS = ["package-lock.json", "node_modules/.package-lock.json", "scripts/make-bundle.ts"];
+const OTHER_INPUTS = ["package-lock.json", "node_modules/.package-lock.json", "bin/launch/checkout/make-bundle.ts"];
 /** File systems keep change times with a coarse clock. */
 const CLOCK_STEP_MS = 20;
 

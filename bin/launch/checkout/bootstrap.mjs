@@ -1,0 +1,108 @@
+/**
+ * Makes a fresh clone runnable: installs the locked dependencies if they are missing, downloads Node 24 from the npm
+ * registry if the machine's Node is too old, and runs a TypeScript entry point under it.
+ *
+ * Plain JavaScript for Node 18 and newer, without dependencies. The built package does not have this folder.
+ */
+import { spawnSync } from "node:child_process";
+import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import module from "node:module";
+import path from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { fail, LaunchError, locked, nodeBinary, npm, readJson, runUnder, say } from "../runtime.cjs";
+import { installPlan, isWanted } from "./install-plan.mjs";
+
+export const ROOT = path.resolve(path.dirname(fileURLToPath(import.meta.url)), "..", "..", "..");
+/** Where a checkout keeps its own Node. Git ignores it, and `npm ci` leaves it alone. */
+const NODE_DIRECTORY = path.join(ROOT, ".tools", "node");
+const COMPILE_CACHE = path.join(ROOT, ".tools", "compile-cache");
+/** These entry points run dikast's commands, which need no development tools. */
+const COMMAND_ENTRIES = ["bin/main.ts", "bin/launch/checkout/rebundle.ts"];
+/** The install scripts would only compile optional add-ons of the Docker client, which takes longer than the rest. */
+const NPM_CI = ["ci", "--ignore-scripts"];
+
+/** Whether node_modules matches the lock file, according to npm's own record of what it installed. */
+function dependenciesInstalled(withTools) {
+  const wanted = readJson(path.join(ROOT, "package-lock.json"))?.packages;
+  if (wanted === undefined)
+    throw new LaunchError("package-lock.json is missing or damaged; check the clone with `git status`");
+  const installed = readJson(path.join(ROOT, "node_modules", ".package-lock.json"))?.packages;
+  if (installed === undefined) return false;
+  return Object.entries(wanted).every(
+    ([name, entry]) =>
+      name === "" ||
+      entry.optional === true ||
+      !isWanted(name, withTools) ||
+      installed[name]?.version === entry.version,
+  );
+}
+
+/** Installs in a separate folder, so that the committed files stay as they are. Returns whether it worked. */
+async function installPlanned(withTools) {
+  let registry = "";
+  if (!(await npm(["config", "get", "registry"], ROOT, (text) => (registry += text)))) return false;
+  const { manifest, lock } = installPlan(readJson(path.join(ROOT, "package-lock.json")), registry.trim(), withTools);
+  const staging = path.join(ROOT, ".tools", "install");
+  rmSync(staging, { recursive: true, force: true });
+  mkdirSync(staging, { recursive: true });
+  try {
+    writeFileSync(path.join(staging, "package.json"), JSON.stringify(manifest));
+    writeFileSync(path.join(staging, "package-lock.json"), JSON.stringify(lock));
+    if (existsSync(path.join(ROOT, ".npmrc"))) copyFileSync(path.join(ROOT, ".npmrc"), path.join(staging, ".npmrc"));
+    if (!(await npm(NPM_CI, staging))) return false;
+    rmSync(path.join(ROOT, "node_modules"), { recursive: true, force: true });
+    renameSync(path.join(staging, "node_modules"), path.join(ROOT, "node_modules"));
+    return true;
+  } finally {
+    rmSync(staging, { recursive: true, force: true });
+  }
+}
+
+/** Returns whether anything had to be installed. */
+async function installDependencies(withTools) {
+  if (dependenciesInstalled(withTools)) return false;
+  await locked(path.join(ROOT, ".tools", "lock"), async () => {
+    if (dependenciesInstalled(withTools)) return;
+    say("installing the locked dependencies (once) …");
+    // The plan guesses the packages' URLs. A registry that keeps them elsewhere has to be asked.
+    if (!(await installPlanned(withTools).catch(() => false)) && !(await npm(NPM_CI, ROOT)))
+      throw new LaunchError("could not install the dependencies (see above); is the npm registry reachable?");
+    // The database needs compiling on a system for which it ships no binary.
+    const loads = spawnSync(process.execPath, ["-e", "require('classic-level')"], { cwd: ROOT }).status === 0;
+    if (!loads) await npm(["rebuild", "classic-level"], ROOT);
+  });
+  return true;
+}
+
+/** Builds the precompiled C++ header and the compiler snapshot, which only the published package ships. */
+function prepareCompiler(binary) {
+  say("preparing the C++ compiler (once, half a minute) …");
+  // If this fails, the first compilation builds them.
+  spawnSync(binary, [fileURLToPath(new URL("prebuild-header.ts", import.meta.url))], {
+    cwd: ROOT,
+    stdio: ["ignore", 2, 2],
+  });
+}
+
+/**
+ * Runs `entry` (relative to the checkout) in this process if its Node is new enough, and otherwise in a child.
+ * `isInstalled` means that npm has just installed the dependencies, but has not yet written its record of them.
+ */
+export async function bootstrap(entry, args, { nodeDirectory = NODE_DIRECTORY, isInstalled = false } = {}) {
+  const withTools = !COMMAND_ENTRIES.includes(entry);
+  // Both are awaited even if one fails, so that no npm keeps running.
+  const steps = await Promise.allSettled([
+    isInstalled ? false : installDependencies(withTools),
+    nodeBinary(nodeDirectory),
+  ]);
+  const [isNew, binary] = steps.map((step) => (step.status === "fulfilled" ? step.value : fail(step.reason)));
+  // The demo prepares the compiler while its network starts, and building a package needs no compiler cache.
+  if (isNew && nodeDirectory === NODE_DIRECTORY && args[0] !== "demo") prepareCompiler(binary);
+  const script = path.join(ROOT, entry);
+  if (binary !== process.execPath)
+    return runUnder(binary, script, args, { environment: { NODE_COMPILE_CACHE: COMPILE_CACHE } });
+  process.env.NODE_COMPILE_CACHE ??= COMPILE_CACHE;
+  module.enableCompileCache(process.env.NODE_COMPILE_CACHE);
+  process.argv = [process.execPath, script, ...args];
+  await import(pathToFileURL(script).href);
+}
