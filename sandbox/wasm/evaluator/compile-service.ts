@@ -221,7 +221,8 @@ async function exchange(
   let timer: NodeJS.Timeout | undefined;
   const answer = await new Promise<FromCompileProcess | undefined>((resolve) => {
     child.listen(resolve, () => resolve(undefined));
-    timer = setTimeout(() => resolve(undefined), Math.min(wallMs, 0x7fff_ffff));
+    // A child that is killed sends no event, and then this timer must not keep a closed sandbox's process alive.
+    timer = setTimeout(() => resolve(undefined), Math.min(wallMs, 0x7fff_ffff)).unref();
     child.send(message);
   });
   clearTimeout(timer);

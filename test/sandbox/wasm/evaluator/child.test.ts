@@ -4,11 +4,16 @@ import { execFileSync } from "node:child_process";
 import path from "node:path";
 import { test } from "node:test";
 
+const EVALUATOR = path.resolve(import.meta.dirname, "../../../../sandbox/wasm/evaluator");
+
 /** In a process of its own: an unhandled rejection would end it. */
 function run(script: string): string {
-  const child = path.resolve(import.meta.dirname, "../../../../sandbox/wasm/evaluator/child.ts");
+  const child = path.join(EVALUATOR, "child.ts");
   const source = `import { Child } from ${JSON.stringify(child)};\n${script}\nconsole.log("lives on");`;
-  return execFileSync(process.execPath, ["--input-type=module-typescript", "--eval", source], { encoding: "utf8" });
+  return execFileSync(process.execPath, ["--input-type=module-typescript", "--eval", source], {
+    encoding: "utf8",
+    timeout: 60_000,
+  });
 }
 
 test("child process: no file descriptor is left to start it: an error is reported", () => {
@@ -38,4 +43,15 @@ test("child process: killed while it starts: the wait for it ends", () => {
     const child = new Child({ entry: "./compile-process", execArgv: [], arguments: ["/nowhere"] });
     await Promise.all([child.started().catch((error) => console.log(error.code)), child.kill()]);`);
   assert.equal(said, "DIKAST_SANDBOX_CLOSED\nlives on\n");
+});
+
+test("compile service: closed during a compilation: nothing keeps the process alive", () => {
+  const said = run(`
+    import { CompileService } from ${JSON.stringify(path.join(EVALUATOR, "compile-service.ts"))};
+    import { defaultCacheDirectory } from ${JSON.stringify(path.join(EVALUATOR, "options.ts"))};
+    const service = new CompileService({ processes: 1, cacheDirectory: defaultCacheDirectory(), execArgv: [], lowPriority: false });
+    await service.warm([]);
+    void service.compile({ language: "c", sources: [], limits: { timeMs: 60_000, memoryMiB: 2048 } });
+    await service.close();`);
+  assert.equal(said, "lives on\n");
 });
