@@ -36,6 +36,7 @@ const CELL_CHARACTERS_MAX = 100;
 const COLUMNS_NAMED_MAX = 12;
 /** What a spreadsheet shows in place of a formula's value. */
 const FORMULA_ERROR = /^(?:#(?:N\/A|NV|N\/D|[\p{Lu}¡¿/0]{3,10}[!?])|Err:\d{3})$/u;
+const NUMBERING = /^\s*(\d+)[.)、]\s*(?=\p{L})/u;
 /** What Excel makes of a long number when it saves CSV. */
 const ROUNDED_NUMBER = /^\d[.,]\d+E\+\d\d$/;
 
@@ -45,10 +46,19 @@ export function classListOf(file: string, all: readonly Line[], layout: Layout, 
   const start = tableStartOf(lines);
   const first = lines[start.index];
   const header = (layout.hasHeader ?? start.header !== "none") ? first : undefined;
-  const body = bodyOf(lines.slice(start.index + (header === undefined ? 0 : 1)), header);
-  const width = body.reduce((most, { cells }) => Math.max(most, cells.length), header?.cells.length ?? 0);
-  const headings = padded(header?.cells ?? [], width);
   const note = (text: string): void => void notes.push(`${file}: ${text}`);
+  const titles = lines.slice(0, start.index);
+  const below = lines.slice(start.index + (header === undefined ? 0 : 1));
+  const laterTitles = laterTitlesOf(below, header, titles);
+  const body = withoutNumbering(
+    bodyOf(
+      below.filter((line) => !laterTitles.has(line)),
+      header,
+    ),
+    note,
+  );
+  const width = body.reduce((most, { cells }) => Math.max(most, cells.length), header?.cells.length ?? 0);
+  const headings = headingsOf(header, titles.at(-1), width);
   if (first !== undefined && layout.hasHeader === undefined && start.header !== "known") {
     const meaning = header === undefined ? "a name" : "the headings";
     note(`no heading is known, so row ${first.number} (${quoted(filledOf(first).join(", "))}) is read as ${meaning}.`);
@@ -57,7 +67,7 @@ export function classListOf(file: string, all: readonly Line[], layout: Layout, 
   const columns = Array.from({ length: width }, (_, index) => chosen[index] ?? "ignore");
   const table = { file, headings, columns, body };
   if (layout.columns === undefined) noteUnusedColumns(table, note);
-  for (const line of lines.slice(0, start.index)) notes.push(skipped(file, line, "it is above the table"));
+  for (const line of [...titles, ...laterTitles]) notes.push(skipped(file, line, "it is above the table"));
   const entries = columns.some((column) => NAMING.has(column)) ? entriesOf(table, header, notes) : [];
   const isByMember =
     columns.includes("team") && !columns.includes("members") && entries.every(({ people }) => people.length <= 1);
@@ -80,6 +90,39 @@ function bodyOf(lines: readonly Line[], header: Line | undefined): readonly Line
   const rows = lines.filter((line) => filledOf(line).join() !== headerText);
   if (header === undefined || !/[,;]/.test(header.delimiter ?? "") || header.cells.length > 1) return rows;
   return rows.map((line) => ({ ...line, cells: [filledOf(line).join(`${header.delimiter} `)] }));
+}
+
+/** A report with a table for each class repeats its title, such as "Class 9b", before the repeated header. */
+function laterTitlesOf(lines: readonly Line[], header: Line | undefined, titles: readonly Line[]): ReadonlySet<Line> {
+  const firstWord = (line: Line): string | undefined => /\p{L}+/u.exec(filledOf(line).join(" "))?.[0];
+  const [headerText, words] = [header && filledOf(header).join(), new Set(titles.map(firstWord))];
+  const found: Line[] = [];
+  let isAboveHeader = false;
+  for (const line of lines.toReversed()) {
+    if (isAboveHeader && words.has(firstWord(line))) found.push(line);
+    else isAboveHeader = filledOf(line).join() === headerText;
+  }
+  return new Set(found.reverse());
+}
+
+/** A list that was typed or pasted may read "1. Ann", "2. Bob". */
+function withoutNumbering(lines: readonly Line[], note: (text: string) => void): readonly Line[] {
+  const isNumbered = lines.every(({ cells }, index) => Number(NUMBERING.exec(cells[0] ?? "")?.[1]) === index + 1);
+  if (!isNumbered || lines.length < 2) return lines;
+  note("the numbers before the names are not used.");
+  return lines.map((line) => ({ ...line, cells: line.cells.with(0, line.cells[0]?.replace(NUMBERING, "") ?? "") }));
+}
+
+/** In a header of two rows, a column without parts has its heading in the upper one. */
+function headingsOf(header: Line | undefined, above: Line | undefined, width: number): string[] {
+  const upper = padded(
+    header !== undefined && above !== undefined && filledOf(above).length > 1 ? above.cells : [],
+    width,
+  );
+  return padded(header?.cells ?? [], width).map((own, index) => {
+    const other = upper[index] ?? "";
+    return own === "" && headingOf(other) !== undefined ? other : own;
+  });
 }
 
 function padded(cells: readonly string[], width: number): string[] {
@@ -129,8 +172,11 @@ function entriesOf(table: Table, header: Line | undefined, notes: string[]): rea
 }
 
 function usableCells(line: Line, { headings, columns }: Table, doubts: string[]): readonly string[] {
+  // Brightspace marks usernames with "#", so that spreadsheets keep them as text.
+  const isBrightspace = headings.at(-1) === "End-of-Line Indicator";
   return line.cells.map((cell, index) => {
     if (columns[index] === "ignore") return cell;
+    if (isBrightspace && columns[index] === "username") return cell.replace(/^#/, "");
     const where = `column ${columnLabel(headings, index)}`;
     const doubt = line.doubts?.get(index);
     if (doubt !== undefined) doubts.push(`${where} ${doubt}`);

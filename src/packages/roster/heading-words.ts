@@ -66,5 +66,5 @@ export const WORDS_WITH_ACCENTS: ReadonlySet<string> = new Set(["họ", "tên", 
 export const FAMILY_NAME_FIRST = /^(?:họ|vezetéknév)/i;
 
 /** Words that a longer heading may have besides those above, as in "What is the name of your school?". */
-export const FILLER_WORDS = `what which is are enter please the of your s and full legal official required optional second
-  third fourth st nd rd th de del la do da du des der l d y e et und i ve và и primer segundo completo`;
+export const FILLER_WORDS = `what which is are enter please the of your you s and called attend in from full legal official
+  required optional second third fourth st nd rd th de del la do da du des der l d y e et und i ve và и primer segundo completo`;

@@ -40,7 +40,15 @@ export function tableStartOf(lines: readonly Line[]): TableStart {
     0,
     top.findIndex((line) => filledOf(line).length > 1 || usual <= 1),
   );
-  const best = counts.indexOf(most);
+  const upper = counts.indexOf(most);
+  // The lower row of a header may name the parts of the upper one's columns.
+  const lower = top[upper + 1];
+  const hasParts =
+    lower !== undefined &&
+    filledOf(lower).length > 1 &&
+    counts[upper + 1] === filledOf(lower).length &&
+    cleaned(lower.cells[0] ?? "") === "";
+  const best = hasParts ? upper + 1 : upper;
   // One such word in the middle of a table is a pupil's name, such as Ann Last.
   const isInside = most === 1 && usual > 1 && best > first && usualWidthOf(top.slice(best - 1, best)) === usual;
   if (most > 0 && !isInside) return { index: best, header: "known" };
@@ -85,6 +93,11 @@ export function detectedColumns(
     const isFirst = known[own] === "first-name" || (known[own] === "person" && own < other);
     return known.with(own, isFirst ? "first-name" : "last-name").with(other, isFirst ? "last-name" : "first-name");
   }
+  const repeated = named.find((index) => headings.indexOf(headings[index] ?? "") < index);
+  if (repeated !== undefined && !known.includes("team"))
+    note(
+      `the heading ${label(repeated)} is repeated, so each row is read as one team. If these are lists side by side, put them below each other.`,
+    );
   if (known.some((column) => NAMING.has(column))) return known;
 
   const candidates = known.flatMap((_, index) => (isUnknown(index) ? [index] : []));

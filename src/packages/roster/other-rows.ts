@@ -3,7 +3,7 @@ import type { RosterRow } from "../../contest/roster/index.ts";
 import { headingOf } from "./headings.ts";
 
 const TOTAL =
-  /^(?:(?:grand |sub)?total|sum|summe|gesamt|count|anzahl|average|итого|合计)\s*(?::|\d|$)|^\(?\d+ (?:rows|pupils|students|teams)\b/i;
+  /^(?:(?:grand |sub)?total|sum|summe|gesamt|count|anzahl|average|итого|всего|razem|tổng(?: số| cộng)?|[合总總][计計]|합계)\s*(?::|\d|$)|^\(?\d+ (?:rows|pupils|students|teams)\b/i;
 
 /** The labels that Canvas, Google Classroom, Moodle and teachers put where the names are. */
 const GRADE_BOOK_LABELS = `points?|points possible|possible points|max(?:imum|\\.)? (?:points|score|marks|grade)|out of|weight
@@ -13,7 +13,7 @@ const GRADE_BOOK_LABELS = `points?|points possible|possible points|max(?:imum|\\
   |fecha|puntos|puntos posibles|(?:promedio|media|nota media)(?: de la clase| del curso| general)?
   |points possibles|moyenne(?: de la classe| du cours| générale)?|data|pontos|pontos possíveis|média(?: da turma| geral)?
   |punti|punti possibili|media del corso|punten|gemiddelde|дата|баллы|средний балл|日付|点数|クラスの平均点?|平均分?`;
-const GRADE_BOOK = new RegExp(`^(?:${GRADE_BOOK_LABELS.replaceAll(/\n +/g, "")}):?$`, "iu");
+const GRADE_BOOK = new RegExp(`^(?:${GRADE_BOOK_LABELS.replaceAll(/\n +/g, "")})[:.]?$`, "iu");
 /** Canvas adds this account when a teacher tries the students' view. */
 const TEST_STUDENT =
   /^(?:student, test|test student|test(?:student|teilnehmer)\S*|.*\b(?:de prueba|prueba, estudiante)\b.*)$/i;
@@ -41,6 +41,7 @@ export function skipperOf({
     const isBare = details.trim() === "" && !filled.some((cell) => cell.includes("@"));
     if (headings.length > 1 && isBare && GRADE_BOOK.test(row.name)) return "it looks like a grade book's summary";
     if (isCanvas && TEST_STUDENT.test(row.name)) return "it is Canvas's test student";
+    if (filled.some((cell) => /_previewuser$/i.test(cell))) return "it is Blackboard's preview user";
     return STAFF.test(cells[roleColumn] ?? "") ? `its role is ${cells[roleColumn]}` : undefined;
   };
 }
@@ -48,7 +49,7 @@ export function skipperOf({
 /** A lone cell in a wider table is a pupil with a single name, unless it reads like a sentence, a sum or a class. */
 function isRemark(filled: readonly string[], usualWidth: number): boolean {
   const [first = ""] = filled;
-  if (TOTAL.test(first) && filled.slice(1).every((cell) => !/\p{L}/u.test(cell))) return true;
+  if (TOTAL.test(first) && filled.slice(1).every((cell) => !/^\P{N}*\p{L}/u.test(cell))) return true;
   if (filled.length > 1) return false;
   if (/^(?:#\s|\/\/|[-=_*]{3})/.test(first)) return true;
   if (usualWidth <= 1 || !first.includes(" ")) return false;
