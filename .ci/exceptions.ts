@@ -34,9 +34,7 @@ const OVER_TIME_LIMIT = [
  */
 export const EXCLUDED: Readonly<Record<string, string>> = {
   ...Object.fromEntries(OVER_TIME_LIMIT.map((file) => [file, "no time within the limit"])),
-  "test/bin/demo-packages.long.test.ts": "takes minutes to judge real packages on a whole network",
   "test/bin/demo.long.test.ts": "no time within the limit: it runs several demos, and test/install runs two",
-  "test/bin/public-packages.long.test.ts": "takes minutes to compile the packages' validators and solutions",
   "test/bin/verify.long.test.ts": "takes minutes to judge real packages; the demo's are judged in test/install",
   "test/host/browser.long.test.ts": "no time within the limit; many-contests covers the same without a browser",
   "test/host/released.long.test.ts": "no time within the limit: it starts dikast four times for each release",

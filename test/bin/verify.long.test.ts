@@ -1,9 +1,12 @@
-/** Whole packages through `dikast verify` in the embedded sandbox: the demo's, and the real ones with our solutions. */
+/** Whole packages through `dikast verify`: ours with other judges' features, and real ones. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
+import { temporaryDirectory } from "../support/directories.ts";
 import { assembleContest, PASS_FAIL_PACKAGES, realPackages } from "../support/real-packages.ts";
+import { writeTree } from "../support/trees.ts";
+import { PUBLIC_PACKAGES } from "./public-packages.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 
@@ -24,10 +27,18 @@ function unexpected(lines: ReturnType<typeof verify>): string[] {
     .map(({ package: name, path, verdict, detail }) => [name, path, verdict, detail].map(String).join(" "));
 }
 
-test("verify: the demo contest: every submission as its folder says", () => {
-  const lines = verify(join(ROOT, "examples/demo"));
-  assert.deepEqual(unexpected(lines), []);
-  assert.equal(lines.at(-1)?.["asExpected"], 27);
+test("verify: packages with the features of public judges: every submission as its place says", async (t) => {
+  const contest = await temporaryDirectory(t);
+  for (const [name, files] of Object.entries(PUBLIC_PACKAGES)) await writeTree(join(contest, name), files);
+  const lines = verify(contest);
+  const skipped = lines.filter((line) => line["type"] === "submission" && line["skipped"] !== undefined);
+  assert.deepEqual(unexpected(lines.filter((line) => !skipped.includes(line))), []);
+  // These are in a language that the embedded sandbox lacks, or have no expected verdict.
+  assert.deepEqual(
+    skipped.map((line) => line["package"]),
+    ["boolfind", "boolfind", "rules"],
+  );
+  assert.equal(lines.at(-1)?.["packages"], Object.keys(PUBLIC_PACKAGES).length);
 });
 
 test("verify: the real packages with our solutions: every one as expected, scores and interaction included", {
