@@ -269,7 +269,8 @@ function judgeValidator(outcome: ValidatorOutcome): Judged {
   const { status } = outcome;
   if (status.type === "abstained") throw new JudgeError(status.reason);
   if (status.type !== "exited" || (status.code !== ACCEPTED && status.code !== REJECTED)) {
-    throw new JudgeError(`the validator failed (${statusMessage(status)}): ${text(outcome.stderr)}`);
+    const said = text(outcome.stderr) || text(feedback(outcome, "judgemessage.txt"));
+    throw new JudgeError(`the validator failed (${statusMessage(status)}): ${said}`);
   }
   return {
     verdict: status.code === ACCEPTED ? "AC" : "WA",

@@ -14,9 +14,9 @@ export interface Pairing {
   readonly unpaired: readonly string[];
 }
 
-const INPUT_WORDS = "in|inp|dat|tst|stdin|entradas?|eingabe|ulaz|wej";
+const INPUT_WORDS = "in|inp|dat|tst|stdin|entradas?|eingabe|ulaz|wej|vstup|invoer|ввод";
 const ANSWER_WORDS =
-  "out|outp|oup|answers?|ans|expected|exp|ok|sol|res|result|stdout|salidas?|saidas?|ausgabe|izlaz|wyj";
+  "out|outp|oup|answers?|ans|expected|exp|ok|sol|res|result|stdout|salidas?|saidas?|ausgabe|izlaz|wyj|v[yý]stup|uitvoer|вывод";
 /**
  * A word in a path that tells the file's role: `1.in`, `input1.txt`, `sum.out.3`, `out/7`, `01.a`, `TEST.I1`, `O.1`.
  * Only inputs are captured.

@@ -6,6 +6,7 @@ import { YAML_BYTES_MAX } from "./bounds.ts";
 import { type Fail, PackageError, type Warning } from "./errors.ts";
 import { importAdvice } from "./import/formats.ts";
 import { secondsToMs, TIME_LIMIT_DEFAULT_MS, TIME_LIMIT_MS_MAX } from "./limits.ts";
+import { INI, readIni, SPECIAL_KEYS } from "./domjudge-ini.ts";
 import { checkNames, misnamedSettings } from "./misnamed.ts";
 import type { ProblemPackage } from "./model.ts";
 import { rootWithPoints } from "./partial-points.ts";
@@ -18,7 +19,6 @@ import { type PackageTree, scanPackage } from "./tree.ts";
 import { findGrader, findValidator } from "./validators.ts";
 
 const SAMPLE_HEAD_BYTES = 4096;
-const INI = "domjudge-problem.ini";
 
 const badValue: Fail = (message, position) => {
   throw new PackageError("DIKAST_PACKAGE_BAD_VALUE", message, position);
@@ -70,6 +70,12 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
       file: "problem.yaml",
       message: `the time limit of ${yaml.read.timeMs / 1000} s is not a multiple of the time_resolution, ${resolutionMs / 1000} s`,
     });
+  const validator = await findValidator(tree, yaml, warn);
+  for (const key of SPECIAL_KEYS.filter((each) => ini.has(each) && validator.type === "default"))
+    warn({
+      file: INI,
+      message: `"${key}" names a program on the DOMjudge server; here, outputs are compared word by word`,
+    });
   const includes = readIncludes(tree, yaml.submissionNames, warn);
   const submissions = await readSubmissions(tree, yaml.format === "legacy", badValue, warn);
   const root = yaml.scoring && yaml.format === "legacy" ? rootWithPoints(data.root, submissions, warn) : data.root;
@@ -80,7 +86,7 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
     name: yaml.legacyName ?? mainName(statements, yaml.names) ?? ini.get("name") ?? id,
     type: yaml.scoring ? "scoring" : "pass-fail",
     limits: { timeMs: stated ?? TIME_LIMIT_DEFAULT_MS, ...yaml.read.limits },
-    validator: await findValidator(tree, yaml, warn),
+    validator,
     ...(yaml.multiPass ? { passesMax: yaml.read.passesMax } : {}),
     validatorScore: yaml.validatorScore,
     root,
@@ -150,17 +156,6 @@ function allowedLanguages({ languages }: ProblemYaml): readonly Language[] | und
 function hasCustomGrading({ scoring, children }: TestGroup): boolean {
   if (scoring.type === "grader" && scoring.customFlags !== undefined) return true;
   return children.some((child) => child.type === "group" && hasCustomGrading(child.group));
-}
-
-/** DOMjudge's settings: `name = value`, in quotes or not. */
-async function readIni(tree: PackageTree): Promise<ReadonlyMap<string, string>> {
-  if (!tree.has(INI)) return new Map();
-  const text = await tree.readText(INI, YAML_BYTES_MAX);
-  const lines = text.matchAll(/^[ \t]*([a-z_-]+)[ \t]*=[ \t]*(?:'([^'\r\n]*)'|"([^"\r\n]*)"|([^'"\s][^'"\r\n]*)$)/gim);
-  const entries = [...lines].map(
-    ([, name = "", single, double, bare]) => [name.toLowerCase(), single ?? double ?? bare?.trim() ?? ""] as const,
-  );
-  return new Map(entries.filter(([, value]) => value !== ""));
 }
 
 /** `timelimit` of DOMjudge's `domjudge-problem.ini`, else Kattis' `.timelimit`; both in seconds. */

@@ -21,7 +21,7 @@ export interface KeyTable {
 const DESCRIPTIVE =
   /^(?:problem|task|contest)?[-_]?(?:authors?|setters?|testers?|source|origin|credits?|tags?|topics?|keywords?|categor(?:y|ies)|difficulty|level|description|text|comments?|notes?|title|name|label|id|url|licen[cs]e|date|year|editorial)$/i;
 const JUDGING_WORD =
-  /(?:^|[^a-z])(?:check|checker|chk|spj|interactor|interact|grader|manager|controller|scorer|comparator|correttore)(?:[^a-z]|$)/i;
+  /checker|interactor|grader|chk\.|(?:^|[^a-z])(?:check|chk|[stu]pj|interact|manager|controller|scorer|comparator|correttore|corrector|evaluator|verif(?:ier|icator)?)(?:[^a-z]|$)/i;
 
 export function checkKeys(draft: Draft, map: YamlMap, { known, reported = {}, refused = {} }: KeyTable): void {
   for (const [key, reason] of Object.entries(refused)) {

@@ -5,45 +5,57 @@
 import { adapterPrelude } from "../polygon/index.ts";
 
 interface Convention {
-  /** C++ expressions: `input`, `answer`, `output` and `report` are file names. */
-  readonly arguments: string;
+  readonly arguments: readonly CheckerArgument[];
   /** A C++ expression for the share of the points, from 0 to 1, or -1 if the checker failed. */
   readonly share: string;
 }
 
 const CONVENTIONS = {
   /** CMS and TPS print the share. */
-  cms: { arguments: "input, answer, output", share: "code == 0 ? number_in(printed) : -1" },
+  cms: { arguments: ["input", "answer", "output"], share: "code == 0 ? number_in(printed) : -1" },
   /** DMOJ's testlib checkers report points of the test. */
   testlib: {
-    arguments: "input, output, answer, report",
-    share: "code == 7 ? reported() / full_points : verdict(code)",
+    arguments: ["input", "output", "answer", "report"],
+    share: "code == 7 ? partial(reported() / full_points) : verdict(code)",
   },
-  percent: { arguments: "input, output, answer, report", share: "code == 7 ? reported() / 100 : verdict(code)" },
+  percent: {
+    arguments: ["input", "output", "answer", "report"],
+    share: "code == 7 ? partial(reported() / 100) : verdict(code)",
+  },
   /** Hydro's report a share or a percentage, and the test's points are rounded down. */
   hydro: {
-    arguments: "input, output, answer, report",
+    arguments: ["input", "output", "answer", "report"],
     share: "rounded_down(code == 7 ? percent(reported()) : verdict(code))",
   },
-  dmoj: { arguments: "input, output, answer", share: "code <= 1 ? 1 - code : -1" },
-  coci: { arguments: "input, output, answer", share: "code == 7 ? fraction_in(errors) : verdict(code)" },
-  hustoj: { arguments: "input, answer, output", share: "code == 0" },
-  qduoj: { arguments: "input, output", share: "code == 0" },
+  dmoj: { arguments: ["input", "output", "answer"], share: "code <= 1 ? 1 - code : -1" },
+  coci: { arguments: ["input", "output", "answer"], share: "code == 7 ? partial(fraction_in(errors)) : verdict(code)" },
+  /** PEG's may print a numerator and a denominator. */
+  peg: { arguments: ["answer", "output", "input"], share: "code <= 1 ? ratio_in(printed, 1 - code) : -1" },
+  hustoj: { arguments: ["input", "answer", "output"], share: "code == 0" },
+  qduoj: { arguments: ["input", "output"], share: "code == 0" },
   /** Lemon's are told the test's points, and write how many of them the output gets. */
   lemon: {
-    arguments: "input, output, answer, std::to_string(dikast::whole_points()), score, report",
+    arguments: ["input", "output", "answer", "points", "score", "report"],
     share: "code == 0 ? std::max(0.0, std::floor(number_in(score))) / whole_points() : -1",
   },
 } as const satisfies Readonly<Record<string, Convention>>;
 
 export type CheckerConvention = keyof typeof CONVENTIONS;
-export type CheckerArgument = "input" | "output" | "answer";
+/** The name of a file, the test's points, or a fixed text. */
+export type CheckerArgument = "input" | "output" | "answer" | "report" | "score" | "points" | { readonly text: string };
 
 export interface CheckerCall {
   readonly convention: CheckerConvention;
   readonly isInteractor?: boolean;
   /** Replaces the convention's order of arguments. */
   readonly arguments?: readonly CheckerArgument[];
+  /** What the judge's compiler call defines, such as `LIMIT 5`. */
+  readonly macros?: readonly string[];
+}
+
+export function argumentsOf({ convention, isInteractor, arguments: stated }: CheckerCall): readonly CheckerArgument[] {
+  const hasTranscript = convention === "testlib" || convention === "percent" || convention === "hydro";
+  return stated ?? (isInteractor === true && !hasTranscript ? ["input", "answer"] : CONVENTIONS[convention].arguments);
 }
 
 /** The name of the checker's source beside the adapter. */
@@ -53,21 +65,24 @@ export const CHECKER_FILE = "dikast-checker.h";
  * A group whose tests can get part of their points passes a test's full points as the validator's argument. Without
  * that argument, anything less than the whole share is a wrong answer.
  */
-export function checkerAdapter(
-  { convention, isInteractor = false, arguments: stated }: CheckerCall,
-  testlib: string | undefined,
-  sources: readonly string[],
-): string {
-  const { share, arguments: usual } = CONVENTIONS[convention];
-  const hasTranscript = convention === "testlib" || convention === "percent" || convention === "hydro";
-  const words = stated?.join(", ") ?? (isInteractor && !hasTranscript ? "input, answer" : usual);
+export function checkerAdapter(call: CheckerCall, testlib: string | undefined, sources: readonly string[]): string {
+  const { convention, isInteractor = false } = call;
+  const { share } = CONVENTIONS[convention];
+  const words = argumentsOf(call).map((word) => {
+    if (typeof word !== "string") return JSON.stringify(word.text);
+    return word === "points" ? "std::to_string(dikast::whole_points())" : word;
+  });
   // DMOJ runs interactors without buffering, so they need not flush.
   const unbuffer = "std::setvbuf(stdout, nullptr, _IONBF, 0);\n    std::cout << std::unitbuf;";
   // The versions of testlib.h that support CMS's convention select it with this macro.
-  const macros = convention === "cms" && testlib !== undefined ? "#define CMS\n" : "";
+  const macros = [...(convention === "cms" && testlib !== undefined ? ["CMS"] : []), ...(call.macros ?? [])];
+  // DMOJ's example interactor, which many people copy, reads an uninitialized variable. GCC lets that pass, while
+  // Clang's optimizer makes it a crash.
+  const isOptimized = !isInteractor || testlib !== undefined;
+  const prelude = adapterPrelude({ type: "checker", checker: CHECKER_FILE }, testlib, sources, isOptimized);
   const redirect = `std::ofstream(output, std::ios::binary) << std::cin.rdbuf();
     if (!std::freopen(printed.c_str(), "w", stdout)) return 3;`;
-  return `${macros}${adapterPrelude({ type: "checker", checker: CHECKER_FILE }, testlib, sources)}
+  return `${macros.map((macro) => `#define ${macro}\n`).join("")}${prelude}
 #undef exit
 #undef fopen
 namespace dikast {
@@ -83,7 +98,9 @@ static inline double number_in(const std::string& file, const char* format = "%l
     double number;
     return std::sscanf(text_of(file).c_str(), format, &number) == 1 ? number : -1;
 }
-static inline double reported() { return std::max(number_in(report), number_in(report, " points %lf")); }
+static inline double reported() {
+    return std::max({number_in(report), number_in(report, " points %lf"), number_in(errors, " points %lf")});
+}
 static inline double percent(double points) { return points > 1 ? points / 100 : points; }
 static inline long whole_points() { return std::max(1L, std::lround(full_points)); }
 static inline double rounded_down(double part) {
@@ -95,6 +112,21 @@ static inline double fraction_in(const std::string& file) {
     std::size_t at = text.find("partial ");
     return at != text.npos && std::sscanf(&text[at], "partial %lf/%lf", &part, &whole) == 2 ? part / whole : -1;
 }
+static inline double ratio_in(const std::string& file, double otherwise) {
+    std::ifstream stream(file);
+    double part = 0;
+    for (std::string line; std::getline(stream, line);) {
+        double whole = 0;
+        char more;
+        if (std::sscanf(line.c_str(), "%lf %c", &whole, &more) != 1) whole = 0;
+        if (whole != 0 && part / whole > 0) return part / whole;
+        part = whole;
+    }
+    return otherwise;
+}
+/** DMOJ accepts a test with any partial points, even with none, but not with more than it has. */
+static bool passes = false;
+static inline double partial(double part) { return passes = true, part <= 1 + 1e-9 ? part : -1; }
 /** testlib's exit codes. */
 static inline double verdict(int code) {
     if (code >= 50 && code <= 150) return (code - 50) / 100.0;
@@ -109,7 +141,7 @@ void leave(int code) {
     for (const std::string& file : {output, printed, errors, report, score}) std::remove(file.c_str());
     if (!(part >= 0)) std::_Exit(3);
     if (part >= 1) std::_Exit(42);
-    if (part == 0 || !share) std::_Exit(43);
+    if ((part == 0 && !passes) || !share) std::_Exit(43);
     std::ofstream(feedback + "score_multiplier.txt") << std::fixed << std::setprecision(9) << part << "\\n";
     std::_Exit(42);
 }
@@ -125,7 +157,7 @@ int main(int argc, char** argv) {
     if (argc > 4) dikast::share = true, dikast::full_points = std::max(std::atof(argv[4]), 1e-9);
     ${isInteractor ? unbuffer : redirect}
     if (!std::freopen(errors.c_str(), "w", stderr)) return 3;
-    std::vector<std::string> words{"checker", ${words}};
+    std::vector<std::string> words{"checker", ${words.join(", ")}};
     std::vector<char*> arguments;
     for (std::string& word : words) arguments.push_back(&word[0]);
     arguments.push_back(nullptr);

@@ -41,7 +41,7 @@ export const CMS_CONTEST_KEYS = {
 
 /** task-maker writes the last ones for every task, but they matter only with a manager or controller. */
 const KEYS: KeyTable = {
-  ...CMS_CONTEST_KEYS,
+  reported: { ...CMS_CONTEST_KEYS.reported, max_score: "CMS does not read it either" },
   known: [
     ...CMS_CONTEST_KEYS.known,
     ...words(`
@@ -49,7 +49,7 @@ const KEYS: KeyTable = {
     score_type_parameters total_value primary_language version output_only output_only_testcases
     output_optional_testcases public_testcases risultati token_mode token_max_number token_min_interval
     token_initial token_max token_total token_gen_initial token_gen_number token_gen_interval token_gen_max
-    token_gen_time difficulty syllabuslevel num_processes user_io interactive_concurrent controller_time_limit
+    token_gen_time difficulty diff syllabuslevel viz_testcases num_processes user_io interactive_concurrent controller_time_limit
     controller_wall_time_limit controller_memory_limit controller_process_limit`),
   ],
 };
@@ -65,7 +65,7 @@ export async function readCms(draft: Draft, tree: PackageTree): Promise<void> {
   const outputs = ["output_only_testcases", "output_optional_testcases"].map((key) => map.get(key)?.string() ?? "");
   if (map.get("output_only")?.boolean() === true || outputs.join("") !== "")
     unsupported("output-only tasks are not supported", FILE);
-  readChecker(draft, tree);
+  await readChecker(draft, tree);
   checkKeys(draft, map, KEYS);
   draft.name = map.get("title", "nome")?.name();
   const seconds = map.get("time_limit", "timeout")?.amount("seconds", { above: 0 });
@@ -89,7 +89,7 @@ export async function readCms(draft: Draft, tree: PackageTree): Promise<void> {
   if (!/^(?:disabled)?$/.test(map.get("token_mode")?.string() ?? "")) draft.warn("tokens are not supported");
 }
 
-function readChecker(draft: Draft, tree: PackageTree): void {
+async function readChecker(draft: Draft, tree: PackageTree): Promise<void> {
   const programs = ["check", "cor"].flatMap((folder) => tree.list(folder));
   for (const { name, path } of programs) {
     if (/^manager(?:\.|$)/.test(name))
@@ -97,14 +97,17 @@ function readChecker(draft: Draft, tree: PackageTree): void {
     if (/^controller(?:\.|$)/.test(name)) unsupported("interactive tasks with a controller are not supported", path);
   }
   const checkers = programs.filter(({ path }) => CHECKER.test(path) && !HEADER.test(path));
-  const checker = checkers.find(({ name }) => /\.c(?:c|pp)?$/.test(name)) ?? checkers.at(-1);
+  const checker =
+    checkers.find(({ name }) => /\.c(?:c|pp)?$/.test(name)) ??
+    checkers.find(({ name }) => name.endsWith(".py")) ??
+    checkers.at(-1);
   if (checker === undefined) {
     const other = programs.find(({ name }) => SOURCE.test(name) || !/\.|^makefile$/i.test(name));
     if (other !== undefined)
       unsupported('may be a checker; name it "checker" if it is, and remove it if not', other.path);
     return;
   }
-  draft.setChecker(tree, checker.path, "cms");
+  await draft.setChecker(tree, checker.path, "cms");
   draft.testlibOrigin = "the task's author, because CMS needs an adapted version,";
   // The compiled checker.
   draft.read.push(...checkers.filter(({ name }) => !name.includes(".")).map(({ path }) => ({ tree, path })));

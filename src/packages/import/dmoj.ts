@@ -11,15 +11,17 @@ import type { YamlMap, YamlValue } from "../yaml.ts";
 import { accountForFiles, type FileRules } from "../leftovers.ts";
 import { checkKeys, type KeyTable, usedBy } from "./accounting.ts";
 import type { CheckerArgument, CheckerConvention } from "./checker-adapter.ts";
+import { neededFromDmoj } from "./dmoj-python.ts";
 import { DMOJ_FILE as FILE, readDmojTests } from "./dmoj-tests.ts";
 import { type Draft, existing, findFile, HEADER, pathOf, unsupported } from "./draft.ts";
 import { lineChecker } from "./line-checker.ts";
 import { addStatements } from "./statements.ts";
+import { bytesOf } from "./write.ts";
 
 const KEYS: KeyTable = {
   known: words(`
-    archive test_cases pretest_test_cases points in out checker interactive file_io signature_grader generator
-    binary_data unbuffered output_limit_length output_prefix_length wall_time_factor short_circuit test_size_limit`),
+    archive test_cases pretest_test_cases points in out checker interactive custom_judge file_io signature_grader
+    generator binary_data unbuffered output_limit_length output_prefix_length wall_time_factor short_circuit test_size_limit`),
   reported: {
     hints: "all languages have their usual libraries here",
     validator: "input validators are not imported",
@@ -27,7 +29,6 @@ const KEYS: KeyTable = {
     memory_limit: "DMOJ does not read it either",
   },
   refused: {
-    custom_judge: "a custom judge in Python needs DMOJ itself",
     communication: "communication problems are not supported",
     output_only: "output-only problems are not supported",
     symlinks: 'the files that "symlinks" gives to submissions are not supported',
@@ -43,9 +44,11 @@ const BRIDGES: Readonly<Record<string, CheckerConvention>> = {
   testlib: "testlib",
   coci: "coci",
   cms: "cms",
+  peg: "peg",
 };
 /** Compiler flags that do not change what a program does. */
 const HARMLESS_FLAG = /^-(?:O\w?|std=[\w+]+|W[\w-]*|lm|static|s|g)$/;
+const MACRO_FLAG = /^-D(\w+)(?:=([\w.+-]*))?$/;
 
 /** init.yml names every file that DMOJ uses, so no other file can change a verdict. */
 export const DMOJ_FILES: FileRules = {};
@@ -58,13 +61,7 @@ export async function readDmoj(draft: Draft, tree: PackageTree, work: string): P
   checkKeys(draft, map, KEYS);
   const archive = await unpackArchive(draft, tree, map.get("archive"), work);
   const checker = readDmojTests(draft, map, tree, archive);
-  const interactive = map.get("interactive");
-  if (interactive === undefined) readChecker(draft, tree, checker);
-  else if (map.get("signature_grader") !== undefined)
-    unsupported("a problem with both an interactor and a signature grader is not supported", FILE);
-  else readBridge(draft, tree, interactive.map(), true);
-  if (interactive !== undefined && map.get("unbuffered")?.boolean() === true)
-    draft.warn('"unbuffered" is not carried over: submissions must flush their output, so say that in the statement');
+  await readJudge(draft, tree, map, checker);
   readSignatureGrader(draft, tree, map.get("signature_grader")?.map());
   readInputAndOutput(draft, map);
   const free = draft.subtasks.filter(({ points }) => points === 0).flatMap(({ tests }) => tests);
@@ -77,6 +74,55 @@ export async function readDmoj(draft: Draft, tree: PackageTree, work: string): P
   draft.warn("DMOJ keeps the name and the time and memory limits on its site; set them in problem.yaml");
   if (archive !== undefined)
     accountForFiles(archive, usedBy(draft, archive), DMOJ_FILES, (message) => draft.warn(`in the archive, ${message}`));
+}
+
+async function readJudge(draft: Draft, tree: PackageTree, map: YamlMap, checker: YamlValue | undefined): Promise<void> {
+  const [custom, interactive] = [map.get("custom_judge"), map.get("interactive")];
+  if (custom !== undefined) await readModule(draft, tree, custom.string(), true);
+  else if (interactive === undefined) return await readChecker(draft, tree, checker);
+  // VNOJ runs such a checker on the interactor's log, and DMOJ does not run it.
+  else if (checker !== undefined && (!checker.isString || checker.string() !== "standard"))
+    unsupported('an interactor that is followed by a checker is not supported; remove "checker" if it is unused', FILE);
+  else await readBridge(draft, tree, interactive.map(), true);
+  if (map.get("signature_grader") !== undefined)
+    unsupported("a problem with both an interactor and a signature grader is not supported", FILE);
+  if (map.get("unbuffered")?.boolean() === true)
+    draft.warn('"unbuffered" is not carried over: submissions must flush their output, so say that in the statement');
+}
+
+/** A checker or an interactive grader that DMOJ's judge loads into its own process. */
+async function readModule(
+  draft: Draft,
+  tree: PackageTree,
+  name: string,
+  isGrader: boolean,
+  args?: YamlMap,
+): Promise<void> {
+  await draft.setChecker(tree, name, "dmoj", isGrader);
+  const { checker } = draft;
+  if (checker?.isPython !== true) unsupported(`"${name}" is not in Python, so it must be "bridged"`, FILE);
+  const sources = [checker.source, ...checker.headers.values()];
+  const text = (await Promise.all(sources.map(bytesOf))).join("\n");
+  if (isGrader && !/^class\s+Grader\s*\([\w.]*InteractiveGrader\)/m.test(text))
+    unsupported("a custom judge needs DMOJ itself, unless it is an InteractiveGrader", name);
+  const needed = neededFromDmoj(text, isGrader);
+  if (needed !== undefined) unsupported(`uses "${needed}", which only DMOJ's own judge has`, name);
+  if (text.includes("run_on_error"))
+    draft.warn('"run_on_error" is not carried over: a test that crashes or exceeds a limit gets no points');
+  draft.checker = { ...checker, dmojKeywords: args === undefined ? {} : plainMap(args) };
+}
+
+function plainMap(map: YamlMap): object {
+  return Object.fromEntries(map.entries().map(({ name, value }) => [name, plainValue(value)]));
+}
+
+/** DMOJ reads YAML 1.1, in which `yes` and `off` are booleans. */
+function plainValue(value: YamlValue): unknown {
+  if (value.isMap) return plainMap(value.map());
+  if (value.isList) return value.list().map(plainValue);
+  if (value.isNull) return null;
+  if (value.isNumber) return value.number();
+  return value.isString && !/^(?:yes|no|on|off)$/i.test(value.string()) ? value.string() : value.boolean();
 }
 
 async function unpackArchive(
@@ -98,16 +144,19 @@ function readInputAndOutput(draft: Draft, map: YamlMap): void {
   if (files !== undefined) checkKeys(draft, files, { known: ["input", "output"] });
   const [input, output] = [files?.get("input")?.string(), files?.get("output")?.string()];
   draft.fileIo = { ...(input === undefined ? {} : { input }), ...(output === undefined ? {} : { output }) };
+  const names = Object.values(draft.fileIo).join(" and ");
+  if (names !== "") draft.warn(`submissions must write ${names} in this letter case, which VNOJ ignores`);
   draft.hasBinaryTests = map.get("binary_data")?.boolean() === true;
   const outputBytes = map.get("output_limit_length")?.number({ min: 0 }) ?? 0;
   if (outputBytes > 0) draft.outputMiB = Math.ceil(outputBytes / 2 ** 20);
 }
 
-function readChecker(draft: Draft, tree: PackageTree, checker: YamlValue | undefined): void {
+async function readChecker(draft: Draft, tree: PackageTree, checker: YamlValue | undefined): Promise<void> {
   if (checker?.isMap === true) checkKeys(draft, checker.map(), { known: ["name", "args"] });
   const name = (checker?.isMap === true ? checker.map().get("name") : checker)?.string() ?? "standard";
   const args = checker?.isMap === true ? checker.map().get("args")?.map() : undefined;
-  if (name === "bridged" && args !== undefined) return readBridge(draft, tree, args, false);
+  if (name === "bridged" && args !== undefined) return await readBridge(draft, tree, args, false);
+  if (name.includes(".")) return await readModule(draft, tree, name, false, args);
   switch (name) {
     case "standard":
       break;
@@ -129,6 +178,7 @@ function readChecker(draft: Draft, tree: PackageTree, checker: YamlValue | undef
       break;
     case "linecount":
       draft.checker = lineChecker("countedLines");
+      draft.warn('"linecount" gives points for each line, as in DMOJ; in VNOJ, all lines must be correct');
       break;
     case "sorted":
     case "unordered": {
@@ -140,44 +190,46 @@ function readChecker(draft: Draft, tree: PackageTree, checker: YamlValue | undef
       draft.checker = lineChecker("sortedLetters");
       break;
     default:
-      unsupported(`the checker "${name}" is not supported; use a "bridged" checker in C++`, FILE);
+      unsupported(`the checker "${name}" is not supported`, FILE);
   }
   const known = ["precision", "error_mode", "filter_new_line", "split_on", "feedback", "pe_allowed"];
   if (args !== undefined) checkKeys(draft, args, { known });
 }
 
-function readBridge(draft: Draft, tree: PackageTree, args: YamlMap, isInteractor: boolean): void {
+async function readBridge(draft: Draft, tree: PackageTree, args: YamlMap, isInteractor: boolean): Promise<void> {
   const what = isInteractor ? "an interactor" : "a checker";
   const type = args.get("type")?.string() ?? "default";
   const convention = lookUp(BRIDGES, type);
-  if (convention === undefined || (isInteractor && convention === "cms"))
+  if (convention === undefined || (isInteractor && (convention === "cms" || convention === "peg")))
     unsupported(`${what} of the type "${type}" is not supported`, FILE);
   checkKeys(draft, args, BRIDGE_KEYS);
-  const flag = args
-    .get("flags")
-    ?.strings()
-    .find((each) => !HARMLESS_FLAG.test(each));
+  const flags = args.get("flags")?.strings() ?? [];
+  const flag = flags.find((each) => !HARMLESS_FLAG.test(each) && !MACRO_FLAG.test(each));
   if (flag !== undefined) unsupported(`${what} that is compiled with "${flag}" is not supported`, FILE);
+  if (/^(?:PY2|PYPY2?)$/.test(args.get("lang")?.string() ?? ""))
+    unsupported(`${what} in Python 2 is not supported; convert it to Python 3`, FILE);
   const [source, other] = (args.get("files")?.strings() ?? []).filter((name) => !HEADER.test(name));
-  if (source === undefined || other !== undefined) unsupported(`${what} must have exactly one source file`, FILE);
+  if (source === undefined || (other !== undefined && !other.endsWith(".py")))
+    unsupported(`${what} must have exactly one source file`, FILE);
   const isPercent = convention === "testlib" && args.get("treat_checker_points_as_percentage")?.boolean() === true;
-  draft.setChecker(tree, source, isPercent ? "percent" : convention, isInteractor);
+  await draft.setChecker(tree, source, isPercent ? "percent" : convention, isInteractor);
   if (convention === "cms") draft.testlibOrigin = "github.com/VNOI-Admin/testlib";
   const format = args.get("args_format_string");
-  if (format !== undefined && draft.checker !== undefined)
-    draft.checker = { ...draft.checker, arguments: argumentsOf(format) };
+  const macros = flags
+    .filter((each) => MACRO_FLAG.test(each))
+    .map((each) => `${each.slice(2)}=1`.split("=", 2).join(" "));
+  if (draft.checker !== undefined)
+    draft.checker = { ...draft.checker, macros, ...(format === undefined ? {} : { arguments: argumentsOf(format) }) };
 }
 
 function argumentsOf(format: YamlValue): CheckerArgument[] {
-  return format
-    .string()
-    .trim()
-    .split(/\s+/)
-    .map(
-      (word) =>
-        (/^\{(input|output|answer)_file\}$/.exec(word)?.[1] as CheckerArgument | undefined) ??
-        format.expected("made of {input_file}, {output_file} and {answer_file}"),
-    );
+  return (format.string().match(/"[^"]*"|'[^']*'|\S+/g) ?? []).map((word) => {
+    const file = /^\{(input|output|answer)_file\}$/.exec(word)?.[1] as CheckerArgument | undefined;
+    const text = word.replace(/^(["'])(.*)\1$/, "$2");
+    if (file === undefined && /[{}\\"']/.test(text))
+      format.expected("made of {input_file}, {output_file}, {answer_file} and plain words");
+    return file ?? { text };
+  });
 }
 
 /** DMOJ includes the header before the submission and renames the submission's `main`. */

@@ -2,11 +2,12 @@
 import { type Language, languageOfFile } from "../../model/language.ts";
 import type { FileIo } from "../../model/problem.ts";
 import { type Pair, pairFiles } from "../../model/test-file-names.ts";
-import { YAML_BYTES_MAX } from "../bounds.ts";
+import { SOURCE_BYTES_MAX, YAML_BYTES_MAX } from "../bounds.ts";
 import { type Fail, PackageError } from "../errors.ts";
-import type { PackageTree } from "../tree.ts";
+import type { PackageTree, TreeEntry } from "../tree.ts";
 import { parseYaml, type YamlMap } from "../yaml.ts";
 import type { CheckerCall, CheckerConvention } from "./checker-adapter.ts";
+import { whyPythonFails } from "./python-adapter.ts";
 
 /** A file to copy, or the data itself. */
 export type Content = { readonly tree: PackageTree; readonly path: string } | string | Uint8Array;
@@ -30,8 +31,12 @@ export interface Subtask {
 
 export interface Checker extends CheckerCall {
   readonly source: Content;
-  /** By file name. */
+  /** Headers or Python modules, by file name. */
   readonly headers: ReadonlyMap<string, Content>;
+  /** The default is C++. */
+  readonly isPython?: boolean;
+  /** For a Python module that DMOJ's judge loads: the keyword arguments of its `check`. */
+  readonly dmojKeywords?: object;
   /** For the summary. The default is the source's path. */
   readonly description?: string;
 }
@@ -159,22 +164,62 @@ export class Draft {
         this.files.set(`${target}/${path.slice(folder === "" ? 0 : folder.length + 1)}`, { tree, path });
   }
 
-  /** Uses the C or C++ program at `path` with the headers beside it. */
-  setChecker(tree: PackageTree, path: string, convention: CheckerConvention, isInteractor = false): void {
+  /** Uses the C, C++ or Python program at `path`, with the headers or modules beside it. */
+  async setChecker(
+    tree: PackageTree,
+    named: string,
+    convention: CheckerConvention,
+    isInteractor = false,
+  ): Promise<void> {
+    const source = existing(tree, named);
+    const path = pathOf(source) ?? named;
     const language = languageOfFile(path);
-    if (language !== "cpp" && language !== "c")
-      unsupported(
-        `only ${isInteractor ? "interactors" : "checkers"} with source code in C or C++ can be imported`,
-        path,
-      );
-    const beside = tree.list(path.split("/").slice(0, -1).join("/")).filter(({ name }) => HEADER.test(name));
+    const neighbours = tree.list(path.split("/").slice(0, -1).join("/"));
+    if (language !== "cpp" && language !== "c") {
+      await tree.fileToImport(path);
+      const text = await tree.readHead(path, SOURCE_BYTES_MAX);
+      const what = isInteractor ? "interactors" : "checkers";
+      if (language !== "python3" && !/^#!.*(?:python|pypy)/.test(text))
+        unsupported(`only ${what} with source code in C, C++ or Python can be imported`, path);
+      const headers = await pythonModules(tree, path, text, neighbours);
+      this.checker = { convention, isInteractor, source, headers, isPython: true };
+      return;
+    }
+    const beside = neighbours.filter(({ name }) => HEADER.test(name));
     const headers = new Map(beside.map((header) => [header.name, { tree, path: header.path }]));
     // Folders often share one testlib.h through links, which archives and Windows break.
     const testlib = tree.below("").find(({ name, sizeBytes }) => name === "testlib.h" && sizeBytes > LINK_BYTES_MAX);
     if (!beside.some(({ name, sizeBytes }) => name === "testlib.h" && sizeBytes > LINK_BYTES_MAX) && testlib)
       headers.set("testlib.h", { tree, path: testlib.path });
-    this.checker = { convention, isInteractor, source: existing(tree, path), headers };
+    this.checker = { convention, isInteractor, source, headers };
   }
+}
+
+/** The neighbours that a Python program imports. @throws PackageError if the sandbox cannot run one of the files. */
+async function pythonModules(
+  tree: PackageTree,
+  path: string,
+  text: string,
+  neighbours: readonly TreeEntry[],
+): Promise<Map<string, Content>> {
+  const modules = new Map<string, Content>();
+  const sources = [{ path, text }];
+  for (const source of sources) {
+    const reason = whyPythonFails(source.text);
+    if (reason !== undefined) unsupported(reason, source.path);
+    const imported = new Set(
+      source.text
+        .match(/^[ \t]*(?:import|from)[ \t].*/gm)
+        ?.join(" ")
+        .match(/\w+/g),
+    );
+    for (const { name, path: other } of neighbours) {
+      if (other === path || modules.has(name) || !name.endsWith(".py") || !imported.has(name.slice(0, -3))) continue;
+      modules.set(name, { tree, path: other });
+      sources.push({ path: other, text: await tree.readHead(other, SOURCE_BYTES_MAX) });
+    }
+  }
+  return modules;
 }
 
 export const badValue: Fail = (message, position) => {

@@ -23,6 +23,8 @@ const UNSUPPORTED: readonly (readonly [name: string, ...files: string[]])[] = [
   ["QDUOJ", "problem.json", "testcase"],
   ["Terry", "task.yaml", "managers"],
   ["ejudge", "problem.cfg"],
+  ["JudgeGirl", "subtasks.py", "judge"],
+  ["tcframe", "spec.cpp"],
 ];
 
 /** Returns undefined if the folder is not a problem, though it may contain some. */

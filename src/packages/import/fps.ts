@@ -9,6 +9,7 @@ import { words } from "../scoring.ts";
 import { child, children, parseXml, textInDeclaredPage, type XmlElement } from "../polygon/index.ts";
 import { unknownSetting } from "../leftovers.ts";
 import { badValue, Draft, type DraftTest, unsupported } from "./draft.ts";
+import { whyPythonFails } from "./python-adapter.ts";
 import { shortName } from "./short-name.ts";
 
 /** The file is parsed in memory, where a string holds at most 512 MiB. */
@@ -61,7 +62,8 @@ function readItem(item: XmlElement, id: string, position: string): Draft {
   checkElements(draft, item, position);
   const samples = testsOf(item, "sample").filter(({ input, answer }) => input !== "" || answer !== "");
   const tests = testsOf(item, "test");
-  if (samples.length + tests.length === 0) unsupported(`"${title}" has no tests`, position);
+  const remote = textOf("remote_oj") === "" ? "" : `, because another judge ("${textOf("remote_oj")}") runs them`;
+  if (samples.length + tests.length === 0) unsupported(`"${title}" has no tests${remote}`, position);
   (tests.length > 0 ? draft.examples : draft.samples).push(...samples);
   draft.tests = tests.length > 0 ? tests : samples;
   if (tests.length === 0) draft.warn("the file has no tests for this problem, so only its sample is judged");
@@ -72,9 +74,13 @@ function readItem(item: XmlElement, id: string, position: string): Draft {
     ["tpj", "hydro"],
   ] as const) {
     if (textOf(name) === "") continue;
-    if (!/^c(?:\+\+)?$/i.test(child(item, name)?.attributes["language"] ?? "C"))
-      unsupported(`the checker of "${title}" is not in C or C++`, position);
-    draft.checker = { convention, source: textOf(name), headers: new Map(), description: `<${name}>` };
+    const language = child(item, name)?.attributes["language"] ?? "C";
+    const isPython = /^python3?$/i.test(language);
+    if (!isPython && !/^c(?:\+\+)?$/i.test(language))
+      unsupported(`the checker of "${title}" is not in C, C++ or Python`, position);
+    const reason = isPython ? whyPythonFails(textOf(name)) : undefined;
+    if (reason !== undefined) unsupported(`the checker of "${title}" ${reason}`, position);
+    draft.checker = { convention, source: textOf(name), headers: new Map(), isPython, description: `<${name}>` };
   }
   for (const [index, { attributes, raw }] of children(item, "solution").entries()) {
     const language = languageNamed(attributes["language"] ?? "");

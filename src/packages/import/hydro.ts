@@ -16,6 +16,7 @@ import { lineChecker } from "./line-checker.ts";
 import { withoutSamples } from "./samples.ts";
 import { shortName } from "./short-name.ts";
 import { addStatements } from "./statements.ts";
+import { bytesOf } from "./write.ts";
 
 /** The keys from `detail` on concern feedback, or problems of other types. */
 const CONFIG_KEYS: KeyTable = {
@@ -55,6 +56,11 @@ export async function readHydro(draft: Draft, tree: PackageTree): Promise<void> 
   if (file?.endsWith(".ini") === true) unsupported("settings in the format of Vijos are not supported", file);
   const config = file === undefined ? parseYaml("", at("config.yaml"), badValue) : await draft.readSettings(tree, file);
   const { file: position } = config.position;
+  if (config.entries().some(({ name }) => name.endsWith(".in")))
+    unsupported(
+      "settings in the format of Luogu are not supported; remove the file to import only the tests",
+      position,
+    );
   const type = config.get("type")?.string() ?? "default";
   if (type !== "default" && type !== "interactive")
     unsupported(`problems of the type "${type}" are not supported`, position);
@@ -67,7 +73,7 @@ export async function readHydro(draft: Draft, tree: PackageTree): Promise<void> 
   const stem = config.get("filename")?.string() ?? "";
   if (stem !== "") draft.fileIo = { input: `${stem}.in`, output: `${stem}.out` };
   readHydroTests(draft, config, tree, folder);
-  readChecker(draft, tree, config, at);
+  await readChecker(draft, tree, config, at);
   if (draft.checker !== undefined && draft.subtasks.some(({ requires }) => requires !== undefined))
     draft.warn(
       "if the checker gives a test part of its points, subtasks that depend on it still count, unlike in Hydro",
@@ -118,7 +124,12 @@ function toMs(value: YamlValue): number {
   return value.isNumber ? value.integer({ min: 1 }) : secondsToMs(value.amount("seconds", { above: 0 }));
 }
 
-function readChecker(draft: Draft, tree: PackageTree, config: YamlMap, at: (name: string) => string): void {
+async function readChecker(
+  draft: Draft,
+  tree: PackageTree,
+  config: YamlMap,
+  at: (name: string) => string,
+): Promise<void> {
   const isInteractor = config.get("type")?.string() === "interactive";
   const key = isInteractor ? "interactor" : "checker";
   const program = config.get(key);
@@ -135,7 +146,10 @@ function readChecker(draft: Draft, tree: PackageTree, config: YamlMap, at: (name
   if (standard !== undefined) draft.comparison = standard;
   else if (name === "") unsupported(`"${key}" is missing`, file);
   else if (!name.includes(".")) unsupported(`testlib's checker "${name}" is not built in; add its source`, file);
-  else draft.setChecker(tree, at(name), convention, isInteractor);
+  else await draft.setChecker(tree, at(name), convention, isInteractor);
+  const feature =
+    draft.checker && /"\s*((?:status|score)\(|user_code)/.exec((await bytesOf(draft.checker.source)).toString());
+  if (feature) unsupported(`uses Hydro's "${feature[1]?.replace("(", "(…)")}", which is not supported`, at(name));
 }
 
 /** Hydro puts these files beside the submission or the checker. `compile.sh` replaces the compiler call. */
@@ -145,7 +159,9 @@ async function readExtraFiles(
   config: YamlMap,
   at: (name: string) => string,
 ): Promise<void> {
-  const forJudge = (config.get("judge_extra_files")?.strings() ?? []).find((name) => !HEADER.test(name));
+  const forJudge = (config.get("judge_extra_files")?.strings() ?? []).find(
+    (name) => !HEADER.test(name) && draft.checker?.headers.has(name) !== true,
+  );
   if (forJudge !== undefined && draft.checker !== undefined)
     unsupported("extra files for the checker are not supported, apart from headers", at(forJudge));
   const names = config.get("user_extra_files")?.strings() ?? [];

@@ -8,10 +8,10 @@ import { SOURCE } from "./draft.ts";
 /** Enough for `data/secret/subtask1/test1/input.txt`. */
 const DEPTH_MAX = 4;
 const TESTS =
-  /^(?:tests?|test[-_ ]?(?:data|cases?|sets?|files)|data?|tst|cases|secret|hidden|pretests|testy|testes|casos)$/i;
+  /^(?:tests?|test[-_ ]?(?:data|cases?|sets?|files)|data?|tc|tst|cases|secret|hidden|pretests|testy|testes|casos)$/i;
 /** A folder with such a name is a part of the tests if it has nothing else. */
 const PART =
-  /^(?:(?:sub[-_ ]?task|group|batch|st|sub|test|case|test[-_ ]?case)[-_ #]?\d+\w?|tiny|small|medium|large|big|huge|easy|hard|random|manual|edge|corner|max|min|extra|public|private)$/i;
+  /^(?:(?:sub[-_ ]?task|group|batch|st|sub|test|case|test[-_ ]?(?:case|set))[-_ #]?\d+\w?|tiny|small|medium|large|big|huge|easy|hard|random|manual|edge|corner|max|min|extra|public|private)$/i;
 /** Numbered folders with these names are separate problems, and so are those with a judge's number, such as `1001`. */
 const PROBLEM = /^(?:p|q|t?ex|prob|problema?|task|question|exercise|lab|hw|day|round|week|bai|cau|zad)[-_ .]?\d|\d{4}/i;
 const STATEMENT = /\.(?:md|tex|pdf|html?|docx?)$/i;
@@ -48,6 +48,9 @@ export async function testFilesIn(root: string): Promise<TestFiles> {
   const taken = new Set(paths);
   const others = top.folders.filter((each) => countOf(each) > 0 && !filesBelow(each).some((path) => taken.has(path)));
   const { pairs } = pairFiles(paths);
+  // A scratch pair `in` and `out` beside folders with their own solutions and inputs is not a problem.
+  const solved = top.folders.filter((each) => !isNamedPart(each) && hasSolutionAndInput(each));
+  if (solved.length > 1 && pairs.every(({ name }) => name === "")) return { paths: [], guessed };
   const [other, another] = others.filter(({ name }) => !/^att(?:achments?)?$/.test(name));
   if (other === undefined) return { paths, guessed };
   // A few stray tests do not turn a folder of problems into one problem.
@@ -86,6 +89,10 @@ function hasProblemFiles(folder: Folder): boolean {
   return filesBelow(folder).some(
     (path) => !isIrrelevant(path) && (SOURCE.test(path) || STATEMENT.test(path) || /\.(?:ya?ml|xml|json)$/i.test(path)),
   );
+}
+
+function hasSolutionAndInput({ files }: Folder): boolean {
+  return files.some((path) => SOURCE.test(path)) && pairFiles(files).unpaired.length > 0;
 }
 
 function hasOnlyTests(folder: Folder): boolean {

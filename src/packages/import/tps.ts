@@ -78,7 +78,7 @@ export async function readTps(draft: Draft, tree: PackageTree, work: string): Pr
   draft.timeMs = seconds && secondsToMs(seconds);
   readMemory(draft, map.get("memory_limit")?.number({ above: 0 }), isExport);
   draft.subtasks = isExport ? await exportedSubtasks(draft, tree) : await mappedSubtasks(draft, tree);
-  readPrograms(draft, tree, map, map.get(isExport ? "code" : "name")?.string() ?? draft.id);
+  await readPrograms(draft, tree, map, map.get(isExport ? "code" : "name")?.string() ?? draft.id);
   const scoreType = map.get("score_type");
   if (scoreType !== undefined) checkGroupType(draft, scoreType);
   for (const folder of ["public", "attachments"]) draft.addFolder(tree, folder, "attachments");
@@ -104,14 +104,14 @@ function readMemory(draft: Draft, memory: number | undefined, isExport: boolean)
     );
 }
 
-function readPrograms(draft: Draft, tree: PackageTree, map: YamlMap, moduleName: string): void {
+async function readPrograms(draft: Draft, tree: PackageTree, map: YamlMap, moduleName: string): Promise<void> {
   const { compilation, input, output, evaluation } = batchParameters(draft, map);
   draft.fileIo = { ...(input ? { input } : {}), ...(output ? { output } : {}) };
   const wantsChecker = map.get("has_checker")?.boolean() ?? (evaluation ? evaluation === "comparator" : undefined);
   const sources = tree.list("checker").filter(({ name }) => SOURCE.test(name) || name === "checker");
-  const checker = tree.has("checker/checker.cpp") ? "checker/checker.cpp" : sources.at(-1)?.path;
+  const checker = ["checker/checker.cpp", "checker/checker.py"].find((path) => tree.has(path)) ?? sources.at(-1)?.path;
   if ((wantsChecker ?? checker !== undefined) && map.get("ignore_checker")?.boolean() !== true)
-    draft.setChecker(tree, checker ?? "checker/checker.cpp", "cms");
+    await draft.setChecker(tree, checker ?? "checker/checker.cpp", "cms");
   draft.testlibOrigin = "TPS (github.com/ioi-2017/tps), whose version differs from the original,";
   const wantsGrader = map.get("has_grader")?.boolean() ?? (compilation ? compilation === "grader" : undefined);
   const folders = ["graders", "grader", ...tree.list("grader").map(({ path }) => path)];

@@ -12,16 +12,27 @@ const ARCHIVES: readonly (readonly [name: string, at: number, mark: string])[] =
   ["a tar archive", 257, "ustar"],
 ];
 const HEAD_BYTES = 512;
-/** Names that editors and Windows give the settings file. */
-const MISNAMED = /^(?:problem\.ya?ml(?:\.txt)?|problem\.xml\.txt)$/i;
+const SETTINGS = ["problem.yaml", "problem.xml", "task.yaml", "init.yml"];
+
+/** Advice for a settings file whose name an editor, Windows or habit has changed. */
+export function whyMisnamed(name: string): string | undefined {
+  const meant = SETTINGS.find((each) => usualForm(each) === usualForm(name));
+  if (meant === undefined || meant === name) return undefined;
+  return `must be named ${meant}, in lower case and without another extension`;
+}
+
+function usualForm(name: string): string {
+  return name
+    .toLowerCase()
+    .replace(/\.txt$/, "")
+    .replace(/\.yml$/, ".yaml");
+}
 
 /** Returns undefined if the file does not look like a package. */
 export async function whyUnsupported(file: string): Promise<string | undefined> {
   const name = basename(file);
-  if (MISNAMED.test(name)) {
-    const meant = /xml/i.test(name) ? "problem.xml" : "problem.yaml";
-    return `"${name}" must be named ${meant}, in lower case and without another extension`;
-  }
+  const misnamed = whyMisnamed(name);
+  if (misnamed !== undefined) return `"${name}" ${misnamed}`;
   if (/\.cdf$/i.test(name)) return `"${name}" is a contest of Lemon, which is not supported; import its data folder`;
   if (!/\.(?:zip|rar|7z|tar|t?gz|bz2|t?xz)$/i.test(name)) return undefined;
   const head = await headOf(file, HEAD_BYTES);

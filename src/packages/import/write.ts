@@ -9,8 +9,9 @@ import { TESTS_MAX } from "../bounds.ts";
 import { timeLimitKeys } from "../limits.ts";
 import { validatePath } from "../paths.ts";
 import { roundedPoints } from "../scoring.ts";
-import type { ImportedProblem } from "../polygon/index.ts";
-import { CHECKER_FILE, checkerAdapter } from "./checker-adapter.ts";
+import { type ImportedProblem, withExplicitReturn } from "../polygon/index.ts";
+import { CHECKER_FILE, checkerAdapter, type CheckerConvention } from "./checker-adapter.ts";
+import { dmojModuleAdapter } from "./dmoj-python.ts";
 import {
   badValue,
   type Checker,
@@ -21,9 +22,11 @@ import {
   pathOf,
   type Subtask,
 } from "./draft.ts";
+import { PYTHON_CHECKER_FILE, pythonAdapter } from "./python-adapter.ts";
 
 const MIB = 2 ** 20;
 const OUTPUT_MIB_DEFAULT = 8;
+const ALL_OR_NOTHING: ReadonlySet<CheckerConvention> = new Set(["hustoj", "qduoj", "dmoj"]);
 
 /** The package appears whole or not at all, in a folder of its short name below `parent`. */
 export async function writeDraft(draft: Draft, parent: string): Promise<ImportedProblem> {
@@ -122,6 +125,7 @@ class Writer {
   /** Returns whether the checker may give a test part of its points. */
   async #checker(checker: Checker): Promise<boolean> {
     const { convention, source, headers } = checker;
+    if (checker.isPython === true) return await this.#pythonChecker(checker);
     const texts = new Map<string, string>();
     for (const [name, content] of [...headers, [CHECKER_FILE, source] as const]) {
       const text = (await bytesOf(content)).toString("latin1");
@@ -138,12 +142,25 @@ class Writer {
     for (const [name, text] of texts) await this.#put(`output_validator/${name}`, Buffer.from(text, "latin1"));
     // A `#include <testlib.h>` would not find the copy beside it, and the adapter includes it first anyway.
     const quoted = (texts.get(CHECKER_FILE) ?? "").replace("<testlib.h>", '"testlib.h"');
-    await this.#put(`output_validator/${CHECKER_FILE}`, Buffer.from(quoted, "latin1"));
+    await this.#put(`output_validator/${CHECKER_FILE}`, Buffer.from(withExplicitReturn(quoted), "latin1"));
     const testlib = usesTestlib ? (texts.get("testlib.h") ?? "string format(") : undefined;
     await this.#put("output_validator/main.cpp", checkerAdapter(checker, testlib, own));
     if (convention === "lemon") return true;
     if (usesTestlib) return own.some((text) => /quitp|_points|_pc\b|partial|exit\s?\(/.test(text));
-    return convention !== "hustoj" && convention !== "qduoj" && convention !== "dmoj";
+    return !ALL_OR_NOTHING.has(convention);
+  }
+
+  async #pythonChecker(checker: Checker): Promise<boolean> {
+    const { convention, source, headers, dmojKeywords, isInteractor = false } = checker;
+    let hasPoints = false;
+    for (const [name, content] of [...headers, [PYTHON_CHECKER_FILE, source] as const]) {
+      const bytes = await bytesOf(content);
+      hasPoints ||= bytes.includes("CheckerResult");
+      await this.#put(`output_validator/${name}`, bytes);
+    }
+    const adapter = dmojKeywords === undefined ? pythonAdapter(checker) : dmojModuleAdapter(dmojKeywords, isInteractor);
+    await this.#put("output_validator/__main__.py", adapter);
+    return dmojKeywords === undefined ? !ALL_OR_NOTHING.has(convention) : hasPoints;
   }
 
   /** Returns the sum of all points. */

@@ -15,6 +15,7 @@ import { validatePath } from "../paths.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
 import { PolygonError } from "./errors.ts";
 import { type ProgramTraits, testLayout, type TestLayout } from "./groups.ts";
+import { withExplicitReturn } from "./implicit-return.ts";
 import { filledPattern, type PolygonProblem, type PolygonSource, readProblemXml } from "./problem-xml.ts";
 import { convertStatements, languageCode } from "./statement.ts";
 import { testlibAdapter, type TestlibProgram } from "./testlib-adapter.ts";
@@ -50,6 +51,8 @@ const HEADER = /\.(?:h|hh|hpp|hxx|inc)$/;
 const CPP_TYPE = /^(?:cpp|c)\b|^c\+\+/;
 const FULL_PACKAGE =
   'get the full package from Polygon (Packages, "Linux" or "Windows"), in which tests and answers are made';
+/** Typical solutions take two to three times as long here as in PyPy. */
+const PYPY_FACTOR = 3;
 /** Only programs that use it get `--group`, because older versions of testlib.h do not support it. */
 const ASKS_GROUP = /\b(?:checker|validator)\s*\.\s*group\b|\bgetGroup\s*\(|\b__testlib_group\b/;
 /** Sources of statements and generators, scripts, and copies. problem.xml names every file that a judge uses. */
@@ -152,6 +155,11 @@ class Conversion {
       return code === undefined ? [] : [[code, name] as const];
     });
     const kind = scoring ? "scoring" : "pass-fail";
+    const hasPyPy = this.#problem.solutions.some(({ type }) => /pypy/i.test(type));
+    if (hasPyPy)
+      this.#warn(
+        `a solution is written for PyPy, so Python gets ${PYPY_FACTOR} times the time limit; this is a guess, see time_factors in problem.yaml`,
+      );
     return stringify({
       problem_format_version: "2025-09",
       // The same problem gets the same UUID in every import.
@@ -162,6 +170,7 @@ class Conversion {
       ...(url === undefined ? {} : { source: { name: "Polygon", url } }),
       ...(tags.length > 0 ? { keywords: tags } : {}),
       limits: { ...timeLimitKeys(timeMs), memory: Math.max(1, Math.round(memoryBytes / 2 ** 20)) },
+      ...(hasPyPy ? { time_factors: { python3: PYPY_FACTOR } } : {}),
       ...(inputFile === "" ? {} : { input_file: inputFile }),
       ...(outputFile === "" ? {} : { output_file: outputFile }),
       ...(Object.keys(submissionNames).length === 0 ? {} : { submission_names: submissionNames }),
@@ -299,6 +308,8 @@ class Conversion {
         file: path,
       });
     await this.#copy(path, to);
+    const copy = await this.#target(to);
+    if (!to.startsWith("include/")) await writeFile(copy, withExplicitReturn(await readFile(copy, "latin1")), "latin1");
     return basename(to);
   }
 

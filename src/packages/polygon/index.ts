@@ -10,6 +10,7 @@
  */
 export { importPolygon, type ImportedProblem } from "./convert.ts";
 export { PolygonError } from "./errors.ts";
+export { withExplicitReturn } from "./implicit-return.ts";
 export { languageCode } from "./statement.ts";
 export { adapterPrelude, testlibAdapter, type TestlibProgram } from "./testlib-adapter.ts";
 export { child, children, parseXml, textInDeclaredPage, type XmlElement } from "./xml.ts";

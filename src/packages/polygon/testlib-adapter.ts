@@ -57,13 +57,18 @@ export function adapterPrelude(
   program: TestlibProgram,
   testlib: string | undefined,
   sources: readonly string[],
+  isOptimized = true,
 ): string {
+  const hasOwnQuit = sources.some((source) => /\bvoid\s+quitf\b|#\s*define\s+quitf\b/.test(source));
   const parts = [
     HEAD,
     systemHeaders([testlib ?? "", ...sources]),
     CATCH,
     ...(testlib === undefined ? [] : [UNNAMED_TESTLIB]),
+    ...(testlib === undefined || hasOwnQuit ? [] : [QUIT_WITH_STRINGS]),
+    ...(isOptimized ? [] : ["#pragma clang optimize off"]),
     ...programs(program, clashingNames(testlib ?? ""), sources),
+    ...(isOptimized ? [] : ["#pragma clang optimize on"]),
   ];
   return parts.join("\n");
 }
@@ -86,6 +91,20 @@ const SYSTEM_INCLUDE = /^[ \t]*#[ \t]*include[ \t]*<([\w./+-]+)>/gm;
  * program's own `#include` a no-op: the IOI's testlib.h has code after its include guard.
  */
 const UNNAMED_TESTLIB = 'namespace {\n#import "testlib.h"\n}  // namespace\n';
+
+/** GCC lets a checker pass a `std::string` for `%s`, which spoils only the message. Clang refuses it. */
+const QUIT_WITH_STRINGS = `namespace dikast {
+template <class Value> static inline Value printable(Value value) { return value; }
+static inline const char* printable(const std::string& text) { return text.c_str(); }
+template <class... Values> static inline std::string message(const char* format, const Values&... values) {
+    char text[4096];
+    std::snprintf(text, sizeof text, format, printable(values)..., 0);
+    return text;
+}
+}  // namespace dikast
+#pragma clang diagnostic ignored "-Wnon-pod-varargs"
+#define quitf(result, ...) quitf(result, "%s", ::dikast::message(__VA_ARGS__).c_str())
+`;
 
 function programs(program: TestlibProgram, names: readonly string[], sources: readonly string[]): string[] {
   const alone = sources.some((source) => IN_STD.test(source)) ? includedAlone : included;

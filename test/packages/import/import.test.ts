@@ -197,7 +197,7 @@ test("import: what is not supported is named", async (t) => {
     [{ ...CMS, "check/manager.cpp": "" }, /Communication tasks/],
     [{ "task.yaml": "n_input: 1" }, /input0\.txt: is missing; generate the tests/],
     [{ "problem.json": "{}", "subtasks.json": "{}" }, /run "tps gen" first/],
-    [{ ...DMOJ, "init.yml": "checker: check.py\ntest_cases: [{}]" }, /the checker "check.py" is not supported/],
+    [{ ...DMOJ, "init.yml": "checker: nearest\ntest_cases: [{}]" }, /the checker "nearest" is not supported/],
     [{ ...HYDRO, "testdata/config.yaml": "type: objective" }, /type "objective"/],
     [{ "a.xml": '<!DOCTYPE fps [<!ENTITY a "b">]><fps><item><title>&a;</title></item></fps>' }, /not valid XML/],
   ];

@@ -23,6 +23,8 @@ const LAYOUTS = [
   [testsNamed("small/1 small/2 large/1", "tests/#.in", "tests/#.out"), "sum 3", "50/1 50/2"],
   [testsNamed("1a 1b 2a", "sum.in.#", "sum.out.#"), "sum 3", "50/2 50/1"],
   [testsNamed("01-01 01-02 02-01", "in/#.txt", "out/#.txt"), "sum 3", "50/2 50/1"],
+  [testsNamed("test_set_1/ts1 test_set_2/ts2", "secret/#_input.txt", "secret/#_output.txt"), "sum 2", "50/1 50/1"],
+  [testsNamed("a1.1 a1.2 b1.1", "tc/#_vstup.txt", "tc/#_vystup.txt"), "sum 3", "50/2 50/1"],
   [testsNamed("small1 large1 small2"), "sum 3", ""],
   [testsNamed("test1 test2", "#/input.txt", "#/output.txt"), "sum 2", ""],
   [testsNamed("ADD/TEST01/ADD ADD/TEST02/ADD SUM/TEST01/SUM", "#.INP", "#.OUT"), "ADD 2, SUM 1", ""],
@@ -43,6 +45,12 @@ test("import: folder and file names give the problems and their subtasks", async
     assert.deepEqual([found, groups], [problems, expected], Object.keys(files).join(" "));
     assert.equal(/points are a guess/.test(warnings), expected !== "");
   }
+});
+
+test("import: subtasks that only some names give are reported", async (t) => {
+  const { groups, warnings } = await importTree(t, testsNamed("extra 1-1 1-2 2-1"));
+  assert.equal(groups, "");
+  assert.match(warnings, /most names suggest subtasks, but extra\.in/);
 });
 
 test("import: a bad problem, a repeated name and stray files do not stop the others", async (t) => {

@@ -5,6 +5,7 @@ import { BATCH } from "../../support/polygon.ts";
 import { importTree, testsNamed } from "./imported.ts";
 
 const dmoj = (init: string, names = "1 2 3") => ({ ...testsNamed(names), "init.yml": init });
+const module = (key: string, source: string) => ({ ...dmoj(`${key}: judge.py`), "judge.py": source });
 const hydro = (config: string, names = "1 2 3") => ({
   ...testsNamed(names, "testdata/#.in", "testdata/#.out"),
   "problem.yaml": "title: Sum",
@@ -85,11 +86,41 @@ const REFUSED = [
   [fps('<time_limit unit="min">1</time_limit>'), /"1 min" is not a valid time_limit/],
   [polygon("<assets>", "<assets><scorer/>"), /<assets> has the unknown part "scorer"/],
   [{ ...testsNamed("1"), "spj.py": "" }, /spj\.py: may be a checker/],
+  [{ ...testsNamed("1"), "SumChecker.java": "" }, /SumChecker\.java: may be a checker/],
+  [{ ...testsNamed("1"), "eval.cpp": 'std::ifstream jury(argv[3]);' }, /eval\.cpp: may be a checker/],
+  [{ ...testsNamed("1"), "a.cpp": "registerInteraction(", "b.cpp": "registerTestlibCmd(" }, /only one checker or interactor/],
+  [{ ...testsNamed("1"), "checker/main.py": "" }, /main\.py: may be a checker/],
+  [{ ...testsNamed("1"), "grade.properties": "" }, /grade\.properties: may have limits or points/],
+  [{ ...testsNamed("1"), "config.yml": "1.in: {score: 5}" }, /format of Luogu/],
+  [{ ...testsNamed("1"), "domjudge-problem.ini": "timelimit=2\nspecial_compare=float" }, /"special_compare" names a program/],
+  [{ ...testsNamed("1"), "init.yaml": "" }, /init\.yaml: must be named init\.yml/],
+  [{ in: "1", out: "1", "A/1.in": "", "A/a.cpp": "", "B/1.in": "", "B/b.cpp": "" }, /no problem was found/],
+  [cms("", { "check/checker.py": "import helper", "check/helper.py": "import numpy" }), /helper\.py: imports "numpy"/],
+  [cms("", { "check/checker": "#!/usr/bin/python\nprint 1.0" }), /written in Python 2/],
+  [cms("", { "check/checker": "#!/bin/sh" }), /in C, C\+\+ or Python/],
+  [module("checker", "def check(a, b, submission_source, **kwargs): return len(submission_source) < 9"), /uses "submission_source"/],
+  [module("checker", "def check(a, b, **kwargs): return kwargs['batch'] == 1"), /uses "batch"/],
+  [module("checker", "from dmoj.checkers import standard, floats"), /uses "dmoj\.checkers\.floats"/],
+  [module("custom_judge", "class Grader(StandardGrader): pass"), /unless it is an InteractiveGrader/],
+  [module("custom_judge", "class Grader(InteractiveGrader):\n def grade(self, case): pass"), /uses "grade"/],
+  [dmoj("interactive: {files: a.cpp}\nchecker: floats"), /followed by a checker/],
+  [{ ...hydro("checker_type: testlib\nchecker: a.cc"), "testdata/a.cc": 'quitf(_wa, "score(3)")' }, /uses Hydro's "score/],
   [{ ...testsNamed("1"), "Settings.cfg": "" }, /Settings\.cfg: may have limits or points/],
 ] as const;
 
 test("import: whatever could change a verdict stops the problem", async (t) => {
   for (const [files, cause] of REFUSED) await assert.rejects(importTree(t, files), cause, String(cause));
+});
+
+test("import: a plain folder's testlib checker is found under any name, and is not taken for a solution", async (t) => {
+  const { summary } = await importTree(t, { ...testsNamed("1"), "any.cc": "registerTestlibCmd(argc, argv);" });
+  assert.deepEqual([summary.checker, summary.solutions], [{ type: "checker", source: "any.cc" }, []]);
+});
+
+test("import: Polygon: Python gets more time if a solution is written for PyPy", async (t) => {
+  const { text, warnings } = await importTree(t, polygon('type="python.3"', 'type="python.pypy3-64"'));
+  assert.match(await text("problem.yaml"), /time_factors:\s+python3: 3/);
+  assert.match(warnings, /written for PyPy/);
 });
 
 test("import: descriptive keys, ignored names and unused files are reported", async (t) => {

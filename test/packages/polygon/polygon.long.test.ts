@@ -97,7 +97,8 @@ int main(int argc, char* argv[]) {
     assert(n > 0);
     string jury = readOne(ans), theirs = readOne(ouf);
     ensuref(jury != "", "the jury says nothing");
-    quitif(jury != theirs, _wa, "expected %s, found %s", jury.c_str(), theirs.c_str());
+    quitif(jury.empty(), _fail, "found %s", theirs.c_str());
+    if (jury != theirs) quitf(_wa, "expected %s, found %s", jury, theirs.c_str());
     __gnu_pbds::gp_hash_table<int, int> table;
     table[1] = 2;
     vector<int> shuffled{1, 2, 3};
