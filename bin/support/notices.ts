@@ -53,7 +53,7 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "vote-cast":
       return styled(
         "dim",
-        `this node votes for ${name(notice.candidate)} in ${scopeText(notice.scope)}, round ${notice.round}`,
+        `you vote for ${name(notice.candidate).replace(/^you$/, "yourself")} in ${scopeText(notice.scope)}, round ${notice.round}`,
       );
     case "leader-elected":
       return `${styled("cyan", does(notice.leader, "leads", "lead"))} ${scopeText(notice.scope)} (elected by ${list(notice.voters)})`;
