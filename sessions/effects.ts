@@ -42,7 +42,9 @@ export function forward(m: Machine, to: NodeId, message: SignedMessage): void {
   else if (m.live?.ledger.maps.guests.has(to) === true) {
     // A team's own node is its host when no other answers.
     const own = m.live.ledger.attendance.teamSeats.get(to)?.holder ?? null;
-    if (m.guests.pages.length > 0 || own === m.self) m.local.push(message);
+    // After a restart, a verdict can be faster than the guests' server.
+    const wasHost = message.kind === "detail" && m.detailUsage.guests.count > 0;
+    if (m.guests.pages.length > 0 || own === m.self || wasHost) m.local.push(message);
     for (const host of m.guests.hosts.keys()) m.effects.push({ type: "send", to: host, message });
     if (own !== null && own !== m.self && !m.guests.hosts.has(own)) m.effects.push({ type: "send", to: own, message });
   } else m.effects.push({ type: "send", to, message });

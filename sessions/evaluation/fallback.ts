@@ -23,11 +23,12 @@ export function clusterFor(m: Machine, live: Live, task: Task, at: number, decli
 
 export function mayFallBack(m: Machine, live: Live, task: Task): boolean {
   const { ledger, basis } = live;
-  const { assignments = [] } = task;
+  const { assignments = [], triesFrom = 0 } = task;
   if (!hasFallback(basis.manifest)) return false;
-  const offers = assignments.filter(
-    ({ cluster, session }) => cluster === TRUSTED && session === ledger.scheduler.session,
-  );
+  // A rejudging starts afresh.
+  const offers = assignments
+    .slice(triesFrom)
+    .filter(({ cluster, session }) => cluster === TRUSTED && session === ledger.scheduler.session);
   return offers.length < OFFERS_MAX && hasJudgeFor(m, live, task);
 }
 
