@@ -1,7 +1,8 @@
-/** Shows a contestant why a submission failed: on a sample always, and on a hidden test if the teacher allows it. */
+/** Shows a contestant why a submission failed: on a sample always, and on a hidden test once that is allowed. */
 import { useEffect, useMemo } from "preact/hooks";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { call } from "../node.ts";
+import { practice } from "../practice/state.ts";
 import { resource } from "../resource.ts";
 import { Results } from "../run/results.tsx";
 import { Runner } from "../run/runner.ts";
@@ -44,6 +45,10 @@ export function FailedHiddenTest({ submission }: { readonly submission: Submissi
   useEffect(() => void (classroom.peek() !== null && classroomReply.reload()), []);
   const when = classroom.value?.failedTests ?? "never";
   const hasEnded = status.value?.phase === "ended";
+  // A test that is listed is shown there, but at a secret level only the samples are listed.
+  const isListed = submission.tests?.some(({ verdict }) => verdict !== "AC") === true;
+  if (practice.value?.testsReleased === true)
+    return isListed ? null : <FailedTest key={submission.digest} submission={submission.submission} />;
   if (when === "never") return null;
   if (when === "after-end" && !hasEnded) return <p class="muted">{t().submissions.failedTestLater}</p>;
   return <FailedTest key={submission.digest} submission={submission.submission} />;

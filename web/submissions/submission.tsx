@@ -219,7 +219,7 @@ function Tests({ submission }: { readonly submission: SubmissionView }) {
       </p>
       {isReleased && <TestDetail submission={submission.submission} test={test.id} />}
       {!isReleased && isSample(tests[failed]?.id ?? "") && <FailedSample submission={submission} />}
-      {isSamplesOnly && isSecret.value && (classroom.value?.failedTests ?? "never") === "never" && (
+      {isSamplesOnly && !isReleased && isSecret.value && (classroom.value?.failedTests ?? "never") === "never" && (
         <p class="muted">{words.testsSecret}</p>
       )}
     </section>

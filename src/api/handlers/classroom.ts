@@ -100,7 +100,7 @@ export async function failedTestOf(
   const submission = logged(node, id);
   if (submission.submitter !== caller)
     throw new ApiError("DIKAST_NOT_YOURS", "only the submitter can see this submission's tests");
-  const policy = await failedTestsIn(dataDirectory);
+  const policy = node.practice?.areTestsReleased() === true ? "at-once" : await failedTestsIn(dataDirectory);
   const timeline = node.state.live?.ledger.administration.timeline;
   const isOver = timeline !== undefined && isOverForAll(timeline, node.state.now);
   if (submission.verdict === null || policy === "never" || (policy === "after-end" && !isOver)) throw testsHidden();

@@ -27,7 +27,7 @@ export const CLASSROOM_OPERATIONS = {
     when: "always",
     run: async ({ dataDirectory }, { when }) => await setFailedTests(dataDirectory, when).then(() => DONE),
   }),
-  /** Runs one of the caller's submissions again, and returns the first test that it fails, if the teacher allows it. */
+  /** The first test that one of the caller's submissions fails, if the teacher allows it or the tests are released. */
   "failed-test": operation({
     request: ofSubmission,
     allow: ["owner", "guest"],
