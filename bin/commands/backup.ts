@@ -7,7 +7,7 @@ import { askProcess } from "../../src/host/control-client.ts";
 import { isRestored } from "../../src/host/restored.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
 import { rootDirectory, type SharedOptions, withDirectoryOptions } from "../support/options.ts";
-import { CommandError, counted, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
+import { CommandError, counted, EXIT_USAGE, print, printable, printJson, printNote } from "../support/output.ts";
 import { readSecret } from "../support/secret.ts";
 
 interface BackupOptions extends SharedOptions {
@@ -25,7 +25,7 @@ export function registerBackup(program: Command): void {
       "after",
       `
 A backup can be made while contests run. It opens every hidden test and grade, so keep it safe or give it a passphrase.
-Contest folders outside the data directory are not included, but the tests of hosted contests are.
+It includes the folders that your contests and drafts were made from, wherever they are.
 
 Examples:
   dikast backup
@@ -48,6 +48,8 @@ Examples:
         (reply?.result as BackupResult | undefined) ?? (await writeBackup(root, { file, passphrase, isMove }));
       if (options.json === true) return printJson({ type: "backup", ...result, isMove });
       print(`saved ${counted(result.contests, "contest")} to ${file}`);
+      for (const folder of result.missing)
+        printNote(`note: ${printable(folder)} no longer exists, so it is not included\n`);
       if (isMove) print("they are read-only here from now on; restore this file once, on one machine");
     });
 }
@@ -86,5 +88,7 @@ Example:
       print(`restored ${counted(contests.length, "contest")} to ${root}; open them with \`dikast web\``);
       for (const { name, isReadOnly } of contests)
         print(`  ${printable(name ?? "unnamed")}${isReadOnly ? " (read-only)" : ""}`);
+      if (contests.some(({ isReadOnly }) => isReadOnly))
+        print("a read-only contest can be read, exported and copied; a copy has the same logins");
     });
 }

@@ -1,5 +1,11 @@
 /** Finds a contest in a data directory by what the user typed. */
-import { contestsIn, contestsNamed, isFinished, type KnownContest } from "../../src/node/config/index.ts";
+import {
+  contestsIn,
+  contestsNamed,
+  isFinished,
+  isOpenForGuests,
+  type KnownContest,
+} from "../../src/node/config/index.ts";
 import { CommandError, EXIT_USAGE, printable } from "./output.ts";
 
 /** Matches the name or a prefix of the id. @throws CommandError that lists the available contests. */
@@ -18,7 +24,7 @@ export function contestNamed(root: string, text: string): KnownContest {
  */
 export function onlyContest(root: string): KnownContest | undefined {
   const all = contestsIn(root);
-  const running = all.filter(({ isRunning }) => isRunning);
+  const running = all.filter(({ isRunning, directory }) => isRunning && !isOpenForGuests(directory));
   const unfinished = running.filter(({ directory }) => !isFinished(directory));
   const candidates = [unfinished, running, all].find((each) => each.length > 0) ?? [];
   if (candidates.length <= 1) return candidates[0];

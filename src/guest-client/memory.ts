@@ -20,7 +20,7 @@ export const LATEST_KEY = "dikast/guest-key";
 const LOGIN = "dikast/guest-login";
 const CONTESTS = "dikast/guest-contests";
 
-export type Field = "key" | "user" | "tried" | "hosts" | "unlogged" | `unlogged/${string}`;
+export type Field = "key" | "user" | "tried" | "hosts" | "history" | "unlogged" | `unlogged/${string}`;
 
 export function nameIn(contest: string, field: Field): string {
   return `dikast/guest-in/${contest}/${field}`;
@@ -64,6 +64,16 @@ export class GuestMemory {
   saveKeyIn(contest: string, key: string): void {
     this.write(nameIn(contest, "key"), key);
     this.addTo(CONTESTS, contest);
+  }
+
+  /** The guest's submissions in that contest, as they were last seen with the same key. */
+  historyIn(contest: string): readonly unknown[] {
+    const { key, rows } = (this.parsed(nameIn(contest, "history")) ?? {}) as { key?: string; rows?: unknown };
+    return key === this.keyIn(contest) && Array.isArray(rows) ? rows : [];
+  }
+
+  saveHistory(contest: string, rows: readonly unknown[]): void {
+    this.write(nameIn(contest, "history"), JSON.stringify({ key: this.keyIn(contest), rows }));
   }
 
   waitingIn(contest: string): number {

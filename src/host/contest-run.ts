@@ -6,20 +6,19 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../sandbox/index.ts";
 import { type ApiServer, serveApi } from "../servers/socket/index.ts";
 import type { Signer } from "../model/index.ts";
-import { type Membership, membershipIn, saveMembership, type Settings } from "../node/config/index.ts";
+import { markForGuests, type Membership, membershipIn, saveMembership, type Settings } from "../node/config/index.ts";
 import { fastSigner } from "../node/identity/index.ts";
 import type { MdnsResponder } from "../node/nearby/index.ts";
 import type { OrganizedContest } from "../node/organizer/index.ts";
 import { type Log, openLog, openSandbox, type RunningNode, startNode } from "../node/runtime/index.ts";
 import { type Lock, LockError, lockDirectory, openStore, type Store } from "../node/store/index.ts";
-import type { ToolsServer } from "../servers/integrations/index.ts";
 import type { Guests, GuestServers } from "../servers/guests/index.ts";
 import type { Helpers } from "../servers/helpers/index.ts";
 import type { PageBackend } from "../servers/page/index.ts";
 import { type Follow, keepNotices } from "./follow.ts";
 import { keepAwake } from "./keep-awake.ts";
 import { startMdnsResponder } from "./nearby.ts";
-import type { ToolsOptions } from "./tools.ts";
+import type { ServedTools, ToolsOptions } from "./tools.ts";
 import { StartupFiles } from "./startup-files.ts";
 import { keyOf } from "./key.ts";
 import { isRestored, RESTORED } from "./restored.ts";
@@ -68,6 +67,8 @@ export interface ContestPlan {
   readonly onWarning?: (text: string) => void;
   /** Opens the stored contest without a network, and signs nothing. */
   readonly isReadOnly?: boolean;
+  /** True if it is opened for its guests, and the owner has not asked for it. */
+  readonly isForGuests?: boolean;
 }
 
 /** What the contests of a process share. */
@@ -78,6 +79,8 @@ export interface Shared {
   readonly guestServers: () => Promise<GuestServers>;
   /** Returns the address of the contest's page with the browser's token, or null if no page is served. */
   readonly showPage: (run: ContestRun) => Promise<string | null>;
+  /** True if a command in a terminal waits for the contest. */
+  readonly isOfCommand: (run: ContestRun) => boolean;
   /** Called for `dikast stop`. */
   readonly onStop: (run: ContestRun) => void;
 }
@@ -181,7 +184,7 @@ interface Parts {
   responder?: MdnsResponder | undefined;
   allowSleep?: () => void;
   backend?: PageBackend;
-  tools?: ToolsServer;
+  tools?: ServedTools;
   stopTraces?: () => void;
   helpers?: Helpers;
   guests?: Guests;
@@ -194,6 +197,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const isReadOnly = plan.isReadOnly === true || isRestored(directory);
   parts.startupFiles = await StartupFiles.in(directory);
   parts.lock = await lockSoon(directory);
+  await markForGuests(directory, plan.isForGuests === true);
   const secretKey = await keyOf(root);
   const signer = fastSigner(secretKey);
   parts.log = openLog(directory, settings.logLevel, { node: signer.id.slice(-6) });
@@ -233,7 +237,8 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
     settings.web === "off" || parts.guests === undefined
       ? service
       : await pageOf(parts, parts.guests, directory, sandbox);
-  if (!isReadOnly) await startIntegrations(parts, { node, service, root, logger }, settings);
+  const isOfCommand = (): boolean => shared.isOfCommand(run);
+  if (!isReadOnly) await startIntegrations(parts, { node, service, root, logger, isOfCommand }, settings);
   else if (isRestored(directory)) plan.onWarning?.(RESTORED);
   await parts.summary.save();
   page = await shared.showPage(run);
@@ -282,7 +287,7 @@ async function startIntegrations(parts: Parts, options: Omit<ToolsOptions, "at">
 }
 
 /** The HTTP API is loaded only if it is enabled. */
-async function openTools(options: ToolsOptions): Promise<ToolsServer> {
+async function openTools(options: ToolsOptions): Promise<ServedTools> {
   const { startTools } = await import("./tools.ts");
   return await startTools(options);
 }

@@ -110,7 +110,7 @@ async function answer(request: ControlRequest, { host, options, send, left }: Ca
     }
     case "backup": {
       const { writeBackup } = await import("./backup/write.ts");
-      return await writeBackup(host.options.root, { file: request.file, passphrase: request.passphrase }, host.runs);
+      return await writeBackup(host.options.root, { file: request.file, passphrase: request.passphrase }, host);
     }
     case "stop":
       setImmediate(() => host.end("asked to stop"));

@@ -1,13 +1,12 @@
 /** The home page's backend: the data directory's contests, and what spans them. */
-import { mkdir } from "node:fs/promises";
-import path from "node:path";
 import * as v from "valibot";
 import type { PageEvent } from "../api/operations/index.ts";
 import { DONE, operationOn, type Row, runOperation, type TypesOf } from "../api/operations/operation.ts";
-import { hash, nothing, text } from "../api/operations/schemas.ts";
+import { hash, nothing } from "../api/operations/schemas.ts";
 import { HOME_PATH } from "../model/contest-path.ts";
 import { type KnownContest, scheduleIn, stageOf } from "../node/config/index.ts";
 import { type EarlierContest, FirstPage, type FirstPageOptions, type PageFile } from "../servers/page/index.ts";
+import { BACKUP_OPERATIONS, backupNamed } from "./backup/operations.ts";
 import type { HomeBackend, PageHost } from "./pages.ts";
 import { isRestored } from "./restored.ts";
 import { historyIn } from "./summary.ts";
@@ -32,17 +31,7 @@ const HOME_OPERATIONS = {
       return { type: "history", submissions: all.flat().toSorted((a, b) => b.at - a.at) };
     },
   }),
-  /** Writes a backup, which the page fetches with `GET /downloads/FILE`. It replaces the previous one there. */
-  backup: operation({
-    request: v.object({ passphrase: v.nullable(v.pipe(text(1_000), v.minLength(1))) }),
-    allow: ["owner"],
-    run: async ({ options: { root }, runs }, { passphrase }) => {
-      const { writeBackup } = await import("./backup/write.ts");
-      await mkdir(path.dirname(backupIn(root)), { recursive: true, mode: 0o700 });
-      const { contests } = await writeBackup(root, { file: backupIn(root), passphrase }, runs);
-      return { type: "backup", contests, file: path.basename(backupIn(root)) };
-    },
-  }),
+  ...BACKUP_OPERATIONS,
   /** Takes one contest offline. The others keep running. */
   "stop-contest": operation({
     request: v.object({ contest: hash }),
@@ -77,7 +66,7 @@ export class Home implements HomeBackend {
   }
 
   async download(file: string): Promise<string | undefined> {
-    return await Promise.resolve(file.endsWith(".dikast-backup") ? backupIn(this.#host.options.root) : undefined);
+    return await Promise.resolve(backupNamed(this.#host.options.root, file));
   }
 
   async file(problem: string, file: string): Promise<PageFile | undefined> {
@@ -87,10 +76,6 @@ export class Home implements HomeBackend {
   listen(listener: (event: PageEvent) => void): () => void {
     return this.#page.listen((event) => listener(event.type === "hello" ? { ...event, base: HOME_PATH } : event));
   }
-}
-
-function backupIn(root: string): string {
-  return path.join(root, "downloads", "dikast.dikast-backup");
 }
 
 function listed({

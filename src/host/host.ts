@@ -68,6 +68,7 @@ export class Host {
         await (await this.#pages)?.show(run);
         return null;
       },
+      isOfCommand: (run) => this.#owned.has(run),
       onStop: (run) => (this.#othersMatter(run) ? run.end("asked to stop") : this.end("asked to stop")),
     };
     // An unhandled rejection in a library must not stop a contest. Our own bugs are `InvariantError`s, and do.

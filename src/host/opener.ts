@@ -22,7 +22,7 @@ export interface OpeningHost {
 }
 
 const DAY_MS = 86_400_000;
-/** A contest that has neither started nor been opened for this long was given up. */
+/** A contest that has not started or been opened for this long was given up. An ended one expects no guests. */
 const ABANDONED_MS = 30 * DAY_MS;
 
 export class Opener {
@@ -45,13 +45,20 @@ export class Opener {
   /** The settings for a new contest from the page. */
   settings(): Settings {
     const { options, runs } = this.#host;
-    return runs.length === 0 ? options.settings : besideOthers(options.settings);
+    return runs.length === 0 ? options.settings : this.#besideOthers();
+  }
+
+  /** The API of `dikast web` is for all contests, but that of another command only for its own. */
+  #besideOthers(): Settings {
+    const { settings, isKept } = this.#host.options;
+    return { ...besideOthers(settings), api: isKept ? settings.api : "off" };
   }
 
   /** Resolves when the contest is served. @throws whatever keeps it from starting */
-  async open(known: KnownContest): Promise<ContestRun> {
+  async open(known: KnownContest, isForGuests = false): Promise<ContestRun> {
     const { directory } = known;
-    const opening = this.#opening.get(directory) ?? this.#open(known).finally(() => this.#opening.delete(directory));
+    const opening =
+      this.#opening.get(directory) ?? this.#open(known, isForGuests).finally(() => this.#opening.delete(directory));
     this.#opening.set(directory, opening);
     return await opening;
   }
@@ -75,6 +82,22 @@ export class Opener {
         this.#host.options.onFailure(error);
       }
     }
+    await this.#keepGuestsAddresses().catch(this.#host.options.onFailure);
+  }
+
+  /** Guests can come back to finished contests only at an address that some open contest serves. */
+  async #keepGuestsAddresses(): Promise<void> {
+    const { loadGuests } = await import("../servers/guests/index.ts");
+    const served = new Set([0]);
+    // The running contests come first.
+    for (const known of this.contests()) {
+      const { directory, isRunning } = known;
+      const { port, isRefused } = await loadGuests(directory);
+      const isRecent = isFinished(directory) && Date.now() - (scheduleIn(directory)?.endsAt ?? 0) < ABANDONED_MS;
+      if (served.has(port) || isRefused || isRestored(directory) || !(isRunning || isRecent)) continue;
+      served.add(port);
+      await this.open(known, true);
+    }
   }
 
   /** For the home page. A contest that cannot be read reports that when it is opened. */
@@ -91,7 +114,7 @@ export class Opener {
           .map(({ contest, name, directory }) => ({ contest, name: name ?? "", directory })),
       open: async (contest) => {
         const known = this.at(contestPath(contest));
-        if (known !== undefined) await this.open(known);
+        if (known !== undefined) await this.open(known, true);
       },
     };
   }
@@ -108,22 +131,23 @@ export class Opener {
     await this.#summarizing.get(directory);
   }
 
-  async #open(known: KnownContest): Promise<ContestRun> {
+  async #open(known: KnownContest, isForGuests: boolean): Promise<ContestRun> {
     await this.#summarizing.get(known.directory)?.catch(() => undefined);
     const running = this.#host.runIn(known.directory);
     if (running?.isEnding === false) return await running.ready.then(() => running);
     await running?.ended.catch(() => undefined);
     const { isKept, resume } = this.#host.options;
     const hasRivals = this.contests().some((other) => other.contest !== known.contest && isStillOn(other, Date.now()));
-    const given = hasRivals ? besideOthers(this.settings()) : this.settings();
+    const given = hasRivals ? this.#besideOthers() : this.settings();
     // The options of `dikast web` are meant for every contest, but those of `dikast sage` only for its own.
     const settings = { ...given, ...(await savedSettings(known.directory)), ...(isKept ? chosenSettings(given) : {}) };
     if (!isFinished(known.directory)) return await this.start(await resume(known.contest, settings));
     try {
-      return await this.start(await storedPlan(known, { ...settings, api: "off" }, false));
+      const plan = await storedPlan(known, { ...settings, api: isKept ? given.api : "off" }, false);
+      return await this.start({ ...plan, isForGuests });
     } catch {
       // Its port may belong to a later contest by now, or its address to another network.
-      return await this.start(await storedPlan(known, settings, true));
+      return await this.start({ ...(await storedPlan(known, settings, true)), isForGuests });
     }
   }
 }

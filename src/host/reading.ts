@@ -26,6 +26,7 @@ export async function whileReading<T>(known: KnownContest, given: Settings, use:
     sandboxes: new SharedSandboxes(),
     guestServers: async () => new (await import("../servers/guests/index.ts")).GuestServers(),
     showPage: async () => await Promise.resolve(null),
+    isOfCommand: () => true,
     onStop: (stopped) => stopped.end("asked to stop"),
   };
   const run = new ContestRun(await storedPlan(known, settings, true), shared);

@@ -55,5 +55,5 @@ export async function savedSettings(directory: string): Promise<Partial<Settings
 export function besideOthers(settings: Settings): Settings {
   const anyPort = settings.listen.map((address) => address.replace(/\/tcp\/\d+/, "/tcp/0"));
   const listen = isDeepStrictEqual(anyPort, SETTINGS.listen.fallback) ? SETTINGS.listen.fallback : anyPort;
-  return { ...settings, listen, announce: [], websocket: "off", websocketUrl: "", api: "off" };
+  return { ...settings, listen, announce: [], websocket: "off", websocketUrl: "" };
 }

@@ -9,15 +9,20 @@ export function Backup() {
   const words = homeTexts();
   const passphrase = useSignal("");
   const again = useSignal("");
+  const file = useSignal("");
+  const isMove = useSignal(false);
+  const missing = useSignal<readonly string[]>([]);
   const isBusy = useSignal(false);
   const fault = useSignal("");
   const download = async (): Promise<void> => {
     fault.value = passphrase.value === "" || passphrase.value === again.value ? "" : words.passphrasesDiffer;
-    if (fault.value !== "") return;
+    if (fault.value !== "" || (isMove.value && !confirm(words.moveQuestion))) return;
     isBusy.value = true;
     try {
-      const { file } = await call("backup", { passphrase: passphrase.value || null });
-      Object.assign(document.createElement("a"), { href: withBase(`/downloads/${file}`), download: file }).click();
+      const reply = await call("backup", { passphrase: passphrase.value || null, isMove: isMove.value });
+      [file.value, missing.value, isMove.value] = [reply.file, reply.missing, false];
+      const href = withBase(`/downloads/${reply.file}`);
+      Object.assign(document.createElement("a"), { href, download: reply.file }).click();
     } catch (error) {
       fault.value = messageOf(error);
     }
@@ -46,6 +51,15 @@ export function Backup() {
       <p class="muted">{words.backupMore}</p>
       {field(words.passphrase, passphrase)}
       {passphrase.value !== "" && field(words.passphraseAgain, again)}
+      <label>
+        <input type="checkbox" checked={isMove.value} onChange={() => (isMove.value = !isMove.value)} /> {words.move}
+      </label>
+      {missing.value.length > 0 && <p class="message tone-slow">{words.missing(missing.value.join(", "))}</p>}
+      {file.value !== "" && (
+        <a href={`/downloads/${file.value}`} download={file.value}>
+          {file.value}
+        </a>
+      )}
       {fault.value !== "" && (
         <p class="message tone-bad" role="alert">
           {fault.value}

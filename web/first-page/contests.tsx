@@ -95,6 +95,7 @@ export function Contests() {
           {fault.value}
         </p>
       )}
+      {contests.value.some(({ isReadOnly }) => isReadOnly === true) && <p class="muted">{words.readOnlyMore}</p>}
       {STAGES.filter((stage) => rowsOf(stage).length > 0).map((stage) => (
         <section key={stage} aria-label={words.stages[stage]}>
           <h3>{words.stages[stage]}</h3>

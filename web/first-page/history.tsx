@@ -1,4 +1,4 @@
-/** The owner's submissions and solved problems in all contests. */
+/** A contestant's submissions and solved problems in all contests. */
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { contestPath } from "../../src/model/contest-path.ts";
@@ -8,39 +8,45 @@ import { call, type ReplyOf } from "../node.ts";
 import { wallTime } from "../parts/time.tsx";
 import { VerdictBadge } from "../parts/verdict.tsx";
 import { homeTexts } from "../texts/en/home.ts";
+import { t } from "../texts/index.ts";
 import { messageOf } from "./join.tsx";
 
-type Past = ReplyOf<"history">["submissions"][number];
+export type Past = Omit<ReplyOf<"history">["submissions"][number], "contest"> & { readonly contest: string };
 
 /** More rows make the page slow. The search finds the others. */
 const ROWS_MAX = 300;
 
-export function History() {
-  const words = homeTexts();
+export function OwnHistory() {
   const all = useSignal<readonly Past[] | null>(null);
   const fault = useSignal("");
-  const search = useSignal("");
-  const isSolvedOnly = useSignal(false);
   useEffect(() => {
     call("history", {}).then(
       (reply) => (all.value = reply.submissions),
       (error: unknown) => (fault.value = messageOf(error)),
     );
   }, []);
+  return <History all={all.value} fault={fault.value} />;
+}
 
+/** `all` is newest first, and null while it loads. */
+export function History({ all, fault }: { readonly all: readonly Past[] | null; readonly fault: string }) {
+  const words = homeTexts();
+  const search = useSignal("");
+  const isSolvedOnly = useSignal(false);
   // Newest first, so each problem ends up with its first accepted submission.
-  const accepted = (all.value ?? []).filter(({ verdict }) => verdict === "AC");
+  const accepted = (all ?? []).filter(({ verdict }) => verdict === "AC");
   const solved = [...new Map(accepted.map((each) => [`${each.contest}/${each.problem}`, each])).values()];
   const terms = search.value.toLowerCase().split(/\s+/);
-  const found = (isSolvedOnly.value ? solved : (all.value ?? [])).filter((each) => {
+  const found = (isSolvedOnly.value ? solved : (all ?? [])).filter((each) => {
     const text = [each.contestName, each.problemName, each.problem, LANGUAGE_NAMES[each.language], each.verdict];
+    text.push(t().verdicts[each.verdict ?? "pending"]);
     return terms.every((term) => text.join(" ").toLowerCase().includes(term));
   });
   return (
     <div class="sheet history">
       <h1>{words.history}</h1>
-      {fault.value !== "" && <p class="message tone-bad">{fault.value}</p>}
-      {all.value !== null && <p class="muted">{words.totals(solved.length, all.value.length)}</p>}
+      {fault !== "" && <p class="message tone-bad">{fault}</p>}
+      {all !== null && <p class="muted">{words.totals(solved.length, all.length)}</p>}
       <div class="history-filters">
         <input
           class="input"
@@ -73,7 +79,7 @@ export function History() {
       <p class="muted" role="status">
         {found.length > ROWS_MAX
           ? words.more(found.length - ROWS_MAX)
-          : all.value !== null && found.length === 0 && words.nothingFound}
+          : all !== null && found.length === 0 && words.nothingFound}
       </p>
     </div>
   );

@@ -3,9 +3,10 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { Backup } from "../first-page/backup.tsx";
 import { Contests } from "../first-page/contests.tsx";
-import { History } from "../first-page/history.tsx";
+import { OwnHistory } from "../first-page/history.tsx";
 import { Directory } from "../first-page/directory.tsx";
 import { Join, messageOf, text } from "../first-page/join.tsx";
+import { Restore } from "../first-page/restore.tsx";
 import { call, type ReplyOf } from "../node.ts";
 import { Mark } from "../parts/icon.tsx";
 import { route } from "../router.ts";
@@ -36,7 +37,7 @@ export function FirstPageView() {
   };
 
   const { earlier = [], nearby = [], looks = false } = contests.value ?? {};
-  if (route.value[0] === "history") return <History />;
+  if (route.value[0] === "history") return <OwnHistory />;
   return (
     <div class="sheet first-page">
       <header>
@@ -88,7 +89,7 @@ export function FirstPageView() {
               {words.toMake}
             </a>
           </section>
-          {earlier.length > 0 && <Backup />}
+          {contests.value !== null && (earlier.length > 0 ? <Backup /> : <Restore />)}
         </div>
       </div>
     </div>

@@ -1,11 +1,15 @@
 /** The guests' home page: the contests at this address, the guest's own first. */
 import { signal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import { answerIn } from "../../src/guest-client/transport.ts";
 import { contestPath } from "../../src/model/contest-path.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
 import { PROXY_BASE, urlAt, withoutBase } from "../base.ts";
+import { History } from "../first-page/history.tsx";
 import { deliverWaiting, guestIn, memory } from "../guest-views/contests.ts";
+import { history, loadHistory } from "../guest-views/history.ts";
 import { loginInLink } from "../guest-views/login.tsx";
+import { route } from "../router.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { t } from "../texts/index.ts";
@@ -21,7 +25,8 @@ const STAGES = ["running", "upcoming", "finished"] as const;
 export async function loadGuestHome(): Promise<void> {
   // A tab that is reloaded after a second contest has started returns to its own.
   const [last, path] = [sessionStorage.getItem("dikast/guest-tab"), withoutBase(location.pathname)];
-  if (last !== null && path !== "/") return location.replace(urlAt(contestPath(last), path + location.hash));
+  if (last !== null && path !== "/" && path !== "/history")
+    return location.replace(urlAt(contestPath(last), path + location.hash));
   try {
     const response = await fetch(`${PROXY_BASE}/guest/contests`, { method: "POST" });
     ({ contests: contests.value } = await answerIn<{ readonly contests: readonly ListedContest[] }>(
@@ -70,6 +75,16 @@ async function signInAgain(): Promise<void> {
 }
 
 export function GuestHome() {
+  return route.value[0] === "history" ? <GuestHistory /> : <Contests />;
+}
+
+function GuestHistory() {
+  // The login that is tried at the start may add contests.
+  useEffect(() => void loadHistory(contests.value ?? []), [own.value.size]);
+  return <History all={history.value} fault={fault.value} />;
+}
+
+function Contests() {
   const words = homeTexts();
   const all = contests.value ?? [];
   const others = all.filter((each) => !isOffered(each));
@@ -82,6 +97,7 @@ export function GuestHome() {
           {fault.value}
         </p>
       )}
+      {own.value.size > 0 && <a href="/history">{words.history}</a>}
       {needsLogin && <LoginForm />}
       {STAGES.map((stage) => {
         const listed = all.filter((each) => each.stage === stage && isOffered(each));

@@ -10,6 +10,8 @@ export const FORMAT = "dikast-backup";
 export interface Header {
   readonly format: typeof FORMAT;
   readonly version: 1;
+  /** A move's file gets a 1 here when it is restored, so that a second copy is read-only. */
+  readonly used?: 0 | 1;
   /** In hex. Null without a passphrase. */
   readonly salt: string | null;
 }
@@ -20,6 +22,8 @@ export interface About {
   readonly root: string;
   /** True if the original no longer signs, so that the restored contests may. */
   readonly isMove: boolean;
+  /** The names in the backup of the contest folders from outside the data directory, by their paths. */
+  readonly outside?: Readonly<Record<string, string>>;
 }
 
 /** `data` belongs to the last `file`. `key` and `value` alternate, and belong to the last `store`. */

@@ -1,6 +1,6 @@
 /** Brings a backup into an empty data directory. */
 import { createReadStream, existsSync } from "node:fs";
-import { type FileHandle, mkdir, mkdtemp, open, readdir, readFile, rm } from "node:fs/promises";
+import { type FileHandle, mkdir, mkdtemp, open, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
@@ -11,9 +11,12 @@ import { contestsIn, type KnownContest, saveMembership } from "../../node/config
 import { openStore, type Store } from "../../node/store/index.ts";
 import { READ_ONLY_FILE } from "../restored.ts";
 import { type About, damaged, decrypted, FORMAT, FRAME, framesIn, type Header, keyFrom } from "./format.ts";
+import { DRAFTS_FILE, draftsListedIn } from "./outside.ts";
 
 const HEADER_BYTES_MAX = 256;
 const BATCH_BYTES = 4 * 1024 * 1024;
+/** If the new machine has its own settings already, it keeps them. */
+const SETTINGS_FILES: ReadonlySet<string> = new Set(["preferences.json", "dikast.yaml"]);
 
 /** `passphrase` is called only if the backup has one. Returns the contests. @throws ApiError, or errors of the disk */
 export async function restoreBackup(
@@ -21,7 +24,7 @@ export async function restoreBackup(
   root: string,
   passphrase: () => Promise<string>,
 ): Promise<readonly KnownContest[]> {
-  const { salt, start } = await headerOf(file);
+  const { salt, start, usedAt, isUsed } = await headerOf(file);
   if (contestsIn(root).length > 0 || existsSync(path.join(root, "key"))) throw notEmpty(root, "a key or contests");
   const key = salt === null ? undefined : await keyFrom(await passphrase(), salt);
   await mkdir(root, { recursive: true, mode: 0o700 });
@@ -35,24 +38,41 @@ export async function restoreBackup(
     ).catch((error: unknown) => {
       throw String((error as NodeJS.ErrnoException).code).startsWith("Z_") ? damaged() : error;
     });
-    await adjust(work, root, about);
-    const names = await readdir(work);
+    await adjust(work, root, { ...about, isMove: about.isMove && !isUsed });
+    const isKept = (name: string): boolean => SETTINGS_FILES.has(name) && existsSync(path.join(root, name));
+    const names = (await readdir(work)).filter((name) => !isKept(name));
     const taken = names.find((name) => existsSync(path.join(root, name)));
     if (taken !== undefined) throw notEmpty(root, taken);
     // Nothing runs without the key, so it comes last.
     for (const name of names.toSorted((a, b) => Number(a === "key") - Number(b === "key")))
       await move(path.join(work, name), path.join(root, name));
+    // A file on a read-only disk cannot be marked.
+    if (about.isMove && usedAt !== undefined) await markUsed(file, usedAt).catch(() => undefined);
   } finally {
     await rm(work, { recursive: true, force: true });
   }
   return contestsIn(root);
 }
 
+async function markUsed(file: string, at: number): Promise<void> {
+  const handle = await open(file, "r+");
+  await handle.write("1", at).finally(async () => await handle.close());
+}
+
 function notEmpty(root: string, what: string): ApiError {
   return new ApiError("DIKAST_BACKUP", `${root} already has ${what}; restore into an empty directory with --data-dir`);
 }
 
-async function headerOf(file: string): Promise<{ readonly salt: string | null; readonly start: number }> {
+interface ReadHeader {
+  readonly salt: string | null;
+  /** The offset of the data. */
+  readonly start: number;
+  readonly isUsed: boolean;
+  /** The offset of the digit that says so. */
+  readonly usedAt: number | undefined;
+}
+
+async function headerOf(file: string): Promise<ReadHeader> {
   const bytes = await buffer(createReadStream(file, { end: HEADER_BYTES_MAX })).catch((cause: unknown) => {
     throw new ApiError("DIKAST_NOT_FOUND", `${file} cannot be read`, { cause });
   });
@@ -63,9 +83,10 @@ async function headerOf(file: string): Promise<{ readonly salt: string | null; r
   } catch {
     // It is reported below.
   }
-  if (header?.format !== FORMAT) throw new ApiError("DIKAST_BACKUP", `${file} was not written by \`dikast backup\``);
-  if (header.version !== 1) throw new ApiError("DIKAST_BACKUP", `${file} needs a newer version of dikast`);
-  return { salt: typeof header.salt === "string" ? header.salt : null, start: line.length + 1 };
+  if (header?.format !== FORMAT) throw new ApiError("DIKAST_BACKUP", "this file is not a backup of dikast");
+  if (header.version !== 1) throw new ApiError("DIKAST_BACKUP", "this backup needs a newer version of dikast");
+  const salt = typeof header.salt === "string" ? header.salt : null;
+  return { salt, start: line.length + 1, isUsed: header.used === 1, usedAt: /(?<="used":)0/.exec(line)?.index };
 }
 
 /** A name in a backup cannot lead out of the folder. */
@@ -117,6 +138,8 @@ async function unpack(source: AsyncIterable<Buffer>, folder: string): Promise<Ab
 /** Marks the contests that must not sign, and points the paths of contest folders at the new data directory. */
 async function adjust(work: string, root: string, about: About): Promise<void> {
   const moved = (file: string): string => {
+    const name = about.outside?.[file];
+    if (name !== undefined) return path.join(root, ...name.split("/"));
     const rest = file.slice(about.root.length);
     return file.startsWith(about.root) && /^[\\/]/.test(rest) ? path.join(root, ...rest.split(/[\\/]/)) : file;
   };
@@ -125,7 +148,6 @@ async function adjust(work: string, root: string, about: About): Promise<void> {
       await writeAtomic(path.join(known.directory, READ_ONLY_FILE), "This contest was restored from a backup.\n");
     if (known.source != null) await saveMembership(known.directory, { ...known, source: moved(known.source) });
   }
-  const drafts = path.join(work, "made.json");
-  if (existsSync(drafts))
-    await writeAtomic(drafts, JSON.stringify((JSON.parse(await readFile(drafts, "utf8")) as string[]).map(moved)));
+  const drafts = await draftsListedIn(work);
+  if (drafts.length > 0) await writeAtomic(path.join(work, DRAFTS_FILE), JSON.stringify(drafts.map(moved)));
 }

@@ -1,17 +1,19 @@
-/** Writes a data directory to one file: keys, contests, rosters, drafts and settings, but no caches or logs. */
+/** Writes a data directory to one file: keys, contests, their folders, rosters and drafts, but no caches or logs. */
 import { randomBytes } from "node:crypto";
 import { createWriteStream, existsSync } from "node:fs";
-import { open, readdir, rm, stat } from "node:fs/promises";
+import { open, readdir, realpath, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import { ApiError } from "../../api/client/index.ts";
 import { replaceFile, writeAtomic } from "../../files/index.ts";
 import { contestsIn } from "../../node/config/index.ts";
-import { KEY_END, lockDirectory, openStore, type Store } from "../../node/store/index.ts";
+import { KEY_END, lockDirectory, openStore } from "../../node/store/index.ts";
+import type { ContestRun } from "../contest-run.ts";
 import { keyOf } from "../key.ts";
 import { isRestored, READ_ONLY_FILE } from "../restored.ts";
 import { type About, encrypted, FORMAT, FRAME, frame, type Header, keyFrom } from "./format.ts";
+import { outsideOf } from "./outside.ts";
 
 export interface BackupRequest {
   readonly file: string;
@@ -24,46 +26,61 @@ export interface BackupResult {
   readonly file: string;
   readonly contests: number;
   readonly bytes: number;
+  /** The contests' folders that could not be included, because they no longer exist. */
+  readonly missing: readonly string[];
 }
 
 /** The contests that this process has open. Their stores are read in place. */
-type OpenContests = readonly { readonly directory: string; readonly store: Store | undefined }[];
+interface OpenContests {
+  readonly runs: readonly Pick<ContestRun, "directory" | "store" | "end" | "ended">[];
+}
 
 /** In the data directory and in a contest's folder, these are caches, or belong to this machine or process. */
 const LEFT_OUT =
-  /^(?:store|problems|log|downloads|languages|process|contest-source|page\.json|dikast-page-.*|lock(?:\..*)?|.*\.sock|.*\.dikast-backup)$/;
+  /^(?:store|problems|log|downloads|languages|process|for-guests|contest-source|page\.json|dikast-page-.*|lock(?:\..*)?|.*\.sock|.*\.dikast-backup)$/;
+/** In a contest folder, these are no part of the contest. */
+const NOT_OF_CONTEST = /^(?:\.git|node_modules|.*\.dikast-backup)$/;
 
 /** @throws ApiError, LockError if another process runs one of the contests, or errors of the disk */
 export async function writeBackup(
   root: string,
   request: BackupRequest,
-  running: OpenContests = [],
+  running: OpenContests = { runs: [] },
 ): Promise<BackupResult> {
   const { file, passphrase, isMove = false } = request;
   const folders = contestsIn(root).map(({ directory }) => directory);
-  if (folders.length === 0 && !["key", "made"].some((name) => existsSync(path.join(root, name))))
+  if (folders.length === 0 && !["key", "made.json"].some((name) => existsSync(path.join(root, name))))
     throw new ApiError("DIKAST_NO_CONTEST", `there is nothing to back up in ${root}`);
   if (folders.length > 0) await keyOf(root);
   // They are marked first, so that a crash never leaves two copies that may sign.
   const marks = isMove
     ? folders.filter((each) => !isRestored(each)).map((each) => path.join(each, READ_ONLY_FILE))
     : [];
+  const { names: outside, missing } = await outsideOf(root);
   const partial = `${file}.${randomBytes(4).toString("hex")}.partial`;
   try {
     for (const mark of marks) await writeAtomic(mark, `This contest was moved away with ${file}.\n`);
+    for (const run of isMove ? running.runs : []) {
+      run.end("moved");
+      await run.ended.catch(() => undefined);
+    }
     const header: Header = {
       format: FORMAT,
       version: 1,
+      used: 0,
       salt: passphrase === null ? null : randomBytes(16).toString("hex"),
     };
     const key = passphrase === null ? undefined : await keyFrom(passphrase, header.salt ?? "");
-    const skipped = new Set([file, partial, ...marks]);
+    const [skipped, places] = [new Set([root, file, partial, ...marks]), new Set([root, ...folders])];
+    const isLeftOut = (each: string): boolean =>
+      skipped.has(each) || (places.has(path.dirname(each)) ? LEFT_OUT : NOT_OF_CONTEST).test(path.basename(each));
     await pipeline(
       async function* () {
-        yield frame(FRAME.about, JSON.stringify({ root, isMove } satisfies About));
+        yield frame(FRAME.about, JSON.stringify({ root, isMove, outside } satisfies About));
         // The stores come first, so that every bundle that they name is there when the files are read.
         for (const folder of folders) yield* recordsOf(root, folder, running);
-        yield* filesIn(root, root, new Set([root, ...folders]), skipped);
+        yield* filesAt(root, "", isLeftOut);
+        for (const [folder, name] of Object.entries(outside)) yield* filesAt(folder, name, isLeftOut);
         yield frame(FRAME.end);
       },
       createGzip({ level: 1, chunkSize: 256 * 1024 }),
@@ -78,7 +95,7 @@ export async function writeBackup(
     for (const each of [partial, ...marks]) await rm(each, { force: true });
     throw error;
   }
-  return { file, contests: folders.length, bytes: (await stat(file)).size };
+  return { file, contests: folders.length, bytes: (await stat(file)).size, missing };
 }
 
 function nameOf(root: string, file: string): string {
@@ -88,7 +105,7 @@ function nameOf(root: string, file: string): string {
 async function* recordsOf(root: string, folder: string, running: OpenContests): AsyncGenerator<Buffer> {
   // One read sees the store at one moment, even while its contest runs.
   const everything = { from: "", to: KEY_END };
-  let records = await running.find(({ directory }) => directory === folder)?.store?.read(everything);
+  let records = await running.runs.find(({ directory }) => directory === folder)?.store?.read(everything);
   if (records === undefined) {
     const lock = await lockDirectory(folder);
     try {
@@ -106,22 +123,26 @@ async function* recordsOf(root: string, folder: string, running: OpenContests): 
   for (const { key, value } of records) yield Buffer.concat([frame(FRAME.key, key), frame(FRAME.value, value)]);
 }
 
-async function* filesIn(
-  root: string,
-  folder: string,
-  contests: ReadonlySet<string>,
-  skipped: ReadonlySet<string>,
+/** Follows links, except those that lead back to a folder in `above`. */
+async function* filesAt(
+  file: string,
+  name: string,
+  isLeftOut: (file: string) => boolean,
+  above: readonly string[] = [],
 ): AsyncGenerator<Buffer> {
-  for (const entry of (await readdir(folder, { withFileTypes: true }).catch(ifGone)) ?? []) {
-    const file = path.join(folder, entry.name);
-    if (skipped.has(file) || (contests.has(folder) && LEFT_OUT.test(entry.name))) continue;
-    if (entry.isDirectory()) yield* filesIn(root, file, contests, skipped);
-    const isFile = (await stat(file).catch(ifGone))?.isFile() === true;
-    const handle = isFile ? await open(file).catch(ifGone) : undefined;
-    if (handle === undefined) continue;
-    yield frame(FRAME.file, nameOf(root, file));
-    for await (const chunk of handle.createReadStream()) yield frame(FRAME.data, chunk as Buffer);
+  const found = await stat(file).catch(ifGone);
+  if (found?.isDirectory() === true) {
+    const real = await realpath(file).catch(ifGone);
+    if (real === undefined || above.includes(real)) return;
+    for (const entry of (await readdir(file).catch(ifGone)) ?? []) {
+      const inner = path.join(file, entry);
+      if (!isLeftOut(inner)) yield* filesAt(inner, path.posix.join(name, entry), isLeftOut, [...above, real]);
+    }
   }
+  const handle = found?.isFile() === true ? await open(file).catch(ifGone) : undefined;
+  if (handle === undefined) return;
+  yield frame(FRAME.file, name);
+  for await (const chunk of handle.createReadStream()) yield frame(FRAME.data, chunk as Buffer);
 }
 
 /** A running contest has temporary files that come and go. */

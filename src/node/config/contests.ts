@@ -3,12 +3,14 @@
  * `contests/` with its own store, problems, log and socket. All of them share the directory's key.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { writeAtomic } from "../../files/index.ts";
 import { type ContestId, type NodeId, parseHash, parseNodeId } from "../../model/index.ts";
 import { holderIn } from "../store/lock.ts";
 
 const MEMBERSHIP_FILE = "membership.json";
+const FOR_GUESTS_FILE = "for-guests";
 const CONTESTS_FOLDER = "contests";
 const MEMBERSHIP_BYTES_MAX = 64 * 1024;
 /** Enough digits of an id to distinguish a data directory's contests. */
@@ -102,6 +104,16 @@ function foldersIn(folder: string): readonly string[] {
 
 function isRunning(directory: string): boolean {
   return holderIn(directory) !== undefined;
+}
+
+/** Notes at each start whether a contest was opened only for its guests. Commands do not take it for the one meant. */
+export async function markForGuests(directory: string, isSo: boolean): Promise<void> {
+  const file = path.join(directory, FOR_GUESTS_FILE);
+  await (isSo ? writeFile(file, "") : rm(file, { force: true }));
+}
+
+export function isOpenForGuests(directory: string): boolean {
+  return existsSync(path.join(directory, FOR_GUESTS_FILE));
 }
 
 /** The contests that match a name or an id prefix. */

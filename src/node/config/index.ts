@@ -9,6 +9,8 @@
 export {
   contestsIn,
   contestsNamed,
+  isOpenForGuests,
+  markForGuests,
   freePlace,
   type KnownContest,
   type Membership,

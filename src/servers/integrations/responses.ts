@@ -1,5 +1,6 @@
 /** Responses of the integrations server. Errors have the Contest API's body: the status again, and a message. */
 import type { ServerResponse } from "node:http";
+import { splitPath } from "../../model/contest-path.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { DATA_HEADERS, type Headers } from "../http/headers.ts";
 import { sendJson, tooManyRequests } from "../http/responses.ts";
@@ -51,4 +52,9 @@ export function sendFailure(response: ServerResponse, error: unknown, report: (e
   if (response.headersSent) return void response.destroy();
   const { status = 500, message = "the node could not answer; its log has the cause", headers } = known ?? {};
   sendData(response, status, { code: status, message }, headers);
+}
+
+/** The contest's path with which the request began, if any. Links in the response begin with it too. */
+export function baseOf({ req }: ServerResponse): string {
+  return splitPath(req.url ?? "")[0];
 }

@@ -1,11 +1,15 @@
-/** The HTTP server for other tools. It is off by default, and listens on loopback unless it is given an address. */
+/**
+ * The HTTP server for other tools. It is off by default, and listens on loopback unless it is given an address.
+ * Contests that share it are told apart by a path such as `/c/5f0c19a2e7b4`.
+ */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { isIP } from "node:net";
 import { API_VERSIONS } from "../../clics/index.ts";
+import { splitPath } from "../../model/contest-path.ts";
 import { checkHost } from "../http/guard.ts";
 import { DATA_HEADERS } from "../http/headers.ts";
 import { clientOf, type Rate, RateLimiter } from "../http/rate-limiter.ts";
-import { decoded, methodNotAllowed, notFound, send, tooManyRequests } from "../http/responses.ts";
+import { decoded, httpError, methodNotAllowed, notFound, send, tooManyRequests } from "../http/responses.ts";
 import { HttpServer } from "../http/server.ts";
 import type { ToolsBackend } from "./backend.ts";
 import { authenticate, type Client, requireScope } from "./client.ts";
@@ -22,7 +26,10 @@ export interface ToolsServerOptions {
   readonly address: string;
   /** 0 picks a free port. */
   readonly port: number;
-  readonly backend: ToolsBackend;
+  /** The contest of requests that name none. {@link ToolsServer.add} adds contests with a path. */
+  readonly backend?: ToolsBackend;
+  /** Without `backend`, the path of the contest that such requests mean. Undefined if several could be meant. */
+  readonly frontPath?: () => string | undefined;
   readonly tokens: TokenBook;
   readonly feeds?: Pick<FeedsOptions, "aliveMs" | "catchUpMs">;
   /** The rate limit of each token, and of each address without one. */
@@ -37,24 +44,27 @@ export interface ToolsServerOptions {
 const RATE: Rate = { burst: 300, perSecond: 50 };
 const SEGMENTS_MAX = 12;
 
+interface Served {
+  readonly backend: ToolsBackend;
+  readonly feeds: ContestFeeds;
+  readonly contestApi: ContestApi;
+  readonly rest: Rest;
+  readonly metrics: Metrics;
+}
+
 export class ToolsServer {
   readonly #options: ToolsServerOptions;
   readonly #http: HttpServer;
-  readonly #feeds: ContestFeeds;
-  readonly #contestApi: ContestApi;
-  readonly #rest: Rest;
+  /** By the contest's path. */
+  readonly #contests = new Map<string, Served>();
   readonly #limiter: RateLimiter;
-  readonly #metrics: Metrics;
 
   /** Use `serveTools`. */
   constructor(options: ToolsServerOptions) {
     const { backend, address, port, headersMs = 5_000 } = options;
     this.#options = options;
-    this.#feeds = new ContestFeeds({ backend, ...options.feeds });
-    this.#contestApi = new ContestApi(backend, this.#feeds);
-    this.#rest = new Rest(backend);
+    if (backend !== undefined) this.add("", backend);
     this.#limiter = new RateLimiter(options.pace ?? RATE);
-    this.#metrics = new Metrics(backend);
     this.#http = new HttpServer({
       address,
       port,
@@ -75,38 +85,59 @@ export class ToolsServer {
     await this.#http.listen();
   }
 
+  add(path: string, backend: ToolsBackend): void {
+    const feeds = new ContestFeeds({ backend, ...this.#options.feeds });
+    const contestApi = new ContestApi(backend, feeds);
+    this.#contests.set(path, { backend, feeds, contestApi, rest: new Rest(backend), metrics: new Metrics(backend) });
+  }
+
+  remove(path: string): void {
+    this.#contests.get(path)?.feeds.close();
+    this.#contests.get(path)?.metrics.close();
+    this.#contests.delete(path);
+  }
+
   async close(): Promise<void> {
-    this.#feeds.close();
-    this.#metrics.close();
+    for (const path of this.#contests.keys()) this.remove(path);
     await this.#http.close();
   }
 
   async #route(url: URL, request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { address, backend } = this.#options;
+    const { address } = this.#options;
     const isLoopback = address === "::1" || address.startsWith("127.");
     if (isLoopback) checkHost(request);
-    const segments = url.pathname.split("/").filter((segment) => segment !== "");
+    const [base, pathname] = splitPath(url.pathname);
+    const segments = pathname.split("/").filter((segment) => segment !== "");
     if (segments.length > SEGMENTS_MAX) throw notFound();
     const [first, ...rest] = segments.map(decoded);
     const client = await this.#authenticate(request);
+    const { backend, contestApi, metrics, rest: restApi } = this.#contestAt(base);
     const call = { query: url.searchParams, client, request, response };
-    if (first === "rest") return await this.#rest.answer({ ...call, path: rest });
+    if (first === "rest") return await restApi.answer({ ...call, path: rest });
     if (first === "api") {
       const named = API_VERSIONS.find((version) => version === rest[0]);
-      return await this.#contestApi.answer({
+      return await contestApi.answer({
         ...call,
         version: named ?? API_VERSIONS[0],
         path: rest.slice(named ? 1 : 0),
       });
     }
     if (request.method !== "GET" && request.method !== "HEAD") throw methodNotAllowed("GET, HEAD");
-    if (first === undefined) return sendData(response, 200, this.#contents());
-    if (first === "team" && rest[0] === "submission")
-      return this.#contestApi.result(rest[1] ?? "", { ...call, path: rest });
+    if (first === undefined) return sendData(response, 200, this.#contents(base));
+    if (first === "team" && rest[0] === "submission") return contestApi.result(rest[1] ?? "", { ...call, path: rest });
     if (first === "health" && rest.length === 0) return sendHealth(response, await backend.readings());
     if (first !== "metrics" || rest.length > 0) throw notFound();
     if (!isLoopback) requireScope(client, "metrics");
-    send(response, 200, this.#metrics.contentType, await this.#metrics.text(), DATA_HEADERS);
+    send(response, 200, metrics.contentType, await metrics.text(), DATA_HEADERS);
+  }
+
+  /** @throws ApiError */
+  #contestAt(base: string): Served {
+    const served = this.#contests.get(base || (this.#options.frontPath?.() ?? ""));
+    if (served !== undefined) return served;
+    if (base !== "") throw notFound("this contest is not online");
+    const paths = [...this.#contests.keys()].join(", ");
+    throw httpError(400, `several contests are served here; begin the path with one of ${paths}`);
   }
 
   /** Each token has its own rate limit. Requests without a valid token count against their address. */
@@ -126,8 +157,8 @@ export class ToolsServer {
     if (seconds > 0) throw tooManyRequests(`the limit is ${perSecond} requests a second`, seconds);
   }
 
-  #contents(): Readonly<Record<string, string>> {
-    const { url } = this;
+  #contents(base: string): Readonly<Record<string, string>> {
+    const url = new URL(`${base}/`, this.url).href;
     return {
       contest_api: `${url}api/`,
       contest_api_2026: `${url}api/2026-01/`,

@@ -33,7 +33,18 @@ export const home: Translation<typeof homeTexts> = {
   waiting: (count) => `Noch nicht übermittelte Einsendungen: ${count}`,
   backup: "Sicherung",
   backupMore:
-    "Eine Datei mit Schlüssel, Wettbewerben, Listen und Noten. Auf einem anderen Rechner liest dikast restore sie ein.",
+    "Eine Datei mit Schlüssel, Wettbewerben, Aufgaben, Listen und Noten. Lies sie auf der Startseite eines anderen Rechners ein.",
+  move: "Auf einen anderen Rechner umziehen und die Wettbewerbe dort fortsetzen",
+  moveQuestion:
+    "Alle Wettbewerbe werden gestoppt und sind auf diesem Rechner nur noch lesbar. Lies die Datei nur einmal und auf einem Rechner ein. Fortfahren?",
+  missing: (folders) => `Diese Ordner gibt es nicht mehr, sie fehlen deshalb: ${folders}`,
+  restore: "Sicherung wiederherstellen",
+  restoreFile: "Sicherungsdatei",
+  itsPassphrase: "Passphrase der Sicherung",
+  wrongPassphrase: "Das ist nicht die Passphrase der Sicherung.",
+  restoring: "Wird wiederhergestellt…",
+  readOnlyMore:
+    "Ein nur lesbarer Wettbewerb stammt aus einer Sicherung oder ist umgezogen. Du kannst seine Ergebnisse lesen und exportieren und ihn kopieren, um mit denselben Zugängen weiterzumachen.",
   passphrase: "Passphrase (optional)",
   passphraseAgain: "Passphrase wiederholen",
   passphrasesDiffer: "Die Passphrasen stimmen nicht überein.",

@@ -27,7 +27,19 @@ export const homeTexts = translated("home", {
   otherContests: "Other contests at this address",
   waiting: (count: number) => `Submissions waiting to be delivered: ${count}`,
   backup: "Backup",
-  backupMore: "One file with your key, contests, rosters and grades. On another machine, run dikast restore with it.",
+  backupMore:
+    "One file with your key, contests, problems, rosters and grades. Restore it on another machine's home page.",
+  move: "Move to another machine, and continue the contests there",
+  moveQuestion:
+    "All contests will stop and become read-only on this machine. Restore the file once, on one machine. Continue?",
+  missing: (folders: string) => `These folders no longer exist, so they are not included: ${folders}`,
+  restore: "Restore a backup",
+  restoreFile: "Backup file",
+  itsPassphrase: "Passphrase of the backup",
+  wrongPassphrase: "This is not the backup's passphrase.",
+  restoring: "Restoring…",
+  readOnlyMore:
+    "A read-only contest was restored from a backup or moved away. You can read and export its results, and copy it to continue with the same logins.",
   passphrase: "Passphrase (optional)",
   passphraseAgain: "Passphrase again",
   passphrasesDiffer: "The two passphrases differ.",

@@ -27,7 +27,19 @@ export const home: Translation<typeof homeTexts> = {
   otherContests: "Otros concursos en esta dirección",
   waiting: (count) => `Envíos pendientes de entrega: ${count}`,
   backup: "Copia de seguridad",
-  backupMore: "Un archivo con tu clave, concursos, listas y notas. En otra máquina, ejecuta dikast restore con él.",
+  backupMore:
+    "Un archivo con tu clave, concursos, problemas, listas y notas. Restáuralo en la página de inicio de otra máquina.",
+  move: "Trasladar a otra máquina y continuar allí los concursos",
+  moveQuestion:
+    "Todos los concursos se detendrán y serán de solo lectura en esta máquina. Restaura el archivo una sola vez, en una sola máquina. ¿Continuar?",
+  missing: (folders) => `Estas carpetas ya no existen, así que no se incluyen: ${folders}`,
+  restore: "Restaurar una copia de seguridad",
+  restoreFile: "Archivo de la copia",
+  itsPassphrase: "Frase de contraseña de la copia",
+  wrongPassphrase: "Esta no es la frase de contraseña de la copia.",
+  restoring: "Restaurando…",
+  readOnlyMore:
+    "Un concurso de solo lectura se restauró de una copia de seguridad o se trasladó. Puedes leer y exportar sus resultados, y copiarlo para continuar con los mismos accesos.",
   passphrase: "Frase de contraseña (opcional)",
   passphraseAgain: "Repite la frase",
   passphrasesDiffer: "Las dos frases no coinciden.",

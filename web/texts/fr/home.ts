@@ -32,7 +32,19 @@ export const home: Translation<typeof homeTexts> = {
   otherContests: "Autres concours à cette adresse",
   waiting: (count) => `Soumissions en attente de transmission : ${count}`,
   backup: "Sauvegarde",
-  backupMore: "Un fichier avec votre clé, vos concours, listes et notes. Sur une autre machine, lancez dikast restore.",
+  backupMore:
+    "Un fichier avec votre clé, vos concours, problèmes, listes et notes. Restaurez-le sur la page d’accueil d’une autre machine.",
+  move: "Changer de machine et y poursuivre les concours",
+  moveQuestion:
+    "Tous les concours vont s’arrêter et passer en lecture seule sur cette machine. Ne restaurez le fichier qu’une fois, sur une seule machine. Continuer ?",
+  missing: (folders) => `Ces dossiers n’existent plus et ne sont donc pas inclus : ${folders}`,
+  restore: "Restaurer une sauvegarde",
+  restoreFile: "Fichier de sauvegarde",
+  itsPassphrase: "Phrase secrète de la sauvegarde",
+  wrongPassphrase: "Ce n’est pas la phrase secrète de la sauvegarde.",
+  restoring: "Restauration…",
+  readOnlyMore:
+    "Un concours en lecture seule vient d’une sauvegarde ou a changé de machine. Vous pouvez lire et exporter ses résultats, et le copier pour continuer avec les mêmes identifiants.",
   passphrase: "Phrase secrète (facultative)",
   passphraseAgain: "Répétez la phrase secrète",
   passphrasesDiffer: "Les deux phrases diffèrent.",

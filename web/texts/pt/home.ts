@@ -33,7 +33,18 @@ export const home: Translation<typeof homeTexts> = {
   waiting: (count) => `Submissões aguardando entrega: ${count}`,
   backup: "Backup",
   backupMore:
-    "Um arquivo com sua chave, competições, listas e notas. Em outra máquina, execute dikast restore com ele.",
+    "Um arquivo com sua chave, competições, problemas, listas e notas. Restaure-o na página inicial de outra máquina.",
+  move: "Mudar para outra máquina e continuar as competições nela",
+  moveQuestion:
+    "Todas as competições vão parar e ficar somente para leitura nesta máquina. Restaure o arquivo só uma vez, em uma máquina. Continuar?",
+  missing: (folders) => `Estas pastas não existem mais e por isso não foram incluídas: ${folders}`,
+  restore: "Restaurar um backup",
+  restoreFile: "Arquivo de backup",
+  itsPassphrase: "Frase secreta do backup",
+  wrongPassphrase: "Esta não é a frase secreta do backup.",
+  restoring: "Restaurando…",
+  readOnlyMore:
+    "Uma competição somente para leitura veio de um backup ou mudou de máquina. Você pode ler e exportar os resultados, e copiá-la para continuar com os mesmos logins.",
   passphrase: "Senha (opcional)",
   passphraseAgain: "Repita a senha",
   passphrasesDiffer: "As senhas são diferentes.",

@@ -20,7 +20,7 @@ import { readBody } from "../../http/request-body.ts";
 import { httpError, send } from "../../http/responses.ts";
 import type { ToolsBackend } from "../backend.ts";
 import { type Call, requireScope } from "../client.ts";
-import { sendData } from "../responses.ts";
+import { baseOf, sendData } from "../responses.ts";
 import { bodyOf } from "../rest/body.ts";
 import { submit } from "../rest/submissions.ts";
 
@@ -61,7 +61,7 @@ export async function postSubmission(backend: ToolsBackend, view: ContestView, c
       ? { id: hashIdOf(id as Hash), team_id: team, time: new Date().toISOString() }
       : submissionObjectOf(view, receipt);
   const base = view.version === "2023-06" ? "/api" : `/api/${view.version}`;
-  const location = `${base}/contests/${hashIdOf(view.ledger.basis.contest)}/submissions/${String(object["id"])}`;
+  const location = `${baseOf(call.response)}${base}/contests/${hashIdOf(view.ledger.basis.contest)}/submissions/${String(object["id"])}`;
   // DOMjudge's client parses the time with Python, which accepts "Z" only since 3.11.
   const time = String(object["time"]).replace(/Z$/, "+00:00");
   sendData(

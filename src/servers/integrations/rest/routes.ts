@@ -1,5 +1,6 @@
 /** The REST routes. Each calls operations of the table and gives their replies the stable form of `schemas.ts`. */
 import * as v from "valibot";
+import { baseOf } from "../responses.ts";
 import type { ApiError } from "../../../api/client/index.ts";
 import { integer, nothing } from "../../../api/operations/schemas.ts";
 import { OPERATIONS } from "../../../api/operations/table.ts";
@@ -131,7 +132,7 @@ export const ROUTES: readonly Route[] = [
     errors: [400, 404, 409, 413, 415],
     answer: async ({ backend, response }, { problem, files, language }) => {
       const taken = await submit(backend, problem, files.map(fileOf), language);
-      response.setHeader("location", `/rest/submissions/${taken.id}`);
+      response.setHeader("location", `${baseOf(response)}/rest/submissions/${taken.id}`);
       return taken;
     },
   }),

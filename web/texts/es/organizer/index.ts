@@ -2,6 +2,7 @@ export { dashboard } from "./dashboard.ts";
 export { editor } from "./editor.ts";
 export { end } from "./end.ts";
 export { jury } from "./jury.ts";
+export { library } from "./library.ts";
 export { next } from "./next.ts";
 export { rejudging } from "./rejudging.ts";
 export { roster } from "./roster.ts";

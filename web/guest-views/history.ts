@@ -1,0 +1,40 @@
+/** A guest's submissions in all contests of this address. The browser keeps them for contests that are offline. */
+import { signal } from "@preact/signals";
+import type { Guest } from "../../src/guest-client/index.ts";
+import type { ListedContest } from "../../src/servers/guests/index.ts";
+import type { Past } from "../first-page/history.tsx";
+import { guestIn, memory } from "./contests.ts";
+
+/** Newest first. Null until there is something to show. */
+export const history = signal<readonly Past[] | null>(null);
+
+/** Shows what the browser has, and then asks one contest after the other, because each may have to be opened first. */
+export async function loadHistory(listed: readonly ListedContest[]): Promise<void> {
+  const show = (isComplete: boolean): void => {
+    const all = memory.contests().flatMap((contest) => memory.historyIn(contest) as readonly Past[]);
+    if (isComplete || all.length > 0) history.value = all.toSorted((a, b) => b.at - a.at);
+  };
+  for (const { contest, name, hasLogins } of listed) {
+    show(false);
+    const isOwn = memory.contests().includes(contest);
+    if (!isOwn && (hasLogins === false || memory.login() === null)) continue;
+    const guest = await guestIn(contest);
+    if (!isOwn && !(await guest.signInAgain())) continue;
+    await pastIn(guest, contest, name).then(
+      (past) => memory.saveHistory(contest, past),
+      () => undefined,
+    );
+  }
+  show(true);
+}
+
+async function pastIn(guest: Guest, contest: string, contestName: string): Promise<readonly Past[]> {
+  const { submissions } = await guest.ask("submissions", {}, () => {});
+  if (submissions.length === 0) return [];
+  const { problems } = await guest.ask("problems", {}, () => {});
+  return submissions.map(({ submission, problem, language, sentAt, receivedAt, verdict, practice: isPractice }) => {
+    const { label = "", name: problemName = problem } = problems.find(({ id }) => id === problem) ?? {};
+    const at = receivedAt ?? sentAt ?? 0;
+    return { contest, contestName, submission, problem, label, problemName, language, at, verdict, isPractice };
+  });
+}
