@@ -1,5 +1,6 @@
 /** A teacher and a pupil with two contests at one address, in a browser. */
 import assert from "node:assert/strict";
+import { rm } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -91,16 +92,62 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
     await pupil.getByText("Compiler output").first().waitFor();
   });
 
-  await step("the home page downloads a backup", async () => {
-    await teacher.getByRole("link", { name: "All contests" }).click();
+  await step("after the finalization and a restart, the pupil sees the failed test and upsolves", async () => {
+    await pupil.goto(`http://${guests}/c/${homework.contest.slice(0, 12)}/problems/A`);
+    await submit(pupil, "# @FAKE@ print 3\n");
+    await until("it is judged", async () => (await verdicts())[0] === "WA");
+    await laptop.end(homework.contest);
+    await laptop.ok("contest", "finalize", "--contest", homework.contest);
+    await pupil.goto("about:blank");
+    await laptop.kill();
+    await laptop.start(["web"], "page");
+    await until("the lesson is back", async () => await pupil.goto(`http://${guests}/home/`));
+    await pupil.getByRole("region", { name: "Finished" }).getByRole("link", { name: "Homework" }).click();
+    await pupil.locator('.problem-list a[href*="/problems/"]').first().click();
+    await submit(pupil, `${SOURCES.AC}# again\n`);
+    await until("it is judged", async () => (await verdicts()).join() === "AC,WA,AC,CE");
+    await pupil.getByRole("link", { name: /^Wrong answer/ }).click();
+    await pupil.getByText("20 22").waitFor();
+    await inspect(pupil, "failed-test");
+  });
+
+  await step("the pupil finds her submissions on another device", async () => {
+    await pupil.evaluate(() => localStorage.clear());
+    await pupil.goto(`http://${guests}/home/#login=ada:pear-lamp-7`);
+    await pupil.waitForURL(/\/c\//);
+    await pupil.getByRole("link", { name: "All contests" }).click();
+    await pupil.getByRole("link", { name: "Your submissions" }).click();
+    await pupil.getByText("Problems solved: 1. Submissions: 4.").waitFor();
+    await inspect(pupil, "guest-history");
+  });
+
+  await step("the teacher moves to a new laptop in the page, and the lesson continues there", async () => {
+    await teacher.goto(laptop.pageOf(null));
+    for (const label of ["Passphrase (optional)", "Passphrase again"]) await teacher.getByLabel(label).fill("sesame");
+    await teacher.getByLabel("Move to another machine").check();
+    teacher.once("dialog", (dialog) => void dialog.accept());
     const download = teacher.waitForEvent("download");
     await teacher.getByRole("button", { name: "Download a backup" }).click();
-    const { lines } = await new Machine(path.join(directory, "new")).ok(
-      "restore",
-      await (await download).path(),
-      "--json",
-    );
-    assert.deepEqual(lines[0].contests.map(({ name }) => name).toSorted(), ["Homework", "Lesson"]);
+    const file = await (await download).path();
+    await teacher.getByText("A read-only contest").waitFor();
+    await inspect(teacher, "moved");
+    await laptop.kill();
+    for (const name of ["Homework", "Lesson"]) await rm(path.join(directory, name), { recursive: true });
+    laptop = new Machine(path.join(directory, "new"));
+    await teacher.goto((await laptop.start(["web"], "page")).address);
+    await teacher.getByLabel("Backup file").setInputFiles(file);
+    for (const passphrase of ["wrong", "sesame"]) {
+      await teacher.getByLabel("Passphrase of the backup").fill(passphrase);
+      await teacher.getByRole("button", { name: "Restore a backup" }).click();
+      if (passphrase === "sesame") break;
+      await teacher.getByText("This is not the backup's passphrase.").waitFor();
+      await inspect(teacher, "restore");
+    }
+    await teacher.getByRole("region", { name: "Finished" }).getByText("Homework").waitFor();
+    await until("the lesson is online", async () => await laptop.call(lesson.contest, "open-contest", { inMs: 0 }));
+    await pupil.goto(`http://${guests}/c/${lesson.contest.slice(0, 12)}/problems/A`);
+    await pupil.locator(".editor-pane").waitFor();
+    assert.equal((await laptop.ask(null, "library")).problems.length, 3);
   });
   assert.deepEqual(errors, []);
 });

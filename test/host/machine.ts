@@ -2,6 +2,9 @@
 import assert from "node:assert/strict";
 import { createServer } from "node:net";
 import path from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { createProgram, loadCommands } from "../../bin/commands/index.ts";
+import { otherTerminal } from "../../bin/support/output.ts";
 import { connectApi } from "../../src/api/client/index.ts";
 import { openGuest } from "../../src/guest-client/index.ts";
 import { contestPath } from "../../src/model/contest-path.ts";
@@ -11,7 +14,7 @@ import { start } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import { writeTree } from "../support/trees.ts";
 
-export const WAIT_MS = 60_000;
+export const WAIT_MS = Number(process.env["WAIT_MS"] ?? 60_000);
 export const SOURCES = { AC: "# @FAKE@ sum\n", WA: "# @FAKE@ print 0\n", CE: "# @FAKE@ reject\n" };
 const ENVIRONMENT = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0", DIKAST_RELAY: "never" };
 
@@ -42,12 +45,14 @@ export function programOf(verdict, salt = "") {
 
 /** Waits until `read` returns something truthy, and returns that. An error counts as "not yet". */
 export async function until(what, read) {
-  let [value, failure] = [undefined, undefined];
-  const attempt = async () => Boolean((value = await read().catch((error) => void (failure = error))));
-  await eventually(what, attempt, WAIT_MS).catch((error) => {
-    throw failure === undefined ? error : new Error(`${what}: ${failure.message}`, { cause: failure });
-  });
-  return value;
+  let failure;
+  // Each attempt costs two processes some time, so the pauses grow.
+  for (let [pauseMs, endMs] = [25, Date.now() + WAIT_MS]; Date.now() < endMs; pauseMs = Math.min(pauseMs * 2, 400)) {
+    const value = await read().catch((error) => void (failure = error));
+    if (value) return value;
+    await delay(pauseMs);
+  }
+  throw new Error(`not within ${WAIT_MS} ms: ${what}: ${failure?.message ?? "no error"}`);
 }
 
 /** A browser's storage without the browser. */
@@ -66,16 +71,39 @@ export async function guestAt(address, contest, storage) {
   return Object.assign(guest, { call: async (name, request = {}) => await guest.ask(name, request, () => {}) });
 }
 
+/**
+ * Runs a command with `--json`, and returns its lines. It runs in the test's process, because starting one for each
+ * command would take ten times as long as everything else.
+ */
+export async function command(machine, ...given) {
+  Object.assign(process.env, ENVIRONMENT);
+  const args = [...given, "--json", "--data-dir", machine.root];
+  let output = "";
+  const write = (stream, text) => void (stream === "stdout" && (output += text));
+  const program = createProgram();
+  await loadCommands(program, args);
+  await otherTerminal.run({ isTerminal: false, write }, async () => await program.parseAsync(args, { from: "user" }));
+  return output.split("\n").flatMap((line) => (line.startsWith("{") ? [JSON.parse(line)] : []));
+}
+
 export class Machine {
   processes = [];
 
-  constructor(root) {
+  /** `main` replaces the sources as the command's entry point. */
+  constructor(root, main) {
+    this.main = main;
     this.root = root;
   }
 
   /** Starts a command that keeps running, and returns its first line of that type. */
   async start(args, type = "ready") {
-    const running = start([...args, "--json", "--no-open", "--data-dir", this.root], ENVIRONMENT, 1_800_000);
+    const running = start(
+      [...args, "--json", "--no-open", "--data-dir", this.root],
+      ENVIRONMENT,
+      1_800_000,
+      [],
+      this.main,
+    );
     this.processes.push(running);
     let ended;
     void running.ended.then((ran) => (ended = ran));

@@ -4,7 +4,17 @@ import { readFile, rename, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { temporaryDirectory } from "../support/directories.ts";
-import { contestFolder, freePort, guestAt, Machine, newStorage, programOf, SOURCES, until } from "./machine.ts";
+import {
+  command,
+  contestFolder,
+  freePort,
+  guestAt,
+  Machine,
+  newStorage,
+  programOf,
+  SOURCES,
+  until,
+} from "./machine.ts";
 
 const CLASS = "evaluators: organizers\nhide_scoreboard: true\nindividual_window: 1:00:00\n";
 const ROSTER = { "roster.csv": "Name,Username,Password\nAda,ada,pear-lamp-7\nBo,bo,plum-desk-9\n" };
@@ -146,6 +156,13 @@ test("a term on one laptop", async (t) => {
     assert.match((await laptop.command(["restore", at("cut")], "open sesame\n")).stderr, /damaged or incomplete/);
     assert.match((await laptop.command(["restore", at("term")], "open sesame\n")).stdout, /Homework \(read-only\)/);
     assert.equal(await grades(laptop), before);
+    const offline = async (...args) => await command(laptop, ...args, "--contest", "Homework");
+    assert.equal((await offline("jury", waiting))[0].files[0].filename, "a.py");
+    await offline("export", "--archive", at("homework.dikast-archive"), "--out", at("homework.tsv"));
+    assert.match(await readFile(at("homework.tsv"), "utf8"), /Ada/);
+    const { source } = laptop.known(homework.contest);
+    assert.equal(source, at("laptop/made/Homework"));
+    assert.equal(await readFile(path.join(source, "sum/data/secret/1.ans"), "utf8"), "42\n");
     const { addresses } = await laptop.start(["sage", "--contest", "Homework"]);
     assert.deepEqual(addresses, []);
     assert.match((await laptop.command(["notice", "hello"])).stderr, /only for reading/);
@@ -158,6 +175,8 @@ test("a term on one laptop", async (t) => {
     await teacher.ok("backup", at("move"), "--move");
     const next = machine("next");
     await next.ok("restore", at("move"));
+    const [{ contests }] = await command(machine("twice"), "restore", at("move"));
+    assert.deepEqual(new Set(contests.map(({ isReadOnly }) => isReadOnly)), new Set([true]));
     await next.start(["web"], "page");
     const ada = await guestAt(`http://${guests}`, homework.contest, storage);
     await until("the contest answers", async () => await ada.call("status"));
@@ -165,6 +184,22 @@ test("a term on one laptop", async (t) => {
     await until("it is judged", async () => (await ada.call("submission", { submission })).submission.verdict === "WA");
     await teacher.start(["sage", "--contest", "Homework"]);
     assert.match((await teacher.command(["notice", "hello"])).stderr, /only for reading/);
+  });
+
+  await t.test("guests upsolve after a restart with only finished contests, and commands still ask which", async () => {
+    await teacher.kill();
+    const next = machines.find(({ root }) => root === at("next"));
+    await next.end(homework.contest);
+    await next.ok("contest", "finalize", "--contest", "Homework");
+    await until("Round is open", async () => await next.ask(round.contest, "status"));
+    await until("it is final", async () => await command(next, "contest", "finalize", "--contest", "Round", "--force"));
+    await next.kill("SIGINT");
+    await next.start(["web"], "page");
+    const ada = await guestAt(`http://${guests}`, homework.contest, storage);
+    await until("the contest answers", async () => await ada.call("status"));
+    const { submission } = await ada.call("submit", programOf("AC", "later"));
+    await until("it is judged", async () => (await ada.call("submission", { submission })).submission.verdict === "AC");
+    await assert.rejects(command(next, "grades"), /choose one with --contest/);
   });
 
   await t.test("a missing key is reported", async () => {

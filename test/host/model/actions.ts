@@ -5,93 +5,114 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import * as fc from "fast-check";
-import { contestFolder, guestAt, Machine, programOf, until } from "../machine.ts";
-import { PASSWORDS, verdictOf } from "./world.ts";
+import { within } from "../../support/eventually.ts";
+import { command, contestFolder, Machine, programOf, until, WAIT_MS } from "../machine.ts";
+import { check, checkCommands } from "./checks.ts";
+import { CONTESTS_MAX, counted, judge, maySubmit, newContest, PASSWORDS } from "./model.ts";
 
-const CONTESTS_MAX = 3;
-const ROSTER = `Name,Username,Password\n${Object.entries(PASSWORDS)
-  .map(([user, password]) => `${user},${user},${password}\n`)
-  .join("")}`;
+export const LEVELS = ["all", "solvers", "organizers"];
+const ROSTER = [
+  "Name,Username,Password",
+  ...Object.entries(PASSWORDS).map(([user, word]) => `${user},${user},${word}`),
+];
 /** The clocks of all processes are the same, but each corrects its own by a little. */
 const CLOCK_ERROR_MS = 1_000;
 
 const isRunning = ({ stage }) => stage === "running";
 const isOpen = (contest) => isRunning(contest) && !contest.isPaused;
-const maySubmit = (contest, { user }) => isOpen(contest) && contest.begun.has(user);
-
-async function host(model, world, contest, importsRoster) {
-  const { teacher } = world;
-  const { path: page } = await teacher.ask(null, "open-registration", { port: 0, announce: "", isNew: true });
-  const { contest: id } = (await teacher.ask(null, "contests")).earlier.find((each) =>
-    page.endsWith(each.contest.slice(0, 12)),
+const takesPupils = ({ stage }) => stage === "upcoming" || stage === "running";
+const mayChange = (contest) => contest.stage !== "final" && counted(contest).length > 0;
+const oneOf = (items, { pick }) => items[pick % items.length];
+const submitterIn = (contest, drawn) =>
+  oneOf(
+    [...contest.signedIn].filter((user) => maySubmit(contest, user)),
+    drawn,
   );
-  if (importsRoster) await teacher.ask(id, "import-roster", { files: [{ name: "class.csv", bytes: btoa(ROSTER) }] });
-  await teacher.call(id, "open-contest");
-  await until("it runs", async () => (await teacher.call(id, "status")).status.central);
-  const { invite } = await teacher.call(id, "node");
-  const people = { signedIn: new Set(), begun: new Set(), submissions: [] };
-  model.contests.push({ ...contest, ...people, id, invite, stage: "running", isPaused: false, graded: "" });
+const hasSubmitter = (contest, drawn) => submitterIn(contest, drawn) !== undefined;
+
+async function openRegistration(model, { teacher }, given) {
+  const { path: page } = await teacher.ask(null, "open-registration", { port: 0, announce: "", isNew: true });
+  const { earlier } = await teacher.ask(null, "contests");
+  const { contest: id } = earlier.find(({ contest }) => page.endsWith(contest.slice(0, 12)));
+  model.contests.push(newContest({ ...given, id, invite: (await teacher.call(id, "node")).invite }));
 }
 
-async function submit(contest, client, { user, program }) {
+/** The folder may have moved with a backup. */
+async function folderOf(contest, { teacher }) {
+  return (await teacher.ask(contest.id, "contest-folder")).folder;
+}
+
+async function submit(contest, world, user, program) {
   const notBefore = Date.now() - CLOCK_ERROR_MS;
+  const client = await world.client(contest, user);
   const { submission: id } = await client.call("submit", programOf(program, contest.submissions.length));
-  contest.submissions.push({ id, user, program, verdict: verdictOf(program, contest), notBefore });
+  const isPractice = !isRunning(contest);
+  contest.submissions.push({ id, user, program, judged: judge(contest, program), isPractice, notBefore });
 }
 
-async function restartTeacher(model, world) {
-  await world.startTeacher();
-  for (const { id } of model.contests) await until("it is back", async () => await world.teacher.ask(id, "life"));
+async function joinOnNode(contest, world, user) {
+  await world.startNode();
+  if (user === "cleo") await world.node.ask(null, "join", { text: contest.invite, name: user });
+  else await world.node.start(["join", contest.invite, "--role", "observer"]);
+  contest.onNode = user;
+  contest.signedIn.add(user);
+}
+
+async function restartNode(world) {
+  await world.node.kill();
+  await world.startNode();
 }
 
 /** These apply to the whole world. */
 const OF_WORLD = {
   create: {
     when: ({ contests }) => contests.length < CONTESTS_MAX,
-    run: async (model, world, { level, hasWindows: wantsWindows }) => {
+    run: async (model, world, { level, flag, isHidden }) => {
       // Individual windows need secret problems.
-      const hasWindows = wantsWindows && level !== "all";
+      const hasWindows = flag && level !== "all";
       const name = `Contest ${model.contests.length + 1}`;
-      const settings = `evaluators: ${level}\n${hasWindows ? "individual_window: 1:00:00\n" : ""}`;
-      const folder = await contestFolder(world.place("contest"), name, settings);
-      await world.teacher.ask(null, "make", { folder });
-      await host(model, world, { name, folder, hasWindows, hasRightTests: true }, true);
+      const window = hasWindows ? "individual_window: 1:00:00\n" : "";
+      const settings = `evaluators: ${level}\nhide_scoreboard: ${isHidden}\n${window}`;
+      await world.teacher.ask(null, "make", { folder: await contestFolder(world.place("contest"), name, settings) });
+      await openRegistration(model, world, { name, level, hasWindows, hasRoster: false, hasRightTests: true });
     },
   },
   "kill the teacher's process": {
-    when: ({ contests }) => contests.length > 0,
-    run: async (model, world) => {
-      await world.teacher.kill();
-      await restartTeacher(model, world);
-    },
-  },
-  "kill the pupils' node": {
-    when: ({ contests }) => contests.some(({ isOnNode }) => isOnNode),
+    when: () => true,
     run: async (_model, world) => {
-      await world.node.kill();
-      await world.node.start(["web"], "page");
-      for (const id of world.onNode.keys()) await until("it is back", async () => await world.node.ask(id, "status"));
+      await world.teacher.kill();
+      await world.startTeacher();
     },
   },
-  "back up while running, and read the copy": {
-    when: ({ contests }) => contests.length > 0,
-    run: async (model, world) => {
+  "kill the pupil's node": {
+    when: ({ contests }) => contests.some(({ onNode }) => onNode !== null),
+    run: async (_model, world) => await restartNode(world),
+  },
+  "reload the browsers": {
+    when: ({ contests }) => contests.some(({ submissions }) => submissions.length > 0),
+    run: async (_model, world) => world.closeTabs(),
+  },
+  "back up while running, and read the copy offline": {
+    when: ({ contests }) => contests.some(({ submissions }) => submissions.length > 0),
+    run: async (model, world, drawn) => {
       const [file, copy] = [world.place("backup"), new Machine(world.place("copy"))];
-      await world.teacher.ok("backup", file);
-      await copy.ok("restore", file);
-      for (const contest of model.contests) await world.checkGrades(contest, copy, true);
+      await command(world.teacher, "backup", file);
+      await command(copy, "restore", file);
+      const started = model.contests.filter(({ submissions }) => submissions.length > 0);
+      await checkCommands(oneOf(started, drawn), copy);
     },
   },
   "move to a new laptop": {
-    when: ({ contests }) => contests.length > 0,
-    run: async (model, world) => {
+    when: ({ contests }) => contests.some(({ submissions }) => submissions.length > 0),
+    run: async (_model, world) => {
       const file = world.place("backup");
       await world.teacher.kill();
-      await world.teacher.ok("backup", file, "--move");
-      world.teacher = new Machine(world.place("laptop"));
-      await world.teacher.ok("restore", file);
-      await restartTeacher(model, world);
+      await command(world.teacher, "backup", file, "--move");
+      world.teacher = new Machine(world.place("laptop"), world.teacher.main);
+      await command(world.teacher, "restore", file);
+      await world.startTeacher();
     },
   },
 };
@@ -99,159 +120,211 @@ const OF_WORLD = {
 /** These apply to one contest. */
 const OF_CONTEST = {
   copy: {
+    weight: 2,
     when: (_contest, _drawn, { contests }) => contests.length < CONTESTS_MAX,
-    run: async ({ folder, hasWindows, hasRightTests }, world, _drawn, model) => {
+    run: async (contest, world, _drawn, model) => {
       const name = `Contest ${model.contests.length + 1}`;
+      const folder = await folderOf(contest, world);
       await world.teacher.ask(null, "copy-contest", { folder, name, keepsProblems: true });
-      const { making } = await world.teacher.ask(null, "making");
-      // A copy's folder is inside the data directory, which may move.
-      await host(model, world, { name, folder: making.folder, isCopy: true, hasWindows, hasRightTests }, false);
+      await openRegistration(model, world, { ...contest, name });
     },
-    isForOriginals: true,
+  },
+  "import a roster": {
+    weight: 10,
+    when: (contest) => takesPupils(contest) && !contest.hasRoster,
+    run: async (contest, world) => {
+      const file = `${world.place("class")}.csv`;
+      await writeFile(file, ROSTER.join("\n"));
+      await world.run(contest, "roster", "import", file);
+      contest.hasRoster = true;
+    },
+  },
+  start: {
+    weight: 10,
+    when: ({ stage, hasRoster, signedIn }) => stage === "upcoming" && (hasRoster || signedIn.size > 0),
+    run: async (contest, world) => {
+      await world.teacher.ask(contest.id, "open-contest", { inMs: 0 });
+      contest.stage = "running";
+    },
   },
   "sign in as a guest": {
-    weight: 4,
-    when: (contest, { user }) => isRunning(contest) && !contest.signedIn.has(user),
+    weight: 8,
+    when: (contest, { user }) => takesPupils(contest) && contest.hasRoster && !contest.signedIn.has(user),
     run: async (contest, world, { user }) => {
-      const guest = await guestAt(`http://${world.guests}`, contest.id, world.browsers[user]);
-      await until(
-        "the login works",
-        async () => (await guest.signInAgain()) || (await guest.signIn(user, PASSWORDS[user])),
-      );
+      const guest = await world.client(contest, user);
+      const signIn = async () => (await guest.signInAgain()) || (await guest.signIn(user, PASSWORDS[user]));
+      await until("the login works", signIn);
       contest.signedIn.add(user);
-      if (!contest.hasWindows) contest.begun.add(user);
     },
   },
   "sign in on a node": {
-    when: (contest) => isRunning(contest) && !contest.isOnNode,
+    when: (contest) => takesPupils(contest) && contest.hasRoster && contest.onNode === null,
     run: async (contest, world, { user }) => {
-      await world.node.start(["join", contest.invite, "--role", "observer"]);
+      await joinOnNode(contest, world, user);
       const login = { username: user, password: PASSWORDS[user] };
       await until("the login works", async () => await world.node.call(contest.id, "team-sign-in", login));
-      world.onNode.set(contest.id, user);
-      contest.isOnNode = true;
-      contest.signedIn.add(user);
-      if (!contest.hasWindows) contest.begun.add(user);
+    },
+  },
+  "join on a node without a login": {
+    when: (contest) => takesPupils(contest) && contest.onNode === null && !contest.isPaused,
+    run: async (contest, world) => {
+      await joinOnNode(contest, world, "cleo");
+      await until("she is registered", async () => {
+        const { machines, teams } = await world.teacher.ask(contest.id, isRunning(contest) ? "team-times" : "machines");
+        return (teams ?? machines).some(({ displayName }) => displayName === "cleo");
+      });
     },
   },
   begin: {
-    weight: 4,
-    when: (contest, { user }) => isOpen(contest) && contest.signedIn.has(user) && !contest.begun.has(user),
-    run: async (contest, world, { user }) => {
-      await (await world.client(contest, user)).call("start-window");
+    weight: 10,
+    when: (contest) => isOpen(contest) && contest.hasWindows && contest.begun.size < contest.signedIn.size,
+    run: async (contest, world, drawn) => {
+      const user = oneOf([...contest.signedIn.difference(contest.begun)], drawn);
+      const client = await world.client(contest, user);
+      await until("the pupil sees the start", async () => (await client.call("status")).status.phase === "running");
+      await client.call("start-window");
       contest.begun.add(user);
     },
   },
   submit: {
-    weight: 6,
-    when: maySubmit,
-    run: async (contest, world, drawn) => await submit(contest, await world.client(contest, drawn.user), drawn),
+    weight: 8,
+    when: hasSubmitter,
+    run: async (contest, world, drawn) => await submit(contest, world, submitterIn(contest, drawn), drawn.program),
   },
   "submit while the teacher's laptop is off": {
-    when: maySubmit,
-    run: async (contest, world, drawn, model) => {
-      const client = await world.client(contest, drawn.user);
-      await client.call("status");
+    when: hasSubmitter,
+    run: async (contest, world, drawn) => {
       await world.teacher.kill();
-      await submit(contest, client, drawn);
-      await restartTeacher(model, world);
+      await submit(contest, world, submitterIn(contest, drawn), drawn.program);
+      if (drawn.flag) world.closeTabs();
+      await world.startTeacher();
+    },
+  },
+  "submit, and kill a process before the verdict": {
+    when: hasSubmitter,
+    run: async (contest, world, drawn) => {
+      const user = submitterIn(contest, drawn);
+      await submit(contest, world, user, drawn.program);
+      await delay(drawn.pick);
+      if (contest.onNode === user && drawn.flag) return await restartNode(world);
+      await world.teacher.kill();
+      await world.startTeacher();
     },
   },
   "pause or resume": {
-    when: isRunning,
+    when: (contest, { flag }) => isRunning(contest) && (contest.isPaused || flag),
+    weight: 2,
     run: async (contest, world) => {
-      await world.order(contest, contest.isPaused ? { type: "resume" } : { type: "pause", reason: "" });
+      await world.run(contest, "contest", contest.isPaused ? "resume" : "pause");
       contest.isPaused = !contest.isPaused;
     },
   },
   "give extra time": {
-    when: (contest, drawn) => maySubmit(contest, drawn) && contest.hasWindows,
-    run: async (contest, world, { user, pick }) => {
+    weight: 2,
+    when: hasSubmitter,
+    run: async (contest, world, drawn) => {
+      const user = submitterIn(contest, drawn);
       const timeOf = async () =>
-        (await world.teacher.call(contest.id, "team-times")).teams.find(({ displayName }) => displayName === user);
-      const [before, extraMs] = [await timeOf(), (pick + 1) * 60_000];
-      if (before.extraMs === extraMs) return;
-      await world.order(contest, { type: "extra-time", node: before.team, extraMs, reason: "" });
-      assert.equal((await timeOf()).endsAt - extraMs, before.endsAt - before.extraMs);
+        (await world.teacher.ask(contest.id, "team-times")).teams.find(({ displayName }) => displayName === user);
+      const before = await timeOf();
+      // The second time takes it back.
+      const extraMs = contest.extraMs.has(user) ? 0 : (drawn.pick + 1) * 60_000;
+      await world.run(contest, "contest", "extra-time", user, extraMs === 0 ? "0" : `${extraMs / 1_000}s`);
+      assert.equal((await timeOf()).endsAt - extraMs, before.endsAt - (contest.extraMs.get(user) ?? 0));
+      if (!contest.extraMs.delete(user)) contest.extraMs.set(user, extraMs);
     },
   },
   override: {
-    when: ({ stage, submissions }) => stage !== "final" && submissions.length > 0,
-    run: async (contest, world, { pick }) => {
-      const submission = contest.submissions[pick % contest.submissions.length];
-      const verdict = submission.verdict === "AC" ? "WA" : "AC";
-      await world.order(contest, {
-        type: "override",
-        submission: submission.id,
-        verdict,
-        pointsMicros: null,
-        reason: "model",
-      });
-      Object.assign(submission, { verdict, isOverridden: true });
+    weight: 2,
+    when: mayChange,
+    run: async (contest, world, drawn) => {
+      const submission = oneOf(counted(contest), drawn);
+      const other = submission.judged === "AC" ? "WA" : "AC";
+      submission.override = submission.override === undefined ? other : undefined;
+      const change = submission.override === undefined ? ["--remove-override"] : ["--override", other];
+      await world.run(contest, "jury", submission.id, ...change, "--reason", "model");
     },
   },
-  "replace the tests and rejudge": {
-    when: (contest) =>
-      isOpen(contest) && contest.submissions.length > 0 && !contest.submissions.some((each) => each.isOverridden),
+  "replace the tests": {
+    weight: 2,
+    when: (contest) => isRunning(contest) && counted(contest).length > 0,
     run: async (contest, world) => {
       contest.hasRightTests = !contest.hasRightTests;
-      await writeFile(path.join(contest.folder, "sum/data/secret/1.ans"), contest.hasRightTests ? "42\n" : "43\n");
-      await world.teacher.ok("contest", "replace", "A", contest.folder, "--contest", contest.id);
-      await world.teacher.ok("rejudge", "--problem", "A", "--apply", "--contest", contest.id);
-      for (const each of contest.submissions) each.verdict = verdictOf(each.program, contest);
+      const folder = await folderOf(contest, world);
+      await writeFile(path.join(folder, "sum/data/secret/1.ans"), contest.hasRightTests ? "42\n" : "43\n");
+      await world.run(contest, "contest", "replace", "A", folder);
     },
-    isForOriginals: true,
+  },
+  rejudge: {
+    weight: 2,
+    when: mayChange,
+    run: async (contest, world) => {
+      await world.run(contest, "rejudge", "--problem", "A", "--apply");
+      for (const each of counted(contest)) each.judged = judge(contest, each.program);
+    },
   },
   end: {
-    // A pupil's own time may run past the end.
-    when: (contest) => isOpen(contest) && !contest.hasWindows && contest.submissions.length > 0,
+    weight: 2,
+    // Extra time runs past the end.
+    when: (contest) => isOpen(contest) && contest.extraMs.size === 0 && counted(contest).length > 0,
     run: async (contest, world) => {
       await world.teacher.end(contest.id);
       contest.stage = "ended";
     },
   },
   finalize: {
+    weight: 4,
     when: ({ stage }) => stage === "ended",
     run: async (contest, world) => {
-      await until("it is finalized", async () => await world.order(contest, { type: "finalize", withholdKeys: false }));
+      await until("it is finalized", async () => await world.run(contest, "contest", "finalize", "--force"));
       contest.stage = "final";
     },
   },
+  upsolve: {
+    weight: 3,
+    when: ({ stage }) => stage === "ended" || stage === "final",
+    run: async (contest, world, drawn) =>
+      await submit(contest, world, oneOf(counted(contest), drawn).user, drawn.program),
+  },
 };
 
+export const ACTION_NAMES = [...Object.keys(OF_WORLD), ...Object.keys(OF_CONTEST)];
+
 const DRAWN = fc.record({
-  level: fc.constantFrom("all", "solvers", "organizers"),
-  hasWindows: fc.boolean(),
+  level: fc.constantFrom(...LEVELS),
+  isHidden: fc.boolean(),
+  flag: fc.boolean(),
   user: fc.constantFrom(...Object.keys(PASSWORDS)),
-  program: fc.constantFrom("AC", "WA", "CE"),
-  pick: fc.nat(5),
+  program: fc.constantFrom("AC", "AC", "WA", "CE"),
+  pick: fc.nat(59),
 });
 
-function command(name, applies, run) {
+/** `target` returns what the action applies to, or undefined. */
+function commandOf(name, target, run) {
   return DRAWN.map((drawn) => ({
-    check: (model) => applies(model, drawn),
+    check: (model) => model.stepsLeft > 0 && target(model, drawn) !== undefined,
     run: async (model, world) => {
-      world.steps.push(`${name} ${JSON.stringify(drawn)}`);
-      await run(model, world, drawn);
-      await world.check(model);
+      const chosen = target(model, drawn);
+      model.stepsLeft -= 1;
+      world.steps.push({ name, contest: chosen.name, drawn, atMs: Date.now() });
+      await within(name, run(chosen, world, drawn, model), 2 * WAIT_MS);
+      await within("the check", check(model, world), 2 * WAIT_MS);
     },
     toString: () => `${name} ${JSON.stringify(drawn)}`,
   }));
 }
 
 export const ACTIONS = [
-  ...Object.entries(OF_WORLD).map(([name, { when, run }]) => command(name, when, run)),
-  ...Object.entries(OF_CONTEST).flatMap(([name, { when, run, weight = 1, isForOriginals = false }]) => {
-    const chosen = (model, drawn) => {
-      const possible = model.contests.filter((each) => !(isForOriginals && each.isCopy) && when(each, drawn, model));
-      return possible[drawn.pick % possible.length];
-    };
-    const action = command(
-      name,
-      (model, drawn) => chosen(model, drawn) !== undefined,
-      async (model, world, drawn) => await run(chosen(model, drawn), world, drawn, model),
-    );
-    return Array.from({ length: weight }, () => action);
+  ...Object.entries(OF_WORLD).map(([name, { when, run }]) =>
+    commandOf(name, (model) => (when(model) ? model : undefined), run),
+  ),
+  ...Object.entries(OF_CONTEST).flatMap(([name, { when, run, weight = 1 }]) => {
+    const target = (model, drawn) =>
+      oneOf(
+        model.contests.filter((each) => when(each, drawn, model)),
+        drawn,
+      );
+    return Array.from({ length: weight }, () => commandOf(name, target, run));
   }),
 ];
 

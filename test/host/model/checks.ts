@@ -1,0 +1,90 @@
+/** After each step, everything that people and tools can see must agree with the model. */
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { command, until } from "../machine.ts";
+import { counted, PASSWORDS, solversOf, verdictOf } from "./model.ts";
+
+const PHASES = { running: "running", ended: "ended", final: "ended" };
+
+const expectedOf = (submissions) => submissions.map((each) => [each.id, verdictOf(each), each.at]).toSorted();
+const shownOf = (views) => views.map((each) => [each.submission, each.verdict, each.receivedAt]).toSorted();
+const ofContest = (views) => views.filter(({ practice }) => !practice);
+
+export async function check({ contests }, world) {
+  for (const contest of contests) {
+    // The pupils come first, because a tab delivers what is waiting when it connects again.
+    for (const user of new Set(contest.submissions.map((each) => each.user)))
+      await until(`${user} agrees in ${contest.name}`, async () => await checkPupil(contest, user, world));
+    // Once the page agrees, the commands and REST must agree at once.
+    await until(`the page of ${contest.name} agrees`, async () => await checkPage(contest, world).then(() => true));
+    if (contest.stage === "upcoming") continue;
+    await checkCommands(contest, world.teacher);
+    await checkRest(contest, world);
+  }
+}
+
+async function checkPage(contest, { teacher }) {
+  const { status } = await teacher.ask(contest.id, "status");
+  assert.equal(status.name, contest.name);
+  if (contest.stage === "upcoming") return assert.ok(!Object.values(PHASES).includes(status.phase));
+  assert.deepEqual(
+    [status.phase, status.paused, status.final],
+    [PHASES[contest.stage], contest.isPaused, contest.stage === "final"],
+  );
+  const shown = ofContest((await teacher.ask(contest.id, "jury-submissions")).submissions);
+  learnTimes(contest, shown);
+  assert.deepEqual(shownOf(shown), expectedOf(counted(contest)));
+}
+
+/** A submission's time lies between the click and the first sight of its verdict, and never changes afterwards. */
+function learnTimes({ submissions }, shown) {
+  for (const { submission, receivedAt, verdict } of shown) {
+    const own = submissions.find(({ id }) => id === submission);
+    if (own === undefined || own.at !== undefined || verdict === null) continue;
+    assert.ok(own.notBefore <= receivedAt && receivedAt <= Date.now() + 1_000, "its time is when it was submitted");
+    own.at = receivedAt;
+  }
+}
+
+/** `jury`, `board` and `grades`, whether or not the machine's process is running. */
+export async function checkCommands(contest, machine) {
+  const run = async (...args) => await command(machine, ...args, "--contest", contest.id);
+  const listed = (await run("jury")).map(({ submission }) => submission);
+  assert.deepEqual(shownOf(ofContest(listed)), expectedOf(counted(contest)), "jury");
+  const [{ board }] = await run("board", "--full");
+  const solvers = board.rows.filter(({ solved }) => solved === 1).map(({ displayName }) => displayName);
+  assert.deepEqual(solvers.toSorted(), solversOf(contest), "board");
+  const file = `${machine.root}.csv`;
+  await run("grades", "--out", file);
+  const [headings, ...rows] = (await readFile(file, "utf8")).split(/\r?\n/).map((line) => line.split(/[,;]/));
+  const [name, solved] = [/Name/, /^Solved$/].map((pattern) => headings.findIndex((each) => pattern.test(each)));
+  for (const user of new Set([...contest.signedIn, ...(contest.hasRoster ? Object.keys(PASSWORDS) : [])])) {
+    const grades = rows.filter((row) => row[name] === user).map((row) => row[solved]);
+    assert.deepEqual(grades, [solversOf(contest).includes(user) ? "1" : "0"], `the grade of ${user}`);
+  }
+}
+
+async function checkRest(contest, world) {
+  const { submissions } = await world.rest(contest, "/jury/submissions");
+  const practice = new Set(contest.submissions.filter(({ isPractice }) => isPractice).map(({ id }) => id));
+  const shown = submissions.map(({ id, verdict, received }) => [id, verdict, Date.parse(received)]);
+  assert.deepEqual(shown.filter(([id]) => !practice.has(id)).toSorted(), expectedOf(counted(contest)), "REST");
+}
+
+async function checkPupil(contest, user, world) {
+  const client = await world.client(contest, user);
+  const of = contest.onNode === user ? (await client.call("node")).node : null;
+  const { submissions } = await client.call("submissions", { of });
+  const own = contest.submissions.filter((each) => each.user === user);
+  learnTimes(contest, submissions);
+  assert.deepEqual(shownOf(submissions), expectedOf(own));
+  for (const { submission, practice, compileLog } of submissions) {
+    const expected = own.find(({ id }) => id === submission);
+    assert.equal(practice, expected.isPractice, "practice");
+    // Where one machine judges for another, its report is lost if the other is off at that moment.
+    if (expected.program === "CE" && (expected.wasExplained || contest.onNode === null))
+      assert.ok(compileLog, "the compiler's message is there");
+    expected.wasExplained = Boolean(compileLog);
+  }
+  return true;
+}
