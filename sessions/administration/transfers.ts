@@ -1,16 +1,9 @@
 /** Gets seat transfers into the log (protocol.md §2). */
-import {
-  AUTHORITIES_KIND,
-  AUTHORITY_BYTES_MAX,
-  authority,
-  codec,
-  requestIdOf,
-  type NodeId,
-} from "../../src/model/index.ts";
-import { send } from "../effects.ts";
+import { AUTHORITY_BYTES_MAX, authority, codec, requestIdOf, type NodeId } from "../../src/model/index.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { mayOrder, speaksFor } from "../../src/ledger/administration/authority.ts";
+import { sendTransfers } from "../log/catch-up.ts";
 
 /** Considers every transfer that this node knows of, logged or not. */
 export function mayAdministerSoon(m: Machine, live: Live, node: NodeId): boolean {
@@ -42,10 +35,4 @@ export function offerTransfers(m: Machine, live: Live): void {
   if (leader === m.self) logTransfers(m, live);
   else if (leader !== undefined && mayAdministerSoon(m, live, m.self) !== mayOrder(live.ledger, m.self))
     sendTransfers(m, leader);
-}
-
-/** Sends every transfer that this node knows of. */
-export function sendTransfers(m: Machine, to: NodeId): void {
-  const messages = m.joining.seats?.chain ?? [];
-  if (messages.length > 0) send(m, to, AUTHORITIES_KIND, { messages });
 }

@@ -1,5 +1,6 @@
 /** Filling gaps in the log by range (protocol.md §5): from peers' memory, or from their stores. */
 import {
+  AUTHORITIES_KIND,
   STORED,
   type Committed,
   codec,
@@ -210,8 +211,16 @@ function answer(m: Machine, live: Live, to: NodeId, from: number, bodies: readon
   const blocks = tail ? live.chain.tail.map((each) => each.message) : [];
   // A candidate may continue from these blocks only if it has the sources that their receipts name.
   if (tail && live.castVote?.candidate === to) sendBodies(m, live, to, receiptsIn(live, live.chain.tail));
+  // A recovery may be signed by a seat's new holder, whose transfer the log has only after it.
+  if (live.ledger.history.recoveries.some(({ index }) => index >= from)) sendTransfers(m, to);
   const range = { from, committed: groups, tail: blocks, head };
   forward(m, to, signMessage(m.config.signer, m.contest, "log-range", encodedRange(range)));
+}
+
+/** Sends every transfer that this node knows of. */
+export function sendTransfers(m: Machine, to: NodeId): void {
+  const messages = m.joining.seats?.chain ?? [];
+  if (messages.length > 0) send(m, to, AUTHORITIES_KIND, { messages });
 }
 
 /** After a network failure thousands of nodes request the same blocks, which are then read and encoded once. */

@@ -86,7 +86,10 @@ function* brokenPromises(seen: Sightings, ledger: Ledger): Generator<string, und
     if (isBinding(id) && !takesPart(ledger.maps, id)) yield "a contestant was admitted, and no longer takes part";
   for (const [seat, serial] of seen.transfers) if (seats.nextSerial(seat) < serial) yield "a seat's transfer is undone";
   yield* brokenTimeline(seen, ledger, isBinding);
-  yield* brokenSubmissions(seen, ledger, (id) => final?.counts.has(id) ?? true);
+  const retimedTooLate = [...seen.commands.values()].flatMap(({ id, action }) =>
+    action.type === "accept-time" && !isBinding(id) ? [action.submission as string] : [],
+  );
+  yield* brokenSubmissions(seen, ledger, (id) => (final?.counts.has(id) ?? true) && !retimedTooLate.includes(id));
   for (const id of seen.questions) if (isBinding(id) && !questions.has(id)) yield "a question is lost";
   const commands = [...seen.commands.values()].filter(({ id }) => isBinding(id));
   for (const command of commands) {

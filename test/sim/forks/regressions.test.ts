@@ -86,6 +86,21 @@ describe("simulator: faults that campaigns found", () => {
     assert.ok(s.ledger(s.far[0]).administration.notices.some(({ id }) => id === notice));
   });
 
+  it("a node that missed a seat's transfer follows the recovery that the new holder signed", () => {
+    const s = begin({ participants: 7, councilSize: 3, timing: TIMING });
+    const [holder, submitter] = s.near;
+    for (const node of s.far) s.world.crash(node);
+    s.command(0, { type: "transfer", to: s.id(holder), addresses: [] });
+    s.until(22);
+    s.world.crash(0);
+    const solution = s.submit(submitter);
+    s.until(80);
+    s.world.crash(holder);
+    s.world.start(s.far[0]);
+    s.until(130);
+    assert.match(s.describe(solution, s.far[0]), /^AC/);
+  });
+
   it("a cluster that is drawn again with the same members gets its leader back into the log", () => {
     const s = begin({ participants: 3, councilSize: 3, timing: TIMING });
     const leader = s.state(s.leader());
