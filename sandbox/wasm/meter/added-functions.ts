@@ -1,5 +1,5 @@
 /** Functions that the meter adds to a module: wrappers of imports, and `memory.grow` with its price and limit. */
-import type { EmissionContext } from "./emission.ts";
+import type { EmissionContext } from "./emission-context.ts";
 import type { FunctionType } from "./module-shape.ts";
 import { OP } from "./opcodes.ts";
 import type { CanonicalHelper } from "./plan.ts";

@@ -6,7 +6,8 @@ import { type CacheCosts, COST_TABLE, type CostTable, FREE_COST_TABLE } from "./
 import { canonicalFunction, growFunction, importWrapper } from "./added-functions.ts";
 import { probeFunction } from "./cache-model.ts";
 import { type Convention, conventionOf } from "./conventions.ts";
-import { type EmissionContext, FunctionEmitter } from "./emission.ts";
+import { FunctionEmitter } from "./emission.ts";
+import type { EmissionContext } from "./emission-context.ts";
 import { beyondBound, malformed, unsupported } from "../binary/errors.ts";
 import { inlineRecursion } from "./inlining.ts";
 import { importsWithModel, importsWithState, type ManagedOptions } from "./managed.ts";
