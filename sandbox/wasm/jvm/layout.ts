@@ -28,8 +28,11 @@ export const CELL = {
   mainFunction: 292,
   /** The most bytes that may be alive. Gaps between them do not count, so the heap may reach further. */
   liveMax: 296,
+  /** For `code/call-chain.ts`: the newest link, and the string with the table of origins. */
+  newestCall: 504,
+  origins: 508,
 } as const;
-/** The cells from here on are the allocator's own, and are zero when a run starts. */
+/** The cells from here on are zero when a run starts. The first of them are the allocator's own. */
 export const HEAP_CELLS = 300;
 export const CELLS_END = 512;
 

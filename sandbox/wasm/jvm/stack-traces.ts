@@ -1,6 +1,6 @@
 /**
  * The stack traces of a submission's exceptions. The host records them and writes them to standard error. The program
- * never sees one, so its cost does not depend on what the engine reports.
+ * never sees these, so its cost does not depend on what the engine reports.
  */
 import type { StackFrame } from "../../../src/model/explanation.ts";
 import { framesOf } from "../explain/engine-stack.ts";

@@ -4,6 +4,7 @@ import { LineAccounts } from "../explain/line-accounts.ts";
 import { type CostTable, lastAtMost, MeterError, meterModule } from "../meter/index.ts";
 import { ACCESS, type ClassFile, readClassFile } from "./classes/class-file.ts";
 import { Patterns } from "./classes/patterns.ts";
+import { CALL_STACK, originsText, readsFrames } from "./code/call-chain.ts";
 import { intrinsicOf } from "./code/intrinsics.ts";
 import { IMAGE_MODULE, ModuleWriter, SUBMISSION_TABLE_MAX } from "./code/module-writer.ts";
 import { markOrigin, type Origin, type OriginMap, OriginTable } from "./code/origins.ts";
@@ -120,6 +121,7 @@ function translate(image: JvmImage, submission: SubmissionClasses): Uint8Array {
   const table = new OriginTable(submission.lineCounts ?? new Map());
   const unit: Unit = {
     origins: table,
+    linksCalls: linkage.has(CALL_STACK) && reachability.methods.some(readsFrames),
     role: "submission",
     loader,
     bootstraps,
@@ -134,6 +136,7 @@ function translate(image: JvmImage, submission: SubmissionClasses): Uint8Array {
   };
   const starts = [CELL.mainClass, data.recordOf(mainClass), CELL.mainFunction, functions.tableIndexOf(main)];
   const writer = new ModuleWriter(unit, CODE_BYTES_MAX);
+  if (unit.linksCalls === true) starts.push(CELL.origins, data.stringOf(originsText(table.origins)));
   const patches = [...starts, CELL.submissionUnit, data.finish(), ...data.patches];
   if (functions.table.length > SUBMISSION_TABLE_MAX) throw new TranslationError("The program has too many methods.");
   const module = writer.module(() => false, submission.names === true);

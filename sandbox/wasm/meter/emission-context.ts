@@ -31,6 +31,8 @@ export interface EmissionContext {
   readonly nullBytes: number;
   readonly testsNull: boolean;
   readonly traces: boolean;
+  /** Each call follows an instruction whose position the engine records. */
+  readonly anchorsCalls: boolean;
   readonly profile: ProfileWriter | undefined;
   /** The type that a function of the given type has in a table of managed code. */
   readonly tableTypeOf: (typeIndex: number) => number;

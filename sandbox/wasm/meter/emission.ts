@@ -177,9 +177,11 @@ export class FunctionEmitter {
         this.#resume(argument);
         break;
       case EDIT.call:
+        this.#anchor();
         this.#call(argument);
         break;
       case EDIT.callIndirect:
+        this.#anchor();
         if (this.#context.managed) this.#callTable(new Reader(this.#bytes, plans.from(edit) + 1, to));
         else this.#callByMemory(true, () => out.range(this.#bytes, plans.from(edit), to));
         break;
@@ -246,6 +248,17 @@ export class FunctionEmitter {
   #redirect(functionIndex: number): number {
     const { shape, indices } = this.#context;
     return functionIndex < shape.importedFunctionCount ? indices.firstWrapper + functionIndex : functionIndex;
+  }
+
+  /**
+   * V8's optimized code has no position for a call inside a `try`, also if the `try` is in a caller into which it was
+   * inlined. A stack trace then has the last position before it. So this adds a load, which is not charged and has no
+   * effect. Its address is not a constant, because only a load that might trap has a position.
+   */
+  #anchor(): void {
+    if (!this.#context.anchorsCalls) return;
+    this.#body.getFuel();
+    this.#out.ops(OP.i32WrapI64, OP.i32Const, 60, OP.i32And, OP.i32Load, 0, 0, OP.drop);
   }
 
   #call(functionIndex: number): void {

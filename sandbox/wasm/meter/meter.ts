@@ -331,6 +331,7 @@ function emissionContext(analyzed: Analyzed): EmissionContext {
     nullBytes: analyzed.nullBytes,
     testsNull: analyzed.testsNull,
     traces: analyzed.traces,
+    anchorsCalls: analyzed.traces && (shape.memory?.minimum ?? 0) > 0 && functions.some((plan) => plan.hasHandler),
     profile: accounts && new ProfileWriter(accounts, profileMemory(plans), firstWrapper + imported),
     managed: exported !== undefined,
     marksLoads,

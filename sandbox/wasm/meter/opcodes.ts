@@ -103,6 +103,7 @@ export const OP = {
   f32Copysign: 0x98,
   f64Add: 0xa0,
   f64Copysign: 0xa6,
+  i32WrapI64: 0xa7,
   i64ExtendI32U: 0xad,
   i32ReinterpretF32: 0xbc,
   i64ReinterpretF64: 0xbd,

@@ -15,6 +15,7 @@ testPackLanguage("java");
 describe("java", () => {
   const run = useLanguage("java", "Main.java");
   testPrograms(run, ["Semantics.java", "Loops.java", "Language.java", "Library.java", "Streams.java", "Regional.java"]);
+  testPrograms(run, ["Traces.java"]);
 
   for (const [situation, files, output] of [
     ["a public class with another name than its file", { "main.java": `public ${printing("Sum")}` }, "Sum"],

@@ -6,6 +6,7 @@ import type { Writer } from "../../binary/writer.ts";
 import { OP } from "../../meter/opcodes.ts";
 import { EMPTY_BLOCK } from "../../meter/snippets.ts";
 import type { Method } from "../link/model.ts";
+import { LINK_BYTES } from "./call-chain.ts";
 import { clearDeadRoots } from "./dead-roots.ts";
 import { countBeforeTesting, findLoops, isInLoop, orderBlocks, rotateLoops, routeThroughSwitch } from "./flow.ts";
 import { type Block, type Graph, not, type Statement, type Value } from "./ir.ts";
@@ -105,9 +106,9 @@ export class FunctionWriter {
   }
 
   #frameBytes(graph: Graph, blocks: readonly Block[], rootCount: number): number | undefined {
-    const { frameBytesMin } = this.#unit;
+    const { frameBytesMin, linksCalls = false } = this.#unit;
     const calls = frameBytesMin > 0 && blocks.some(({ statements }) => statements.some((each) => each.collects));
-    const bytes = Math.max(4 * rootCount, calls ? frameBytesMin : 0);
+    const bytes = Math.max(4 * rootCount + (linksCalls ? LINK_BYTES : 0), calls ? frameBytesMin : 0);
     return bytes > 0 || graph.caught >= 0 ? bytes : undefined;
   }
 
@@ -161,6 +162,7 @@ export class FunctionWriter {
   }
 
   #mark(origin: number): void {
+    this.#writer.origin = origin;
     if (origin !== 0) markOrigin(this.#ownOrigins, this.#out.length, origin);
   }
 

@@ -5,6 +5,7 @@ import { EMPTY_BLOCK, TYPE } from "../../meter/snippets.ts";
 import { type Kind, KIND } from "../classes/descriptors.ts";
 import { CELL } from "../layout.ts";
 import type { Method } from "../link/model.ts";
+import { LINK_BYTES } from "./call-chain.ts";
 import { type Graph, type Statement, type Value, WASM } from "./ir.ts";
 import type { Unit } from "./unit.ts";
 
@@ -25,6 +26,8 @@ export class StatementWriter {
   /** The kinds of the locals that follow the parameters. */
   locals: Kind[] = [];
   initializationTests: InitializationTest[] = [];
+  /** Of the code that is being written. */
+  origin = 0;
   #kinds: Kind[] = [];
   #parameterCount = 0;
   /** By variable: its local, or 0 while it has none. */
@@ -33,6 +36,8 @@ export class StatementWriter {
   /** The variable that holds the address of the function's part of the shadow stack, or -1. */
   #frame = -1;
   #frameBytes = 0;
+  /** The offset of the frame's link in the chain of calls, or -1 while it has none. */
+  #link = -1;
 
   constructor(unit: Unit) {
     this.unit = unit;
@@ -47,6 +52,7 @@ export class StatementWriter {
     this.#parameterCount = parameterCount;
     this.#frame = frameBytes === undefined ? -1 : kinds.push(KIND.int) - 1;
     this.#frameBytes = frameBytes ?? 0;
+    this.#link = -1;
     this.#indices = new Uint32Array(kinds.length);
     this.#slots = new Map(roots.map((root, slot) => [root, 4 * slot]));
     if (frameBytes === undefined) return;
@@ -59,23 +65,28 @@ export class StatementWriter {
     this.out.ops(WASM.geU, OP.nop, OP.if, EMPTY_BLOCK);
     this.call(this.unit.loader.helper("growStack"));
     this.out.byte(OP.end);
+    if (this.unit.linksCalls !== true) return;
+    this.#link = frameBytes - LINK_BYTES;
+    this.local(OP.localGet, this.#frame);
+    this.#loadCell(CELL.newestCall);
+    this.#access(WASM.store, this.#link);
+    this.#pointIntoFrame(CELL.newestCall, this.#link);
   }
 
+  /** Makes the function's frame the newest. */
   setStackTop(): void {
-    this.int(0);
-    this.local(OP.localGet, this.#frame);
-    if (this.#frameBytes > 0) {
-      this.int(this.#frameBytes);
-      this.out.byte(WASM.add);
-    }
-    this.#access(WASM.store, CELL.stackTop);
+    this.#pointIntoFrame(CELL.stackTop, this.#frameBytes);
+    if (this.#link >= 0) this.#pointIntoFrame(CELL.newestCall, this.#link);
   }
 
   popFrame(): void {
     if (this.#frameBytes === 0) return;
+    this.#pointIntoFrame(CELL.stackTop, 0);
+    if (this.#link < 0) return;
     this.int(0);
     this.local(OP.localGet, this.#frame);
-    this.#access(WASM.store, CELL.stackTop);
+    this.#access(WASM.load, this.#link);
+    this.#access(WASM.store, CELL.newestCall);
   }
 
   local(op: number, variable: number): void {
@@ -108,6 +119,7 @@ export class StatementWriter {
       this.int(method.tableIndex);
       return this.#callTable(functions.typeOf(method));
     }
+    this.#noteCall();
     this.out.byte(OP.call);
     this.out.u32(functions.indexOf(method));
   }
@@ -153,7 +165,25 @@ export class StatementWriter {
     }
   }
 
+  #pointIntoFrame(cell: number, offset: number): void {
+    this.int(0);
+    this.local(OP.localGet, this.#frame);
+    if (offset > 0) {
+      this.int(offset);
+      this.out.byte(WASM.add);
+    }
+    this.#access(WASM.store, cell);
+  }
+
+  #noteCall(): void {
+    if (this.#link < 0) return;
+    this.local(OP.localGet, this.#frame);
+    this.int(this.origin);
+    this.#access(WASM.store, this.#link + 4);
+  }
+
   #callTable(type: number): void {
+    this.#noteCall();
     this.out.byte(OP.callIndirect);
     this.out.u32(type);
     this.out.byte(0);

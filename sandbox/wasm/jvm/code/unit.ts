@@ -25,6 +25,8 @@ export interface Unit {
   readonly onThrow: Method | undefined;
   /** For a submission. */
   readonly origins?: OriginTable;
+  /** Its functions keep the chain of calls (`call-chain.ts`). */
+  readonly linksCalls?: boolean;
   /** Whether a method should be fast rather than small. */
   readonly isHot: (method: Method) => boolean;
 }

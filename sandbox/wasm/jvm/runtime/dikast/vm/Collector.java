@@ -38,8 +38,9 @@ final class Collector {
         return work;
     }
 
+    /** Null and the links of {@link CallStack} are below all objects. */
     private static int trace(int root) {
-        return root == 0 || isMarked(root) ? 0 : traceFrom(root);
+        return root < DATA_START || isMarked(root) ? 0 : traceFrom(root);
     }
 
     /** The mark stack holds objects that may be marked already, and for the rest of an array, its place and itself. */

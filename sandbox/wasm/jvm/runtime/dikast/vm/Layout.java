@@ -27,7 +27,9 @@ public final class Layout {
     static final int MAIN_CLASS = 288;
     static final int MAIN_FUNCTION = 292;
     static final int LIVE_MAX = 296;
-    /** The cells from here on are the heap's own, and are zero when a run starts. */
+    static final int NEWEST_CALL = 504;
+    static final int ORIGINS = 508;
+    /** The cells from here on are zero when a run starts. The first of them are the heap's own. */
     static final int HEAP_CELLS = 300;
 
     // A unit is the image or the submission. It has three lists that end with 0.

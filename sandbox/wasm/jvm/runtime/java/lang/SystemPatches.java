@@ -2,6 +2,7 @@ package java.lang;
 
 import dikast.rt.Os;
 import dikast.rt.Platform;
+import dikast.vm.CallStack;
 import dikast.vm.Heap;
 import dikast.vm.VM;
 import java.io.BufferedInputStream;
@@ -86,9 +87,12 @@ class Object_Patch {
 class Throwable_Patch {
   static StackTraceElement[] UNASSIGNED_STACK;
   StackTraceElement[] stackTrace;
+  Object backtrace;
 
   Throwable fillInStackTrace() {
     VM.recordStack(traceKey(this));
+    backtrace = CallStack.current();
+    if (stackTrace != null) stackTrace = UNASSIGNED_STACK;
     return (Throwable) (Object) this;
   }
 
@@ -96,7 +100,7 @@ class Throwable_Patch {
 
   native void original$printStackTrace(PrintStream stream);
 
-  /** Only the host knows the frames, and it writes only to standard error. */
+  /** Most programs keep no frames, so the host writes them. It does so only to standard error. */
   void printStackTrace(PrintStream stream) {
     if (stream != System.err || (stackTrace != null && stackTrace.length > 0)) {
       original$printStackTrace(stream);
@@ -115,7 +119,10 @@ class Throwable_Patch {
     }
   }
 
-  StackTraceElement[] getOurStackTrace() { return stackTrace == null ? UNASSIGNED_STACK : stackTrace; }
+  StackTraceElement[] getOurStackTrace() {
+    if (stackTrace == UNASSIGNED_STACK && backtrace != null) stackTrace = CallStack.elementsOf((int[]) backtrace);
+    return stackTrace == null ? UNASSIGNED_STACK : stackTrace;
+  }
 }
 
 class NullPointerException_Patch {

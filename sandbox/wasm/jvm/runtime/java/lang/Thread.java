@@ -75,7 +75,7 @@ public class Thread implements Runnable {
   public static int activeCount() { return 1; }
   public static void yield() {}
   public static void onSpinWait() {}
-  public static void dumpStack() {}
+  public static void dumpStack() { new Exception("Stack trace").printStackTrace(); }
   public static boolean holdsLock(Object object) { return true; }
   public static void setDefaultUncaughtExceptionHandler(UncaughtExceptionHandler value) { defaultHandler = value; }
   public static UncaughtExceptionHandler getDefaultUncaughtExceptionHandler() { return defaultHandler; }
@@ -147,10 +147,19 @@ public class Thread implements Runnable {
   public long getId() { return id; }
   public final long threadId() { return id; }
   public State getState() { return state; }
-  public StackTraceElement[] getStackTrace() { return new StackTraceElement[0]; }
   public ClassLoader getContextClassLoader() { return ClassLoader.getSystemClassLoader(); }
   public void setContextClassLoader(ClassLoader loader) {}
   public UncaughtExceptionHandler getUncaughtExceptionHandler() { return handler == null ? group : handler; }
   public void setUncaughtExceptionHandler(UncaughtExceptionHandler value) { handler = value; }
   public String toString() { return "Thread[#" + id + "," + name + "," + priority + "," + group.getName() + "]"; }
+
+  /** Programs count on this method's own frame being the first. */
+  public StackTraceElement[] getStackTrace() {
+    if (this != currentThread()) return new StackTraceElement[0];
+    StackTraceElement[] callers = new Throwable().getStackTrace();
+    StackTraceElement[] all = new StackTraceElement[callers.length + 1];
+    all[0] = new StackTraceElement("java.lang.Thread", "getStackTrace", "Thread.java", -1);
+    System.arraycopy(callers, 0, all, 1, callers.length);
+    return all;
+  }
 }
