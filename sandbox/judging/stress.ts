@@ -2,12 +2,14 @@
  * Stress testing: a generator makes an input for each seed, a brute force gives its answer, and the solution is judged
  * on it. One call does a batch of seeds, so that a long search never keeps the evaluator from other work.
  */
+import { equalBytes } from "../../src/model/bytes.ts";
 import type { StressFault } from "../../src/model/explanation.ts";
 import { type TestCase, testsOf } from "../../src/model/problem.ts";
 import type { CompileOutcome, Program, RunLimits, RunOutcome } from "../engine.ts";
 import type { RunResult, RunTask, StressFailure, StressProgram, StressResult, StressTask } from "../sandbox.ts";
 import type { JudgeEngine } from "./engine.ts";
 import { explainOutcome } from "./explanation.ts";
+import { inputsOf } from "./generator.ts";
 import { explainMissingLibrary } from "./hints.ts";
 import { compileSubmission, runLimits } from "./judge.ts";
 import { withLibrary } from "./libraries.ts";
@@ -53,7 +55,7 @@ async function search(task: RunTask, stress: StressTask, engine: JudgeEngine): P
     let isSame = stress.firstSeed === 1;
     for (; seed < endSeed && (isSame || performance.now() < endMs); seed++) {
       const input = await cases.generate(seed);
-      isSame &&= isEqual(input, (first ??= input));
+      isSame &&= equalBytes(input, (first ??= input));
       if (isSame && seed === SAME_INPUTS_MAX) throw new Fault({ type: "same-input", role: "generator" });
       if ((isSame && seed > 1) || (failure !== undefined && input.length >= failure.input.length)) continue;
       const failed = await cases.judge(seed, input);
@@ -66,10 +68,6 @@ async function search(task: RunTask, stress: StressTask, engine: JudgeEngine): P
     if (failure === undefined) return { nextSeed: seed, fault: error.fault };
   }
   return { nextSeed: seed, ...(failure && { failure }) };
-}
-
-function isEqual(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }
 
 interface Cases {
@@ -102,24 +100,32 @@ async function prepareCases(task: RunTask, stress: StressTask, engine: JudgeEngi
   const validator = problem ? await prepareValidator(problem, packageDirectory, engine, undefined) : DEFAULT_VALIDATOR;
   const submitted = judgeTaskOf(task);
   const limits = submitted ? runLimits(submitted, engine) : freeLimits(task, engine);
-  const { validatorArgs = [], args = [] } = (problem && testsOf(problem.root)[0]) ?? {};
+  const first = problem && testsOf(problem.root)[0];
+  const validatorArgs = first?.validatorArgs ?? [];
+  // The programs can print their arguments, so they never get those of a hidden test.
+  const args = (first?.id.startsWith("sample/") === true ? first.args : undefined) ?? [];
   const test: TestCase = { id: "stress", inputFile: "", answerFile: "", validatorArgs, args };
   const fileIo = problem?.fileIo && { fileIo: problem.fileIo };
   const explain = (program: Compiled) => (outcome: RunOutcome) =>
     explainOutcome(outcome, program, engine.costMaxFor(program.language, 1));
 
-  const output = async (role: Role, helper: Compiled, seed: number, input?: Uint8Array): Promise<Uint8Array> => {
+  const runHelper = async (role: Role, helper: Compiled, seed: number, input?: Uint8Array): Promise<RunOutcome> => {
     const given =
       input === undefined ? { args: [String(seed)], stdin: new Uint8Array(0) } : { args, stdin: input, ...fileIo };
     const outcome = await engine.runner.run(helper.program, given, helperLimits(helper, engine));
-    if (statusVerdict(outcome.status) === undefined) return outcome.stdout;
+    if (statusVerdict(outcome.status) === undefined) return outcome;
     const stderr = outcome.stderr.slice(0, SHOWN_BYTES_MAX);
     throw new Fault({ type: "run", role, seed, input, stderr, explanation: explain(helper)(outcome) });
   };
   return {
-    generate: (seed) => output("generator", generator, seed),
+    generate: inputsOf({
+      program: generator.program,
+      runner: engine.runner,
+      limits: helperLimits(generator, engine),
+      runAlone: (seed) => runHelper("generator", generator, seed),
+    }),
     judge: async (seed, input) => {
-      const answer = await output("brute", brute, seed, input);
+      const { stdout: answer } = await runHelper("brute", brute, seed, input);
       const recorder = new TestRecorder(explain(solution));
       const submission: Program = solution.program;
       const run = {
