@@ -51,6 +51,8 @@ export const CAPABILITIES = {
   teamSeats: 4,
   /** An organizer can let a team open its individual window again. */
   restarts: 4,
+  /** The manifest can turn off checked runs and profiles. */
+  checkedRuns: 4,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

@@ -219,6 +219,8 @@ export function validateManifest(value: Manifest): string | undefined {
   if (new Set(value.languages).size !== value.languages.length) return "a language is named twice";
   if (value.packs !== undefined && !supports(value, "languagePacks"))
     return "language packs need version 3 of the protocol";
+  if (value.checkedRuns !== undefined && !supports(value, "checkedRuns"))
+    return "checked_runs needs version 4 of the protocol";
   if (new Set(value.packs?.map((pack) => pack.language)).size !== (value.packs?.length ?? 0))
     return "a language has two packs";
   if (value.beacon.some((entry) => !sages.has(entry.sage))) return "a beacon commitment names no sage";

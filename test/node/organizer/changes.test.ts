@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
 import { CONTEST_SETTINGS, PROBLEM_SETTINGS } from "../../../src/contest/settings/index.ts";
-import { hashOf, type Manifest, openManifest } from "../../../src/model/index.ts";
+import { hashOf, type Manifest, openManifest, validateManifest } from "../../../src/model/index.ts";
 import { BundleFiles } from "../../../src/node/bundles/index.ts";
 import { fastSigner, fastVerifier } from "../../../src/node/identity/index.ts";
 import {
@@ -215,4 +215,12 @@ test("organize: an individual window: it implies secret tests, and refuses anoth
     made(context, `${YAML}individual_window: 90m\nevaluators: all\n`),
     /needs "evaluators: organizers"/,
   );
+});
+
+test("checked_runs: only a manifest of protocol 4 may have it, and only if it is off", async (t) => {
+  const { manifest } = await made(t);
+  assert.equal("checkedRuns" in manifest, false);
+  assert.equal(validateManifest({ ...manifest, checkedRuns: false }), undefined);
+  assert.equal(validateManifest({ ...manifest, protocol: 3 }), undefined);
+  assert.match(validateManifest({ ...manifest, protocol: 3, checkedRuns: false }), /needs version 4/);
 });
