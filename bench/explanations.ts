@@ -4,6 +4,7 @@
  *     node bench/explanations.ts crash             a crash with its line, against g++ with sanitizers; target ≤0.5×
  *     node bench/explanations.ts stress            cases a second, against a shell loop; target ≥3×
  *     node bench/explanations.ts accepted FOLDER   the checked run of accepted C++ solutions, confirmed by g++
+ *     node bench/explanations.ts run CHECKOUT      a Run that succeeds, against another version's; target ≤1×
  *
  * FOLDER holds problem packages at any depth. Each solution runs on its problem's samples and on its largest input
  * below 20 kB.
@@ -11,7 +12,8 @@
 import { spawnSync } from "node:child_process";
 import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 import { createWasmSandbox, type RunTask, type StressProgram } from "../sandbox/index.ts";
 import { explainRun, questionOf } from "../sandbox/judging/index.ts";
 import type { Language } from "../src/model/language.ts";
@@ -128,6 +130,44 @@ async function stress(): Promise<void> {
   }
 }
 
+const SMALL_PROGRAMS = [
+  ["cpp", "main.cpp", "//", `${HEAD}int main() { int n; cin >> n; vector<int> a(n); for (int& x : a) cin >> x; sort(a.begin(), a.end()); cout << a[0]; }`],
+  ["python3", "main.py", "#", "input()\nprint(min(map(int, input().split())))"],
+  ["javascript", "main.js", "//", 'console.log(Math.min(...require("fs").readFileSync(0, "utf8").trim().split(/\\s+/)))'],
+] as const;
+
+async function ordinaryRun(): Promise<void> {
+  const rounds = Number(process.env["DIKAST_BENCH_ROUNDS"] ?? 15);
+  const checkout = (await import(pathToFileURL(resolve(folder, "sandbox/index.ts")).href)) as {
+    readonly createWasmSandbox: typeof createWasmSandbox;
+  };
+  const other = await checkout.createWasmSandbox({ workers: 1 });
+  try {
+    for (const [language, name, comment, text] of SMALL_PROGRAMS) {
+      const ratios: number[] = [];
+      const totals = [0, 0];
+      // The first rounds warm up.
+      for (let round = -3; round < rounds; round++) {
+        const task = taskOf(programOf(language, name, `${text} ${comment} ${round}`), "3\n1 2 3\n");
+        const walls = [0, 0];
+        for (const side of round % 2 === 0 ? [0, 1] : [1, 0]) {
+          const { wall, cpu } = await timed(async () => {
+            const { verdict } = await [sandbox, other][side]!.run(task);
+            if (verdict !== "AC") throw new Error(`${language}: ${verdict}`);
+          });
+          walls[side] = wall;
+          if (round >= 0) totals[side]! += cpu;
+        }
+        if (round >= 0) ratios.push(walls[0]! / walls[1]!);
+      }
+      const figures = { cpuMs: round3(totals[0]! / rounds), cpu: round3(totals[0]! / totals[1]!), wall: round3(median(ratios)) };
+      console.log(JSON.stringify({ type: "run", language, ...figures }));
+    }
+  } finally {
+    await other.close();
+  }
+}
+
 const UNDEFINED = new Set([
   "index",
   "empty-container",
@@ -171,8 +211,8 @@ async function accepted(): Promise<void> {
 }
 
 try {
-  const run = { crash, stress, accepted }[part ?? ""];
-  if (run === undefined) throw new Error("name a part: crash, stress or accepted");
+  const run = { crash, stress, accepted, run: ordinaryRun }[part ?? ""];
+  if (run === undefined) throw new Error("name a part: crash, stress, accepted or run");
   await run();
 } finally {
   await sandbox.close();

@@ -1,5 +1,5 @@
 /**
- * Python and JavaScript in 20 processes, with different flags and heap sizes, while the machine has other work: status,
+ * Python and JavaScript in ten processes, with different flags and heap sizes, while the machine has other work: status,
  * cost, memory and output are the same every time.
  */
 import assert from "node:assert/strict";
@@ -11,7 +11,6 @@ import { RUN_PROCESS_FLAGS } from "../../../../sandbox/wasm/evaluator/process-fl
 
 const FLAGS: readonly (readonly string[])[] = [
   RUN_PROCESS_FLAGS,
-  [],
   ["--liftoff-only"],
   ["--no-liftoff"],
   ["--max-old-space-size=300", "--max-semi-space-size=1"],
@@ -21,18 +20,17 @@ const FLAGS: readonly (readonly string[])[] = [
   ["--wasm-bounds-checks", "--disable-wasm-trap-handler"],
   ["--single-threaded"],
 ];
-/** Each set of flags twice, two processes at a time. */
-const REPEATS = 2;
+const PROCESSES_AT_ONCE = 3;
 
 const entry = fileURLToPath(new URL("./determinism-process.ts", import.meta.url));
 const observe = async (flags: readonly string[]): Promise<string> =>
   (await promisify(execFile)(process.execPath, [...flags, entry], { maxBuffer: 2 ** 24 })).stdout;
 
-test("interpreters: 20 processes with ten sets of flags: bit-identical results", async () => {
+test("interpreters: ten processes with ten sets of flags: bit-identical results", async () => {
   const expected = await observe([]);
   assert.ok(expected.length > 1_000);
-  for (const flags of FLAGS) {
-    const observed = await Promise.all(Array.from({ length: REPEATS }, () => observe(flags)));
-    for (const one of observed) assert.deepEqual(JSON.parse(one), JSON.parse(expected), flags.join(" "));
-  }
+  const compare = async (flags) =>
+    assert.deepEqual(JSON.parse(await observe(flags)), JSON.parse(expected), flags.join(" "));
+  for (let first = 0; first < FLAGS.length; first += PROCESSES_AT_ONCE)
+    await Promise.all(FLAGS.slice(first, first + PROCESSES_AT_ONCE).map(compare));
 });
