@@ -29,13 +29,15 @@ export const JVM_COST_TABLE: CostTable = {
 };
 
 /**
- * The prices of a Kotlin program's own code, fitted to `bench/corpus/kotlin`. Its ranges leave more branches and more
- * watched accesses in a loop than Java's counted loops. They go into the pack, so that old packs keep their prices.
+ * The prices of a Kotlin program's own code, fitted to `bench/corpus/kotlin`. They assume that `code/probes.ts` has
+ * separated the accesses that wait for each other from those that overlap. They go into the pack, so that old packs
+ * keep their prices.
  */
 export const KOTLIN_COST_TABLE: CostTable = {
   ...JVM_COST_TABLE,
   instructions: { ...JVM_COST_TABLE.instructions, branch: 95, float: 9, floatDivide: 68 },
-  scattered: { beyondNear: 500, beyondFar: 3_500 },
+  scattered: { beyondNear: 900, beyondFar: 2_100 },
+  chained: { beyondNear: 7_000, beyondFar: 7_200 },
 };
 
 export const JVM_METER_OPTIONS: MeterOptions = {

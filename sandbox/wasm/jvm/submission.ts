@@ -132,6 +132,7 @@ function translate(image: JvmImage, submission: SubmissionClasses): Uint8Array {
     mainClass,
     frameBytesMin: reachability.methods.some(catchesOverflow) ? COUNTED_FRAME_BYTES : 0,
     onThrow: undefined,
+    refinesProbes: submission.costs !== undefined,
     isHot: ({ name, code }) => name !== "<clinit>" || code!.bytes.length < LONG_INITIALIZER_BYTES,
   };
   const starts = [CELL.mainClass, data.recordOf(mainClass), CELL.mainFunction, functions.tableIndexOf(main)];

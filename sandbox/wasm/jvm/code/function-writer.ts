@@ -15,6 +15,7 @@ import { predicateLoops } from "./loops.ts";
 import { markOrigin, type OriginMap } from "./origins.ts";
 import { useSelects } from "./selects.ts";
 import { parseMethod } from "./parser.ts";
+import { refineProbes } from "./probes.ts";
 import { type InitializationTest, StatementWriter, WASM_TYPES } from "./statement-writer.ts";
 import type { Unit } from "./unit.ts";
 
@@ -76,6 +77,7 @@ export class FunctionWriter {
     let reducible = findLoops(blocks);
     for (const pass of unit.isHot(method) ? PASSES : [])
       if (reducible && pass(graph, blocks)) reducible = findLoops((blocks = orderBlocks(graph.entry)));
+    if (reducible && unit.refinesProbes === true) refineProbes(blocks);
     const liveness = markRoots(graph, blocks);
     const roots = liveness.variables;
     if (unit.role === "submission" && roots.length > 0) clearDeadRoots(method, blocks, liveness);

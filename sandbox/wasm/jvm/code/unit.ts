@@ -27,6 +27,8 @@ export interface Unit {
   readonly origins?: OriginTable;
   /** Its functions keep the chain of calls (`call-chain.ts`). */
   readonly linksCalls?: boolean;
+  /** Whether `probes.ts` runs. Java's prices were fitted without it, and so were those of released packs. */
+  readonly refinesProbes?: boolean;
   /** Whether a method should be fast rather than small. */
   readonly isHot: (method: Method) => boolean;
 }
