@@ -26,7 +26,7 @@ export class StatementWriter {
   /** The kinds of the locals that follow the parameters. */
   locals: Kind[] = [];
   initializationTests: InitializationTest[] = [];
-  /** Of the code that is being written. */
+  /** The origin of the code that is being written. */
   origin = 0;
   #kinds: Kind[] = [];
   #parameterCount = 0;

@@ -1,6 +1,6 @@
 /**
- * Python and JavaScript in ten processes, with different flags and heap sizes, while the machine has other work: status,
- * cost, memory and output are the same every time.
+ * Python and JavaScript in ten processes, with different flags and heap sizes, while the machine has other work:
+ * status, cost, memory and output are the same every time.
  */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
