@@ -71,6 +71,58 @@ test("explanations: printStackTrace in Java shows the frames of an exception and
   );
 });
 
+for (const [language, text, frames] of [
+  [
+    "java",
+    "class Main {\n static int last(int[] a) { return a[a.length]; }\n public static void main(String[] args) {\n" +
+      "  try {\n   System.out.println(1);\n   last(new int[args.length]);\n  } catch (Exception e) { e.printStackTrace(); }\n }\n}",
+    ["Main.last(Main.java:2)", "Main.main(Main.java:6)"],
+  ],
+  [
+    "kotlin",
+    'fun parse(text: String) = text.toInt()\nfun main() {\n try {\n  println(1)\n  parse("x")\n' +
+      " } catch (e: Exception) { System.err.print(e.stackTraceToString()) }\n}",
+    ["MainKt.parse(main.kt:1)", "MainKt.main(main.kt:5)"],
+  ],
+])
+  test(`explanations: ${language}: an exception inside a try has its own line`, async () => {
+    const { stderr } = await sandbox.run(taskOf(language, text));
+    assert.deepEqual(
+      Buffer.from(stderr)
+        .toString()
+        .match(/(?<=\tat ).*/g)
+        ?.slice(0, 2),
+      frames,
+    );
+  });
+
+for (const [situation, generator, expected] of [
+  ["prints its seed", "print(sys.argv[1], 1)\nsys.exit()", { failure: [30, "30 1\n"] }],
+  [
+    "keeps state in a module",
+    "sys.runs = getattr(sys, 'runs', 0) + 1\nprint(sys.argv[1], sys.runs)",
+    { failure: [30, "30 1\n"] },
+  ],
+  ["crashes for one seed", "print(sys.argv[1], 1)\nassert sys.argv[1] != '25'", { fault: [25, "generator"] }],
+])
+  test(`stress: a Python generator that ${situation} behaves as in a run of its own`, async () => {
+    const batch = {
+      brute: taskOf("python3", "print(False)"),
+      generator: taskOf("python3", `import sys\n${generator}`),
+    };
+    const task = taskOf("python3", "print(input().startswith('30 '))");
+    let found = { nextSeed: 21 };
+    while (!found.failure && !found.fault)
+      found = (await sandbox.run({ ...task, stress: { ...batch, firstSeed: found.nextSeed, casesMax: 20 } })).stress;
+    const { failure, fault } = found;
+    assert.deepEqual(
+      failure
+        ? { failure: [failure.seed, Buffer.from(failure.input).toString()] }
+        : { fault: [fault.seed, fault.role] },
+      expected,
+    );
+  });
+
 const LOOP = (rounds) => `for (int i = 0; i < ${rounds} * n; i++) s = (s * 31 + i) % n;`;
 const PROFILED = {
   c: `int main() { long long s = 0; volatile int m = 99991; int n = m;\n${LOOP(10)}\n${LOOP(30)}\nreturn s < 0; }`,
