@@ -131,9 +131,19 @@ async function stress(): Promise<void> {
 }
 
 const SMALL_PROGRAMS = [
-  ["cpp", "main.cpp", "//", `${HEAD}int main() { int n; cin >> n; vector<int> a(n); for (int& x : a) cin >> x; sort(a.begin(), a.end()); cout << a[0]; }`],
+  [
+    "cpp",
+    "main.cpp",
+    "//",
+    `${HEAD}int main() { int n; cin >> n; vector<int> a(n); for (int& x : a) cin >> x; sort(a.begin(), a.end()); cout << a[0]; }`,
+  ],
   ["python3", "main.py", "#", "input()\nprint(min(map(int, input().split())))"],
-  ["javascript", "main.js", "//", 'console.log(Math.min(...require("fs").readFileSync(0, "utf8").trim().split(/\\s+/)))'],
+  [
+    "javascript",
+    "main.js",
+    "//",
+    'console.log(Math.min(...require("fs").readFileSync(0, "utf8").trim().split(/\\s+/)))',
+  ],
 ] as const;
 
 async function ordinaryRun(): Promise<void> {
@@ -160,7 +170,11 @@ async function ordinaryRun(): Promise<void> {
         }
         if (round >= 0) ratios.push(walls[0]! / walls[1]!);
       }
-      const figures = { cpuMs: round3(totals[0]! / rounds), cpu: round3(totals[0]! / totals[1]!), wall: round3(median(ratios)) };
+      const figures = {
+        cpuMs: round3(totals[0]! / rounds),
+        cpu: round3(totals[0]! / totals[1]!),
+        wall: round3(median(ratios)),
+      };
       console.log(JSON.stringify({ type: "run", language, ...figures }));
     }
   } finally {

@@ -44,12 +44,18 @@ export function encoded(files: readonly SourceFile[]) {
 export class Runner {
   /** The first failed run, with what repeating it has found so far. */
   readonly explained = signal<({ readonly run: TestRun } & ExplanationProps) | null>(null);
-  /** The files of the last run. */
+  /** The files of the last run, if the editor has them. */
   files: readonly SourceFile[] = [];
   readonly state = signal<RunState>({ type: "idle" });
   /** Whether `state` is about custom tests. */
   isCustom = false;
   #running: AbortController | undefined;
+  readonly #hasEditor: boolean;
+
+  /** @param hasEditor false for a submission, whose lines are not those of the draft. */
+  constructor(hasEditor = true) {
+    this.#hasEditor = hasEditor;
+  }
 
   /** Runs the samples if `tests` is null. A previous run is stopped. */
   async run(
@@ -64,8 +70,7 @@ export class Runner {
     this.isCustom = tests !== null;
     this.state.value = { type: "running", progress: null, runs: [] };
     this.explained.value = null;
-    this.files = files;
-    marks.value = { ...NO_MARKS, files };
+    this.#startMarks(files);
     const sources = encoded(files);
     const runs: TestRun[] = [];
     try {
@@ -96,8 +101,8 @@ export class Runner {
   /** Repeats a failed run to find its cause. Without `input` it is a sample. */
   async explain({ problem, language, files }: Draft, run: TestRun, input?: string): Promise<void> {
     const { signal: stopped } = (this.#running = new AbortController());
-    this.files = files;
-    if (marks.peek().files !== files) marks.value = { ...NO_MARKS, files };
+    if (marks.peek().files !== files) this.#startMarks(files);
+    else this.files = files;
     const known = { run, explanation: run.explanation };
     this.explained.value = { ...known, search: "searching" };
     const explain = { verdict: run.verdict, ...(run.sample !== null && { sample: run.sample }) };
@@ -117,6 +122,12 @@ export class Runner {
     this.#running = undefined;
     const state = this.state.peek();
     if (state.type === "running") this.state.value = { type: "stopped", runs: state.runs };
+  }
+
+  #startMarks(files: readonly SourceFile[]): void {
+    if (!this.#hasEditor) return;
+    this.files = files;
+    marks.value = { ...NO_MARKS, files };
   }
 
   #onProgress(progress: ProgressOf<"try">, signal: AbortSignal): void {

@@ -4,6 +4,7 @@ import type { SubmissionView } from "../../sessions/index.ts";
 import { call } from "../node.ts";
 import { practice } from "../practice/state.ts";
 import { resource } from "../resource.ts";
+import { Explained } from "../run/explained.tsx";
 import { Results } from "../run/results.tsx";
 import { Runner } from "../run/runner.ts";
 import { classroom, classroomReply } from "../state/classroom.ts";
@@ -18,7 +19,7 @@ export function FailedSample({
 }: {
   readonly submission: SubmissionView;
 }) {
-  const runner = useMemo(() => new Runner(), [submission]);
+  const runner = useMemo(() => new Runner(false), [submission]);
   useEffect(() => {
     const closed = new AbortController();
     const run = async (): Promise<void> => {
@@ -37,7 +38,7 @@ export function FailedSample({
       runner.stop();
     };
   }, [runner]);
-  return <Results state={runner.state.value} scrolls={false} />;
+  return <Results state={runner.state.value} scrolls={false} runner={runner} />;
 }
 
 export function FailedHiddenTest({ submission }: { readonly submission: SubmissionView }) {
@@ -63,6 +64,7 @@ function FailedTest({ submission }: { readonly submission: SubmissionView["submi
   return (
     <section class="tests">
       <h2>{t().submissions.onTest(t().verdicts[failed.detail.verdict], failed.number)}</h2>
+      <Explained explanation={failed.detail.explanation} />
       <TestView detail={failed.detail} />
     </section>
   );

@@ -125,6 +125,7 @@ async function firstFailure(node: ServiceNode, id: Hash, signal: AbortSignal): P
   const index = tests.findIndex(({ verdict }) => verdict !== "AC");
   const name = tests[index]?.test;
   if (name === undefined) return null;
+  const detail = await testOf(node, id, name, signal, true, node.manifest()?.checkedRuns === false);
   // A test's name often gives the mistake away.
-  return { number: index + 1, detail: { ...(await testOf(node, id, name, signal)), test: "" } };
+  return { number: index + 1, detail: { ...detail, test: "" } };
 }

@@ -157,12 +157,13 @@ export async function testOf(
   test: string,
   signal: AbortSignal,
   explains = false,
+  checksAreOff = false,
 ): Promise<TestDetail> {
   const detail = await withProgram(
     node,
     id,
     signal,
-    async (...given) => await inspectTest(...given, test, signal, explains),
+    async (...given) => await inspectTest(...given, test, signal, explains, checksAreOff),
   );
   if (detail === undefined)
     throw new ApiError("DIKAST_NOT_FOUND", "there is no such test, or the submission does not compile");

@@ -48,6 +48,7 @@ export async function inspectTest(
   testId: string,
   signal: AbortSignal,
   explains = false,
+  checksAreOff = false,
 ): Promise<TestDetail | undefined> {
   const test = testsOf(problem.root).find(({ id }) => id === testId);
   if (test === undefined) return undefined;
@@ -55,7 +56,7 @@ export async function inspectTest(
   let report: TestReport | undefined;
   await sandbox.judge(task, { signal, isTrial: true, onTest: (each) => (report = each) });
   if (report === undefined) return undefined;
-  const question = questionOf(program.language, report);
+  const question = questionOf(program.language, report, checksAreOff);
   const found = explains ? await explainRun(sandbox, task, question, { signal, isTrial: true }) : undefined;
   const explanation = found ?? report.explanation;
   const input = await beginningOf(directory, test.inputFile);

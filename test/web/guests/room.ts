@@ -1,6 +1,6 @@
 /**
  * A classroom in one process: an organizer's machine and three judging machines. The nodes, network and pages are real;
- * only the sandbox is fake.
+ * only the sandbox is fake, unless a test brings its own.
  */
 import { hostname } from "node:os";
 import path from "node:path";
@@ -50,11 +50,18 @@ export class Room {
   }
 
   /** `yaml` is added to contest.yaml, and `files` to the contest's folder. */
-  static async open({ yaml = "", files = {}, machines = MACHINES, sessionMs = 600_000 } = {}): Promise<Room> {
+  static async open({
+    yaml = "",
+    files = {},
+    machines = MACHINES,
+    sessionMs = 600_000,
+    sandbox = new FakeSandbox(),
+    languages = "python3",
+  } = {}): Promise<Room> {
     const folder = await writeFolder({
       ...FILES,
       ...files,
-      "contest/contest.yaml": FILES["contest/contest.yaml"] + yaml,
+      "contest/contest.yaml": FILES["contest/contest.yaml"].replace("python3", languages) + yaml,
     });
     const { directory } = folder;
     const network = await LiveNetwork.start({
@@ -63,7 +70,7 @@ export class Room {
       participants: machines,
       sessionMs,
       clusterSize: MACHINES,
-      sandbox: new FakeSandbox(),
+      sandbox,
       isOpenedByHand: true,
     });
     const room = new Room(folder, network);
@@ -110,7 +117,8 @@ export class Room {
       token: null,
     });
     const page = await servePage({ access: newAccess(), port: 0, client: this.#client, backend: guests });
-    this.#closing.set("sage", async () => await Promise.all([page.close(), guests.close()]));
+    const earlier = this.#closing.get("sage");
+    this.#closing.set("sage", async () => await Promise.all([page.close(), guests.close(), earlier?.()]));
     return page.addressWithToken;
   }
 
