@@ -21,6 +21,7 @@ const OVER_TIME_LIMIT = [
   "test/systems/windows.long.test.ts",
   "test/web/directory.long.test.ts",
   "test/web/explanations.long.test.ts",
+  "test/web/guests/explanations.long.test.ts",
   "test/web/organizer/dashboard/outage.long.test.ts",
   "test/web/organizer/homework.long.test.ts",
   "test/web/organizer/setup/club.long.test.ts",

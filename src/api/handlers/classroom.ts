@@ -105,7 +105,7 @@ export async function failedTestOf(
   const isOver = timeline !== undefined && isOverForAll(timeline, node.state.now);
   if (submission.verdict === null || policy === "never" || (policy === "after-end" && !isOver)) throw testsHidden();
   const memory = memoryOf(node);
-  const key = `${id} ${judgedRevision(submission)}`;
+  const key = `${id} ${judgedRevision(submission)} ${checksAreOff(node)}`;
   const known = memory.failed.get(key);
   if (known !== undefined) return known;
   if (memory.waiting.has(caller))
@@ -119,13 +119,17 @@ export async function failedTestOf(
   return found;
 }
 
+function checksAreOff(node: ServiceNode): boolean {
+  return node.manifest()?.checkedRuns === false && node.practice?.areTestsReleased() !== true;
+}
+
 async function firstFailure(node: ServiceNode, id: Hash, signal: AbortSignal): Promise<FailedTest | null> {
   signal.throwIfAborted();
   const { tests } = await rerun(node, id, signal);
   const index = tests.findIndex(({ verdict }) => verdict !== "AC");
   const name = tests[index]?.test;
   if (name === undefined) return null;
-  const detail = await testOf(node, id, name, signal, true, node.manifest()?.checkedRuns === false);
+  const detail = await testOf(node, id, name, signal, true, checksAreOff(node));
   // A test's name often gives the mistake away.
   return { number: index + 1, detail: { ...detail, test: "" } };
 }
