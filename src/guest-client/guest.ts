@@ -26,6 +26,7 @@ import { type HostStatus, Hosts } from "./hosts.ts";
 import { type GuestKey, knownKey } from "./key.ts";
 import { GuestOutbox } from "./outbox.ts";
 import { registrationOf } from "./messages.ts";
+import { withReports } from "./reports.ts";
 import { type GuestStorage, GuestStore } from "./store.ts";
 import { CheckedVerdicts } from "./verdicts.ts";
 import { openedFiles, openedView, type SecretContext, withOwnVerdicts } from "./secrets.ts";
@@ -142,10 +143,7 @@ class BrowserGuest implements Guest {
         }, stop),
       submissions: async (request, _onProgress, stop) => {
         const reply = (await this.#read("submissions", request, stop)) as ReplyOf<"submissions">;
-        return {
-          type: "submissions",
-          submissions: this.#withUnsent(reply.submissions.map((view) => this.#open(view))),
-        };
+        return { type: "submissions", submissions: this.#withUnsent(this.#openAll(reply.submissions)) };
       },
       submission: async (request, _onProgress, stop) => {
         const reply = (await this.#read("submission", request, stop)) as ReplyOf<"submission">;
@@ -284,7 +282,16 @@ class BrowserGuest implements Guest {
     return { type: "source", files: openedFiles({ ...this.#secrets, key: this.#store.key() }, reply.encrypted) };
   }
 
+  #openAll(views: readonly SubmissionView[]): readonly SubmissionView[] {
+    const decrypted = views.map((view) => this.#decrypted(view));
+    return withReports(this.#store.memory, this.id, decrypted);
+  }
+
   #open(view: SubmissionView): SubmissionView {
+    return this.#openAll([view])[0] ?? view;
+  }
+
+  #decrypted(view: SubmissionView): SubmissionView {
     if (this.#secrets === undefined) return view;
     const opened = openedView({ ...this.#secrets, key: this.#store.key() }, view);
     if (view.sealedVerdict !== undefined) this.#frozen.set(view.submission, opened);

@@ -7,6 +7,6 @@
  * if (guest.name.value === null) await guest.register("Ada", token);
  * ```
  */
-export { knownKey } from "./key.ts";
-export { GuestMemory } from "./memory.ts";
+export { keyIn, knownKey } from "./key.ts";
+export { GuestMemory, nameIn } from "./memory.ts";
 export { type Checked, type Guest, type GuestOptions, type HostStatus, openGuest } from "./guest.ts";

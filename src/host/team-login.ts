@@ -10,6 +10,7 @@ import { ApiError } from "../api/client/index.ts";
 import { askMachine, type ServiceNode, type TeamClient, type TeamLogin } from "../api/service/index.ts";
 import type { Guest } from "../guest-client/index.ts";
 import { replaceFileSync } from "../files/index.ts";
+import type { NodeId } from "../model/index.ts";
 import { proveTeamNode, type TeamProof } from "../model/messages/team-seats.ts";
 import type { OwnHost } from "./own-host.ts";
 import { version } from "./version.ts";
@@ -30,6 +31,21 @@ export async function openTeamLogin(node: ServiceNode, dataDirectory: string): P
   const login = new StoredLogin(node, dataDirectory);
   await login.restore();
   return login;
+}
+
+/** The id of the team that has signed in on this contest's node, if any. */
+export async function teamIn(dataDirectory: string, contest: string): Promise<NodeId | undefined> {
+  const { keyIn, nameIn } = await import("../guest-client/index.ts");
+  return keyIn(savedIn(path.join(dataDirectory, FILE))?.storage[nameIn(contest, "key")] ?? "")?.signer.id;
+}
+
+/** Undefined if the file is missing or damaged. Signing in again replaces it. */
+function savedIn(file: string): Saved | undefined {
+  try {
+    return JSON.parse(readFileSync(file, "utf8")) as Saved;
+  } catch {
+    return undefined;
+  }
 }
 
 class StoredLogin implements TeamLogin {
@@ -62,14 +78,8 @@ class StoredLogin implements TeamLogin {
   }
 
   async restore(): Promise<void> {
-    let saved: Saved;
-    try {
-      saved = JSON.parse(readFileSync(this.#file, "utf8")) as Saved;
-    } catch {
-      // The file is missing or damaged. Signing in again replaces it.
-      return;
-    }
-    await this.#use(saved, await this.#open(saved));
+    const saved = savedIn(this.#file);
+    if (saved !== undefined) await this.#use(saved, await this.#open(saved));
   }
 
   async signIn(username: string, password: string): Promise<string> {

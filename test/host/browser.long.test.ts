@@ -1,6 +1,6 @@
 /** A teacher and a pupil with two contests at one address, in a browser. */
 import assert from "node:assert/strict";
-import { rm } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -131,6 +131,20 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
     const file = await (await download).path();
     await teacher.getByText("A read-only contest").waitFor();
     await inspect(teacher, "moved");
+    await teacher.goto(laptop.pageOf(homework.contest));
+    await teacher.getByText("This contest is open only for reading.").waitFor();
+    await teacher.getByRole("navigation").getByRole("link", { name: "Results" }).click();
+    const grades = teacher.waitForEvent("download");
+    await teacher
+      .getByRole("button", { name: /^Download grades/ })
+      .first()
+      .click();
+    assert.match((await grades).suggestedFilename(), /Homework/i);
+    await teacher.getByRole("button", { name: "Copy this contest" }).click();
+    await teacher.getByRole("dialog").getByRole("button", { name: "Copy" }).click();
+    await until("the copy has the logins", async () =>
+      /pear-lamp-7/.test(await readFile(path.join(laptop.root, "made/homework-2/roster.csv"), "utf8")),
+    );
     await laptop.kill();
     for (const name of ["Homework", "Lesson"]) await rm(path.join(directory, name), { recursive: true });
     laptop = new Machine(path.join(directory, "new"));

@@ -115,5 +115,12 @@ test("a contestant's season", { skip: NO_BROWSER }, async (t) => {
     await page.getByRole("searchbox").fill("summer wrong");
     await until("one is left", async () => (await page.getByRole("link", { name: "A. Sum" }).count()) === 1);
   });
+
+  await step("the contest's archive knows her", async () => {
+    await command(club, "export", "--archive", at("summer.dikast-archive"), "--contest", "Summer");
+    await page.goto((await dee.start(["web", at("summer.dikast-archive")], "page")).address);
+    await page.getByRole("navigation").getByRole("link", { name: "Submissions" }).click();
+    await page.getByText("Wrong answer").first().waitFor();
+  });
   assert.deepEqual(errors, []);
 });

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile, rename, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
+import { teamIn } from "../../src/host/team-login.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import {
   command,
@@ -95,6 +96,10 @@ test("a term on one laptop", async (t) => {
     await student.ok("problems", "--download", at("homework"), "--contest", "Homework");
     await writeFile(at("homework/A/a.py"), SOURCES.AC);
     await student.ok("test", at("homework/A/a.py"));
+    // An archive recognizes the team by this id.
+    const { teams } = await teacher.call(homework.contest, "team-times");
+    const { team } = teams.find(({ displayName }) => displayName === "Bo");
+    assert.equal(await teamIn(student.known(homework.contest).directory, homework.contest), team);
   });
 
   await t.test("a command takes over its contest when the process's own terminal is closed", async () => {

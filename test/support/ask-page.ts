@@ -22,7 +22,8 @@ export async function ask(address: string, operation: string, body: object): Pro
     (response) => {
       let text = "";
       response.setEncoding("utf8").on("data", (part: string) => (text += part));
-      response.on("end", () => resolve(JSON.parse(text) as Record<string, unknown>));
+      // Lines of progress come before the reply.
+      response.on("end", () => resolve(JSON.parse(text.trim().split("\n").at(-1) ?? "") as Record<string, unknown>));
     },
   );
   asking.on("error", reject);

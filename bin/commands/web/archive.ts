@@ -6,11 +6,12 @@ import path from "node:path";
 import process from "node:process";
 import { ArchiveService, openArchivedContest, Training } from "../../../src/api/archive/index.ts";
 import { auditDirectory } from "../../../src/archive/index.ts";
-import type { Settings } from "../../../src/node/config/index.ts";
+import { contestsIn, type Settings } from "../../../src/node/config/index.ts";
 import { fastSigner, loadKey } from "../../../src/node/identity/index.ts";
 import { openSandbox } from "../../../src/node/runtime/index.ts";
 import { CommandError } from "../../support/output.ts";
 import { startPage } from "../../../src/host/page.ts";
+import { teamIn } from "../../../src/host/team-login.ts";
 import { version } from "../../../src/host/version.ts";
 
 /** Calls `announce` with the page's address and its directory. @throws CommandError, ApiError */
@@ -34,7 +35,9 @@ export async function serveArchive(
   const training = new Training(contest, dataDirectory, async () => sandbox, Date.now);
   await training.load();
   const key = await loadKey(root);
-  if (key !== undefined) training.recognize(fastSigner(key).id);
+  const joined = contestsIn(root).find((each) => each.contest === contest.contest);
+  const own = (joined && (await teamIn(joined.directory, joined.contest))) ?? (key && fastSigner(key).id);
+  if (own !== undefined) training.recognize(own);
   const backend = new ArchiveService({
     training,
     dataDirectory,

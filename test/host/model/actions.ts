@@ -19,6 +19,7 @@ const ROSTER = [
 ];
 /** The clocks of all processes are the same, but each corrects its own by a little. */
 const CLOCK_ERROR_MS = 1_000;
+const LAST_STEPS = 10;
 
 const isRunning = ({ stage }) => stage === "running";
 const isOpen = (contest) => isRunning(contest) && !contest.isPaused;
@@ -69,14 +70,17 @@ async function restartNode(world) {
 const OF_WORLD = {
   create: {
     when: ({ contests }) => contests.length < CONTESTS_MAX,
-    run: async (model, world, { level, flag, isHidden }) => {
+    run: async (model, world, { level, flag, isHidden, pick }) => {
       // Individual windows need secret problems.
       const hasWindows = flag && level !== "all";
       const name = `Contest ${model.contests.length + 1}`;
       const window = hasWindows ? "individual_window: 1:00:00\n" : "";
       const settings = `evaluators: ${level}\nhide_scoreboard: ${isHidden}\n${window}`;
-      await world.teacher.ask(null, "make", { folder: await contestFolder(world.place("contest"), name, settings) });
-      await openRegistration(model, world, { name, level, hasWindows, hasRoster: false, hasRightTests: true });
+      const hasRoster = pick % 2 === 0;
+      const files = hasRoster ? { "roster.csv": ROSTER.join("\n") } : {};
+      const folder = await contestFolder(world.place("contest"), name, settings, files);
+      await world.teacher.ask(null, "make", { folder });
+      await openRegistration(model, world, { name, level, hasWindows, hasRoster, hasRightTests: true });
     },
   },
   "kill the teacher's process": {
@@ -87,6 +91,7 @@ const OF_WORLD = {
     },
   },
   "kill the pupil's node": {
+    weight: 3,
     when: ({ contests }) => contests.some(({ onNode }) => onNode !== null),
     run: async (_model, world) => await restartNode(world),
   },
@@ -95,6 +100,7 @@ const OF_WORLD = {
     run: async (_model, world) => world.closeTabs(),
   },
   "back up while running, and read the copy offline": {
+    weight: 2,
     when: ({ contests }) => contests.some(({ submissions }) => submissions.length > 0),
     run: async (model, world, drawn) => {
       const [file, copy] = [world.place("backup"), new Machine(world.place("copy"))];
@@ -130,7 +136,7 @@ const OF_CONTEST = {
     },
   },
   "import a roster": {
-    weight: 10,
+    weight: 5,
     when: (contest) => takesPupils(contest) && !contest.hasRoster,
     run: async (contest, world) => {
       const file = `${world.place("class")}.csv`;
@@ -148,7 +154,7 @@ const OF_CONTEST = {
     },
   },
   "sign in as a guest": {
-    weight: 8,
+    weight: 5,
     when: (contest, { user }) => takesPupils(contest) && contest.hasRoster && !contest.signedIn.has(user),
     run: async (contest, world, { user }) => {
       const guest = await world.client(contest, user);
@@ -264,16 +270,19 @@ const OF_CONTEST = {
     },
   },
   end: {
-    weight: 2,
-    // Extra time runs past the end.
-    when: (contest) => isOpen(contest) && contest.extraMs.size === 0 && counted(contest).length > 0,
+    weight: 8,
+    // Most contests end late in a sequence, so that much happens in them before.
+    when: (contest, { pick }, { stepsLeft }) =>
+      isOpen(contest) && counted(contest).length > 0 && (stepsLeft <= LAST_STEPS || pick < 6),
     run: async (contest, world) => {
+      // Extra time would run past the end.
+      for (const user of contest.extraMs.keys()) await world.run(contest, "contest", "extra-time", user, "0");
       await world.teacher.end(contest.id);
       contest.stage = "ended";
     },
   },
   finalize: {
-    weight: 4,
+    weight: 10,
     when: ({ stage }) => stage === "ended",
     run: async (contest, world) => {
       await until("it is finalized", async () => await world.run(contest, "contest", "finalize", "--force"));
@@ -281,7 +290,7 @@ const OF_CONTEST = {
     },
   },
   upsolve: {
-    weight: 3,
+    weight: 5,
     when: ({ stage }) => stage === "ended" || stage === "final",
     run: async (contest, world, drawn) =>
       await submit(contest, world, oneOf(counted(contest), drawn).user, drawn.program),
@@ -315,8 +324,8 @@ function commandOf(name, target, run) {
 }
 
 export const ACTIONS = [
-  ...Object.entries(OF_WORLD).map(([name, { when, run }]) =>
-    commandOf(name, (model) => (when(model) ? model : undefined), run),
+  ...Object.entries(OF_WORLD).flatMap(([name, { when, run, weight = 1 }]) =>
+    Array.from({ length: weight }, () => commandOf(name, (model) => (when(model) ? model : undefined), run)),
   ),
   ...Object.entries(OF_CONTEST).flatMap(([name, { when, run, weight = 1 }]) => {
     const target = (model, drawn) =>

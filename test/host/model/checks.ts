@@ -17,20 +17,27 @@ export async function check({ contests }, world) {
       await until(`${user} agrees in ${contest.name}`, async () => await checkPupil(contest, user, world));
     // Once the page agrees, the commands and REST must agree at once.
     await until(`the page of ${contest.name} agrees`, async () => await checkPage(contest, world).then(() => true));
+    if (contest.onNode !== null)
+      await until(`the node agrees in ${contest.name}`, async () => await checkStage(contest, world.node));
     if (contest.stage === "upcoming") continue;
     await checkCommands(contest, world.teacher);
     await checkRest(contest, world);
   }
 }
 
-async function checkPage(contest, { teacher }) {
-  const { status } = await teacher.ask(contest.id, "status");
-  assert.equal(status.name, contest.name);
-  if (contest.stage === "upcoming") return assert.ok(!Object.values(PHASES).includes(status.phase));
+async function checkStage({ id, name, stage, isPaused }, machine) {
+  const { status } = await machine.ask(id, "status");
+  const phase = Object.values(PHASES).find((each) => each === status.phase);
   assert.deepEqual(
-    [status.phase, status.paused, status.final],
-    [PHASES[contest.stage], contest.isPaused, contest.stage === "final"],
+    [status.name, phase, status.paused, status.final],
+    [name, PHASES[stage], isPaused, stage === "final"],
   );
+  return true;
+}
+
+async function checkPage(contest, { teacher }) {
+  await checkStage(contest, teacher);
+  if (contest.stage === "upcoming") return;
   const shown = ofContest((await teacher.ask(contest.id, "jury-submissions")).submissions);
   learnTimes(contest, shown);
   assert.deepEqual(shownOf(shown), expectedOf(counted(contest)));
@@ -57,9 +64,9 @@ export async function checkCommands(contest, machine) {
   const file = `${machine.root}.csv`;
   await run("grades", "--out", file);
   const [headings, ...rows] = (await readFile(file, "utf8")).split(/\r?\n/).map((line) => line.split(/[,;]/));
-  const [name, solved] = [/Name/, /^Solved$/].map((pattern) => headings.findIndex((each) => pattern.test(each)));
+  const solved = headings.indexOf("Solved");
   for (const user of new Set([...contest.signedIn, ...(contest.hasRoster ? Object.keys(PASSWORDS) : [])])) {
-    const grades = rows.filter((row) => row[name] === user).map((row) => row[solved]);
+    const grades = rows.filter((row) => row.includes(user)).map((row) => row[solved]);
     assert.deepEqual(grades, [solversOf(contest).includes(user) ? "1" : "0"], `the grade of ${user}`);
   }
 }

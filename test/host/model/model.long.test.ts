@@ -7,6 +7,7 @@ import { cp } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import * as fc from "fast-check";
+import { pageClient } from "../../../src/host/page.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { ACTION_NAMES, ACTIONS, BEGINNING, LEVELS } from "./actions.ts";
 import { bundledCommand } from "./bundle.ts";
@@ -15,7 +16,7 @@ import { World } from "./world.ts";
 
 const FIRST_SEED = Number(process.env["MODEL_SEED"] ?? 1);
 const RUNS = Number(process.env["MODEL_RUNS"] ?? 3);
-const STEPS = 24;
+const STEPS = 26;
 /** Most of the drawn actions do not apply, and are skipped. */
 const DRAWN_ACTIONS = 400;
 /** A sequence spends most of its time waiting. */
@@ -49,6 +50,8 @@ async function runSequence(t, seed, main, counts) {
 test("every acknowledged submission is everywhere, with its verdict and time", { concurrency: AT_ONCE }, async (t) => {
   const counts = Object.fromEntries([...ACTION_NAMES, ...LEVELS].map((name) => [name, 0]));
   const main = await bundledCommand(t);
+  // Otherwise each of the first processes would build the page.
+  await pageClient().files();
   const seeds = Array.from({ length: RUNS }, (_, index) => FIRST_SEED + index);
   await Promise.all(
     seeds.map(

@@ -37,7 +37,7 @@ test("page: first page: an invite as text, in a file, as a picture of its code",
     await page.getByText("this is not an invite").waitFor();
     assert.equal(await page.getByRole("button", { name: "Join" }).isDisabled(), true);
 
-    const file = page.locator("input[type=file]");
+    const file = page.locator("input[type=file]").first();
     const picture = Buffer.from(encodeQR(INVITE, "gif", { scale: 5 }));
     await file.setInputFiles({ name: "code.gif", mimeType: "image/gif", buffer: picture });
     await page.getByText("Valid invite for contest").waitFor();
