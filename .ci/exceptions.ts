@@ -59,8 +59,6 @@ export const EXCLUDED: Readonly<Record<string, string>> = {
   "test/web/organizer/setup/languages.long.test.ts": "no time within the limit: it adds the Go pack",
   "test/web/organizer/setup/real-packages.long.test.ts": "takes minutes to judge real packages",
   "test/web/organizer/setup/rehearsal.long.test.ts": "no time within the limit: it starts a whole network",
-  "test/web/organizer/whole-way.long.test.ts":
-    "no time within the limit: it repeats the steps of the other organizer tests",
 };
 
 const hasOutsideData = existsSync(new URL("../../shared", import.meta.url));

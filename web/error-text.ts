@@ -17,7 +17,7 @@ export function errorText(error: unknown): string {
   const name = String(code).replace(/^DIKAST_/, "") as Exclude<keyof Errors, "details">;
   const sentence = known?.[name] ?? (name.startsWith("REJECTED_") ? known?.REJECTED : undefined);
   if (known === undefined || sentence === undefined) return withoutCommands(String(message ?? error));
-  return [sentence, ...detailTexts(known.details, details ?? {})].join(" ");
+  return [sentence, ...detailTexts(known.details, details ?? {})].join(sentence.endsWith("。") ? "" : " ");
 }
 
 function detailTexts(words: Errors["details"], details: ErrorDetails): readonly string[] {

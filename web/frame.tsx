@@ -12,7 +12,17 @@ import { duration } from "./parts/time.tsx";
 import { route } from "./router.ts";
 import { unseen } from "./state/alerts.ts";
 import { isClass } from "./state/classroom.ts";
-import { clarifications, ended, hello, home, isArchived, isRestarting, nodeInfo, status } from "./state/contest.ts";
+import {
+  clarifications,
+  ended,
+  hello,
+  home,
+  isArchived,
+  isJudge,
+  isRestarting,
+  nodeInfo,
+  status,
+} from "./state/contest.ts";
 import { guest } from "./state/guest.ts";
 import { isHanging } from "./state/outbox.ts";
 import { isHiddenBoard, rules } from "./state/rules.ts";
@@ -35,7 +45,7 @@ const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] 
 const navigation = computed(() => {
   if (isArchived.value) return ["practice", ...NAVIGATION.filter((each) => each !== "network")] as const;
   if (hello.value?.organizes !== true)
-    return NAVIGATION.filter((each) => each !== "network" || !isClass.value || status.value?.role === "juror");
+    return NAVIGATION.filter((each) => each !== "network" || !isClass.value || isJudge.value);
   if (isClass.value && status.value?.role === "sage") return TEACHER_NAVIGATION;
   return status.value?.role === "sage" ? ORGANIZER_NAVIGATION : [...new Set([...ORGANIZER_NAVIGATION, ...NAVIGATION])];
 });

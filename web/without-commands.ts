@@ -5,6 +5,7 @@ const NAMES_A_COMMAND = /(?:^| )--[a-z]|`dikast |run dikast /;
 
 /** The first clause says what happened, and always stays. */
 export function withoutCommands(message: string): string {
-  const clauses = message.replaceAll(ASIDES, "").split(/(?=; |[.?] [A-Z`]|: `)/);
-  return clauses.filter((clause, index) => index === 0 || !NAMES_A_COMMAND.test(clause)).join("");
+  const clauses = message.replaceAll(ASIDES, "").split(/(?=; |[.?] [A-Z`]|: (?:run )?`)/);
+  const kept = clauses.filter((clause, index) => index === 0 || !NAMES_A_COMMAND.test(clause)).join("");
+  return message.endsWith(".") && !kept.endsWith(".") ? `${kept}.` : kept;
 }

@@ -11,6 +11,7 @@ import {
   decodeBody,
   supports,
 } from "../../src/model/index.ts";
+import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
 import { publish, setTimer, signed } from "../effects.ts";
 import { isSage } from "../joining/joining.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -65,10 +66,10 @@ export function onHosting(m: Machine, { at, pages, admission: word }: Hosting, s
   return ACCEPT;
 }
 
-/** True if the node is in the roster, is a sage, or shows an admission that a sage signed. */
+/** True if the node is in the roster, is a sage or a trusted judge, or shows an admission that a sage signed. */
 function belongs(m: Machine, node: NodeId, word: SignedMessage | null): boolean {
   if (isSage(m, node)) return true;
-  if (m.live !== null) return m.live.ledger.maps.members.has(node);
+  if (m.live !== null) return m.live.ledger.maps.members.has(node) || isTrustedJudge(m.live.ledger, node);
   if (word === null || word.kind !== ADMISSION_KIND || !isSage(m, word.signer)) return false;
   const value = decodeBody(ADMISSION_KIND, word.body);
   return value?.node === node && value.role !== "guest" && verifyMessage(m.config.verifier, m.contest, word);

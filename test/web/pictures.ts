@@ -4,7 +4,7 @@ import process from "node:process";
 import type { Page } from "playwright-core";
 import { seriousViolations } from "./accessibility.ts";
 
-const SETTLED = `(async () => {
+export const SETTLED = `(async () => {
   do await new Promise(requestAnimationFrame);
   while (document.getAnimations().some((each) => each instanceof CSSTransition));
 })()`;

@@ -24,6 +24,12 @@ export const home = computed(() => {
   return hello.value?.organizes === true ? "dashboard" : "problems";
 });
 
+/** A machine that only judges. One that joined with the judges' invite is an observer in the log. */
+export const isJudge = computed(() => {
+  const { role, secrecy } = status.value ?? {};
+  return guest.value === null && (role === "juror" || (role === "observer" && (secrecy?.judge ?? "no") !== "no"));
+});
+
 /** True while a known node restarts. The page keeps its state meanwhile. */
 export const isRestarting = signal(false);
 

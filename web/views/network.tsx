@@ -12,7 +12,7 @@ import { ResultBadge } from "../submissions/badge.tsx";
 import { onEvent } from "../events.ts";
 import { resource } from "../resource.ts";
 import { route } from "../router.ts";
-import { isSecret, labelOf, life, status, submissions } from "../state/contest.ts";
+import { isJudge, isSecret, labelOf, life, status, submissions } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
 import { now } from "../state/time.ts";
 import { networkTexts } from "../texts/en/network.ts";
@@ -40,6 +40,7 @@ function Overview() {
         )}
       </div>
       <p class="lead">{isSecret.value ? words.secretLead : words.lead}</p>
+      {isJudge.value && <BackupHost />}
       {shown.length === 0 ? (
         <p class="empty">{life.value === null ? words.noGroups : words.noClusters}</p>
       ) : (
@@ -90,7 +91,6 @@ function Overview() {
         </section>
         {guest.value == null && <Connections />}
       </div>
-      {guest.value == null && status.value?.role === "juror" && <BackupHost />}
     </div>
   );
 }

@@ -64,7 +64,11 @@ export function closedReason(node: ServiceNode): string | null {
 }
 
 export function hostOf({ state: { live } }: ServiceNode, node: NodeId, addresses: readonly string[]): GuestHost {
-  return { node, name: (live && displayNameOf(live.ledger.maps, node)) ?? "", addresses };
+  return {
+    node,
+    name: (live && displayNameOf(live.ledger.maps, node)) ?? live?.ledger.secrecy.judges.get(node)?.name ?? "",
+    addresses,
+  };
 }
 
 export function otherHosts(node: ServiceNode): readonly GuestHost[] {

@@ -56,7 +56,7 @@ interface Reply {
 
 export type GuestServingOperations = TypesOf<Guests["operations"]>;
 
-/** Adds the switch to the node's page. */
+/** Adds the switch to the node's page. Any machine can be a second host, so its owner need not be an organizer. */
 export class Guests extends OrganizerBackend {
   readonly #options: GuestsOptions;
   readonly #servers: GuestServers;
@@ -67,11 +67,11 @@ export class Guests extends OrganizerBackend {
   #previous: SavedGuests | undefined;
 
   readonly operations = {
-    guests: backendOperation({ request: nothing, allow: ["organizer"], run: (): Reply => this.#reply() }),
+    guests: backendOperation({ request: nothing, allow: ["owner"], run: (): Reply => this.#reply() }),
     /** `publicAddress` is HOST, HOST:PORT or a URL, and `tls` is in PEM. Null removes either, and both are stored. */
     "serve-guests": backendOperation({
       request: v.object({ isOn: v.boolean(), publicAddress: v.nullish(text(300)), tls: v.nullish(tlsFiles) }),
-      allow: ["organizer"],
+      allow: ["owner"],
       run: async (_, { isOn, publicAddress = this.#saved.publicAddress, tls: given }): Promise<Reply> => {
         // A lesson that follows a homework takes after the last lesson, and the other way round.
         const isNew = this.#previous !== undefined;
@@ -227,6 +227,7 @@ function checkCertificate(tls: NonNullable<SavedGuests["tls"]>): void {
     if (tls.cert === "" || tls.key === "") throw new Error("a file is empty");
     createSecureContext(tls);
   } catch (error) {
-    throw new ApiError("DIKAST_TLS", `this is not a certificate with a matching key: ${(error as Error).message}`);
+    const advice = "choose two PEM files that belong together, with a key that needs no password";
+    throw new ApiError("DIKAST_TLS", `this is not a certificate with a matching key; ${advice}`, { cause: error });
   }
 }

@@ -1,96 +1,294 @@
-/** Follows docs/guides/homework.md in Chromium, with a real sage, the real sandbox and two guests. */
+/**
+ * One teacher, one laptop and two classes. Class 9b gets homework over HTTPS, as homework.md says, and works on it
+ * while 9c has the lesson of classroom.md, with a second host. The names of the controls come from the guides.
+ */
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
-import path from "node:path";
+import { execFileSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { type AddressInfo, createServer } from "node:net";
+import { once } from "node:events";
 import { test } from "node:test";
-import { lineOf, run, type Running, start } from "../../support/command.ts";
-import { writeFolder } from "../../support/folders.ts";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
-import { enter, write } from "../guests/actions.ts";
-import { checkView } from "../pictures.ts";
-import { problemFiles } from "./dashboard/hall.ts";
+import type { Page } from "playwright-core";
+import { run } from "../../support/command.ts";
+import { writeTree } from "../../support/trees.ts";
+import { NO_BROWSER } from "../browser.ts";
+import { write } from "../guests/actions.ts";
+import { readGuide } from "./guide.ts";
+import { downloadedRows, inspect, openLaptop, submit } from "./setup/laptop.ts";
+import { User } from "./user.ts";
 
-const LONG_MS = 60_000;
+const skip = NO_BROWSER || (!existsSync("/usr/bin/openssl") && "there is no openssl to make a certificate");
+const RIGHT = "print(2 * int(input()))\n";
+const HALF = "print(2 * abs(int(input())))\n";
+const PROBLEM = {
+  "statement.md": "# Doubling\n\nRead $n$, and print $2n$.\n",
+  ...Object.fromEntries(
+    Object.entries({ sample: 1, 1: 7, 2: -4 }).flatMap(([name, n]) => [
+      [`${name}.in`, `${n}\n`],
+      [`${name}.out`, `${2 * n}\n`],
+    ]),
+  ),
+};
+/** A pupil's device whose clock is five minutes ahead. */
+const WRONG_CLOCK = "{ const now = Date.now; Date.now = () => now() + 300_000; }";
 
-test("homework: a pupil starts, solves, gets extra time and an override", { skip: NO_BROWSER }, async (t) => {
-  const guide = await readFile(new URL("../../../docs/guides/homework.md", import.meta.url), "utf8");
-  const [, yaml] = /```yaml\n([^`]+)```/.exec(guide);
-  const folder = await writeFolder({
-    "contest/contest.yaml": `name: Week 3\nlanguages: [python3]\n${yaml}`,
-    ...problemFiles("sum", "Sum"),
-  });
-  const data = ["--json", "--data-dir", path.join(folder.directory, "sage")];
-  const local = ["--listen", "/ip4/127.0.0.1/tcp/0", "--guests", "127.0.0.1:0"];
-  const running: Running[] = [
-    start(["sage", "--contest", path.join(folder.directory, "contest"), ...local, ...data], {}, 900_000),
-  ];
-  t.after(async () => {
-    for (const { process: child } of running) child.kill("SIGINT");
-    await Promise.all(running.map(({ ended }) => ended));
-    await folder[Symbol.asyncDispose]();
-  });
-  const { guests } = await lineOf(running[0], "ready", LONG_MS);
-  const browser = await startBrowser();
-  t.after(async () => await browser.close());
-  const errors: string[] = [];
-  const visit = async (address: string) => {
-    const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, reducedMotion: "reduce" });
-    page.setDefaultTimeout(LONG_MS);
-    page.on("pageerror", ({ message }) => errors.push(message));
-    await page.goto(address);
-    return page;
+async function freePort(): Promise<string> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), "close");
+  return String(port);
+}
+
+/** The steps of classroom.md, in one contest's tab. */
+async function lessonIn(page: Page) {
+  const { next, names } = await readGuide("classroom");
+  const teacher = new User(page);
+  const button = (name = next()) => page.getByRole("button", { name, exact: true });
+  const confirm = async (name = next()) => {
+    await teacher.press(name, page.getByRole("dialog"));
+    await page.getByRole("dialog").waitFor({ state: "detached" });
   };
-  const ada = await visit(guests[0]);
-  await enter(ada, "Ada");
-  await ada.getByText("The problems will appear here when the contest starts.").waitFor();
-  assert.equal((await run("open", ...data)).code, 0);
-  await ada.getByRole("button", { name: "Start" }).waitFor();
-  await ada.getByText("1:30:00").waitFor();
-  await checkView(ada, "start");
-  const grace = await visit(guests[0]);
-  await enter(grace, "Grace");
-  await grace.getByRole("link", { name: "Scoreboard" }).click();
-  await grace.getByRole("button", { name: "Start" }).waitFor();
+  const tab = (name = next()) => page.getByRole("navigation", { name: "Contest" }).getByRole("link", { name });
+  const create = async (name: string, problem: string, list: string) => {
+    await page.getByRole("link", { name: next(), exact: true }).click();
+    await page.getByLabel("Contest name").fill(name);
+    await page.getByRole("radio", { name: new RegExp(`^${next()}`) }).click();
+    await button().click();
+    await teacher.pick(button(), problem);
+    await confirm();
+    await teacher.pick(button(), list);
+    await confirm(next().replace("25", "3"));
+  };
+  /** Returns the address, username and password on each pupil's card. */
+  const printCards = async (...pupils: readonly string[]) => {
+    await page.evaluate(() => void (window.print = () => {}));
+    await button().click();
+    await page.locator(".login-cards article").first().waitFor({ state: "attached" });
+    const card = (name: string) => page.locator(".login-cards article").filter({ hasText: name }).locator("dd");
+    return await Promise.all(pupils.map(async (name) => await card(name).allTextContents()));
+  };
+  /** Drops the steps that classroom.long.test.ts takes, up to the named one. */
+  const skipTo = (name: string) => void names.splice(0, names.indexOf(name));
+  return { page, next, names, button, confirm, tab, create, printCards, skipTo };
+}
 
-  await ada.getByRole("button", { name: "Start" }).click();
-  await ada
+async function signIn(page: Page, [, username, password]: readonly string[], labels: readonly string[]): Promise<Page> {
+  await page.getByLabel(labels[0], { exact: true }).fill(username);
+  await page.getByLabel(labels[1], { exact: true }).fill(password);
+  await page.getByRole("button", { name: labels[2], exact: true }).click();
+  await page.getByRole("timer").waitFor();
+  return page;
+}
+
+/** By how many ms the countdown shows too much, at the best of five ticks. A busy machine only ever draws them late. */
+async function countdownError(page: Page, endsAt: number): Promise<number> {
+  const ticks = await page
     .getByRole("timer")
-    .getByText(/^1:(29|30):/)
-    .waitFor();
-  await ada.getByRole("link", { name: "Sum" }).click();
-  await write(ada, "print(41)\n");
-  await ada.getByRole("button", { name: "Submit" }).click();
-  await ada.getByText("Wrong answer").first().waitFor();
+    .locator("strong")
+    .evaluate(async (element) => {
+      const seen: [string, number][] = [];
+      while (seen.length < 5) {
+        await new Promise((resolve) =>
+          new MutationObserver(resolve).observe(element, { characterData: true, childList: true, subtree: true }),
+        );
+        seen.push([element.textContent, new Date().getTime()]);
+      }
+      return seen;
+    });
+  const errors = ticks.map(
+    ([text, at]) => 1000 * text.split(":").reduce((sum, part) => 60 * sum + Number(part), 0) - (endsAt - at),
+  );
+  return Math.min(...errors);
+}
 
-  running.push(start(["web", "--no-open", ...data]));
-  const teacher = await visit((await lineOf(running[1], "page", LONG_MS)).address);
-  await teacher.getByRole("heading", { name: "Started: 1 of 2" }).waitFor();
-  await teacher.getByRole("link", { name: "Teams" }).click();
-  await teacher.getByRole("link", { name: "Ada" }).click();
-  await teacher.getByRole("button", { name: "Extra time" }).click();
-  await teacher.getByLabel("Extra minutes in total").fill("30");
-  await checkView(teacher, "extra-time");
-  await teacher.getByLabel("Extra minutes in total").press("Enter");
-  await ada
-    .getByRole("timer")
-    .getByText(/^1:5\d:/)
-    .waitFor();
-  await teacher.getByRole("link", { name: "Wrong answer" }).click();
-  await teacher.getByRole("button", { name: "Override" }).click();
-  await teacher.getByLabel("Verdict").selectOption("AC");
-  await teacher.getByLabel("Reason").fill("off by one in my answer file");
-  await teacher.getByLabel("Reason").press("Enter");
-  await ada.locator(".toasts").getByText("off by one in my answer file").click();
-  await ada.getByText("The jury changed this result. The judges had found: Wrong answer.").waitFor();
-  await checkView(ada, "overridden");
-  await teacher.getByRole("link", { name: "Dashboard" }).click();
-  await teacher.getByText("(+30:00)").waitFor();
-  await checkView(teacher, "dashboard");
+test("homework for one class runs during the lesson of another, and each gets its own grades", { skip }, async (t) => {
+  const { at, command, commandOn, stop, newPage } = await openLaptop(t);
+  await writeTree(at("doubling"), PROBLEM);
+  await writeFile(at("9b.csv"), "Last name;First name\nAlpha;Zoë\nBeta;Mei\nGamma;Ada\n");
+  await writeFile(at("9c.csv"), "Name\nTom\nIda\nBen\n");
+  const kind = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=home".split(" ");
+  const files = ["-addext", "subjectAltName=DNS:localhost", "-keyout", at("key.pem"), "-out", at("cert.pem")];
+  execFileSync("openssl", [...kind, ...files], { stdio: "ignore" });
+  const guide = await readGuide("homework");
+  const data = ["--data-dir", at("data")];
 
-  assert.equal(await grace.getByText("Ada").count(), 0);
-  await grace.getByRole("button", { name: "Start" }).click();
-  await grace.getByRole("link", { name: "Sum" }).waitFor();
-  await grace.getByRole("link", { name: "Scoreboard" }).click();
-  await grace.getByText("Ada").waitFor();
-  assert.deepEqual(errors, []);
+  // The homework of 9b.
+  const work = await lessonIn(await command("web"));
+  const home = work.page.url();
+  await work.create("Homework 9b", at("doubling"), at("9b.csv"));
+  const setDuration = async (label: string, parts: Record<string, string>) => {
+    for (const [unit, value] of Object.entries(parts)) await work.page.getByLabel(`${label}: ${unit}`).fill(value);
+    await Promise.all([work.page.waitForResponse(/\/node\//), work.page.keyboard.press("Enter")]);
+  };
+  await setDuration(guide.next(), { days: "7", minutes: "0" });
+  await setDuration(guide.next(), { minutes: "90" });
+  await work.button().click();
+  await work.page.getByRole("radio", { name: guide.next() }).click();
+  await work.page.getByLabel(guide.next()).fill("localhost");
+  await work.page.getByLabel("Port", { exact: true }).fill(await freePort());
+  await inspect(work.page, "far-opening");
+  await work.confirm();
+  await work.page.locator(".guests-address", { hasText: "http://localhost:" }).waitFor();
+  await work.button(guide.next()).click();
+  await work.page.getByLabel(guide.next()).setInputFiles(at("cert.pem"));
+  const [key, save] = [work.page.getByLabel(guide.next()), guide.next()];
+  await key.setInputFiles(at("9b.csv"));
+  await work.button(save).click();
+  await work.page.getByRole("alert").getByText("this is not a certificate with a matching key").waitFor();
+  await inspect(work.page, "https");
+  await key.setInputFiles(at("key.pem"));
+  await work.confirm(save);
+  await work.page.locator(".guests-address", { hasText: "https://localhost:" }).waitFor();
+  const cards9b = await work.printCards("Zoë", "Mei");
+  assert.match(cards9b[0][0], /^https:\/\/localhost:\d+/);
+  await inspect(work.page, "far-invite");
+  const atHome = async (locale: string) => await newPage(cards9b[0][0], { locale, ignoreHTTPSErrors: true });
+  const zoe = await signIn(await atHome("en-GB"), cards9b[0], [work.next(), work.next(), work.next()]);
+  await work.button().click();
+  await work.confirm();
+
+  // The lesson of 9c, in a second tab.
+  const lesson = await lessonIn(await work.page.context().newPage());
+  await lesson.page.goto(home);
+  await lesson.create("Lesson 9c", at("doubling"), at("9c.csv"));
+  await lesson.button().click();
+  await lesson.confirm();
+  await lesson.page.locator(".guests-address", { hasText: "http://127.0.0.1:" }).waitFor();
+  assert.equal(await lesson.page.getByText("The address has changed").count(), 0);
+  const [card] = await lesson.printCards("Ida");
+  const ida = await signIn(await newPage(card[0], {}, WRONG_CLOCK), card, [
+    lesson.next(),
+    lesson.next(),
+    lesson.next(),
+  ]);
+
+  await lesson.page.getByText("Judges' invite", { exact: true }).click();
+  const invite = await lesson.page.getByRole("textbox", { name: "Judges' invite" }).inputValue();
+  const spare = await commandOn("spare", "web");
+  await spare.getByRole("textbox", { name: /invite/i }).fill(invite);
+  await spare.getByLabel("Your name on the scoreboard").fill("Spare laptop");
+  await spare.getByRole("button", { name: "Join", exact: true }).click();
+  await spare.getByRole("link", { name: "Network" }).click();
+  await spare.getByRole("button", { name: "Turn off guest access" }).click();
+  await spare.getByRole("button", { name: "Turn on guest access" }).click();
+  await lesson.button().click();
+  await lesson.confirm();
+  await t.test("a judge's machine becomes the second host", async () => {
+    await lesson.page.getByText("If this machine fails, guests will switch to Spare laptop").waitFor();
+    await inspect(spare, "second-host");
+    assert.doesNotMatch(await lesson.page.locator("main").innerText(), / --[a-z]/);
+  });
+
+  await t.test("a guest's countdown follows the contest's clock, not the device's", async () => {
+    await ida.getByRole("link", { name: "Doubling" }).waitFor();
+    const { endsAt } = JSON.parse((await run("status", "--json", "--contest", "Lesson 9c", ...data)).stdout).status;
+    const errorMs = await countdownError(ida, endsAt);
+    t.diagnostic(`the guest's countdown differs by ${errorMs} ms`);
+    // The seconds are rounded down, which alone hides up to one.
+    assert.ok(errorMs < 1000 && errorMs > -2000, `${errorMs} ms`);
+  });
+
+  await t.test("both classes work at the same time", async () => {
+    await zoe.getByText("1:30:00").waitFor();
+    await inspect(zoe, "start");
+    await zoe.getByRole("button", { name: guide.next(), exact: true }).click();
+    await zoe
+      .getByRole("timer")
+      .getByText(/^1:(29|30):/)
+      .waitFor();
+    const submitButton = lesson.next();
+    await submit(zoe, HALF, submitButton);
+    await submit(ida, RIGHT, submitButton);
+    await zoe.locator(".mine").getByText("50/100").waitFor();
+    await ida.locator(".mine").getByText("100/100").waitFor();
+    await lesson.tab().click();
+    await lesson.page.locator(".class-grid").getByRole("link", { name: "100 1 attempt" }).waitFor();
+    assert.deepEqual(await lesson.page.locator(".class-grid tbody th a").allInnerTexts(), ["Tom", "Ida", "Ben"]);
+  });
+
+  await t.test("extra time lengthens a window, and a restart gives a new one", async () => {
+    await work.tab(guide.next()).click();
+    await work.page.locator(".class-grid").getByRole("link", { name: "50 1 attempt" }).waitFor();
+    await inspect(work.page, "homework-class");
+    await work.page.getByRole("link", { name: "Zoë Alpha" }).click();
+    await work.page.getByRole("heading", { name: "Zoë Alpha" }).waitFor();
+    await work.button(guide.next()).click();
+    await work.page.getByLabel(guide.next()).fill("30");
+    await work.confirm(guide.next());
+    await zoe
+      .getByRole("timer")
+      .getByText(/^1:5\d:/)
+      .waitFor();
+    await work.button(guide.next()).click();
+    await inspect(work.page, "restart");
+    await work.confirm(guide.next());
+    await zoe.getByText("1:30:00").waitFor();
+    await zoe.getByRole("button", { name: guide.next(), exact: true }).click();
+    await zoe
+      .getByRole("timer")
+      .getByText(/^1:(29:[3-5]|30:)/)
+      .waitFor();
+    await zoe.getByText("Total: 50/100 points").waitFor();
+    await submit(zoe, RIGHT);
+    await zoe.locator(".mine").getByText("100/100").waitFor();
+    assert.deepEqual(guide.names, [], "the test has done every step of homework.md");
+  });
+
+  await t.test("the checker's explanation and a refusal have their parameters in Chinese", async () => {
+    const mei = await signIn(await atHome("zh-CN"), cards9b[1], ["用户名", "密码", "登录"]);
+    await mei.getByRole("button", { name: "开始", exact: true }).waitFor();
+    await inspect(mei, "start-zh");
+    await mei.getByRole("button", { name: "开始", exact: true }).click();
+    await mei.getByRole("link", { name: "Doubling" }).click();
+    await mei.getByLabel("语言", { exact: true }).selectOption("python3");
+    await write(mei, "print(3)\n");
+    await mei.getByRole("button", { name: "运行", exact: true }).click();
+    await mei.getByText('第 1 行：期望 "2"，实际为 "3"。').waitFor();
+    await write(mei, `#${"x".repeat(140_000)}`);
+    await mei.getByRole("button", { name: "提交", exact: true }).click();
+    await mei.locator(".toasts").getByText("程序超过了长度限制。上限为 128 KiB。").waitFor();
+  });
+
+  await t.test("when the laptop fails, the lesson's pupils switch to the second host", async () => {
+    await stop("data", "SIGKILL");
+    await ida.waitForURL(({ origin }) => !card[0].startsWith(origin));
+    await ida.getByText("print(2 * int(input()))").first().waitFor();
+  });
+
+  await t.test("after a restart, each class has its own grades in the order of its list", async () => {
+    const page = await command("web");
+    const grades = async (name: string) => {
+      await page.locator(".contests li", { hasText: name }).getByRole("button").last().click();
+      const { tab, button, confirm, skipTo, names } = await lessonIn(page);
+      skipTo("Grades");
+      await tab().click();
+      await button().click();
+      await confirm();
+      const rows = await downloadedRows(page, async () => await button().click());
+      assert.deepEqual(names, []);
+      await page.locator(".to-home").click();
+      return rows.map((row) => row.slice(0, 3));
+    };
+    assert.deepEqual((await grades("Lesson 9c")).slice(1), [
+      ["Tom", 0, 0],
+      ["Ida", 100, 100],
+      ["Ben", 0, 0],
+    ]);
+    const expected = [
+      ["Last name", "First name", "A. Doubling"],
+      ["Alpha", "Zoë", 100],
+      ["Beta", "Mei", 0],
+      ["Gamma", "Ada", 0],
+    ];
+    assert.deepEqual(await grades("Homework 9b"), expected);
+  });
+
+  await t.test("grades from an archive have the class list on this machine", async () => {
+    const exported = await run("export", "--archive", at("9b.dikast-archive"), "--contest", "Homework 9b", ...data);
+    assert.equal(exported.code, 0, exported.stderr);
+    const { stdout } = await run("grades", at("9b.dikast-archive"), ...data);
+    assert.match(stdout, /Last name.*\n.*Alpha.*Zoë.*100.*\n.*Beta.*\n.*Gamma/);
+  });
 });

@@ -2,9 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openDashboard } from "../../../scripts/screenshots/dashboard.ts";
+import { spreadsheetOf } from "../../../src/archive/spreadsheet.ts";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { hashOf } from "../contest.ts";
+import { checkView } from "../pictures.ts";
 import { leave, newContext } from "./browser.ts";
 
 test("page: dashboard: its old path, recent activity, Enter in a dialog, and the end", {
@@ -48,4 +50,34 @@ test("page: dashboard: announcements render Markdown, and an error toast goes aw
   await page.locator(".toast.tone-bad").waitFor();
   await page.clock.fastForward(8_000);
   await page.locator(".toast").waitFor({ state: "detached", timeout: 2_000 });
+});
+
+test("page: grades: disputed submissions can be reviewed, and the download can wait for the last verdict", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  let caveats = [
+    { type: "unjudged", count: 2 },
+    { type: "disputes", count: 1 },
+  ];
+  const stage = await openDashboard({
+    caveats: () => ({ type: "caveats", caveats }),
+    "jury-submissions": { type: "jury-submissions", total: 0, submissions: [] },
+    grades: async () => await spreadsheetOf("grades", [["Name"]], []),
+  });
+  t.after(async () => await leave(stage));
+  const asked = (name: string) => stage.asked.filter(({ operation }) => operation === name);
+  const page = await (await newContext()).newPage();
+  await page.goto(stage.address);
+  await page.getByRole("link", { name: "Results" }).click();
+  await page.locator(".caveats li", { hasText: "dispute" }).getByRole("link", { name: "Review" }).click();
+  await eventually("the list is filtered", () => asked("jury-submissions").at(-1)?.request.verdict === "disputed");
+
+  await page.goBack();
+  await page.getByRole("button", { name: "Wait, then download" }).first().click();
+  await checkView(page, "caveats");
+  assert.equal(asked("grades").length, 0);
+  caveats = [];
+  const download = page.waitForEvent("download");
+  stage.emit({ type: "changed", what: ["caveats"] });
+  assert.equal((await download).suggestedFilename(), "grades.xlsx");
 });

@@ -196,7 +196,7 @@ function TimeLeft({ team }: { readonly team: NodeId }) {
   return (
     <td>
       <span class="class-time">
-        {startedAt === null ? juryTexts().notStarted : left} <ExtraTimeButton of={own} />
+        <span>{startedAt === null ? juryTexts().notStarted : left}</span> <ExtraTimeButton of={own} />
       </span>
     </td>
   );

@@ -2,6 +2,7 @@
 import type { JudgeView } from "../../../sessions/index.ts";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { resource } from "../../resource.ts";
+import { life, status } from "../../state/contest.ts";
 import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
@@ -42,8 +43,9 @@ function Judge({ judge: { node, name, state, slots } }: { readonly judge: JudgeV
   return (
     <li>
       <span class={`verdict tone-${slots === null ? "quiet" : "good"}`}>{words.states[state]}</span>
-      <strong>{name}</strong>
-      <span class="muted">{slots === null ? words.offline : words.slots(slots)}</span>
+      <strong>{node === status.value?.node ? words.here : name}</strong>
+      {/* Judges report only from the start on. */}
+      {life.value !== null && <span class="muted">{slots === null ? words.offline : words.slots(slots)}</span>}
       {state !== "sage" && (
         <ActionButton
           confirm={{ title: action, text: asks(name), yes: action }}

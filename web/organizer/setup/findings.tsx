@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { SetupFinding } from "../../../src/api/operations/index.ts";
 import { applyFix, fixOf } from "./state.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
+import { withoutCommands } from "../../without-commands.ts";
 import { base64Of } from "./upload.ts";
 
 interface Group {
@@ -48,7 +49,8 @@ export function Findings({
 const PREDICATE =
   /^(?:is|are|was|were|has|have|had|holds?|must|needs?|got|ends?|cannot|can|would|does|do|names?|says?|lacks?|takes?) /;
 
-function wholeSentence({ message, file, line }: SetupFinding, problem: string | null): string {
+function wholeSentence({ message: said, file, line }: SetupFinding, problem: string | null): string {
+  const message = withoutCommands(said);
   const place = problem !== null && file.startsWith(`${problem}/`) ? file.slice(problem.length + 1) : file;
   const where = line === null ? place : `${place}:${line}`;
   return PREDICATE.test(message) ? `${where} ${message}.` : `${sentence(message)} (${where}).`;

@@ -7,6 +7,7 @@ import { controlOf, type Section, SECTIONS, type Setting, settingsIn } from "../
 import { call } from "../../node.ts";
 import { Control, type Value } from "./setting-controls.tsx";
 import { attempt } from "./state.ts";
+import { withoutCommands } from "../../without-commands.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
 const MORE_SECTIONS = (Object.keys(SECTIONS) as Section[]).filter(
@@ -57,7 +58,7 @@ function Field({ row, making }: { readonly row: Setting; readonly making: Setup 
   const [name] = row.keys;
   const help =
     row.ifOmitted === undefined || row.control === "languages" ? row.help : `${row.help} Default: ${row.ifOmitted}.`;
-  const text = setupTexts().settings.keys[name] ?? { name: row.label, more: help };
+  const text = setupTexts().settings.keys[name] ?? { name: row.label, more: withoutCommands(help) };
   const id = useId();
   const [error, setError] = useState("");
   const save = async (value: Value): Promise<void> => {

@@ -6,5 +6,6 @@ export const connections: Translation<typeof connectionTexts> = {
   summary: (direct, relayed) => `${direct} direkt, ${relayed} über ein Relay`,
   direct: "Direkt",
   relayed: (relay) => `Über ${relay}`,
+  dependents: (count) => `Rechner, die über diesen verbunden sind und ohne ihn die Verbindung verlieren: ${count}.`,
   trouble: (cause) => `Netzwerkproblem: ${cause}`,
 };

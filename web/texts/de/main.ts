@@ -252,6 +252,7 @@ export const main: Translation<typeof t> = {
     restoreTemplate: "Standard wiederherstellen",
   },
   run: {
+    busy: "Der Rechner ist überlastet, daher wurde dein Programm gestoppt. Versuche es gleich noch einmal.",
     panel: "Ergebnisse",
     samples: "Beispiele",
     own: "Eigene Tests",

@@ -252,6 +252,7 @@ export const main: Translation<typeof t> = {
     restoreTemplate: "Restaurar la original",
   },
   run: {
+    busy: "La máquina está demasiado ocupada, así que se detuvo tu programa. Vuelve a intentarlo en un momento.",
     stress: "Prueba de estrés",
     hintTouch: "Pulsa Ejecutar para probar tu código.",
     panel: "Resultados",

@@ -6,5 +6,6 @@ export const connections: Translation<typeof connectionTexts> = {
   summary: (direct, relayed) => `Directes : ${direct} ; relayées : ${relayed}`,
   direct: "Directe",
   relayed: (relay) => `Relayée par ${relay}`,
+  dependents: (count) => `Machines qui dépendent de celle-ci et seront coupées si elle s’arrête : ${count}.`,
   trouble: (cause) => `Problème de réseau : ${cause}`,
 };

@@ -250,6 +250,7 @@ export const main: Translation<typeof t> = {
     restoreTemplate: "Rétablir le modèle par défaut",
   },
   run: {
+    busy: "La machine est surchargée : votre programme a été arrêté. Réessayez dans un instant.",
     panel: "Résultats",
     samples: "Exemples",
     own: "Tests personnels",

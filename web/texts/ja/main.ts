@@ -236,6 +236,7 @@ export const main: Translation<typeof t> = {
     restoreTemplate: "初期設定に戻す",
   },
   run: {
+    busy: "マシンが混み合っているため、プログラムを停止しました。少し待ってからもう一度お試しください。",
     panel: "結果",
     samples: "サンプル",
     own: "コードテスト",

@@ -6,5 +6,6 @@ export const connections: Translation<typeof connectionTexts> = {
   summary: (direct, relayed) => `Diretas: ${direct}; retransmitidas: ${relayed}`,
   direct: "Direta",
   relayed: (relay) => `Retransmitida por ${relay}`,
+  dependents: (count) => `Máquinas que dependem desta e perdem a conexão se ela parar: ${count}.`,
   trouble: (cause) => `Problema de rede: ${cause}`,
 };

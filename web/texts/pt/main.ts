@@ -247,6 +247,7 @@ export const main: Translation<typeof t> = {
     restoreTemplate: "Restaurar o padrão",
   },
   run: {
+    busy: "A máquina está sobrecarregada, por isso seu programa foi interrompido. Tente de novo em instantes.",
     panel: "Resultados",
     samples: "Exemplos",
     own: "Meus testes",

@@ -6,5 +6,6 @@ export const connections: Translation<typeof connectionTexts> = {
   summary: (direct, relayed) => `Прямых: ${direct}, через посредника: ${relayed}`,
   direct: "Прямое",
   relayed: (relay) => `Через ${relay}`,
+  dependents: (count) => `Узлов, которые потеряют связь, если этот компьютер остановится: ${count}.`,
   trouble: (cause) => `Проблема с сетью: ${cause}`,
 };

@@ -6,5 +6,6 @@ export const connections: Translation<typeof connectionTexts> = {
   summary: (direct, relayed) => `直连 ${direct} 个，中继 ${relayed} 个`,
   direct: "直连",
   relayed: (relay) => `经 ${relay} 中继`,
+  dependents: (count) => `有 ${count} 个节点依赖这台机器，它停止后这些节点将断开连接。`,
   trouble: (cause) => `网络故障：${cause}`,
 };

@@ -233,6 +233,7 @@ export const main: Translation<typeof t> = {
     restoreTemplate: "恢复默认",
   },
   run: {
+    busy: "机器太忙，你的程序已被停止。请稍后再试。",
     panel: "结果",
     samples: "样例",
     own: "自定义测试",

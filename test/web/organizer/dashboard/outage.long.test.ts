@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eventually } from "../../../support/eventually.ts";
 import { NO_BROWSER, startBrowser } from "../../browser.ts";
+import { checkView } from "../../pictures.ts";
 import { Hall, RIGHT } from "./hall.ts";
 
 const LONG_MS = 90_000;
@@ -39,6 +40,13 @@ test("a fork is shown to all, and the organizer accepts a delayed submission", {
   await organizer.goto(await hall.page("sage"));
   await organizer.getByRole("heading", { name: "Warnings" }).waitFor();
 
+  await organizer.getByRole("link", { name: "Results", exact: true }).click();
+  await organizer.getByRole("button", { name: "Finalize results" }).click();
+  await organizer.getByRole("dialog").getByText("This machine can reach only").waitFor();
+  await checkView(organizer, "cut-off");
+  await organizer.keyboard.press("Escape");
+  await organizer.getByRole("link", { name: /^Dashboard/ }).click();
+
   await network.startParticipant("p1");
   const stale = new Set();
   t.after(
@@ -54,6 +62,8 @@ test("a fork is shown to all, and the organizer accepts a delayed submission", {
   await team.goto(new URL(`/submissions/${late}`, team.url()).href);
   await team.getByText("no one could confirm that time").waitFor();
   await organizer.getByText("submission was delayed").click();
+  await organizer.getByRole("heading", { name: "Merged after a network outage" }).waitFor();
+  await checkView(organizer, "merged");
   await organizer.getByRole("button", { name: "Accept claimed time" }).click();
   await organizer.getByRole("dialog").getByRole("button", { name: "Accept claimed time" }).click();
   await team.getByText("no one could confirm that time").waitFor({ state: "detached" });

@@ -32,13 +32,6 @@ export async function finalize(user: User): Promise<void> {
   await user.page.getByText("The results are final.").waitFor();
 }
 
-export async function beginCeremony(user: User): Promise<void> {
-  await go(user, "Results");
-  await user.click(user.page.getByRole("link", { name: "Open the ceremony" }));
-  await user.press("Start");
-  await user.page.locator(".ceremony").waitFor();
-}
-
 /** Steps to the end and returns the text of each award. */
 export async function finishCeremony({ page }: User): Promise<readonly string[]> {
   const honoured: string[] = [];

@@ -3,11 +3,12 @@
  * where they are in bold, so the test fails when the guide and the page disagree.
  */
 import assert from "node:assert/strict";
-import { readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { writeTree } from "../../../support/trees.ts";
 import { NO_BROWSER } from "../../browser.ts";
 import { codeIn } from "../../guests/actions.ts";
+import { readGuide } from "../guide.ts";
 import { User } from "../user.ts";
 import { downloadedRows, inspect, openLaptop, submit } from "./laptop.ts";
 
@@ -34,19 +35,8 @@ const FOLDER = {
   ),
 };
 
-async function readGuide() {
-  const text = await readFile(new URL("../../../../docs/guides/classroom.md", import.meta.url), "utf8");
-  const steps = text
-    .split(/^(?=## )/m)
-    .filter((section) => /^## \d/.test(section))
-    .join("");
-  const commands = [...steps.matchAll(/```sh\n([^`]*)```/g)].flatMap(([, block]) => block.trim().split("\n"));
-  const names = [...steps.matchAll(/\*\*([^*]+)\*\*/g)].map(([, name]) => name.replaceAll(/\s+/g, " "));
-  return { commands, names, next: () => names.shift() ?? assert.fail("the guide has fewer steps than the test") };
-}
-
 test("the classroom guide leads from a class list and a folder of tests to grades", { skip: NO_BROWSER }, async (t) => {
-  const { commands, names, next } = await readGuide();
+  const { commands, names, next } = await readGuide("classroom");
   const { at, command, newPage } = await openLaptop(t);
   await writeTree(at("aplusb"), FOLDER);
   await writeFile(at("9b.csv"), `\uFEFFName;Class\r\n${PUPILS.map((name) => `${name};9b\r\n`).join("")}`);

@@ -31,6 +31,7 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
     await page.getByRole("banner").getByText("Contest over").waitFor();
     await open("Grades");
     await page.getByText("Scoreboard, exports and finalizing").click();
+    await page.getByText("only this machine can read its grades").waitFor();
     const [download] = await Promise.all([page.waitForEvent("download"), user.press("Download: Archive")]);
     await download.saveAs(at(archive));
   };
@@ -78,13 +79,6 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
 
   await openRegistration(user);
   const address = await page.locator(".guests-address").innerText();
-  for (const entered of ["https://club.example.org", ""]) {
-    await user.press("Access from home and HTTPS");
-    await dialog().getByLabel("Public address").fill(entered);
-    await inspect(page, "guest-access");
-    await user.press("Save", dialog());
-    await page.locator(".guests-address", { hasText: entered || address }).waitFor();
-  }
   const ada = await newPage(address);
   await ada.getByText("Join without a login").click();
   await ada.getByLabel("Your name on the scoreboard").fill("Ada");

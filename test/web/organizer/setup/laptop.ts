@@ -3,13 +3,14 @@ import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
 import path from "node:path";
 import type { TestContext } from "node:test";
-import type { Page } from "playwright-core";
+import type { BrowserContextOptions, Page } from "playwright-core";
 import { readZip, SUBMISSION_ZIP } from "../../../../src/packages/archive/index.ts";
-import { lineOf, start } from "../../../support/command.ts";
+import { lineOf, type Running, start } from "../../../support/command.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { seriousViolations } from "../../accessibility.ts";
 import { startBrowser } from "../../browser.ts";
 import { write } from "../../guests/actions.ts";
+import { SETTLED } from "../../pictures.ts";
 
 const LONG_MS = Number(process.env["WAIT_MS"] ?? 90_000);
 
@@ -21,7 +22,11 @@ export async function openLaptop(t: TestContext) {
   const at = (...parts: readonly string[]): string => path.join(directory, ...parts);
   const browser = await startBrowser();
   const errors: string[] = [];
-  let stop: (() => Promise<void>) | undefined;
+  const running = new Map<string, Running>();
+  const stop = async (machine: string, signal: NodeJS.Signals = "SIGINT"): Promise<void> => {
+    running.get(machine)?.process.kill(signal);
+    await running.get(machine)?.ended;
+  };
   t.after(async () => {
     if (process.env["SCREENSHOTS"] !== undefined)
       for (const [number, page] of browser
@@ -30,34 +35,34 @@ export async function openLaptop(t: TestContext) {
         .entries())
         await page.screenshot({ path: path.join(process.env["SCREENSHOTS"], `last-${number}.png`) });
     await browser.close();
-    await stop?.();
+    for (const machine of running.keys()) await stop(machine);
     assert.deepEqual(errors, []);
   });
-  const newPage = async (address: string): Promise<Page> => {
-    const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" });
+  const newPage = async (address: string, options: BrowserContextOptions = {}, script = ""): Promise<Page> => {
+    const viewport = { width: 1280, height: 800 };
+    const context = await browser.newContext({ viewport, reducedMotion: "reduce", ...options });
+    if (script !== "") await context.addInitScript(script);
     context.setDefaultTimeout(LONG_MS);
     context.on("weberror", (error) => errors.push(String(error.error())));
     const page = await context.newPage();
     await page.goto(address);
     return page;
   };
-  /** Stops the previous command, runs this one, and returns the page that it opens. */
-  const command = async (...args: readonly string[]): Promise<Page> => {
-    await stop?.();
+  /** Stops the machine's previous command, runs this one, and returns the page that it opens. */
+  const commandOn = async (machine: string, ...args: readonly string[]): Promise<Page> => {
+    await stop(machine);
     const environment = {
-      DIKAST_DATA_DIR: at("data"),
+      DIKAST_DATA_DIR: at(machine),
       DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0",
       DIKAST_GUESTS: "127.0.0.1:0",
       DIKAST_SANDBOX: "wasm",
     };
-    const running = laptop.start([...args, "--no-open", "--json"], environment, 900_000);
-    stop = async () => {
-      running.process.kill("SIGINT");
-      await running.ended;
-    };
-    return await newPage(String((await lineOf(running, "page"))["address"]));
+    const started = laptop.start([...args, "--no-open", "--json"], environment, 900_000);
+    running.set(machine, started);
+    return await newPage(String((await lineOf(started, "page"))["address"]));
   };
-  return { at, command, newPage };
+  const command = async (...args: readonly string[]): Promise<Page> => await commandOn("data", ...args);
+  return { at, command, commandOn, stop, newPage };
 }
 
 /** Submits a Python program to the first problem. */
@@ -92,7 +97,7 @@ export async function inspect(page: Page, name: string): Promise<void> {
       mkdirSync(folder, { recursive: true });
       await page.evaluate(() => scrollTo(0, 0));
       await page.emulateMedia({ colorScheme });
-      await page.evaluate(async () => await new Promise(requestAnimationFrame));
+      await page.evaluate(SETTLED);
       const fullPage = (await page.getByRole("dialog").count()) === 0;
       await page.screenshot({ path: path.join(folder, `${name}-${width}-${colorScheme}.png`), fullPage });
     }

@@ -29,6 +29,7 @@ export const secrecyTexts = translated("organizer/secrecy", {
       candidate: "not trusted",
     },
     slots: (count: number) => `judges ${count} at a time`,
+    here: "This machine",
     offline: "not judging",
     trust: "Trust",
     trustAsks: (name: string) => `${name} will get the hidden tests and can read every solution.`,

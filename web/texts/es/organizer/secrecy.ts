@@ -29,6 +29,7 @@ export const secrecy: Translation<typeof secrecyTexts> = {
       candidate: "sin aprobar",
     },
     slots: (count) => `evalúa ${count} a la vez`,
+    here: "Esta máquina",
     offline: "no está evaluando",
     trust: "Aprobar",
     trustAsks: (name) => `${name} recibirá las pruebas ocultas y podrá leer todas las soluciones.`,
