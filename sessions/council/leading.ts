@@ -356,6 +356,8 @@ export function yieldIfDisplaced(m: Machine, live: Live): void {
  */
 export function passRivalTerm(m: Machine, live: Live, { chain, history, index }: Rival): void {
   const { leading, ledger, centralElection } = live;
+  // Without a merge, an election now would change the order of the requests that are being sent again.
+  if (!supports(live.basis.manifest, "merge")) return;
   const { term } = chain.committed.head;
   const isOutage = history.recoveries.length > 0 || ledger.history.recoveries.some((each) => each.index >= index);
   if (leading === null || !isOutage || term < leading.term || sessionOfTerm(term) !== centralElection.session) return;

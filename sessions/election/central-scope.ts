@@ -46,7 +46,8 @@ export function standsAsSage(m: Machine, live: Live, view: SessionView, node: No
  * vote.
  */
 export function hasDropped(m: Machine, live: Live): boolean {
-  return isBehindAcknowledged(live) && !live.ledger.administration.seats.wasSage(m.self);
+  // The transfer that made this node a sage may be missing from a log that has stopped.
+  return isBehindAcknowledged(live) && !(m.joining.seats ?? live.ledger.administration.seats).wasSage(m.self);
 }
 
 export function ballotOf(election: Election): Ballot {

@@ -2,9 +2,9 @@
  * Invariant 15: whatever an honest node saw committed still holds after every repair. It is stated over what users see
  * (submissions, the clock, rulings, logins, encryption, the final results), never over positions in the log.
  *
- * Three exceptions follow from the rules. Of two commands that set the same thing, the later one counts. A team that
- * started on both sides gets its first window. And a finalization prevails over whatever the other side did without
- * knowing of it: those submissions are kept, but as practice.
+ * Four exceptions follow from the rules. Of two commands that set the same thing, the later one counts. A team that
+ * started on both sides gets its first window. No one gets more time once the final tests are out. And a finalization
+ * prevails over whatever the other side did without knowing of it: those submissions are kept, but as practice.
  */
 import { isOverFor, isPaused } from "../../src/contest/index.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
@@ -81,7 +81,10 @@ function* brokenPromises(seen: Sightings, ledger: Ledger): Generator<string, und
   if (seen.finalizations.size > 0 && final === undefined) yield "the contest was finalized, and no longer is";
   if (final?.rows !== undefined && final.rows !== rowsOf(ledger)) yield "the final scoreboard has changed";
   if (seen.hasPublishedKeys && ledger.secrecy.rootKeys.size === 0) yield "the keys were published, and no longer are";
-  const isBinding: IsBinding = (id) => final?.includes.has(id) ?? true;
+  const afterFinalTests = ledger.administration.merges.flatMap(({ failed }) =>
+    failed.flatMap(({ order, fault }) => (fault === "final-tests-begun" ? [order.id as string] : [])),
+  );
+  const isBinding: IsBinding = (id) => (final?.includes.has(id) ?? true) && !afterFinalTests.includes(id);
   for (const id of seen.contestants)
     if (isBinding(id) && !takesPart(ledger.maps, id)) yield "a contestant was admitted, and no longer takes part";
   for (const [seat, serial] of seen.transfers) if (seats.nextSerial(seat) < serial) yield "a seat's transfer is undone";
