@@ -9,8 +9,8 @@ import { test } from "node:test";
 import * as fc from "fast-check";
 import { pageClient } from "../../../src/host/page.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
+import { bundledCommand } from "../bundle.ts";
 import { ACTION_NAMES, ACTIONS, BEGINNING, LEVELS } from "./actions.ts";
-import { bundledCommand } from "./bundle.ts";
 import { newModel } from "./model.ts";
 import { World } from "./world.ts";
 

@@ -1,6 +1,6 @@
 /**
- * The `dikast` command as one file. A sequence starts several processes, and loading their modules one by one would
- * take most of its time.
+ * The `dikast` command as one file. For a test that starts many processes, loading their modules one by one would
+ * take most of the time.
  */
 import { readFileSync } from "node:fs";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
@@ -8,7 +8,7 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
 
-const ROOT = path.resolve(import.meta.dirname, "../../..");
+const ROOT = path.resolve(import.meta.dirname, "../..");
 /** These load binaries from their own folders, or are large and not used. */
 const EXTERNAL = [
   "@swc/*",
@@ -42,7 +42,7 @@ const ownPlaces = {
 export async function bundledCommand(t) {
   // It has to be below the checkout to find the external packages.
   await mkdir(path.join(ROOT, ".tools"), { recursive: true });
-  const directory = await mkdtemp(path.join(ROOT, ".tools", "model-"));
+  const directory = await mkdtemp(path.join(ROOT, ".tools", "bundle-"));
   t.after(async () => await rm(directory, { recursive: true, force: true }));
   await build({
     entryPoints: [path.join(ROOT, "bin/main.ts")],
