@@ -18,7 +18,6 @@ const OVER_TIME_LIMIT = [
   "test/sim/contest/long-contest.long.test.ts",
   "test/sim/proving/coverage.long.test.ts",
   "test/systems/page.long.test.ts",
-  "test/systems/windows.long.test.ts",
   "test/web/directory.long.test.ts",
   "test/web/explanations.long.test.ts",
   "test/web/guests/explanations.long.test.ts",
@@ -35,7 +34,7 @@ const OVER_TIME_LIMIT = [
  */
 export const EXCLUDED: Readonly<Record<string, string>> = {
   ...Object.fromEntries(OVER_TIME_LIMIT.map((file) => [file, "no time within the limit"])),
-  "test/bin/demo.long.test.ts": "no time within the limit: it runs several demos, and test/install runs two",
+  "test/bin/demo.long.test.ts": "no time within the limit: it runs several demos, and test/install runs one",
   "test/bin/verify.long.test.ts": "takes minutes to judge real packages; the demo's are judged in test/install",
   "test/host/browser.long.test.ts": "no time within the limit; many-contests covers the same without a browser",
   "test/host/released.long.test.ts": "no time within the limit: it starts dikast four times for each release",

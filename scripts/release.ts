@@ -2,9 +2,10 @@
  * `npm run release [-- DOWNLOAD …]` builds the downloads into `dist-release/`, on Debian with `nsis` installed. Without
  * names it builds all of them.
  *
- *   --quick        compresses less
- *   --out FOLDER   writes there instead
- *   --url URL      where the files will be published, for the install script
+ *   --quick            compresses less
+ *   --out FOLDER       writes there instead
+ *   --package FOLDER   takes the package that `npm run build` has made, and does not build it again
+ *   --url URL          where the files will be published, for the install script
  */
 import { createHash } from "node:crypto";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -34,6 +35,7 @@ const { values, positionals } = parseArgs({
   options: {
     quick: { type: "boolean", default: false },
     out: { type: "string" },
+    package: { type: "string" },
     url: { type: "string", default: "" },
   },
   allowPositionals: true,
@@ -53,7 +55,7 @@ for (const name of readdirSync(out).filter(isOurs)) rmSync(path.join(out, name))
 mkdirSync(path.join(ROOT, ".tools"), { recursive: true });
 const work = mkdtempSync(path.join(ROOT, ".tools", "release-"));
 try {
-  const shared = await buildShared(work, values.quick);
+  const shared = await buildShared(work, values.quick, values.package);
   const folders = new Map<System, string>();
   for (const [, [name, system, format]] of chosen) {
     const folder =

@@ -61,10 +61,11 @@ const script = (name: string, ...args: string[]): Promise<string> =>
   tool(process.execPath, [path.join(ROOT, "scripts", name), ...args]);
 
 /** Builds the part that is the same on every system. */
-export async function buildShared(work: string, isQuick: boolean): Promise<string> {
+export async function buildShared(work: string, isQuick: boolean, builtPackage?: string): Promise<string> {
   const shared = path.join(work, "shared");
   const app = path.join(shared, "app");
-  await script("build.ts", "--out", app, "--no-packs", ...(isQuick ? ["--quick"] : []));
+  if (builtPackage !== undefined) cpSync(builtPackage, app, { recursive: true });
+  else await script("build.ts", "--out", app, "--no-packs", ...(isQuick ? ["--quick"] : []));
   await script("build-packs.ts", "java", "kotlin", "go", "--out", path.join(app, "languages"));
   const { dependencies, bundleDependencies } = JSON.parse(readFileSync(path.join(app, "package.json"), "utf8")) as {
     readonly dependencies: Readonly<Record<string, string>>;

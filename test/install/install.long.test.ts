@@ -1,6 +1,7 @@
 /**
  * Installs dikast as people do, into an empty folder and under a Node that may be too old for it, and holds a contest
  * there. `DIKAST_TEST_NODES=18,22,26` tries those versions instead, each with the package and the Git URL.
+ * `DIKAST_TEST_BUILT=1` says that `dist/` is up to date.
  */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -101,7 +102,8 @@ const CASES = {
 } as const;
 
 before(() => {
-  run(process.execPath, [path.join(ROOT, "scripts", "build.ts"), "--quick"], ROOT, process.env);
+  if (process.env["DIKAST_TEST_BUILT"] !== "1")
+    run(process.execPath, [path.join(ROOT, "scripts", "build.ts"), "--quick"], ROOT, process.env);
 });
 
 for (const kind of ["package", "git"] as const) {
@@ -115,7 +117,12 @@ for (const kind of ["package", "git"] as const) {
       run("npm", ["install", "--global", "--prefix", path.join(directory, "global"), ...NPM_FLAGS, source], work, {
         ...environment,
       });
-      const lines = run("dikast", ["demo", "--once", "--nodes", "4", "--json"], work, environment).trim().split("\n");
+      // Both kinds come from the same build, so only one of them needs the whole demo.
+      if (kind === "git") run("dikast", ["contest", "new", "small"], work, environment);
+      const contest = kind === "git" ? ["--nodes", "3", "--contest", "small"] : ["--nodes", "4"];
+      const lines = run("dikast", ["demo", "--once", ...contest, "--json"], work, environment)
+        .trim()
+        .split("\n");
       const summary = JSON.parse(lines.find((line) => line.includes('"type":"summary"')) ?? "{}") as {
         readonly unexpected?: number;
         readonly submissions?: number;

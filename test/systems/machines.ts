@@ -24,12 +24,17 @@ export function workFolder(): string {
   return folder;
 }
 
-/** Builds these downloads, unless DIKAST_TEST_DOWNLOADS names a folder that has them. Returns a way to find each. */
+/**
+ * Builds these downloads, unless DIKAST_TEST_DOWNLOADS names a folder that has them. Returns a way to find each.
+ * DIKAST_TEST_BUILT=1 says that `dist/` is up to date.
+ */
 export async function downloads(...names: string[]): Promise<(ending: string) => string> {
   const built = process.env.DIKAST_TEST_DOWNLOADS;
   const folder = path.resolve(built ?? workFolder());
+  const options = ["--quick", "--out", folder];
+  if (process.env.DIKAST_TEST_BUILT === "1") options.push("--package", path.join(ROOT, "dist"));
   if (built === undefined)
-    await tool(process.execPath, [path.join(ROOT, "scripts", "release.ts"), "--quick", "--out", folder, ...names]);
+    await tool(process.execPath, [path.join(ROOT, "scripts", "release.ts"), ...options, ...names]);
   return (ending) => path.join(folder, readdirSync(folder).find((name) => name.endsWith(ending)) ?? `no ${ending}`);
 }
 

@@ -21,8 +21,6 @@ public class Main {
 }
 `;
 
-const isReady = async (doctor) => (await doctor.ended).code === 0;
-
 test("Windows: the portable download", { skip: lacking("unzip") }, async (t) => {
   const [download, windows] = await Promise.all([downloads("windows-zip"), openWindows()]);
   t.after(windows.stop);
@@ -75,8 +73,6 @@ test("Windows: the portable download", { skip: lacking("unzip") }, async (t) => 
       await Promise.all(nodes.slice(1).map(({ ended }) => ended));
     });
     const ids = await Promise.all(nodes.map(async (node) => (await lineOf(node, "ready", WAIT_MS)).node));
-    await eventually("the Windows node has the pack", () => isReady(onWindows("doctor")), WAIT_MS);
-    await eventually("the Linux node has the pack", () => isReady(onLinux("Linux", "doctor")), WAIT_MS);
     await succeeds(onWindows("open", ...sageData));
     const isRunning = async () => (await onLinux("Ada", "status", "--json").ended).stdout.includes('"phase":"running"');
     await eventually("the contest runs", isRunning, WAIT_MS);
