@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { stat } from "node:fs/promises";
 import { connect } from "node:net";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
@@ -8,6 +7,7 @@ import { serveApi } from "../../src/servers/socket/index.ts";
 import { serviceNode } from "../support/service-node.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
+import { assertOwnerOnly } from "../support/file-modes.ts";
 
 type Reply = (body: unknown, final: boolean) => void;
 
@@ -164,7 +164,7 @@ test("api: stop: it replies first, and then stops the node", async (context) => 
 
 test("api: the socket: only its owner can open it, and a missing node gets a clear error", async (context) => {
   const { directory } = await rig(context);
-  assert.equal((await stat(socketPathOf(directory))).mode & 0o777, 0o600);
+  await assertOwnerOnly(socketPathOf(directory));
   const nowhere = path.join(directory, "nowhere");
   await assert.rejects(connectApi(nowhere), {
     code: "DIKAST_NOT_RUNNING",

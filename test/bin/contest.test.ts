@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { BundleFiles } from "../../src/node/bundles/index.ts";
@@ -11,6 +11,7 @@ import { dikast } from "../support/dikast.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { readTree } from "../support/trees.ts";
 import { zipOf } from "../support/zips.ts";
+import { assertOwnerOnly } from "../support/file-modes.ts";
 
 test("contest: new, check, pack: packed twice with the same keys gives the same bytes", async (t) => {
   const directory = await temporaryDirectory(t);
@@ -28,7 +29,7 @@ test("contest: new, check, pack: packed twice with the same keys gives the same 
   const first = await dikast(["contest", "pack", "spring", "--out", "a", "--json"], at);
   assert.equal(first.exitCode, 0, first.stderr);
   const keyFile = path.join(directory, "a.keys.json");
-  assert.equal((await stat(keyFile)).mode & 0o777, 0o600);
+  await assertOwnerOnly(keyFile);
   await dikast(["contest", "pack", "spring", "--out", "b", "--keys", "a.keys.json"], at);
   assert.deepEqual(await readTree(path.join(directory, "b")), await readTree(path.join(directory, "a")));
   await dikast(["contest", "pack", "spring", "--out", "c.dikast", "--keys", "a.keys.json"], at);

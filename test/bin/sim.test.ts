@@ -33,7 +33,9 @@ describe("bin: sim", () => {
     assert.ok(failure.shrunk.faults.length <= 10);
   });
 
-  it("test, interrupted: the running seeds finish, and the summary counts the rest", async () => {
+  it("test, interrupted: the running seeds finish, and the summary counts the rest", {
+    skip: process.platform === "win32" && "a signal would kill it",
+  }, async () => {
     const child = spawn(process.execPath, [MAIN, "sim", "test", "--seeds", "5000", "--json"], { stdio: "pipe" });
     let output = "";
     child.stdout.on("data", (data: Buffer) => {

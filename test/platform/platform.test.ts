@@ -30,7 +30,7 @@ test("sockets: on Windows everything that listens has a pipe, the same for eithe
 });
 
 test("sockets: elsewhere a file beside the data, with a stand-in where the path is too long", () => {
-  assert.equal(socketPathOf("/home/ada/.dikast", "darwin"), "/home/ada/.dikast/api.sock");
+  assert.equal(socketPathOf("/home/ada/.dikast", "darwin"), path.normalize("/home/ada/.dikast/api.sock"));
   assert.ok(Buffer.byteLength(socketPathOf(`/home/${"a".repeat(120)}`, "darwin")) <= 103);
   assert.equal(socketOf("/run/judge.sock", "darwin"), "/run/judge.sock");
 });
@@ -50,7 +50,8 @@ test("printed commands: a checkout's command has the extension that Windows need
   const directory = await temporaryDirectory(context);
   const checkout = path.join(directory, "dikast");
   await writeFile(checkout, "");
-  assert.equal(commandName("linux", checkout, path.dirname(directory)), `${path.basename(directory)}/dikast`);
+  if (process.platform !== "win32")
+    assert.equal(commandName("linux", checkout, path.dirname(directory)), `${path.basename(directory)}/dikast`);
   assert.match(commandName("win32", checkout, directory), /dikast\.cmd$/);
   assert.equal(commandName("win32", path.join(directory, "absent"), directory), "dikast");
   const wrapper = await readFile(path.resolve(import.meta.dirname, "../../bin/dikast.cmd"), "utf8");
@@ -66,7 +67,7 @@ test("paths: what cmd.exe and PowerShell do not expand", async (context) => {
   for (const name of ["b", "a", ".hidden"]) await mkdir(path.join(directory, "contest", name), { recursive: true });
   const expanded = expandPatterns(["contest/*/", "contest/*", "none/*", "plain"], directory);
   assert.deepEqual(
-    expanded.map((each) => each.replace(/\/$/, "")),
+    expanded.map((each) => each.replaceAll(path.sep, "/").replace(/\/$/, "")),
     ["contest/a", "contest/b", "contest/a", "contest/b", "none/*", "plain"],
   );
 });

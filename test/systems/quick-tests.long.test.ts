@@ -8,10 +8,21 @@ import { ROOT } from "../../scripts/release/tools.ts";
 import { lacking } from "./machines.ts";
 import { openWindows } from "./wine.ts";
 
-/** Tests that fail only because Wine is not Windows. */
-const WINE_GAPS = [];
+/** Failures whose only cause is that Wine is not Windows. */
+const WINE_GAPS = [
+  // It comes without these programs.
+  /spawn(Sync)? (git|tar|openssl) ENOENT/,
+  // Creating a symbolic link reports success, and creates nothing.
+  /- bundle: .* a link that leads out/,
+  /- contest files: links:/,
+  /- contest: a library cannot distribute files from outside/,
+  /- packages: a link out of the package/,
+  /- import: .* follows no link/,
+];
+/** Loading modules is slow under Wine, and the tests of pure code cannot disturb each other. */
+const SHARE_A_PROCESS = /^test\/(clics|contest|ledger|model|sage|sessions|statements|sim\/\w+)\//;
 
-test("Windows: the quick tests", { skip: lacking() }, async (t) => {
+test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) => {
   const mounts = [
     ["--ro-bind", path.join(await nodePackage(SYSTEMS.windows), "bin"), "/node"],
     ["--ro-bind", ROOT, "/project/dikast", "--tmpfs", "/project/dikast/.tools", "--chdir", "/project/dikast"],
@@ -28,18 +39,22 @@ test("Windows: the quick tests", { skip: lacking() }, async (t) => {
     .filter((file) => !file.endsWith(".long.test.ts"))
     .sort();
   const environment = { DIKAST_KEEP_WARM: "off", DIKAST_LISTEN: undefined, NODE_COMPILE_CACHE: "C:\\compile-cache" };
-  for (const file of new Set(parts.flatMap((part) => files.filter((each) => each.includes(part)))))
-    await t.test(file, async (t) => {
-      const { code, stdout, stderr } = await windows.start(
-        ["Z:\\node\\node.exe", "--test-reporter=tap", file],
-        environment,
-      ).ended;
-      const failures = [...stdout.matchAll(/^( *)not ok \d+ - (.*)\n((?:\1 .*\n|\n)*)/gm)].filter(
-        ([, , , details]) => !details.includes("subtestsFailed"),
-      );
-      const unexpected = failures.filter(([, , title]) => !WINE_GAPS.some((gap) => gap.test(title)));
-      t.diagnostic(`${/^# pass (\d+)/m.exec(stdout)?.[1]} passed, ${failures.length - unexpected.length} gaps of Wine`);
-      assert.ok(unexpected.length === 0, unexpected.map(([text]) => text.slice(0, 900)).join("\n"));
-      assert.ok(code === 0 || failures.length > 0, `exit code ${code}: ${stderr}`);
-    });
+  const chosen = new Set(parts.flatMap((part) => files.filter((each) => each.includes(part))));
+  const runs = Map.groupBy(chosen, (file) => SHARE_A_PROCESS.exec(file)?.[0] ?? file);
+  const check = async (t, group) => {
+    const options = ["--test", "--test-isolation=none", "--test-reporter=tap", "--test-force-exit"];
+    const { code, stdout, stderr } = await windows.start(["Z:\\node\\node.exe", ...options, ...group], environment)
+      .ended;
+    const failures = [...stdout.matchAll(/^( *)not ok \d+ - (.*)\n((?:\1 .*\n|\n)*)/gm)].filter(
+      ([, , , details]) => !details.includes("subtestsFailed"),
+    );
+    const unexpected = failures.filter(([text]) => !WINE_GAPS.some((gap) => gap.test(text)));
+    const count = (name) => new RegExp(`^# ${name} (\\d+)`, "m").exec(stdout)?.[1];
+    t.diagnostic(
+      `${count("pass")} passed, ${count("skipped")} skipped, ${failures.length - unexpected.length} gaps of Wine`,
+    );
+    assert.ok(unexpected.length === 0, unexpected.map(([text]) => text.slice(0, 1200)).join("\n"));
+    assert.ok(code === 0 || failures.length > 0, `exit code ${code}: ${stdout.slice(-500)}${stderr}`);
+  };
+  await Promise.all(Array.from(runs, ([name, group]) => t.test(name, (t) => check(t, group))));
 });

@@ -17,7 +17,7 @@ function checkout(): string {
   writeFileSync(path.join(root, "package.json"), '{"type":"module"}');
   writeFileSync(path.join(root, "bin", "other.ts"), "export const where: string = import.meta.url;\n");
   writeFileSync(path.join(root, "bin", "main.ts"), 'import { where } from "./other.ts";\nconsole.log(where);\n');
-  symlinkSync(path.join(ROOT, "node_modules"), path.join(root, "node_modules"));
+  symlinkSync(path.join(ROOT, "node_modules"), path.join(root, "node_modules"), "junction");
   return root;
 }
 

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { chmod, readFile, stat, writeFile } from "node:fs/promises";
+import { chmod, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { fc } from "../../support/properties.ts";
@@ -22,6 +22,7 @@ import { wasmBinding } from "../../../src/node/identity/crypto-bindings.ts";
 import { cryptoOver } from "../../../src/node/identity/fast-crypto.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { secretKeyFor } from "../../support/keys.ts";
+import { assertOwnerOnly } from "../../support/file-modes.ts";
 
 /** SEC 2, secp256k1: the group's order. */
 const ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
@@ -102,10 +103,10 @@ test("key file: made once, readable by its owner only, the same afterwards", asy
   assert.equal(await loadKey(directory), undefined);
   const key = await loadOrCreateKey(directory);
   const file = path.join(directory, "key");
-  assert.equal((await stat(file)).mode & 0o777, 0o600);
+  await assertOwnerOnly(file);
   await chmod(file, 0o644);
   assert.deepEqual(await loadOrCreateKey(directory), key);
-  assert.equal((await stat(file)).mode & 0o777, 0o600);
+  await assertOwnerOnly(file);
   assert.equal((await readFile(file, "utf8")).trim(), toHex(key));
 });
 

@@ -73,7 +73,7 @@ test("readiness: disk: room, no room, no folder to write to", async (t) => {
   assert.notEqual((await diskCheck(directory, 0)).state, "fail");
   const full = await diskCheck(directory, 2 ** 60);
   assert.deepEqual([full.state, full.fix === ""], ["fail", false]);
-  assert.equal((await diskCheck("/dev/null/nowhere", 0)).state, "fail");
+  assert.equal((await diskCheck(`${import.meta.filename}/nowhere`, 0)).state, "fail");
 });
 
 test("readiness: one thing fails or is waited for: not ready", () => {

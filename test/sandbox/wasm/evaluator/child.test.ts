@@ -3,20 +3,24 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import path from "node:path";
 import { test } from "node:test";
+import { pathToFileURL } from "node:url";
 
 const EVALUATOR = path.resolve(import.meta.dirname, "../../../../sandbox/wasm/evaluator");
 
+const moduleUrl = (name) => JSON.stringify(pathToFileURL(path.join(EVALUATOR, name)).href);
+
 /** In a process of its own: an unhandled rejection would end it. */
 function run(script: string): string {
-  const child = path.join(EVALUATOR, "child.ts");
-  const source = `import { Child } from ${JSON.stringify(child)};\n${script}\nconsole.log("lives on");`;
+  const source = `import { Child } from ${moduleUrl("child.ts")};\n${script}\nconsole.log("lives on");`;
   return execFileSync(process.execPath, ["--input-type=module-typescript", "--eval", source], {
     encoding: "utf8",
     timeout: 60_000,
   });
 }
 
-test("child process: no file descriptor is left to start it: an error is reported", () => {
+test("child process: no file descriptor is left to start it: an error is reported", {
+  skip: process.platform === "win32" && "Windows does not limit them",
+}, () => {
   const said = run(`
     import { openSync } from "node:fs";
     try { for (;;) openSync("/dev/null", "r"); } catch {}
@@ -47,8 +51,8 @@ test("child process: killed while it starts: the wait for it ends", () => {
 
 test("compile service: closed during a compilation: nothing keeps the process alive", () => {
   const said = run(`
-    import { CompileService } from ${JSON.stringify(path.join(EVALUATOR, "compile-service.ts"))};
-    import { defaultCacheDirectory } from ${JSON.stringify(path.join(EVALUATOR, "options.ts"))};
+    import { CompileService } from ${moduleUrl("compile-service.ts")};
+    import { defaultCacheDirectory } from ${moduleUrl("options.ts")};
     const service = new CompileService({ processes: 1, cacheDirectory: defaultCacheDirectory(), execArgv: [], lowPriority: false });
     await service.warm([]);
     void service.compile({ language: "c", sources: [], limits: { timeMs: 60_000, memoryMiB: 2048 } });

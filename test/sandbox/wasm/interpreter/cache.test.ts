@@ -48,7 +48,7 @@ test("prepared runtimes: an entry under another's name: counts as absent", () =>
 });
 
 test("prepared runtimes: a directory that cannot be written: costs time only", () => {
-  const cache = new DiskCache("/dev/null/nowhere");
+  const cache = new DiskCache(`${import.meta.filename}/nowhere`);
   assert.equal(cache.readOrMake("key", () => Uint8Array.of(5))[0], 5);
   assert.deepEqual(
     readdirSync(directory).filter((name) => !name.endsWith(".bin")),
