@@ -59,7 +59,7 @@ export async function openLaptop(t: TestContext) {
     };
     const started = laptop.start([...args, "--no-open", "--json"], environment, 900_000);
     running.set(machine, started);
-    return await newPage(String((await lineOf(started, "page"))["address"]));
+    return await newPage(String((await lineOf(started, "page", LONG_MS))["address"]));
   };
   const command = async (...args: readonly string[]): Promise<Page> => await commandOn("data", ...args);
   return { at, command, commandOn, stop, newPage };
