@@ -37,7 +37,7 @@ describe("the compiler snapshot", () => {
   // Limits count steps, so these hold on every machine.
   for (const [name, source, timeMs] of [
     ["an empty program", "int main() {}", 175],
-    ["a program that sorts, with a large array of vectors", SORTING, 1000],
+    ["a program that sorts, with a large array of vectors", SORTING, 700],
   ] as const)
     test(`clang: ${name}: compiles within ${timeMs} virtual ms, half of what the usual way needs`, async () => {
       assert.equal((await run(source, { run: false, compileLimits: { timeMs } })).type, "compiled");
