@@ -56,10 +56,12 @@ export const staysCommitted: CheckerMaker = ({ contest, isHonest }) => {
 };
 
 /** A leak cannot be repaired later, so this is checked after every block. */
-function leakedVerdict(seen: Sightings, { submissions }: Ledger): string | undefined {
+function leakedVerdict(seen: Sightings, { submissions, administration }: Ledger): string | undefined {
   for (const [id, { encrypted, plain, at }] of seen.submissions) {
     const now = encrypted && !plain ? submissions.get(id) : undefined;
     if (now?.verdict == null || isSealed(now)) continue;
+    // The other side's freeze does not apply after a finalization, and its submissions are only practice.
+    if (administration.finalized !== null && now.practice) continue;
     const commands = [...seen.commands.values()];
     const mayOpen = commands.some(
       ({ action, at: issuedAt }) =>
