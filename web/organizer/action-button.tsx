@@ -42,6 +42,7 @@ export function ActionButton({ children, class: kind = "", disabled = false, con
         aria-busy={isBusy}
         onClick={() => (confirm === undefined ? void give() : setOpen(true))}
       >
+        {isBusy && confirm === undefined && <span class="spinner" />}
         {children}
       </button>
       {isOpen && confirm !== undefined && (

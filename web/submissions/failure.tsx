@@ -38,7 +38,11 @@ export function FailedSample({
       runner.stop();
     };
   }, [runner]);
-  return <Results state={runner.state.value} scrolls={false} runner={runner} />;
+  return (
+    <div class="failed-sample">
+      <Results state={runner.state.value} scrolls={false} runner={runner} />
+    </div>
+  );
 }
 
 export function FailedHiddenTest({ submission }: { readonly submission: SubmissionView }) {

@@ -183,6 +183,9 @@ for (const [locale, statement, explanation, refusal] of [
     await checkView(page, `submission-${locale}`);
     await visit("submissions");
     await checkView(page, `submissions-${locale}`);
+    await page.setViewportSize({ width: 390, height: 800 });
+    const { x, width } = await page.locator(".submissions table").boundingBox();
+    assert.ok(x + width <= 390, "no verdict is cut off on a phone");
   });
 
 test("page: drafts: what 0.3.0 stored follows to another port, and Open in editor keeps it", {

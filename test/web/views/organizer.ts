@@ -75,6 +75,8 @@ test("page: grades: disputed submissions can be reviewed, and the download can w
   await page.goBack();
   await page.getByRole("button", { name: "Wait, then download" }).first().click();
   await checkView(page, "caveats");
+  const isCut = await page.locator(".brand > span").evaluate((name) => name.scrollWidth > name.clientWidth);
+  assert.ok(!isCut, "the contest's name fits beside the organizer's links");
   assert.equal(asked("grades").length, 0);
   caveats = [];
   const download = page.waitForEvent("download");

@@ -13,7 +13,7 @@ export const gradeTexts = translated("organizer/grades", {
   review: "Review",
   downloadWhenDone: "Wait, then download",
   disputes: (count: number) =>
-    `${counted(count, "dispute is", "disputes are")} still being decided. An override settles one at once.`,
+    `${counted(count, "dispute is", "disputes are")} still being decided. You can override the verdict instead of waiting.`,
   rejudging: (judged: number, count: number) => `A rejudging is running: ${judged} of ${count} submissions are done.`,
   unapplied: (count: number) => `The rejudging of ${counted(count, "submission")} is finished, but does not count yet.`,
   apply: "Apply",
