@@ -30,7 +30,8 @@ export function Caveats() {
   if (caveats.value === null) return null;
   const merged =
     status.value?.final === true ? 0 : (life.value?.merges ?? []).reduce((sum, each) => sum + each.decisions, 0);
-  if (caveats.value.length + merged === 0)
+  const isCutOff = status.value?.final !== true && life.value?.cutOff !== undefined;
+  if (caveats.value.length + merged === 0 && !isCutOff)
     return (
       <p class="message tone-good">
         <Icon name="check" />
@@ -41,6 +42,11 @@ export function Caveats() {
     <>
       {status.value?.final !== true && <strong>{words.mayChange}</strong>}
       <CaveatList shown={caveats.value} />
+      {isCutOff && (
+        <a class="message tone-slow" href="/network">
+          {mergeTexts().mayMissSome}
+        </a>
+      )}
       {merged > 0 && (
         <a class="message tone-slow" href="/dashboard/judging">
           {merged} {mergeTexts().count(merged)}

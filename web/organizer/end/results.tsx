@@ -105,8 +105,8 @@ function Finalize() {
   ].filter(({ count }) => count > 0);
   const cutOff = life.value?.cutOff ?? lateCutOff;
   const warning = cutOff && (
-    <p role="alert">
-      <strong>{mergeTexts().cutOff(cutOff.reachable, cutOff.members)}</strong>
+    <p class="message tone-bad end-warning" role="alert">
+      {mergeTexts().cutOff(cutOff.reachable, cutOff.members)}
     </p>
   );
   const finalize = async (): Promise<unknown> => {

@@ -41,8 +41,9 @@ test("a fork is shown to all, and the organizer accepts a delayed submission", {
   await organizer.getByRole("heading", { name: "Warnings" }).waitFor();
 
   await organizer.getByRole("link", { name: "Results", exact: true }).click();
+  await organizer.getByText("They may have submissions that this machine lacks.").waitFor();
   await organizer.getByRole("button", { name: "Finalize results" }).click();
-  await organizer.getByRole("dialog").getByText("This machine can reach only").waitFor();
+  await organizer.getByRole("dialog").getByText("This machine can reach none").waitFor();
   await checkView(organizer, "cut-off");
   await organizer.keyboard.press("Escape");
   await organizer.getByRole("link", { name: /^Dashboard/ }).click();

@@ -1,5 +1,6 @@
 /** What the organizer reads after a fork was repaired, and before finalizing while cut off. */
 import type { MergeFinding } from "../../../../sessions/index.ts";
+import { counted } from "../../plural.ts";
 import { translated } from "../../translated.ts";
 
 const findings: Readonly<Record<MergeFinding["type"], string>> = {
@@ -18,13 +19,14 @@ const findings: Readonly<Record<MergeFinding["type"], string>> = {
 export const mergeTexts = translated("organizer/merges", {
   title: "Merged after a network outage",
   summary: (from: string, until: string, submissions: number, commands: number) =>
-    `The contest ran in two parts between ${from} and ${until}. Submissions merged: ${submissions}. Commands merged: ${commands}.`,
-  waiting: (count: number) => `Commands that wait for verdicts: ${count}.`,
+    `The contest ran in two parts between ${from} and ${until}. ${counted(submissions, "submission")} and ${counted(commands, "command")} of the other part were merged.`,
+  waiting: (count: number) => `${counted(count, "command is", "commands are")} still waiting for verdicts.`,
   noAction: "No action needed.",
   count: (count: number): string => (count === 1 ? "result of an outage to review" : "results of an outage to review"),
   review: "Review submission",
   findings,
   cutOff: (reachable: number, members: number) =>
-    `This machine can reach only ${reachable} of the contest's ${members} machines. If the others are still running, what they have accepted since the connection was lost will not count.`,
+    `This machine can reach ${reachable === 0 ? "none" : `only ${reachable}`} of the contest's ${members} machines. If the others are still running, what they have accepted since the connection was lost will not count.`,
+  mayMissSome: "Most of the contest's machines are out of reach. They may have submissions that this machine lacks.",
   finalizeAnyway: "Finalize anyway",
 });
