@@ -20,6 +20,7 @@ export const isHiddenFromViewer = computed(
 export function HiddenBoard() {
   return (
     <div class="empty">
+      <h1 class="visually-hidden">{t().frame.board}</h1>
       <strong>{hiddenText()}</strong>
       <a class="button" href="/submissions">
         {t().board.ownResults}

@@ -51,7 +51,8 @@ export function Announcements() {
       <div class="visually-hidden" role="status" aria-live="polite">
         {spoken}
       </div>
-      <div class="toasts">
+      {/* The status above already reads each toast aloud. */}
+      <div class="toasts" role="log" aria-live="off">
         {toasts.value.map(({ id, text, tone, href }) => (
           <div key={id} class={`toast tone-${tone}`}>
             {href === undefined ? (

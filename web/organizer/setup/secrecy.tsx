@@ -12,7 +12,7 @@ export function SecrecyChoice({ making }: { readonly making: Setup }) {
   const choose = async (value: string): Promise<void> =>
     setError(await attempt(async () => await call("set-setting", { key: "evaluators", value })));
   return (
-    <section class="card padded setup-section" role="radiogroup" aria-label={text.title}>
+    <div class="card padded setup-section" role="radiogroup" aria-label={text.title}>
       <h2>{text.title}</h2>
       {Object.entries(text.levels).map(([level, { name, more }]) => (
         <label key={level} class="setup-level">
@@ -27,6 +27,6 @@ export function SecrecyChoice({ making }: { readonly making: Setup }) {
           {error}
         </p>
       )}
-    </section>
+    </div>
   );
 }
