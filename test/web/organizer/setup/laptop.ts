@@ -93,6 +93,7 @@ export async function inspect(page: Page, name: string): Promise<void> {
   const folder = process.env["SCREENSHOTS"];
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 800 });
+    await page.evaluate(SETTLED);
     for (const colorScheme of folder === undefined ? [] : ["dark", "light"]) {
       mkdirSync(folder, { recursive: true });
       await page.evaluate(() => scrollTo(0, 0));
