@@ -55,8 +55,6 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
   const entitled = new Map(nodesFrom(0, scenario.sages).map((sage) => [`${contest.keys.signer(sage).id}/*`, -1]));
   const removed = new Map<NodeId, number>();
   const frozen = new Set<Hash>();
-  /** These have their time from another branch, so a later receipt is void. */
-  const merged = new Set<Hash>();
   const unkeyedDigests = new Set<string>();
   let freezeFrom: number | null = null;
   let blocks = 0;
@@ -78,11 +76,6 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     // A judge that is trusted again is entitled to the keys that were put in use while it was removed.
     removed.delete(action.node);
     if (!entitled.has(`${action.node}/*`)) entitled.set(`${action.node}/*`, index);
-  };
-
-  const onMerge = ({ message }: EntryOf<"merge">): void => {
-    for (const fact of decodeBody("merge", message.body)?.facts ?? [])
-      if (fact.type === "receipt") merged.add(fact.submission);
   };
 
   const onVerdict = ({ certificate: { statement, votes } }: EntryOf<"verdict">, index: number): void => {
@@ -166,9 +159,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     committed({ index, block }) {
       for (const entry of block.entries) {
         if (entry.type === "order") onOrder(entry, index, block.at);
-        if (entry.type === "merge") onMerge(entry);
-        const isFirst = entry.type === "receipt" && !merged.has(entry.submission);
-        if (isFirst && freezeFrom !== null && entry.at >= freezeFrom) frozen.add(entry.submission);
+        if (entry.type === "receipt" && freezeFrom !== null && entry.at >= freezeFrom) frozen.add(entry.submission);
         if (entry.type === "verdict") onVerdict(entry, index);
       }
       blocks = index + 1;

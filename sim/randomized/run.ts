@@ -108,6 +108,8 @@ function run(scenario: Scenario, options: RunOptions): RunResult {
   };
   const log = new CommittedLog((message) => verifyMessage(contest.keys.verifier, contest.contest, message));
   log.listen((each) => {
+    // A liar's branch can be merged although no honest node followed it.
+    isSplit ||= each.block.entries.some(({ type }) => type === "merge");
     for (const change of model.apply(each)) sometimes.count(`log: ${change.type}`);
     for (const checker of checkers) check(checker, () => checker.committed?.(each));
   });
