@@ -20,9 +20,10 @@ export function errorText(error: unknown): string {
   return [sentence, ...detailTexts(known.details, details ?? {})].join(sentence.endsWith("。") ? "" : " ");
 }
 
+const number = (count: number): string => count.toLocaleString(locale());
+
 function detailTexts(words: Errors["details"], details: ErrorDetails): readonly string[] {
   const { bytesMax, charactersMax, filesMax, submissionsMax, waitSeconds, languages, filename, pausedFor } = details;
-  const number = (count: number): string => count.toLocaleString(locale());
   return [
     bytesMax && words.bytesMax(bytes(bytesMax)),
     charactersMax && words.charactersMax(number(charactersMax)),

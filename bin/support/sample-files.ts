@@ -36,6 +36,8 @@ export async function writeSamples(directory: string, label: string, files: read
   return samples.length;
 }
 
+const asText = (source: string): string => source.replace(/\.tex$/, ".txt");
+
 /** Writes the statement in every language, with its images, to `LABEL/statement/`, and `LABEL/attachments/`. */
 export async function writeStatement(directory: string, label: string, files: readonly PackageFile[]): Promise<void> {
   const statements = new Set(statementFiles(files.map((file) => file.path)).map((file) => file.path));
@@ -47,7 +49,6 @@ export async function writeStatement(directory: string, label: string, files: re
     const target = path.join(folderOf(directory, label), isStatement ? "statement" : first, ...name);
     await mkdir(path.dirname(target), { recursive: true });
     await writeFile(target, file.bytes, "base64");
-    const asText = (source: string): string => source.replace(/\.tex$/, ".txt");
     // Few contestants have LaTeX, or the style files that a statement needs.
     if (statements.has(file.path) && !files.some((other) => other.path === asText(file.path)))
       await writeFile(asText(target), `${plainStatement(Buffer.from(file.bytes, "base64").toString(), "tex")}\n`);

@@ -215,7 +215,7 @@ export class ContestWorld {
   /** A team whose window was restarted presses Start a little later, once on each of its devices. */
   startAgain(team: NodeId): void {
     const random = this.world.randomness.stream(-1, `start-again/${team}/${this.world.now}`);
-    const later = (press: () => void): void => void this.world.after(random.between(1000, 8000) * 1000, press);
+    const later = (press: () => void): void => this.world.after(random.between(1000, 8000) * 1000, press);
     const contestant = this.nodeOf.get(team);
     if (contestant !== undefined) later(() => this.#request({ type: "start", contestant }));
     for (const browser of this.guests.browsers.get(team) ?? []) later(() => browser.request({ type: "start" }));

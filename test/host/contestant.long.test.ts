@@ -47,6 +47,7 @@ test("a contestant's season", { skip: NO_BROWSER }, async (t) => {
 
   await step("`web INVITE` fills in the invite, and `doctor INVITE` checks that contest alone", async () => {
     await join(spring);
+    // oxlint-disable-next-line unicorn/consistent-function-scoping -- it uses `dee`, which the rule overlooks
     const problemsChecked = async ({ invite }) => {
       const { lines, stderr } = await dee.command(["doctor", invite, "--json"]);
       assert.ok(lines[0], stderr);

@@ -71,6 +71,7 @@ test("Windows: the installer", { skip: lacking("makensis") || NO_BROWSER }, asyn
     await page.getByRole("button", { name: "Quit" }).click();
     await page.getByRole("dialog").getByRole("button", { name: "Quit" }).click();
     await page.getByText("You can close this tab").waitFor();
+    // oxlint-disable-next-line unicorn/consistent-function-scoping -- it uses `windows`, which the rule overlooks
     const hasEnded = async () => !(await windows.run("tasklist")).stdout.includes("node.exe");
     await eventually("no process is left", hasEnded, WAIT_MS);
   };

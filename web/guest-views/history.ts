@@ -8,12 +8,13 @@ import { guestIn, memory } from "./contests.ts";
 /** Newest first. Null until there is something to show. */
 export const history = signal<readonly Past[] | null>(null);
 
+const show = (isComplete: boolean): void => {
+  const all = memory.contests().flatMap((contest) => memory.historyIn(contest) as readonly Past[]);
+  if (isComplete || all.length > 0) history.value = all.toSorted((a, b) => b.at - a.at);
+};
+
 /** Shows what the browser has, and then asks one contest after the other, because each may have to be opened first. */
 export async function loadHistory(listed: readonly ListedContest[]): Promise<void> {
-  const show = (isComplete: boolean): void => {
-    const all = memory.contests().flatMap((contest) => memory.historyIn(contest) as readonly Past[]);
-    if (isComplete || all.length > 0) history.value = all.toSorted((a, b) => b.at - a.at);
-  };
   for (const { contest, name, hasLogins } of listed) {
     show(false);
     const isOwn = memory.contests().includes(contest);

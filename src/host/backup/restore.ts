@@ -55,8 +55,8 @@ export async function restoreBackup(
 }
 
 async function markUsed(file: string, at: number): Promise<void> {
-  const handle = await open(file, "r+");
-  await handle.write("1", at).finally(async () => await handle.close());
+  await using handle = await open(file, "r+");
+  await handle.write("1", at);
 }
 
 function notEmpty(root: string, what: string): ApiError {

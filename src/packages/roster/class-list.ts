@@ -92,9 +92,10 @@ function bodyOf(lines: readonly Line[], header: Line | undefined): readonly Line
   return rows.map((line) => ({ ...line, cells: [filledOf(line).join(`${header.delimiter} `)] }));
 }
 
+const firstWord = (line: Line): string | undefined => /\p{L}+/u.exec(filledOf(line).join(" "))?.[0];
+
 /** A report with a table for each class repeats its title, such as "Class 9b", before the repeated header. */
 function laterTitlesOf(lines: readonly Line[], header: Line | undefined, titles: readonly Line[]): ReadonlySet<Line> {
-  const firstWord = (line: Line): string | undefined => /\p{L}+/u.exec(filledOf(line).join(" "))?.[0];
   const [headerText, words] = [header && filledOf(header).join(), new Set(titles.map(firstWord))];
   const found: Line[] = [];
   let isAboveHeader = false;

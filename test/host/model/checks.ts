@@ -14,7 +14,7 @@ export async function check({ contests }, world) {
   for (const contest of contests) {
     // The pupils come first, because a tab delivers what is waiting when it connects again.
     for (const user of new Set(contest.submissions.map((each) => each.user)))
-      await until(`${user} agrees in ${contest.name}`, async () => await checkPupil(contest, user, world));
+      await until(`${String(user)} agrees in ${contest.name}`, async () => await checkPupil(contest, user, world));
     // Once the page agrees, the commands and REST must agree at once.
     await until(`the page of ${contest.name} agrees`, async () => await checkPage(contest, world).then(() => true));
     if (contest.onNode !== null)

@@ -35,7 +35,7 @@ async function runSequence(t, seed, main, counts) {
   } catch (error) {
     t.diagnostic(error.message);
     for (const { name, contest = "", drawn, atMs } of world.steps)
-      t.diagnostic(`${new Date(atMs).toISOString().slice(11)} ${name}: ${contest} ${JSON.stringify(drawn)}`);
+      t.diagnostic(`${new Date(atMs).toISOString().slice(11)} ${String(name)}: ${contest} ${JSON.stringify(drawn)}`);
     const kept = process.env["MODEL_KEEP"];
     const options = { recursive: true, filter: (file) => !file.endsWith(".sock") };
     if (kept !== undefined) await cp(world.directory, path.join(kept, String(seed)), options).catch(() => {});

@@ -42,7 +42,7 @@ export function counted({ submissions }) {
 /** Those who have solved the problem, in alphabetical order. */
 export function solversOf(contest) {
   const accepted = counted(contest).filter((each) => verdictOf(each) === "AC");
-  return [...new Set(accepted.map(({ user }) => user))].toSorted();
+  return [...new Set(accepted.map(({ user }) => user))].map(String).toSorted();
 }
 
 export function maySubmit({ stage, isPaused, hasWindows, signedIn, begun }, user) {

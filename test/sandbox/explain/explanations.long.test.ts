@@ -84,7 +84,7 @@ for (const [language, text, frames] of [
       " } catch (e: Exception) { System.err.print(e.stackTraceToString()) }\n}",
     ["MainKt.parse(main.kt:1)", "MainKt.main(main.kt:5)"],
   ],
-])
+] as const)
   test(`explanations: ${language}: an exception inside a try has its own line`, async () => {
     const { stderr } = await sandbox.run(taskOf(language, text));
     assert.deepEqual(
@@ -104,7 +104,7 @@ for (const [situation, generator, expected] of [
     { failure: [30, "30 1\n"] },
   ],
   ["crashes for one seed", "print(sys.argv[1], 1)\nassert sys.argv[1] != '25'", { fault: [25, "generator"] }],
-])
+] as const)
   test(`stress: a Python generator that ${situation} behaves as in a run of its own`, async () => {
     const batch = {
       brute: taskOf("python3", "print(False)"),

@@ -32,6 +32,14 @@ const RECORD_REPLIES = `{
   };
 }`;
 
+const expectExplained = async (page, cause, name) => {
+  const explanation = page.locator(".explanation", { hasText: cause });
+  await explanation.getByText("main.cpp:5").waitFor();
+  assert.doesNotMatch(await page.locator("main").innerText(), SANDBOX_WORDS);
+  await explanation.scrollIntoViewIfNeeded();
+  await checkView(page, name);
+};
+
 test("page: explanations for a guest, for the jury and in upsolving", { skip: NO_BROWSER }, async (t) => {
   const sandbox = await createWasmSandbox({ workers: 1 });
   const files = { "contest/sum/data/secret/1.in": `${HIDDEN} 1\n`, "contest/sum/data/secret/1.ans": `${HIDDEN + 1}\n` };
@@ -52,13 +60,6 @@ test("page: explanations for a guest, for the jury and in upsolving", { skip: NO
   await laura.click(laura.page.getByRole("link", { name: "Dashboard" }));
   await openContest(laura);
   const sage = room.service("sage");
-  const expectExplained = async (page, cause, name) => {
-    const explanation = page.locator(".explanation", { hasText: cause });
-    await explanation.getByText("main.cpp:5").waitFor();
-    assert.doesNotMatch(await page.locator("main").innerText(), SANDBOX_WORDS);
-    await explanation.scrollIntoViewIfNeeded();
-    await checkView(page, name);
-  };
   const openSubmission = async (verdict) => {
     await ada.getByRole("link", { name: "Submissions", exact: true }).click();
     await ada.locator("tr", { hasText: verdict }).locator(".row-link").click();
