@@ -50,6 +50,8 @@ export function withSecrets(scenario: Scenario): Scenario {
     ...secret,
     evaluators: "solvers",
     clusterSize: 1,
+    // A hung panel member holds its task this long, and the run must outlast that.
+    timing: { ...scenario.timing, evaluationMaxMs: 120_000 },
     sessionMs,
     workload: [...scenario.workload, ...early, ...late],
   };

@@ -7,7 +7,7 @@ import { test } from "node:test";
 const RUNNER = path.resolve(import.meta.dirname, "../proving/secrecy-scenarios.ts");
 
 for (const [mutant, scenario, expected] of [
-  ["removed-judge-stays", "removed judge", /a removed judge signed|after its removal/],
+  ["removed-judge-stays", "removed judge", /a removed judge signed|after its removal|without being entitled/],
   ["source-key-kept", "removed judge", /after its removal/],
   ["spare-keys-sent", "removed judge", /after its removal/],
   ["final-key-sent", "final tests at organizers", /sends the key of the final tests before the end/],
