@@ -23,7 +23,11 @@ export async function ask(address: string, operation: string, body: object): Pro
       let text = "";
       response.setEncoding("utf8").on("data", (part: string) => (text += part));
       // Lines of progress come before the reply.
-      response.on("end", () => resolve(JSON.parse(text.trim().split("\n").at(-1) ?? "") as Record<string, unknown>));
+      response.on("end", () => {
+        const last = text.trim().split("\n").at(-1) ?? "";
+        if (last === "") reject(new Error(`${operation}: an empty reply with status ${response.statusCode}`));
+        else resolve(JSON.parse(last) as Record<string, unknown>);
+      });
     },
   );
   asking.on("error", reject);
