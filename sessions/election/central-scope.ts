@@ -18,7 +18,7 @@ import { isDistrusted } from "../evidence/accusation.ts";
 import { endOf } from "../../src/ledger/chain.ts";
 import { isBehindAcknowledged } from "../council/validate-block.ts";
 import type { Election, Live, Machine, SessionView } from "../state.ts";
-import { councilsInForce } from "../recovery/councils.ts";
+import { councilsInForce, pendingRecovery } from "../recovery/councils.ts";
 import type { Ballot } from "./intervals.ts";
 import { hearsLeader } from "./timeouts.ts";
 
@@ -46,8 +46,10 @@ export function standsAsSage(m: Machine, live: Live, view: SessionView, node: No
  * vote.
  */
 export function hasDropped(m: Machine, live: Live): boolean {
-  // The transfer that made this node a sage may be missing from a log that has stopped.
-  return isBehindAcknowledged(live) && !(m.joining.seats ?? live.ledger.administration.seats).wasSage(m.self);
+  if (!isBehindAcknowledged(live) || live.ledger.administration.seats.wasSage(m.self)) return false;
+  // The transfer that made this node a sage may be missing from a log that has stopped. A node that accepts the
+  // recovery knows of that transfer, but other leaders may not.
+  return pendingRecovery(live)?.statement.council.includes(m.self) !== true;
 }
 
 export function ballotOf(election: Election): Ballot {

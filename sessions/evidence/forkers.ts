@@ -34,7 +34,7 @@ export function accuseForkers(
   ] as const;
   for (const [offence, firsts, seconds] of pairs) {
     for (const one of firsts) {
-      if (live.ledger.administration.seats.wasSage(one.signer)) continue;
+      if ((m.joining.seats ?? live.ledger.administration.seats).wasSage(one.signer)) continue;
       for (const two of seconds)
         if (one !== two && one.signer === two.signer) accuse(m, live, offence, one.signer, [one, two]);
     }

@@ -118,7 +118,9 @@ function* brokenTimeline(seen: Sightings, ledger: Ledger, isBinding: IsBinding):
   const endedTwice = [...extensions.values()].filter((byMs) => byMs < 0).length > 1;
   const lastAt = Math.max(...commands.map(({ action, at }) => (action.type === "extend" ? at : 0)));
   const addedMs = [...extensions.values()].reduce((sum, byMs) => sum + Math.max(0, byMs), 0);
-  const mostMs = endedTwice ? Math.max(durationMs, lastAt - timeline.startsAt + addedMs) : durationMs;
+  // The same holds for an early end that followed an extension which the merge had to refuse.
+  const wasRefused = [...seen.commands.values()].some(({ id, action }) => action.type === "extend" && !isBinding(id));
+  const mostMs = endedTwice || wasRefused ? Math.max(durationMs, lastAt - timeline.startsAt + addedMs) : durationMs;
   if (timeline.durationMs < durationMs || timeline.durationMs > mostMs)
     yield `the contest lasts ${timeline.durationMs} ms instead of ${durationMs}`;
   for (const { from, until } of seen.pauses.values()) {
