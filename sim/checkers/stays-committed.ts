@@ -99,9 +99,11 @@ function* brokenPromises(seen: Sightings, ledger: Ledger): Generator<string, und
   const commands = [...seen.commands.values()].filter(({ id }) => isBinding(id));
   for (const command of commands) {
     const subject = subjectOf(command.action);
+    // A command that both branches have counts from its first time.
+    const firstAt = Math.min(...commands.flatMap(({ id, at }) => (id === command.id ? [at] : [])));
     const isReplaced = commands.some(
       ({ id, at, action }) =>
-        subject !== undefined && subjectOf(action) === subject && id !== command.id && at >= command.at,
+        subject !== undefined && subjectOf(action) === subject && id !== command.id && at >= firstAt,
     );
     if (!isReplaced && !isInForce(command, ledger))
       yield `the command ${command.action.type} (${command.id.slice(0, 6)}) is no longer in force`;
