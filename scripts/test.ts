@@ -8,16 +8,24 @@
  * With `--again`, a few failed files run once more, one at a time. A file that passes then is reported as flaky: the
  * run succeeds, so that an unrelated change is not blocked, but the cause still has to be fixed.
  */
-import { type ChildProcess, spawn } from "node:child_process";
-import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { globSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
+import { pipeline } from "node:stream/promises";
+import { run } from "node:test";
+import { spec } from "node:test/reporters";
 import { EXCLUDED, EXPECTED_SKIPS } from "../.ci/exceptions.ts";
 
-type Outcome =
-  | { readonly type: "failure"; readonly file: string }
-  | { readonly type: "skip"; readonly file: string; readonly name: string; readonly reason: string };
+interface Skip {
+  readonly file: string;
+  readonly name: string;
+  readonly reason: string;
+}
+
+interface Outcome {
+  readonly failed: readonly string[];
+  readonly skips: readonly Skip[];
+}
 
 const ROOT = path.resolve(import.meta.dirname, "..");
 /** A test file that takes longer than this is assumed to hang. */
@@ -25,6 +33,12 @@ const FILE_TIMEOUT_MS = 10 * 60 * 1000;
 /** If more files than this fail, the cause is not flakiness, and nothing is retried. */
 const AGAIN_MAX = 4;
 const LONG_FILE_TIMEOUT_MS = 60 * 60 * 1000;
+/** About half of a test's time goes into waiting for timers and networks, so four files fill two cores. */
+const FILES_AT_ONCE = 4;
+/** These files compute all the time, while most others wait. */
+const COMPUTING = /^test\/(?:contest|install|ledger|model|packages|sandbox|sessions|sim|systems)\//;
+/** These take minutes. Started late, one of them would keep the run going alone. */
+const SLOWEST = /\/(?:failures|hostile|install|mutants|systems)\/|\/views\.long/;
 
 const args = process.argv.slice(2);
 const long = args.includes("--long");
@@ -42,77 +56,68 @@ if (files.length === 0) {
   process.exit(2);
 }
 
-const report = path.join(mkdtempSync(path.join(tmpdir(), "dikast-tests-")), "outcomes");
-let child: ChildProcess | undefined;
-for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => child?.kill(signal));
-process.on("disconnect", () => child?.kill("SIGTERM"));
+// Tests must not announce their contests on this machine's networks.
+Object.assign(process.env, {
+  DIKAST_NEARBY: "off",
+  DIKAST_KEEP_WARM: "off",
+  DIKAST_KEEP_AWAKE: "off",
+  DIKAST_PRIORITY: "normal",
+  // Packs that the developer has installed would add languages to the tests' contests.
+  DIKAST_PACKS_DIRECTORY: path.join(tmpdir(), `dikast-no-packs-${process.pid}`),
+});
+process.chdir(ROOT);
+const stopping = new AbortController();
+for (const event of ["SIGINT", "SIGTERM", "disconnect"]) process.on(event, () => stopping.abort());
 
-// Many tests spend much of their time waiting for timers and networks, so a third file fills the two cores.
-let code = await run(files, 3);
-const failed = failedFiles();
-let skips = outcomes().filter((outcome) => outcome.type === "skip");
-if (code === 1 && args.includes("--again") && failed.length > 0 && failed.length <= AGAIN_MAX) {
+let { failed, skips } = await runFiles(scheduled(files), FILES_AT_ONCE);
+if (args.includes("--again") && failed.length > 0 && failed.length <= AGAIN_MAX) {
   console.log(`\nRetrying, one at a time: ${failed.join(", ")}\n`);
-  code = await run(failed, 1);
-  const failedAgain = failedFiles();
-  skips = [...skips.filter(({ file }) => !failed.includes(file)), ...outcomes().filter((each) => each.type === "skip")];
-  // An interrupted retry says nothing about the files that it did not reach.
-  const flaky = code === 0 || code === 1 ? failed.filter((file) => !failedAgain.includes(file)) : [];
-  for (const file of flaky) console.log(`FLAKY ${file}: it failed, and passed on retry`);
+  const again = await runFiles(failed, 1);
+  for (const file of failed)
+    if (!again.failed.includes(file)) console.log(`FLAKY ${file}: it failed, and passed on retry`);
+  skips = [...skips.filter(({ file }) => !failed.includes(file)), ...again.skips];
+  failed = again.failed;
 }
-if (args.includes("--strict")) {
-  const unexpected = skips.filter(({ reason }) => !EXPECTED_SKIPS.some((expected) => expected.test(reason)));
-  for (const { file, name, reason } of unexpected)
-    console.log(`UNEXPECTED SKIP ${file}: ${name}: ${reason || "it gives no reason"}`);
-  if (unexpected.length > 0) {
-    console.log("Install what these tests need, or list the reason in .ci/exceptions.ts.");
-    code ||= 1;
-  }
-}
-rmSync(path.dirname(report), { recursive: true, force: true });
-process.exit(code);
+const isExpected = ({ reason }: Skip): boolean => EXPECTED_SKIPS.some((expected) => expected.test(reason));
+const unexpected = args.includes("--strict") ? skips.filter((skip) => !isExpected(skip)) : [];
+for (const { file, name, reason } of unexpected)
+  console.log(`UNEXPECTED SKIP ${file}: ${name}: ${reason || "it gives no reason"}`);
+if (unexpected.length > 0) console.log("Install what these tests need, or list the reason in .ci/exceptions.ts.");
+process.exit(failed.length + unexpected.length > 0 ? 1 : 0);
 
-/** The failures and skips of the last run. */
-function outcomes(): readonly Outcome[] {
-  const lines = existsSync(report) ? readFileSync(report, "utf8").split("\n").filter(Boolean) : [];
-  return lines
-    .map((line) => JSON.parse(line) as Outcome)
-    .map((outcome) => ({ ...outcome, file: path.relative(ROOT, outcome.file).replaceAll(path.sep, "/") }));
+/** Spreads the computing files evenly among the waiting ones, with the slowest of each kind first. */
+function scheduled(chosen: readonly string[]): readonly string[] {
+  const slowestFirst = chosen.toSorted((a, b) => Number(SLOWEST.test(b)) - Number(SLOWEST.test(a)));
+  return [...Map.groupBy(slowestFirst, (file) => COMPUTING.test(file)).values()]
+    .flatMap((kind) => kind.map((file, index) => ({ file, position: index / kind.length })))
+    .sort((a, b) => a.position - b.position)
+    .map(({ file }) => file);
 }
 
-function failedFiles(): readonly string[] {
-  return [...new Set(outcomes().flatMap(({ type, file }) => (type === "failure" ? [file] : [])))];
+/** `file` is where a test is defined, which can be a shared suite. Running that file again would run no test. */
+function testFileOf(test: { readonly entryFile?: string | undefined; readonly file?: string | undefined }): string {
+  return path.relative(ROOT, test.entryFile ?? test.file ?? ROOT).replaceAll(path.sep, "/");
 }
 
-async function run(chosen: readonly string[], concurrency: number): Promise<number> {
-  child = spawn(
-    process.execPath,
-    [
-      "--test",
-      `--test-concurrency=${concurrency}`,
-      `--test-timeout=${long ? LONG_FILE_TIMEOUT_MS : FILE_TIMEOUT_MS}`,
-      "--test-reporter=spec",
-      "--test-reporter-destination=stdout",
-      `--test-reporter=${pathToFileURL(path.join(import.meta.dirname, "test-reporter.mjs")).href}`,
-      `--test-reporter-destination=${report}`,
-      ...chosen,
-    ],
-    // Tests must not announce their contests on this machine's networks.
-    {
-      cwd: ROOT,
-      stdio: "inherit",
-      env: {
-        ...process.env,
-        DIKAST_NEARBY: "off",
-        DIKAST_KEEP_WARM: "off",
-        DIKAST_KEEP_AWAKE: "off",
-        DIKAST_PRIORITY: "normal",
-        // Packs that the developer has installed would add languages to the tests' contests.
-        DIKAST_PACKS_DIRECTORY: path.join(path.dirname(report), "no-packs"),
-      },
-    },
-  );
-  const { promise, resolve } = Promise.withResolvers<number>();
-  child.on("exit", (exitCode) => resolve(exitCode ?? 130));
-  return await promise;
+async function runFiles(chosen: readonly string[], concurrency: number): Promise<Outcome> {
+  const timeout = long ? LONG_FILE_TIMEOUT_MS : FILE_TIMEOUT_MS;
+  const events = run({ files: chosen, concurrency, timeout, signal: stopping.signal });
+  const failures = new Set<string>();
+  const skipped: Skip[] = [];
+  let isSuccess = false;
+  events.on("test:fail", (test) => {
+    if (chosen.includes(testFileOf(test))) failures.add(testFileOf(test));
+  });
+  events.on("test:summary", (summary) => {
+    if (summary.file === undefined) isSuccess = summary.success;
+    else if (!summary.success) failures.add(testFileOf(summary));
+  });
+  events.on("test:pass", (test) => {
+    const skip = test.skip ?? test.todo ?? false;
+    if (skip !== false) skipped.push({ file: testFileOf(test), name: test.name, reason: skip === true ? "" : skip });
+  });
+  await pipeline(events, new spec(), process.stdout, { end: false });
+  if (stopping.signal.aborted) process.exit(130);
+  // A failure that names no file must still fail the run.
+  return { failed: isSuccess || failures.size > 0 ? [...failures] : chosen, skips: skipped };
 }

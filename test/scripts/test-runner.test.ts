@@ -6,12 +6,12 @@ import { test } from "node:test";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
 
-const copied = (file) => [file, readFileSync(new URL(`../../${file}`, import.meta.url), "utf8")];
+const RUNNER = readFileSync(new URL("../../scripts/test.ts", import.meta.url), "utf8");
 const IMPORT = 'import { test } from "node:test";';
 
 async function run(t, tests, ...args) {
   const cwd = await writeTree(await temporaryDirectory(t), {
-    ...Object.fromEntries(["scripts/test.ts", "scripts/test-reporter.mjs"].map(copied)),
+    "scripts/test.ts": RUNNER,
     ".ci/exceptions.ts": 'export const EXCLUDED = { "test/slow.test.ts": "slow" }, EXPECTED_SKIPS = [/^expected/];',
     "package.json": '{ "type": "module" }',
     ...tests,
@@ -42,4 +42,12 @@ test("test runner: a failure in a shared suite: the file that uses it is retried
   const { status, stdout } = await run(t, tests, "--again");
   assert.equal(status, 1);
   assert.match(stdout, /Retrying, one at a time: test\/a.test.ts\n/);
+});
+
+test("test runner: a file that crashes fails the run, and one that passes on retry is called flaky", async (t) => {
+  assert.equal((await run(t, { "test/a.test.ts": 'process.kill(process.pid, "SIGKILL");' })).status, 1);
+  const flaky = 'import fs from "node:fs"; if (!fs.existsSync("seen")) { fs.mkdirSync("seen"); process.exit(3); }';
+  const { status, stdout } = await run(t, { "test/a.test.ts": flaky }, "--again");
+  assert.equal(status, 0);
+  assert.match(stdout, /FLAKY test\/a.test.ts/);
 });
