@@ -52,7 +52,7 @@ export function giveBack(s: Sage, seat: NodeId, addresses: readonly string[]): S
 }
 
 function sign(s: Sage, seats: readonly NodeId[], to: NodeId, addresses: readonly string[]): SageReply {
-  // Between the first promise and the signed roster a seat's holder must remember what it promised.
+  // Between the first promise and the signed member list a seat's holder must remember what it promised.
   if (s.closed && s.certificate === null)
     return { type: "failed", code: "opening", reason: "the contest is opening; try again in a few seconds" };
   if (seats.some((seat) => s.seats.nextSerial(seat) % EPOCH_SERIALS > TRANSFERS_MAX))
@@ -76,7 +76,7 @@ function sign(s: Sage, seats: readonly NodeId[], to: NodeId, addresses: readonly
 
 /**
  * Reclaims this sage's own seat without its holder. In a running contest, the log fixes the entry from which that
- * counts. Before the roster is known, this sage first listens for an existing one.
+ * counts. Before the member list is known, this sage first listens for an existing one.
  */
 export function reclaim(s: Sage, addresses: readonly string[]): SageReply {
   const seat = s.self;

@@ -1,6 +1,6 @@
 /**
- * The organizer's side as one sans-IO machine per sage: registration, the admitted set that sages gossip, the roster
- * that a majority of them signs, the beacon's reveals, the start (protocol.md §2, §3).
+ * The organizer's side as one sans-IO machine per sage: registration, the admitted set that sages gossip, the member
+ * list that a majority of them signs, the beacon's reveals, the start (protocol.md §2, §3).
  *
  * ```ts
  * const sage = restoreSage(config, recordsOfTheStore);

@@ -16,7 +16,7 @@ import {
   type Validity,
   type ValidityEffect,
   withValidityEffect,
-  RosterSpace,
+  MemberListSpace,
 } from "../src/model/index.ts";
 import type { SageCommand, SageConfig, SageEffect, SageEvent, SageReply } from "./types.ts";
 import { hasParticipants } from "./opening.ts";
@@ -29,7 +29,7 @@ import {
   sendAdmissions,
   sendAuthorities,
 } from "./registration.ts";
-import { BALLOT_TIMER, propose, restoreAgreement, ROSTER_KEY } from "./roster-agreement.ts";
+import { BALLOT_TIMER, propose, restoreAgreement, MEMBER_LIST_KEY } from "./member-list-agreement.ts";
 import {
   AUTHORITIES_KEY,
   beginListening,
@@ -71,7 +71,7 @@ const SYNC_TIMER = "sage/sync";
 export type SageState = Sage;
 
 /** The records in which a node that takes over a seat stores what it already knows. */
-export const SAGE_RECORDS = { authorities: AUTHORITIES_KEY, roster: ROSTER_KEY } as const;
+export const SAGE_RECORDS = { authorities: AUTHORITIES_KEY, roster: MEMBER_LIST_KEY } as const;
 
 export interface SageView {
   /** Whether this node currently holds a seat. */
@@ -109,7 +109,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     local: [],
     admitted: new Map(),
     guests: new Set(),
-    space: new RosterSpace(),
+    space: new MemberListSpace(),
     removed: new Map(),
     teamNodes: new Map(),
     names: new Map(),

@@ -20,8 +20,8 @@ import {
   type Removal,
   type Rejection,
   removal,
-  ROSTER_MEMBERS_MAX,
-  ROSTER_MEMBERS_MAX_1,
+  MEMBERS_MAX,
+  MEMBERS_MAX_1,
   type SignedMessage,
   encodeMessage,
   verifyMessage,
@@ -99,8 +99,8 @@ function admit(s: Sage, value: Admission): void {
 }
 
 /**
- * The first node of a team gets its seat in the roster, whatever the registration policy. Other nodes, and those that
- * come after registration has closed, get no answer: they follow the contest and claim the seat in the log.
+ * The first node of a team gets its seat on the member list, whatever the registration policy. Other nodes, and those
+ * that come after registration has closed, get no answer: they follow the contest and claim the seat in the log.
  */
 function registerForTeam(s: Sage, { capabilities, region }: Register, proof: TeamProof, node: NodeId): void {
   const { team } = proof;
@@ -111,7 +111,7 @@ function registerForTeam(s: Sage, { capabilities, region }: Register, proof: Tea
   // A reset before the start gives the team a new key, and its node signs in again.
   const isFree = known === undefined || (known.admission.team !== undefined && s.removed.has(known.admission.team));
   if (!isFree || s.teamNodes.has(team) || s.seats.wasSage(node) || !supports(s.manifest, "teamSeats")) return;
-  if (s.closed || s.admitted.size >= ROSTER_MEMBERS_MAX || s.space.isFull) return;
+  if (s.closed || s.admitted.size >= MEMBERS_MAX || s.space.isFull) return;
   if (!isValidTeamProof(s.config.verifier, s.contest, node, proof)) return;
   admit(s, { node, at: s.now, displayName: enrolled.displayName, role: "participant", capabilities, region, team });
 }
@@ -132,11 +132,11 @@ function isSettled(s: Sage, { admission: known, message }: Admitted, request: Re
   // Only an organizer can rename a team of the roster.
   if (known.role === "guest" && known.region === ENROLLED) return true;
   if (!s.closed) return isUnchanged(known, request);
-  const { roster } = s;
+  const { roster: memberList } = s;
   const isKnown = ({ id }: { readonly id: NodeId }): boolean => id === known.node;
-  if (roster === null || roster.members.some(isKnown) || roster.guests?.some(isKnown) === true) return true;
+  if (memberList === null || memberList.members.some(isKnown) || memberList.guests?.some(isKnown) === true) return true;
   // A late joiner's admission, which the log accepts only from the holder of a seat.
-  return known.at >= roster.startsAt && s.seats.heldBy(message.signer).length > 0;
+  return known.at >= memberList.startsAt && s.seats.heldBy(message.signer).length > 0;
 }
 
 interface Refused {
@@ -193,7 +193,7 @@ function refusalOf(s: Sage, request: Register, node: NodeId): Refused | undefine
   const conflict = nameConflict(s, request.displayName, node);
   if (conflict !== undefined)
     return refuse("name-taken", `${conflict}; choose another one${isGuest ? "" : " with --name"}`);
-  const most = supports(s.manifest, "guests") ? ROSTER_MEMBERS_MAX : ROSTER_MEMBERS_MAX_1;
+  const most = supports(s.manifest, "guests") ? MEMBERS_MAX : MEMBERS_MAX_1;
   if (s.admitted.size >= most || s.space.isFull) return refuse("full", "the contest is full");
   return undefined;
 }

@@ -3,7 +3,7 @@ import {
   AUTHORITIES_KIND,
   type NodeId,
   REMOVAL_KIND,
-  ROSTER_VOTE_KIND,
+  MEMBER_LIST_VOTE_KIND,
   type SignedMessage,
   verifyMessage,
   type BodyOf,
@@ -13,7 +13,7 @@ import {
   MESSAGES,
 } from "../src/model/index.ts";
 import { answerContest, merge, showOwn, onRegister, sendAdmissions } from "./registration.ts";
-import { learnRoster, onPrepare, onPromise, onProposal, onVote } from "./roster-agreement.ts";
+import { learnMemberList, onPrepare, onPromise, onProposal, onVote } from "./member-list-agreement.ts";
 import { onAuthorities } from "./authority.ts";
 import { scheduleContest } from "./schedule.ts";
 import { type Sage, signed } from "./state.ts";
@@ -61,10 +61,10 @@ const BY_KIND = {
   "roster-prepare": route("roster-prepare", "sages", onPrepare),
   "roster-promise": route("roster-promise", "sages", onPromise),
   "roster-propose": route("roster-propose", "sages", onProposal),
-  [ROSTER_VOTE_KIND]: route(ROSTER_VOTE_KIND, "sages", onVote),
+  [MEMBER_LIST_VOTE_KIND]: route(MEMBER_LIST_VOTE_KIND, "sages", onVote),
   // The signatures authenticate it, so its sender does not matter.
   roster: route("roster", "anyone", (s, body) => {
-    if (!learnRoster(s, body)) return;
+    if (!learnMemberList(s, body)) return;
     scheduleContest(s);
     // This is how the node's own session machine receives it.
     s.effects.push({ type: "publish", message: signed(s, "roster", body) });

@@ -8,14 +8,14 @@ import type {
   RandomState,
   Removal,
   Reveal,
-  Roster,
-  RosterCertificate,
+  MemberList,
+  MemberListCertificate,
   Seats,
   SignedMessage,
   StoreWrite,
   BodyOf,
   MessageKind,
-  RosterSpace,
+  MemberListSpace,
 } from "../src/model/index.ts";
 import { encodeBody, later, nextFraction, signMessage } from "../src/model/index.ts";
 import type { SageConfig, SageEffect, SageTiming } from "./types.ts";
@@ -25,17 +25,17 @@ export interface Admitted {
   readonly message: SignedMessage;
 }
 
-/** Agreement on one epoch's roster (single-decree Paxos among the sages). */
+/** Agreement on one epoch's member list (single-decree Paxos among the sages). */
 export interface Ballots {
   readonly epoch: number;
   /** Lower ballots are not accepted. It is −1 before the first promise. */
   promised: number;
-  accepted: AcceptedRoster | null;
+  accepted: AcceptedMemberList | null;
   /** As proposer of `ballot`. */
   proposing: Proposing | null;
 }
 
-export interface AcceptedRoster {
+export interface AcceptedMemberList {
   readonly ballot: number;
   readonly roster: Uint8Array;
 }
@@ -45,7 +45,7 @@ export interface Proposing {
   readonly promises: Map<
     NodeId,
     {
-      readonly accepted: AcceptedRoster | null;
+      readonly accepted: AcceptedMemberList | null;
       readonly reveal: Reveal | null;
       readonly heard: readonly NodeId[];
       readonly marks: Uint8Array | undefined;
@@ -67,7 +67,7 @@ export interface Sage {
   effects: SageEffect[];
   readonly local: SignedMessage[];
   readonly admitted: Map<NodeId, Admitted>;
-  readonly space: RosterSpace;
+  readonly space: MemberListSpace;
   /** The admitted ids that take part from a browser. */
   readonly guests: Set<NodeId>;
   readonly removed: Map<NodeId, { readonly removal: Removal; readonly message: SignedMessage }>;
@@ -82,13 +82,13 @@ export interface Sage {
   readonly carriers: Map<NodeId, NodeId>;
   /** The registration is closed for epoch 0. */
   closed: boolean;
-  /** The delay from proposing the roster to the start, if a command or the node count opened the contest. */
+  /** The delay from proposing the member list to the start, if a command or the node count opened the contest. */
   openInMs: number | null;
-  /** Until this time the sage waits to learn of an existing roster, and does not propose one. */
+  /** Until this time the sage waits to learn of an existing member list, and does not propose one. */
   listenUntil: Instant;
   ballots: Ballots;
-  certificate: RosterCertificate | null;
-  roster: Roster | null;
+  certificate: MemberListCertificate | null;
+  roster: MemberList | null;
   revealed: number;
   keysReleased: boolean;
 }

@@ -44,11 +44,13 @@ export interface SageTiming {
   readonly syncMs: number;
   /** If the manifest has a start time, registration closes this long before it. */
   readonly closeLeadMs: number;
-  /** A registered node that was silent for this long is `absent` in the roster. */
+  /** A registered node that was silent for this long is `absent` on the member list. */
   readonly absentMs: number;
   /** A ballot without a majority is followed by the next proposer's. */
   readonly ballotMs: number;
-  /** No roster is proposed for this long after a reclaim, or after the start of a node that may have missed one. */
+  /**
+   * No member list is proposed for this long after a reclaim, or after the start of a node that may have missed one.
+   */
   readonly listenMs: number;
   /** How long before a session its reveal is published, before protocol 3. At most half a session. */
   readonly revealLeadMs: number;
@@ -101,7 +103,7 @@ export type SageNotice =
   | { readonly type: "removed"; readonly node: NodeId; readonly reason: string }
   | { readonly type: "registration-closed"; readonly registered: number }
   | { readonly type: "roster-signed"; readonly epoch: number; readonly members: number; readonly startsAt: Instant }
-  /** There are two rosters, and no one else accepts this sage's. The session machine has the same notice. */
+  /** There are two member lists, and no one else accepts this sage's. The session machine has the same notice. */
   | { readonly type: "roster-superseded" }
   | { readonly type: "revealed"; readonly session: number }
   | { readonly type: "keys-released"; readonly problems: number };

@@ -27,7 +27,9 @@ export type ParticipantCommand =
   | { readonly type: "submission"; readonly submission: Hash }
   /** Newest first. Answer: `submissions`. */
   | { readonly type: "submissions"; readonly of: NodeId | null; readonly countMax: number }
-  /** Withdraws this node's registration, which is possible only before the roster. Answer: `withdrawn` or `failed`. */
+  /**
+   * Withdraws this node's registration, which is possible only before the member list. Answer: `withdrawn` or `failed`.
+   */
   | { readonly type: "withdraw" }
   /**
    * Announces to the other hosts where guests open this node's page. An empty list stops serving guests. Reply:

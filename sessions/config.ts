@@ -3,7 +3,7 @@ import type {
   Capabilities,
   ContestId,
   NodeId,
-  RosterCertificate,
+  MemberListCertificate,
   SignedMessage,
   Signer,
   Verifier,
@@ -44,8 +44,8 @@ export interface ParticipantConfig {
   readonly sages: readonly NodeId[];
   /** Known from the start by sages and in tests; others receive it with their admission. */
   readonly manifest?: SignedMessage;
-  /** A roster that is already agreed, for simulations that are too large to gossip it. It is not verified. */
-  readonly roster?: RosterCertificate;
+  /** A member list that is already agreed, for simulations that are too large to gossip it. It is not verified. */
+  readonly roster?: MemberListCertificate;
   readonly timing?: Partial<Timing>;
   /**
    * For the simulator: whether to take a legal but rare path at this site. Absent in production. The answers come from

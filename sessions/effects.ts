@@ -107,7 +107,7 @@ export function lastHeardAt(m: Machine, node: NodeId): Instant | null {
   return heardAt === NEVER ? null : heardAt;
 }
 
-/** Returns a peer's record, creating it if needed. Only roster members get one, which bounds their number. */
+/** Returns a peer's record, creating it if needed. Only members get one, which bounds their number. */
 export function peerOf(m: Machine, id: NodeId): Peer {
   let peer = m.peers.get(id);
   if (peer === undefined) {

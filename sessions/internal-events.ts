@@ -42,7 +42,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
   if (event.type === "manifest-known" || event.type === "panel-work-started" || live === null) return;
   switch (event.type) {
     case "roster-known":
-      onRosterKnown(m, live);
+      onMemberListKnown(m, live);
       return;
     case "block-committed":
       yieldIfDisplaced(m, live);
@@ -119,7 +119,7 @@ function isFromEarlierDraw({ ledger }: Live, certificate: LeaderCertificate): bo
 }
 
 /** Starts the contest's timers. */
-function onRosterKnown(m: Machine, live: Live): void {
+function onMemberListKnown(m: Machine, live: Live): void {
   const { epoch, members } = live.roster;
   notify(m, { type: "roster", epoch, members: members.length, startsAt: live.basis.startsAt });
   if (live.ledger.central !== null)

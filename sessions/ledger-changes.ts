@@ -4,7 +4,7 @@ import {
   type LeaderCertificate,
   type NodeId,
   type Offence,
-  type RosterGuest,
+  type ListedGuest,
   sessionOfTerm,
   unreachable,
   type Verdict,
@@ -156,7 +156,7 @@ function onMerged(m: Machine, live: Live, { request, merge }: ChangeOf<"merged">
   requestStatements(m, live);
 }
 
-function onAdmitted(m: Machine, { id, displayName }: RosterGuest): void {
+function onAdmitted(m: Machine, { id, displayName }: ListedGuest): void {
   notify(m, { type: "latecomer", node: id, displayName });
   onGuestLogged(m, id, displayName);
   if (id === m.self) deliver(m);

@@ -14,7 +14,9 @@ export type Notice =
   | { readonly type: "name-refused"; readonly name: string; readonly stays: string; readonly reason: string }
   /** A sage's seat has a new holder. `from` equals `to` if this node has seen only a reclaim. */
   | { readonly type: "authority-passed"; readonly seat: NodeId; readonly from: NodeId; readonly to: NodeId }
-  /** A sage reclaimed its seat and opened the contest with a different roster, so no one else accepts this node's. */
+  /**
+   * A sage reclaimed its seat and opened the contest with a different member list, so no one else accepts this node's.
+   */
   | { readonly type: "roster-superseded" }
   | { readonly type: "roster"; readonly epoch: number; readonly members: number; readonly startsAt: Instant }
   | { readonly type: "keys-released"; readonly keys: readonly { readonly problem: string; readonly key: string }[] }

@@ -111,7 +111,7 @@ export function readableQuestionsOf(m: Machine): readonly QuestionView[] {
   return m.live === null ? [] : questionsOf(m, m.live);
 }
 
-/** Null before the roster is known. */
+/** Null before the member list is known. */
 export function membersOf({ live }: Machine): readonly MemberView[] | null {
   if (live === null) return null;
   const { judgeProfile } = live.basis.manifest;

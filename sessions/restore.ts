@@ -32,7 +32,7 @@ const LARGE = [BODY_KEY_PREFIX, LOG_KEY_PREFIX] as const;
 
 export function* restoring(m: Machine): Restoring<void> {
   const few = yield* besideLarge();
-  // The manifest comes before the roster, and both before everything else.
+  // The manifest comes before the member list, and both before everything else.
   for (const { key, value } of few) restoreJoining(m, key, value);
   for (const { key, value } of few) {
     restoreClusterVote(m, key, value);

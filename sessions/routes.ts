@@ -77,7 +77,7 @@ interface LiveRoute<T> {
   readonly isQuoted?: boolean;
 }
 
-/** A route for a message that is meaningful only after the roster is known. */
+/** A route for a message that is meaningful only after the member list is known. */
 function during<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<BodyOf<Kind>>): Route {
   const { screen, handle } = definition;
   const routed: RouteOf<BodyOf<Kind>> = {
@@ -127,7 +127,7 @@ function orOwn(forGuest: Route, own: Route): Route {
 
 const NOT_FOR_GUESTS = ignore("not-for-guests");
 
-/** Only members of the roster take part; sages and observers may follow. */
+/** Only members take part; sages and observers may follow. */
 function members<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<BodyOf<Kind>>): Route {
   const { screen } = definition;
   return during(kind, {
@@ -137,7 +137,7 @@ function members<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<Bod
   });
 }
 
-/** Trusted judges need not be members of the roster. A former one may not know of its removal yet. */
+/** Trusted judges need not be members. A former one may not know of its removal yet. */
 function evaluators<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<BodyOf<Kind>>): Route {
   return during(kind, {
     ...definition,
@@ -356,7 +356,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   echo: members("echo", { handle: onEcho }),
   "time-request": during("time-request", { handle: onTimeRequest }),
   "time-answer": during("time-answer", { handle: onTimeAnswer }),
-  // Sages are not in the roster.
+  // Sages are not on the member list.
   [RECOVERY_VOTE_KIND]: during(RECOVERY_VOTE_KIND, {
     handle: (m, live, body, signer, _from, message) => onRecoveryVote(m, live, body, signer, message.signature),
   }),

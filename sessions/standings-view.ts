@@ -27,7 +27,7 @@ export interface StandingsView {
   readonly blocks: number;
 }
 
-/** Null before the roster is known. */
+/** Null before the member list is known. */
 export function standingsView(m: Machine): StandingsView | null {
   const { live } = m;
   if (live === null) return null;

@@ -16,8 +16,8 @@ import type {
   Recovery,
   RecoveryStatement,
   Reveal,
-  Roster,
-  RosterCertificate,
+  MemberList,
+  MemberListCertificate,
   Seats,
   SignedMessage,
   Statement,
@@ -77,7 +77,7 @@ export interface Machine {
   manifestMessage: SignedMessage | null;
   admission: Admission | null;
   registered: number;
-  rosterCertificate: RosterCertificate | null;
+  rosterCertificate: MemberListCertificate | null;
   problemKeys: SignedMessage | null;
   /** liveness/: the peers that this node has heard from recently. */
   readonly peers: Map<NodeId, Peer>;
@@ -96,7 +96,7 @@ export interface Machine {
   readonly guests: Guests;
   /** secrecy/ */
   readonly secrets: Secrets;
-  /** Null until the roster is known. */
+  /** Null until the member list is known. */
   live: Live | null;
 }
 
@@ -155,10 +155,10 @@ export interface WaitingRequest {
   attempts: number;
 }
 
-/** The state of a contest whose roster is known. */
+/** The state of a contest whose member list is known. */
 export interface Live {
   readonly basis: LedgerBasis;
-  readonly roster: Roster;
+  readonly roster: MemberList;
   /** The meaning of the committed log. Each fold replaces it (log/folding). */
   ledger: Ledger;
   readonly chain: Chain;

@@ -104,7 +104,7 @@ function phaseOf(m: Machine): Phase {
 }
 
 /**
- * Null before the roster is known, and before the viewer's window opens. The same object until the board changes.
+ * Null before the member list is known, and before the viewer's window opens. The same object until the board changes.
  * With `full`, organizers look behind the freeze.
  */
 export function boardOf(m: Machine, full = false): Board | null {
@@ -184,7 +184,7 @@ export function isCollected({ live }: Machine, submission: Hash): boolean {
   return live !== null && live.ledger.submissions.has(submission) && !live.uncollected.has(submission);
 }
 
-/** The committed log, for readers that change nothing. Null before the roster is known. */
+/** The committed log, for readers that change nothing. Null before the member list is known. */
 export function logOf(m: Machine): { readonly ledger: Ledger; readonly head: LogHead } | null {
   const { live } = m;
   return live === null ? null : { ledger: readableLedger(m, live), head: live.chain.committed.head };

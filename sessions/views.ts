@@ -4,7 +4,7 @@ import type { NodeRole } from "./config.ts";
 import type { OverrideView } from "../src/contest/index.ts";
 import type { SecrecyStatus } from "./secrecy/status.ts";
 
-/** joining: not admitted yet · waiting: admitted, no roster yet or not started · running · ended. */
+/** joining: not admitted yet · waiting: admitted, no member list yet or not started · running · ended. */
 export type Phase = "joining" | "waiting" | "running" | "ended";
 
 export interface WindowView {
@@ -24,7 +24,7 @@ export interface Status {
   readonly contest: Hash;
   /** Null until the manifest is known. */
   readonly name: string | null;
-  /** The planned start, until the roster fixes it. */
+  /** The planned start, until the member list fixes it. */
   readonly startsAt: Instant | null;
   /** Also null while the contest is paused. */
   readonly endsAt: Instant | null;

@@ -26,7 +26,7 @@ const { values } = parseArgs({
   },
 });
 const nodes = Number(values.nodes);
-/** When contests with a given roster begin. */
+/** When contests with a given member list begin. */
 const START_MS = 1500;
 const GIVE_UP_MS = 10_000;
 const scenario = plainScenario({

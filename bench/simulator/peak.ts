@@ -47,7 +47,7 @@ function measure(): { readonly isMet: boolean } {
     disputers: "none",
     latency: { type: "log-normal", medianMicros: 20_000, sigma: 0.3 },
     machines: Object.fromEntries(Array.from({ length: nodes }, (_, node) => [node + 1, { slots: SLOTS, speed: 1 }])),
-    // They are in the roster, but the simulator's browsers never start: this script signs for them.
+    // They are on the member list, but the simulator's browsers never start: this script signs for them.
     guests: Array.from({ length: contestants - nodes }, () => ({ comesMs: 1e9, submissions: [] })),
   });
   const contest = new ContestWorld(scenario, idealKeys(scenario.seed));

@@ -12,7 +12,7 @@ import { parseArgs } from "node:util";
 import { ContestWorld, idealKeys, plainScenario, V8_FLAGS, withShortCuts } from "../../sim/index.ts";
 import type { Event } from "../../src/model/index.ts";
 
-/** When contests with a given roster begin. */
+/** When contests with a given member list begin. */
 const START_MS = 1500;
 /** By then the first session's leaders are elected and logged. */
 const OPENING_MS = 5000;

@@ -16,7 +16,7 @@ export function composeCouncil(
   view: SessionView,
   dead: ReadonlySet<NodeId>,
 ): readonly NodeId[] {
-  const { manifest, roster } = live.basis;
+  const { manifest, roster: memberList } = live.basis;
   const size = Math.max(COUNCIL_MIN, manifest.councilSize);
   const beacon = beaconOf(live.ledger.maps, view.session) ?? live.basis.rosterHash;
   const council = new Set<NodeId>([m.self]);
@@ -25,7 +25,7 @@ export function composeCouncil(
   fill(council, size, bySortition(beacon, leaders), dead);
   if (council.size < size) {
     const away = absentIn(live.ledger.maps, view.session);
-    const others = roster.members.map((member) => member.id).filter((id) => !away.has(id) && !excluded.has(id));
+    const others = memberList.members.map((member) => member.id).filter((id) => !away.has(id) && !excluded.has(id));
     fill(council, size, bySortition(beacon, others), dead);
     // A member that may be dead is better than a council that is too small to lose one.
     fill(council, COUNCIL_MIN, bySortition(beacon, others), new Set());

@@ -4,7 +4,7 @@ import type { DisputeError } from "../../src/ledger/disputes/challenges.ts";
 import type { Outcome } from "../../src/ledger/disputes/state.ts";
 
 export type DisputeCommand =
-  /** Replies `sent` at once and `disputed` when it is logged, or `failed`. Members of the roster only. */
+  /** Replies `sent` at once and `disputed` when it is logged, or `failed`. Members only. */
   | { readonly type: "dispute"; readonly submission: Hash; readonly reason: string }
   /** Answer: `disputes`, oldest first. */
   | { readonly type: "disputes" };

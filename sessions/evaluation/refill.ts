@@ -15,7 +15,7 @@ import { leftOut } from "./stand-ins.ts";
 const HELLO_TIMEOUT_FACTOR = 2;
 
 export function refillCluster(m: Machine, live: Live): void {
-  const { ledger, leading, roster } = live;
+  const { ledger, leading, roster: memberList } = live;
   const { session } = ledger.scheduler;
   const clusters = mapOf(ledger.maps, session)?.map.clusters ?? [];
   if (leading === null || clusters.length > 1 || ledger.basis.manifest.registration.fillsClusters !== true) return;
@@ -33,7 +33,7 @@ export function refillCluster(m: Machine, live: Live): void {
   const stay = new Set([...[...members].filter((node) => !gone.has(node)), ...come]);
   const absent = [...ledger.maps.members.keys()].filter((node) => !stay.has(node));
   const dead = leftOut(ledger, session, absent);
-  enqueue(m, live, { type: "entry", entry: { type: "map", session, epoch: roster.epoch, reveals: [], dead } });
+  enqueue(m, live, { type: "entry", entry: { type: "map", session, epoch: memberList.epoch, reveals: [], dead } });
 }
 
 function isThere(m: Machine, node: NodeId): boolean {

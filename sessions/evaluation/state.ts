@@ -58,7 +58,7 @@ export interface Evaluator {
   /** Waiting jobs by task id, in order of arrival. */
   readonly queue: Map<string, EvaluationJob>;
   readonly running: Map<string, EvaluationJob>;
-  /** The participants whose tasks have started, most recent last. The roster bounds its size. */
+  /** The participants whose tasks have started, most recent last. The member list bounds its size. */
   readonly served: Set<NodeId>;
   /** This node's signed results and the details for their submitters. Bounded; the oldest are dropped. */
   readonly done: Map<string, EvaluationDone>;

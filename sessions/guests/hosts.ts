@@ -66,7 +66,7 @@ export function onHosting(m: Machine, { at, pages, admission: word }: Hosting, s
   return ACCEPT;
 }
 
-/** True if the node is in the roster, is a sage or a trusted judge, or shows an admission that a sage signed. */
+/** True if the node is on the member list, is a sage or a trusted judge, or shows an admission that a sage signed. */
 function belongs(m: Machine, node: NodeId, word: SignedMessage | null): boolean {
   if (isSage(m, node)) return true;
   if (m.live !== null) return m.live.ledger.maps.members.has(node) || isTrustedJudge(m.live.ledger, node);

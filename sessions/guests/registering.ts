@@ -64,7 +64,7 @@ export function onGuestAdmitted(m: Machine, message: SignedMessage): boolean {
   return true;
 }
 
-/** Called when a guest appears in the roster or the log. */
+/** Called when a guest appears on the member list or the log. */
 export function onGuestLogged(m: Machine, guest: NodeId, name: string): void {
   m.guests.admissions.delete(guest);
   answer(m, guest, name);

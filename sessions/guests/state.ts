@@ -6,7 +6,7 @@ export interface Guests {
   pages: readonly string[];
   /** The other nodes that serve guests. */
   readonly hosts: Map<NodeId, GuestHost>;
-  /** The admissions of guests who registered here, until the log or the roster has them. */
+  /** The admissions of guests who registered here, until the log or the member list has them. */
   readonly admissions: Map<NodeId, SignedMessage>;
   /** Commands that wait for a sage's answer, by guest. */
   readonly registering: Map<NodeId, string>;

@@ -1,5 +1,6 @@
 /**
- * Joining a contest (protocol.md §2): the node registers until it is admitted, and then polls until it has the roster.
+ * Joining a contest (protocol.md §2): the node registers until it is admitted, and then polls until it has the member
+ * list.
  */
 import {
   STORED,
@@ -23,9 +24,9 @@ import {
   REGISTER_BYTES_MAX,
   type Rejection,
   REMOVAL_KIND,
-  ROSTER_BYTES_MAX,
-  type RosterCertificate,
-  rosterCertificate,
+  MEMBER_LIST_BYTES_MAX,
+  type MemberListCertificate,
+  memberListCertificate,
   Seats,
   type SignedMessage,
   verifyMessage,
@@ -41,10 +42,10 @@ import { ACCEPT, ignore, reject, type Route, route, type Validity } from "../rou
 import { mayComeLate, showAdmission } from "./late-joiner.ts";
 import { claimTeamSeat, teamProofOf } from "./team-seat.ts";
 import { newLive } from "./new-contest.ts";
-import { onReclaimed, scheduleAdmissionResend, renewRoster, showAgain } from "./reclaim.ts";
+import { onReclaimed, scheduleAdmissionResend, renewMemberList, showAgain } from "./reclaim.ts";
 import { announceRevisions, notifyKeys } from "./keys.ts";
 import { onNameRejected, onOldAdmission, wantsOtherName } from "./renaming.ts";
-import { encodeCertificate, openRoster, parseRoster } from "../../src/ledger/certificates/roster.ts";
+import { encodeCertificate, openMemberList, parseMemberList } from "../../src/ledger/certificates/member-list.ts";
 import { isClosed } from "../administration/windows.ts";
 
 export const JOIN_TIMER = "join";
@@ -52,24 +53,24 @@ const MANIFEST_KEY = STORED.manifest;
 const ADMISSION_KEY = STORED.admission;
 /** With its signature. */
 const SIGNED_ADMISSION_KEY = STORED.signedAdmission;
-const ROSTER_KEY = STORED.roster;
+const MEMBER_LIST_KEY = STORED.roster;
 const WITHDRAWAL_KEY = STORED.withdrawal;
 const AUTHORITIES_KEY = STORED.seats;
 const PROBLEM_KEYS_KEY = STORED.problemKeys;
-const ROSTER_POLL_MS = 3000;
+const MEMBER_LIST_POLL_MS = 3000;
 /** After a reclaim, thousands of nodes may have to resend their admissions. They spread them over this time. */
 const SHOWN_WITHIN_MS = 3000;
 /** The maximum number of stored future reveals: a few sessions for all sages. */
 const REVEALS_MAX = 256;
 
-/** Requests whatever is still missing: the admission, the roster, or a late joiner's log entry. */
+/** Requests whatever is still missing: the admission, the member list, or a late joiner's log entry. */
 export function continueJoining(m: Machine): void {
   const proof = teamProofOf(m);
   if (m.live !== null) {
     if (proof === null) return registerLate(m, m.live);
     claimTeamSeat(m, m.live, proof);
     // The seat can become free, or be lost, at any time.
-    setTimer(m, JOIN_TIMER, Math.min(ROSTER_POLL_MS, m.timing.deadMs));
+    setTimer(m, JOIN_TIMER, Math.min(MEMBER_LIST_POLL_MS, m.timing.deadMs));
     return;
   }
   const sages = sagesOf(m).filter((sage) => sage !== m.self);
@@ -84,10 +85,10 @@ export function continueJoining(m: Machine): void {
     // A rejected node may still follow as an observer.
     if (isSilent(m) || proof !== null || m.admission !== null || m.joining.rejectedBy.size > 0) requestContest(m, sage);
   }
-  // A node that is waiting for the start polls often, because it may have missed the roster's gossip.
+  // A node that is waiting for the start polls often, because it may have missed the member list's gossip.
   const wait = backOff(m, m.joining.attempt);
   const waitsForStart = m.admission !== null || (m.config.role === "observer" && m.manifest !== null);
-  setTimer(m, JOIN_TIMER, waitsForStart ? Math.min(wait, ROSTER_POLL_MS) : wait);
+  setTimer(m, JOIN_TIMER, waitsForStart ? Math.min(wait, MEMBER_LIST_POLL_MS) : wait);
 }
 
 function registerLate(m: Machine, live: Live): void {
@@ -98,10 +99,10 @@ function registerLate(m: Machine, live: Live): void {
     const sage = sages[m.joining.attempt % Math.max(1, sages.length)];
     if (sage !== undefined) sendRegistration(m, sage);
   }
-  setTimer(m, JOIN_TIMER, Math.min(backOff(m, m.joining.attempt), ROSTER_POLL_MS));
+  setTimer(m, JOIN_TIMER, Math.min(backOff(m, m.joining.attempt), MEMBER_LIST_POLL_MS));
 }
 
-/** Whether this node takes part, according to the roster, the log or a sage's admission. */
+/** Whether this node takes part, according to the member list, the log or a sage's admission. */
 export function isRegistered(m: Machine): boolean {
   if (m.live !== null) return takesPart(m.live.ledger.maps, m.self);
   return m.admission !== null && m.joining.withdrawal === null;
@@ -114,7 +115,7 @@ function isSilent(m: Machine): boolean {
   return config.role === "observer" || config.role === "sage" || joining.withdrawal !== null || own?.team !== undefined;
 }
 
-/** Leaves before the contest begins; false when this node is not registered or the roster is signed. */
+/** Leaves before the contest begins; false when this node is not registered or the member list is signed. */
 export function withdraw(m: Machine): boolean {
   if (m.live !== null || m.admission === null || m.config.role === "sage") return false;
   const message = signed(m, REMOVAL_KIND, { node: m.self, at: m.now, reason: "withdrawn by its owner" });
@@ -179,7 +180,7 @@ function requestContest(m: Machine, peer: NodeId): void {
   send(m, peer, "contest-request", { nonce: m.config.secretBytes(16) });
 }
 
-/** Sends the manifest, the roster and everything else that is known about the contest. */
+/** Sends the manifest, the member list and everything else that is known about the contest. */
 function answerContestRequest(m: Machine, peer: NodeId): void {
   if (m.manifestMessage !== null) forward(m, peer, m.manifestMessage);
   const chain = m.joining.seats?.chain ?? [];
@@ -208,26 +209,26 @@ const signedManifest = codec.struct({
   signature: codec.bytes(64, 64),
 }) as codec.Shape<SignedMessage>;
 
-/** @returns whether the roster is (now) known. */
-export function learnRoster(m: Machine, certificate: RosterCertificate, trusted: boolean): boolean {
+/** @returns whether the member list is (now) known. */
+export function learnMemberList(m: Machine, certificate: MemberListCertificate, trusted: boolean): boolean {
   if (m.live !== null) {
-    if (!trusted && renewRoster(m, certificate)) storeRoster(m, certificate);
+    if (!trusted && renewMemberList(m, certificate)) storeMemberList(m, certificate);
     return true;
   }
   if (m.manifest === null) return false;
   const opened = trusted
-    ? parseRoster(certificate.roster)
-    : openRoster(m.config.verifier, m.contest, m.manifest, m.joining.seats ?? new Seats(m.manifest), certificate);
+    ? parseMemberList(certificate.roster)
+    : openMemberList(m.config.verifier, m.contest, m.manifest, m.joining.seats ?? new Seats(m.manifest), certificate);
   if (opened === undefined || opened.epoch !== 0) return false;
   m.rosterCertificate = certificate;
   m.live = newLive(m, m.manifest, certificate, opened);
-  storeRoster(m, certificate);
+  storeMemberList(m, certificate);
   emit(m, { type: "roster-known" });
   return true;
 }
 
-function storeRoster(m: Machine, certificate: RosterCertificate): void {
-  store(m, { key: ROSTER_KEY, value: encodeCertificate(certificate) });
+function storeMemberList(m: Machine, certificate: MemberListCertificate): void {
+  store(m, { key: MEMBER_LIST_KEY, value: encodeCertificate(certificate) });
 }
 
 /** Restores what {@link learnManifest} and the others stored. */
@@ -257,9 +258,9 @@ export function restoreJoining(m: Machine, key: string, value: Uint8Array): void
     case ADMISSION_KEY:
       m.admission = codec.decode(admission, value, REGISTER_BYTES_MAX) ?? null;
       return;
-    case ROSTER_KEY: {
-      const certificate = codec.decode(rosterCertificate, value, ROSTER_BYTES_MAX);
-      if (certificate !== undefined) learnRoster(m, certificate, true);
+    case MEMBER_LIST_KEY: {
+      const certificate = codec.decode(memberListCertificate, value, MEMBER_LIST_BYTES_MAX);
+      if (certificate !== undefined) learnMemberList(m, certificate, true);
       return;
     }
     case PROBLEM_KEYS_KEY:
@@ -303,12 +304,12 @@ function admissionIn(m: Machine, message: SignedMessage): Admission | undefined 
   return verifyMessage(m.config.verifier, m.contest, message) ? value : undefined;
 }
 
-function onRoster(m: Machine, body: RosterCertificate): Validity {
+function onMemberList(m: Machine, body: MemberListCertificate): Validity {
   if (m.manifest === null) return ignore("no-manifest-yet");
-  return learnRoster(m, body, false) ? ACCEPT : reject("bad-roster");
+  return learnMemberList(m, body, false) ? ACCEPT : reject("bad-roster");
 }
 
-/** Registered nodes can still be banned until the roster is signed. */
+/** Registered nodes can still be banned until the member list is signed. */
 function mayBeRejected(m: Machine, code: Rejection): boolean {
   return !isRegistered(m) || (code === "banned" && m.live === null) || wantsOtherName(m);
 }
@@ -346,7 +347,7 @@ export const JOINING_ROUTES = {
   }),
   roster: route("roster", {
     screen: (m) => (m.live === null || m.joining.seats?.lastReclaimed != null ? undefined : ignore("known")),
-    handle: onRoster,
+    handle: onMemberList,
   }),
   "contest-request": route("contest-request", {
     handle(m, _body, _signer, from) {

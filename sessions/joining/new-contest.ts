@@ -1,8 +1,8 @@
-/** A node's initial contest state, once the roster has opened the contest. */
-import { rosterHashOf } from "../../src/ledger/certificates/roster.ts";
+/** A node's initial contest state, once the member list has opened the contest. */
+import { memberListHashOf } from "../../src/ledger/certificates/member-list.ts";
 import { cachingVerifier } from "../../src/ledger/certificates/caching-verifier.ts";
 import { genesisOf } from "../../src/ledger/genesis.ts";
-import type { Instant, Manifest, Roster, RosterCertificate } from "../../src/model/index.ts";
+import type { Instant, Manifest, MemberList, MemberListCertificate } from "../../src/model/index.ts";
 import { OWN_LEDGER } from "../log/folding.ts";
 import type { Live, Machine } from "../state.ts";
 
@@ -10,15 +10,15 @@ import type { Live, Machine } from "../state.ts";
 export function newLive(
   m: Machine,
   manifest: Manifest,
-  certificate: RosterCertificate,
-  value: Roster,
+  certificate: MemberListCertificate,
+  value: MemberList,
   folding = m.config.folding ?? OWN_LEDGER,
 ): Live {
   const basis = {
     contest: m.contest,
     manifest,
     roster: value,
-    rosterHash: rosterHashOf(certificate),
+    rosterHash: memberListHashOf(certificate),
     startsAt: value.startsAt as Instant,
   };
   const idle = {

@@ -1,20 +1,20 @@
 /**
  * After a sage has reclaimed its seat from a lost node (protocol.md §2), this node shows it what only the lost node had
- * signed: its own admission, and the roster if it has one.
+ * signed: its own admission, and the member list if it has one.
  */
-import { AUTHORITIES_KIND, type Authority, type NodeId, type RosterCertificate } from "../../src/model/index.ts";
+import { AUTHORITIES_KIND, type Authority, type NodeId, type MemberListCertificate } from "../../src/model/index.ts";
 import { notify, send } from "../effects.ts";
 import type { Machine } from "../state.ts";
-import { openRoster, rosterHashOf } from "../../src/ledger/certificates/roster.ts";
+import { openMemberList, memberListHashOf } from "../../src/ledger/certificates/member-list.ts";
 
 /** @returns whether this node should now present its admission. */
-export function onReclaimed(m: Machine, { seat, roster }: Authority): boolean {
+export function onReclaimed(m: Machine, { seat, roster: memberList }: Authority): boolean {
   const own = m.rosterCertificate;
-  if (own !== null && rosterHashOf(own) !== roster && seat !== m.self) send(m, seat, "roster", own);
+  if (own !== null && memberListHashOf(own) !== memberList && seat !== m.self) send(m, seat, "roster", own);
   return scheduleAdmissionResend(m);
 }
 
-/** Where a seat was reclaimed before the roster was known, its sage may not know who was admitted meanwhile. */
+/** Where a seat was reclaimed before the member list was known, its sage may not know who was admitted meanwhile. */
 export function scheduleAdmissionResend(m: Machine): boolean {
   const { joining } = m;
   const seat = joining.seats?.lastReclaimed ?? null;
@@ -33,18 +33,18 @@ export function showAgain(m: Machine): boolean {
 }
 
 /**
- * Handles a different roster certificate after a reclaim. @returns whether it replaces this node's own, which it does
- * if it is for the same roster and is the only one that newcomers accept.
+ * Handles a different member list certificate after a reclaim. @returns whether it replaces this node's own, which it
+ * does if it is for the same member list and is the only one that newcomers accept.
  */
-export function renewRoster(m: Machine, certificate: RosterCertificate): boolean {
+export function renewMemberList(m: Machine, certificate: MemberListCertificate): boolean {
   const { rosterCertificate: own, manifest, contest, config } = m;
   const { seats } = m.joining;
   if (own === null || manifest === null || seats === null || seats.lastReclaimed === null) return false;
-  const holds = (one: RosterCertificate): boolean =>
-    openRoster(config.verifier, contest, manifest, seats, one) !== undefined;
-  const isOther = rosterHashOf(own) !== rosterHashOf(certificate);
+  const holds = (one: MemberListCertificate): boolean =>
+    openMemberList(config.verifier, contest, manifest, seats, one) !== undefined;
+  const isOther = memberListHashOf(own) !== memberListHashOf(certificate);
   if (holds(own) || !holds(certificate)) return false;
-  // Two rosters are two contests, and the receipts of one mean nothing in the other.
+  // Two member lists are two contests, and the receipts of one mean nothing in the other.
   if (isOther) notify(m, { type: "roster-superseded" });
   else m.rosterCertificate = certificate;
   return !isOther;

@@ -2,7 +2,7 @@
  * Folds the stored log again up to a fork, because a ledger cannot be rolled back. A node does that to switch to the
  * other branch, or to find out what was valid on it (protocol.md §5, "Forks").
  */
-import { type Committed, decodeBody, type RosterCertificate, type StoredRecord } from "../../src/model/index.ts";
+import { type Committed, decodeBody, type MemberListCertificate, type StoredRecord } from "../../src/model/index.ts";
 import { newLive } from "../joining/new-contest.ts";
 import type { Live, Machine, Replay, Rival } from "../state.ts";
 import { LOG_KEY_PREFIX, logKey } from "./catch-up.ts";
@@ -19,7 +19,7 @@ const VOIDS_MAX = 1_000_000;
  * @param until the first block that is not folded
  */
 export function beginReplay(m: Machine, live: Live, purpose: Replay["purpose"], rival: Rival, until: number): Replay {
-  const fresh = newLive(m, live.basis.manifest, m.rosterCertificate as RosterCertificate, live.roster, OWN_LEDGER);
+  const fresh = newLive(m, live.basis.manifest, m.rosterCertificate as MemberListCertificate, live.roster, OWN_LEDGER);
   const name = `${purpose}/${rival.chain.committed.head.hash}/${m.now}`;
   m.effects.push({
     type: "read",

@@ -122,11 +122,11 @@ function propose(m: Machine, live: Live, proposal: Omit<RecoveryStatement, "atte
 
 /** The live members of the old council, then other live nodes by lot. */
 function compose(m: Machine, live: Live): readonly NodeId[] {
-  const { manifest, roster } = live.basis;
+  const { manifest, roster: memberList } = live.basis;
   const size = Math.max(COUNCIL_MIN, manifest.councilSize);
   const isFit = (node: NodeId): boolean => isHeard(m, node) && !live.ledger.excluded.has(node);
   const left = live.chain.committed.councils.flat().filter(isFit);
-  const rest = bySortition(live.chain.committed.head.hash, roster.members.map((member) => member.id).filter(isFit));
+  const rest = bySortition(live.chain.committed.head.hash, memberList.members.map((member) => member.id).filter(isFit));
   return [...new Set([...left, ...rest])].slice(0, size).sort();
 }
 

@@ -48,7 +48,7 @@ export interface JudgesView {
   readonly solvers: readonly { readonly problem: string; readonly count: number }[];
 }
 
-/** For the organizer. `registered` are the judge-only machines that a sage knows before there is a roster. */
+/** For the organizer. `registered` are the judge-only machines that a sage knows before there is a member list. */
 export function judgesView(
   m: Machine,
   registered: readonly { readonly node: NodeId; readonly displayName: string }[] = [],

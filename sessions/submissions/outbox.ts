@@ -82,7 +82,7 @@ export function keepSubmission(m: Machine, id: Hash, message: SignedMessage, sub
   deliver(m);
 }
 
-/** The error for a command that needs the roster, with the time when it will work. */
+/** The error for a command that needs the member list, with the time when it will work. */
 export function notStartedMessage({ manifest, now }: Pick<Machine, "manifest" | "now">): string {
   if (manifest === null) return "this node has not heard of the contest yet: `dikast doctor` says why";
   const { startsAt } = manifest;

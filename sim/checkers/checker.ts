@@ -30,7 +30,7 @@ export interface Checker {
   /** It does not assume a single log, so it continues after a fork. All others stop there. */
   readonly survivesForks?: boolean;
   /**
-   * It assumes that a submission is judged once, against the first tests, by the nodes of the roster. Organized
+   * It assumes that a submission is judged once, against the first tests, by the nodes of the member list. Organized
    * contests, with their rejudgings and seat transfers, run without it.
    */
   readonly needsFixedRules?: boolean;

@@ -121,8 +121,8 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
         .flatMap((host) => (isHonest(host.index) ? (contest.stateOf(host)?.live?.ledger ?? []) : []))
         .toSorted((a, b) => b.blockAt - a.blockAt)[0];
       if (ledger === undefined) return;
-      const { roster, manifest } = ledger.basis;
-      for (const node of roster.absent) excusable.add(node);
+      const { roster: memberList, manifest } = ledger.basis;
+      for (const node of memberList.absent) excusable.add(node);
       for (const node of [
         ...ledger.attendance.absent.keys(),
         ...ledger.attendance.returned.keys(),
@@ -135,7 +135,7 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
         const beacon = beaconOf(ledger.maps, each.session);
         if (beacon === undefined || each.council.every((node) => ledger.administration.seats.wasSage(node))) continue;
         const lot = hashOfText(`${beacon}/council`);
-        const order = roster.members
+        const order = memberList.members
           .map(({ id }) => ({ id, rank: hashOfText(`${lot}/${id}`) }))
           .sort((a, b) => (a.rank < b.rank ? -1 : 1));
         const isFull = each.council.length >= Math.max(3, manifest.councilSize);

@@ -9,7 +9,7 @@ import type { Host } from "../world/host.ts";
 import { World } from "../world/world.ts";
 import { GuestCrowd } from "./guests.ts";
 import { evaluatorOf, sourceOf } from "./judge.ts";
-import { drawManifest, givenRoster, problemId } from "./manifest.ts";
+import { drawManifest, givenMemberList, problemId } from "./manifest.ts";
 import { Organizer } from "./organizer.ts";
 import { SharedLedgers } from "./shared-ledgers.ts";
 import { type ContestMachine, contestBlueprint, sageNodes } from "./nodes.ts";
@@ -70,7 +70,7 @@ export class ContestWorld {
     // Which node each host is; a twin's second host comes last.
     const hosts = scenario.twin === null ? nodes : [...nodes, scenario.twin];
     const sageIds = sageNodes(scenario).map((node) => keys.signer(node).id);
-    const roster = scenario.joining === "given" ? givenRoster(scenario, keys.signer) : undefined;
+    const memberList = scenario.joining === "given" ? givenMemberList(scenario, keys.signer) : undefined;
     const traits = new Randomness(scenario.seed);
     const spread = (node: number, purpose: string, max: number): number =>
       max === 0 ? 0 : (traits.stream(node, purpose).fraction() * 2 - 1) * max;
@@ -85,7 +85,7 @@ export class ContestWorld {
           verifier: keys.verifier,
           manifest: this.manifest,
           sageIds,
-          roster,
+          roster: memberList,
           // A node that contradicts itself does not share a ledger.
           ledgers: scenario.liars[node] === undefined && node !== scenario.twin ? ledgers : undefined,
           // A mute node never registers.

@@ -4,9 +4,9 @@ import {
   type Capabilities,
   hashOf,
   type NodeId,
-  encodeRoster,
+  encodeMemberList,
   PROTOCOL,
-  type RosterCertificate,
+  type MemberListCertificate,
   SIGNATURE_BYTES,
   type SignedMessage,
   type Signer,
@@ -79,11 +79,11 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
   return signManifest(signerOf(0), value);
 }
 
-/** The start of a contest with a given roster, in virtual time. */
+/** The start of a contest with a given member list, in virtual time. */
 const GIVEN_START_MS = 1500;
 
-/** A roster of all nodes. It has no signatures, because nodes trust a roster that they are given. */
-export function givenRoster(scenario: Scenario, signerOf: (node: number) => Signer): RosterCertificate {
+/** A member list of all nodes. It has no signatures, because nodes trust a member list that they are given. */
+export function givenMemberList(scenario: Scenario, signerOf: (node: number) => Signer): MemberListCertificate {
   const members = nodesFrom(scenario.sages, nodeCount(scenario) - scenario.sages).map((node) => ({
     id: signerOf(node).id,
     displayName: `node ${node}`,
@@ -96,7 +96,7 @@ export function givenRoster(scenario: Scenario, signerOf: (node: number) => Sign
     displayName: `guest ${guest}`,
   }));
   return {
-    roster: encodeRoster(
+    roster: encodeMemberList(
       {
         epoch: 0,
         startsAt: EPOCH_MS + GIVEN_START_MS,

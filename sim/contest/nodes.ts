@@ -16,7 +16,7 @@ import {
   type Hash,
   InvariantError,
   type NodeId,
-  type RosterCertificate,
+  type MemberListCertificate,
   type SignedMessage,
   type Signer,
   type StepResult,
@@ -36,7 +36,7 @@ export interface NodeParts {
   readonly verifier: Verifier;
   readonly manifest: SignedMessage;
   /** If undefined, nodes register with the sages. */
-  readonly roster: RosterCertificate | undefined;
+  readonly roster: MemberListCertificate | undefined;
   readonly sageIds: readonly NodeId[];
   /** How many registrations open the contest. */
   readonly openAtRegistered: number;
@@ -51,7 +51,7 @@ export interface ContestMachine extends Machine {
   readonly participant: ParticipantState;
 }
 
-/** From the roster to the start. */
+/** From the member list to the start. */
 const LEAD_MS = 1000;
 
 export function contestBlueprint(parts: NodeParts): Blueprint {

@@ -106,7 +106,8 @@ export interface Scenario {
   /** Nodes 0 … sages−1 are sages, then participants, then jurors. */
   readonly sages: number;
   /**
-   * `sages`: nodes register; `given`: everybody holds the roster from the start, as in networks too large to gossip it.
+   * `sages`: nodes register; `given`: everybody holds the member list from the start, as in networks too large to
+   * gossip it.
    */
   readonly joining: "sages" | "given";
   readonly participants: number;

@@ -32,7 +32,7 @@ interface Folded {
 
 interface Shared {
   readonly ledger: Ledger;
-  /** The last block's; that of the roster before the first. */
+  /** The last block's; that of the member list before the first. */
   head: Hash;
   end: LinkedBlock | null;
   users: number;

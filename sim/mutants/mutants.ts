@@ -168,8 +168,8 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   one(
     "guest-among-members",
-    "a roster lists guests as if they were nodes",
-    "sage/roster-agreement.ts",
+    "a member list lists guests as if they were nodes",
+    "sage/member-list-agreement.ts",
     'if (role === "guest") guests.push({ id, displayName });',
     'if (role === "guest") members.push({ id, displayName, role: "participant", capabilities, region });',
   ),

@@ -29,8 +29,8 @@ import {
   MESSAGE_BYTES_MAX,
   openManifest,
   problemKeys,
-  rosterCertificate,
-  ROSTER_BYTES_MAX,
+  memberListCertificate,
+  MEMBER_LIST_BYTES_MAX,
   Seats,
   type SignedMessage,
   type Submission,
@@ -177,7 +177,7 @@ class ArchiveAudit {
     const isBack = part < this.#part && !(name === "bundle" && this.#part === RECORD.chunk);
     if (isBack) throw new Fault("order", `a ${name} record is out of order`);
     if (this.#part < RECORD.manifest && part > RECORD.manifest) throw new Fault("order", "there is no manifest");
-    if (this.#part < RECORD.roster && part > RECORD.roster) throw new Fault("order", "there is no roster");
+    if (this.#part < RECORD.roster && part > RECORD.roster) throw new Fault("order", "there is no member list");
     if (part > RECORD.log && this.#contents === undefined) this.#onLogEnd();
     if (part > RECORD.source && this.#part <= RECORD.source) this.#onSourcesEnd();
     if (part === RECORD.end && !isSame) this.#bundles?.onEnd();
@@ -223,12 +223,12 @@ class ArchiveAudit {
   }
 
   #onRoster(payload: Uint8Array): void {
-    const certificate = codec.decode(rosterCertificate, payload, ROSTER_BYTES_MAX);
+    const certificate = codec.decode(memberListCertificate, payload, MEMBER_LIST_BYTES_MAX);
     const [contest, manifest, seats] = [this.#contest, this.#manifest, this.#seats];
     if (certificate === undefined || contest === undefined || manifest === undefined || seats === undefined)
-      throw new Fault("roster", "the roster is malformed");
+      throw new Fault("roster", "the member list is malformed");
     this.#log = beginLogAudit(this.#verifier, contest, manifest, seats, certificate);
-    if (this.#log === undefined) throw new Fault("roster", "no majority of the sages signed this roster");
+    if (this.#log === undefined) throw new Fault("roster", "no majority of the sages signed this member list");
   }
 
   #onKeys(payload: Uint8Array): void {
@@ -251,7 +251,7 @@ class ArchiveAudit {
 
   #onLogEnd(): void {
     const manifest = this.#manifest;
-    if (this.#log === undefined || manifest === undefined) throw new Fault("order", "there is no roster");
+    if (this.#log === undefined || manifest === undefined) throw new Fault("order", "there is no member list");
     const secrets = new ContestSecrets(this.#log.ledger, this.#options.keys);
     if (secrets.wrongKeys.length > 0)
       throw new Fault("keys", `the given key of ${secrets.wrongKeys.join(", ")} belongs to another contest`);

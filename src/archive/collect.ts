@@ -17,8 +17,8 @@ import {
   manifest as manifestShape,
   MANIFEST_BYTES_MAX,
   type NodeId,
-  ROSTER_BYTES_MAX,
-  rosterCertificate,
+  MEMBER_LIST_BYTES_MAX,
+  memberListCertificate,
   Seats,
   type SourceFile,
   sourceFilesOf,
@@ -78,17 +78,18 @@ const READ_BYTES = 4 * 1024 * 1024;
 export async function* recordsOf(source: ArchiveSource, parts: ArchiveParts): AsyncGenerator<NewRecord> {
   const { store, files } = source;
   const manifest = await valueOf(store, STORED.manifest);
-  const roster = await valueOf(store, STORED.roster);
-  if (manifest === undefined || roster === undefined) throw lacks("this node does not have the contest's roster yet");
+  const memberList = await valueOf(store, STORED.roster);
+  if (manifest === undefined || memberList === undefined)
+    throw lacks("this node does not have the contest's member list yet");
   const seats = await valueOf(store, STORED.seats);
-  const audit = auditOf(manifest, seats, roster);
+  const audit = auditOf(manifest, seats, memberList);
   const judge = await valueOf(store, STORED.judge + audit.ledger.basis.manifest.judgeProfile);
   if (judge !== undefined) yield { name: "judge", payload: judge };
   yield { name: "manifest", payload: manifest };
   if (seats !== undefined && (codec.decode(authorities, seats, AUTHORITIES_BYTES_MAX)?.messages.length ?? 0) > 0) {
     yield { name: "seats", payload: seats };
   }
-  yield { name: "roster", payload: roster };
+  yield { name: "roster", payload: memberList };
   const keys = await valueOf(store, STORED.problemKeys);
   if (keys !== undefined) yield { name: "keys", payload: keys };
   for await (const group of logOf(store, audit)) yield { name: "log", payload: group };
@@ -99,18 +100,18 @@ export async function* recordsOf(source: ArchiveSource, parts: ArchiveParts): As
 }
 
 /** Everything is checked before it is exported, because an invalid archive proves nothing. */
-function auditOf(manifestBytes: Uint8Array, seatsBytes: Uint8Array | undefined, rosterBytes: Uint8Array): LogAudit {
+function auditOf(manifestBytes: Uint8Array, seatsBytes: Uint8Array | undefined, memberListBytes: Uint8Array): LogAudit {
   const message = decodeMessage(manifestBytes);
   const manifest = message && codec.decode(manifestShape, message.body, MANIFEST_BYTES_MAX);
-  const certificate = codec.decode(rosterCertificate, rosterBytes, ROSTER_BYTES_MAX);
+  const certificate = codec.decode(memberListCertificate, memberListBytes, MEMBER_LIST_BYTES_MAX);
   if (message === undefined || manifest === undefined || certificate === undefined)
-    throw lacks("the stored roster is damaged");
+    throw lacks("the stored member list is damaged");
   const contest = contestIdOf(message);
   const seats = new Seats(manifest);
   const transfers = seatsBytes && codec.decode(authorities, seatsBytes, AUTHORITIES_BYTES_MAX);
   for (const each of transfers?.messages ?? []) seats.apply(each, fastVerifier, contest);
   const audit = beginLogAudit(fastVerifier, contest, manifest, seats, certificate);
-  if (audit === undefined) throw lacks("the stored roster is invalid");
+  if (audit === undefined) throw lacks("the stored member list is invalid");
   return audit;
 }
 
@@ -148,11 +149,12 @@ export async function readableLogIn({
 
 /** A store's log before its first block. @throws ArchiveError when there is none, or it is damaged. */
 export async function beginningIn(store: Store): Promise<LogAudit> {
-  const [manifest, seats, roster] = await Promise.all(
+  const [manifest, seats, memberList] = await Promise.all(
     [STORED.manifest, STORED.seats, STORED.roster].map((key) => valueOf(store, key)),
   );
-  if (manifest === undefined || roster === undefined) throw lacks("this node does not have the contest's roster yet");
-  return auditOf(manifest, seats, roster);
+  if (manifest === undefined || memberList === undefined)
+    throw lacks("this node does not have the contest's member list yet");
+  return auditOf(manifest, seats, memberList);
 }
 
 /** A store's log, checked and folded. @throws ArchiveError when it is damaged. */

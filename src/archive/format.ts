@@ -7,7 +7,7 @@
  * | 10 judge | 1, first; not in version 1 | the build of dikast and the parts of the manifest's judge profile |
  * | 1 manifest | 1 | the organizer's signed message |
  * | 2 seats | 0 or 1 | transfers of authority |
- * | 3 roster | 1 | the certificate |
+ * | 3 member list | 1 | the certificate |
  * | 4 keys | 0 or 1 | the signed message with the keys of the sealed bundles |
  * | 5 log | any | committed blocks with their acknowledgements, in order, none twice |
  * | 6 source | any | signed submissions in order of receipt, or the 32-byte id of one that the archive lacks |

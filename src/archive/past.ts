@@ -9,7 +9,7 @@ import { beginningIn, valuesFrom } from "./collect.ts";
 
 export interface PastContest {
   readonly ledger: Ledger;
-  /** The hash of its last block, or of the roster if there is none. */
+  /** The hash of its last block, or of the member list if there is none. */
   readonly head: Hash;
 }
 

@@ -5,7 +5,7 @@ import type { Freeze } from "../ledger/administration/state.ts";
 import { rankedOf } from "../ledger/clusters/history.ts";
 import type { Ledger } from "../ledger/state.ts";
 import type { LedgerSubmission } from "../ledger/submission.ts";
-import type { Hash, Instant, NodeId, ProblemLimits, RosterGuest, TestResult } from "../model/index.ts";
+import type { Hash, Instant, NodeId, ProblemLimits, ListedGuest, TestResult } from "../model/index.ts";
 import type { ApiVersion } from "./versions/index.ts";
 
 export { API_VERSIONS, type ApiVersion } from "./versions/index.ts";
@@ -53,7 +53,7 @@ export interface ContestView {
   /** Verdicts of submissions received at or after this time are hidden. Null hides none. */
   readonly hiddenFrom: Instant | null;
   /** In order of admission, including disqualified teams. */
-  readonly teams: readonly RosterGuest[];
+  readonly teams: readonly ListedGuest[];
   /** The submissions that count or may count, in order of receipt. */
   readonly submissions: readonly LedgerSubmission[];
   /** Absent if there is only the log. */

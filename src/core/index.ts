@@ -39,7 +39,7 @@ import {
   type Manifest,
   restoredFrom,
   type Restoring,
-  rosterCertificate,
+  memberListCertificate,
   type Seats,
   signMessage,
   type StepResult,
@@ -113,7 +113,7 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
     sage = restoreSage(given, [...inherited(participant, kept), ...kept.filter(isSages)]);
   };
   if (sageConfig !== null) attachSage(sageConfig, yield SAGE_RANGE);
-  /** Before the roster, only a sage knows the number of registrations. It counts them on request. */
+  /** Before the member list, only a sage knows the number of registrations. It counts them on request. */
   const countRegistered = (): void => {
     if (sage !== null && participant.live === null) participant.registered = viewOfSage(sage).registered;
   };
@@ -146,7 +146,7 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
   };
 }
 
-/** What a node that becomes a sage already knows as a participant: the seats' holders and the roster. */
+/** What a node that becomes a sage already knows as a participant: the seats' holders and the member list. */
 function inherited(participant: ParticipantState, kept: readonly StoredRecord[]): readonly StoredRecord[] {
   const { rosterCertificate: certificate, joining } = participant;
   const chain = joining.seats?.chain ?? [];
@@ -156,7 +156,7 @@ function inherited(participant: ParticipantState, kept: readonly StoredRecord[])
       : [{ key: SAGE_RECORDS.authorities, value: codec.encode(authorities, { messages: chain }) }]),
     ...(certificate === null
       ? []
-      : [{ key: SAGE_RECORDS.roster, value: codec.encode(rosterCertificate, certificate) }]),
+      : [{ key: SAGE_RECORDS.roster, value: codec.encode(memberListCertificate, certificate) }]),
   ];
   return known.filter(({ key }) => !kept.some((record) => record.key === key));
 }

@@ -10,7 +10,7 @@ import { parseBlocks } from "../ledger/linked-block.ts";
 import { decode } from "../model/codec.ts";
 import type { Hash, NodeId } from "../model/ids.ts";
 import { type Committed, committed, LOG_RANGE_BYTES_MAX } from "../model/messages/log.ts";
-import { ROSTER_BYTES_MAX, rosterCertificate } from "../model/messages/roster.ts";
+import { MEMBER_LIST_BYTES_MAX, memberListCertificate } from "../model/messages/member-list.ts";
 import { nobleVerifier, type Verifier } from "../model/signing.ts";
 import { fromBase64 } from "./bytes.ts";
 import { type Contest, seatsOf } from "./host.ts";
@@ -98,7 +98,8 @@ export class LogChecker {
   }
 
   #begin(roster: string | null): boolean {
-    const certificate = roster === null ? undefined : decode(rosterCertificate, fromBase64(roster), ROSTER_BYTES_MAX);
+    const certificate =
+      roster === null ? undefined : decode(memberListCertificate, fromBase64(roster), MEMBER_LIST_BYTES_MAX);
     if (certificate === undefined) return false;
     const { id, manifest, authorities } = this.#contest;
     const verifier: Verifier = {

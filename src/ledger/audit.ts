@@ -22,13 +22,13 @@ import {
   type LogHead,
   type Manifest,
   type NodeId,
-  type RosterCertificate,
+  type MemberListCertificate,
   type Seats,
   type Statement,
   type Verifier,
 } from "../model/index.ts";
 import type { Heard } from "./disputes/state.ts";
-import { openRoster } from "./certificates/roster.ts";
+import { openMemberList } from "./certificates/member-list.ts";
 import { mayOrder } from "./administration/authority.ts";
 import { boardHashOf, hiddenFrom, unfinished, type Unfinished } from "./administration/orders.ts";
 import type { Finalized, Revision } from "./administration/state.ts";
@@ -62,18 +62,24 @@ export interface LogAudit {
   terms: number;
 }
 
-/** Returns undefined unless the holders of a majority of the seats signed the roster. */
+/** Returns undefined unless the holders of a majority of the seats signed the member list. */
 export function beginLogAudit(
   verifier: Verifier,
   contest: ContestId,
   manifest: Manifest,
   seats: Seats,
-  certificate: RosterCertificate,
+  certificate: MemberListCertificate,
 ): LogAudit | undefined {
-  const roster = openRoster(verifier, contest, manifest, seats, certificate);
-  if (roster === undefined || roster.epoch !== 0) return undefined;
-  const rosterHash = hashOf(certificate.roster);
-  const basis = { contest, manifest, roster, rosterHash, startsAt: roster.startsAt as Instant };
+  const memberList = openMemberList(verifier, contest, manifest, seats, certificate);
+  if (memberList === undefined || memberList.epoch !== 0) return undefined;
+  const memberListHash = hashOf(certificate.roster);
+  const basis = {
+    contest,
+    manifest,
+    roster: memberList,
+    rosterHash: memberListHash,
+    startsAt: memberList.startsAt as Instant,
+  };
   return {
     ...genesisOf(basis, verifier, () => seats),
     voids: new Map(),

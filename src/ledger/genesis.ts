@@ -52,7 +52,7 @@ export function genesisOf(
   };
 }
 
-/** A council must be a sorted list of distinct roster members, within the size limit. */
+/** A council must be a sorted list of distinct members, within the size limit. */
 function isValidCouncil(ledger: Ledger, council: readonly NodeId[]): boolean {
   return (
     council.length <= Math.max(ledger.basis.manifest.councilSize, 3) &&

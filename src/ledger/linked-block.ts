@@ -57,7 +57,7 @@ export interface LinkedBlock extends ParsedBlock {
 }
 
 export interface LogRules extends CertificateCheck {
-  /** Whether these nodes may form a council: distinct members of the roster, not excluded, few enough. */
+  /** Whether these nodes may form a council: distinct members, not excluded, few enough. */
   readonly isCouncil: (council: readonly NodeId[]) => boolean;
   /** Whether a majority of the sages signed it. */
   readonly isRecovery: (recovery: Recovery) => boolean;

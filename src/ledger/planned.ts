@@ -1,13 +1,13 @@
-/** A contest before its roster is signed: what the manifest says, with those who are registered so far. */
-import { type ContestId, hashOf, type Instant, type Manifest, type RosterMember } from "../model/index.ts";
+/** A contest before its member list is signed: what the manifest says, with those who are registered so far. */
+import { type ContestId, hashOf, type Instant, type Manifest, type ListedMember } from "../model/index.ts";
 import { INSTANT_MAX } from "../model/messages/manifest.ts";
 import { type Ledger, newLedger } from "./state.ts";
 
 /** The start of a contest that the organizer opens manually. */
 export const UNKNOWN_START = INSTANT_MAX as Instant;
 
-export function plannedLedger(contest: ContestId, manifest: Manifest, members: readonly RosterMember[]): Ledger {
+export function plannedLedger(contest: ContestId, manifest: Manifest, members: readonly ListedMember[]): Ledger {
   const startsAt = (manifest.startsAt as Instant | null) ?? UNKNOWN_START;
-  const roster = { epoch: 0, startsAt, members, absent: [], reveals: [] };
-  return newLedger({ contest, manifest, roster, rosterHash: hashOf(new Uint8Array()), startsAt });
+  const memberList = { epoch: 0, startsAt, members, absent: [], reveals: [] };
+  return newLedger({ contest, manifest, roster: memberList, rosterHash: hashOf(new Uint8Array()), startsAt });
 }

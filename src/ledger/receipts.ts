@@ -40,7 +40,7 @@ export function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: B
   return { type: "received", submission };
 }
 
-/** `submitter` and `problem` are the roster's and the manifest's strings, because decoding allocates new ones. */
+/** `submitter` and `problem` are the member list's and the manifest's strings, because decoding allocates new ones. */
 type Receipt = Omit<EntryOf<"receipt">, "sourceBytes"> & {
   readonly practice: boolean;
   readonly council: readonly NodeId[];

@@ -11,9 +11,9 @@ import {
   type NodeId,
   type Offence,
   type Reveal,
-  type Roster,
-  type RosterGuest,
-  type RosterMember,
+  type MemberList,
+  type ListedGuest,
+  type ListedMember,
   type SignedMessage,
   supports,
 } from "../model/index.ts";
@@ -46,7 +46,7 @@ export type { LedgerSubmission, LedgerVerdict } from "./submission.ts";
 export interface LedgerBasis {
   readonly contest: ContestId;
   readonly manifest: Manifest;
-  readonly roster: Roster;
+  readonly roster: MemberList;
   readonly rosterHash: Hash;
   readonly startsAt: Instant;
 }
@@ -90,7 +90,7 @@ export interface Ledger {
 
 /** See `clusters/attendance.ts`. */
 export interface Attendance {
-  /** Members and sages that no draw includes, each with the block that recorded its absence (−1: the roster). */
+  /** Members and sages that no draw includes, each with the block that recorded its absence (−1: the member list). */
   readonly absent: Map<NodeId, number>;
   /** The block that recorded each member's last return. */
   readonly returned: Map<NodeId, number>;
@@ -118,7 +118,7 @@ export interface NextDraw {
   readonly absent: readonly NodeId[];
   /** Absent nodes whose team's seat has moved on. Unlike the others, they are not drawn again if the log stalls. */
   readonly unseated?: readonly NodeId[];
-  readonly latecomers: readonly RosterMember[];
+  readonly latecomers: readonly ListedMember[];
   readonly work: ReadonlyMap<NodeId, Work>;
   /** The reveals logged so far, sorted by sage. Null until a map is logged. */
   readonly reveals: readonly Reveal[] | null;
@@ -177,7 +177,7 @@ export type LedgerChange =
   | { readonly type: "resealed"; readonly request: Hash }
   | { readonly type: "authority"; readonly message: SignedMessage }
   /** A late joiner takes part from here on. */
-  | { readonly type: "admitted"; readonly member: RosterGuest }
+  | { readonly type: "admitted"; readonly member: ListedGuest }
   /** The sages appointed this council, because a majority of the previous one was lost. */
   | { readonly type: "recovered"; readonly council: readonly NodeId[] }
   | { readonly type: "absent"; readonly nodes: readonly NodeId[] }
@@ -217,7 +217,7 @@ export function newLedger(basis: LedgerBasis): Ledger {
       returned: new Map(),
       presentAtDraw: 0,
       barred: new Set(),
-      teamSeats: seatsInRoster(basis.roster),
+      teamSeats: seatsInMemberList(basis.roster),
     },
     work: new Map(),
     history: newLogHistory(),
@@ -225,19 +225,19 @@ export function newLedger(basis: LedgerBasis): Ledger {
   };
 }
 
-function seatsInRoster({ members }: Roster): Map<NodeId, TeamSeat> {
+function seatsInMemberList({ members }: MemberList): Map<NodeId, TeamSeat> {
   const seats = new Map<NodeId, TeamSeat>();
   for (const { id, team } of members)
     if (team !== undefined) seats.set(team, { holder: id, serial: 0, nodes: [id], formerNodes: 0 });
   return seats;
 }
 
-/** Shared by all machines of a process that hold the same roster. */
-const participants = new WeakMap<Roster, readonly RosterGuest[]>();
+/** Shared by all machines of a process that hold the same member list. */
+const participants = new WeakMap<MemberList, readonly ListedGuest[]>();
 
-function participantsOf(roster: Roster): readonly RosterGuest[] {
-  const known = participants.get(roster) ?? [...roster.members.filter(competes), ...(roster.guests ?? [])];
-  participants.set(roster, known);
+function participantsOf(memberList: MemberList): readonly ListedGuest[] {
+  const known = participants.get(memberList) ?? [...memberList.members.filter(competes), ...(memberList.guests ?? [])];
+  participants.set(memberList, known);
   return known;
 }
 

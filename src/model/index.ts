@@ -258,25 +258,31 @@ export {
   problemKeys,
   reveal,
   type Reveal,
-  roster,
-  type Roster,
-  ROSTER_BYTES_MAX,
-  ROSTER_MEMBERS_MAX,
-  ROSTER_MEMBERS_MAX_1,
+  memberList,
+  type MemberList,
+  MEMBER_LIST_BYTES_MAX,
+  MEMBERS_MAX,
+  MEMBERS_MAX_1,
   CLUSTERS_MAX,
   DEAD_MAX,
   HEARD_MAX,
-  ROSTER_VOTE_KIND,
-  rosterCertificate,
-  type RosterCertificate,
-  type RosterGuest,
-  type RosterMember,
-  rosterPrepare,
-  rosterPromise,
-  rosterProposal,
-  rosterVote,
-} from "./messages/roster.ts";
-export { decodeRoster, encodeRoster, heardMarks, markOf, RosterSpace } from "./messages/packed-roster.ts";
+  MEMBER_LIST_VOTE_KIND,
+  memberListCertificate,
+  type MemberListCertificate,
+  type ListedGuest,
+  type ListedMember,
+  memberListPrepare,
+  memberListPromise,
+  memberListProposal,
+  memberListVote,
+} from "./messages/member-list.ts";
+export {
+  decodeMemberList,
+  encodeMemberList,
+  heardMarks,
+  markOf,
+  MemberListSpace,
+} from "./messages/packed-member-list.ts";
 export type { Problem, ProblemLimits } from "./problem.ts";
 export { nextFraction, nextInteger, randomFrom, type RandomState } from "./random.ts";
 export {

@@ -1,6 +1,6 @@
 /**
  * Converts node ids to and from base58. They all have the same length, so four digits are converted at a time. A
- * general conversion is thirty times slower, and a roster has up to 100,000 ids.
+ * general conversion is thirty times slower, and a member list has up to 100,000 ids.
  */
 const ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 const FOUR = 58 ** 4;

@@ -8,7 +8,7 @@ export const PROTOCOL = 4;
 
 /** Each capability, with the version that introduced it. */
 export const CAPABILITIES = {
-  /** Contestants take part from a browser, and the roster is packed to make room for them. */
+  /** Contestants take part from a browser, and the member list is packed to make room for them. */
   guests: 2,
   /** Equally loaded clusters are taken in turn from a place that the submission's hash gives. */
   placedTies: 2,

@@ -5,7 +5,7 @@
 export const STORED = {
   /** The contest's signed manifest. */
   manifest: "session/manifest",
-  /** The certificate of the roster. */
+  /** The certificate of the member list. */
   roster: "session/roster",
   /** Transfers of the sages' seats. */
   seats: "session/seats",

@@ -5,7 +5,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { serveApi } from "../../src/servers/socket/index.ts";
 import { type ApiObject, endpointsOf, type FeedEvent, viewOf } from "../../src/clics/index.ts";
-import type { NodeId, RosterMember } from "../../src/model/index.ts";
+import type { NodeId, ListedMember } from "../../src/model/index.ts";
 import { readZip, SUBMISSION_ZIP } from "../../src/packages/archive/index.ts";
 import { BundleFiles } from "../../src/node/bundles/index.ts";
 import { nameOf, schemaChecker } from "../support/clics.ts";
@@ -55,7 +55,7 @@ test("export --feed: a sage exports every verdict once the contest is finalized,
     whole.some(({ type }) => type === "awards"),
     false,
   );
-  const open = await exported((roster.members[0] as RosterMember).id);
+  const open = await exported((roster.members[0] as ListedMember).id);
   assert.equal(judged(open), 9);
   assert.equal(open.at(-1)?.data["end_of_updates"], null);
 });
@@ -104,7 +104,7 @@ test("export --contest-package: every endpoint, the feed, and a sage's sources i
     assert.equal((await readZip(new Uint8Array(zip), SUBMISSION_ZIP)).size, 1);
   }
   assert.equal(eventsIn(await readFile(path.join(whole, "event-feed.ndjson"), "utf8")).at(-1)?.type, "state");
-  const open = await packed((roster.members[0] as RosterMember).id);
+  const open = await packed((roster.members[0] as ListedMember).id);
   assert.equal((JSON.parse(await readFile(path.join(open, "judgements.json"), "utf8")) as unknown[]).length, 9);
   const fault = schemaChecker("2023-06");
   assert.equal(fault("api_information", await read("api.json")), undefined);

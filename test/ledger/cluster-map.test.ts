@@ -5,10 +5,10 @@ import { fc } from "../support/properties.ts";
 import { beaconBefore, nextBeacon, revealFits } from "../../src/ledger/clusters/beacon.ts";
 import { clusterSizes, drawClusters } from "../../src/ledger/clusters/cluster-map.ts";
 import { beaconChain, tipOf } from "../../sage/index.ts";
-import { hashOf, type RosterMember } from "../../src/model/index.ts";
-import { PROFILE, rosterOf, signerOf } from "../sessions/support/contest.ts";
+import { hashOf, type ListedMember } from "../../src/model/index.ts";
+import { PROFILE, memberListOf, signerOf } from "../sessions/support/contest.ts";
 
-const pool: readonly RosterMember[] = rosterOf(Array.from({ length: 40 }, (_, index) => signerOf(index))).members;
+const pool: readonly ListedMember[] = memberListOf(Array.from({ length: 40 }, (_, index) => signerOf(index))).members;
 
 const inputs = fc.record({
   count: fc.integer({ min: 0, max: 40 }),
@@ -40,7 +40,7 @@ function draw({
   });
 }
 
-test("clusters: any roster: everybody is in exactly one cluster, none below three while there are enough", () => {
+test("clusters: any member list: everybody is in exactly one cluster, none below three while there are enough", () => {
   fc.assert(
     fc.property(inputs, (each) => {
       const { clusters, clusterOf } = draw(each);
@@ -56,7 +56,7 @@ test("clusters: any roster: everybody is in exactly one cluster, none below thre
   );
 });
 
-test("clusters: the same inputs in another order of the roster: the same map", () => {
+test("clusters: the same inputs in another order of the member list: the same map", () => {
   fc.assert(
     fc.property(inputs, (each) => {
       const map = draw(each);

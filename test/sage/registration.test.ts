@@ -207,7 +207,7 @@ const REFUSALS: readonly Refusal[] = [
 for (const { id, registration, at, request, says } of REFUSALS) {
   test(`registration: ${id}: refused with the reason and the way out`, () => {
     const sage = new OneSage(registration);
-    // Wherever registration is open, one node has registered already, because an empty contest has no roster.
+    // Wherever registration is open, one node has registered already, because an empty contest has no member list.
     sage.register(ada, { token: "secret" });
     if (at !== undefined) sage.until(at);
     assert.match(sage.refused(bea, request), says);
@@ -226,7 +226,7 @@ test("registration: the same request again: the same admission; a changed one is
   assert.deepEqual([known.displayName, known.at < STARTS_AT], ["Ada L.", true], "the roster's stands");
 });
 
-test("registration: who comes while the contest runs: admitted from the start on, once, with the roster", () => {
+test("registration: who comes while the contest runs: admitted from the start on, once, with the member list", () => {
   const sage = new OneSage();
   sage.register(ada);
   sage.until(STARTS_AT);
@@ -242,11 +242,11 @@ test("registration: who comes while the contest runs: admitted from the start on
   assert.deepEqual(kinds, ["reject"]);
 });
 
-test("registration: admitted at the last moment, but not in the roster: admitted again once the contest runs", () => {
+test("registration: admitted at the last moment, but not on the member list: admitted again once the contest runs", () => {
   const sage = new OneSage();
   sage.register(ada);
   sage.until(STARTS_AT - 4000);
-  // Another sage's admission reaches this one after the roster was signed.
+  // Another sage's admission reaches this one after the member list was signed.
   const value: Admission = {
     node: bea.id,
     at: STARTS_AT - 5001,
@@ -412,7 +412,7 @@ test("names: look-alikes are refused since protocol 3, and different names are n
   assert.equal(registerBeside("Ada", "\u0410da", 2), "admitted");
 });
 
-test("rosters: an enrolled team needs no token, holds its name, and cannot rename itself", () => {
+test("member lists: an enrolled team needs no token, holds its name, and cannot rename itself", () => {
   const sage = new OneSage({ policy: "allow-list", allowed: [bea.id] }, PROFILE, { protocol: 3 });
   const command = { type: "enroll", teams: [{ id: ada.id, displayName: "Ada" }] } as const;
   stepSage(sage.state, { type: "command-received", at: OPENS_AT as Instant, request: "1", command });

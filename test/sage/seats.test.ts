@@ -133,7 +133,7 @@ test("seats: any subset of transfers and reclaims in any order: all agree after 
   );
 });
 
-test("seats: votes for a roster: earlier holders' count until a reclaim, then only for the roster that it names", () => {
+test("seats: votes for a member list: earlier holders' count until a reclaim, then only for the member list that it names", () => {
   const one = { sages: manifest.sages.slice(0, 1) };
   const [mine, theirs] = ["mine", "theirs"].map((text) => hashOf(new TextEncoder().encode(text))) as [Hash, Hash];
   const seats = new Seats(one);

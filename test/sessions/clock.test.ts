@@ -5,7 +5,7 @@ import { type ParticipantState, step } from "../../sessions/index.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../sim/index.ts";
 import { codec, type Instant, signMessage, timeAnswer } from "../../src/model/index.ts";
 
-/** A contest with a given roster begins 1.5 s after virtual time 0. */
+/** A contest with a given member list begins 1.5 s after virtual time 0. */
 const BEFORE_START_MICROS = 400_000;
 const YEARS_MS = 300_000_000_000;
 

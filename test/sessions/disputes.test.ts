@@ -10,8 +10,8 @@ import { type Hash, hashOf, type Instant, type NodeId, type Statement } from "..
 import { contestOf, STARTS_AT } from "./support/contest.ts";
 
 function ledgerOf(nodes: number): Ledger {
-  const { contest, manifest, roster, rosterHash } = contestOf(nodes);
-  return newLedger({ contest, manifest, roster, rosterHash, startsAt: STARTS_AT });
+  const { contest, manifest, roster: memberList, rosterHash: memberListHash } = contestOf(nodes);
+  return newLedger({ contest, manifest, roster: memberList, rosterHash: memberListHash, startsAt: STARTS_AT });
 }
 
 function hash(text: string): Hash {

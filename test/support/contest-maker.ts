@@ -19,7 +19,7 @@ import {
   committed,
   contestIdOf,
   encodeMessage,
-  encodeRoster,
+  encodeMemberList,
   type Hash,
   hashOf,
   type LeaderCertificate,
@@ -34,10 +34,10 @@ import {
   question,
   type ProblemEntry,
   RESULT_KIND,
-  ROSTER_VOTE_KIND,
-  type RosterCertificate,
-  rosterCertificate,
-  rosterVote,
+  MEMBER_LIST_VOTE_KIND,
+  type MemberListCertificate,
+  memberListCertificate,
+  memberListVote,
   Seats,
   type SignedMessage,
   type Signer,
@@ -118,7 +118,7 @@ export class ContestLogBuilder {
     this.#council = audit.chain.committed.councils[0] ?? [];
     this.#leader = this.#signerOf(this.#council[0] as NodeId);
     this.#put("session/manifest", encodeMessage(message));
-    this.#put("session/roster", codec.encode(rosterCertificate, certificate));
+    this.#put("session/roster", codec.encode(memberListCertificate, certificate));
     const keys = (options.problems ?? []).map(({ entry, key }) => ({ problem: entry.id, key }));
     if (keys.length > 0) {
       this.#put("session/problem-keys", encodeMessage(this.#sign(this.#sage, "problem-keys", problemKeys, { keys })));
@@ -145,7 +145,7 @@ export class ContestLogBuilder {
     });
   }
 
-  #roster(signers: readonly Signer[], contest: Hash): RosterCertificate {
+  #roster(signers: readonly Signer[], contest: Hash): MemberListCertificate {
     const { judgeProfile, protocol } = this.#manifest();
     const value = {
       epoch: 0,
@@ -160,9 +160,9 @@ export class ContestLogBuilder {
       absent: [],
       reveals: [],
     };
-    const encoded = encodeRoster(value, protocol);
-    const body = codec.encode(rosterVote, { epoch: 0, ballot: 0, roster: hashOf(encoded) });
-    const { signature } = signMessage(this.#sage, contest as never, ROSTER_VOTE_KIND, body);
+    const encoded = encodeMemberList(value, protocol);
+    const body = codec.encode(memberListVote, { epoch: 0, ballot: 0, roster: hashOf(encoded) });
+    const { signature } = signMessage(this.#sage, contest as never, MEMBER_LIST_VOTE_KIND, body);
     return { roster: encoded, ballot: 0, votes: [{ sage: this.#sage.id, signature }] };
   }
 

@@ -16,7 +16,7 @@ import type { Point } from "../scenario/index.ts";
 import type { LatencyMatrix } from "../worlds/index.ts";
 import { problemSetWorkload, SOLVED_SHARES } from "./problem-set.ts";
 
-/** A contest with a given roster has begun by then, and its workload starts. */
+/** A contest with a given member list has begun by then, and its workload starts. */
 const WORK_FROM_MS = 3000;
 /** Slack after the last verdict, during which nothing is measured. */
 const SLACK_MS = 60_000;

@@ -1,7 +1,7 @@
 /** What a host does for its guests: it opens their messages, relays registrations, and serves the log. */
 import { hostsOf } from "../../../sessions/index.ts";
 import { isOver } from "../../contest/index.ts";
-import { encodeCertificate } from "../../ledger/certificates/roster.ts";
+import { encodeCertificate } from "../../ledger/certificates/member-list.ts";
 import { displayNameOf } from "../../ledger/clusters/history.ts";
 import { decodeMessage, type NodeId, openPayload, type SignedMessage, STORED } from "../../model/index.ts";
 import { ApiError, malformed, refused } from "../client/errors.ts";

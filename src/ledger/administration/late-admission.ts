@@ -14,8 +14,8 @@ import {
   nameKey,
   type NodeId,
   REGISTER_BYTES_MAX,
-  ROSTER_MEMBERS_MAX,
-  ROSTER_MEMBERS_MAX_1,
+  MEMBERS_MAX,
+  MEMBERS_MAX_1,
   type SignedMessage,
   supports,
   type Verifier,
@@ -44,11 +44,11 @@ export function validateAdmission(
   // During the contest, a team's node takes its seat with a `team-seat` entry.
   if (team !== undefined) return "closed";
   if (takesPart(maps, node)) return "known";
-  // A node that was admitted before the start and is not in the roster was removed from it, or withdrew.
+  // A node that was admitted before the start and is not on the member list was removed from it, or withdrew.
   if (!late || at < basis.startsAt || (closesAt !== null && at >= closesAt)) return "closed";
   if (administration.seats.heldBy(signer).length === 0) return "not-a-sage";
   if (administration.finalized !== null || isOver(administration.timeline, now)) return "over";
-  const most = supports(maps.manifest, "guests") ? ROSTER_MEMBERS_MAX : ROSTER_MEMBERS_MAX_1;
+  const most = supports(maps.manifest, "guests") ? MEMBERS_MAX : MEMBERS_MAX_1;
   return maps.members.size + maps.guests.size >= most ? "full" : undefined;
 }
 

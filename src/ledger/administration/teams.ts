@@ -14,7 +14,7 @@ import {
   MESSAGES,
   nameKey,
   type NodeId,
-  ROSTER_MEMBERS_MAX,
+  MEMBERS_MAX,
   type SignedMessage,
   type TeamEntry,
   type Verifier,
@@ -34,7 +34,7 @@ export function validateTeams(ledger: Ledger, teams: readonly TeamEntry[]): Team
     const isMachine = maps.members.has(id) || administration.seats.wasSage(id);
     if (enrolled === true ? isMachine : !takesPart(maps, id) || login !== undefined) return "unknown-node";
   }
-  return maps.members.size + maps.guests.size + teams.length > ROSTER_MEMBERS_MAX ? "too-many" : undefined;
+  return maps.members.size + maps.guests.size + teams.length > MEMBERS_MAX ? "too-many" : undefined;
 }
 
 export function applyTeams(ledger: Ledger, teams: readonly TeamEntry[]): void {

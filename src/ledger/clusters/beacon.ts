@@ -1,9 +1,9 @@
 /** The public randomness of each session (protocol.md §3): `R(s) = H(R(s-1) ‖ reveals)`, `H(R(s-1))` without any. */
 import { concat, fromHex, type Hash, hashOf, type Reveal } from "../../model/index.ts";
 
-/** R(-1): fixed once the roster of epoch 0 is, so that no id can be ground to fit. */
-export function beaconBefore(contest: Hash, roster: Hash): Hash {
-  return hashOf(concat(fromHex(contest), fromHex(roster)));
+/** R(-1): fixed once the member list of epoch 0 is, so that no id can be ground to fit. */
+export function beaconBefore(contest: Hash, memberList: Hash): Hash {
+  return hashOf(concat(fromHex(contest), fromHex(memberList)));
 }
 
 /** `reveals` sorted by sage. */

@@ -1,6 +1,6 @@
 /**
- * Which nodes evaluate together in a session: a pure function of the session's beacon, the roster, the nodes known to
- * be away, and region hints (protocol.md §3). Anyone recomputes it.
+ * Which nodes evaluate together in a session: a pure function of the session's beacon, the member list, the nodes known
+ * to be away, and region hints (protocol.md §3). Anyone recomputes it.
  */
 import {
   CLUSTERS_MAX,
@@ -8,7 +8,7 @@ import {
   hashOfText,
   type Manifest,
   type NodeId,
-  type RosterMember,
+  type ListedMember,
 } from "../../model/index.ts";
 
 /** No cluster is smaller if there are enough nodes, because two of three can outvote one. */
@@ -23,7 +23,7 @@ export interface ClusterMap {
 
 export interface ClusterMapInputs {
   readonly beacon: Hash;
-  readonly members: readonly RosterMember[];
+  readonly members: readonly ListedMember[];
   /** Dead or excluded nodes. */
   readonly away: ReadonlySet<NodeId>;
   readonly clusterSize: number;
@@ -75,7 +75,7 @@ export function clusterSizes(nodes: number, wanted: number): readonly number[] {
  * The eligible evaluators: nodes with a language and a role that the manifest allows. Only jurors, if there are enough
  * of them.
  */
-export function evaluatorsOf(inputs: Omit<ClusterMapInputs, "beacon">): readonly RosterMember[] {
+export function evaluatorsOf(inputs: Omit<ClusterMapInputs, "beacon">): readonly ListedMember[] {
   const able = inputs.members.filter(
     ({ id, capabilities }) =>
       !inputs.away.has(id) && capabilities.languages.length > 0 && capabilities.judgeProfile === inputs.judgeProfile,

@@ -6,9 +6,9 @@ import {
   hashOfText,
   type Manifest,
   type NodeId,
-  type Roster,
-  type RosterGuest,
-  type RosterMember,
+  type MemberList,
+  type ListedGuest,
+  type ListedMember,
 } from "../../model/index.ts";
 import { majorityOf } from "../certificates/quorum.ts";
 import { beaconBefore, nextBeacon, revealFits } from "./beacon.ts";
@@ -18,8 +18,8 @@ import { bySortition, type ClusterMap, drawClusters } from "./cluster-map.ts";
 interface Anchor {
   readonly session: number;
   readonly beacon: Hash;
-  /** Members who were admitted after the roster and before this anchor. They take part in the draw. */
-  readonly latecomers: readonly RosterMember[];
+  /** Members who were admitted after the member list and before this anchor. They take part in the draw. */
+  readonly latecomers: readonly ListedMember[];
   readonly away: ReadonlySet<NodeId>;
   /** The hash of `away`. */
   readonly awayHash: Hash;
@@ -37,15 +37,15 @@ export interface SessionMap {
 
 export interface MapHistory {
   readonly manifest: Manifest;
-  readonly roster: Roster;
+  readonly roster: MemberList;
   readonly rosterHash: Hash;
-  members: ReadonlyMap<NodeId, RosterMember>;
+  members: ReadonlyMap<NodeId, ListedMember>;
   /**
    * Guests submit, ask and dispute from browsers. They are not members, so they are never drawn, elected or counted.
    */
-  guests: ReadonlyMap<NodeId, RosterGuest>;
-  /** Admitted after the roster was signed, in the order of the log. */
-  latecomers: readonly RosterMember[];
+  guests: ReadonlyMap<NodeId, ListedGuest>;
+  /** Admitted after the member list was signed, in the order of the log. */
+  latecomers: readonly ListedMember[];
   /** By session, ascending. */
   readonly anchors: Anchor[];
 }
@@ -54,7 +54,7 @@ export interface MapHistory {
 const ANCHORS_MAX = 64;
 
 const NO_NODES: ReadonlySet<NodeId> = new Set();
-/** At least this many nodes remain, or all of a smaller roster. */
+/** At least this many nodes remain, or all of a smaller member list. */
 const LEFT_MIN = 3;
 /**
  * Inputs are reused for this many sessions. Then nodes reported dead are drawn again; otherwise a map of dead nodes
@@ -65,27 +65,32 @@ const INPUTS_SERVE = 2;
 /** Pure results shared by all machines of a process: the simulator runs thousands of them. Emptied when full. */
 const SHARED_MAX = 64;
 const sharedMaps = new Map<string, SessionMap>();
-const sharedMembers = new WeakMap<Roster, ReadonlyMap<NodeId, RosterMember>>();
+const sharedMembers = new WeakMap<MemberList, ReadonlyMap<NodeId, ListedMember>>();
 /** Interns language sets. Most clusters have the same one, and there are few possible combinations. */
 const languageSets = new Map<string, ReadonlySet<string>>();
 const sharedCouncils = new Map<string, readonly NodeId[]>();
 
-export function newMapHistory(contest: Hash, manifest: Manifest, roster: Roster, rosterHash: Hash): MapHistory {
-  let members = sharedMembers.get(roster);
+export function newMapHistory(
+  contest: Hash,
+  manifest: Manifest,
+  memberList: MemberList,
+  memberListHash: Hash,
+): MapHistory {
+  let members = sharedMembers.get(memberList);
   if (members === undefined) {
-    members = new Map(roster.members.map((member) => [member.id, member]));
-    sharedMembers.set(roster, members);
+    members = new Map(memberList.members.map((member) => [member.id, member]));
+    sharedMembers.set(memberList, members);
   }
-  const beacon = nextBeacon(beaconBefore(contest, rosterHash), roster.reveals);
-  const guests = new Map((roster.guests ?? []).map((guest) => [guest.id, guest]));
+  const beacon = nextBeacon(beaconBefore(contest, memberListHash), memberList.reveals);
+  const guests = new Map((memberList.guests ?? []).map((guest) => [guest.id, guest]));
   return {
     manifest,
-    roster,
-    rosterHash,
+    roster: memberList,
+    rosterHash: memberListHash,
     members,
     guests,
     latecomers: [],
-    anchors: [anchorOf(0, beacon, [], roster.absent)],
+    anchors: [anchorOf(0, beacon, [], memberList.absent)],
   };
 }
 
@@ -94,14 +99,14 @@ export function takesPart({ members, guests }: MapHistory, node: NodeId): boolea
   return members.has(node) || guests.has(node);
 }
 
-/** The id of a member or guest as the roster has it. A team's node has none, because it submits as the team. */
+/** The id of a member or guest as the member list has it. A team's node has none, because it submits as the team. */
 export function participantIn({ members, guests }: MapHistory, node: NodeId): NodeId | undefined {
   const member = members.get(node);
   return member?.team === undefined ? (member ?? guests.get(node))?.id : undefined;
 }
 
 /** Whether the member has a row of its own on the scoreboard. */
-export function competes(member: RosterMember | undefined): boolean {
+export function competes(member: ListedMember | undefined): boolean {
   return member?.role === "participant" && member.team === undefined;
 }
 
@@ -111,7 +116,7 @@ export function teamOf({ members }: MapHistory, node: NodeId): NodeId {
 }
 
 /** The teams on the scoreboard, unless disqualified: participants in the order of their admission, then guests. */
-export function rankedOf({ members, guests }: MapHistory): readonly RosterGuest[] {
+export function rankedOf({ members, guests }: MapHistory): readonly ListedGuest[] {
   return [...[...members.values()].filter(competes), ...guests.values()];
 }
 
@@ -120,12 +125,12 @@ export function displayNameOf({ members, guests }: MapHistory, node: NodeId): st
   return (guests.get(member?.team ?? node) ?? member)?.displayName;
 }
 
-export function admitGuest(history: MapHistory, guest: RosterGuest): void {
+export function admitGuest(history: MapHistory, guest: ListedGuest): void {
   history.guests = new Map([...history.guests, [guest.id, guest]]);
 }
 
 /** Adds a member, who joins a cluster with the next logged inputs. */
-export function admitMember(history: MapHistory, member: RosterMember): void {
+export function admitMember(history: MapHistory, member: ListedMember): void {
   history.members = new Map([...history.members, [member.id, member]]);
   history.latecomers = [...history.latecomers, member];
 }
@@ -171,7 +176,7 @@ export function recordInputs(
   council: readonly NodeId[],
   excluded: ReadonlySet<NodeId>,
   /** From protocol 3 on the log says who is drawn, and the entry must name no one. */
-  closed?: { readonly absent: readonly NodeId[]; readonly latecomers: readonly RosterMember[] },
+  closed?: { readonly absent: readonly NodeId[]; readonly latecomers: readonly ListedMember[] },
 ): string | undefined {
   const { absent, latecomers = history.latecomers } = closed ?? {};
   const newest = history.anchors.at(-1) as Anchor;
@@ -245,9 +250,9 @@ export function mapOf(history: MapHistory, session: number): SessionMap | undefi
   return drawn;
 }
 
-/** Returns all members in roster order. */
-function withLateJoiners(roster: Roster, latecomers: readonly RosterMember[]): readonly RosterMember[] {
-  return [...roster.members, ...latecomers].sort((a, b) => (a.id < b.id ? -1 : 1));
+/** Returns all members in member list order. */
+function withLateJoiners(memberList: MemberList, latecomers: readonly ListedMember[]): readonly ListedMember[] {
+  return [...memberList.members, ...latecomers].sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
 /** The nodes left out in a session; they belong to no cluster. */
@@ -261,7 +266,8 @@ function absentAt(anchor: Anchor, session: number): ReadonlySet<NodeId> {
 }
 
 /**
- * The council that elects the first central leader, drawn from the nodes that were present when the roster was signed.
+ * The council that elects the first central leader, drawn from the nodes that were present when the member list was
+ * signed.
  */
 export function genesisCouncil(history: MapHistory): readonly NodeId[] {
   const [first] = history.anchors;
@@ -300,7 +306,7 @@ function beaconAt(anchor: Anchor, session: number): Hash {
 function anchorOf(
   session: number,
   beacon: Hash,
-  latecomers: readonly RosterMember[],
+  latecomers: readonly ListedMember[],
   dead: readonly NodeId[],
   excludedNodes: ReadonlySet<NodeId> = NO_NODES,
 ): Anchor {
@@ -383,5 +389,5 @@ export function lotOrder(history: MapHistory, session: number): readonly NodeId[
   return order;
 }
 
-/** Only the current session's order is needed, and each one is as long as the roster. */
+/** Only the current session's order is needed, and each one is as long as the member list. */
 const ORDERS_MAX = 8;

@@ -9,7 +9,7 @@ import {
   decodeBody,
   type EntryOf,
   type NodeId,
-  ROSTER_MEMBERS_MAX,
+  MEMBERS_MAX,
   type SignedMessage,
   type Verifier,
   verifyMessage,
@@ -76,8 +76,7 @@ export function validateSeatClaim(
   if (seat.holder !== null && (seat.holder === node || !attendance.absent.has(seat.holder))) return "taken";
   if (serial !== seat.serial) return "stale";
   const hasRoom =
-    seat.nodes.length - seat.formerNodes < NODES_PER_LOGIN_MAX &&
-    maps.members.size + maps.guests.size < ROSTER_MEMBERS_MAX;
+    seat.nodes.length - seat.formerNodes < NODES_PER_LOGIN_MAX && maps.members.size + maps.guests.size < MEMBERS_MAX;
   return (isKnown || hasRoom) && serial < SEAT_MOVES_MAX ? undefined : "full";
 }
 

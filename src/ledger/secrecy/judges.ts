@@ -7,7 +7,7 @@ export function isTrustedJudge({ administration, secrecy }: Ledger, node: NodeId
   return administration.seats.isHolder(node) || secrecy.judges.get(node)?.trusted === true;
 }
 
-/** Sorted. They need not be members of the roster. */
+/** Sorted. They need not be members. */
 export function trustedJudges({ administration, secrecy }: Ledger): readonly NodeId[] {
   const approved = [...secrecy.judges].flatMap(([node, { trusted }]) => (trusted ? [node] : []));
   return [...new Set([...administration.seats.holders(), ...approved])].sort();

@@ -40,7 +40,8 @@ export const authority = struct({
   addresses: list(text(MULTIADDR_CHARACTERS_MAX), 8),
   at: integer(0, INSTANT_MAX),
   /**
-   * In a reclaim, the roster that its signer knows; earlier holders' votes count for no other roster. Otherwise null.
+   * In a reclaim, the member list that its signer knows; earlier holders' votes count for no other member list.
+   * Otherwise null.
    */
   roster: nullable(hash),
 });
@@ -57,7 +58,7 @@ export class Seats {
   readonly #addresses = new Map<NodeId, readonly string[]>();
   readonly #chain: SignedMessage[] = [];
   readonly #serials = new Map<NodeId, number>();
-  /** For each reclaimed seat, its holders since then and the earlier roster that still counts. */
+  /** For each reclaimed seat, its holders since then and the earlier member list that still counts. */
   readonly #reigns = new Map<NodeId, { readonly holders: Set<NodeId>; readonly roster: Hash | null }>();
 
   constructor(manifest: Pick<Manifest, "sages">) {
@@ -126,16 +127,16 @@ export class Seats {
   }
 
   /**
-   * Whether these signers represent a majority of the seats. Holders before a reclaim count only for the roster that it
-   * names.
+   * Whether these signers represent a majority of the seats. Holders before a reclaim count only for the member list
+   * that it names.
    */
-  maySign(roster: Hash, voters: readonly NodeId[]): boolean {
+  maySign(memberList: Hash, voters: readonly NodeId[]): boolean {
     const seats = this.#seats.filter((seat) => {
       const reign = this.#reigns.get(seat);
       return voters.some(
         (voter) =>
           this.#ever.get(voter)?.has(seat) === true &&
-          (reign === undefined || reign.roster === roster || reign.holders.has(voter)),
+          (reign === undefined || reign.roster === memberList || reign.holders.has(voter)),
       );
     });
     return seats.length * 2 > this.#seats.length;
@@ -153,14 +154,14 @@ export class Seats {
     const value = decode(authority, message.body, AUTHORITY_BYTES_MAX);
     if (value === undefined || !this.#isNext(value, message.signer)) return false;
     if (!verifyMessage(verifier, contest, message)) return false;
-    const { seat, serial, to, addresses, roster } = value;
+    const { seat, serial, to, addresses, roster: memberList } = value;
     this.#holders.set(seat, to);
     this.#serials.set(seat, serial);
     this.#ever.set(to, new Set([...(this.#ever.get(to) ?? []), seat]));
     if (isReclaim(value, message.signer)) {
       // Reinserted, so that the newest entry comes last.
       this.#reigns.delete(seat);
-      this.#reigns.set(seat, { holders: new Set([seat]), roster });
+      this.#reigns.set(seat, { holders: new Set([seat]), roster: memberList });
     } else this.#reigns.get(seat)?.holders.add(to);
     if (addresses.length > 0) this.#addresses.set(to, addresses);
     this.#chain.push(message);

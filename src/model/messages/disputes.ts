@@ -12,7 +12,7 @@ export const DISPUTE_BYTES_MAX = 2048;
 export const DISPUTE_REASON_CHARACTERS_MAX = 300;
 
 /**
- * Signed by a member of the roster. An outvoted evaluator sends its signed result instead, which makes the same claim
+ * Signed by a member. An outvoted evaluator sends its signed result instead, which makes the same claim
  * and commits it.
  */
 export const dispute = struct({

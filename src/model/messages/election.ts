@@ -2,13 +2,13 @@
 import { bytes, hash, integer, list, literal, nodeId, nullable, optional, type ShapeOf, struct } from "../codec.ts";
 import type { NodeId } from "../ids.ts";
 import { SIGNATURE_BYTES } from "../signing.ts";
-import { CLUSTERS_MAX, SESSIONS_MAX } from "./roster.ts";
+import { CLUSTERS_MAX, SESSIONS_MAX } from "./member-list.ts";
 
 export const ROUNDS_MAX = 65_535;
 /** Terms of the central leader: `session · (ROUNDS_MAX + 1) + round`, so that later sessions and rounds are higher. */
 export const TERM_MAX = SESSIONS_MAX * (ROUNDS_MAX + 1) + ROUNDS_MAX;
 export const BLOCKS_MAX = 1_000_000_000;
-/** A cluster is as large as the whole roster of a very small contest, or up to twice `clusterSize`. */
+/** A cluster is as large as the whole member list of a very small contest, or up to twice `clusterSize`. */
 export const VOTERS_MAX = 255;
 export const VOTE_KIND = "vote";
 export const ELECTION_BYTES_MAX = 96 * 1024;
@@ -25,7 +25,7 @@ export function roundOfTerm(term: number): number {
   return term % (ROUNDS_MAX + 1);
 }
 
-/** The end of a log: its last block. `index` −1, hash of the roster and term 0 before the first block. */
+/** The end of a log: its last block. `index` −1, hash of the member list and term 0 before the first block. */
 export const logHead = struct({ index: integer(-1, BLOCKS_MAX), term: integer(0, TERM_MAX), hash });
 export type LogHead = ShapeOf<typeof logHead>;
 

@@ -21,7 +21,7 @@ import { type Memo, memo } from "../memo.ts";
 import { SIGNATURE_BYTES, type SignedMessage, signedMessage } from "../signing.ts";
 import { SCORED_GROUPS_MAX, VERDICTS } from "../verdict.ts";
 import { INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
-import { CLUSTERS_MAX, SESSIONS_MAX } from "./roster.ts";
+import { CLUSTERS_MAX, SESSIONS_MAX } from "./member-list.ts";
 import { countersignature } from "./countersignature.ts";
 
 export const SUBMISSION_KIND = "submission";

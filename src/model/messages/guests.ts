@@ -15,7 +15,7 @@ export const hosting = struct({
   at: integer(0, INSTANT_MAX),
   /** Empty if the node no longer serves guests. */
   pages: list(text(PAGE_CHARACTERS_MAX, PAGE_ADDRESS), PAGES_MAX),
-  /** Until the roster exists: a sage's admission of the signer. */
+  /** Until the member list exists: a sage's admission of the signer. */
   admission: nullable(signedMessage),
 });
 export type Hosting = ShapeOf<typeof hosting>;

@@ -2,7 +2,7 @@
 import { integer, list, nodeId, nullable, type ShapeOf, struct } from "../codec.ts";
 import { leaderCertificate, logHead, ROUNDS_MAX, scope } from "./election.ts";
 import { INSTANT_MAX } from "./manifest.ts";
-import { SESSIONS_MAX } from "./roster.ts";
+import { SESSIONS_MAX } from "./member-list.ts";
 
 export const DEAD_REPORTED_MAX = 255;
 export const LIVENESS_BYTES_MAX = 32 * 1024;

@@ -22,7 +22,7 @@ import { ATTEMPTS_MAX, SOURCE_BYTES_MAX, TRUSTED, verdictCertificate } from "./e
 import { OFFENCES } from "./evidence.ts";
 import { INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
 import { recovery } from "./recovery.ts";
-import { DEAD_MAX, EPOCHS_MAX, reveal, SESSIONS_MAX } from "./roster.ts";
+import { DEAD_MAX, EPOCHS_MAX, reveal, SESSIONS_MAX } from "./member-list.ts";
 
 export const BLOCK_KIND = "block";
 export const ACK_KIND = "ack";

@@ -127,7 +127,8 @@ export const manifest = struct({
   name: text(200),
   organizer: nodeId,
   /**
-   * Null if a sage opens the contest, on command or when enough nodes have registered. The roster then has the start.
+   * Null if a sage opens the contest, on command or when enough nodes have registered. The member list then has the
+   * start.
    */
   startsAt: nullable(integer(0, INSTANT_MAX)),
   durationMs: integer(1000, DURATION_MS_MAX),
@@ -160,7 +161,7 @@ export const manifest = struct({
   sages: list(struct({ id: nodeId, addresses: list(text(MULTIADDR_CHARACTERS_MAX), 8) }), SAGES_MAX, 1),
   registration: struct({
     opensAt: nullable(integer(0, INSTANT_MAX)),
-    /** Null: until the roster of epoch 0 is signed. */
+    /** Null: until the member list of epoch 0 is signed. */
     closesAt: nullable(integer(0, INSTANT_MAX)),
     policy: oneOf(["open", "token", "allow-list"]),
     /** sha256 of the invitation token, for the policy `token`. */

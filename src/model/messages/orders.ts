@@ -126,7 +126,7 @@ export function isIrreversible({ type }: Pick<Action, "type">): boolean {
 export type Order = ShapeOf<typeof order>;
 
 /**
- * Signed by a member of the roster. `again` names an open question that is encrypted again because a sage's seat has a
+ * Signed by a member. `again` names an open question that is encrypted again because a sage's seat has a
  * new holder.
  */
 export const question = struct({

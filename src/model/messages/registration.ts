@@ -76,7 +76,7 @@ export const admission = struct({
   role: oneOf(REGISTERED_ROLES),
   capabilities,
   region: text(32),
-  /** The team whose seat the node gets in the roster. */
+  /** The team whose seat the node gets on the member list. */
   team: optional(nodeId),
 });
 export type Admission = ShapeOf<typeof admission>;
@@ -114,7 +114,8 @@ export type PeerAddresses = ShapeOf<typeof peerAddresses>;
 
 export const WELCOME_BYTES_MAX = 512 * 1024;
 /**
- * sage → node: the admission with everything a new node needs. The roster follows as its own message once it exists.
+ * sage → node: the admission with everything a new node needs. The member list follows as its own message once it
+ * exists.
  */
 export const welcome = struct({
   admission: signedMessage,
@@ -123,7 +124,7 @@ export const welcome = struct({
   registered: integer(0, 10_000_000),
 });
 
-/** Anyone → sage or peer: send me what decides the contest so far (manifest, roster, keys). */
+/** Anyone → sage or peer: send me what decides the contest so far (manifest, member list, keys). */
 export const contestRequest = struct({ nonce: bytes(16, 16) });
 
 export const ADMISSION_KIND = "admission";

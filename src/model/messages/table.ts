@@ -72,15 +72,15 @@ import {
 import { TEAM_SEAT_BYTES_MAX } from "./team-seats.ts";
 import { HOSTING_BYTES_MAX, hosting } from "./guests.ts";
 import {
-  ROSTER_BYTES_MAX,
+  MEMBER_LIST_BYTES_MAX,
   problemKeys,
   reveal,
-  rosterCertificate,
-  rosterPrepare,
-  rosterPromise,
-  rosterProposal,
-  rosterVote,
-} from "./roster.ts";
+  memberListCertificate,
+  memberListPrepare,
+  memberListPromise,
+  memberListProposal,
+  memberListVote,
+} from "./member-list.ts";
 import { MESSAGE_BYTES_MAX } from "../signing.ts";
 import { absence, attestation, presence, REPORT_BYTES_MAX, suspects } from "./attendance.ts";
 import { judgeRequest, judgeStatus, keyDelivery, keyRequest } from "./secrecy.ts";
@@ -147,7 +147,14 @@ export const MESSAGES = {
     "manifest, transfers of seats and the node's admission",
   ),
   rejected: row(rejected, 2048, "normal", "sage", "newcomer", "why a registration was refused"),
-  "contest-request": row(contestRequest, 64, "bulk", "any node", "sage, member", "asks for manifest, roster and keys"),
+  "contest-request": row(
+    contestRequest,
+    64,
+    "bulk",
+    "any node",
+    "sage, member",
+    "asks for manifest, member list and keys",
+  ),
   manifest: row(
     manifest,
     MANIFEST_BYTES_MAX,
@@ -172,24 +179,24 @@ export const MESSAGES = {
     "any node",
     "all transfers of seats so far",
   ),
-  "roster-prepare": row(rosterPrepare, 64, "normal", "sage", "sage", "begins a ballot about the roster"),
+  "roster-prepare": row(memberListPrepare, 64, "normal", "sage", "sage", "begins a ballot about the member list"),
   "roster-promise": row(
-    rosterPromise,
-    ROSTER_BYTES_MAX,
+    memberListPromise,
+    MEMBER_LIST_BYTES_MAX,
     "normal",
     "sage",
     "sage",
     "promises the ballot, with what was voted for before",
   ),
-  "roster-propose": row(rosterProposal, ROSTER_BYTES_MAX, "normal", "sage", "sage", "proposes a roster"),
-  "roster-vote": row(rosterVote, 256, "normal", "sage", "sage", "votes for it"),
+  "roster-propose": row(memberListProposal, MEMBER_LIST_BYTES_MAX, "normal", "sage", "sage", "proposes a member list"),
+  "roster-vote": row(memberListVote, 256, "normal", "sage", "sage", "votes for it"),
   roster: row(
-    rosterCertificate,
-    ROSTER_BYTES_MAX,
+    memberListCertificate,
+    MEMBER_LIST_BYTES_MAX,
     "normal",
     "any node",
     "any node",
-    "the roster with the votes that make it valid",
+    "the member list with the votes that make it valid",
   ),
   "problem-keys": row(problemKeys, 32 * 1024, "normal", "sage", "any node", "opens the sealed problems at the start"),
   reveal: row(

@@ -7,7 +7,7 @@ import { mayOrder } from "../../ledger/administration/authority.ts";
 import { plannedLedger } from "../../ledger/planned.ts";
 import { testsAt } from "../../ledger/secrecy/tests.ts";
 import type { Ledger } from "../../ledger/state.ts";
-import { type Hash, type ProblemLimits, type RosterMember, type SourceFile } from "../../model/index.ts";
+import { type Hash, type ProblemLimits, type ListedMember, type SourceFile } from "../../model/index.ts";
 import type { Knowledge } from "../../clics/index.ts";
 import type { NodeNotice, RunningNode } from "../../node/runtime/index.ts";
 import type { ContestNow, NodeReadings, ToolsBackend } from "./backend.ts";
@@ -51,7 +51,7 @@ export class NodeBackend implements ToolsBackend {
   readonly #asked = new Set<string>();
   /** A stand-in ledger until the roster is known. */
   #planned: { readonly manifest: object; readonly ledger: Ledger } | undefined;
-  #registered: readonly RosterMember[] = [];
+  #registered: readonly ListedMember[] = [];
   #appearance: Appearance | null = null;
   #appearanceAtMs = Number.NEGATIVE_INFINITY;
 
@@ -177,13 +177,13 @@ export class NodeBackend implements ToolsBackend {
 }
 
 interface Registration {
-  readonly node: RosterMember["id"];
+  readonly node: ListedMember["id"];
   readonly displayName: string;
-  readonly role: RosterMember["role"];
+  readonly role: ListedMember["role"];
   readonly removed: boolean;
 }
 
-function memberOf({ node, displayName, role }: Registration): RosterMember {
+function memberOf({ node, displayName, role }: Registration): ListedMember {
   const capabilities = { languages: [], judgeProfile: "" as Hash, slots: 0 };
   return { id: node, displayName, role, capabilities, region: "" };
 }

@@ -23,14 +23,14 @@ import {
   type JudgeResult,
   type Manifest,
   type NodeId,
-  roster,
+  memberList,
   type SignedMessage,
   type Signer,
   signManifest,
   signMessage,
   type Verdict,
 } from "../../../src/model/index.ts";
-import { manifestOf, PROFILE, rosterOf, STARTS_AT } from "../support/contest.ts";
+import { manifestOf, PROFILE, memberListOf, STARTS_AT } from "../support/contest.ts";
 import { TestWorld } from "../support/world.ts";
 
 export interface Machine {
@@ -48,11 +48,11 @@ export class AdministeredContest extends TestWorld {
   readonly contest: ContestId;
   readonly transfers: SignedMessage[] = [];
   readonly manifest: SignedMessage;
-  /** In the roster, without a machine. */
+  /** In the member list, without a machine. */
   readonly guests: readonly Signer[];
   readonly keys: ReturnType<typeof idealKeys>;
 
-  /** `strangers`: participants that the roster does not know; they come behind the sage. */
+  /** `strangers`: participants that the member list does not know; they come behind the sage. */
   constructor(size: number, overrides: Partial<Manifest> = {}, strangers = 0, guests = 0) {
     const keys = idealKeys(1);
     const signers = Array.from({ length: size }, (_, index) => keys.signer(index));
@@ -64,7 +64,7 @@ export class AdministeredContest extends TestWorld {
       .map(({ id }, index) => ({ id, displayName: `guest ${index}` }))
       .sort((a, b) => (a.id < b.id ? -1 : 1));
     const certificate = {
-      roster: codec.encode(roster, { ...rosterOf(signers), ...(guests === 0 ? {} : { guests: listed }) }),
+      roster: codec.encode(memberList, { ...memberListOf(signers), ...(guests === 0 ? {} : { guests: listed }) }),
       ballot: 0,
       votes: [{ sage: sage.id, signature: new Uint8Array(64) }],
     };

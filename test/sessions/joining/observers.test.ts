@@ -10,7 +10,7 @@ import {
 import type { Instant } from "../../../src/model/index.ts";
 import { contestOf, nobleVerifier, PROFILE, signerOf, STARTS_AT } from "../support/contest.ts";
 
-test("observers: from a sage's answer on: problems can be fetched, the roster is asked for every few seconds", () => {
+test("observers: from a sage's answer on: problems can be fetched, the member list is asked for every few seconds", () => {
   const { message, contest } = contestOf(3);
   const [self, sage] = [signerOf(50), signerOf(1000)];
   const observer = createParticipant({

@@ -1,4 +1,4 @@
-/** A small contest for tests: fixed keys, a signed manifest, an agreed roster. */
+/** A small contest for tests: fixed keys, a signed manifest, an agreed member list. */
 import {
   codec,
   contestIdOf,
@@ -7,9 +7,9 @@ import {
   type Manifest,
   nobleSigner,
   nobleVerifier,
-  type Roster,
-  type RosterCertificate,
-  roster,
+  type MemberList,
+  type MemberListCertificate,
+  memberList,
   type Signer,
   signManifest,
 } from "../../../src/model/index.ts";
@@ -35,7 +35,7 @@ export function manifestOf(overrides: Partial<Manifest> = {}): Manifest {
 }
 
 /** `evaluating`: so many of them; the others only take part. */
-export function rosterOf(members: readonly Signer[], evaluating = members.length): Roster {
+export function memberListOf(members: readonly Signer[], evaluating = members.length): MemberList {
   return {
     epoch: 0,
     startsAt: STARTS_AT,
@@ -58,9 +58,9 @@ export function contestOf(size: number, overrides: Partial<Manifest> = {}, evalu
   const manifest = manifestOf(overrides);
   const message = signManifest(signerOf(1000), manifest);
   const contest = contestIdOf(message);
-  const agreed = rosterOf(signers, evaluating);
-  const encoded = codec.encode(roster, agreed);
-  const certificate: RosterCertificate = {
+  const agreed = memberListOf(signers, evaluating);
+  const encoded = codec.encode(memberList, agreed);
+  const certificate: MemberListCertificate = {
     roster: encoded,
     ballot: 0,
     votes: [{ sage: signerOf(1000).id, signature: new Uint8Array(64) }],

@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import { idealKeys } from "../../../sim/index.ts";
 import { splitVote, wilson, wrongMajority, Z_999 } from "../../../sim/statistics/intervals.ts";
 import { drawClusters } from "../../../src/ledger/clusters/cluster-map.ts";
-import { hashOf, type RosterMember } from "../../../src/model/index.ts";
+import { hashOf, type ListedMember } from "../../../src/model/index.ts";
 
 const NODES = 100;
 const BAD = 30;
@@ -24,7 +24,7 @@ describe("simulator: wrong majority in a drawn cluster", () => {
   });
 
   const keys = idealKeys(3);
-  const members: RosterMember[] = Array.from({ length: NODES }, (_, node) => ({
+  const members: ListedMember[] = Array.from({ length: NODES }, (_, node) => ({
     id: keys.signer(node).id,
     displayName: `n${node}`,
     role: "participant" as const,

@@ -15,7 +15,7 @@ const guests = Array.from({ length: 6 }, (_, guest) => ({
 
 describe("simulator: guests", () => {
   for (const joining of ["sages", "given"] as const)
-    it(`${joining === "sages" ? "registered with a sage" : "in the roster from the start"}: every host dies once`, () => {
+    it(`${joining === "sages" ? "registered with a sage" : "on the member list from the start"}: every host dies once`, () => {
       const faults = [1, 0, 2].map((node, index) => ({
         type: "crash" as const,
         atMs: 11_000 + 3000 * index,

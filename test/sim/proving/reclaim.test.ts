@@ -97,11 +97,11 @@ class ReclaimScenario {
     );
   }
 
-  /** How many nodes have each roster. */
+  /** How many nodes have each member list. */
   rosters(): readonly number[] {
     const counts = new Map<string, number>();
-    for (const { rosterCertificate } of this.#states()) {
-      const hash = rosterCertificate === null ? "none" : hashOf(rosterCertificate.roster);
+    for (const { rosterCertificate: memberListCertificate } of this.#states()) {
+      const hash = memberListCertificate === null ? "none" : hashOf(memberListCertificate.roster);
       counts.set(hash, (counts.get(hash) ?? 0) + 1);
     }
     return [...counts.values()];
@@ -180,7 +180,7 @@ describe("simulator: a sage reclaims its seat from a node that is gone", () => {
     assert.equal(story.heard("notice-posted"), 0);
   });
 
-  it("a partitioned holder starts the contest alone: no other node accepts its roster", () => {
+  it("a partitioned holder starts the contest alone: no other node accepts its member list", () => {
     const story = new ReclaimScenario(7);
     story.handOver();
     story.cutOff(HOLDER);

@@ -129,7 +129,7 @@ describe("simulator: team seats", () => {
     assert.deepEqual(s.ledger().council, [2, 3, 4].map(s.id).sort());
   });
 
-  it("solvers with a roster: the nodes of the teams that solved a problem judge it for the others", () => {
+  it("solvers with a member list: the nodes of the teams that solved a problem judge it for the others", () => {
     const early = [6000];
     const s = begin({
       nodes: [0, 1, 2, 3],

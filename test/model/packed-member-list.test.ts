@@ -1,11 +1,11 @@
-/** The roster as bytes (protocol.md §2). */
+/** The member list as bytes (protocol.md §2). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { base58 } from "@scure/base";
 import { nodeIdBytes, nodeIdText } from "../../src/model/node-id-text.ts";
 import {
-  decodeRoster,
-  encodeRoster,
+  decodeMemberList,
+  encodeMemberList,
   hashOf,
   heardMarks,
   markOf,
@@ -13,11 +13,11 @@ import {
   parseNodeId,
   PROTOCOL,
   publicKeyOf,
-  ROSTER_BYTES_MAX,
-  ROSTER_MEMBERS_MAX,
-  type Roster,
-  type RosterMember,
-  RosterSpace,
+  MEMBER_LIST_BYTES_MAX,
+  MEMBERS_MAX,
+  type MemberList,
+  type ListedMember,
+  MemberListSpace,
 } from "../../src/model/index.ts";
 import { fc } from "../support/properties.ts";
 
@@ -35,10 +35,10 @@ function keyOf(number: number): Uint8Array {
   return key;
 }
 
-function rosterOf(count: number, nameOf: (index: number) => string): Roster {
+function memberListOf(count: number, nameOf: (index: number) => string): MemberList {
   const members = Array.from(
     { length: count },
-    (_, index): RosterMember => ({
+    (_, index): ListedMember => ({
       id: nodeIdOfPublicKey(keyOf(index)),
       displayName: nameOf(index),
       role: index % 7 === 0 ? "juror" : "participant",
@@ -82,56 +82,56 @@ test("node ids: any text: read only if it is the base58 of as many bytes", () =>
   );
 });
 
-test("roster: packed and plain: read as it was written", () => {
+test("member list: packed and plain: read as it was written", () => {
   for (const count of [0, 1, 9, 300]) {
-    const value = rosterOf(count, (index) => `Größe ${index}`);
+    const value = memberListOf(count, (index) => `Größe ${index}`);
     for (const protocol of [undefined, PROTOCOL]) {
-      assert.deepEqual(decodeRoster(encodeRoster(value, protocol)), value);
+      assert.deepEqual(decodeMemberList(encodeMemberList(value, protocol)), value);
     }
   }
   const guests = [{ id: nodeIdOfPublicKey(keyOf(5000)), displayName: "guest" }];
-  const value = { ...rosterOf(3, String), guests };
-  assert.deepEqual(decodeRoster(encodeRoster(value, PROTOCOL)), value);
+  const value = { ...memberListOf(3, String), guests };
+  assert.deepEqual(decodeMemberList(encodeMemberList(value, PROTOCOL)), value);
 });
 
-test("roster: packed and cut short, or with another kind of member than it names: refused", () => {
-  const encoded = encodeRoster(rosterOf(9, String), PROTOCOL);
-  assert.equal(decodeRoster(encoded.subarray(0, encoded.length - 1)), undefined);
-  const key = publicKeyOf(rosterOf(9, String).members[0]?.id as RosterMember["id"]);
+test("member list: packed and cut short, or with another kind of member than it names: refused", () => {
+  const encoded = encodeMemberList(memberListOf(9, String), PROTOCOL);
+  assert.equal(decodeMemberList(encoded.subarray(0, encoded.length - 1)), undefined);
+  const key = publicKeyOf(memberListOf(9, String).members[0]?.id as ListedMember["id"]);
   const at = encoded.findIndex((_, index) => key.every((byte, offset) => encoded[index + offset] === byte));
   const wrong = encoded.slice();
   wrong[at] = 9;
-  assert.equal(decodeRoster(wrong), undefined);
+  assert.equal(decodeMemberList(wrong), undefined);
 });
 
-test("roster: 100,000 members with ordinary names: it fits one message", () => {
-  const value = rosterOf(ROSTER_MEMBERS_MAX, (index) => `Participant ${index}`);
-  const encoded = encodeRoster(value, PROTOCOL);
-  assert.ok(encoded.length < ROSTER_BYTES_MAX, `${encoded.length} bytes`);
-  const read = decodeRoster(encoded);
-  assert.equal(read?.members.length, ROSTER_MEMBERS_MAX);
+test("member list: 100,000 members with ordinary names: it fits one message", () => {
+  const value = memberListOf(MEMBERS_MAX, (index) => `Participant ${index}`);
+  const encoded = encodeMemberList(value, PROTOCOL);
+  assert.ok(encoded.length < MEMBER_LIST_BYTES_MAX, `${encoded.length} bytes`);
+  const read = decodeMemberList(encoded);
+  assert.equal(read?.members.length, MEMBERS_MAX);
   assert.deepEqual(read.members.at(-1), value.members.at(-1));
   assert.ok(parseNodeId(read.members[7]?.id ?? "") !== undefined);
 });
 
-test("roster: names as long as they may be: a sage is full before the roster does not fit", () => {
-  const space = new RosterSpace();
+test("member list: names as long as they may be: a sage is full before the member list does not fit", () => {
+  const space = new MemberListSpace();
   const longest = "語".repeat(60);
   let count = 0;
-  const [sample] = rosterOf(1, () => longest).members;
+  const [sample] = memberListOf(1, () => longest).members;
   assert.ok(sample !== undefined);
   for (; !space.isFull; count += 1) space.add(sample);
-  assert.ok(count < ROSTER_MEMBERS_MAX);
+  assert.ok(count < MEMBERS_MAX);
   assert.ok(
-    encodeRoster(
-      rosterOf(count, () => longest),
+    encodeMemberList(
+      memberListOf(count, () => longest),
       PROTOCOL,
-    ).length < ROSTER_BYTES_MAX,
+    ).length < MEMBER_LIST_BYTES_MAX,
   );
 });
 
-test("roster: the marks of nodes that were seen distinguish them", () => {
-  const ids = rosterOf(50, String).members.map(({ id }) => id);
+test("member list: the marks of nodes that were seen distinguish them", () => {
+  const ids = memberListOf(50, String).members.map(({ id }) => id);
   const heard = heardMarks.decode(heardMarks.encode(ids.slice(0, 20)));
   assert.deepEqual(
     ids.filter((id) => heard.has(markOf(id))),

@@ -1,5 +1,5 @@
 /**
- * The sages agree on one roster: single-decree Paxos (Lamport, "Paxos made simple"), whose acceptances are the
+ * The sages agree on one member list: single-decree Paxos (Lamport, "Paxos made simple"), whose acceptances are the
  * signatures of the published certificate. A promise closes the registration and shows the sage's reveal of session 0:
  * no node can register an id that fits a known draw (protocol.md §2, §3).
  */
@@ -12,27 +12,27 @@ import {
   type Instant,
   type NodeId,
   type Reveal,
-  ROSTER_BYTES_MAX,
-  ROSTER_VOTE_KIND,
-  type Roster,
-  decodeRoster,
-  encodeRoster,
+  MEMBER_LIST_BYTES_MAX,
+  MEMBER_LIST_VOTE_KIND,
+  type MemberList,
+  decodeMemberList,
+  encodeMemberList,
   HEARD_MAX,
   heardMarks,
   markOf,
-  rosterCertificate,
-  rosterPrepare,
-  rosterPromise,
-  rosterProposal,
-  type RosterCertificate,
-  type RosterGuest,
-  type RosterMember,
-  rosterVote,
+  memberListCertificate,
+  memberListPrepare,
+  memberListPromise,
+  memberListProposal,
+  type MemberListCertificate,
+  type ListedGuest,
+  type ListedMember,
+  memberListVote,
   signingDigest,
 } from "../src/model/index.ts";
 import { sendAdmissions } from "./registration.ts";
 import {
-  type AcceptedRoster,
+  type AcceptedMemberList,
   isListening,
   isNode,
   isSage,
@@ -49,7 +49,7 @@ import {
 
 export const BALLOT_TIMER = "sage/ballot";
 const BALLOTS_KEY = STORED.sageBallots;
-export const ROSTER_KEY = STORED.sageRoster;
+export const MEMBER_LIST_KEY = STORED.sageRoster;
 const CLOSED_KEY = STORED.sageClosed;
 /** A certificate is also sent directly to up to this many nodes. Larger contests use only gossip. */
 const DIRECT_MAX = 256;
@@ -58,7 +58,7 @@ const storedBallots = codec.struct({
   epoch: codec.integer(0, 1_000_000),
   promised: codec.integer(-1, BALLOTS_MAX),
   accepted: codec.nullable(
-    codec.struct({ ballot: codec.integer(0, BALLOTS_MAX), roster: codec.bytes(ROSTER_BYTES_MAX) }),
+    codec.struct({ ballot: codec.integer(0, BALLOTS_MAX), roster: codec.bytes(MEMBER_LIST_BYTES_MAX) }),
   ),
 });
 
@@ -76,7 +76,7 @@ export function propose(s: Sage): void {
   setTimer(s, BALLOT_TIMER, s.timing.ballotMs + jitter(s, s.timing.ballotMs));
 }
 
-export function onPrepare(s: Sage, body: codec.ShapeOf<typeof rosterPrepare>, proposer: NodeId): void {
+export function onPrepare(s: Sage, body: codec.ShapeOf<typeof memberListPrepare>, proposer: NodeId): void {
   if (!isSage(s) || isListening(s) || body.epoch !== s.ballots.epoch || body.ballot <= s.ballots.promised) return;
   if (s.certificate !== null && certificateHolds(s, s.certificate)) {
     send(s, proposer, "roster", s.certificate);
@@ -98,7 +98,7 @@ export function onPrepare(s: Sage, body: codec.ShapeOf<typeof rosterPrepare>, pr
 }
 
 /** A certificate whose votes a reclaim invalidated still shows what was decided. */
-function acceptedOf({ ballots, certificate }: Sage): AcceptedRoster | null {
+function acceptedOf({ ballots, certificate }: Sage): AcceptedMemberList | null {
   return certificate === null ? ballots.accepted : { ballot: certificate.ballot, roster: certificate.roster };
 }
 
@@ -115,7 +115,7 @@ function ownReveal(s: Sage): Reveal | null {
   return preimage === undefined || s.seats.holderOf(seat) !== s.self ? null : { sage: seat, session: 0, preimage };
 }
 
-/** Ids of tens of thousands would leave no room for a roster in the same message. */
+/** Ids of tens of thousands would leave no room for a member list in the same message. */
 function heardIn(nodes: readonly NodeId[]): { readonly heard: readonly NodeId[]; readonly marks?: Uint8Array } {
   return nodes.length <= HEARD_MAX ? { heard: nodes } : { heard: [], marks: heardMarks.encode(nodes) };
 }
@@ -127,7 +127,7 @@ function heardLately(s: Sage): readonly NodeId[] {
     .sort();
 }
 
-export function onPromise(s: Sage, body: codec.ShapeOf<typeof rosterPromise>, sage: NodeId): void {
+export function onPromise(s: Sage, body: codec.ShapeOf<typeof memberListPromise>, sage: NodeId): void {
   const { proposing } = s.ballots;
   if (proposing === null || body.ballot !== proposing.ballot || proposing.proposal !== null) return;
   proposing.promises.set(sage, { accepted: body.accepted, reveal: body.reveal, heard: body.heard, marks: body.marks });
@@ -137,19 +137,19 @@ export function onPromise(s: Sage, body: codec.ShapeOf<typeof rosterPromise>, sa
     send(s, each, "roster-propose", { ballot: body.ballot, roster: proposing.proposal });
 }
 
-/** What was accepted in the highest ballot must be proposed again; otherwise the proposer's own roster. */
+/** What was accepted in the highest ballot must be proposed again; otherwise the proposer's own member list. */
 function proposalOf(s: Sage, proposing: Proposing): Uint8Array {
   const accepted = [...proposing.promises.values()]
     .map((promise) => promise.accepted)
     .filter((value) => value !== null)
     .sort((a, b) => b.ballot - a.ballot)[0];
-  return accepted?.roster ?? encodeRoster(ownRoster(s, proposing), s.manifest.protocol);
+  return accepted?.roster ?? encodeMemberList(ownMemberList(s, proposing), s.manifest.protocol);
 }
 
-function ownRoster(s: Sage, proposing: Proposing): Roster {
+function ownMemberList(s: Sage, proposing: Proposing): MemberList {
   const names = new Set<string>();
-  const members: RosterMember[] = [];
-  const guests: RosterGuest[] = [];
+  const members: ListedMember[] = [];
+  const guests: ListedGuest[] = [];
   const present = [...s.admitted.values()]
     .filter(({ admission }) => !s.removed.has(admission.node))
     // Two sages may have given out the same name at once. The earlier admission keeps it.
@@ -204,21 +204,21 @@ function startOf(s: Sage): Instant {
   return (s.manifest.startsAt ?? soonest) as Instant;
 }
 
-/** Accepts unless it has promised a higher ballot. The acceptance is its signature on the roster. */
-export function onProposal(s: Sage, body: codec.ShapeOf<typeof rosterProposal>, proposer: NodeId): void {
+/** Accepts unless it has promised a higher ballot. The acceptance is its signature on the member list. */
+export function onProposal(s: Sage, body: codec.ShapeOf<typeof memberListProposal>, proposer: NodeId): void {
   const { ballot } = body;
-  const value = decodeRoster(body.roster);
+  const value = decodeMemberList(body.roster);
   if (value === undefined || value.epoch !== s.ballots.epoch || ballot < s.ballots.promised) return;
   const { seats } = s.seats;
   if (!isSage(s) || isListening(s) || s.seats.holderOf(seats[ballot % seats.length] as NodeId) !== proposer) return;
   s.ballots.promised = ballot;
   s.ballots.accepted = { ballot, roster: body.roster };
   storeBallots(s);
-  send(s, proposer, ROSTER_VOTE_KIND, { epoch: value.epoch, ballot, roster: hashOf(body.roster) });
+  send(s, proposer, MEMBER_LIST_VOTE_KIND, { epoch: value.epoch, ballot, roster: hashOf(body.roster) });
 }
 
 /** The signature was checked: it goes into the certificate. */
-export function onVote(s: Sage, body: codec.ShapeOf<typeof rosterVote>, sage: NodeId, signature: Uint8Array): void {
+export function onVote(s: Sage, body: codec.ShapeOf<typeof memberListVote>, sage: NodeId, signature: Uint8Array): void {
   const { proposing } = s.ballots;
   if (proposing?.proposal === null || proposing === null || body.ballot !== proposing.ballot) return;
   if (body.roster !== hashOf(proposing.proposal) || s.certificate !== null) return;
@@ -230,7 +230,7 @@ export function onVote(s: Sage, body: codec.ShapeOf<typeof rosterVote>, sage: No
     ballot: proposing.ballot,
     votes: votes.sort((a, b) => (a.sage < b.sage ? -1 : 1)),
   };
-  adoptRoster(s, certificate);
+  adoptMemberList(s, certificate);
   const message = signed(s, "roster", certificate);
   s.effects.push({ type: "publish", message });
   // Gossip may lose its first messages, so waiting nodes get it directly.
@@ -243,13 +243,13 @@ export function onVote(s: Sage, body: codec.ShapeOf<typeof rosterVote>, sage: No
 }
 
 /**
- * Handles another node's roster. If only holders before a reclaim signed it, this sage must propose it again, so that
- * the nodes that have it continue with the same contest.
+ * Handles another node's member list. If only holders before a reclaim signed it, this sage must propose it again, so
+ * that the nodes that have it continue with the same contest.
  */
-export function learnRoster(s: Sage, certificate: RosterCertificate): boolean {
+export function learnMemberList(s: Sage, certificate: MemberListCertificate): boolean {
   if (s.certificate !== null) return renew(s, certificate);
   if (certificateHolds(s, certificate)) {
-    adoptRoster(s, certificate);
+    adoptMemberList(s, certificate);
     return true;
   }
   // After that, a former holder's signature no longer counts.
@@ -266,7 +266,7 @@ export function learnRoster(s: Sage, certificate: RosterCertificate): boolean {
 }
 
 /** Replaces the certificate with one signed by the holders since a reclaim, the only one that newcomers accept. */
-function renew(s: Sage, certificate: RosterCertificate): boolean {
+function renew(s: Sage, certificate: MemberListCertificate): boolean {
   const { certificate: known } = s;
   if (s.seats.lastReclaimed === null || known === null) return false;
   if (certificateHolds(s, known) || !certificateHolds(s, certificate)) return false;
@@ -275,18 +275,18 @@ function renew(s: Sage, certificate: RosterCertificate): boolean {
     return false;
   }
   s.certificate = certificate;
-  store(s, { key: ROSTER_KEY, value: codec.encode(rosterCertificate, certificate) });
+  store(s, { key: MEMBER_LIST_KEY, value: codec.encode(memberListCertificate, certificate) });
   return true;
 }
 
-/** Adopts the roster that was decided in this sage's ballot or another's. */
-export function adoptRoster(s: Sage, certificate: codec.ShapeOf<typeof rosterCertificate>): void {
-  const value = decodeRoster(certificate.roster);
+/** Adopts the member list that was decided in this sage's ballot or another's. */
+export function adoptMemberList(s: Sage, certificate: codec.ShapeOf<typeof memberListCertificate>): void {
+  const value = decodeMemberList(certificate.roster);
   if (value === undefined || s.certificate !== null) return;
   s.certificate = certificate;
   s.roster = value;
   s.closed = true;
-  store(s, { key: ROSTER_KEY, value: codec.encode(rosterCertificate, certificate) });
+  store(s, { key: MEMBER_LIST_KEY, value: codec.encode(memberListCertificate, certificate) });
   const { epoch, members, startsAt } = value;
   s.effects.push({
     type: "notify",
@@ -302,32 +302,32 @@ function storeBallots(s: Sage): void {
 export function restoreAgreement(s: Sage, key: string, value: Uint8Array): void {
   if (key === CLOSED_KEY) s.closed = true;
   if (key === BALLOTS_KEY) {
-    const stored = codec.decode(storedBallots, value, ROSTER_BYTES_MAX + 1024);
+    const stored = codec.decode(storedBallots, value, MEMBER_LIST_BYTES_MAX + 1024);
     if (stored !== undefined) s.ballots = { ...stored, proposing: null };
   }
-  if (key === ROSTER_KEY) {
-    const certificate = codec.decode(rosterCertificate, value, ROSTER_BYTES_MAX + 1024);
-    if (certificate !== undefined) adoptRoster(s, certificate);
+  if (key === MEMBER_LIST_KEY) {
+    const certificate = codec.decode(memberListCertificate, value, MEMBER_LIST_BYTES_MAX + 1024);
+    if (certificate !== undefined) adoptMemberList(s, certificate);
   }
 }
 
 /** Whether the holders of a majority of the seats signed it in one ballot. */
-function certificateHolds(s: Sage, certificate: RosterCertificate): boolean {
+function certificateHolds(s: Sage, certificate: MemberListCertificate): boolean {
   return isGenuine(s, certificate, (voters) => s.seats.maySign(hashOf(certificate.roster), voters));
 }
 
 function isGenuine(
   s: Sage,
-  certificate: RosterCertificate,
+  certificate: MemberListCertificate,
   areEnough: (voters: readonly NodeId[]) => boolean,
 ): boolean {
-  const value = decodeRoster(certificate.roster);
+  const value = decodeMemberList(certificate.roster);
   const voters = new Set(certificate.votes.map((vote) => vote.sage));
   if (value === undefined || voters.size !== certificate.votes.length || !areEnough([...voters])) return false;
   const { epoch } = value;
   const { ballot } = certificate;
-  const body = codec.encode(rosterVote, { epoch, ballot, roster: hashOf(certificate.roster) });
-  const digest = signingDigest(ROSTER_VOTE_KIND, s.contest, body);
+  const body = codec.encode(memberListVote, { epoch, ballot, roster: hashOf(certificate.roster) });
+  const digest = signingDigest(MEMBER_LIST_VOTE_KIND, s.contest, body);
   return certificate.votes.every(
     (vote) => s.seats.wasSage(vote.sage) && s.config.verifier.verify(digest, vote.signature, vote.sage),
   );

@@ -1,6 +1,6 @@
 /**
- * The roster's encoding. From protocol 2 on it is packed: it has keys instead of ids, and stores shared fields once
- * (protocol.md §2).
+ * The member list's encoding. From protocol 2 on it is packed: it has keys instead of ids, and stores shared fields
+ * once (protocol.md §2).
  */
 import {
   bytes,
@@ -22,13 +22,13 @@ import {
   EPOCHS_MAX,
   MARK_BYTES,
   reveal,
-  ROSTER_BYTES_MAX,
-  ROSTER_MEMBERS_MAX,
-  type Roster,
-  type RosterMember,
-  roster,
-  rosterGuest,
-} from "./roster.ts";
+  MEMBER_LIST_BYTES_MAX,
+  MEMBERS_MAX,
+  type MemberList,
+  type ListedMember,
+  memberList,
+  listedGuest,
+} from "./member-list.ts";
 
 const KEY_BYTES = 33;
 const KINDS_MAX = 60_000;
@@ -36,35 +36,35 @@ const KINDS_MAX = 60_000;
 /** The properties that members share. Most contests have only a few combinations. */
 const memberKind = struct({ role: oneOf(ROLES), capabilities, region: text(32) });
 
-const packedRoster = struct({
+const packedMemberList = struct({
   packed: literal(true),
   epoch: integer(0, EPOCHS_MAX),
   startsAt: integer(0, INSTANT_MAX),
   kinds: list(memberKind, KINDS_MAX),
   /** By member, in the order of their ids: key, kind (two bytes), name. */
-  keys: bytes(ROSTER_MEMBERS_MAX * KEY_BYTES),
-  kindOf: bytes(ROSTER_MEMBERS_MAX * 2),
-  names: list(text(DISPLAY_NAME_CHARACTERS_MAX, DISPLAY_NAME), ROSTER_MEMBERS_MAX),
+  keys: bytes(MEMBERS_MAX * KEY_BYTES),
+  kindOf: bytes(MEMBERS_MAX * 2),
+  names: list(text(DISPLAY_NAME_CHARACTERS_MAX, DISPLAY_NAME), MEMBERS_MAX),
   /** One bit for each member. */
-  absent: bytes(ROSTER_MEMBERS_MAX / 8),
-  guests: optional(list(rosterGuest, ROSTER_MEMBERS_MAX)),
+  absent: bytes(MEMBERS_MAX / 8),
+  guests: optional(list(listedGuest, MEMBERS_MAX)),
   /** By member: its team's position among the guests, counted from 1, or 0. Omitted if no member has a team. */
-  teamOf: optional(list(integer(0, ROSTER_MEMBERS_MAX), ROSTER_MEMBERS_MAX)),
+  teamOf: optional(list(integer(0, MEMBERS_MAX), MEMBERS_MAX)),
   reveals: list(reveal, SAGES_MAX),
 });
-type Packed = ShapeOf<typeof packedRoster>;
+type Packed = ShapeOf<typeof packedMemberList>;
 
 /** @param protocol the manifest's version; contests of version 1 keep their encoding */
-export function encodeRoster(value: Roster, protocol: number | undefined): Uint8Array {
-  return protocol === undefined ? encode(roster, value) : encode(packedRoster, pack(value));
+export function encodeMemberList(value: MemberList, protocol: number | undefined): Uint8Array {
+  return protocol === undefined ? encode(memberList, value) : encode(packedMemberList, pack(value));
 }
 
 /** Decodes either encoding. Returns undefined if it is malformed. */
-export function decodeRoster(encoded: Uint8Array): Roster | undefined {
+export function decodeMemberList(encoded: Uint8Array): MemberList | undefined {
   // A map of nine to eleven fields; the plain one has five or six.
   const isPacked = ((encoded[0] ?? 0) & 0x1f) > 6;
-  if (!isPacked) return decode(roster, encoded, ROSTER_BYTES_MAX);
-  const packed = decode(packedRoster, encoded, ROSTER_BYTES_MAX);
+  if (!isPacked) return decode(memberList, encoded, MEMBER_LIST_BYTES_MAX);
+  const packed = decode(packedMemberList, encoded, MEMBER_LIST_BYTES_MAX);
   return packed && unpack(packed);
 }
 
@@ -72,11 +72,11 @@ function kindName({
   role,
   capabilities: able,
   region,
-}: { readonly role: string } & Pick<RosterMember, "capabilities" | "region">): string {
+}: { readonly role: string } & Pick<ListedMember, "capabilities" | "region">): string {
   return `${role}/${able.judgeProfile}/${able.slots}/${able.languages.join()}/${region}`;
 }
 
-function pack({ members, absent, ...others }: Roster): Packed {
+function pack({ members, absent, ...others }: MemberList): Packed {
   const kinds = new Map<string, { readonly index: number; readonly kind: Packed["kinds"][number] }>();
   const keys = new Uint8Array(members.length * KEY_BYTES);
   const kindOf = new Uint8Array(members.length * 2);
@@ -115,13 +115,13 @@ function unpack({
   absent,
   teamOf,
   ...others
-}: Packed): Roster | undefined {
+}: Packed): MemberList | undefined {
   const count = names.length;
   if (keys.length !== count * KEY_BYTES || kindOf.length !== count * 2 || absent.length !== Math.ceil(count / 8))
     return undefined;
   const ids = nodeIdsOf(keys);
   if (ids === undefined) return undefined;
-  const members: RosterMember[] = [];
+  const members: ListedMember[] = [];
   const away: NodeId[] = [];
   for (const [index, id] of ids.entries()) {
     const kind = kinds[((kindOf[index * 2] as number) << 8) | (kindOf[index * 2 + 1] as number)];
@@ -158,12 +158,12 @@ export const heardMarks = {
   },
 };
 
-/** Tracks the space that admitted nodes take in a packed roster, so that a sage admits no more than fit. */
-export class RosterSpace {
+/** Tracks the space that admitted nodes take in a packed member list, so that a sage admits no more than fit. */
+export class MemberListSpace {
   readonly #kinds = new Set<string>();
   #bytes = 0;
 
-  add(node: Pick<RosterMember, "displayName" | "capabilities" | "region"> & { readonly role: string }): void {
+  add(node: Pick<ListedMember, "displayName" | "capabilities" | "region"> & { readonly role: string }): void {
     const kind = kindName(node);
     if (!this.#kinds.has(kind)) this.#bytes += KIND_BYTES;
     this.#kinds.add(kind);
@@ -172,7 +172,7 @@ export class RosterSpace {
   }
 
   get isFull(): boolean {
-    return this.#kinds.size >= KINDS_MAX || this.#bytes >= ROSTER_BYTES_MAX - SPARE_BYTES;
+    return this.#kinds.size >= KINDS_MAX || this.#bytes >= MEMBER_LIST_BYTES_MAX - SPARE_BYTES;
   }
 }
 
