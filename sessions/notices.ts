@@ -198,8 +198,8 @@ export type Notice =
   | { readonly type: "quarantined"; readonly node: NodeId; readonly index: number }
   | { readonly type: "released"; readonly node: NodeId; readonly index: number }
   /**
-   * A verdict is disputed, and a jury of `session` or a later one hears it. `by` is null for an outvoted evaluator or a
-   * random check.
+   * A verdict is disputed, and a panel of `session` or a later one hears it. `by` is null for an outvoted evaluator or
+   * a random check.
    */
   | {
       readonly type: "disputed";
@@ -212,7 +212,7 @@ export type Notice =
   | {
       readonly type: "jury-drawn";
       readonly submission: Hash;
-      /** The disputed attempt, and the jury's attempt. */
+      /** The disputed attempt, and the dispute panel's attempt. */
       readonly disputed: number;
       readonly attempt: number;
       readonly session: number;

@@ -10,7 +10,7 @@ import { electorate } from "../src/ledger/disputes/quarantine.ts";
 import {
   type Hash,
   type Instant,
-  JURY,
+  DISPUTE_PANEL,
   type NodeId,
   TRUSTED,
   type VerdictCertificate,
@@ -50,14 +50,14 @@ export function proofView(m: Machine, id: Hash): ProofView | undefined {
   if (live === null || logged === undefined) return undefined;
   return {
     receipt: { block: logged.block, at: logged.at },
-    attempts: logged.assignments.map(({ session, cluster, at, index, jury, members }, position) => ({
+    attempts: logged.assignments.map(({ session, cluster, at, index, jury: disputePanel, members }, position) => ({
       attempt: position + 1,
       session,
       cluster,
-      isJury: cluster === JURY,
+      isJury: cluster === DISPUTE_PANEL,
       at,
       block: index,
-      members: jury ?? members ?? (cluster === TRUSTED ? everTrusted(live) : clusterOf(live, session, cluster)),
+      members: disputePanel ?? members ?? (cluster === TRUSTED ? everTrusted(live) : clusterOf(live, session, cluster)),
     })),
     verdictBlock: isHidden(m, logged) ? null : (logged.verdict?.block ?? null),
   };
@@ -98,18 +98,19 @@ export function checkVerdict(m: Machine, certificate: VerdictCertificate, verifi
   const assigned = logged?.assignments[attempt - 1];
   if (live === null || logged === undefined || assigned === undefined)
     return { quorum: 0, members: 0, fault: "not-assigned" };
-  const { session, cluster, jury, index } = assigned;
+  const { session, cluster, jury: disputePanel, index } = assigned;
   const members =
-    jury ?? assigned.members ?? (cluster === TRUSTED ? everTrusted(live) : clusterOf(live, session, cluster));
+    disputePanel ?? assigned.members ?? (cluster === TRUSTED ? everTrusted(live) : clusterOf(live, session, cluster));
   if (members.length === 0) return { quorum: 0, members: 0, fault: "unknown-cluster" };
   const { submitter } = logged;
-  const isAlone = isDecidedAlone(live.ledger, cluster) || (cluster === JURY && isSecretLevel(live.basis.manifest));
+  const isAlone =
+    isDecidedAlone(live.ledger, cluster) || (cluster === DISPUTE_PANEL && isSecretLevel(live.basis.manifest));
   const usual =
-    cluster === JURY
+    cluster === DISPUTE_PANEL
       ? disputeQuorum(members.length, suspectedVoters(live, submission, attempt))
       : majorityOf(members.length);
   const quorum = isAlone ? 1 : usual;
-  const electors = cluster === JURY || isAlone ? members : electorate(live.ledger, members, submitter, index);
+  const electors = cluster === DISPUTE_PANEL || isAlone ? members : electorate(live.ledger, members, submitter, index);
   const check = { verifier, contest: m.contest };
   return {
     quorum,

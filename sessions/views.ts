@@ -61,7 +61,7 @@ export interface Status {
   /** The number of receipts without a verdict in the whole contest, according to the log. */
   readonly pending: number;
   readonly judged: number;
-  /** The number of disputed verdicts that a jury has not heard yet. */
+  /** The number of disputed verdicts that a dispute panel has not heard yet. */
   readonly disputed: number;
   /** Forks of the log that this node has seen since it started, by their first block. Absent if there were none. */
   readonly forks?: readonly number[];

@@ -1,5 +1,5 @@
 /** Turns the state machines' notices into lines of text. */
-import { JURY, type NodeId, PANEL, TRUSTED } from "../../src/model/index.ts";
+import { DISPUTE_PANEL, type NodeId, PANEL, TRUSTED } from "../../src/model/index.ts";
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
 import { formatDuration } from "../../src/model/format.ts";
@@ -202,6 +202,6 @@ function attemptText(attempt: number): string {
 }
 
 function judgesText(cluster: number): string {
-  const reserved = { [JURY]: "dispute panel", [TRUSTED]: "trusted judges", [PANEL]: "panel of solvers" };
+  const reserved = { [DISPUTE_PANEL]: "dispute panel", [TRUSTED]: "trusted judges", [PANEL]: "panel of solvers" };
   return reserved[cluster] ?? `cluster ${cluster}`;
 }

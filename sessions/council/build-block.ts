@@ -5,7 +5,7 @@ import {
   BLOCK_ENTRIES_MAX,
   type Hash,
   type Instant,
-  JURY,
+  DISPUTE_PANEL,
   type LogEntry,
   type SignedMessage,
   sourceBytesOf,
@@ -138,7 +138,7 @@ function addAttested(live: Live, draft: Draft, id: Hash, loggedAt: number): void
 
 /** Whether a submission or a dispute is still waiting for this verdict. */
 function isAwaited({ ledger }: Live, { submission, cluster }: Statement): boolean {
-  return cluster === JURY ? ledger.disputes.open.has(submission) : ledger.pending.has(submission);
+  return cluster === DISPUTE_PANEL ? ledger.disputes.open.has(submission) : ledger.pending.has(submission);
 }
 
 function addReceipt(

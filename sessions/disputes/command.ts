@@ -70,15 +70,15 @@ export function disputesOf(
 }
 
 function viewOf(m: Machine, live: Live, hearing: Hearing): DisputeView {
-  const { submission, by, reason, dissents, at, jury, before } = hearing;
+  const { submission, by, reason, dissents, at, jury: disputePanel, before } = hearing;
   return {
     ...about(live.ledger, submission.id, by),
     reason,
     dissenters: [...dissents.keys()],
     openedAt: at,
-    state: jury === null ? "waiting" : "hearing",
-    jury: jury?.members ?? [],
-    quorum: jury?.quorum ?? 0,
+    state: disputePanel === null ? "waiting" : "hearing",
+    jury: disputePanel?.members ?? [],
+    quorum: disputePanel?.quorum ?? 0,
     endedAt: null,
     before: isHidden(m, submission) ? null : readableVerdict(m, submission, before).statement.verdict,
     after: null,

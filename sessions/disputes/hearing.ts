@@ -3,7 +3,7 @@
  * every panel member, freezes their commitments and gathers their results (protocol.md §6.5, §7). A new leader starts
  * over, and the members resend their results.
  */
-import { JURY } from "../../src/model/index.ts";
+import { DISPUTE_PANEL } from "../../src/model/index.ts";
 import { coordinateMembers } from "../evaluation/coordinator.ts";
 import { taskId } from "../evaluation/task.ts";
 import { fetchBody } from "../administration/sources.ts";
@@ -16,14 +16,14 @@ export function pumpHearings(m: Machine, live: Live): void {
   for (const hearing of live.ledger.disputes.open.values()) hearNow(m, live, hearing);
 }
 
-export function hearNow(m: Machine, live: Live, { submission, jury }: Hearing): void {
-  if (live.leading?.status !== "active" || jury === null) return;
+export function hearNow(m: Machine, live: Live, { submission, jury: disputePanel }: Hearing): void {
+  if (live.leading?.status !== "active" || disputePanel === null) return;
   const { id: of } = submission;
-  const task = { submission: of, attempt: jury.attempt, session: jury.session, cluster: JURY };
+  const task = { submission: of, attempt: disputePanel.attempt, session: disputePanel.session, cluster: DISPUTE_PANEL };
   if (live.tasks.has(taskId(task))) return;
   const message = live.bodies.get(of);
-  const revision = submission.assignments[jury.attempt - 1]?.revision ?? 0;
+  const revision = submission.assignments[disputePanel.attempt - 1]?.revision ?? 0;
   if (message === undefined) fetchBody(m, live, submission);
   // Trusted judges get the task from their queue (sessions/secrecy).
-  else if (!keepsSecrets(live.ledger)) coordinateMembers(m, live, { ...task, revision, message }, jury);
+  else if (!keepsSecrets(live.ledger)) coordinateMembers(m, live, { ...task, revision, message }, disputePanel);
 }

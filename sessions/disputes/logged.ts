@@ -30,9 +30,14 @@ export function onContradicted(m: Machine, challenge: Hash): void {
   dropRequest(m, challenge);
 }
 
-export function onDisputePanelDrawn(m: Machine, live: Live, { submission, before }: Hearing, jury: DisputePanel): void {
-  onTaskLogged(m, live, submission.id, jury.attempt);
-  const { attempt, session, members, quorum } = jury;
+export function onDisputePanelDrawn(
+  m: Machine,
+  live: Live,
+  { submission, before }: Hearing,
+  disputePanel: DisputePanel,
+): void {
+  onTaskLogged(m, live, submission.id, disputePanel.attempt);
+  const { attempt, session, members, quorum } = disputePanel;
   const disputed = before.statement.attempt;
   notify(m, { type: "jury-drawn", submission: submission.id, disputed, attempt, session, members, quorum });
 }

@@ -12,7 +12,7 @@ import {
   commitmentOf,
   type CommitmentSet,
   equalBytes,
-  JURY,
+  DISPUTE_PANEL,
   type NodeId,
   PANEL,
   RESULT_KIND,
@@ -136,14 +136,14 @@ export function coordinateMembers(
   m: Machine,
   live: Live,
   body: Assignment,
-  jury: Pick<DisputePanel, "members" | "quorum">,
-  asked = jury.members.length,
+  disputePanel: Pick<DisputePanel, "members" | "quorum">,
+  asked = disputePanel.members.length,
 ): void {
   const { submission: of, attempt, session, cluster, revision, message } = body;
   const task = { submission: of, attempt, session, cluster };
   const submission = openAssignment(m, body);
   if (typeof submission === "string" || live.tasks.size >= TASKS_MAX) return;
-  const { members, quorum } = jury;
+  const { members, quorum } = disputePanel;
   const held = { task, revision, message, submission, members, quorum, order: members, ...emptyProgress() };
   live.tasks.set(taskId(task), held);
   askMore(m, live, held, asked, false);
@@ -152,7 +152,7 @@ export function coordinateMembers(
 
 /** The members whose results count. In a dispute panel, all do. */
 function electorsIn(live: Live, { task, members, message }: CoordinatedTask): readonly NodeId[] {
-  if (task.cluster === JURY) return members;
+  if (task.cluster === DISPUTE_PANEL) return members;
   return electorsOf(live.ledger, task.submission, task.attempt, members, message.signer);
 }
 
@@ -341,7 +341,7 @@ function reportNoVerdictReason(m: Machine, live: Live, held: CoordinatedTask): v
     !held.commitments.has(member) && !held.abstained.has(member) && !live.suspects.has(member);
   const isBusy = supports(live.basis.manifest, "homeClusters") && [...held.asked.keys()].some(isAtWork);
   const report = reason === "" ? "" : `${reason}/${isBusy}`;
-  if (held.certificate !== null || held.task.cluster === JURY || report === held.noVerdictReason) return;
+  if (held.certificate !== null || held.task.cluster === DISPUTE_PANEL || report === held.noVerdictReason) return;
   held.noVerdictReason = report;
   if (live.leader !== null)
     send(m, live.leader.leader, "hindrance", { ...held.task, reason, ...(isBusy ? { busy: true } : {}) });
@@ -358,8 +358,8 @@ export function onTaskTimer(m: Machine, live: Live, id: string): void {
     setTimer(m, TASK_TIMER_PREFIX + id, wait);
     return;
   }
-  if ((held.task.cluster === JURY || held.task.cluster === PANEL) && live.leader?.leader !== m.self) {
-    // Jurors answer only the central leader, and the next leader asks them again.
+  if ((held.task.cluster === DISPUTE_PANEL || held.task.cluster === PANEL) && live.leader?.leader !== m.self) {
+    // Panel members answer only the central leader, and the next leader asks them again.
     live.tasks.delete(id);
     return;
   }

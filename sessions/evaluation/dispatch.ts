@@ -7,7 +7,7 @@ import {
   ASSIGNMENT_BYTES_MAX,
   ASSIGNMENTS_MAX,
   type Hash,
-  JURY,
+  DISPUTE_PANEL,
   requestIdOf,
   sessionOfTerm,
   TRUSTED,
@@ -265,7 +265,7 @@ export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Val
   const { leading } = live;
   const id = body.statement.submission;
   if (leading === null) return ignore("not-leading");
-  if (body.statement.cluster === JURY) return onDisputeVerdict(m, live, body);
+  if (body.statement.cluster === DISPUTE_PANEL) return onDisputeVerdict(m, live, body);
   const submission = live.ledger.pending.get(id);
   if (submission === undefined || leading.settling.has(id)) return ignore("not-pending");
   const { session, cluster, attempt } = body.statement;

@@ -11,7 +11,7 @@ import {
   type Event,
   type Hash,
   type JudgeResult,
-  JURY,
+  DISPUTE_PANEL,
   type NodeId,
   PANEL,
   parseHash,
@@ -85,7 +85,8 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
     known.leader = signer;
     return ACCEPT;
   }
-  if (cluster !== JURY && live.ledger.submissions.get(submission)?.phase === "settled") return ignore("settled");
+  if (cluster !== DISPUTE_PANEL && live.ledger.submissions.get(submission)?.phase === "settled")
+    return ignore("settled");
   const opened = openAssignment(m, body);
   if (typeof opened === "string") return reject(opened);
   // If this node already has the assignment in its log, that decides which tests are used.
@@ -111,8 +112,8 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
 function mayAsk(m: Machine, live: Live, task: Task, signer: NodeId): Validity | undefined {
   if (isReservedCluster(task.cluster)) return mayAskDirectly(m, live, task, signer);
   // A solver holds the keys, and its cluster's leader could otherwise have it run anything.
-  if (task.cluster !== JURY && keepsSecrets(live.ledger)) return ignore("not-assigned");
-  return task.cluster === JURY ? mayAskPanelMember(m, live, task, signer) : mayAskMember(live, task, signer);
+  if (task.cluster !== DISPUTE_PANEL && keepsSecrets(live.ledger)) return ignore("not-assigned");
+  return task.cluster === DISPUTE_PANEL ? mayAskPanelMember(m, live, task, signer) : mayAskMember(live, task, signer);
 }
 
 function mayAskMember(live: Live, { session, cluster }: Task, signer: NodeId): Validity | undefined {
@@ -149,8 +150,8 @@ export function onTaskLogged(m: Machine, live: Live, submission: Hash, attempt: 
 }
 
 function disputePanelIn(live: Live, { submission, attempt }: Task): readonly NodeId[] | undefined {
-  const { jury } = live.ledger.disputes.open.get(submission) ?? {};
-  return jury?.attempt === attempt ? jury.members : undefined;
+  const { jury: disputePanel } = live.ledger.disputes.open.get(submission) ?? {};
+  return disputePanel?.attempt === attempt ? disputePanel.members : undefined;
 }
 
 function startNext(m: Machine, live: Live): void {
@@ -268,10 +269,11 @@ function conclude(
 
 /**
  * A panel gets every evaluator excluded that signed another result. After an upgrade the difference may come from the
- * sandbox, so an upgraded juror only confirms verdicts that no evaluator contradicts.
+ * sandbox, so an upgraded panel member only confirms verdicts that no evaluator contradicts.
  */
 function wouldConvictUnfairly(m: Machine, live: Live, found: Statement): boolean {
-  if (found.cluster !== JURY || m.config.capabilities.judgeProfile === live.basis.manifest.judgeProfile) return false;
+  if (found.cluster !== DISPUTE_PANEL || m.config.capabilities.judgeProfile === live.basis.manifest.judgeProfile)
+    return false;
   const hearing = live.ledger.disputes.open.get(found.submission);
   return hearing === undefined || hearing.dissents.size > 0 || !sameFinding(hearing.before.statement, found);
 }
@@ -366,7 +368,7 @@ export function onSettledAtEvaluator(
     const own = done.get(id);
     done.delete(id);
     // This node was outvoted, so it asks for a panel to rerun the submission (§7).
-    if (own !== undefined && own.statement.cluster !== JURY) challengeVerdict(m, live, logged, own);
+    if (own !== undefined && own.statement.cluster !== DISPUTE_PANEL) challengeVerdict(m, live, logged, own);
     if (own !== undefined && attempt === verdict?.statement.attempt && verdict.voters[0] === m.self) {
       const detail = {
         submission,

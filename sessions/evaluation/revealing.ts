@@ -1,5 +1,12 @@
 /** An evaluator reveals its result once the commitments are frozen (protocol.md §6.5). */
-import { commitmentOf, type CommitmentSet, JURY, type NodeId, PANEL, type Task } from "../../src/model/index.ts";
+import {
+  commitmentOf,
+  type CommitmentSet,
+  DISPUTE_PANEL,
+  type NodeId,
+  PANEL,
+  type Task,
+} from "../../src/model/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { standBy, standbysOf } from "./standby.ts";
 import { taskId } from "./task.ts";
@@ -15,7 +22,7 @@ import { mayAskPanelMember } from "./evaluator.ts";
 export function onCommitmentSet(m: Machine, live: Live, body: CommitmentSet, signer: NodeId): Validity {
   const { submission, attempt, session, cluster } = body;
   const task = { submission, attempt, session, cluster };
-  if (cluster === JURY) return onDisputeCommitments(m, live, task, body, signer);
+  if (cluster === DISPUTE_PANEL) return onDisputeCommitments(m, live, task, body, signer);
   if (cluster === PANEL) {
     const panel = live.ledger.submissions.get(submission)?.assignments[attempt - 1]?.jury;
     if (!panel || live.leader?.leader !== signer) return ignore("not-the-leader");
@@ -40,8 +47,8 @@ export function onCommitmentSet(m: Machine, live: Live, body: CommitmentSet, sig
 function onDisputeCommitments(m: Machine, live: Live, task: Task, body: CommitmentSet, signer: NodeId): Validity {
   const wrong = mayAskPanelMember(m, live, task, signer);
   if (wrong !== undefined) return wrong;
-  const { jury } = live.ledger.disputes.open.get(task.submission) ?? {};
-  if (jury) reveal(m, live, body, jury.quorum, [signer]);
+  const { jury: disputePanel } = live.ledger.disputes.open.get(task.submission) ?? {};
+  if (disputePanel) reveal(m, live, body, disputePanel.quorum, [signer]);
   return ACCEPT;
 }
 

@@ -3,7 +3,7 @@ import {
   type Hash,
   hashOf,
   type JudgeResult,
-  JURY,
+  DISPUTE_PANEL,
   SCORE_MICROS_MAX,
   SCORED_GROUPS_MAX,
   type Statement,
@@ -21,7 +21,7 @@ export function statementOf(task: Task, result: JudgeResult, digest: Hash, deter
     memoryBytesMax: counted.reduce((most, test) => Math.max(most, test.memoryBytes), 0),
     testsDone: result.tests.length,
     digest,
-    witness: task.cluster === JURY ? witnessOf(task, result) : null,
+    witness: task.cluster === DISPUTE_PANEL ? witnessOf(task, result) : null,
   };
 }
 

@@ -1,5 +1,5 @@
 /** Which of the waiting tasks an evaluator starts next. */
-import { type Instant, JURY } from "../../src/model/index.ts";
+import { type Instant, DISPUTE_PANEL } from "../../src/model/index.ts";
 import { isInDebt } from "../../src/ledger/scheduling/work.ts";
 import type { EvaluationJob, Live } from "../state.ts";
 
@@ -30,6 +30,6 @@ export function fairest(live: Live, now: Instant): readonly [string, EvaluationJ
 
 /** Whether it is a background task, of which the leader assigns only a few at a time. */
 function isBehind(live: Live, { task, progressAt }: EvaluationJob, now: Instant): boolean {
-  const isBackground = task.cluster === JURY || live.ledger.administration.inWork.has(task.submission);
+  const isBackground = task.cluster === DISPUTE_PANEL || live.ledger.administration.inWork.has(task.submission);
   return isBackground && now - progressAt < LANE_WAIT_MAX_MS;
 }

@@ -2,7 +2,7 @@
  * The central leader's queue for trusted judges. Judges report what they hold, and the leader gives each as many tasks
  * as it can run, plus one. A task for which no judge is online waits without using up an attempt.
  */
-import { type BodyOf, type Instant, JURY, type NodeId, type Task, TRUSTED } from "../../src/model/index.ts";
+import { type BodyOf, type Instant, DISPUTE_PANEL, type NodeId, type Task, TRUSTED } from "../../src/model/index.ts";
 import { JUDGE_TASKS_MAX } from "../../src/model/messages/secrecy.ts";
 import { isTrustedJudge, keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 import { isDecidedAlone, reservedClusterFor } from "../../src/ledger/secrecy/route.ts";
@@ -42,7 +42,8 @@ function awaitedOf({ ledger, leading }: Live, submission: LedgerSubmission): Awa
   if (last === undefined || !isDecidedAlone(ledger, last.cluster) || leading?.settling.has(id) === true)
     return undefined;
   const attempt = assignments.length;
-  const isOpen = last.cluster === JURY ? ledger.disputes.open.get(id)?.jury?.attempt === attempt : phase === "assigned";
+  const isOpen =
+    last.cluster === DISPUTE_PANEL ? ledger.disputes.open.get(id)?.jury?.attempt === attempt : phase === "assigned";
   const task = { submission: id, attempt, session: last.session, cluster: last.cluster };
   return isOpen ? { id: taskId(task), task, submission } : undefined;
 }
@@ -111,7 +112,7 @@ function inTurn({ ledger }: Live, { served }: JudgeQueue, waiting: readonly Awai
     .map((awaited) => {
       const { submitter, id } = awaited.submission;
       const round = counts.get(submitter) ?? 0;
-      const lane = awaited.task.cluster === JURY || ledger.administration.inWork.has(id) ? 1 : 0;
+      const lane = awaited.task.cluster === DISPUTE_PANEL || ledger.administration.inWork.has(id) ? 1 : 0;
       if (lane === 0) counts.set(submitter, round + 1);
       return { awaited, lane, round, last: served.get(submitter) ?? 0 };
     })

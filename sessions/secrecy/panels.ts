@@ -1,6 +1,6 @@
 /**
- * The central leader coordinates panels of solvers as it does juries: commit, reveal, and a majority. A panel gets one
- * attempt. If it cannot agree in time, the task goes to the trusted judges.
+ * The central leader coordinates panels of solvers as it does dispute panels: commit, reveal, majority. A panel gets
+ * one attempt. If it cannot agree in time, the task goes to the trusted judges.
  */
 import { PANEL } from "../../src/model/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";

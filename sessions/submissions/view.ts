@@ -1,5 +1,5 @@
 /** One submission as its own node sees it: the log, the outbox and the evaluators' reports. */
-import { type Hash, type Instant, JURY, toHex, supports } from "../../src/model/index.ts";
+import { type Hash, type Instant, DISPUTE_PANEL, toHex, supports } from "../../src/model/index.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
@@ -118,7 +118,7 @@ function viewOfLogged(
     settledAt: verdict?.at ?? null,
     practice: logged.practice,
     rejudging: logged.rejudging !== null,
-    cluster: logged.assignments.findLast(({ cluster }) => cluster < JURY)?.cluster ?? null,
+    cluster: logged.assignments.findLast(({ cluster }) => cluster < DISPUTE_PANEL)?.cluster ?? null,
     attempt: logged.assignments.length,
     progress: verdict === null ? (detail?.progress ?? null) : null,
     verdict: statement?.verdict ?? (logged.phase === "dead-letter" ? "JE" : null),

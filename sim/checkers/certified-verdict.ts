@@ -5,7 +5,7 @@
 import {
   codec,
   type EntryOf,
-  JURY,
+  DISPUTE_PANEL,
   type NodeId,
   PANEL,
   RESULT_KIND,
@@ -35,10 +35,10 @@ export function validateCertificate(
   signers.delete(submitter);
   const isReserved = signed.cluster === TRUSTED || signed.cluster === PANEL;
   const isMajority =
-    isReserved || (signed.cluster === JURY && isSecretLevel(contest.scenario))
+    isReserved || (signed.cluster === DISPUTE_PANEL && isSecretLevel(contest.scenario))
       ? isReservedVerdict(contest, signed, signers, wasRefilled)
-      : signed.cluster === JURY
-        ? isJuryVerdict(maps.juryOf(signed.submission, signed.attempt) ?? [], signers, before.length)
+      : signed.cluster === DISPUTE_PANEL
+        ? isPanelVerdict(maps.panelOf(signed.submission, signed.attempt) ?? [], signers, before.length)
         : isClusterVerdict(contest, maps, signed, signers, wasRefilled);
   if (!isMajority)
     return `${signers.size} signers are no majority of cluster ${signed.cluster} in session ${signed.session}`;
@@ -101,9 +101,9 @@ function isClusterVerdict(
 }
 
 /** It needs two thirds of the panel, at least three, and more signers than the verdict under review. */
-function isJuryVerdict(jury: readonly NodeId[], signers: ReadonlySet<NodeId>, before: number): boolean {
-  const count = [...signers].filter((signer) => jury.includes(signer)).length;
-  return count * 3 >= jury.length * 2 && count >= 3 && count > before;
+function isPanelVerdict(disputePanel: readonly NodeId[], signers: ReadonlySet<NodeId>, before: number): boolean {
+  const count = [...signers].filter((signer) => disputePanel.includes(signer)).length;
+  return count * 3 >= disputePanel.length * 2 && count >= 3 && count > before;
 }
 
 export const certifiedVerdict: CheckerMaker = ({ contest, isHonest, maps, model }) => ({
@@ -125,11 +125,13 @@ export const certifiedVerdict: CheckerMaker = ({ contest, isHonest, maps, model 
       if (entry.type !== "verdict") continue;
       const submission = model.submissions.get(entry.certificate.statement.submission);
       if (submission === undefined) throw new Violation(NAME, `block ${index} judges an unknown submission`);
-      // A jury's second certificate, or one of a hearing that ended, counts for nothing.
+      // A dispute panel's second certificate, or one of a hearing that ended, counts for nothing.
       const { statement: signed, votes } = entry.certificate;
-      if (signed.cluster === JURY && model.isVoid(entry)) {
-        const jury = isSecretLevel(contest.scenario) ? [] : (maps.juryOf(signed.submission, signed.attempt) ?? []);
-        if (3 * votes.length >= 2 * jury.length) continue;
+      if (signed.cluster === DISPUTE_PANEL && model.isVoid(entry)) {
+        const disputePanel = isSecretLevel(contest.scenario)
+          ? []
+          : (maps.panelOf(signed.submission, signed.attempt) ?? []);
+        if (3 * votes.length >= 2 * disputePanel.length) continue;
       }
       const fault = validateCertificate(contest, maps, entry, submission, false);
       if (fault !== undefined) throw new Violation(NAME, `block ${index}: ${fault}`);

@@ -72,12 +72,12 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
       if (notice.type !== "jury-drawn" || !isHonest(host.index)) return;
       const known = model.submissions.get(notice.submission);
       if (known === undefined) throw new Violation(NAME, "a jury hears of an unknown submission");
-      const other = maps.juryOf(notice.submission, notice.attempt);
+      const other = maps.panelOf(notice.submission, notice.attempt);
       if (other !== undefined) {
         if (other.join() === notice.members.join()) return;
         throw new Violation(NAME, `node ${host.index} draws another jury than an earlier node`);
       }
-      maps.seeJury(notice.submission, notice.attempt, notice.members);
+      maps.seePanel(notice.submission, notice.attempt, notice.members);
       // At a secret level the trusted judges hear every dispute.
       if (isSecretLevel(contest.scenario)) return;
       const involved = [...known.signers, known.submitter, ...known.contradicting];

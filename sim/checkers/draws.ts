@@ -3,7 +3,7 @@
  * once the beacon may be known. A dispute panel checks every verdict whose task was held up.
  */
 import type { SageNotice } from "../../sage/index.ts";
-import { decodeBody, type Hash, JURY, type NodeId, sessionOfTerm } from "../../src/model/index.ts";
+import { decodeBody, type Hash, DISPUTE_PANEL, type NodeId, sessionOfTerm } from "../../src/model/index.ts";
 import { hasLots, type Scenario } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
@@ -56,7 +56,7 @@ export const draws: CheckerMaker = ({ contest, isHonest, maps, model }) => {
           const since = decodeBody("presence", body)?.since ?? -1;
           if (!returns.has(`${node}/${since}`))
             returns.set(`${node}/${since}`, { node, from: times[since] ?? 0, to: block.at });
-        } else if (entry.type === "assignment" && entry.cluster < JURY) {
+        } else if (entry.type === "assignment" && entry.cluster < DISPUTE_PANEL) {
           const receipt = receipts.get(entry.submission) ?? { at: block.at, session: lastSession };
           if (block.at - receipt.at >= HELD_UP_MS || receipt.session < lastSession)
             heldUp.add(`${entry.submission}/${entry.attempt}`);

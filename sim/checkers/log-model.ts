@@ -9,7 +9,7 @@ import {
   decodeBody,
   type EntryOf,
   type Hash,
-  JURY,
+  DISPUTE_PANEL,
   type NodeId,
   PANEL,
   RESULT_KIND,
@@ -124,7 +124,7 @@ export class LogModel {
   #settle(entry: EntryOf<"verdict">): ModelChange {
     const { statement } = entry.certificate;
     const submission = this.submissions.get(statement.submission);
-    if (statement.cluster === JURY) return this.#recordPanelVerdict(entry, submission);
+    if (statement.cluster === DISPUTE_PANEL) return this.#recordPanelVerdict(entry, submission);
     const { session } = statement;
     // The fold passes some assignments for trusted judges on to panels.
     const cluster = statement.cluster === PANEL ? TRUSTED : statement.cluster;

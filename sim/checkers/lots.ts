@@ -4,7 +4,14 @@
  * after a minute or for a reason that others have signed.
  * A banned node signs nothing that counts, and no receipt names a submission that its submitter did not make.
  */
-import { decodeBody, type EntryOf, hashOfText, JURY, type NodeId, sessionOfTerm } from "../../src/model/index.ts";
+import {
+  decodeBody,
+  type EntryOf,
+  hashOfText,
+  DISPUTE_PANEL,
+  type NodeId,
+  sessionOfTerm,
+} from "../../src/model/index.ts";
 import { beaconOf } from "../../src/ledger/clusters/history.ts";
 import { hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
@@ -108,7 +115,7 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
           banned.set(action.node, index);
           excusable.add(action.node);
           isDisturbed = true;
-        } else if (entry.type === "assignment" && entry.cluster < JURY && isFair) place(entry, block.at);
+        } else if (entry.type === "assignment" && entry.cluster < DISPUTE_PANEL && isFair) place(entry, block.at);
       }
       if (block.entries.some(({ type }) => type === "absence" || type === "presence")) {
         homes.clear();

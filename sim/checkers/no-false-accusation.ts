@@ -1,5 +1,5 @@
 /** Invariant 6: no honest node is ever the subject of valid evidence. */
-import { JURY, type NodeId } from "../../src/model/index.ts";
+import { DISPUTE_PANEL, type NodeId } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "6-nobody-framed";
@@ -16,7 +16,7 @@ export const nobodyFramed: CheckerMaker = ({ contest, isHonest, fork }) => {
     survivesForks: true,
     committed({ block }) {
       for (const entry of block.entries) {
-        if (entry.type !== "verdict" || entry.certificate.statement.cluster !== JURY) continue;
+        if (entry.type !== "verdict" || entry.certificate.statement.cluster !== DISPUTE_PANEL) continue;
         perjured ||= !entry.certificate.votes.some((vote) => isFair(vote.evaluator));
       }
     },

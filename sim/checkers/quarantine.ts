@@ -2,7 +2,7 @@
  * Invariant 9: while enough other nodes are present, no verdict rests on a node that was quarantined or excluded before
  * its task was assigned. If no node lies, none is quarantined.
  */
-import { type Block, decodeBody, JURY, type NodeId, type Statement } from "../../src/model/index.ts";
+import { type Block, decodeBody, DISPUTE_PANEL, type NodeId, type Statement } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "9-quarantine";
@@ -41,7 +41,7 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
       if (entry.type === "assignment") assignedAt.set(`${entry.submission}/${entry.attempt}`, index);
       const action = entry.type === "order" ? decodeBody("order", entry.message.body)?.action : undefined;
       if (action?.type === "disqualify" && !bannedAt.has(action.node)) bannedAt.set(action.node, index);
-      if (entry.type !== "verdict" || entry.certificate.statement.cluster >= JURY) continue;
+      if (entry.type !== "verdict" || entry.certificate.statement.cluster >= DISPUTE_PANEL) continue;
       const { statement, votes } = entry.certificate;
       const known = model.submissions.get(statement.submission);
       const assigned = assignedAt.get(`${statement.submission}/${statement.attempt}`);

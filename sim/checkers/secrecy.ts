@@ -8,7 +8,7 @@ import {
   type EntryOf,
   type Hash,
   hashOf,
-  JURY,
+  DISPUTE_PANEL,
   type NodeId,
   ORDER_KIND,
   PANEL,
@@ -93,7 +93,8 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
       if (stranger !== undefined) fail(`node ${contest.nodeOf.get(stranger)} sat on a panel without a solve`);
       return;
     }
-    if (statement.cluster !== TRUSTED && statement.cluster !== JURY) fail(`a cluster judged in block ${index}`);
+    if (statement.cluster !== TRUSTED && statement.cluster !== DISPUTE_PANEL)
+      fail(`a cluster judged in block ${index}`);
     if (signers.some((node) => (removed.get(node) ?? index) < index)) fail(`a removed judge signed in block ${index}`);
     const solver = `${known.submitter}/${known.problem}`;
     const isSolve = scenario.evaluators === "solvers" && verdict === "AC" && !frozen.has(known.id);

@@ -13,11 +13,11 @@ export class SeenMaps {
 
   readonly #juries = new Map<string, readonly NodeId[]>();
 
-  seeJury(submission: Hash, attempt: number, members: readonly NodeId[]): void {
+  seePanel(submission: Hash, attempt: number, members: readonly NodeId[]): void {
     this.#juries.set(`${submission}/${attempt}`, members);
   }
 
-  juryOf(submission: Hash, attempt: number): readonly NodeId[] | undefined {
+  panelOf(submission: Hash, attempt: number): readonly NodeId[] | undefined {
     return this.#juries.get(`${submission}/${attempt}`);
   }
 

@@ -410,7 +410,7 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   one(
     "jury-of-its-own-case",
-    "evaluators that made a verdict sit in the jury that hears of it",
+    "evaluators that made a verdict sit on its dispute panel",
     "src/ledger/disputes/panel.ts",
     "[submission.submitter, ...voters, ...judged, ...dissents.keys()]",
     "[submission.submitter]",
@@ -424,7 +424,7 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   one(
     "overturned-stands",
-    "a verdict stays in force though a jury found another one",
+    "a verdict stays in force though a dispute panel found another one",
     "src/ledger/disputes/fold.ts",
     "submission.verdict = after;",
     "",

@@ -28,3 +28,4 @@ export {
   encodeMemberList as encodeRoster,
   MemberListSpace as RosterSpace,
 } from "../model/messages/packed-member-list.ts";
+export { DISPUTE_PANEL as JURY } from "../model/messages/evaluation.ts";

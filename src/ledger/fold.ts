@@ -8,7 +8,7 @@ import {
   decodeBody,
   type EntryOf,
   type Instant,
-  JURY,
+  DISPUTE_PANEL,
   type LogEntry,
   memo,
   type NodeId,
@@ -116,7 +116,7 @@ function applyEntry(ledger: Ledger, entry: LogEntry, block: Block, verifier: Ver
   if (entry.type === "dispute") return applyDispute(ledger, entry, block, verifier);
   if (entry.type === "merge") return applyMerge(ledger, entry, block, verifier);
   if (entry.type === "trial") return applyTrial(ledger, entry, block, verifier);
-  if (entry.type === "verdict" && entry.certificate.statement.cluster === JURY) {
+  if (entry.type === "verdict" && entry.certificate.statement.cluster === DISPUTE_PANEL) {
     return applyDisputeVerdict(ledger, entry, block, verifier);
   }
   const change = applyPlainEntry(ledger, entry, block, verifier);

@@ -103,7 +103,7 @@ export {
   EVALUATORS_MAX,
   FILENAME,
   hasDistinctNames,
-  JURY,
+  DISPUTE_PANEL,
   PANEL,
   TRUSTED,
   progress,

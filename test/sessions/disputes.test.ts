@@ -94,12 +94,12 @@ test("juries: drawn: none who had to do with the verdict; by the beacon; twice t
   const members = new Set<NodeId>();
   const drawn = new Set<string>();
   for (let lot = 0; lot < 40; lot += 1) {
-    const jury = drawDisputePanel(ledger, 0, hash(`beacon ${lot}`), doubt);
-    assert.equal(jury?.members.length, 7);
-    assert.equal(jury.quorum, 5);
-    assert.deepEqual(drawDisputePanel(ledger, 0, hash(`beacon ${lot}`), doubt), jury, "anyone draws the same");
-    drawn.add(jury.members.join());
-    for (const member of jury.members) members.add(member);
+    const disputePanel = drawDisputePanel(ledger, 0, hash(`beacon ${lot}`), doubt);
+    assert.equal(disputePanel?.members.length, 7);
+    assert.equal(disputePanel.quorum, 5);
+    assert.deepEqual(drawDisputePanel(ledger, 0, hash(`beacon ${lot}`), doubt), disputePanel, "anyone draws the same");
+    drawn.add(disputePanel.members.join());
+    for (const member of disputePanel.members) members.add(member);
   }
   for (const node of [...judged, submission.submitter, by, liar, suspect]) assert.ok(!members.has(node));
   assert.equal(members.size, 24 - judged.length - 4, "everybody else comes to sit in one");

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { fairest } from "../../sessions/evaluation/task-order.ts";
 import { type Bucket, hasRoomOverall, overallBucket, takeToken } from "../../sessions/submissions/rate.ts";
 import type { Live } from "../../sessions/state.ts";
-import { hashOf, type Instant, JURY, type NodeId } from "../../src/model/index.ts";
+import { hashOf, type Instant, DISPUTE_PANEL, type NodeId } from "../../src/model/index.ts";
 
 const at = (ms: number): Instant => ms as Instant;
 const [ADA, BOB] = ["ada", "bob"] as unknown as readonly [NodeId, NodeId];
@@ -34,7 +34,7 @@ test("rate: all together: 4,000 at once, then 2 a millisecond, and never more th
 function waiting(tasks: readonly string[], served: readonly NodeId[]): Live {
   const queue = tasks.map((text, index) => {
     const [submitter, lane, since] = text.split(/[/ ]/);
-    const task = { submission: hashOf(new Uint8Array([index])), cluster: lane === "jury" ? JURY : 1 };
+    const task = { submission: hashOf(new Uint8Array([index])), cluster: lane === "jury" ? DISPUTE_PANEL : 1 };
     return [text, { task, submitter, progressAt: Number(since), lane }] as const;
   });
   const behind = queue.filter(([, { lane }]) => lane === "practice").map(([, { task }]) => task.submission);

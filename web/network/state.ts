@@ -5,7 +5,7 @@ import { onEvent } from "../events.ts";
 import { resource } from "../resource.ts";
 import { hello, labelOf, status } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
-import { JURY, PANEL, TRUSTED } from "../../src/model/messages/evaluation.ts";
+import { DISPUTE_PANEL, PANEL, TRUSTED } from "../../src/model/messages/evaluation.ts";
 import { networkTexts } from "../texts/en/network.ts";
 import type { Tone } from "../parts/verdict.tsx";
 import { describeResult } from "../state/results.ts";
@@ -53,7 +53,10 @@ export function isGroupLeader(node: string): boolean {
 /** Dispute panels, trusted judges and panels of solvers have reserved numbers beyond those of the clusters. */
 export function nameOfGroup(cluster: number): string {
   const words = networkTexts();
-  return { [JURY]: words.jury, [TRUSTED]: words.trusted, [PANEL]: words.solvers }[cluster] ?? words.group(cluster + 1);
+  return (
+    { [DISPUTE_PANEL]: words.jury, [TRUSTED]: words.trusted, [PANEL]: words.solvers }[cluster] ??
+    words.group(cluster + 1)
+  );
 }
 
 /** One event of the live activity. `group` is null for a submission on its way to the leader. */

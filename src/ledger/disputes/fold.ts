@@ -5,7 +5,7 @@ import {
   type Hash,
   hashOfText,
   type Instant,
-  JURY,
+  DISPUTE_PANEL,
   type NodeId,
   sessionOfTerm,
   TRUSTED,
@@ -176,13 +176,13 @@ export function drawDisputePanels(ledger: Ledger, session: number, block: Block)
     if (drawn === undefined) continue;
     const { submission, before } = hearing;
     const revision = submission.assignments[before.statement.attempt - 1]?.revision ?? 0;
-    const assignment = { session, cluster: JURY, at, revision, index, jury: drawn.members };
+    const assignment = { session, cluster: DISPUTE_PANEL, at, revision, index, jury: drawn.members };
     submission.assignments = [...submission.assignments, assignment];
     // A panel's runs do not count as the contest's attempts.
     submission.triesFrom += 1;
-    const jury = { session, attempt: submission.assignments.length, ...drawn };
-    hearing.jury = jury;
-    changes.push({ type: "jury", hearing, jury });
+    const disputePanel = { session, attempt: submission.assignments.length, ...drawn };
+    hearing.jury = disputePanel;
+    changes.push({ type: "jury", hearing, jury: disputePanel });
   }
   return changes;
 }
@@ -213,17 +213,18 @@ export function validateDisputeVerdict(
 ): string | undefined {
   const { statement } = certificate;
   const hearing = ledger.disputes.open.get(statement.submission);
-  const jury = hearing?.jury;
-  if (hearing === undefined || jury === undefined || jury === null) return "no-hearing";
-  if (jury.session !== statement.session || jury.attempt !== statement.attempt) return "other-hearing";
-  if (!namesItsBlock(ledger, statement, hearing.submission.assignments[jury.attempt - 1], head)) return "other-branch";
+  const disputePanel = hearing?.jury;
+  if (hearing === undefined || disputePanel === undefined || disputePanel === null) return "no-hearing";
+  if (disputePanel.session !== statement.session || disputePanel.attempt !== statement.attempt) return "other-hearing";
+  if (!namesItsBlock(ledger, statement, hearing.submission.assignments[disputePanel.attempt - 1], head))
+    return "other-branch";
   if (statement.witness === null) return "no-witness";
   if (!isSealedAsRequired(hearing.submission, statement)) return "wrongly-sealed";
   const isRemoved =
     keepsSecrets(ledger) && certificate.votes.some(({ evaluator }) => !isTrustedJudge(ledger, evaluator));
   if (isRemoved) return "foreign-evaluator";
   const check = { verifier, contest: ledger.basis.contest };
-  const { members, quorum } = jury;
+  const { members, quorum } = disputePanel;
   return validateVerdict(check, certificate, members, hearing.submission.submitter, {
     quorum,
     electors: members.filter((member) => !ledger.attendance.barred.has(member)),

@@ -20,7 +20,7 @@ export function disputeQuorum(size: number, votes: number): number {
   return Math.max(PANEL_SIZE_MIN, Math.ceil((2 * size) / 3), votes + 1);
 }
 
-/** Whether a future session could have enough jurors. Absent nodes may come back. */
+/** Whether a future session could have enough panel members. Absent nodes may come back. */
 export function mayHaveDisputePanel(ledger: Ledger, challenge: Challenge, among: "all" | "present" = "all"): boolean {
   if (keepsSecrets(ledger)) return true;
   const { evaluators, judgeProfile } = ledger.basis.manifest;

@@ -6,7 +6,7 @@
 import {
   decodeBody,
   hashOfText,
-  JURY,
+  DISPUTE_PANEL,
   type NodeId,
   type SignedMessage,
   type Verifier,
@@ -39,7 +39,7 @@ export function placeTask(ledger: Ledger, task: Placed, at: number, declined = f
   if (map === undefined || clusters.length === 0 || isTooSmall(ledger, map.clusters[0] ?? [])) return undefined;
   const tries = (task.assignments ?? [])
     .slice(task.triesFrom)
-    .filter(({ index, cluster }) => index > drawn.index && cluster < JURY);
+    .filter(({ index, cluster }) => index > drawn.index && cluster < DISPUTE_PANEL);
   const current = tries.at(-1)?.cluster;
   if (current === undefined) return firstAble(ledger, map, task, homeOf(map, shares, task.submitter));
   const since = tries[tries.findLastIndex(({ cluster }) => cluster !== current) + 1]?.at ?? at;
@@ -104,7 +104,7 @@ export function isDeclined(
  */
 export function wasHeldUp({ basis }: Ledger, { verdict, assignments, loggedAt, practice }: LedgerSubmission): boolean {
   const assigned = assignments[(verdict?.statement.attempt ?? 0) - 1];
-  if (assigned === undefined || assigned.cluster >= JURY || practice) return false;
+  if (assigned === undefined || assigned.cluster >= DISPUTE_PANEL || practice) return false;
   return loggedAt < sessionStart(basis, assigned.session) || assigned.at - loggedAt >= MOVE_AFTER_MS;
 }
 

@@ -2,7 +2,7 @@
  * Tasks that no cluster judges. The leader logs them for the reserved cluster `TRUSTED`. At `evaluators: solvers` the
  * fold passes such an assignment on to a panel if there is one, so the leader has no say in who judges.
  */
-import { JURY, type NodeId, PANEL, TRUSTED, type VerdictCertificate } from "../../model/index.ts";
+import { DISPUTE_PANEL, type NodeId, PANEL, TRUSTED, type VerdictCertificate } from "../../model/index.ts";
 import type { CertificateCheck } from "../certificates/leader.ts";
 import { validateVerdict } from "../certificates/verdict.ts";
 import { electorate } from "../disputes/quarantine.ts";
@@ -34,7 +34,7 @@ export function delegationOf(
 
 /** Whether one trusted judge decides this task alone. At a secret level they also hear the disputes. */
 export function isDecidedAlone(ledger: Ledger, cluster: number): boolean {
-  return cluster === TRUSTED || (cluster === JURY && keepsSecrets(ledger));
+  return cluster === TRUSTED || (cluster === DISPUTE_PANEL && keepsSecrets(ledger));
 }
 
 /** The nodes that may sign the verdict. For trusted judges that is decided when the verdict is logged. */

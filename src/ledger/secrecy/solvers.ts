@@ -3,7 +3,15 @@
  * then does it get the problem's keys, because a key cannot be taken back. Panels are drawn from the solvers. A team's
  * solve makes a solver of whichever node holds its seat.
  */
-import { type Block, hashOfText, type Instant, JURY, type NodeId, TRUSTED, supports } from "../../model/index.ts";
+import {
+  type Block,
+  hashOfText,
+  type Instant,
+  DISPUTE_PANEL,
+  type NodeId,
+  TRUSTED,
+  supports,
+} from "../../model/index.ts";
 import { CLUSTER_SIZE_MIN } from "../clusters/cluster-map.ts";
 import { absentIn, beaconOf, mapOf } from "../clusters/history.ts";
 import { sessionStart } from "../clusters/session-clock.ts";
@@ -50,9 +58,9 @@ function mayMakeSolver(ledger: Ledger, submission: LedgerSubmission): boolean {
   return !practice && sealed !== true && mayJudge && hasPanels(ledger, problem);
 }
 
-/** At a secret level every jury consists of trusted judges. */
+/** At a secret level every dispute panel consists of trusted judges. */
 export function isSignedByTrustedJudge({ statement }: LedgerVerdict): boolean {
-  return statement.cluster === TRUSTED || statement.cluster === JURY;
+  return statement.cluster === TRUSTED || statement.cluster === DISPUTE_PANEL;
 }
 
 /** Called after the entries of each block. */

@@ -1,5 +1,6 @@
 /**
- * Disputes (protocol.md §7, §9): a node claims that a certified verdict is wrong, and a jury runs the submission again.
+ * Disputes (protocol.md §7, §9): a node claims that a certified verdict is wrong, and a panel runs the submission
+ * again.
  */
 import { hash, integer, type ShapeOf, struct, text } from "../codec.ts";
 import { signedMessage } from "../signing.ts";

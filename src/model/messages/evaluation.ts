@@ -34,7 +34,7 @@ export const ATTEMPTS_MAX = 1000;
 export const REVISIONS_MAX = 100;
 export const EVALUATORS_MAX = 255;
 /** Used instead of a cluster index for a dispute panel (§9). No cluster has such a high index. */
-export const JURY = CLUSTERS_MAX;
+export const DISPUTE_PANEL = CLUSTERS_MAX;
 /** In place of a cluster's index: any one trusted judge (docs/guides/secrecy.md). */
 export const TRUSTED = CLUSTERS_MAX + 1;
 /** In place of a cluster's index: a panel of members that have solved the problem. */

@@ -147,7 +147,7 @@ export const manifest = struct({
   clusterSize: integer(1, 99),
   /** The number of members who are asked first. Null means the smallest majority. */
   redundancy: nullable(integer(1, 99)),
-  /** The percentage of settled verdicts that are drawn by lot and run again by a jury (§9). */
+  /** The percentage of settled verdicts that are drawn by lot and run again by a dispute panel (§9). */
   checksPercent: integer(0, 100),
   councilSize: integer(1, 15),
   /** Clusters are drawn inside regions where possible (§3). */

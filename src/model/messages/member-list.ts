@@ -7,7 +7,9 @@ import { capabilities, DISPLAY_NAME, DISPLAY_NAME_CHARACTERS_MAX, ROLES } from "
 export const MEMBERS_MAX = 100_000;
 /** The limit in protocol 1. */
 export const MEMBERS_MAX_1 = 15_000;
-/** {@link JURY} uses this index, so no cluster can. If more clusters would be needed, they get more members instead. */
+/**
+ * Dispute panels use this index, so no cluster can. If more clusters would be needed, they get more members instead.
+ */
 export const CLUSTERS_MAX = 15_000;
 /**
  * The maximum number of members left out of a session. Further dead nodes are drawn, and their clusters work without
