@@ -198,7 +198,7 @@ function onSettled(m: Machine, live: Live, change: ChangeOf<"settled">, index: n
   const { submission, verdict } = change;
   const { id } = submission;
   notifyOfChange(m, change, index);
-  settleDetail(m, id, verdict.voters);
+  settleDetail(m, id, verdict);
   forget(m, live, submission);
   onSettledAtEvaluator(m, live, submission, verdict);
 }
@@ -211,7 +211,7 @@ function onRejudged(m: Machine, live: Live, change: Extract<LedgerChange, { read
   ) as [Verdict, Verdict];
   notify(m, { type: "rejudged", submission: submission.id, before, after });
   forget(m, live, submission);
-  onSettledAtEvaluator(m, live, submission, null);
+  onSettledAtEvaluator(m, live, submission, change.verdict);
 }
 
 function nameOf(verdict: LedgerVerdict | null): Verdict {

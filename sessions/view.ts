@@ -25,6 +25,7 @@ import { submissionView, waitingReason } from "./submissions/view.ts";
 import type { PeerView, Phase, Status, SubmissionView } from "./views.ts";
 import { readableLedger } from "./secrecy/readable.ts";
 import { secrecyStatus } from "./secrecy/view.ts";
+import { currentTests } from "./submissions/details.ts";
 import { isClosed, timelineUntilEnd, windowView } from "./administration/windows.ts";
 
 const SUBMISSIONS_SHOWN_MAX = 10_000;
@@ -175,8 +176,8 @@ export function submissionOf(m: Machine, submission: Hash): SubmissionView | und
 }
 
 /** The tests of one of this node's submissions, once an evaluator has reported them. */
-export function testsOf({ details }: Machine, submission: Hash): readonly TestResult[] | null {
-  return details.get(submission)?.tests ?? null;
+export function testsOf({ details, live }: Machine, submission: Hash): readonly TestResult[] | null {
+  return currentTests(details.get(submission), live?.ledger.submissions.get(submission)?.verdict ?? null);
 }
 
 /** Whether an organizers' node has the submission's source. */

@@ -1,5 +1,6 @@
 /** How a node reacts to committed administration entries. */
 import { AUTHORITY_BYTES_MAX, authority, codec, type Hash, type SignedMessage } from "../../src/model/index.ts";
+import { settleDetail } from "../submissions/details.ts";
 import { notify } from "../effects.ts";
 import { assignUnassigned } from "../evaluation/dispatch.ts";
 import type { LedgerChange } from "../../src/ledger/state.ts";
@@ -42,9 +43,12 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
     notify(m, { type: "verdict-overridden", submission: action.submission });
     notifyWatchers(m, action.submission);
   }
-  const applied =
-    action.type === "rejudge-apply" ? live.ledger.administration.rejudgings.get(action.rejudging) : undefined;
-  for (const submission of applied?.submissions ?? []) notifyWatchers(m, submission.id);
+  if (action.type === "rejudge-apply" || action.type === "rejudge-cancel") {
+    for (const { id, verdict } of live.ledger.administration.rejudgings.get(action.rejudging)?.submissions ?? []) {
+      settleDetail(m, id, verdict);
+      notifyWatchers(m, id);
+    }
+  }
   if (action.type === "open-verdicts") for (const { submission } of action.keys) notifyWatchers(m, submission);
 }
 

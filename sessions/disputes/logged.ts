@@ -7,6 +7,7 @@ import { dropRequest } from "../administration/requests.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import type { Heard, Hearing, DisputePanel } from "../../src/ledger/disputes/state.ts";
+import { settleDetail } from "../submissions/details.ts";
 import { readableVerdict } from "../secrecy/readable.ts";
 
 export function onDisputed(m: Machine, hearing: Hearing, challenge: Hash | null): void {
@@ -55,6 +56,7 @@ export function onDisputeResolved(m: Machine, live: Live, submission: LedgerSubm
     liars,
   });
   if (isOverturned) notify(m, { type: "board-changed", index: live.chain.committed.head.index });
+  settleDetail(m, submission.id, submission.verdict);
   forget(m, live, submission);
   onSettledAtEvaluator(m, live, submission, isOverturned ? after : null);
 }

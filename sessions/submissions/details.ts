@@ -51,8 +51,8 @@ export function restoreDetail(m: Machine, id: Hash, isGuests: boolean, report: R
 
 /**
  * Handles an evaluator's report on one of this node's submissions. It counts once that evaluator has signed the
- * verdict. The leader knows the verdict before the submitter does, so an early report waits for it. Returns false if it
- * does not concern this node.
+ * verdict. The leader knows the verdict before the submitter does, and a rejudging is applied only later, so an early
+ * report waits. Returns false if it does not concern this node.
  */
 export function heardDetail(
   m: Machine,
@@ -63,25 +63,37 @@ export function heardDetail(
 ): boolean {
   const own = m.details.get(id);
   if (own === undefined) return false;
-  if (verdict?.voters.includes(from) === true) {
+  if (verdict !== null && explains(verdict, from, report)) {
     noteDetail(m, id, own, report);
     return true;
   }
+  const isLate = report.attempt <= (verdict?.statement.attempt ?? 0);
   const isFull = own.early.size >= EARLY_MAX && !own.early.has(from);
-  if (verdict !== null || isFull || m.detailUsage.earlyBytes >= EARLY_BYTES_MAX) return false;
+  if (isLate || isFull || m.detailUsage.earlyBytes >= EARLY_BYTES_MAX) return false;
   setEarly(m, own, new Map(own.early).set(from, report));
   return true;
 }
 
-/** The verdict determines whose report counts. */
-export function settleDetail(m: Machine, id: Hash, voters: readonly NodeId[]): void {
+/** Call this when a verdict takes effect or is confirmed. It determines whose report counts. */
+export function settleDetail(m: Machine, id: Hash, verdict: LedgerVerdict | null): void {
   const own = m.details.get(id);
   if (own === undefined || own.early.size === 0) return;
-  for (const voter of voters) {
-    const report = own.early.get(voter);
-    if (report !== undefined) noteDetail(m, id, own, report);
-  }
+  for (const [from, report] of own.early)
+    if (verdict !== null && explains(verdict, from, report)) noteDetail(m, id, own, report);
   setEarly(m, own, NONE);
+}
+
+function explains({ voters, statement }: LedgerVerdict, from: NodeId, report: EvaluatorReport): boolean {
+  return report.attempt === statement.attempt && voters.includes(from);
+}
+
+/** The test results, unless they belong to a verdict that has been replaced. */
+export function currentTests(
+  detail: SubmissionDetail | undefined,
+  verdict: LedgerVerdict | null,
+): SubmissionDetail["tests"] {
+  const isStale = detail?.attempt !== undefined && detail.attempt !== verdict?.statement.attempt;
+  return isStale ? null : (detail?.tests ?? null);
 }
 
 function setEarly({ detailUsage }: Machine, own: SubmissionDetail, early: SubmissionDetail["early"]): void {
@@ -96,6 +108,7 @@ function noteDetail(m: Machine, id: Hash, own: SubmissionDetail, report: Evaluat
   own.tests = report.tests;
   own.compileLog = report.compileLog;
   own.sealed = report.sealed;
+  own.attempt = report.attempt;
   m.detailUsage.changed?.add(id);
   forgetOldest(
     m,
@@ -125,7 +138,7 @@ function usageOf({ detailUsage }: Machine, isGuests: boolean): DetailUsage["own"
   return isGuests ? detailUsage.guests : detailUsage.own;
 }
 
-type Report = Pick<SubmissionDetail, "tests" | "compileLog" | "sealed">;
+type Report = Pick<SubmissionDetail, "tests" | "compileLog" | "sealed" | "attempt">;
 
 function bytesOf({ tests, compileLog, sealed }: Report): number {
   let bytes = (tests?.length ?? 0) * TEST_BYTES + (compileLog?.length ?? 0) + (sealed?.length ?? 0);

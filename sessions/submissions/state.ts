@@ -30,6 +30,8 @@ export interface SubmissionDetail {
   compileLog: string | null;
   /** For a guest at a secret level: the test results and compiler output, which only its browser can decrypt. */
   sealed?: Uint8Array | undefined;
+  /** The attempt that `tests` belongs to. */
+  attempt?: number | undefined;
   /** Reports from evaluators that knew the verdict before this node did. details.ts bounds them. */
   early: ReadonlyMap<NodeId, EvaluatorReport>;
 }
@@ -45,6 +47,7 @@ export interface DetailUsage {
 
 /** The details that an evaluator sends to the submitter beside the verdict. */
 export interface EvaluatorReport {
+  readonly attempt: number;
   readonly tests: readonly TestResult[] | null;
   readonly compileLog: string | null;
   readonly sealed?: Uint8Array;

@@ -14,6 +14,7 @@ import { ownOutbox } from "./outbox.ts";
 import { isSealed } from "../../src/ledger/submission.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
 import { provenTime } from "./attesting.ts";
+import { currentTests } from "./details.ts";
 import { isClosed } from "../administration/windows.ts";
 import { withOverride } from "../../src/contest/index.ts";
 
@@ -129,7 +130,7 @@ function viewOfLogged(
     testsDone: statement?.testsDone ?? null,
     digest: statement?.digest ?? null,
     voters: verdict?.voters ?? [],
-    tests: detail?.tests ?? null,
+    tests: currentTests(detail, verdict),
     compileLog: detail?.compileLog ?? null,
     refusal: null,
   };

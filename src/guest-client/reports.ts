@@ -17,20 +17,24 @@ interface Report extends Pick<SubmissionView, "tests" | "compileLog"> {
 export function withReports(memory: GuestMemory, own: string, views: readonly SubmissionView[]): SubmissionView[] {
   const stored = memory.parsed(NAME);
   const reports = new Map((Array.isArray(stored) ? (stored as Report[]) : []).map((each) => [each.id, each]));
-  const count = reports.size;
+  let hasChanged = false;
   const filled = views.map((view) => {
     const { submission, attempt, submitter, verdict, tests, compileLog, receivedAt } = view;
-    // While a rejudging is open, the attempt and the report may not belong together.
-    if (submitter !== own || verdict === null || view.rejudging) return view;
+    if (submitter !== own || verdict === null) return view;
     const id = `${submission}/${attempt}`;
-    if (compileLog !== null) {
-      if (!reports.has(id)) reports.set(id, { id, at: receivedAt ?? 0, tests, compileLog });
-      return view;
-    }
     const report = reports.get(id);
-    return report === undefined ? view : { ...view, tests: report.tests, compileLog: report.compileLog };
+    const isNew = report === undefined || (report.tests === null && tests !== null);
+    // While a rejudging is open, the attempt and the report may not belong together.
+    if (compileLog !== null && isNew && !view.rejudging) {
+      reports.set(id, { id, at: receivedAt ?? 0, tests, compileLog });
+      hasChanged = true;
+    }
+    // A rejudging can change the tests' results, but not what the compiler says.
+    const earlier = (): Report | undefined =>
+      [...reports.values()].find((each) => each.id.startsWith(`${submission}/`));
+    return { ...view, tests: tests ?? report?.tests ?? null, compileLog: compileLog ?? earlier()?.compileLog ?? null };
   });
-  if (reports.size === count) return filled;
+  if (!hasChanged) return filled;
   let size = 0;
   const newest = [...reports.values()].sort((a, b) => b.at - a.at);
   memory.write(NAME, JSON.stringify(newest.filter((each) => (size += JSON.stringify(each).length) <= CHARACTERS_MAX)));

@@ -54,10 +54,10 @@ test("details: before the verdict is known: few are kept, and only a voter's cou
   const names = Array.from({ length: 6 }, (_, index) => `evaluator ${index}` as NodeId);
   const taken = names.map((name, index) => heardDetail(state, id, null, name, told(index)));
   assert.deepEqual(taken, [true, true, true, true, false, false]);
-  settleDetail(state, id, ["somebody else" as NodeId]);
+  settleDetail(state, id, verdictOf(["another node"]));
   assert.deepEqual([own.compileLog, own.early.size], [null, 0]);
   heardDetail(state, id, null, names[1] as NodeId, told(1));
-  settleDetail(state, id, names);
+  settleDetail(state, id, verdictOf(names));
   assert.equal(own.compileLog, "by 1");
 });
 
@@ -70,14 +70,16 @@ test("details: before any verdict is known: what is kept of all submissions toge
   for (const other of others) {
     beginDetail(state, other, state.self);
     for (let index = 0; index < 4; index += 1)
-      heardDetail(state, other, null, `evaluator ${index}` as NodeId, { tests: null, compileLog: "x".repeat(2 ** 19) });
+      heardDetail(state, other, null, `evaluator ${index}` as NodeId, { ...told(0), compileLog: "x".repeat(2 ** 19) });
   }
   assert.equal(heardDetail(state, id, null, "evaluator" as NodeId, told(0)), false);
-  settleDetail(state, others[0] ?? assert.fail(), []);
+  settleDetail(state, others[0] ?? assert.fail(), null);
   assert.equal(heardDetail(state, id, null, "evaluator" as NodeId, told(0)), true);
   assert.equal(own.early.size, 1);
 });
 
+const verdictOf = (voters) => ({ voters, statement: { attempt: 1 } });
+
 function told(index: number): EvaluatorReport {
-  return { tests: null, compileLog: `by ${index}` };
+  return { attempt: 1, tests: null, compileLog: `by ${index}` };
 }

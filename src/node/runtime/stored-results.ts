@@ -17,6 +17,7 @@ interface StoredResult {
   readonly compileLog: string;
   /** In hex. Only a guest's browser can decrypt it. */
   readonly sealed?: string | undefined;
+  readonly attempt?: number | undefined;
 }
 
 export class StoredResults implements Machine {
@@ -35,8 +36,8 @@ export class StoredResults implements Machine {
       ...(JSON.parse(new TextDecoder().decode(value)) as StoredResult),
     }));
     // The machine forgets the oldest first.
-    for (const { id, isGuests, tests, compileLog, sealed } of results.toSorted((a, b) => a.at - b.at)) {
-      const report = { tests, compileLog, sealed: sealed === undefined ? undefined : fromHex(sealed) };
+    for (const { id, isGuests, tests, compileLog, sealed, attempt } of results.toSorted((a, b) => a.at - b.at)) {
+      const report = { tests, compileLog, attempt, sealed: sealed === undefined ? undefined : fromHex(sealed) };
       restoreDetail(this.#machine.participant, id, isGuests, report);
     }
     this.#machine.participant.detailUsage.changed = this.#changed;
@@ -58,8 +59,8 @@ export class StoredResults implements Machine {
   #writeOf(id: Hash, at: number): StoreWrite {
     const detail = this.#machine.participant.details.get(id);
     if (detail?.compileLog == null) return { key: PREFIX + id, value: undefined };
-    const { isGuests, tests, compileLog, sealed } = detail;
-    const result: StoredResult = { at, isGuests, tests, compileLog, sealed: sealed && toHex(sealed) };
+    const { isGuests, tests, compileLog, sealed, attempt } = detail;
+    const result: StoredResult = { at, isGuests, tests, compileLog, attempt, sealed: sealed && toHex(sealed) };
     return { key: PREFIX + id, value: new TextEncoder().encode(JSON.stringify(result)) };
   }
 }

@@ -191,8 +191,11 @@ test("administration: a rejudging is judged beside the old verdicts, previewed, 
   // Not in force yet, and the contest cannot be final with it open.
   assert.equal(network.submission(3, ids[1] as never).verdict, "WA");
   assert.equal(network.administration().unfinished.rejudgings, 1);
+  const testsShown = () => network.submission(1, ids[1]).tests.map(({ verdict }) => verdict);
+  assert.deepEqual(testsShown(), ["WA"]);
   assert.equal(network.order({ type: "rejudge-apply", rejudging: ordered.id })?.type, "ordered");
   assert.equal(network.submission(3, ids[1] as never).verdict, "AC");
+  assert.deepEqual(testsShown(), ["AC"], "the submitter sees the new results of the tests");
   assert.equal(network.board(4).rows.filter((row) => row.solved === 1).length, 2);
   const again = network.order({ type: "rejudge", selection, reason: "" });
   assert.ok(again?.type === "ordered");

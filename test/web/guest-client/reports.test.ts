@@ -22,11 +22,15 @@ const viewOf = (number, compileLog, more = {}) => ({
   ...more,
 });
 
-test("guest's reports: a host that lacks one: the browser fills it in, for the same guest and attempt only", () => {
+test("guest's reports: a host that lacks one: the browser fills it in, for the same guest, and the tests for the same attempt", () => {
   const memory = newMemory();
-  withReports(memory, "ada", [viewOf(1, "line 3")]);
-  const shown = (own, more) => withReports(memory, own, [viewOf(1, null, more)])[0].compileLog;
-  assert.deepEqual([shown("ada"), shown("bo"), shown("ada", { attempt: 2 })], ["line 3", null, null]);
+  withReports(memory, "ada", [viewOf(1, "line 3", { tests: [] })]);
+  const shown = (own, more) => withReports(memory, own, [viewOf(1, null, more)])[0];
+  const views = [shown("ada"), shown("bo"), shown("ada", { attempt: 2 })];
+  assert.deepEqual(
+    views.flatMap(({ compileLog, tests }) => [compileLog, tests]),
+    ["line 3", [], null, null, "line 3", null],
+  );
 });
 
 test("guest's reports: too many: the oldest are dropped", () => {
