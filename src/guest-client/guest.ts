@@ -19,7 +19,7 @@ import {
   UNREACHABLE,
 } from "./transport.ts";
 import { takeKeyFromAddress } from "./address.ts";
-import { fromBase64 } from "./bytes.ts";
+import { fromBase64 } from "../model/base64.ts";
 import type { Checked } from "./log-checker.ts";
 import type { HostConnection } from "./host.ts";
 import { type HostStatus, Hosts } from "./hosts.ts";

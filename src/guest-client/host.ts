@@ -8,7 +8,7 @@ import { decode } from "../model/codec.ts";
 import { type Manifest, openManifest } from "../model/messages/manifest.ts";
 import { decodeMessage, encodeMessage, nobleVerifier, type SignedMessage } from "../model/signing.ts";
 import { answerIn, UNREACHABLE, linesOf, NodeError, reading } from "./transport.ts";
-import { fromBase64, toBase64 } from "./bytes.ts";
+import { fromBase64, toBase64 } from "../model/base64.ts";
 import { type GuestKey, secretBytes } from "./key.ts";
 import { entryTo } from "./messages.ts";
 

@@ -12,7 +12,7 @@ import type { Hash, NodeId } from "../model/ids.ts";
 import { type Committed, committed, LOG_RANGE_BYTES_MAX } from "../model/messages/log.ts";
 import { MEMBER_LIST_BYTES_MAX, memberListCertificate } from "../model/messages/member-list.ts";
 import { nobleVerifier, type Verifier } from "../model/signing.ts";
-import { fromBase64 } from "./bytes.ts";
+import { fromBase64 } from "../model/base64.ts";
 import { type Contest, seatsOf } from "./host.ts";
 
 export interface Checked {

@@ -4,7 +4,7 @@ import { decode, encode } from "../model/codec.ts";
 import { asGeneratedPassword, LOGIN_BYTES_MAX, loginRequest, teamSecrets, vaultKeysOf } from "../model/login.ts";
 import { decryptDeterministic } from "../model/secrecy.ts";
 import { NodeError } from "./transport.ts";
-import { fromBase64, toBase64 } from "./bytes.ts";
+import { fromBase64, toBase64 } from "../model/base64.ts";
 import type { HostConnection } from "./host.ts";
 import { type GuestKey, knownKey, secretBytes } from "./key.ts";
 

@@ -13,7 +13,7 @@ import { register } from "../model/messages/registration.ts";
 import { type SignedMessage, signMessage } from "../model/signing.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { NodeError } from "./transport.ts";
-import { fromBase64 } from "./bytes.ts";
+import { fromBase64 } from "../model/base64.ts";
 import { type GuestKey, secretBytes } from "./key.ts";
 import { sealedSubmission } from "./secrets.ts";
 import { countersign, type Countersigned } from "../model/messages/countersignature.ts";

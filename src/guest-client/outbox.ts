@@ -6,7 +6,7 @@ import { submissionIdOf } from "../model/messages/evaluation.ts";
 import { requestIdOf } from "../model/messages/orders.ts";
 import { encodeMessage, type SignedMessage } from "../model/signing.ts";
 import { isUnreachable, NodeError, type ReplyOf, type RequestOf } from "./transport.ts";
-import { fromBase64, toBase64 } from "./bytes.ts";
+import { fromBase64, toBase64 } from "../model/base64.ts";
 import type { HostConnection } from "./host.ts";
 import type { Hosts } from "./hosts.ts";
 import {

@@ -4,7 +4,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { createWasmSandbox } from "../../sandbox/index.ts";
 import { parseRequest } from "../../src/api/operations/schemas.ts";
-import { tryRequest } from "../../src/api/operations/submissions.ts";
+import { tryRequest } from "../../src/api/operations/requests.ts";
 import { tryProgram } from "../../src/node/test-runs/index.ts";
 import { readPackage } from "../../src/packages/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";

@@ -1,6 +1,6 @@
 /** Restores a backup on a machine that has no contests yet. */
 import { useSignal } from "@preact/signals";
-import { toBase64 } from "../../src/guest-client/bytes.ts";
+import { toBase64 } from "../../src/model/base64.ts";
 import { call } from "../node.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { messageOf } from "./join.tsx";

@@ -20,6 +20,9 @@ export interface ArchivedContest extends AuditedArchive {
   readonly counted: readonly JudgedSubmission[];
 }
 
+/** The part of it that a set of problem packages has too. */
+export type UnpackedProblems = Pick<ArchivedContest, "manifest" | "problems" | "statements" | "materials">;
+
 /** Unpacks the archive into `directory`. @throws ApiError if it fails its audit; errors of the disk */
 export async function openArchivedContest(file: string, directory: string): Promise<ArchivedContest> {
   const result = await auditArchive(createReadStream(file), { verifier: fastVerifier, directory, reexecute: "all" });

@@ -1,104 +1,38 @@
-/** Serves an archived contest's page: its operations, files and events. */
-import type * as v from "valibot";
-import type { JudgedSubmission } from "../../contest/index.ts";
+/** Serves the page of an archive that is unpacked on this machine. */
+import process from "node:process";
 import type { ShownFile } from "../../packages/shown/index.ts";
-import { ApiError } from "../client/errors.ts";
-import type { OperationHooks } from "../client/wire.ts";
-import type { PageEvent } from "../operations/index.ts";
-import { parseRequest } from "../operations/schemas.ts";
-import { operationNamed } from "../operations/table.ts";
-import { ARCHIVE_HANDLERS, ARCHIVE_OPERATIONS, type ArchiveOperation, type ArchiveOptions } from "./operations.ts";
-import { fileOf } from "./problem-pages.ts";
-import { TRAINEE } from "./training.ts";
-import { clarificationsOf, statusOf } from "./views.ts";
+import { sendToEditors } from "../handlers/editor.ts";
+import { EDITORIAL, textOf } from "./problem-pages.ts";
+import { editorialFiles } from "./solutions.ts";
+import type { Training } from "./training.ts";
+import { TrainingService } from "./training/index.ts";
 
-type Row = ArchiveOperation<v.GenericSchema, unknown, unknown>;
+export interface ArchiveOptions {
+  readonly training: Training;
+  readonly dataDirectory: string;
+  readonly version: string;
+  readonly editorPorts: readonly number[];
+}
 
-const ROWS: ReadonlyMap<string, Row> = new Map([
-  ...Object.entries(ARCHIVE_HANDLERS).map(([name, run]) => [name, { request: operationNamed(name)?.request, run }]),
-  ...Object.entries(ARCHIVE_OPERATIONS),
-] as [string, Row][]);
+export class ArchiveService extends TrainingService {
+  readonly #training: Training;
 
-/** The real teams' submissions appear on the scoreboard within this time. */
-const REPLAY_INTERVAL_MS = 500;
-
-export class ArchiveService {
-  readonly #options: ArchiveOptions;
-  readonly #listeners = new Set<(event: PageEvent) => void>();
-  readonly #timer: NodeJS.Timeout;
-  /** What the pages have been sent: the phase, the clarifications, and each submission's verdict. */
-  #sent = { phase: "", clarifications: "", verdicts: new Map<string, JudgedSubmission["verdict"]>() };
-
-  constructor(options: ArchiveOptions) {
-    this.#options = options;
-    const { training } = options;
-    training.submissions.subscribe((view) => {
-      this.#emit({ type: "submission", submission: training.shown(view) });
-      this.#emitChanges();
+  constructor({ editorPorts, ...options }: ArchiveOptions) {
+    super({
+      ...options,
+      pid: process.pid,
+      sendToEditors: async (request) => await sendToEditors(request, editorPorts),
     });
-    this.#emitChanges();
-    this.#timer = setInterval(() => {
-      if (training.isCompeting || this.#sent.phase !== this.#phase()) this.#emitChanges();
-    }, REPLAY_INTERVAL_MS).unref();
+    this.#training = options.training;
   }
 
-  listen(listener: (event: PageEvent) => void): () => void {
-    listener(this.#hello());
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  }
-
-  /** `name` and `request` are untrusted. @throws ApiError, or the signal's reason */
-  async call(name: string, request: unknown, hooks: OperationHooks = {}): Promise<unknown> {
-    const row = ROWS.get(name);
-    if (row === undefined) throw new ApiError("DIKAST_ARCHIVED", "this is not possible in an archived contest");
-    const context = {
-      ...this.#options,
-      signal: hooks.signal ?? new AbortController().signal,
-      emit: (progress: unknown) => hooks.onNews?.(progress),
-      restart: () => this.#emitChanges(),
-    };
-    return await row.run(context, parseRequest(row.request, request));
-  }
-
-  async file(problem: string, path: string): Promise<ShownFile | undefined> {
-    return await fileOf(this.#options.training, problem, path);
-  }
-
-  async close(): Promise<void> {
-    clearInterval(this.#timer);
-    await this.#options.training.submissions.stop();
-  }
-
-  #hello(): PageEvent {
-    const { version, training } = this.#options;
-    return { type: "hello", state: "contest", node: TRAINEE, version, at: training.now(), archived: true };
-  }
-
-  /** A new start, the freeze and the end each change most replies. */
-  #phase(): string {
-    const { phase, startsAt, frozen } = statusOf(this.#options.training);
-    return `${phase} ${startsAt} ${frozen}`;
-  }
-
-  #emitChanges(): void {
-    const { training } = this.#options;
-    const { submissions, hiddenFrom, blocks } = training.standings();
-    const before = this.#sent;
-    this.#sent = {
-      phase: this.#phase(),
-      clarifications: JSON.stringify(clarificationsOf(training)),
-      verdicts: new Map(submissions.map(({ id, verdict }) => [id, verdict])),
-    };
-    if (before.phase !== this.#sent.phase) return this.#emit(this.#hello());
-    if (before.clarifications !== this.#sent.clarifications) this.#emit({ type: "changed", what: ["clarifications"] });
-    const changed = submissions.filter(
-      ({ id, verdict }) => !before.verdicts.has(id) || before.verdicts.get(id) !== verdict,
-    );
-    if (changed.length > 0) this.#emit({ type: "standings", blocks, hiddenFrom, submissions: changed });
-  }
-
-  #emit(event: PageEvent): void {
-    for (const listener of this.#listeners) listener(event);
+  async file(name: string, path: string): Promise<ShownFile | undefined> {
+    const { contest, isCompeting } = this.#training;
+    const isEditorial = name.endsWith(EDITORIAL);
+    if (isEditorial && isCompeting) return undefined;
+    const files = isEditorial
+      ? await editorialFiles(contest, name.slice(0, -EDITORIAL.length))
+      : (await textOf(contest, this.#training.problem(name).id)).files;
+    return files.find((file) => file.path === path);
   }
 }

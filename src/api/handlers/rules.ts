@@ -1,7 +1,7 @@
 /** The rules that a contestant needs to know: scoring, limits and compilers. */
-import type { Language } from "../../model/index.ts";
+import type { Language, Problem } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
-import type { ContestRulesView } from "../views/index.ts";
+import type { ContestRulesView, PublicManifest } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 
 /** A test compares the flags with those that the sandboxes use. */
@@ -26,10 +26,13 @@ export const COMPILERS: Readonly<Record<string, Readonly<Partial<Record<Language
   },
 };
 
+interface RulesSource extends Pick<ServiceNode, "problems" | "profile"> {
+  manifest(): PublicManifest | null;
+  statement(id: string): Promise<{ readonly limits: Problem["limits"]; readonly timeFactors?: Problem["timeFactors"] }>;
+}
+
 /** @throws ApiError until the node knows the contest */
-export async function rulesOf(
-  node: Pick<ServiceNode, "manifest" | "problems" | "statement" | "profile">,
-): Promise<ContestRulesView> {
+export async function rulesOf(node: RulesSource): Promise<ContestRulesView> {
   const manifest = node.manifest();
   if (manifest === null) throw new ApiError("DIKAST_STARTING", "this node has not received the contest yet");
   const open = new Set(node.problems().flatMap(({ id, state }) => (state === "open" ? [id] : [])));

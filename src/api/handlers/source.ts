@@ -2,15 +2,10 @@
 import { type Hash, type NodeId, type SourceFile, sourceFilesOf, type Submission, toHex } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
+import { sourceReply, type SourceReply } from "./source-reply.ts";
 import { programOf } from "../../../sessions/index.ts";
 
-export interface SourceReply {
-  readonly type: "source";
-  /** `text` is null if the file is not valid UTF-8. */
-  readonly files: readonly { readonly filename: string; readonly text: string | null; readonly bytes: number }[];
-  /** For a guest at a secret level, in place of the files: its submission, in hex. The browser decrypts it. */
-  readonly encrypted?: { readonly problem: string; readonly nonce: string; readonly source: string };
-}
+export type { SourceReply };
 
 /** Guests and participants can read their own sources, and organizers can read all. @throws ApiError */
 export async function sourceOf(node: ServiceNode, id: Hash, guest: NodeId | null): Promise<SourceReply> {
@@ -24,13 +19,6 @@ export async function sourceOf(node: ServiceNode, id: Hash, guest: NodeId | null
     return { type: "source", files: [], encrypted };
   }
   return sourceReply(await sourceFiles(node, id));
-}
-
-export function sourceReply(files: readonly SourceFile[]): SourceReply {
-  return {
-    type: "source",
-    files: files.map(({ filename, source }) => ({ filename, text: textOf(source), bytes: source.length })),
-  };
 }
 
 export function submitterOf({ id: self, state, practice }: ServiceNode, id: Hash): NodeId | undefined {
@@ -53,12 +41,4 @@ async function submissionIn(node: ServiceNode, id: Hash): Promise<Submission | u
   if (queued !== undefined || node.archived === undefined) return queued;
   const { storedSubmission } = await import("../../archive/index.ts");
   return (await storedSubmission(node.archived.store, id))?.body;
-}
-
-function textOf(source: Uint8Array): string | null {
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(source);
-  } catch {
-    return null;
-  }
 }

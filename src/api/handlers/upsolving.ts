@@ -1,19 +1,13 @@
 /** Shows a test to a contestant once the tests are public. */
 import { submissionOf, type SubmissionView } from "../../../sessions/index.ts";
-import type { Hash, NodeId, SourceFile } from "../../model/index.ts";
-import { inspectTest, type LocalJudge, type LocalSubmissions, type TestDetail } from "../../node/practice/index.ts";
+import type { Hash, NodeId } from "../../model/index.ts";
+import type { LocalSubmissions } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { sourceFiles } from "./source.ts";
+import { testDetailOf, type TestDetailReply, testsHidden } from "./test-detail.ts";
 
-export interface TestDetailReply {
-  readonly type: "test-detail";
-  readonly detail: TestDetail;
-}
-
-export function testsHidden(): ApiError {
-  return new ApiError("DIKAST_TESTS_HIDDEN", "the tests are hidden until the contest is over and they are released");
-}
+export { type TestDetailReply, testsHidden };
 
 /** Contestants may inspect their own submissions once the tests are released. @throws ApiError */
 export async function ownTestDetail(
@@ -48,26 +42,4 @@ export async function watchLocal(
   signal.addEventListener("abort", () => reject(signal.reason), { once: true });
   emit(first);
   return await promise.finally(unsubscribe);
-}
-
-/**
- * Runs the submission again on this machine. The caller has checked that the user may see the test. @throws ApiError
- */
-export async function testDetailOf(
-  judge: LocalJudge,
-  { problem, language }: Pick<SubmissionView, "problem" | "language">,
-  files: readonly SourceFile[],
-  test: string,
-  signal: AbortSignal,
-  explains = false,
-): Promise<TestDetailReply> {
-  const sources = files.map(({ filename, source }) => ({ name: filename, bytes: source }));
-  const opened = await judge.use(problem, signal);
-  try {
-    const detail = await inspectTest(await judge.sandbox(), opened, { language, sources }, test, signal, explains);
-    if (detail === undefined) throw new ApiError("DIKAST_NOT_FOUND", "the submission cannot be run on that test");
-    return { type: "test-detail", detail };
-  } finally {
-    opened.release?.();
-  }
 }

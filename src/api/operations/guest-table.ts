@@ -13,7 +13,7 @@ import { sourceOf } from "../handlers/source.ts";
 import type { TryProgress } from "../views/index.ts";
 import { type Context, type Operation } from "./operation.ts";
 import { base64, hash, integer, nothing, ofSubmission, parseRequest } from "./schemas.ts";
-import { tryRequest } from "./submissions.ts";
+import { tryRequest } from "./requests.ts";
 import { LOGIN_BYTES_MAX } from "../../model/login.ts";
 import { hasLoginsAt, unlock } from "../handlers/logins.ts";
 

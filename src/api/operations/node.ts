@@ -5,7 +5,8 @@ import { askMachine } from "../handlers/machine.ts";
 import { archivedBy, nodeInfo } from "../handlers/node-info.ts";
 import { DOWNLOAD_KINDS, type NodeInfo } from "../views/index.ts";
 import { operation } from "./operation.ts";
-import { absolutePath, flag, nothing } from "./schemas.ts";
+import { absolutePath } from "./absolute-path.ts";
+import { flag, nothing } from "./schemas.ts";
 
 const version = v.picklist(API_VERSIONS);
 

@@ -11,7 +11,8 @@ import { askMachine, problemId, type Sent, sendToLog } from "../handlers/machine
 import { machinesOf, organizersOf } from "../handlers/machines.ts";
 import { inviteOf, type ServiceNode } from "../handlers/node-info.ts";
 import { type Context, DONE, operation } from "./operation.ts";
-import { absolutePath, anyText, flag, hash, integer, nodeId, nothing, problem, text } from "./schemas.ts";
+import { absolutePath } from "./absolute-path.ts";
+import { anyText, flag, hash, integer, nodeId, nothing, problem, text } from "./schemas.ts";
 import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../model/messages/jury.ts";
 import { isIrreversible } from "../../model/messages/orders.ts";
 

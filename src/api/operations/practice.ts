@@ -7,7 +7,8 @@ import { renderPage } from "../handlers/problem-page.ts";
 import { ownTestDetail, type TestDetailReply } from "../handlers/upsolving.ts";
 import type { Hosting } from "./guest-table.ts";
 import { type Context, operation } from "./operation.ts";
-import { hash, nothing, problem, text } from "./schemas.ts";
+import { testDetailRequest } from "./requests.ts";
+import { nothing, problem, text } from "./schemas.ts";
 
 export interface PracticeReply {
   readonly type: "practice";
@@ -31,7 +32,7 @@ export const PRACTICE_OPERATIONS = {
   }),
   /** Runs one of the caller's submissions again on one test, once the tests are released. */
   "test-detail": operation({
-    request: v.object({ submission: hash, test: text(500), explain: v.optional(v.boolean(), false) }),
+    request: testDetailRequest,
     allow: ["owner", "guest"],
     when: "always",
     run: async (context: Context & Partial<Pick<Hosting, "queueRun">>, { submission, test, explain }) => {

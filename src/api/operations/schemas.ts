@@ -1,6 +1,6 @@
 /** The field types that requests share, and the one place where a request is validated. */
-import path from "node:path";
 import * as v from "valibot";
+import { fromBase64 } from "../../model/base64.ts";
 import { type Hash, LANGUAGES, type NodeId, parseHash, parseNodeId } from "../../model/index.ts";
 import { malformed } from "../client/errors.ts";
 
@@ -74,12 +74,10 @@ export const language = v.picklist(LANGUAGES);
 
 export const base64 = v.pipe(
   v.string(),
-  v.transform((value): Uint8Array => new Uint8Array(Buffer.from(value, "base64"))),
-);
-
-export const absolutePath = v.pipe(
-  text(4096),
-  v.check((value) => path.isAbsolute(value), "must be an absolute path"),
+  // Node also accepts the URL-safe alphabet, which clients may rely on.
+  v.transform((value) =>
+    typeof Buffer === "undefined" ? fromBase64(value) : new Uint8Array(Buffer.from(value, "base64")),
+  ),
 );
 
 export const ofSubmission = v.object({ submission: v.pipe(hash, v.description("The submission's id.")) });

@@ -2,7 +2,6 @@
 import * as v from "valibot";
 import { disputesOf, submissionOf, submissionsOf } from "../../../sessions/index.ts";
 import { validateChallenge } from "../../ledger/disputes/challenges.ts";
-import { COMPANIONS_MAX, FILENAME, VERDICTS } from "../../model/index.ts";
 import { refused } from "../client/errors.ts";
 import {
   askMachine,
@@ -19,84 +18,14 @@ import { traceOf } from "../handlers/trace.ts";
 import { watchLocal } from "../handlers/upsolving.ts";
 import type { TryProgress } from "../views/index.ts";
 import { type Context, operation } from "./operation.ts";
-import { anyText, base64, hash, integer, language, nodeId, nothing, ofSubmission, problem, text } from "./schemas.ts";
-import { SOURCE_BYTES_MAX } from "../../model/messages/evaluation.ts";
+import { GUEST_LIST_MAX, submissionsRequest, submitRequest, tryRequest } from "./requests.ts";
+import { anyText, hash, nothing, ofSubmission } from "./schemas.ts";
 
-/** A seed must fit into the `int` that a generator reads it into. */
-const SEED_MAX = 1_000_000_000;
-const GUEST_LIST_MAX = 1_000;
 const NEVER_HEARD: ReadonlySet<string> = new Set(["no-jury", "not-deterministic", "finalized"]);
-
-const sourceFile = v.object({
-  filename: text(255),
-  source: v.pipe(
-    base64,
-    v.check((bytes) => bytes.length <= SOURCE_BYTES_MAX, "must be at most 1 MiB"),
-  ),
-});
-
-const plainFilename = v.pipe(text(100), v.regex(FILENAME, "may contain only letters, digits, ., _, + and -"));
-
-const program = {
-  language,
-  files: v.pipe(
-    v.array(v.object({ filename: plainFilename, source: base64 })),
-    v.minLength(1),
-    v.maxLength(COMPANIONS_MAX + 1),
-    v.check(
-      (files) => new Set(files.map(({ filename }) => filename)).size === files.length,
-      "must have distinct names",
-    ),
-    v.check(
-      (files) => files.reduce((sum, { source }) => sum + source.length, 0) <= SOURCE_BYTES_MAX,
-      "must total at most 1 MiB",
-    ),
-    v.transform((files) => files.map(({ filename, source }) => ({ name: filename, bytes: source }))),
-  ),
-};
-
-const helper = v.pipe(
-  v.object(program),
-  v.transform(({ files, ...rest }) => ({ ...rest, sources: files })),
-);
-
-export const tryRequest = v.pipe(
-  v.object({
-    /** Null runs the program without a problem, under the limits of `dikast run`. */
-    problem: v.nullish(problem, null),
-    ...program,
-    /** Null runs all samples. An interactor receives custom input as the test's input. */
-    input: v.nullish(v.string(), null),
-    /** Repeats one run to explain it, and returns no runs. */
-    explain: v.optional(
-      v.object({
-        verdict: v.picklist(VERDICTS),
-        sample: v.optional(text(500), ""),
-        check: v.optional(v.boolean(), false),
-        profile: v.optional(v.boolean(), false),
-      }),
-    ),
-    /** Runs one batch of a stress test instead. */
-    stress: v.optional(
-      v.object({ brute: helper, generator: helper, firstSeed: integer(1, SEED_MAX), casesMax: integer(1, SEED_MAX) }),
-    ),
-  }),
-  v.transform(({ files, input, ...rest }) => ({
-    ...rest,
-    sources: files,
-    input: input === null ? null : new TextEncoder().encode(input),
-  })),
-);
 
 export const SUBMISSION_OPERATIONS = {
   submit: operation({
-    request: v.object({
-      problem,
-      language,
-      ...sourceFile.entries,
-      /** Extra files beside the main one. */
-      companions: v.optional(v.pipe(v.array(sourceFile), v.maxLength(COMPANIONS_MAX)), []),
-    }),
+    request: submitRequest,
     allow: ["owner"],
     when: "always",
     team: "signs",
@@ -130,7 +59,7 @@ export const SUBMISSION_OPERATIONS = {
   }),
   /** Lists submissions, newest first: those of the node `of`, or everyone's. Guests get only their own. */
   submissions: operation({
-    request: v.object({ of: v.nullish(nodeId, null), countMax: v.optional(integer(1, 10_000), GUEST_LIST_MAX) }),
+    request: submissionsRequest,
     allow: ["owner", "guest"],
     when: "always",
     invalidatedBy: ["caught-up", "contest-changed", "freeze-changed"],

@@ -1,4 +1,4 @@
-import type { Instant } from "../../model/index.ts";
+import type { Instant, Manifest } from "../../model/index.ts";
 
 export interface VirtualParticipation {
   /** The user's name on the scoreboard. */
@@ -7,3 +7,6 @@ export interface VirtualParticipation {
   /** When the user ended it early. Null if it runs, or ran, for the whole duration. */
   readonly endedAt: Instant | null;
 }
+
+/** A manifest without the keys and addresses of machines. */
+export type PublicManifest = Omit<Manifest, "organizer" | "sages" | "registration" | "beacon" | "nonce">;

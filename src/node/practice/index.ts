@@ -1,9 +1,4 @@
 /** Upsolving: submissions that this machine judges alone, and the details of a single test. */
-export {
-  type LocalJudge,
-  type LocalSubmission,
-  LocalSubmissions,
-  type Practice,
-  PracticeError,
-} from "./local-submissions.ts";
+export { folderStore, LocalSubmissions, type Practice } from "./local-submissions.ts";
+export { type LocalJudge, type LocalSubmission, PracticeError } from "./queue/index.ts";
 export { inspectTest, type OpenProblem, type TestDetail } from "./test-inspection.ts";

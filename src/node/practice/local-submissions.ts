@@ -1,26 +1,9 @@
-/** Submissions that this machine judges alone, one at a time. Each is a JSON file, so they survive a restart. */
-import { randomBytes } from "node:crypto";
+/** Practice submissions in a folder, one file each. */
 import { mkdir, readdir, readFile } from "node:fs/promises";
 import path from "node:path";
-import type { Sandbox } from "../../../sandbox/index.ts";
-import type { SubmissionView } from "../../../sessions/index.ts";
 import { writeAtomic } from "../../files/index.ts";
-import {
-  FILENAME,
-  type Hash,
-  type Instant,
-  type JudgeResult,
-  type Language,
-  type NodeId,
-  type SourceFile,
-} from "../../model/index.ts";
-import type { OpenProblem } from "./test-inspection.ts";
-
-export interface LocalJudge {
-  readonly sandbox: () => Promise<Sandbox>;
-  /** The caller releases the problem when it is done with its files. */
-  readonly use: (problem: string, signal: AbortSignal) => Promise<OpenProblem & { readonly release?: () => void }>;
-}
+import type { NodeId } from "../../model/index.ts";
+import { type LocalJudge, SubmissionQueue, type TextStore } from "./queue/index.ts";
 
 /** What a node needs for upsolving. */
 export interface Practice {
@@ -32,220 +15,20 @@ export interface Practice {
   readonly judgesAlone?: () => boolean;
 }
 
-export interface LocalSubmission {
-  readonly id: Hash;
-  readonly problem: string;
-  readonly language: Language;
-  readonly at: Instant;
-  /** Null until it is judged. */
-  readonly result: (JudgeResult & { readonly at: Instant }) | null;
-}
-
-interface StoredSubmission extends LocalSubmission {
-  /** The main file first; `source` is base64. */
-  readonly files: readonly { readonly filename: string; readonly source: string }[];
-}
-
-export class PracticeError extends Error {
-  override readonly name = "PracticeError";
-  readonly code: string;
-  constructor(code: `DIKAST_${string}`, message: string) {
-    super(message);
-    this.code = code;
-  }
-}
-
-/** Far more than one person queues, and than a club submits to one contest over the years. */
-const QUEUED_MAX = 100;
-const STORED_MAX = 10_000;
-const FILE_NAME = /^[0-9a-f]{64}\.json$/;
-
-export class LocalSubmissions {
-  readonly #directory: string;
-  readonly #submitter: NodeId;
-  readonly #judge: LocalJudge;
-  readonly #known = new Map<Hash, LocalSubmission>();
-  readonly #progress = new Map<Hash, SubmissionView["progress"]>();
-  readonly #listeners = new Set<(view: SubmissionView) => void>();
-  readonly #stopping = new AbortController();
-  #queue: Promise<void> = Promise.resolve();
-
-  constructor(directory: string, submitter: NodeId, judge: LocalJudge) {
-    this.#directory = directory;
-    this.#submitter = submitter;
-    this.#judge = judge;
-  }
-
-  /** Reads the stored submissions, and queues those that were not judged before the last stop. */
-  async load(): Promise<void> {
-    const names = (await readdir(this.#directory).catch(() => [])).filter((name) => FILE_NAME.test(name));
-    const stored: LocalSubmission[] = [];
-    for (const name of names.slice(0, STORED_MAX)) {
-      // A damaged file stays where it is, and does not hide the others.
-      const read = await this.#read(name.slice(0, -".json".length) as Hash).catch(() => undefined);
-      if (read !== undefined) stored.push(withoutFiles(read));
-    }
-    for (const submission of stored.toSorted((a, b) => a.at - b.at)) {
-      this.#known.set(submission.id, submission);
-      if (submission.result === null) this.#enqueue(submission.id);
-    }
-  }
-
-  /** Resolves once the submission is stored. @throws PracticeError, or errors of the disk */
-  async submit(problem: string, language: Language, sources: readonly SourceFile[], at: Instant): Promise<Hash> {
-    if (this.all().filter(({ result }) => result === null).length >= QUEUED_MAX)
-      throw new PracticeError("DIKAST_OUTBOX_FULL", `${QUEUED_MAX} submissions are already waiting for their verdicts`);
-    if (this.#known.size >= STORED_MAX)
-      throw new PracticeError(
-        "DIKAST_OUTBOX_FULL",
-        `there are already ${STORED_MAX} submissions in ${this.#directory}`,
-      );
-    const names = new Set(sources.map(({ filename }) => filename).filter((name) => FILENAME.test(name)));
-    if (names.size < sources.length)
-      throw new PracticeError(
-        "DIKAST_BAD_FILENAME",
-        "file names must differ and use only letters, digits, ., _, + and -",
-      );
-    const id = randomBytes(32).toString("hex") as Hash;
-    const files = sources.map(({ filename, source }) => ({ filename, source: Buffer.from(source).toString("base64") }));
-    await this.#write({ id, problem, language, at, result: null, files });
-    this.#enqueue(id);
-    return id;
-  }
-
-  /** Oldest first. */
-  all(): readonly LocalSubmission[] {
-    return [...this.#known.values()];
-  }
-
-  has(id: Hash): boolean {
-    return this.#known.has(id);
-  }
-
-  view(id: Hash): SubmissionView | undefined {
-    const submission = this.#known.get(id);
-    return submission && viewOf(submission, this.#submitter, this.#progress.get(id) ?? null);
-  }
-
-  /** Newest first. */
-  views(): readonly SubmissionView[] {
-    return [...this.#known.keys()].toReversed().flatMap((id) => this.view(id) ?? []);
-  }
-
-  async files(id: Hash): Promise<readonly SourceFile[]> {
-    const { files } = await this.#read(id);
-    return files.map(({ filename, source }) => ({ filename, source: new Uint8Array(Buffer.from(source, "base64")) }));
-  }
-
-  /** Reports every change of a submission until the returned function is called. */
-  subscribe(listener: (view: SubmissionView) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  }
-
-  async stop(): Promise<void> {
-    this.#stopping.abort();
-    await this.#queue;
-  }
-
-  #enqueue(id: Hash): void {
-    this.#queue = this.#queue.then(async () => await this.#settle(id));
-  }
-
-  /** Never rejects: if the sandbox or the disk fails, the submission shows a judge error with the reason. */
-  async #settle(id: Hash): Promise<void> {
-    try {
-      const result = await this.#run(id);
-      await this.#write({ ...(await this.#read(id)), result: { ...result, at: Date.now() as Instant } });
-    } catch (error) {
-      const known = this.#known.get(id);
-      if (this.#stopping.signal.aborted || known === undefined) return;
-      const compileLog = error instanceof Error ? error.message : String(error);
-      // The error is not stored, so the submission is judged again after a restart.
-      const result = { verdict: "JE", scoreMicros: 0, tests: [], compileLog, digest: "" } as const;
-      this.#changed({ ...known, result: { ...result, at: Date.now() as Instant } });
-    }
-  }
-
-  async #run(id: Hash): Promise<JudgeResult> {
-    const { signal } = this.#stopping;
-    signal.throwIfAborted();
-    const submission = await this.#read(id);
-    const sources = (await this.files(id)).map(({ filename, source }) => ({ name: filename, bytes: source }));
-    const { problem, directory, release } = await this.#judge.use(submission.problem, signal);
-    try {
-      const task = {
-        language: submission.language,
-        sources,
-        problem,
-        packageDirectory: directory,
-        tests: "all",
-      } as const;
-      return await (await this.#judge.sandbox()).judge(task, {
-        signal,
-        onProgress: (progress) => {
-          this.#progress.set(id, progress);
-          this.#changed(withoutFiles(submission));
-        },
-      });
-    } finally {
-      this.#progress.delete(id);
-      release?.();
-    }
-  }
-
-  async #read(id: Hash): Promise<StoredSubmission> {
-    return JSON.parse(await readFile(path.join(this.#directory, `${id}.json`), "utf8")) as StoredSubmission;
-  }
-
-  async #write(submission: StoredSubmission): Promise<void> {
-    await mkdir(this.#directory, { recursive: true, mode: 0o700 });
-    await writeAtomic(path.join(this.#directory, `${submission.id}.json`), JSON.stringify(submission));
-    this.#changed(withoutFiles(submission));
-  }
-
-  #changed(submission: LocalSubmission): void {
-    this.#known.set(submission.id, submission);
-    const view = viewOf(submission, this.#submitter, this.#progress.get(submission.id) ?? null);
-    for (const listener of this.#listeners) listener(view);
-  }
-}
-
-function withoutFiles({ id, problem, language, at, result }: StoredSubmission): LocalSubmission {
-  return { id, problem, language, at, result };
-}
-
-function viewOf(
-  { id, problem, language, at, result }: LocalSubmission,
-  submitter: NodeId,
-  progress: SubmissionView["progress"],
-): SubmissionView {
-  const highest = (field: "cost" | "memoryBytes"): number | null =>
-    result?.tests.reduce((most, test) => Math.max(most, test[field]), 0) ?? null;
+export function folderStore(directory: string): TextStore {
   return {
-    submission: id,
-    phase: result !== null ? "settled" : progress !== null ? "assigned" : "accepted",
-    submitter,
-    problem,
-    language,
-    sentAt: at,
-    receivedAt: at,
-    settledAt: result?.at ?? null,
-    practice: true,
-    local: true,
-    rejudging: false,
-    cluster: null,
-    attempt: 1,
-    progress,
-    verdict: result?.verdict ?? null,
-    scoreMicros: result?.scoreMicros ?? null,
-    costMax: highest("cost"),
-    memoryBytesMax: highest("memoryBytes"),
-    testsDone: result?.tests.length ?? null,
-    digest: (result?.digest || null) as Hash | null,
-    voters: [],
-    tests: result?.tests ?? null,
-    compileLog: result?.compileLog ?? null,
-    refusal: null,
+    place: directory,
+    names: async () => await readdir(directory).catch(() => []),
+    read: async (name) => await readFile(path.join(directory, name), "utf8"),
+    write: async (name, text) => {
+      await mkdir(directory, { recursive: true, mode: 0o700 });
+      await writeAtomic(path.join(directory, name), text);
+    },
   };
+}
+
+export class LocalSubmissions extends SubmissionQueue {
+  constructor(directory: string, submitter: NodeId, judge: LocalJudge) {
+    super(folderStore(directory), submitter, judge);
+  }
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
 import { openArchivedContest } from "../../../src/api/archive/archived-contest.ts";
-import { problemPageOf } from "../../../src/api/archive/problem-pages.ts";
+import { problemPageOf } from "../../../src/api/archive/training/index.ts";
 import { Training } from "../../../src/api/archive/training.ts";
 import { FakeSandbox } from "../../../sandbox/index.ts";
 import { unpacked } from "../../../src/contest/index.ts";

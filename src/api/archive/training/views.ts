@@ -1,32 +1,32 @@
 /** A training session in the shapes that a live node's page reads. */
-import type { AdministrationView, NoticeView, QuestionView, Status } from "../../../sessions/index.ts";
-import type { ProblemView } from "../views/index.ts";
-import { TRAINEE, type Training } from "./training.ts";
+import type { AdministrationView, NoticeView, QuestionView, Status } from "../../../../sessions/index.ts";
+import type { ProblemView } from "../../views/index.ts";
+import { TRAINEE, type TrainingSession } from "./session.ts";
 
-export function statusOf(training: Training): Status {
-  const { contest, isCompeting } = training;
+export function statusOf(training: TrainingSession): Status {
+  const { record, isCompeting } = training;
   const unjudged = training.submissions.all().filter(({ result }) => result === null).length;
   return {
     node: TRAINEE,
     role: "participant",
     phase: isCompeting ? "running" : "ended",
-    contest: contest.contest,
-    name: contest.manifest.name,
+    contest: record.contest,
+    name: record.manifest.name,
     ...training.timeline(),
     paused: false,
     frozen: training.frozenFrom() !== null,
-    final: !isCompeting && contest.log.finalized !== null,
-    registered: contest.ledger.standings.teams.size,
+    final: !isCompeting && record.finalized !== null,
+    registered: record.teams.length,
     session: null,
     sessionEndsAt: null,
     cluster: null,
     clusters: 0,
     central: null,
     council: [],
-    blocks: contest.blocks,
-    head: contest.log.head.hash,
+    blocks: record.blocks,
+    head: record.head,
     pending: unjudged,
-    judged: contest.kept.length,
+    judged: record.judged,
     disputed: 0,
     outbox: unjudged,
     undelivered: 0,
@@ -38,9 +38,9 @@ export function statusOf(training: Training): Status {
   };
 }
 
-export function contestStateOf(training: Training): AdministrationView {
+export function contestStateOf(training: TrainingSession): AdministrationView {
   const { notices, questions } = clarificationsOf(training);
-  const { finalized, unfinished } = training.contest.log;
+  const { finalized, unfinished } = training.record;
   return {
     ...training.timeline(),
     paused: false,
@@ -61,32 +61,32 @@ export function contestStateOf(training: Training): AdministrationView {
 }
 
 /** Announcements and public answers. In a virtual participation, each appears at its original contest time. */
-export function clarificationsOf(training: Training): {
+export function clarificationsOf(training: TrainingSession): {
   readonly notices: readonly NoticeView[];
   readonly questions: readonly QuestionView[];
 } {
-  const { notices, questions } = training.contest.ledger.administration;
+  const { notices, questions } = training.record;
   return {
     notices: notices.flatMap((notice) => {
       const at = training.replayedTime(notice.at);
       return at === undefined ? [] : [{ ...notice, at }];
     }),
-    questions: [...questions.values()].flatMap(({ id, asker, problem, answers: logged }) => {
-      const answers = logged.flatMap(({ at: loggedAt, by, toAll, asked, content }) => {
-        const at = training.replayedTime(loggedAt);
-        return toAll && at !== undefined && content.type === "open"
-          ? [{ at, by, toAll, asked, text: content.text }]
-          : [];
+    questions: questions.flatMap(({ id, problem, answers: logged }) => {
+      const answers = logged.flatMap((answer) => {
+        const at = training.replayedTime(answer.at);
+        return at === undefined ? [] : [{ ...answer, at }];
       });
       const [first] = answers;
-      return first === undefined ? [] : [{ id, asker, displayName: "", at: first.at, problem, text: null, answers }];
+      if (first === undefined) return [];
+      // Who asked is not published.
+      return [{ id, asker: first.by, displayName: "", at: first.at, problem, text: null, answers }];
     }),
   };
 }
 
-export function problemsOf({ contest }: Training): readonly ProblemView[] {
-  return contest.manifest.problems.map(({ id, label, name, balloon }) => {
-    const isOpen = contest.problems.has(id) || contest.statements.has(id);
+export function problemsOf({ record }: TrainingSession): readonly ProblemView[] {
+  return record.manifest.problems.map(({ id, label, name, balloon }) => {
+    const isOpen = record.problems.some((each) => each.id === id);
     const fault = isOpen ? null : "the organizer did not publish it in this archive";
     return {
       id,

@@ -1,0 +1,69 @@
+/** What training needs to know of an archived contest. */
+import { teamDetailsOf } from "../../contest/index.ts";
+import { pointsOf } from "../handlers/node-info.ts";
+import type { ArchivedContest, UnpackedProblems } from "./archived-contest.ts";
+import { editorialOf, openedIn, pageOf } from "./problem-pages.ts";
+import { filesOf, solutionsOf } from "./solutions.ts";
+import type { ContestRecord, PublishedContest } from "./training/index.ts";
+
+export function publishedOf(contest: ArchivedContest): PublishedContest {
+  return {
+    record: recordOf(contest),
+    open: async (problem) => openedIn(contest, problem),
+    page: async (problem) => await pageOf(contest, problem),
+    editorial: async (problem) => await editorialOf(contest, problem),
+    solutions: async (problem) => solutionsOf(contest, problem).map(({ solution }) => solution),
+    files: async (problem, id) => {
+      const found =
+        contest.kept.find(({ submission }) => submission.id === id) ??
+        solutionsOf(contest, problem).find(({ solution }) => solution.id === id);
+      return found && (await filesOf(found));
+    },
+  };
+}
+
+export function recordOfProblems(contest: UnpackedProblems): Pick<ContestRecord, "manifest" | "points" | "problems"> {
+  const {
+    organizer: _,
+    sages: _sages,
+    registration: _registration,
+    beacon: _beacon,
+    nonce: _nonce,
+    ...manifest
+  } = contest.manifest;
+  const problems = [...contest.problems, ...contest.statements].map(([id, { problem }]) => {
+    const { limits, timeFactors } = problem;
+    return { id, limits, ...(timeFactors && { timeFactors }), hasTests: contest.problems.has(id) };
+  });
+  return { manifest, points: pointsOf(contest.manifest), problems };
+}
+
+export function recordOf(contest: ArchivedContest): ContestRecord {
+  const { standings, administration, submissions } = contest.ledger;
+  const { finalized, unfinished, head } = contest.log;
+  return {
+    ...recordOfProblems(contest),
+    contest: contest.contest,
+    rules: standings.rules,
+    teams: [...standings.teams.values()].map((team) => ({
+      id: team.id,
+      displayName: team.displayName,
+      ...teamDetailsOf(team),
+    })),
+    submissions: contest.counted,
+    hiddenFrom: null,
+    notices: administration.notices,
+    questions: [...administration.questions.values()].flatMap(({ id, problem, answers: logged }) => {
+      const answers = logged.flatMap(({ at, by, toAll, asked, content }) =>
+        toAll && content.type === "open" ? [{ at, by, toAll, asked, text: content.text }] : [],
+      );
+      return answers.length === 0 ? [] : [{ id, problem, answers }];
+    }),
+    finalized,
+    unfinished,
+    received: submissions.size,
+    judged: contest.kept.length,
+    blocks: contest.blocks,
+    head: head.hash,
+  };
+}

@@ -1,0 +1,25 @@
+/** The files of a submission as the page shows them. Browsers load this file too. */
+import type { SourceFile } from "../../model/index.ts";
+
+export interface SourceReply {
+  readonly type: "source";
+  /** `text` is null if the file is not valid UTF-8. */
+  readonly files: readonly { readonly filename: string; readonly text: string | null; readonly bytes: number }[];
+  /** For a guest at a secret level, in place of the files: its submission, in hex. The browser decrypts it. */
+  readonly encrypted?: { readonly problem: string; readonly nonce: string; readonly source: string };
+}
+
+export function sourceReply(files: readonly SourceFile[]): SourceReply {
+  return {
+    type: "source",
+    files: files.map(({ filename, source }) => ({ filename, text: textOf(source), bytes: source.length })),
+  };
+}
+
+function textOf(source: Uint8Array): string | null {
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(source);
+  } catch {
+    return null;
+  }
+}
