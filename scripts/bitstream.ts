@@ -1,9 +1,9 @@
 /**
- * Rewrites an LLVM bitstream, such as a precompiled header, as one token per byte; `sandbox/wasm/clang/packed-file.ts`
+ * Rewrites an LLVM bitstream, such as a precompiled header, as one token per byte; `host/node/packed-file.ts`
  * defines the tokens and reverses this. Fields in a bitstream are not aligned to bytes, so a compressor cannot see that
  * they repeat. The format is described at https://llvm.org/docs/BitCodeFormat.html.
  */
-import { RAW_BYTES_TOKEN, TOKEN_BITS } from "../sandbox/wasm/clang/packed-file.ts";
+import { RAW_BYTES_TOKEN, TOKEN_BITS } from "../sandbox/wasm/host/node/packed-file.ts";
 
 const [END_BLOCK, ENTER_BLOCK, DEFINE_ABBREVIATION, UNABBREVIATED, FIRST_ABBREVIATION] = [0, 1, 2, 3, 4];
 const [LITERAL, FIXED, VARIABLE, ARRAY, CHARACTER, BLOB] = [0, 1, 2, 3, 4, 5];

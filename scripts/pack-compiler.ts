@@ -1,11 +1,11 @@
-/** Compresses the compiler and its precompiled files for the published package (see `clang/packed-file.ts`). */
+/** Compresses the compiler and its precompiled files for the published package (see `host/node/packed-file.ts`). */
 import { createHash } from "node:crypto";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { constants, zstdCompress } from "node:zlib";
-import { type PackedHeader, unpackFile } from "../sandbox/wasm/clang/packed-file.ts";
+import { type PackedHeader, unpackFile } from "../sandbox/wasm/host/node/packed-file.ts";
 import { defaultCacheDirectory } from "../sandbox/wasm/evaluator/index.ts";
 import { DiskCache } from "../sandbox/wasm/interpreter/disk-cache.ts";
 import { bitstreamTokens } from "./bitstream.ts";

@@ -9,9 +9,14 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { isMainThread, Worker, workerData } from "node:worker_threads";
-import { pricesOf, writeFixedPrices } from "../sandbox/wasm/clang/fixed-prices.ts";
-import { buildRuntime, shipSites } from "../sandbox/wasm/clang/toolchain.ts";
-import { PREBUILT_PATH, packRuntime } from "../sandbox/wasm/clang/prebuilt.ts";
+import { pricesOf } from "../sandbox/wasm/clang/fixed-prices.ts";
+import {
+  buildRuntime,
+  PREBUILT_PATH,
+  packRuntime,
+  shipSites,
+  writeFixedPrices,
+} from "../sandbox/wasm/clang/shipping.ts";
 
 /** Clang recurses over deeply nested sources. */
 const STACK_MIB = 256;

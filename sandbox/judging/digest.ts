@@ -1,6 +1,6 @@
 /** What evaluators must agree upon, as one hash (protocol.md §7). */
-import { createHash } from "node:crypto";
 import type { JudgeResult } from "../../src/model/verdict.ts";
+import { createSha256 } from "../wasm/host/index.ts";
 
 /**
  * Part of the judge profile. Raise it whenever the same package and submission could get a different result, so that
@@ -24,7 +24,7 @@ export function resultDigest(
   result: Pick<JudgeResult, "verdict" | "scoreMicros" | "groupScoresMicros" | "tests">,
   fields: DigestFields,
 ): string {
-  const hash = createHash("sha256");
+  const hash = createSha256();
   hash.update(
     `dikast/result/1 ${fields}\n${[result.verdict, result.scoreMicros, ...(result.groupScoresMicros ?? [])].join(" ")}\n`,
   );

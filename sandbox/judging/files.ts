@@ -1,13 +1,9 @@
 /** Reads the package's files that a task names. They must be inside the package and within the size limit. */
-import { join } from "node:path";
-import { setImmediate } from "node:timers/promises";
-import { readPart } from "../../src/files/index.ts";
+import { readTaskFile } from "../wasm/host/index.ts";
 import { JudgeError } from "./engine.ts";
 
 /** The largest file of a package (`src/packages/bounds.ts` refuses larger ones when it reads the package). */
 const FILE_BYTES_MAX = 512 * 1024 * 1024;
-/** Most files are read in one step, and a larger one only after its size was checked. */
-const SMALL_BYTES = 256 * 1024;
 
 /** @throws JudgeError if the name leads out of the package, or the file is missing, too large or unreadable. */
 export async function readPackageFile(packageDirectory: string, name: string): Promise<Uint8Array> {
@@ -20,15 +16,10 @@ export async function readPackageFile(packageDirectory: string, name: string): P
   ) {
     throw new JudgeError(`"${name}" is not a valid file name inside a package`);
   }
-  const path = join(packageDirectory, ...parts);
   try {
-    const start = readPart(path, 0, SMALL_BYTES);
-    if (start.sizeBytes > FILE_BYTES_MAX)
-      throw new JudgeError(`"${name}" is not a file of at most ${FILE_BYTES_MAX} bytes`);
-    if (start.sizeBytes <= SMALL_BYTES) return start.bytes;
-    // Large files take long enough that the thread should handle its messages and timers between them.
-    await setImmediate();
-    return readPart(path, 0, start.sizeBytes).bytes;
+    const bytes = await readTaskFile(packageDirectory, parts, FILE_BYTES_MAX);
+    if (bytes === undefined) throw new JudgeError(`"${name}" is not a file of at most ${FILE_BYTES_MAX} bytes`);
+    return bytes;
   } catch (error) {
     if (error instanceof JudgeError) throw error;
     throw new JudgeError(`"${name}" cannot be read: ${error instanceof Error ? error.message : String(error)}`);

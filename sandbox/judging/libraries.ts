@@ -1,5 +1,4 @@
 /** A contest's own headers and Python modules. A program gets the files that it can reach as additional sources. */
-import path from "node:path/posix";
 import type { Language } from "../../src/model/language.ts";
 import type { LibraryFile } from "../../src/model/problem.ts";
 import type { SourceFile } from "../sandbox.ts";
@@ -53,14 +52,25 @@ function headersFor(texts: readonly string[], library: readonly LibraryFile[]): 
   const reached = new Set<LibraryFile>();
   const follow = (text: string, folder: string): void => {
     for (const name of includedNames(text)) {
-      for (const file of [byPath.get(path.join(folder, name)), byPath.get(path.normalize(name))])
+      for (const file of [byPath.get(normalized(`${folder}/${name}`)), byPath.get(normalized(name))])
         if (file !== undefined) reached.add(file);
     }
   };
   for (const text of texts) follow(text, ".");
   // A set's iterator also visits what is added on the way.
-  for (const file of reached) follow(file.text, path.dirname(file.path));
+  for (const file of reached) follow(file.text, `${file.path}/..`);
   return library.filter((file) => reached.has(file));
+}
+
+/** Resolves `.`, `..` and double slashes. A path that names no file below the library's root gives "". */
+function normalized(path: string): string {
+  if (path.startsWith("/") || path.endsWith("/")) return "";
+  const parts: string[] = [];
+  for (const part of path.split("/")) {
+    if (part === ".." && parts.pop() === undefined) return "";
+    if (part !== ".." && part !== "." && part !== "") parts.push(part);
+  }
+  return parts.join("/");
 }
 
 /** Modules can import each other in too many ways to follow, so a program that names one of them gets them all. */

@@ -8,9 +8,9 @@
  *
  * Both functions are in clang/lib/AST/ExprConstant.cpp. Each keeps its length, so no other offset moves.
  */
-import { createHash } from "node:crypto";
 import { SandboxError } from "../../sandbox.ts";
 import { leb, signedLeb } from "../binary/module.ts";
+import { createSha256 } from "../host/index.ts";
 
 /** Each element costs 2^3 steps. */
 const STEPS_PER_ELEMENT_LOG2 = 3;
@@ -70,7 +70,7 @@ export const COMPILER_PATCH_PARTS = JSON.stringify(PATCHES);
 
 /** Patches the module in place and returns it. @throws SandboxError if it is another build of the compiler. */
 export function patchCompiler(module: Uint8Array): Uint8Array {
-  const hash = createHash("sha256");
+  const hash = createSha256();
   for (const { body, removed } of PATCHES) hash.update(module.subarray(body, body + removed[1]));
   if (hash.digest("hex") !== ORIGINAL_HASH)
     throw new SandboxError("DIKAST_SANDBOX_COMPILER", "the installed compiler is not the version that dikast needs");

@@ -3,12 +3,10 @@
  * instead of the much longer code that WebAssembly needs. It knows the functions by the hashes of their bodies, so a
  * program cannot get the price for code of its own.
  */
-import { createHash } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
-import path from "node:path";
 import { SECTION, sectionsOf } from "../binary/module.ts";
 import type { Reader } from "../binary/reader.ts";
 import type { FixedPrice } from "../meter/index.ts";
+import { createSha256, installedFile } from "../host/index.ts";
 
 /** The objects whose functions all have a fixed price. */
 const OBJECTS = ["x87.o", "int128.o"];
@@ -23,7 +21,7 @@ const PRICES: readonly (readonly [RegExp, number])[] = [
   [/./, 50],
 ];
 
-const PRICES_PATH = path.join(import.meta.dirname, "prebuilt", "prices.json");
+export const PRICES_FILE = "clang/prebuilt/prices.json";
 const SYMBOL_TABLE = 8;
 const FUNCTION_SYMBOL = 0;
 
@@ -31,11 +29,7 @@ let shipped: readonly FixedPrice[] | undefined;
 
 /** The prices of the runtime that the repository ships. */
 export function fixedPrices(): readonly FixedPrice[] {
-  return (shipped ??= JSON.parse(readFileSync(PRICES_PATH, "utf8")) as FixedPrice[]);
-}
-
-export function writeFixedPrices(prices: readonly FixedPrice[]): void {
-  writeFileSync(PRICES_PATH, `${JSON.stringify(prices, null, 2)}\n`);
+  return (shipped ??= JSON.parse(installedFile(PRICES_FILE).toString()) as FixedPrice[]);
 }
 
 /** @throws RangeError if a function refers to anything else, because the linker would then change its bytes. */
@@ -53,7 +47,7 @@ export function pricesOf(runtime: ReadonlyMap<string, Uint8Array>): FixedPrice[]
       const body = code.take(code.u32());
       const name = names.get(index) ?? "";
       const cost = PRICES.find(([pattern]) => pattern.test(name))?.[1] ?? 0;
-      return { name, bytes: body.length, hash: createHash("sha256").update(body).digest("hex"), cost };
+      return { name, bytes: body.length, hash: createSha256().update(body).digest("hex"), cost };
     });
   });
 }

@@ -10,7 +10,8 @@
  * @example const { cpp } = createClangToolchain({ cacheDirectory }); await cpp.warm(); const outcome = await
  * cpp.compile([{ name: "a.cc", bytes }], { timeMs: 10_000, memoryMiB: 512 });
  */
-export { type ClangOptions, type ClangToolchain, createClangToolchain, shipHeader } from "./toolchain.ts";
+export { type ClangOptions, type ClangToolchain, createClangToolchain } from "./toolchain.ts";
+export { shipHeader } from "./shipping.ts";
 export { fixedPrices } from "./fixed-prices.ts";
 export { NULL_BYTES, OVERDRAFT_MAX, STACK_BYTES } from "./flags.ts";
 export { SAMPLES } from "./samples.ts";

@@ -2,7 +2,6 @@
  * Runs the LLVM module's tools (clang, wasm-ld) over an in-memory tree, each time in a freshly reset instance. A run
  * blocks its thread until it ends or its step budget does.
  */
-import { createHash } from "node:crypto";
 import { SandboxError } from "../../sandbox.ts";
 import type { FileNode, RunFiles } from "./filesystem.ts";
 import type { Installation } from "./installation.ts";
@@ -17,6 +16,7 @@ import { dropMemory } from "../interpreter/reclaim.ts";
 import { type SystemInterface, systemInterface, ToolExit } from "./system-interface.ts";
 import { ToolInstance, type ToolState } from "./tool-instance.ts";
 import { PAGE_BYTES } from "../wasi/index.ts";
+import { createSha256 } from "../host/index.ts";
 
 /**
  * V8's machine code is saved after these numbers of compiles. V8 optimizes hot functions, and ordinary programs reach
@@ -58,7 +58,7 @@ export interface ToolOutcome {
 
 /** Version of the compiler's module with its steps counted. */
 export function countedVersion(llvmHash: string): string {
-  return createHash("sha256").update(`${llvmHash} ${INSTRUMENT_VERSION}`).digest("hex");
+  return createSha256().update(`${llvmHash} ${INSTRUMENT_VERSION}`).digest("hex");
 }
 
 /** A run that opens `input` at some point, and has `output` open by then. */
@@ -109,7 +109,7 @@ export class Llvm {
     const calls = options.calls ?? prebuiltCalls(counted);
     if (calls === undefined)
       throw new SandboxError("DIKAST_SANDBOX_COMPILER", "the compiler is not the one that dikast was made for");
-    this.version = createHash("sha256")
+    this.version = createSha256()
       .update(JSON.stringify([counted, calls]))
       .digest("hex");
     const entry = cache.readOrMakeQuickly(`clang-module-${this.version.slice(0, 32)}`, () =>

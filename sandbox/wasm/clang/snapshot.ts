@@ -5,7 +5,6 @@
  * It serves only sources that compile at the first attempt. All others start clang normally, which also produces their
  * error messages.
  */
-import { createHash } from "node:crypto";
 import type { SourceFile } from "../../sandbox.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import { type DirectoryNode, fileAt, RunFiles } from "./filesystem.ts";
@@ -17,6 +16,7 @@ import { packaged } from "./prebuilt.ts";
 import { BUILD, KIT, type Session } from "./session.ts";
 import { latin1 } from "./sources.ts";
 import { HEADER_FILE } from "./sysroot.ts";
+import { createSha256 } from "../host/index.ts";
 
 export const SNAPSHOT_FILE = "snapshot";
 
@@ -68,7 +68,7 @@ export function storedSnapshot(
   const opening = openingOf(trees);
   // clang remembers files by their inodes.
   const madeOf = JSON.stringify([llvm.version, profile, SNAPSHOT_PARTS, trees.usr.inode, trees.kit.inode]);
-  const key = `clang-paused-${createHash("sha256").update(madeOf).digest("hex").slice(0, 32)}`;
+  const key = `clang-paused-${createSha256().update(madeOf).digest("hex").slice(0, 32)}`;
   const make = (): Uint8Array => encodeCompilerSnapshot(llvm.pause(opening), headerOf(trees));
   return { madeOf, bytes: packaged(SNAPSHOT_FILE, madeOf, cache) ?? cache.readOrMake(key, make) };
 }

@@ -1,5 +1,4 @@
 /** The precompiled header and the runtime's objects, which the toolchain builds once for all compilations. */
-import { createHash } from "node:crypto";
 import { SandboxError } from "../../sandbox.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import { addSharedFile, type DirectoryNode, fileAt, RunFiles, sharedDirectory } from "./filesystem.ts";
@@ -9,6 +8,7 @@ import type { Installation } from "./installation.ts";
 import { type Llvm, NO_LIMITS } from "./llvm.ts";
 import { latin1 } from "./sources.ts";
 import { redirectToX87, X87_FUNCTIONS } from "./x87.ts";
+import { createSha256 } from "../host/index.ts";
 
 interface RuntimePart extends Pick<CppMode, "vectors"> {
   readonly name: string;
@@ -68,7 +68,7 @@ export interface SysrootSources {
 export function sysroot({ runtime, usr, llvm, cache, profile, prebuilt }: SysrootSources): DirectoryNode {
   const directory = sharedDirectory();
   const add = (name: string, madeOf: readonly (string | Uint8Array)[]): void => {
-    const hash = createHash("sha256").update(`${profile}\n${name}`);
+    const hash = createSha256().update(`${profile}\n${name}`);
     for (const part of madeOf) hash.update(part);
     // Each file is a kind of its own, because the cache keeps only a few entries of a kind.
     const key = `clang-${name}-${hash.digest("hex").slice(0, 32)}`;

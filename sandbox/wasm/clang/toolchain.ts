@@ -1,5 +1,4 @@
 /** The C and C++ toolchains over one compiler. */
-import { createHash } from "node:crypto";
 import type { CompileLimits, CompileOutcome, Toolchain } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { DiskCache } from "../interpreter/disk-cache.ts";
@@ -18,26 +17,16 @@ import {
 } from "./flags.ts";
 import { type Installation, openInstallation } from "./installation.ts";
 import { fixedPrices } from "./fixed-prices.ts";
-import { fileAt } from "./filesystem.ts";
-import { packedSites } from "./counting-sites.ts";
 import { COUNTING_VERSION } from "./instrument.ts";
-import { SNAPSHOT_PARTS, openingOf, SNAPSHOT_FILE, snapshotOf, storedSnapshot } from "./snapshot.ts";
-import { HEADER_FILE, RUNTIME_OBJECTS, RUNTIME_PARTS, sysroot } from "./sysroot.ts";
-import { countedVersion, Llvm } from "./llvm.ts";
+import { SNAPSHOT_PARTS, snapshotOf } from "./snapshot.ts";
+import { HEADER_FILE, RUNTIME_PARTS, sysroot } from "./sysroot.ts";
+import { Llvm } from "./llvm.ts";
 import { LP64_PARTS } from "./lp64.ts";
 import type { CompilerSnapshot } from "./snapshot-format.ts";
-import {
-  packaged,
-  prebuiltCalls,
-  prebuiltRuntime,
-  prebuiltSites,
-  writePackaged,
-  writePrebuiltCalls,
-  writePrebuiltSites,
-} from "./prebuilt.ts";
-import type { OpenCall } from "./resumable.ts";
+import { packaged, prebuiltRuntime } from "./prebuilt.ts";
 import { SAMPLES } from "./samples.ts";
 import { KIT, type Prepared, STEPS_PER_MS } from "./session.ts";
+import { createSha256, later } from "../host/index.ts";
 
 export interface ClangOptions {
   /** Holds the precompiled header, the snapshot and V8's machine code (about 150 MB). Processes share it. */
@@ -111,7 +100,7 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
       signal?.throwIfAborted();
       const outcome = compile(ready(), language, sources, limits);
       // No job waits for it.
-      setImmediate(() => loaded().tidy());
+      later(() => loaded().tidy());
       return outcome;
     },
     async warm(): Promise<void> {
@@ -126,58 +115,6 @@ function prebuiltParts(installation: Installation, cache: DiskCache): ReadonlyMa
   const header = packaged(HEADER_FILE, madeUnder(installation), cache);
   const objects = prebuiltRuntime(runtimeVersion(installation));
   return header === undefined ? objects : new Map([...objects, [HEADER_FILE, header]]);
-}
-
-/** Puts the precompiled header and the snapshot into the built package at `root`. Blocks for up to half a minute. */
-export function shipHeader(cacheDirectory: string, root: string): void {
-  const cache = new DiskCache(cacheDirectory);
-  const installation = openInstallation(cache);
-  const profile = madeUnder(installation);
-  const { usr, runtime } = installation;
-  const llvm = new Llvm(installation, cache);
-  const kit = sysroot({
-    runtime,
-    usr,
-    llvm: () => llvm,
-    cache,
-    profile,
-    prebuilt: prebuiltRuntime(runtimeVersion(installation)),
-  });
-  writePackaged(root, HEADER_FILE, profile, fileAt(kit, HEADER_FILE) ?? new Uint8Array(0));
-  const { madeOf, bytes } = storedSnapshot(llvm, { usr, kit }, cache, profile);
-  writePackaged(root, SNAPSHOT_FILE, madeOf, bytes);
-}
-
-/** Where the compiler's module is counted and paused, for the repository. Takes some seconds. */
-export function shipSites(cacheDirectory: string, calls: readonly OpenCall[]): void {
-  const { llvm, llvmHash } = openInstallation(new DiskCache(cacheDirectory));
-  writePrebuiltSites(countedVersion(llvmHash), packedSites(llvm));
-  writePrebuiltCalls(countedVersion(llvmHash), calls);
-}
-
-/** Builds the runtime's objects and finds the compiler's open calls, for the repository. Blocks for about a minute. */
-export function buildRuntime(cacheDirectory: string): {
-  readonly profile: string;
-  readonly objects: ReadonlyMap<string, Uint8Array>;
-  readonly calls: readonly OpenCall[];
-} {
-  const cache = new DiskCache(cacheDirectory);
-  const installation = openInstallation(cache);
-  const profile = madeUnder(installation);
-  const llvm = new Llvm(installation, cache, { calls: [] });
-  const { usr, runtime } = installation;
-  const directory = sysroot({ runtime, usr, llvm: () => llvm, cache, profile, prebuilt: new Map() });
-  const objects = RUNTIME_OBJECTS.map((name) => [name, fileAt(directory, name) ?? new Uint8Array(0)] as const);
-  const calls = llvm.callsAt(openingOf({ usr, kit: directory }));
-  return { profile: runtimeVersion(installation), objects: new Map(objects), calls };
-}
-
-/** Whether the repository's prebuilt files match this version. If not, the first compile builds them. */
-export function hasPrebuiltRuntime(cacheDirectory: string): boolean {
-  const installation = openInstallation(new DiskCache(cacheDirectory));
-  const version = countedVersion(installation.llvmHash);
-  const hasSites = prebuiltSites(version) !== undefined && prebuiltCalls(version) !== undefined;
-  return hasSites && prebuiltRuntime(runtimeVersion(installation)).size === RUNTIME_OBJECTS.length;
 }
 
 /** It goes up whenever other accesses would be guarded against null (`runner/safe-accesses.ts`). */
@@ -202,15 +139,15 @@ function partsOf(installation: Installation): Readonly<Record<string, string>> {
  * The precompiled header and the runtime's objects depend on what the compiler puts out, not on how its time is
  * counted.
  */
-function madeUnder(installation: Installation): string {
+export function madeUnder(installation: Installation): string {
   return JSON.stringify(outputParts(installation));
 }
 
-function runtimeVersion(installation: Installation): string {
+export function runtimeVersion(installation: Installation): string {
   return JSON.stringify([madeUnder(installation), installation.runtimeHash, RUNTIME_PARTS]);
 }
 
-const sha256 = (value: unknown): string => createHash("sha256").update(JSON.stringify(value)).digest("hex");
+const sha256 = (value: unknown): string => createSha256().update(JSON.stringify(value)).digest("hex");
 
 function outputParts(installation: Installation): Readonly<Record<string, string>> {
   const flags = [

@@ -1,5 +1,4 @@
 /** The meter, as the interpreters see it. */
-import { createHash } from "node:crypto";
 import {
   INTERPRETER_COST_TABLE,
   METER_EXPORT,
@@ -10,6 +9,7 @@ import {
 } from "../meter/index.ts";
 import type { Gauge, MeterPort } from "./meter-port.ts";
 import { PAGE_BYTES } from "../wasi/index.ts";
+import { createSha256 } from "../host/index.ts";
 
 /**
  * Raise this when prepared modules get other bytes but the same costs. Disk caches are rebuilt, and the judge profile
@@ -29,7 +29,7 @@ const METERING = {
  */
 export function meterPort(stackBytes: number, language: keyof typeof METERING): MeterPort {
   const options = METERING[language];
-  const table = createHash("sha256").update(JSON.stringify(options)).digest("hex");
+  const table = createSha256().update(JSON.stringify(options)).digest("hex");
   return {
     version: `${METER_VERSION} ${LAYOUT_VERSION} ${table}`,
     instrument: (module) => meterModule(module, options).bytes,

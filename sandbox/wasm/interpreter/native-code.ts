@@ -4,29 +4,9 @@
  * back. If V8 rejects it (another version, other flags, another processor, a damaged entry), the module is compiled
  * again, which is slower but gives the same results.
  */
-import { createHash } from "node:crypto";
-import { setFlagsFromString } from "node:v8";
 import type { DiskCache } from "./disk-cache.ts";
 import { withQuickStart } from "./tiering.ts";
-
-type Internal = "SerializeWasmModule" | "DeserializeWasmModule" | "WasmTierUpFunction" | "IsTurboFanFunction";
-
-/**
- * Calls one of V8's internal functions, or returns undefined if this V8 lacks it. The flag is enabled only for the
- * call.
- */
-function callInternal(name: Internal, ...args: unknown[]): unknown {
-  const parameters = args.map((_, i) => `a${i}`).join();
-  try {
-    setFlagsFromString("--allow-natives-syntax");
-    // oxlint-disable-next-line typescript/no-implied-eval -- one of four constants, which no other syntax reaches
-    return (new Function(parameters, `return %${name}(${parameters})`) as (...args: unknown[]) => unknown)(...args);
-  } catch {
-    return undefined;
-  } finally {
-    setFlagsFromString("--no-allow-natives-syntax");
-  }
-}
+import { callEngineInternal as callInternal, createSha256, engineFlags, engineIdentity, later } from "../host/index.ts";
 
 export interface Learning {
   readonly cache: DiskCache;
@@ -60,9 +40,8 @@ export class LearningModule {
   /** @param shared a module from another thread of this process, which then saves the machine code for both. */
   constructor(wire: Uint8Array, learning: Learning, shared?: WebAssembly.Module) {
     this.#learning = learning;
-    const { versions, arch, platform, execArgv } = process;
-    const host = ["counted", learning.wireHash, versions.v8, arch, platform, ...execArgv].join("\n");
-    this.#key = `${learning.kind}-${createHash("sha256").update(host).digest("hex").slice(0, 32)}`;
+    const host = ["counted", learning.wireHash, ...engineIdentity(), ...engineFlags()].join("\n");
+    this.#key = `${learning.kind}-${createSha256().update(host).digest("hex").slice(0, 32)}`;
     if (shared !== undefined) {
       this.module = shared;
       this.#uses = Infinity;
@@ -90,7 +69,7 @@ export class LearningModule {
     if (keptAfter.has(this.#uses) && hasOptimizedCode(instance)) this.#save(0);
     if (lookAgainMs === undefined || this.#keptBytes === 0 || this.#isLookDue || this.#looks === POLLS_MAX) return;
     this.#isLookDue = true;
-    setTimeout(() => this.#lookAgain(), lookAgainMs * 2 ** this.#looks).unref();
+    later(() => this.#lookAgain(), lookAgainMs * 2 ** this.#looks);
   }
 
   #lookAgain(): void {

@@ -2,15 +2,13 @@
  * Frees the memories of finished runs. The engine is slow to notice their size, so a collection is forced when enough
  * has accumulated. Between runs the call stack is short, and that takes milliseconds.
  */
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
+import { exposeCollector, residentBytes } from "../host/index.ts";
 
 /**
  * V8 hashes its flags into machine code that it writes out (`native-code.ts`): ours are set before any module is
  * loaded.
  */
-setFlagsFromString("--expose-gc");
-const collector = runInNewContext("gc") as () => void;
+const collector = exposeCollector();
 
 /** A few runs of an interpreter, or one large program. */
 const GATHERED_BYTES_MAX = 128 * 2 ** 20;
@@ -36,7 +34,7 @@ export function dropMemory(bytes: number): void {
  * Call this between runs. It frees memory that is not accounted for elsewhere: inputs, outputs and partly used stacks.
  */
 export function collectIfGrown(): void {
-  const resident = process.memoryUsage.rss();
+  const resident = residentBytes();
   if (resident - residentLeast >= GATHERED_BYTES_MAX) collectGarbage();
   residentLeast = Math.min(residentLeast, resident);
 }

@@ -119,10 +119,15 @@ export class RunAccount {
       }
     }
     // The engine's stack overflowed before the meter's limit. That depends on this machine, so it abstains.
-    if (error instanceof RangeError) return { type: "abstained", reason: `host: ${error.message}` };
+    if (isHostFailure(error)) return { type: "abstained", reason: `host: ${error.message}` };
     if (error instanceof Error && PROGRAM_FAULTS.has(error.name)) return { type: "trapped", reason: error.message };
     throw error;
   }
+}
+
+/** The engine ran out of stack or memory. Firefox has an error class of its own for that. */
+export function isHostFailure(error: unknown): error is Error {
+  return error instanceof RangeError || (error instanceof Error && error.name === "InternalError");
 }
 
 /** Faults that the system interface finds, and that are the program's. */

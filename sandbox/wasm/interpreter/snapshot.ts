@@ -4,6 +4,7 @@
  *
  * Format: u32 length of a JSON header, the header `{state, memoryBytes, runs: [[page, pages], …]}`, then the pages.
  */
+import { isZero } from "../host/index.ts";
 
 /** The host's page size, not WebAssembly's. An untouched page costs nothing. */
 const PAGE_BYTES = 4_096;
@@ -16,11 +17,10 @@ export interface Snapshot {
 }
 
 export function takeSnapshot(memory: Uint8Array, state: Readonly<Record<string, number>>): Snapshot {
-  const words = new BigUint64Array(memory.buffer, memory.byteOffset, memory.byteLength / 8);
   const runs: { offset: number; bytes: Uint8Array }[] = [];
   let start: number | undefined;
   for (let offset = 0; offset <= memory.length; offset += PAGE_BYTES) {
-    const used = offset < memory.length && !isZero(words, offset / 8, PAGE_BYTES / 8);
+    const used = offset < memory.length && !isZero(memory.subarray(offset, offset + PAGE_BYTES));
     if (used) start ??= offset;
     else if (start !== undefined) {
       runs.push({ offset: start, bytes: memory.slice(start, offset) });
@@ -46,15 +46,15 @@ export function resetToSnapshot(memory: Uint8Array, { runs }: Snapshot): void {
   clear(memory, end, memory.length);
 }
 
-const ZEROS = Buffer.alloc(16 * PAGE_BYTES);
+const CLEARED_BYTES = 16 * PAGE_BYTES;
 
 /**
  * Most pages were never written. Reading them uses the host's shared zero page, whereas writing would allocate them.
  */
 function clear(memory: Uint8Array, from: number, to: number): void {
-  for (let at = from; at < to; at += ZEROS.length) {
-    const end = Math.min(to, at + ZEROS.length);
-    if (ZEROS.compare(memory, at, end, 0, end - at) !== 0) memory.fill(0, at, end);
+  for (let at = from; at < to; at += CLEARED_BYTES) {
+    const end = Math.min(to, at + CLEARED_BYTES);
+    if (!isZero(memory.subarray(at, end))) memory.fill(0, at, end);
   }
 }
 
@@ -86,9 +86,4 @@ export function decodeSnapshot(encoded: Uint8Array): Snapshot {
     return { offset, bytes };
   });
   return { memoryBytes: header.memoryBytes, state: header.state, runs };
-}
-
-function isZero(words: BigUint64Array, from: number, count: number): boolean {
-  for (let index = from; index < from + count; index += 1) if (words[index] !== 0n) return false;
-  return true;
 }

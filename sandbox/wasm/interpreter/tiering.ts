@@ -3,7 +3,7 @@
  * a contestant's long run; an interpreter has thousands of functions, of which a program uses few for long, so it
  * starts with quick code and optimizes what is used. None of this changes a result.
  */
-import { setFlagsFromString } from "node:v8";
+import { engineFlags, setEngineFlag } from "../host/index.ts";
 
 /**
  * The number of runs that warm up an interpreter without cached code. The engine optimizes gradually in the background.
@@ -15,7 +15,7 @@ export const WARMING_RUNS = 4;
  */
 export const CODE_KEPT = { keptAfter: new Set([WARMING_RUNS, 30]), lookAgainMs: 4_000 } as const;
 
-let optimizesAtOnce = process.execArgv.includes("--no-liftoff");
+let optimizesAtOnce = engineFlags().includes("--no-liftoff");
 
 /**
  * Functions that are first called during `body` start with quick code. The engine optimizes each of them in the
@@ -23,12 +23,12 @@ let optimizesAtOnce = process.execArgv.includes("--no-liftoff");
  */
 export function withQuickStart<T>(body: () => T): T {
   if (!optimizesAtOnce) return body();
-  setFlagsFromString("--liftoff");
+  setEngineFlag("--liftoff");
   optimizesAtOnce = false;
   try {
     return body();
   } finally {
-    setFlagsFromString("--no-liftoff");
+    setEngineFlag("--no-liftoff");
     optimizesAtOnce = true;
   }
 }
@@ -36,10 +36,10 @@ export function withQuickStart<T>(body: () => T): T {
 /** As `withQuickStart`, for a module whose runs are over before optimized code would be of use: none is made. */
 export function withQuickCodeOnly<T>(body: () => T): T {
   if (!optimizesAtOnce) return body();
-  setFlagsFromString("--no-wasm-tier-up");
+  setEngineFlag("--no-wasm-tier-up");
   try {
     return withQuickStart(body);
   } finally {
-    setFlagsFromString("--wasm-tier-up");
+    setEngineFlag("--wasm-tier-up");
   }
 }

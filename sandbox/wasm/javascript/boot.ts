@@ -1,7 +1,4 @@
 /** From the package's module to a prepared runtime: a metered module, and the memory of a started interpreter. */
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import type { MeterPort } from "../interpreter/meter-port.ts";
 import { LANGUAGE_RATES } from "../interpreter/options.ts";
@@ -11,6 +8,7 @@ import { HOST_CALLS, letterOf } from "./host-calls.ts";
 import { type Binding, quickJsImports } from "./imports.ts";
 import { QuickJs, type Value } from "./quickjs.ts";
 import { sha256OfParts } from "../sha256.ts";
+import { installedFile } from "../host/index.ts";
 
 /** Raise this whenever a change here affects a snapshot's contents or the host's behaviour. */
 const SNAPSHOT_VERSION = "3";
@@ -132,12 +130,10 @@ function fail(what: string): never {
 }
 
 function guestSource(): string {
-  const directory = join(import.meta.dirname, "guest");
-  const files = GUEST_FILES.map((name) => readFileSync(join(directory, name), "utf8"));
+  const files = GUEST_FILES.map((name) => installedFile(`javascript/guest/${name}`).toString());
   return `(function (host) { "use strict"; const internal = { host };\n${files.join("\n")}\nreturn internal; })`;
 }
 
 function readModule(): Uint8Array {
-  const directory = dirname(createRequire(import.meta.url).resolve("quickjs-wasi/package.json"));
-  return readFileSync(join(directory, "quickjs.wasm"));
+  return installedFile("npm:quickjs-wasi/quickjs.wasm");
 }

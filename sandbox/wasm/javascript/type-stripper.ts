@@ -3,14 +3,13 @@
  * program: a contestant's source may be made to be slow or deep. The package's glue runs in a context of its own that
  * holds nothing but what it needs, and every source gets a fresh instance.
  */
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { createContext, Script } from "node:vm";
+import { installedFile, installedScript } from "../host/index.ts";
+import { isHostFailure } from "../interpreter/run-account.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import { LearningModule } from "../interpreter/native-code.ts";
 import { CODE_KEPT, WARMING_RUNS, withQuickStart } from "../interpreter/tiering.ts";
 import type { Gauge, MeterPort } from "../interpreter/meter-port.ts";
-import { sha256 } from "../sha256.ts";
+import { installedHash, sha256 } from "../sha256.ts";
 import { sourceLines } from "./source-lines.ts";
 
 export type StripOutcome =
@@ -52,8 +51,9 @@ console.log(Kind.Open, graph.length satisfies number, queue);
 `;
 const WARM_LIMITS = { fuel: 1e11, memoryBytesMax: 2 ** 30 };
 
+export const GLUE_FILE = "npm:@swc/wasm-typescript";
 /** Matches the module that the glue code embeds as base64. */
-const EMBEDDED = /Buffer\.from\('([A-Za-z0-9+/=]+)', 'base64'\)/;
+export const EMBEDDED = /Buffer\.from\('([A-Za-z0-9+/=]+)', 'base64'\)/;
 
 interface Glue {
   transformSync(source: string, options: object): Transformed;
@@ -74,18 +74,15 @@ interface Diagnostic {
 
 /** For the judge profile. */
 export function typeStripperParts(): Readonly<Record<string, string>> {
-  return { typescript: `@swc/wasm-typescript ${sha256(readGlue())}` };
+  return { typescript: `@swc/wasm-typescript ${glueHash()}` };
 }
 
 export function createTypeStripper(cache: DiskCache, meter: MeterPort): TypeStripper {
-  const text = readGlue();
-  const key = sha256(`${meter.version}\0${sha256(text)}`);
-  const embedded = EMBEDDED.exec(text)?.[1];
-  if (embedded === undefined) throw new Error("@swc/wasm-typescript is not as expected: it holds no module");
-  const metered = cache.readOrMake(`typescript-module-${key}`, () => meter.instrument(Buffer.from(embedded, "base64")));
+  const key = sha256(`${meter.version}\0${glueHash()}`);
+  const metered = cache.readOrMake(`typescript-module-${key}`, () => meter.instrument(embeddedModule()));
   const learning = { cache, kind: "typescript-code", wireHash: key, ...CODE_KEPT };
   const code = new LearningModule(metered, learning);
-  const glue = new Script(text.replace(EMBEDDED, "undefined"), { filename: "wasm-typescript.js" });
+  const glue = installedScript(GLUE_FILE, EMBEDDED);
 
   const attempt = (name: string, source: string, limits: StripLimits, mode: "strip-only" | "transform") => {
     return runGlue(glue, code, meter, limits, (exports) => {
@@ -114,7 +111,7 @@ export function createTypeStripper(cache: DiskCache, meter: MeterPort): TypeStri
 const UNSUPPORTED = "UnsupportedSyntax";
 
 function runGlue(
-  glue: Script,
+  glue: ReturnType<typeof installedScript>,
   code: LearningModule,
   meter: MeterPort,
   limits: StripLimits,
@@ -132,14 +129,14 @@ function runGlue(
     }
   }
   const exports = {};
-  const context = createContext({
+  const globals = {
     module: { exports },
     require: () => ({ TextDecoder, TextEncoder }),
     WebAssembly: { Module: Object, Instance },
-  });
+  };
   try {
     const stripped = withQuickStart(() => {
-      glue.runInContext(context);
+      glue(globals);
       return body(exports as Glue);
     });
     const lines = stripped.map === undefined ? {} : { lines: sourceLines(stripped.map) };
@@ -170,7 +167,7 @@ function messageOf(error: unknown, gauge: Gauge | undefined): string {
         return "error: the source is nested too deeply for the compiler";
     }
   }
-  if (error instanceof RangeError) throw error;
+  if (isHostFailure(error)) throw error;
   const { code, message, snippet, startLine } = (error ?? {}) as Diagnostic;
   const place = typeof startLine === "number" ? ` (line ${startLine})` : "";
   const lines = [`error${place}: ${typeof message === "string" ? message : String(error)}`];
@@ -179,6 +176,12 @@ function messageOf(error: unknown, gauge: Gauge | undefined): string {
   return lines.join("\n");
 }
 
-function readGlue(): string {
-  return readFileSync(createRequire(import.meta.url).resolve("@swc/wasm-typescript"), "utf8");
+function glueHash(): string {
+  return installedHash(GLUE_FILE, () => sha256(installedFile(GLUE_FILE)));
+}
+
+function embeddedModule(): Uint8Array {
+  const embedded = EMBEDDED.exec(installedFile(GLUE_FILE).toString())?.[1];
+  if (embedded === undefined) throw new Error("@swc/wasm-typescript is not as expected: it holds no module");
+  return Buffer.from(embedded, "base64");
 }

@@ -1,6 +1,6 @@
 /** How Java programs are metered. The prices are fitted to HotSpot's times by `bench/java.ts`. */
-import { createHash } from "node:crypto";
 import { COST_TABLE, type CostTable, type MeterOptions } from "../meter/index.ts";
+import { createSha256 } from "../host/index.ts";
 
 /** Part of the judge profile. It goes up whenever the same class files would be translated or run differently. */
 export const JVM_VERSION = 1;
@@ -49,5 +49,5 @@ export const JVM_METER_OPTIONS: MeterOptions = {
 /** What the judge profile records of the translator and the machine. */
 export const JVM_PARTS: Readonly<Record<string, string>> = {
   "jvm.version": String(JVM_VERSION),
-  "jvm.costs": createHash("sha256").update(JSON.stringify(JVM_METER_OPTIONS)).digest("hex").slice(0, 16),
+  "jvm.costs": createSha256().update(JSON.stringify(JVM_METER_OPTIONS)).digest("hex").slice(0, 16),
 };

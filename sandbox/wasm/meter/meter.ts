@@ -1,5 +1,4 @@
 /** Assembles the metered module: every section of the original, with the meter's items appended. */
-import { createHash } from "node:crypto";
 import { FunctionAnalyzer } from "./analysis.ts";
 import { stackNeeds } from "./call-graph.ts";
 import { type CacheCosts, COST_TABLE, type CostTable, FREE_COST_TABLE } from "./cost-table.ts";
@@ -28,6 +27,7 @@ import {
   TypeAdditions,
 } from "./sections.ts";
 import { Writer } from "../binary/writer.ts";
+import { createSha256 } from "../host/index.ts";
 
 /** What the host finds in a metered module's exports, beside the module's own. */
 export const METER_EXPORT = {
@@ -258,7 +258,7 @@ function findAddressTaken(shape: ModuleShape, sections: ReadonlyMap<number, Uint
 
 function priceOf(module: Uint8Array, start: number, end: number, prices: readonly FixedPrice[]): number | undefined {
   if (!prices.some(({ bytes }) => bytes === end - start)) return undefined;
-  const found = createHash("sha256").update(module.subarray(start, end)).digest("hex");
+  const found = createSha256().update(module.subarray(start, end)).digest("hex");
   return prices.find(({ hash }) => hash === found)?.cost;
 }
 

@@ -1,7 +1,4 @@
 /** From Pyodide's files to a prepared runtime: metered modules, the library, and the memory of a started CPython. */
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import type { MeterPort } from "../interpreter/meter-port.ts";
 import { LANGUAGE_RATES } from "../interpreter/options.ts";
@@ -12,12 +9,15 @@ import { type DirectoryNode, FileSystem, readOnlyTree } from "./file-system.ts";
 import { Interpreter } from "./interpreter.ts";
 import { readOwnModules } from "./own-modules.ts";
 import { LIBRARY_DIRECTORY, PRELUDE } from "./prelude.ts";
-import { readLibrary } from "./standard-library.ts";
+import { LIBRARY_ARCHIVE, readLibrary } from "./standard-library.ts";
 import { widenLong } from "./wide-long.ts";
-import { sha256OfParts } from "../sha256.ts";
+import { installedHash, sha256OfParts } from "../sha256.ts";
+import { installedFile } from "../host/index.ts";
 
 /** Raise this whenever a change here affects a snapshot's contents. */
 const SNAPSHOT_VERSION = "3";
+
+const MODULE_FILE = "npm:pyodide/pyodide.asm.wasm";
 
 /** More than a start-up takes by far; a start-up that needs more is broken. */
 const BOOT_FUEL = 1e15;
@@ -62,28 +62,30 @@ export interface PreparedPython {
 
 /** For the judge profile: everything that decides how a Python program runs, beside the meter. */
 export function pythonParts(): Readonly<Record<string, string>> {
-  const { wasm, zip } = readDistribution();
   const { numerator, denominator } = LANGUAGE_RATES.python;
   return {
-    python: `cpython 3.14 (pyodide 314) ${sha256OfParts(...ingredients(wasm, zip))}`,
+    python: `cpython 3.14 (pyodide 314) ${sha256OfParts(...ingredients())}`,
     "python-rate": `${numerator}/${denominator}`,
   };
 }
 
-function ingredients(wasm: Uint8Array, zip: Uint8Array): readonly string[] {
+function ingredients(): readonly string[] {
   const modules = sha256OfParts(...[...readOwnModules()].flat());
-  return [SNAPSHOT_VERSION, sha256OfParts(wasm), sha256OfParts(zip), modules, PRELUDE, ENVIRONMENT.join("\0")];
+  const files = [MODULE_FILE, LIBRARY_ARCHIVE].map((name) =>
+    installedHash(name, () => sha256OfParts(installedFile(name))),
+  );
+  return [SNAPSHOT_VERSION, ...files, modules, PRELUDE, ENVIRONMENT.join("\0")];
 }
 
 export function preparePython(cache: DiskCache, meter: MeterPort): PreparedPython {
-  const { wasm, zip } = readDistribution();
-  const key = sha256OfParts(meter.version, ...ingredients(wasm, zip));
+  const key = sha256OfParts(meter.version, ...ingredients());
   const own = Array.from(
     readOwnModules(),
     ([path, bytes]) => [path, { size: bytes.length, unpack: () => bytes }] as const,
   );
-  const library = readOnlyTree(new Map([...readLibrary(zip), ...own]));
-  const metered = (): Uint8Array => meter.instrument(slim(wasm, { keepExport: isUsed, dropData: false }));
+  const library = readOnlyTree(new Map([...readLibrary(), ...own]));
+  const metered = (): Uint8Array =>
+    meter.instrument(slim(installedFile(MODULE_FILE), { keepExport: isUsed, dropData: false }));
   let bootModule: Uint8Array | undefined;
   const runModule = cache.readOrMake(`python-module-${key}`, () => {
     bootModule = metered();
@@ -140,12 +142,4 @@ function boot(module: WebAssembly.Module, library: DirectoryNode, meter: MeterPo
 
 function isUsed(exported: string): boolean {
   return EXPORTS.has(exported);
-}
-
-function readDistribution(): { readonly wasm: Buffer; readonly zip: Buffer } {
-  const directory = dirname(createRequire(import.meta.url).resolve("pyodide/package.json"));
-  return {
-    wasm: readFileSync(join(directory, "pyodide.asm.wasm")),
-    zip: readFileSync(join(directory, "python_stdlib.zip")),
-  };
 }

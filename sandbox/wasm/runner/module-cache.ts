@@ -1,11 +1,11 @@
 /**
  * Metered and compiled modules by content, so that the tests of one task (and the next task's) share one compilation.
  */
-import { createHash } from "node:crypto";
 import { fixedPrices, NULL_BYTES } from "../clang/index.ts";
 import { meterModule, type MeterOptions } from "../meter/index.ts";
 import { PreparedModule } from "./prepared-module.ts";
 import { safeAccesses } from "./safe-accesses.ts";
+import { createSha256 } from "../host/index.ts";
 
 /** Compiled code takes several times the module's size; these bound it to some hundred MiB. */
 const MODULES_MAX = 32;
@@ -33,7 +33,7 @@ export class ModuleCache {
   get(bytes: Uint8Array, prepays = true): PreparedModule {
     let hash = this.#hashes.get(bytes);
     if (hash === undefined) {
-      hash = createHash("sha256").update(bytes).digest("hex");
+      hash = createSha256().update(bytes).digest("hex");
       this.#hashes.set(bytes, hash);
     }
     if (!prepays) hash += " by iteration";

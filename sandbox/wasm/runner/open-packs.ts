@@ -1,8 +1,9 @@
 /** What one thread has made of language packs: a toolchain or an engine for each. */
-import { openPack, type Pack } from "../../packs/format.ts";
+import type { Pack } from "../../packs/format.ts";
 import { type PackReference, SandboxError } from "../../sandbox.ts";
 import { PACK_LANGUAGE_TABLE } from "../pack-languages.ts";
 import type { PackLanguage } from "./pack-language.ts";
+import { openPack } from "../host/index.ts";
 
 /** Each may hold hundreds of MiB. A contest has one pack for each language. */
 const OPEN_PACKS_MAX = 4;

@@ -10,6 +10,7 @@ import { GuestMemory, PAGE_BYTES, RunMeter, type SystemOptions, WasiSystem } fro
 import type { ProgramEngine, ProgramOf } from "./program-engine.ts";
 import { ModuleCache, programMeterOptions } from "./module-cache.ts";
 import { PreparedModule } from "./prepared-module.ts";
+import { isZero } from "../host/index.ts";
 
 export class WasiEngine implements ProgramEngine<ProgramOf<"wasi">> {
   readonly #modules = new ModuleCache();
@@ -87,8 +88,6 @@ function hitNoLimit(status: RunStatus): boolean {
   return status.type === "exited" || status.type === "trapped";
 }
 
-const ZEROS = Buffer.alloc(PAGE_BYTES);
-
 /** Memory beyond the stack's reservation, and of the stack what was used. */
 function usedBytes(memory: WebAssembly.Memory): number {
   const { buffer } = memory;
@@ -102,7 +101,7 @@ function usedBytes(memory: WebAssembly.Memory): number {
 function usedStackBytes(buffer: ArrayBuffer): number {
   let used = 0;
   for (let end = Math.min(STACK_BYTES, buffer.byteLength); end >= PAGE_BYTES; end -= PAGE_BYTES) {
-    if (Buffer.from(buffer, end - PAGE_BYTES, PAGE_BYTES).equals(ZEROS)) return used;
+    if (isZero(new Uint8Array(buffer, end - PAGE_BYTES, PAGE_BYTES))) return used;
     used += PAGE_BYTES;
   }
   return used;

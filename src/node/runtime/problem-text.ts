@@ -3,10 +3,11 @@ import type { Problem, ProblemLimits } from "../../model/index.ts";
 import type { ProblemView } from "../../api/views/index.ts";
 import { shownFiles } from "../../packages/shown/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
+import { StatementError } from "./statement-error.ts";
 
 const READ_MS_MAX = 5_000;
 
-export type { ProblemView };
+export { type ProblemView, StatementError };
 
 export interface ProblemText {
   readonly id: string;
@@ -21,15 +22,6 @@ export interface ProblemText {
   readonly fileIo?: Problem["fileIo"];
   /** By path inside the package: `statement/problem.en.md`, `data/sample/1.in`, `attachments/kit.zip`. */
   readonly files: readonly { readonly path: string; readonly bytes: Uint8Array }[];
-}
-
-export class StatementError extends Error {
-  override readonly name = "StatementError";
-  readonly code: string;
-  constructor(code: `DIKAST_${string}`, message: string) {
-    super(message);
-    this.code = code;
-  }
 }
 
 /** @throws StatementError unless the problem is open at this node. */

@@ -1,14 +1,11 @@
 /** Runs the user's program in the judge's sandbox without submitting it, on the samples or on custom input. */
-import { readFile } from "node:fs/promises";
-import path from "node:path";
 import type { JudgeTask, RunTask, Sandbox, SourceFile, StressTask, TestReport } from "../../../sandbox/index.ts";
-import { explainRun, questionOf, taskOfTest } from "../../../sandbox/judging/index.ts";
+import { explainRun, questionOf, readPackageFile, taskOfTest } from "../../../sandbox/judging/index.ts";
 import type { ExplainRequest, TestRun, TryProgress, TryResult } from "../../api/views/index.ts";
 import { describeCause } from "../../model/explanation.ts";
 import type { Language, Problem } from "../../model/index.ts";
 import { testsOf } from "../../model/problem.ts";
-import type { ProblemLibrary } from "../runtime/problem-library.ts";
-import { StatementError } from "../runtime/problem-text.ts";
+import { StatementError } from "../runtime/statement-error.ts";
 import { COMPARED_WITHOUT_CHECKER, needsSecretValidator, secretInteractorError } from "./secret-validator.ts";
 
 export interface TestRunRequest {
@@ -27,8 +24,11 @@ export interface TestRunHooks {
   readonly onNews: (news: TryProgress) => void;
 }
 
-export interface TestRunContext {
-  readonly library: Pick<ProblemLibrary, "use" | "latest">;
+export interface TestRunContext<Reference> {
+  readonly library: {
+    latest(problem: string): Reference;
+    use(reference: Reference, signal: AbortSignal): Promise<Opened & { release(): void }>;
+  };
   readonly sandbox: () => Promise<Sandbox>;
   /** The organizer allows neither checked runs nor profiles. */
   readonly checksAreOff?: boolean;
@@ -37,6 +37,8 @@ export interface TestRunContext {
 interface Opened {
   readonly problem: Problem;
   readonly directory: string;
+  /** Reads a file of the package, where `directory` is not on a disk. */
+  readonly read?: (file: string) => Promise<Uint8Array>;
 }
 
 /** The limits of `dikast run` without a problem. */
@@ -44,8 +46,8 @@ const LIMITS = { timeLimitMs: 10_000, memoryLimitMiB: 2_048, outputLimitMiB: 8 }
 const EXPECTED_BYTES_MAX = 64 * 1024;
 
 /** @throws the signal's reason, SandboxError when too many wait already */
-export async function tryProgram(
-  place: TestRunContext,
+export async function tryProgram<Reference>(
+  place: TestRunContext<Reference>,
   request: TestRunRequest,
   hooks: TestRunHooks,
 ): Promise<TryResult> {
@@ -140,7 +142,7 @@ async function runOn(
 ): Promise<TryResult> {
   const runs: TestRun[] = [];
   const isSample = request.input === null;
-  const expected = isSample ? await answersOf(opened.problem, opened.directory) : new Map<string, string>();
+  const expected = isSample ? await answersOf(opened) : new Map<string, string>();
   const result = await sandbox.judge(samplesTask(opened, request), {
     signal,
     isTrial: true,
@@ -179,11 +181,15 @@ function testRunOf(
 }
 
 /** The answers of samples that have only one correct answer. A custom validator may accept others. */
-async function answersOf({ validator, root }: Problem, directory: string): Promise<ReadonlyMap<string, string>> {
+async function answersOf({
+  problem: { validator, root },
+  directory,
+  read,
+}: Opened): Promise<ReadonlyMap<string, string>> {
   if (validator.type !== "default") return new Map();
   const samples = testsOf(root).filter(({ id }) => id.startsWith("sample/"));
   const answers = samples.map(async ({ id, answerFile }): Promise<readonly [string, string]> => {
-    const bytes = await readFile(path.join(directory, ...answerFile.split("/")));
+    const bytes = await (read?.(answerFile) ?? readPackageFile(directory, answerFile));
     return [id, textOf(bytes.subarray(0, EXPECTED_BYTES_MAX))];
   });
   return new Map(await Promise.all(answers));

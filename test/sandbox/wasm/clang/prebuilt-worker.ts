@@ -8,7 +8,7 @@ import { fixedPrices, pricesOf } from "../../../../sandbox/wasm/clang/fixed-pric
 import { openInstallation } from "../../../../sandbox/wasm/clang/installation.ts";
 import { countedVersion } from "../../../../sandbox/wasm/clang/llvm.ts";
 import { prebuiltCalls, prebuiltRuntime } from "../../../../sandbox/wasm/clang/prebuilt.ts";
-import { buildRuntime } from "../../../../sandbox/wasm/clang/toolchain.ts";
+import { buildRuntime } from "../../../../sandbox/wasm/clang/shipping.ts";
 import { DiskCache } from "../../../../sandbox/wasm/interpreter/disk-cache.ts";
 
 const { cacheDirectory } = workerData as { readonly cacheDirectory: string };

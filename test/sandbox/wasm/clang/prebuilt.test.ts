@@ -3,9 +3,9 @@ import { createHash } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { hashOfFile } from "../../../../sandbox/wasm/clang/installation.ts";
-import { packRuntime, prebuiltRuntime } from "../../../../sandbox/wasm/clang/prebuilt.ts";
-import { hasPrebuiltRuntime } from "../../../../sandbox/wasm/clang/toolchain.ts";
+import { hashOfFile } from "../../../../sandbox/wasm/host/node/compiler-files.ts";
+import { prebuiltRuntime } from "../../../../sandbox/wasm/clang/prebuilt.ts";
+import { hasPrebuiltRuntime, packRuntime } from "../../../../sandbox/wasm/clang/shipping.ts";
 import { DiskCache } from "../../../../sandbox/wasm/interpreter/disk-cache.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 

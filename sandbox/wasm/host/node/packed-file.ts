@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { closeSync, existsSync, openSync, readFileSync, readSync } from "node:fs";
 import path from "node:path";
 import { zstdDecompressSync } from "node:zlib";
-import type { DiskCache } from "../interpreter/disk-cache.ts";
+import type { Cache } from "../host.ts";
 
 export interface PackedHeader {
   /** SHA-256 of the unpacked file. */
@@ -27,7 +27,7 @@ const UNPACKED_BYTES_MAX = 256 * 1024 * 1024;
 
 /** The packed form of the file `name`. Undefined in a checkout, which ships none. */
 export function packedFile(name: string): string | undefined {
-  const file = path.join(import.meta.dirname, "prebuilt", `${name}.packed`);
+  const file = path.join(import.meta.dirname, "..", "..", "clang", "prebuilt", `${name}.packed`);
   return existsSync(file) ? file : undefined;
 }
 
@@ -66,7 +66,7 @@ export function unpackFile(file: string): Buffer {
 }
 
 /** Like `unpackFile`, but keeps the result, because reading it is several times as fast as unpacking it. */
-export function unpackCached(file: string, cache: DiskCache): Buffer {
+export function unpackCached(file: string, cache: Cache): Buffer {
   const key = `unpacked-${path.basename(file)}-${packedHeader(file).sha256.slice(0, 32)}`;
   const { buffer, byteOffset, length } = cache.readOrMakeQuickly(key, () => unpackFile(file));
   return Buffer.from(buffer, byteOffset, length);

@@ -1,0 +1,46 @@
+/** What Node and its V8 offer beyond the language. */
+import { createHash } from "node:crypto";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
+import type { Host } from "../host.ts";
+
+export const createSha256: Host["createSha256"] = () => createHash("sha256");
+
+const ZEROS = /* @__PURE__ */ Buffer.alloc(65_536);
+
+export const isZero: Host["isZero"] = (bytes) => {
+  for (let at = 0; at < bytes.length; at += ZEROS.length) {
+    const end = Math.min(bytes.length, at + ZEROS.length);
+    if (ZEROS.compare(bytes, at, end, 0, end - at) !== 0) return false;
+  }
+  return true;
+};
+
+export const later: Host["later"] = (work, delayMs) => {
+  if (delayMs === undefined) setImmediate(work);
+  else setTimeout(work, delayMs).unref();
+};
+
+export const setEngineFlag: Host["setEngineFlag"] = (flag) => setFlagsFromString(flag);
+export const engineFlags: Host["engineFlags"] = () => process.execArgv;
+export const engineIdentity: Host["engineIdentity"] = () => [process.versions.v8, process.arch, process.platform];
+export const residentBytes: Host["residentBytes"] = () => process.memoryUsage.rss();
+
+export const exposeCollector: Host["exposeCollector"] = () => {
+  setFlagsFromString("--expose-gc");
+  return runInNewContext("gc") as () => void;
+};
+
+/** The syntax is enabled only for the call. */
+export const callEngineInternal: Host["callEngineInternal"] = (name, ...args) => {
+  const parameters = args.map((_, i) => `a${i}`).join();
+  try {
+    setFlagsFromString("--allow-natives-syntax");
+    // oxlint-disable-next-line typescript/no-implied-eval -- one of four constants, which no other syntax reaches
+    return (new Function(parameters, `return %${name}(${parameters})`) as (...args: unknown[]) => unknown)(...args);
+  } catch {
+    return undefined;
+  } finally {
+    setFlagsFromString("--no-allow-natives-syntax");
+  }
+};
