@@ -17,27 +17,20 @@ import { section } from "../store/index.ts";
 import { laneOf } from "./message-priority.ts";
 import type { Logger } from "./logging.ts";
 import { judgeWith } from "./judging.ts";
-import { Authority, type AuthorityReply, speaksForContest } from "./authority.ts";
+import type { Authority, AuthorityReply } from "./authority.ts";
 import { NetworkWatch } from "./network-watch.ts";
 import { inviteAddresses } from "../organizer/addresses.ts";
 import type { Practice } from "../practice/index.ts";
 import { practiceOn } from "./practice.ts";
-import { Organizing } from "./organizing.ts";
+import { organizerServices } from "./organizer-services.ts";
+import type { Organizing } from "./organizing.ts";
 import { type NodeMachine } from "../../core/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import type { ProblemView } from "./problem-text.ts";
 import { ContestPacks } from "./contest-packs.ts";
 import { ContestProblems, type ReleasedKey, type ReplacedNotice } from "./contest-problems.ts";
 import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
-import {
-  type Check,
-  DiskWatch,
-  inviteCheck,
-  reachCheck,
-  reachOf,
-  type Readiness,
-  runtimeCheck,
-} from "../readiness/index.ts";
+import { type Check, DiskWatch, inviteCheck, reachCheck, type Readiness } from "../readiness/index.ts";
 import { checkReadiness } from "./diagnostics.ts";
 import type { NodeCounters, NodeNotice, NodeOptions, NoticeListener } from "./options.ts";
 import { NoticeHub } from "./notice-hub.ts";
@@ -45,7 +38,7 @@ import { StoredResults } from "./stored-results.ts";
 import { type StoredContest, storedContest } from "./stored-contest.ts";
 import { ProblemAccess, type TestsWanted, type TestsWork } from "./problem-access.ts";
 import type { Settings } from "../config/index.ts";
-import { Tracing } from "../tracing/index.ts";
+import type { Tracing } from "../tracing/index.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
 
@@ -152,62 +145,13 @@ export class RunningNode {
         this.emit({ type: "disk-changed", level, text } as NodeNotice);
       },
     });
-    this.organizing = new Organizing({
-      contest: options.contest,
-      machine,
-      network,
-      store: section(options.store, "desk/"),
-      name: options.settings.name,
-      problems: () => this.problems(),
-      files: this.archived.files,
-      onNotesChanged: () => this.emit({ type: "desk-changed" }),
-      dataDirectory,
-      command: async (command) => await this.#ask(command),
-      onError: (error) => this.#logger.warn({ err: error }, "the roster could not be published"),
-    });
+    const parts = { machine, network, signer, slots, sageConfig, problems: this.#problems, files: this.archived.files };
+    const emit = (notice: NodeNotice): void => this.emit(notice);
+    const services = organizerServices(options, { ...parts, driver: this.#driver, disk: this.#disk, emit });
+    this.organizing = services.organizing;
+    this.tracing = services.tracing;
+    this.#authority = services.authority;
     this.subscribe((notice) => this.organizing.roster.onNotice(notice));
-    this.tracing = new Tracing({
-      contest: options.contest,
-      machine,
-      network,
-      isOrganizer: (node) => speaksForContest(machine, node),
-    });
-    this.#authority = new Authority(
-      {
-        contest: options.contest,
-        signer,
-        machine,
-        host: network.host,
-        dataDirectory: options.settings.dataDirectory,
-        logger: options.logger,
-        addressesOf: (node) => network.peers().find(({ id }) => id === node)?.addresses ?? [],
-        ownAddresses: () => network.addresses(),
-        command: async (body) => await this.#ask(body),
-        deliver: (message) => this.#driver.onMessage(network.id, message),
-        sageConfig,
-        hasBundles: async () => await this.#problems.hasBundles(),
-        desk: this.organizing.desk,
-        condition: () => ({
-          disk: this.#disk.level,
-          isShortOfMemory: runtimeCheck(slots).state === "warn",
-          reach: reachOf(network.reach(), machine.sage()?.holdsSeat === true),
-        }),
-        onAttached: () => {
-          void network.serveOthers().catch(() => undefined);
-          this.#problems.keepOpenBundles(0);
-          this.#problems.unlock();
-        },
-      },
-      options.organized,
-    );
-  }
-
-  /** Resolves with the final reply. */
-  async #ask<Reply>(body: { readonly type: string }): Promise<Reply> {
-    const { promise, resolve, reject } = Promise.withResolvers<Reply>();
-    if (this.#driver.command(body, (reply, isFinal) => void (isFinal && resolve(reply as Reply))) === undefined)
-      reject(new Error("the node has too many commands in progress"));
-    return await promise;
   }
 
   /** Answers the network's requests to this node as a sage. */

@@ -1,0 +1,79 @@
+/** Connects the services for organizers to a node. Any node may become a sage, so all nodes have them. */
+import type { SageConfig } from "../../../sage/index.ts";
+import type { NodeMachine } from "../../core/index.ts";
+import type { Signer } from "../../model/index.ts";
+import type { Driver } from "../driver/index.ts";
+import type { Libp2pNetwork } from "../network/index.ts";
+import type { OrganizedContest } from "../organizer/index.ts";
+import { type DiskWatch, reachOf, runtimeCheck } from "../readiness/index.ts";
+import { section } from "../store/index.ts";
+import { Tracing } from "../tracing/index.ts";
+import { Authority, speaksForContest } from "./authority.ts";
+import type { ContestProblems } from "./contest-problems.ts";
+import type { NodeNotice, NodeOptions } from "./options.ts";
+import { Organizing } from "./organizing.ts";
+import type { StoredContest } from "./stored-contest.ts";
+
+interface NodeParts {
+  readonly machine: NodeMachine;
+  readonly network: Libp2pNetwork;
+  readonly driver: Driver;
+  readonly signer: Signer;
+  readonly slots: number;
+  readonly problems: ContestProblems;
+  readonly files: StoredContest["files"];
+  readonly disk: DiskWatch;
+  readonly sageConfig: (organized: OrganizedContest) => SageConfig;
+  readonly emit: (notice: NodeNotice) => void;
+}
+
+export function organizerServices(
+  { contest, settings: { dataDirectory, name }, store, logger, organized }: NodeOptions,
+  { machine, network, driver, signer, slots, problems, files, disk, sageConfig, emit }: NodeParts,
+): { readonly organizing: Organizing; readonly tracing: Tracing; readonly authority: Authority } {
+  /** Resolves with the final reply. */
+  const command = async <Reply>(body: { readonly type: string }): Promise<Reply> => {
+    const { promise, resolve, reject } = Promise.withResolvers<Reply>();
+    if (driver.command(body, (reply, isFinal) => void (isFinal && resolve(reply as Reply))) === undefined)
+      reject(new Error("the node has too many commands in progress"));
+    return await promise;
+  };
+  const shared = { contest, machine, dataDirectory, command };
+  const organizing = new Organizing({
+    ...shared,
+    network,
+    store: section(store, "desk/"),
+    name,
+    problems: () => problems.views(),
+    files,
+    onNotesChanged: () => emit({ type: "desk-changed" }),
+    onError: (error) => logger.warn({ err: error }, "the roster could not be published"),
+  });
+  const tracing = new Tracing({ contest, machine, network, isOrganizer: (node) => speaksForContest(machine, node) });
+  const authority = new Authority(
+    {
+      ...shared,
+      signer,
+      host: network.host,
+      logger,
+      addressesOf: (node) => network.peers().find(({ id }) => id === node)?.addresses ?? [],
+      ownAddresses: () => network.addresses(),
+      deliver: (message) => driver.onMessage(network.id, message),
+      sageConfig,
+      hasBundles: async () => await problems.hasBundles(),
+      desk: organizing.desk,
+      condition: () => ({
+        disk: disk.level,
+        isShortOfMemory: runtimeCheck(slots).state === "warn",
+        reach: reachOf(network.reach(), machine.sage()?.holdsSeat === true),
+      }),
+      onAttached: () => {
+        void network.serveOthers().catch(() => undefined);
+        problems.keepOpenBundles(0);
+        problems.unlock();
+      },
+    },
+    organized,
+  );
+  return { organizing, tracing, authority };
+}
