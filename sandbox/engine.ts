@@ -4,8 +4,8 @@
  */
 import type { Cause, SourceLine, StackFrame } from "../src/model/explanation.ts";
 import type { Language } from "../src/model/language.ts";
-import type { FileIo } from "../src/model/problem.ts";
-import type { Build, SourceFile } from "./sandbox.ts";
+import type { Communication, FileIo } from "../src/model/problem.ts";
+import type { Build, SourceFile, Turn } from "./sandbox.ts";
 
 /** A compiled submission, validator or interactor; plain data, so that it can cross a process border and be cached by hash. */
 export type Program =
@@ -127,6 +127,30 @@ export interface InteractionOutcome {
   readonly endedFirst: "submission" | "interactor";
 }
 
+export interface ProgramRun {
+  readonly program: Program;
+  readonly input: RunInput;
+  readonly limits: RunLimits;
+}
+
+/** The runner adds the arguments that name the pipes and the instance. The submission's cost limit is for the sum. */
+export interface CommunicationRun {
+  readonly rules: Communication;
+  readonly manager: ProgramRun;
+  readonly submission: ProgramRun;
+  /** How many bytes of the conversation to record. */
+  readonly transcriptBytesMax: number;
+}
+
+export interface CommunicationOutcome {
+  /** Undefined if it was stopped, because an instance had failed or the time was up. */
+  readonly manager: ValidatorOutcome | undefined;
+  /** Those that were started, in order. One that was stopped because the result was known counts as exited with 0. */
+  readonly instances: readonly RunOutcome[];
+  /** What the manager wrote and read. */
+  readonly transcript: readonly Turn[];
+}
+
 /**
  * Runs programs, one at a time, each in a fresh instance; nothing of a run is left for the next one. The judge
  * (`sandbox/judging`) is written against this interface and runs in the same thread as the runner, so that a test
@@ -148,4 +172,6 @@ export interface Runner {
     onSaid?: (from: "judge" | "submission", bytes: Uint8Array) => void,
     submissionInput?: RunInput,
   ): Promise<InteractionOutcome>;
+  /** Runs a manager with instances of a submission. A runner without it cannot judge communication tasks. */
+  communicate?(run: CommunicationRun): Promise<CommunicationOutcome>;
 }

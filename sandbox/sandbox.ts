@@ -35,6 +35,8 @@ export interface JudgeTask {
    * is AC when the program ended well.
    */
   readonly ownInput?: Uint8Array;
+  /** With `ownInput`: the submission is the model solution, and the report has the test's answer. */
+  readonly makesAnswer?: true;
   /** A package is verified, not a contestant judged: every test runs, and reports of all of them tell what the validator told judges. */
   readonly verifies?: true;
   /** For `explainRun`. The result of such a task is not the submission's. */
@@ -52,6 +54,8 @@ export interface JudgeProgress {
 export interface Turn {
   readonly from: "judge" | "submission";
   readonly bytes: Uint8Array;
+  /** In a communication task with several instances: which one, from 0. */
+  readonly instance?: number;
 }
 
 /** What a submission did on one test; never part of a result. Texts are the beginnings. */
@@ -75,6 +79,8 @@ export interface TestReport {
   readonly explanation?: Explanation;
   /** In words for judges; of tasks that verify a package only. */
   readonly judgeMessage?: string;
+  /** Only tasks with `makesAnswer` have it. It is not cut. */
+  readonly answer?: Uint8Array;
 }
 
 /** A language pack on this machine's disk. */

@@ -10,10 +10,9 @@ export function packLanguagesOf(profile: JudgeProfile): readonly Language[] {
 }
 
 /** The languages of the programs with which a problem judges. */
-export function programLanguagesOf({ validator, grader }: Problem): readonly Language[] {
-  return [...("program" in validator ? [validator.program] : []), ...(grader ? [grader] : [])].map(
-    ({ language }) => language,
-  );
+export function programLanguagesOf({ validator, grader, communication }: Problem): readonly Language[] {
+  const programs = ["program" in validator ? validator.program : undefined, grader, communication?.checker];
+  return programs.flatMap((program) => program?.language ?? []);
 }
 
 /** The languages of all programs that a run needs. */

@@ -208,7 +208,9 @@ async function showTests(api: ApiClient, submission: string, { json, test: named
   section(`input of ${detail.test}`, detail.input);
   section(
     "dialogue",
-    detail.turns?.map(({ from, text }) => `${from === "judge" ? "<" : ">"} ${text.trimEnd()}`).join("\n") ?? "",
+    detail.turns
+      ?.map(({ from, text, instance = "" }) => `${instance}${from === "judge" ? "<" : ">"} ${text.trimEnd()}`)
+      .join("\n") ?? "",
   );
   section("output", detail.output || "(empty)");
   section("expected", detail.expected);

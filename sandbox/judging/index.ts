@@ -7,6 +7,7 @@
  * ```
  */
 export { type Comparison, type ComparisonRules, compareOutput, parseComparisonRules } from "./default-validator.ts";
+export { readManagerReport } from "./communication.ts";
 export { type DigestFields, JUDGING_VERSION, resultDigest } from "./digest.ts";
 export { type JudgeEngine, JudgeError } from "./engine.ts";
 export { readPackageFile } from "./files.ts";

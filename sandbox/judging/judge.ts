@@ -96,6 +96,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
           fileIo: problem.fileIo,
           recorder,
           ownInput: task.ownInput,
+          makesAnswer: task.makesAnswer === true,
         },
         validator,
         engine,

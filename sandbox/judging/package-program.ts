@@ -8,7 +8,7 @@ import { readPackageFile } from "./files.ts";
 
 /** @throws JudgeError if it does not compile. */
 export async function compilePackageProgram(
-  role: "validator" | "grader",
+  role: "validator" | "grader" | "manager",
   { language, files }: PackageProgram,
   problem: Problem,
   packageDirectory: string,

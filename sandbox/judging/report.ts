@@ -14,7 +14,7 @@ const TURNS_MAX = 1_000;
 /** Records a test as it runs. For a multi-pass test it keeps the last pass. */
 export class TestRecorder {
   #outcome: RunOutcome | undefined;
-  #turns: { from: Turn["from"]; parts: Uint8Array[] }[] = [];
+  #turns: (Omit<Turn, "bytes"> & { parts: Uint8Array[] })[] = [];
   #turnBytes = 0;
   #isCut = false;
   readonly #explain: (outcome: RunOutcome) => Explanation | undefined;
@@ -28,7 +28,7 @@ export class TestRecorder {
   }
 
   /** What one side of a conversation said, as the submission reads and writes it. */
-  readonly said = (from: Turn["from"], bytes: Uint8Array): void => {
+  readonly said = (from: Turn["from"], bytes: Uint8Array, instance?: number): void => {
     if (bytes.length === 0) return;
     const last = this.#turns.at(-1);
     const isFull = this.#turnBytes + bytes.length > SHOWN_BYTES_MAX || this.#turns.length >= TURNS_MAX;
@@ -39,13 +39,13 @@ export class TestRecorder {
     this.#turnBytes += bytes.length;
     // The buffer is the program's own memory.
     const said = Uint8Array.from(bytes);
-    if (last?.from === from) last.parts.push(said);
-    else this.#turns.push({ from, parts: [said] });
+    if (last?.from === from && last.instance === instance) last.parts.push(said);
+    else this.#turns.push({ from, parts: [said], ...(instance === undefined ? {} : { instance }) });
   };
 
   reportOf(
     test: TestCase,
-    { verdict, cost, memoryBytes, remark, mismatch }: TestOutcome,
+    { verdict, cost, memoryBytes, remark, mismatch, answer }: TestOutcome,
     isInteractive: boolean,
   ): TestReport {
     const { status, stdout = NOTHING, stderr = NOTHING } = this.#outcome ?? {};
@@ -60,11 +60,12 @@ export class TestRecorder {
       stderr: Uint8Array.from(stderr.subarray(0, SHOWN_BYTES_MAX)),
       isCut: this.#isCut || stdout.length > SHOWN_BYTES_MAX || stderr.length > SHOWN_BYTES_MAX,
       turns: isInteractive
-        ? this.#turns.map(({ from, parts }) => ({ from, bytes: new Uint8Array(Buffer.concat(parts)) }))
+        ? this.#turns.map(({ parts, ...turn }) => ({ ...turn, bytes: new Uint8Array(Buffer.concat(parts)) }))
         : null,
       remark,
       ...(mismatch && { mismatch }),
       ...(explanation && { explanation }),
+      ...(answer && { answer }),
     };
   }
 }
@@ -84,4 +85,6 @@ export interface TestOutcome {
   /** For contestants: the validator's message to the team, or how the program ended. */
   readonly remark: string;
   readonly mismatch?: CheckerMessage;
+  /** If the run was to make the test's answer. */
+  readonly answer?: Uint8Array;
 }

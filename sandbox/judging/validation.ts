@@ -1,6 +1,13 @@
 /** Custom validators and interactors: how they are called, and what their exit code and files mean. */
 import { describeCause } from "../../src/model/explanation.ts";
-import type { FileIo, OutputValidator, PackageProgram, Problem, TestCase } from "../../src/model/problem.ts";
+import type {
+  Communication,
+  FileIo,
+  OutputValidator,
+  PackageProgram,
+  Problem,
+  TestCase,
+} from "../../src/model/problem.ts";
 import { markedToUtf8 } from "../../src/model/text.ts";
 import type { Verdict } from "../../src/model/verdict.ts";
 import type {
@@ -12,6 +19,7 @@ import type {
   RunStatus,
   ValidatorOutcome,
 } from "../engine.ts";
+import { managerInput, managerLimits, runCommunication } from "./communication.ts";
 import { compareOutput, parseComparisonRules } from "./default-validator.ts";
 import { type JudgeEngine, JudgeError } from "./engine.ts";
 import { causeOfStatus } from "./explanation.ts";
@@ -26,6 +34,11 @@ const ANSWER_PATH = "/judge/test.ans";
 const FEEDBACK_DIRECTORY = "/feedback/";
 /** What a multi-pass validator writes to have the submission run once more. */
 const NEXT_PASS = `${FEEDBACK_DIRECTORY}nextpass.in`;
+/** If an interactor leaves this beside `nextpass.in`, the next pass runs on that input without a conversation. */
+const PLAIN_PASS = `${FEEDBACK_DIRECTORY}nextpass.plain`;
+/** This file exists while the model solution makes an answer. An interactor may then write `ANSWER_MADE`. */
+const ANSWER_WANTED = "/judge/make-answer";
+const ANSWER_MADE = `${FEEDBACK_DIRECTORY}answer.txt`;
 /**
  * Where a submission runs, by how it was built. A container keeps its files from one test to the next, so it gets none.
  */
@@ -49,6 +62,12 @@ export interface PreparedValidator {
   /** How arguments are passed on to it. */
   readonly call?: PackageProgram["call"];
   readonly limits: RunLimits | undefined;
+  /** Present in a communication task, whose manager is `program`. */
+  readonly communication?: {
+    readonly rules: Communication;
+    readonly problem: Problem;
+    readonly checker?: PreparedValidator;
+  };
 }
 
 /** @throws JudgeError if the package's validator is missing or does not compile. */
@@ -61,6 +80,17 @@ export async function prepareValidator(
   const { validator } = problem;
   if (validator.type === "default") return { type: "default", program: undefined, limits: undefined };
   if (validator.type === "missing") throw new JudgeError(validator.reason);
+  if (problem.communication !== undefined) {
+    const { communication: rules, ...rest } = problem;
+    const checked = rules.checker && { ...rest, validator: { type: "custom", program: rules.checker } as const };
+    const checker = checked && (await prepareValidator(checked, packageDirectory, engine, signal));
+    return {
+      type: validator.type,
+      program: await compilePackageProgram("manager", validator.program, problem, packageDirectory, engine, signal),
+      limits: managerLimits(problem, validator.program, engine),
+      communication: { rules, problem, ...(checker && { checker }) },
+    };
+  }
   return {
     type: validator.type,
     program: await compilePackageProgram("validator", validator.program, problem, packageDirectory, engine, signal),
@@ -83,6 +113,8 @@ export interface TestRun {
   /** A custom input that replaces the test's files. Without `ownAnswer`, any output is accepted. */
   readonly ownInput?: Uint8Array | undefined;
   readonly ownAnswer?: Uint8Array;
+  /** With `ownInput`: the outcome has the answer that this submission gives. */
+  readonly makesAnswer?: boolean;
 }
 
 /** What the validator left behind: its feedback directory, by path. */
@@ -124,7 +156,9 @@ async function runPass(
 ): Promise<PassOutcome> {
   const { test, packageDirectory } = run;
   const submissionInput = { args: test.args ?? [], stdin: input, ...(await submissionFiles(run)) };
-  if (validator.type === "interactive") {
+  if (validator.communication !== undefined)
+    return { ...(await runManaged(run, submissionInput, validator, validator.communication, engine)), feedback: {} };
+  if (validator.type === "interactive" && !(PLAIN_PASS in feedbackBefore)) {
     const answer =
       run.ownInput === undefined ? markedToUtf8(await readPackageFile(packageDirectory, test.answerFile)) : NOTHING;
     const { program, limits } = required(validator);
@@ -143,16 +177,21 @@ async function runPass(
       { ...submissionInput, stdin: NOTHING },
     );
     recorder?.ran(outcome.submission);
-    return { ...judgeInteraction(outcome), feedback: outcome.interactor.writtenFiles };
+    const { writtenFiles } = outcome.interactor;
+    const made = run.makesAnswer === true ? { answer: writtenFiles[ANSWER_MADE] ?? NOTHING } : {};
+    return { ...judgeInteraction(outcome), ...made, feedback: writtenFiles };
   }
   const files = run.fileIo === undefined ? {} : { fileIo: run.fileIo };
   const outcome = await engine.runner.run(run.submission, { ...submissionInput, ...files }, run.limits);
   run.recorder?.ran(outcome);
   const failed = statusVerdict(outcome.status);
   if (failed !== undefined) return { ...stopped(outcome, failed), feedback: {} };
-  if (run.ownInput !== undefined && run.ownAnswer === undefined)
-    return { ...measured(outcome, ENDED_WELL), feedback: {} };
-  const answer = run.ownAnswer ?? markedToUtf8(await readPackageFile(packageDirectory, test.answerFile));
+  const made = run.makesAnswer === true ? { answer: outcome.stdout } : {};
+  // The answer to a multi-pass test is the output of its last pass, to which only the validator leads.
+  const given = run.makesAnswer === true && run.passesMax > 1 ? outcome.stdout : run.ownAnswer;
+  if (run.ownInput !== undefined && given === undefined)
+    return { ...measured(outcome, ENDED_WELL), ...made, feedback: {} };
+  const answer = given ?? markedToUtf8(await readPackageFile(packageDirectory, test.answerFile));
   if (validator.type === "default") return { ...judgeByComparison(outcome, answer, test), feedback: {} };
   const { program, limits } = required(validator);
   const callInput = {
@@ -161,7 +200,30 @@ async function runPass(
   };
   const validated = await engine.runner.run(program, callInput, limits);
   const judged = judgeValidator(validated);
-  return { ...measured(outcome, judged), feedback: validated.writtenFiles };
+  return { ...measured(outcome, judged), ...made, feedback: validated.writtenFiles };
+}
+
+/** A test of a communication task. `input.stdin` is the test's input, which only the manager sees. */
+async function runManaged(
+  run: TestRun,
+  input: RunInput,
+  validator: PreparedValidator,
+  { checker, ...task }: NonNullable<PreparedValidator["communication"]>,
+  engine: JudgeEngine,
+): Promise<TestOutcome> {
+  const { test, recorder } = run;
+  const managing = required(validator);
+  const manager = { ...managing, input: managerInput(input.stdin, WORKING_DIRECTORIES[managing.program.type]) };
+  const submission = { program: run.submission, input: { ...input, stdin: NOTHING }, limits: run.limits };
+  const { outcome, judged, output } = await runCommunication({ ...task, manager, submission, test, recorder }, engine);
+  const failed = statusVerdict(outcome.status);
+  if (failed !== undefined) return stopped(outcome, failed);
+  if (checker === undefined || run.ownInput !== undefined)
+    return { ...measured(outcome, judged ?? ENDED_WELL), ...(run.makesAnswer === true ? { answer: output } : {}) };
+  const answer = markedToUtf8(await readPackageFile(run.packageDirectory, test.answerFile));
+  const { program, limits } = required(checker);
+  const checked = await engine.runner.run(program, validatorInput(run, checker, input.stdin, answer, output), limits);
+  return measured(outcome, judgeValidator(checked));
 }
 
 /** Files of the test by their paths in the submission's working directory. */
@@ -218,7 +280,7 @@ function judgeByComparison(outcome: RunOutcome, answer: Uint8Array, test: TestCa
 }
 
 function validatorInput(
-  { test }: TestRun,
+  { test, makesAnswer }: TestRun,
   { call }: PreparedValidator,
   input: Uint8Array,
   answer: Uint8Array,
@@ -227,7 +289,11 @@ function validatorInput(
   return {
     args: calledWith([INPUT_PATH, ANSWER_PATH, FEEDBACK_DIRECTORY, ...test.validatorArgs], call),
     stdin,
-    files: { [INPUT_PATH]: input, [ANSWER_PATH]: answer },
+    files: {
+      [INPUT_PATH]: input,
+      [ANSWER_PATH]: answer,
+      ...(makesAnswer === true ? { [ANSWER_WANTED]: NOTHING } : {}),
+    },
     writableDirectory: FEEDBACK_DIRECTORY,
   };
 }

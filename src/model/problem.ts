@@ -41,6 +41,27 @@ export type OutputValidator =
   /** The package needs a program that it does not have (or that no sandbox can build): every verdict is JE. */
   | { readonly type: "missing"; readonly reason: string };
 
+/** A task-maker controller may start this many by default. */
+export const INSTANCES_MAX = 200;
+
+/**
+ * A communication task as in CMS. The problem's interactive validator is then the manager, which talks to separate
+ * instances of the submission. Their times add up, and the memory limit applies to each.
+ */
+export interface Communication {
+  /** With a controller, the most that it may start. */
+  readonly instances: number;
+  /**
+   * `standard`: instances use standard input and output. `pipes`: they get the names of two pipes as arguments.
+   * `controller`: as `standard`, but the manager follows task-maker's protocol and starts the instances itself.
+   */
+  readonly io: "standard" | "pipes" | "controller";
+  /** The reported memory is the largest instance's instead of the sum. */
+  readonly isSequential?: true;
+  /** If present, the manager's output is not a score, and this output validator judges it. */
+  readonly checker?: PackageProgram;
+}
+
 export interface TestCase {
   /** Path inside `data/` without extension, `/`-separated: `sample/1`, `secret/subtask1/03`. */
   readonly id: string;
@@ -146,6 +167,7 @@ export interface Problem {
   readonly validator: OutputValidator;
   /** In the contestants' copy at a secret level: `validator` only stands in for the real checker or interactor. */
   readonly hasSecretValidator?: true;
+  readonly communication?: Communication;
   /** Multi-pass problems only: how often a submission runs on one test at most, each time on what the validator wrote. */
   readonly passesMax?: number;
   /** Whether the validator's `score.txt` counts: never, must be there for an accepted test, or counts where it is there. */

@@ -3,6 +3,7 @@ import { basename } from "node:path";
 import { isLanguage, type Language, languageNamed } from "../model/language.ts";
 import type { Problem, TestGroup } from "../model/problem.ts";
 import { YAML_BYTES_MAX } from "./bounds.ts";
+import { withManager } from "./communication.ts";
 import { type Fail, PackageError, type Warning } from "./errors.ts";
 import { importAdvice } from "./import/formats.ts";
 import { secondsToMs, TIME_LIMIT_DEFAULT_MS, TIME_LIMIT_MS_MAX } from "./limits.ts";
@@ -70,7 +71,12 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
       file: "problem.yaml",
       message: `the time limit of ${yaml.read.timeMs / 1000} s is not a multiple of the time_resolution, ${resolutionMs / 1000} s`,
     });
-  const validator = await findValidator(tree, yaml, warn);
+  const { validator, communication } = withManager(
+    tree,
+    yaml.communication,
+    await findValidator(tree, yaml, warn),
+    warn,
+  );
   for (const key of SPECIAL_KEYS.filter((each) => ini.has(each) && validator.type === "default"))
     warn({
       file: INI,
@@ -87,6 +93,7 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
     type: yaml.scoring ? "scoring" : "pass-fail",
     limits: { timeMs: stated ?? TIME_LIMIT_DEFAULT_MS, ...yaml.read.limits },
     validator,
+    ...(communication && { communication }),
     ...(yaml.multiPass ? { passesMax: yaml.read.passesMax } : {}),
     validatorScore: yaml.validatorScore,
     root,

@@ -1,6 +1,8 @@
 /** Reads `problem.yaml` in the legacy and the newer formats into one shape. */
 import { CONSTANT_NAME, type Constants } from "../model/constants.ts";
 import { languageNamed } from "../model/language.ts";
+import type { Communication } from "../model/problem.ts";
+import { readCommunication } from "./communication.ts";
 import type { Fail, Warn } from "./errors.ts";
 import { JUDGING_KEYS, type JudgingSettings, readJudgingSettings } from "./judging-settings.ts";
 import { LEGACY_LIMIT_KEYS, MODERN_LIMIT_KEYS, OLD_MULTIPLIERS, readLimits, type ReadLimits } from "./limits.ts";
@@ -40,6 +42,7 @@ export interface ProblemYaml {
 /** Keys that dikast adds to every version of the format. */
 interface Extensions {
   readonly judging: JudgingSettings;
+  readonly communication: Communication | undefined;
   /** The file name that a submission gets, so that the grader of its language can import or include it. */
   readonly submissionNames: ReadonlyMap<string, string>;
 }
@@ -79,7 +82,7 @@ const MODERN_KEYS = [
 ];
 /** Drafts of the newer format still had these. */
 const DRAFT_KEYS = [...MODERN_KEYS, "author", "source_url", "validation", "validator_flags", "grading"];
-const TYPES = ["pass-fail", "scoring", "multi-pass", "interactive", "submit-answer"] as const;
+const TYPES = ["pass-fail", "scoring", "multi-pass", "interactive", "submit-answer", "communication"] as const;
 
 const KEYS: Readonly<Record<PackageFormat, readonly string[]>> = {
   legacy: LEGACY_KEYS,
@@ -93,7 +96,7 @@ export function readProblemYaml(text: string, fail: Fail, warn: Warn): ProblemYa
     warn({ file: "problem.yaml", message: "is empty, so every setting has its default; was it saved?" });
   const format = formatOf(map);
   const legacy = format === "legacy";
-  for (const unknown of map.unknown([...KEYS[format], ...JUDGING_KEYS, "submission_names"])) {
+  for (const unknown of map.unknown([...KEYS[format], ...JUDGING_KEYS, "submission_names", "communication"])) {
     warn({ ...unknown.position, message: unknown.message });
   }
   const limitsMap = map.get("limits")?.map();
@@ -106,6 +109,7 @@ export function readProblemYaml(text: string, fail: Fail, warn: Warn): ProblemYa
   const read = readLimits(limitsMap, format, warn);
   return {
     ...(legacy ? readLegacy : readModern)(map, format, read),
+    communication: readCommunication(map, legacy ? [] : typesOf(map), warn),
     judging: readJudgingSettings(map, warn),
     submissionNames: readSubmissionNames(map.get("submission_names")),
   };
@@ -172,8 +176,7 @@ function readLegacy(map: YamlMap, format: PackageFormat, read: ReadLimits): Prob
 
 function readModern(map: YamlMap, format: PackageFormat, read: ReadLimits): ProblemYaml {
   const type = map.get("type");
-  const items = type === undefined ? [] : type.isList ? type.list() : [type];
-  const types = items.flatMap(readTypes);
+  const types = typesOf(map);
   if (types.includes("pass-fail") && types.includes("scoring"))
     type?.fail('"pass-fail" and "scoring" exclude each other');
   const draft = readDraftValidation(map.get("validation"));
@@ -205,6 +208,11 @@ function readModern(map: YamlMap, format: PackageFormat, read: ReadLimits): Prob
     fileWriting: map.get("allow_file_writing")?.boolean() === true,
     oldGrading: undefined,
   };
+}
+
+function typesOf(map: YamlMap): readonly (typeof TYPES)[number][] {
+  const type = map.get("type");
+  return (type === undefined ? [] : type.isList ? type.list() : [type]).flatMap(readTypes);
 }
 
 /** The format's own examples write several types into one string: `pass-fail interactive`. */

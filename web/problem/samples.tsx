@@ -64,6 +64,8 @@ interface Turn {
   readonly text: string;
   /** The pass of a multi-pass problem, counted from 1. */
   readonly pass?: number;
+  /** The instance of the program in a communication task, counted from 0. */
+  readonly instance?: number;
 }
 
 /** Judge and program as a conversation. */
@@ -71,9 +73,12 @@ export function Turns({ turns }: { readonly turns: readonly Turn[] }) {
   const words = t().problems;
   return (
     <ol class="turns">
-      {turns.map(({ from, text, pass = 1 }, index) => (
+      {turns.map(({ from, text, pass = 1, instance }, index) => (
         <li key={index} class={from}>
           {pass > (turns[index - 1]?.pass ?? 1) && <strong>{words.pass(pass)}</strong>}
+          {instance !== undefined && instance !== turns[index - 1]?.instance && (
+            <strong>{words.instance(instance)}</strong>
+          )}
           <span>{from === "judge" ? words.judgeSays : words.programSays}</span>
           <pre>{text.replace(/\n+$/, "")}</pre>
         </li>

@@ -49,12 +49,14 @@ export function printFailed(run: TestRun, label = `${idOf(run.sample)}: `): void
 
 export const INTERACTION_LEGEND = "< interactor, > your program";
 
-export function printTurns(turns: readonly { readonly from: "judge" | "submission"; readonly text: string }[]): void {
-  const lines = turns.flatMap(({ from, text }) =>
+export function printTurns(
+  turns: readonly { readonly from: "judge" | "submission"; readonly text: string; readonly instance?: number }[],
+): void {
+  const lines = turns.flatMap(({ from, text, instance = "" }) =>
     printable(text)
       .replace(/\n$/, "")
       .split("\n")
-      .map((line) => (from === "judge" ? `< ${line}` : styled("bold", `> ${line}`))),
+      .map((line) => (from === "judge" ? `${instance}< ${line}` : styled("bold", `${instance}> ${line}`))),
   );
   const skipped = lines.length - TURNS_SHOWN_MAX;
   // The last lines matter most, because that is where it went wrong.

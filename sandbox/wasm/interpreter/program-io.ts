@@ -5,6 +5,18 @@ export interface ProgramIo {
   write(fd: 1 | 2, bytes: Uint8Array): void;
   /** The program closed its standard output. */
   close?(): void;
+  /** Further pipes to other programs, by absolute path. */
+  readonly pipes?: ReadonlyMap<string, NamedPipe>;
+}
+
+/** A program's end of a pipe, which it either reads or writes. */
+export interface NamedPipe {
+  /** The descriptor under which it is open from the start, if any. */
+  readonly fd?: number | undefined;
+  readonly read?: (max: number) => Uint8Array;
+  readonly write?: (bytes: Uint8Array) => void;
+  /** Called when the program opens it, and when it closes its last descriptor. */
+  setClosed(isClosed: boolean): void;
 }
 
 /**

@@ -170,6 +170,7 @@ class Execution {
     );
     files.mount(LIBRARY_DIRECTORY, library);
     placeInput(files, command, program, input);
+    for (const [path, pipe] of io?.pipes ?? []) files.addPipe(path, pipe);
 
     const random = xorshift();
     const account: { current: RunAccount | undefined } = { current: undefined };

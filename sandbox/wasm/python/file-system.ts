@@ -3,6 +3,7 @@
  * `/dev`; for validators also the files they were given and one writable directory in memory. Nothing of the host.
  */
 import { MissedFiles } from "../interpreter/missed-files.ts";
+import type { NamedPipe } from "../interpreter/program-io.ts";
 import { ERRNO, SystemCallError } from "./errno.ts";
 import { PROGRAM_DIRECTORY } from "./prelude.ts";
 import type { PackedFile } from "./standard-library.ts";
@@ -18,9 +19,9 @@ export type Node =
       readonly entries: Map<string, Node>;
       readonly writable: boolean;
     }
-  | { readonly type: "device"; readonly inode: number; readonly device: Device };
+  | { readonly type: "device"; readonly inode: number; readonly device: Device; readonly pipe?: NamedPipe };
 
-export type Device = "stdin" | "stdout" | "stderr" | "null" | "random";
+export type Device = "stdin" | "stdout" | "stderr" | "null" | "random" | "pipe";
 
 export interface OpenFile {
   readonly node: Node;
@@ -93,6 +94,7 @@ export class FileSystem {
   readonly #limits: FileSystemLimits;
   #inodeNext = RUN_INODE_FIRST;
   #writtenBytes = 0;
+  #openMax = OPEN_FILES_MAX;
   cwd = "/";
   readonly missed = new MissedFiles(`${PROGRAM_DIRECTORY}/`);
 
@@ -124,6 +126,14 @@ export class FileSystem {
 
   addFile(path: string, data: Uint8Array): void {
     this.#place(path, { type: "file", inode: this.#inode(), data, size: data.length, writable: false });
+  }
+
+  addPipe(path: string, pipe: NamedPipe): void {
+    const node: Node = { type: "device", inode: this.#inode(), device: "pipe", pipe };
+    this.#place(path, node);
+    this.#openMax += 1;
+    const [readable, writable] = [pipe.read !== undefined, pipe.write !== undefined];
+    if (pipe.fd !== undefined) this.#open[pipe.fd] = { node, path, readable, writable, append: false, position: 0 };
   }
 
   /** A file of an earlier run, in a directory that is writable. */
@@ -175,6 +185,7 @@ export class FileSystem {
     if (node.type !== "directory" && (flags & OPEN.DIRECTORY) !== 0) throw new SystemCallError(ERRNO.NOTDIR);
     if (node.type === "file" && writes && !node.writable) throw new SystemCallError(ERRNO.ROFS);
     if (node.type === "file" && writes && (flags & OPEN.TRUNCATE) !== 0) this.truncate(node, 0);
+    if (node.type === "device") node.pipe?.setClosed(false);
     return this.#add({
       node,
       path: absolute,
@@ -206,6 +217,8 @@ export class FileSystem {
   close(fd: number): boolean {
     const closed = this.at(fd);
     this.#open[fd] = undefined;
+    const { node } = closed;
+    if (node.type === "device" && !this.#open.some((file) => file?.node === node)) node.pipe?.setClosed(true);
     return isOutput(closed) && !this.#open.some((file) => file !== undefined && isOutput(file));
   }
 
@@ -296,7 +309,7 @@ export class FileSystem {
   }
 
   #add(file: OpenFile, lowest = 0): number {
-    for (let fd = lowest; fd < OPEN_FILES_MAX; fd += 1) {
+    for (let fd = lowest; fd < this.#openMax; fd += 1) {
       if (this.#open[fd] === undefined) {
         this.#open[fd] = file;
         return fd;

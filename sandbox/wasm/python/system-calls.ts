@@ -79,8 +79,9 @@ export function systemCalls(host: Host): { readonly env: Imports; readonly wasi:
           host.fillRandom(target);
           return target.length;
         }
-        if (file.node.device !== "stdin" || target.length === 0) return 0;
-        const part = host.io.read(target.length);
+        const source = file.node.device === "stdin" ? host.io : file.node.pipe;
+        if (source?.read === undefined || target.length === 0) return 0;
+        const part = source.read(target.length);
         target.set(part);
         return part.length;
       }
@@ -97,6 +98,7 @@ export function systemCalls(host: Host): { readonly env: Imports; readonly wasi:
       case "device":
         if (file.node.device === "stdout") host.io.write(1, source);
         else if (file.node.device === "stderr") host.io.write(2, source);
+        else file.node.pipe?.write?.(source);
     }
     return source.length;
   };

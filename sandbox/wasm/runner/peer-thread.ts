@@ -1,8 +1,11 @@
 /** Entry of the peer's thread. */
 import { parentPort, workerData } from "node:worker_threads";
+import { runParty } from "./communication.ts";
 import { ConversationSide, SIDE } from "./conversation.ts";
 import { createEngines, type EngineOptions, runWith } from "./engines.ts";
+import { type PartyMessage, type PartyStart, ThreadTurns } from "./party-turns.ts";
 import type { PeerJob, PeerReply } from "./peer.ts";
+import { PipeNetwork } from "./pipe-network.ts";
 
 /** The interactor's exit code for a rejection, which is final. */
 const REJECTED = 43;
@@ -25,5 +28,20 @@ function carryOut(job: PeerJob): PeerReply {
   }
 }
 
-parentPort?.on("message", (job: PeerJob) => parentPort?.postMessage(carryOut(job)));
+/** Runs one program of a communication task. If it throws, the thread ends and its owner stops the others. */
+function takePart({ job, packs, turn }: PartyStart): void {
+  const send = (message: PartyMessage): void => parentPort?.postMessage(message);
+  engines.usePacks(packs);
+  const network = new PipeNetwork(job.buffer, job.run.rules.instances, job.party);
+  const turns = new ThreadTurns(network, turn, job.party);
+  const result = runParty(engines, job, network, (steps) =>
+    turns.finish(steps, (party) => send({ type: "start", party })),
+  );
+  send({ type: "ended", result, next: turns.pass() });
+}
+
+parentPort?.on("message", (job: PeerJob | PartyStart) => {
+  if ("turn" in job) takePart(job);
+  else parentPort?.postMessage(carryOut(job));
+});
 parentPort?.postMessage("ready");

@@ -1,11 +1,21 @@
-/** The second thread of a conversation: runs interactors, one at a time, for the thread that runs submissions. */
+/** The threads of programs that talk to each other: one for interactors, and a pool for communication tasks. */
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
-import type { Program, RunInput, RunLimits, ValidatorOutcome } from "../../engine.ts";
+import type {
+  CommunicationOutcome,
+  CommunicationRun,
+  Program,
+  RunInput,
+  RunLimits,
+  ValidatorOutcome,
+} from "../../engine.ts";
 import type { PackReference } from "../../sandbox.ts";
 import { threadStackMib } from "../../../src/platform/index.ts";
 import { ENGINE_STACK_MIB } from "../wasi/index.ts";
+import { communicationOutcome, type PartyResult } from "./communication.ts";
 import type { EngineOptions } from "./engines.ts";
+import type { PartyMessage, PartyStart } from "./party-turns.ts";
+import { MANAGER, networkBytes, PipeNetwork } from "./pipe-network.ts";
 
 export interface PeerJob {
   readonly conversation: SharedArrayBuffer;
@@ -21,15 +31,19 @@ export type PeerReply =
 
 const ENTRY = new URL(`./peer-thread${import.meta.url.endsWith(".ts") ? ".ts" : ".js"}`, import.meta.url);
 
+/** More threads than this are not kept between tests. */
+const IDLE_THREADS_MAX = 32;
+
+function startThread(options: EngineOptions): Worker {
+  return new Worker(ENTRY, { workerData: options, resourceLimits: { stackSizeMb: threadStackMib(ENGINE_STACK_MIB) } });
+}
+
 export class Peer {
   readonly #worker: Worker;
   readonly #ready: Promise<unknown>;
 
   constructor(options: EngineOptions) {
-    this.#worker = new Worker(ENTRY, {
-      workerData: options,
-      resourceLimits: { stackSizeMb: threadStackMib(ENGINE_STACK_MIB) },
-    });
+    this.#worker = startThread(options);
     // The caller blocks its thread while the conversation lasts: the peer must be up before that.
     this.#ready = once(this.#worker, "message");
     // The first conversation reports the error.
@@ -74,4 +88,59 @@ export class Peer {
   async close(): Promise<void> {
     await this.#worker.terminate();
   }
+}
+
+/** Runs the manager and every live instance in a thread each. The caller's thread only hands out the threads. */
+export class PeerPool {
+  readonly #options: EngineOptions;
+  /** The manager keeps its thread, which has its module compiled. */
+  readonly #managers: Worker[] = [];
+  readonly #instances: Worker[] = [];
+
+  constructor(options: EngineOptions) {
+    this.#options = options;
+  }
+
+  /** @throws if a thread fails. */
+  async communicate(run: CommunicationRun, packs: readonly PackReference[]): Promise<CommunicationOutcome> {
+    const buffer = new SharedArrayBuffer(networkBytes(run.rules.instances));
+    const turn = new Int32Array(new SharedArrayBuffer(4 * (run.rules.instances + 1)));
+    const network = new PipeNetwork(buffer, run.rules.instances, MANAGER);
+    const results = new Map<number, PartyResult>();
+    const busy = new Set<Worker>();
+    const ended = Promise.withResolvers<void>();
+    const start = (party: number): void => {
+      const idle = party === MANAGER ? this.#managers : this.#instances;
+      const thread = idle.pop() ?? startThread(this.#options);
+      const onMessage = (message: PartyMessage | "ready"): void => {
+        if (message === "ready") return;
+        if (message.type === "start") return start(message.party);
+        results.set(party, message.result);
+        thread.off("message", onMessage).off("error", ended.reject).unref();
+        busy.delete(thread);
+        idle.push(thread);
+        if (message.next !== undefined) start(message.next);
+        else if (busy.size === 0) ended.resolve();
+      };
+      busy.add(thread);
+      thread.on("message", onMessage).on("error", ended.reject).ref();
+      thread.postMessage({ job: { run, buffer, party }, packs, turn } satisfies PartyStart);
+    };
+    network.claimStart();
+    start(MANAGER);
+    try {
+      await ended.promise;
+    } finally {
+      await terminate([...busy, ...this.#instances.splice(IDLE_THREADS_MAX)]);
+    }
+    return communicationOutcome(results);
+  }
+
+  async close(): Promise<void> {
+    await terminate([...this.#managers.splice(0), ...this.#instances.splice(0)]);
+  }
+}
+
+async function terminate(threads: readonly Worker[]): Promise<void> {
+  await Promise.all(threads.map((thread) => thread.removeAllListeners("message").terminate()));
 }

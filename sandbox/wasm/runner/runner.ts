@@ -1,11 +1,20 @@
 /** The `Runner` of the embedded sandbox: runs programs in the calling thread, one at a time. */
-import type { InteractionOutcome, Program, RunInput, RunLimits, Runner, ValidatorOutcome } from "../../engine.ts";
+import type {
+  CommunicationOutcome,
+  CommunicationRun,
+  InteractionOutcome,
+  Program,
+  RunInput,
+  RunLimits,
+  Runner,
+  ValidatorOutcome,
+} from "../../engine.ts";
 import type { ProgramIo } from "../interpreter/program-io.ts";
 import { ConversationSide, createConversation, SIDE } from "./conversation.ts";
 import { createEngines, type EngineOptions, type Engines, runWith } from "./engines.ts";
 import { runWithFileIo } from "./file-io.ts";
 import { warmMeter } from "./module-cache.ts";
-import { Peer } from "./peer.ts";
+import { Peer, PeerPool } from "./peer.ts";
 
 export interface RunnerOptions extends EngineOptions {
   /** Called before each run with the cost it may spend at most: for the guard that watches the wall clock. */
@@ -30,6 +39,7 @@ export class WasmRunner implements Runner {
   readonly #options: RunnerOptions;
   readonly engines: Engines;
   #peer: Peer | undefined;
+  #pool: PeerPool | undefined;
 
   constructor(options: RunnerOptions) {
     this.#options = options;
@@ -84,7 +94,15 @@ export class WasmRunner implements Runner {
     return { submission: result, interactor: outcome, endedFirst: side.endedFirst };
   }
 
+  async communicate(run: CommunicationRun): Promise<CommunicationOutcome> {
+    // Instances that are still running may each use the whole limit.
+    this.#options.onRun?.(run.manager.limits.costMax + run.rules.instances * run.submission.limits.costMax);
+    this.#pool ??= new PeerPool({ cacheDirectory: this.#options.cacheDirectory });
+    return await this.#pool.communicate(run, this.engines.packsInUse());
+  }
+
   async close(): Promise<void> {
+    await this.#pool?.close();
     await this.#peer?.close();
     this.#peer = undefined;
   }

@@ -1,6 +1,15 @@
 /** Host functions of descriptors and paths: standard streams, files and directories in memory. */
 import { MissedFiles } from "../interpreter/missed-files.ts";
-import { type Descriptor, FDFLAGS_APPEND, filetypeOf, type Stream, writeFdstat, writeFilestat } from "./descriptors.ts";
+import type { NamedPipe } from "../interpreter/program-io.ts";
+import {
+  type Descriptor,
+  FDFLAGS_APPEND,
+  filetypeOf,
+  type OpenPipe,
+  type Stream,
+  writeFdstat,
+  writeFilestat,
+} from "./descriptors.ts";
 import { ERRNO, type Errno } from "./errno.ts";
 import { type OpenFile, PATH_BYTES_MAX, type RunFiles } from "./files.ts";
 import { COST_PER_ITEM, type GuestHost } from "./host.ts";
@@ -50,6 +59,13 @@ export class DescriptorCalls {
     this.#files = files;
     for (const fd of [0, 1, 2] as const) this.#descriptors.set(fd, this.#standard(fd));
     this.#descriptors.set(ROOT_FD, { type: "directory", path: "/" });
+    for (const pipe of streams.pipes.values())
+      if (pipe.fd !== undefined) this.#descriptors.set(pipe.fd, { type: "pipe", pipe });
+  }
+
+  #openPipe(pipe: NamedPipe): OpenPipe {
+    pipe.setClosed(false);
+    return { type: "pipe", pipe };
   }
 
   /** Opens a standard stream. As on Linux, an input file that is opened again starts at its beginning. */
@@ -120,6 +136,8 @@ export class DescriptorCalls {
     this.#descriptors.delete(fd);
     const left = [...this.#descriptors.values()];
     if (isOutput(descriptor) && !left.some(isOutput)) this.#streams.close();
+    if (descriptor.type === "pipe" && !left.some((other) => other.type === "pipe" && other.pipe === descriptor.pipe))
+      descriptor.pipe.setClosed(true);
     return ERRNO.success;
   }
 
@@ -169,8 +187,9 @@ export class DescriptorCalls {
   #read(fd: number, iovs: number, count: number, result: number): Errno {
     const descriptor = this.#descriptors.get(fd);
     if (descriptor === undefined) return ERRNO.badf;
-    if (descriptor.type !== "stream") return this.#readFile(fd, iovs, count, result, undefined);
-    if (descriptor.fd !== 0) return ERRNO.badf;
+    if (descriptor.type !== "stream" && descriptor.type !== "pipe")
+      return this.#readFile(fd, iovs, count, result, undefined);
+    if (descriptor.type === "stream" ? descriptor.fd !== 0 : descriptor.pipe.read === undefined) return ERRNO.badf;
     this.#host.charge(COST_PER_TRANSFER);
     const buffers = this.#iovecs(iovs, count);
     if (typeof buffers === "number") return buffers;
@@ -178,7 +197,7 @@ export class DescriptorCalls {
     this.#host.memory.setU32(result, 0);
     let total = 0;
     for (const buffer of buffers) {
-      const read = this.#streams.read(buffer, total === 0);
+      const read = this.#streams.read(buffer, total === 0, descriptor.type === "pipe" ? descriptor.pipe : undefined);
       total += read;
       if (read < buffer.length) break;
     }
@@ -240,7 +259,11 @@ export class DescriptorCalls {
     return ERRNO.success;
   }
 
-  #writeBuffer(descriptor: Stream | OpenFile, buffer: Uint8Array): Errno {
+  #writeBuffer(descriptor: Stream | OpenPipe | OpenFile, buffer: Uint8Array): Errno {
+    if (descriptor.type === "pipe") {
+      if (buffer.length > 0 && !this.#host.exhausted) descriptor.pipe.write?.(buffer);
+      return descriptor.pipe.write === undefined ? ERRNO.badf : ERRNO.success;
+    }
     if (descriptor.type === "file") {
       if (!descriptor.file.writable) return ERRNO.badf;
       return this.#files.write(descriptor, buffer) ? ERRNO.success : ERRNO.nospc;
@@ -285,20 +308,23 @@ export class DescriptorCalls {
     if (typeof path === "number") return path;
     this.#host.memory.setU32(result, 0);
     // Checked before searching for a free number, so that a program cannot make the host search for ever.
-    if (this.#descriptors.size >= DESCRIPTORS_MAX) return ERRNO.mfile;
+    if (this.#descriptors.size >= DESCRIPTORS_MAX + this.#streams.pipes.size) return ERRNO.mfile;
     const stream = STREAM_PATHS.get(path);
+    const pipe = this.#streams.pipes.get(path);
     const opened: Descriptor | Errno =
       stream !== undefined
         ? this.#standard(stream)
-        : this.#files.open({
-            path,
-            create: (request.oflags & OFLAGS.creat) !== 0,
-            directory: (request.oflags & OFLAGS.directory) !== 0,
-            exclusive: (request.oflags & OFLAGS.excl) !== 0,
-            truncate: (request.oflags & OFLAGS.trunc) !== 0,
-            append: (request.fdflags & FDFLAGS_APPEND) !== 0,
-            write: (request.rights & RIGHTS_WRITE) !== 0n,
-          });
+        : pipe !== undefined
+          ? this.#openPipe(pipe)
+          : this.#files.open({
+              path,
+              create: (request.oflags & OFLAGS.creat) !== 0,
+              directory: (request.oflags & OFLAGS.directory) !== 0,
+              exclusive: (request.oflags & OFLAGS.excl) !== 0,
+              truncate: (request.oflags & OFLAGS.trunc) !== 0,
+              append: (request.fdflags & FDFLAGS_APPEND) !== 0,
+              write: (request.rights & RIGHTS_WRITE) !== 0n,
+            });
     if (opened === ERRNO.noent || opened === ERRNO.rofs) this.missed.add(path);
     if (typeof opened === "number") return opened;
     let next = ROOT_FD + 1;
@@ -327,6 +353,7 @@ export class DescriptorCalls {
     if (typeof path === "number") return path;
     const stream = STREAM_PATHS.get(path);
     if (stream !== undefined) return this.#describe(this.#standard(stream), result);
+    if (this.#streams.pipes.has(path)) return writeFilestat(this.#host.memory, result, FILETYPE.unknown, 0);
     const found = this.#files.lookup(path);
     if (found === undefined) return ERRNO.noent;
     if (found === "directory") return writeFilestat(this.#host.memory, result, FILETYPE.directory, 0);

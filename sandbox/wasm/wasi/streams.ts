@@ -1,6 +1,6 @@
 /** The standard streams: input from a file or from another program, and output up to its limit. */
 import type { RunInput, RunLimits } from "../../engine.ts";
-import { BoundedOutput, type ProgramIo } from "../interpreter/program-io.ts";
+import { BoundedOutput, type NamedPipe, type ProgramIo } from "../interpreter/program-io.ts";
 import type { GuestFile } from "./files.ts";
 
 export interface SystemOptions {
@@ -13,12 +13,14 @@ export interface SystemOptions {
 export class StandardStreams {
   /** Standard input as a file. Undefined if the program talks to another one, through a pipe. */
   readonly inputFile: GuestFile | undefined;
+  readonly pipes: ReadonlyMap<string, NamedPipe>;
   readonly #io: ProgramIo | undefined;
   readonly #stdout: BoundedOutput;
   readonly #stderr: BoundedOutput;
 
   constructor({ input, limits, io }: SystemOptions) {
     this.inputFile = io === undefined ? { bytes: input.stdin, length: input.stdin.length, writable: false } : undefined;
+    this.pipes = io?.pipes ?? new Map();
     this.#io = io;
     this.#stdout = new BoundedOutput(limits.stdoutBytesMax);
     this.#stderr = new BoundedOutput(limits.stderrBytesMax);
@@ -37,9 +39,9 @@ export class StandardStreams {
   }
 
   /** Fills a buffer from the pipe. It may wait for the other program only while nothing has been read. */
-  read(buffer: Uint8Array, mayWait: boolean): number {
-    if (buffer.length === 0 || !mayWait || this.#io === undefined) return 0;
-    const bytes = this.#io.read(buffer.length);
+  read(buffer: Uint8Array, mayWait: boolean, from: Pick<NamedPipe, "read"> | undefined = this.#io): number {
+    if (buffer.length === 0 || !mayWait || from?.read === undefined) return 0;
+    const bytes = from.read(buffer.length);
     buffer.set(bytes);
     return bytes.length;
   }

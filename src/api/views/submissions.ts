@@ -18,7 +18,9 @@ export interface TestRun {
   /** Null if there is no single correct answer. */
   readonly expected: string | null;
   /** The dialogue of an interactive problem. Null for other problems. */
-  readonly turns: readonly { readonly from: "judge" | "submission"; readonly text: string }[] | null;
+  readonly turns:
+    | readonly { readonly from: "judge" | "submission"; readonly text: string; readonly instance?: number }[]
+    | null;
   readonly remark: string | null;
   /** What the default checker found, which `remark` says in English. */
   readonly mismatch?: CheckerMessage;

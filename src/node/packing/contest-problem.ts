@@ -110,10 +110,17 @@ function pointsOf({
 }
 
 /** Every file that judging reads. A test may refer to a file elsewhere in the package. */
-function filesOf({ root, validator, includes }: Problem): string[] {
+function filesOf({ root, validator, includes, communication }: Problem): string[] {
   const program = validator.type === "custom" || validator.type === "interactive" ? validator.program.files : [];
   const tests = testsOf(root).flatMap((test) => [test.inputFile, test.answerFile, ...(test.extraFiles ?? [])]);
-  return [...new Set([...tests, ...program, ...(includes ?? []).flatMap((include) => include.files)])];
+  return [
+    ...new Set([
+      ...tests,
+      ...program,
+      ...(communication?.checker?.files ?? []),
+      ...(includes ?? []).flatMap((include) => include.files),
+    ]),
+  ];
 }
 
 /** Names the files as the bundle does: with composed accents, whatever the disk has. */

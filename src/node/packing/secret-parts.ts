@@ -1,5 +1,12 @@
 /** Splits a problem into what contestants get at the start, what judges get, and what runs only after the end. */
-import { PASS_FAIL_SCORING, type Problem, type TestGroup, type TestNode, testsOf } from "../../model/problem.ts";
+import {
+  type Communication,
+  PASS_FAIL_SCORING,
+  type Problem,
+  type TestGroup,
+  type TestNode,
+  testsOf,
+} from "../../model/problem.ts";
 
 /** The problem as one bundle describes it, and which of the package's files may be in that bundle. */
 export interface ProblemPart {
@@ -89,10 +96,15 @@ export function statementPartOf({ grader: _grader, ...problem }: Problem, intera
         : type === "interactive"
           ? { type, program: { language: "cpp", files: [] } }
           : { type: "default" },
+      ...(problem.communication && !isPublic ? { communication: withoutChecker(problem.communication) } : {}),
       validatorScore: "never",
       ...(isPublic ? {} : { hasSecretValidator: true }),
       root: { id: "", scoring: PASS_FAIL_SCORING, children: [{ type: "group", group }] },
     },
     keeps: (path) => PUBLIC.test(path) && !(!isPublic && type === "interactive" && INTERACTOR_INPUT.test(path)),
   };
+}
+
+function withoutChecker({ checker: _checker, ...rules }: Communication): Communication {
+  return rules;
 }

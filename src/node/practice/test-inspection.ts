@@ -26,7 +26,9 @@ export interface TestDetail {
   readonly output: string;
   readonly errors: string;
   /** The dialogue of an interactive problem. Null for other problems. */
-  readonly turns: readonly { readonly from: "judge" | "submission"; readonly text: string }[] | null;
+  readonly turns:
+    | readonly { readonly from: "judge" | "submission"; readonly text: string; readonly instance?: number }[]
+    | null;
   /** What the checker said about the output. */
   readonly checkerMessage: string;
   /** The same as a code with parameters, if the default checker said it. */
@@ -71,7 +73,7 @@ export async function inspectTest(
     expected: expected.text,
     output: textOf(report.stdout),
     errors: textOf(report.stderr),
-    turns: report.turns?.map(({ from, bytes }) => ({ from, text: textOf(bytes) })) ?? null,
+    turns: report.turns?.map(({ bytes, ...turn }) => ({ ...turn, text: textOf(bytes) })) ?? null,
     checkerMessage: report.judgeMessage || report.remark,
     ...(report.mismatch && { mismatch: report.mismatch }),
     ...(explanation && { explanation }),

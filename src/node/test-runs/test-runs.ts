@@ -173,7 +173,7 @@ function testRunOf(
     errors: textOf(stderr),
     cut: isCut,
     expected: expected.get(id) ?? null,
-    turns: turns?.map(({ from, bytes }) => ({ from, text: textOf(bytes) })) ?? null,
+    turns: turns?.map(({ bytes, ...turn }) => ({ ...turn, text: textOf(bytes) })) ?? null,
     remark: remark === "" ? null : remark,
     ...(report.mismatch && { mismatch: report.mismatch }),
     ...(explanation && { explanation }),

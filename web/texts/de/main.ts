@@ -179,6 +179,7 @@ export const main: Translation<typeof t> = {
     output: "Ausgabe",
     judgeSays: "Jury",
     programSays: "Dein Programm",
+    instance: (number) => `Instanz ${number}`,
     pass: (number) => `Durchlauf ${number}`,
     cut: "Dieses Beispiel ist hier gekürzt. Ausführen verwendet das ganze Beispiel.",
     attachments: "Anhänge",

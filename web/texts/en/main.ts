@@ -175,6 +175,7 @@ export const t = translated("main", {
     output: "Output",
     judgeSays: "Judge",
     programSays: "Your program",
+    instance: (number: number) => `Instance ${number}`,
     pass: (number: number) => `Pass ${number}`,
     cut: "This sample is truncated here. Run uses the whole sample.",
     attachments: "Attachments",

@@ -186,6 +186,7 @@ export const main: Translation<typeof t> = {
     output: "Salida",
     judgeSays: "Juez",
     programSays: "Tu programa",
+    instance: (number: number) => `Instancia ${number}`,
     pass: (number: number) => `Pasada ${number}`,
     cut: "Este ejemplo está recortado. Al ejecutar se usa completo.",
     attachments: "Adjuntos",

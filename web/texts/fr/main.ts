@@ -179,6 +179,7 @@ export const main: Translation<typeof t> = {
     output: "Sortie",
     judgeSays: "Juge",
     programSays: "Votre programme",
+    instance: (number) => `Instance ${number}`,
     pass: (number) => `Passe ${number}`,
     cut: "Cet exemple est tronqué ici. Exécuter utilise l’exemple entier.",
     attachments: "Pièces jointes",

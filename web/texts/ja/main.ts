@@ -167,6 +167,7 @@ export const main: Translation<typeof t> = {
     output: "出力",
     judgeSays: "ジャッジ",
     programSays: "あなたのプログラム",
+    instance: (number) => `インスタンス ${number}`,
     pass: (number) => `${number} 回目`,
     cut: "ここではサンプルの一部だけを表示しています。実行には全体が使われます。",
     attachments: "添付ファイル",

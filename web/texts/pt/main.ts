@@ -175,6 +175,7 @@ export const main: Translation<typeof t> = {
     output: "Saída",
     judgeSays: "Juiz",
     programSays: "Seu programa",
+    instance: (number) => `Instância ${number}`,
     pass: (number) => `Rodada ${number}`,
     cut: "Este exemplo está cortado aqui. Executar usa o exemplo inteiro.",
     attachments: "Anexos",

@@ -174,6 +174,7 @@ export const main: Translation<typeof t> = {
     output: "Вывод",
     judgeSays: "Интерактор",
     programSays: "Ваша программа",
+    instance: (number) => `Экземпляр ${number}`,
     pass: (number) => `Запуск ${number}`,
     cut: "Здесь пример показан не полностью. При запуске он используется целиком.",
     attachments: "Вложения",

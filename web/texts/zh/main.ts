@@ -166,6 +166,7 @@ export const main: Translation<typeof t> = {
     output: "输出",
     judgeSays: "交互器",
     programSays: "你的程序",
+    instance: (number) => `实例 ${number}`,
     pass: (number) => `第 ${number} 轮`,
     cut: "这里只显示样例的一部分。运行时使用完整样例。",
     attachments: "附件",

@@ -30,6 +30,7 @@ const KNOWN = [
   "output_visualizer",
   "visualizers",
   "graders",
+  "manager",
   "submissions",
   "generators",
 ];
