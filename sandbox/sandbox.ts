@@ -73,6 +73,8 @@ export interface TestReport {
   readonly turns: readonly Turn[] | null;
   /** What is wrong, in words that contestants may read. */
   readonly remark: string;
+  /** What the checker wrote to `score.txt`, in millionths. */
+  readonly scoreMicros?: number;
   /** What the default checker found, which `remark` says in English. */
   readonly mismatch?: CheckerMessage;
   /** Why the program failed, as far as this run shows it. `explainRun` finds out more. */

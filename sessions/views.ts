@@ -119,6 +119,8 @@ export interface SubmissionView {
   /** Highest of all tests. */
   /** The score of each subtask, if the problem has any. */
   readonly groupScoresMicros?: readonly number[];
+  /** Output-only and optimization problems: each hidden test's points or value, or null if it was not accepted. */
+  readonly testValues?: readonly (number | null)[];
   readonly costMax: number | null;
   readonly memoryBytesMax: number | null;
   readonly testsDone: number | null;

@@ -61,7 +61,8 @@ async function limitsOf(problems: readonly ProblemView[], options: SharedOptions
   });
 }
 
-function limitsText({ limits, timeFactors = {}, fileIo }: Omit<ProblemText, "files">): string {
+function limitsText({ limits, timeFactors = {}, fileIo, answers }: Omit<ProblemText, "files">): string {
+  if (answers !== undefined) return `output-only, ${answers.length} inputs in attachments/inputs`;
   const seconds = (factor: number): string => `${Math.round(limits.timeMs * factor) / 1000} s`;
   const others = Object.entries(timeFactors).flatMap(([language, factor]) =>
     factor === 1 ? [] : [`${language}: ${seconds(factor)}`],

@@ -130,7 +130,7 @@ async function selectionOf(api: ApiClient, options: RejudgeOptions): Promise<Sel
   ) {
     throw usage("choose what to rejudge with --submission, --problem, --language, --verdict or --all");
   }
-  if (language !== undefined && !isLanguage(language))
+  if (language !== undefined && language !== "text" && !isLanguage(language))
     throw usage(`unknown language ${language}; expected one of ${LANGUAGES.join(", ")}`);
   if (verdict !== undefined && !VERDICTS.includes(verdict as Verdict))
     throw usage(`unknown verdict ${verdict}; expected one of ${VERDICTS.join(", ")}`);

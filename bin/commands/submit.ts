@@ -2,12 +2,13 @@
 import process from "node:process";
 import type { Command } from "commander";
 import type { SubmissionView } from "../../sessions/index.ts";
-import { type Hash, LANGUAGES } from "../../src/model/index.ts";
+import { type GivenFile, type Hash, type Language, LANGUAGES } from "../../src/model/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import {
   CommandError,
+  counted,
   EXIT_INTERRUPTED,
   EXIT_NOT_ACCEPTED,
   EXIT_USAGE,
@@ -15,11 +16,13 @@ import {
   print,
   printable,
   printJson,
+  printNote,
 } from "../support/output.ts";
 import { withFolderOptions } from "../support/problem-folder.ts";
 import { readProgramFiles } from "../support/program-files.ts";
 import { phaseText, verdictLines, withDetail } from "../support/submissions.ts";
 import { SOURCE_BYTES_MAX } from "../../src/model/messages/evaluation.ts";
+import { mayBeAnswers, packAnswers } from "../support/answer-files.ts";
 
 interface SubmitOptions extends SharedOptions {
   readonly problem?: string;
@@ -35,7 +38,10 @@ interface FileOfCommand {
 export function registerSubmit(program: Command): void {
   withSharedOptions(program.command("submit"))
     .description("submit a solution")
-    .argument("<file...>", "the source files; the first is the main one")
+    .argument(
+      "<file...>",
+      "the source files, the main one first; for an output-only problem, answer files, a folder or a zip",
+    )
     .option(
       "-p, --problem <problem>",
       "the problem's letter or short name; not needed in a folder from `problems --download`",
@@ -53,24 +59,27 @@ Examples:
   dikast submit sum.cpp --problem A --watch
   dikast submit main.py --problem lanterns
   dikast submit main.cpp graph.h --problem B
+  dikast submit 01.out 02.out --problem C
 `,
     )
     .action(async (files: readonly string[], flags: SubmitOptions, command: Command) => {
       const options = withFolderOptions(flags, files[0] ?? "");
       const problem =
         options.problem ?? command.error("error: required option '-p, --problem <problem>' not specified");
-      const { language, files: given } = await readProgramFiles(files, options.language, SOURCE_BYTES_MAX).catch(
-        asUsage,
-      );
-      const [main, ...companions] = given.map(({ filename, source }) => ({
-        filename,
-        source: Buffer.from(source).toString("base64"),
-      })) as [FileOfCommand, ...FileOfCommand[]];
+      const read = async (): Promise<Submitted> =>
+        await readProgramFiles(files, options.language, SOURCE_BYTES_MAX).catch(asUsage);
+      const early = options.language === "text" || mayBeAnswers(files) ? undefined : await read();
       await withApi(options, async (api) => {
         const { problems, contest, name: contestName } = await api.call("outline", {});
         const to =
           problems.find(({ id }) => id === problem) ??
           problems.find(({ label }) => label.toLowerCase() === problem.toLowerCase());
+        const { language, files: given } =
+          early ?? (await (to?.isOutputOnly ? readAnswers(api, to.id, files) : read()));
+        const [main, ...companions] = given.map(({ filename, source }) => ({
+          filename,
+          source: Buffer.from(source).toString("base64"),
+        })) as [FileOfCommand, ...FileOfCommand[]];
         const submit = { type: "submit", problem, language, ...main, companions } as const;
         const { submission } = checked(await api.request(submit));
         if (options.json === true) printJson({ type: "submitted", submission, contest, contestName, problem: to?.id });
@@ -78,6 +87,24 @@ Examples:
         if (options.watch === true) await watch(api, submission, options.json === true);
       });
     });
+}
+
+interface Submitted {
+  readonly language: Language;
+  readonly files: readonly GivenFile[];
+}
+
+async function readAnswers(api: ApiClient, problem: string, files: readonly string[]): Promise<Submitted> {
+  const { answers: tests = [], limits } = (await api.call("problem-page", { problem })).page;
+  const packedBytes = (await api.call("rules", {})).problems.find(({ id }) => id === problem)?.sourceBytesMax ?? 0;
+  const packed = await packAnswers(files, tests, { answerBytes: limits.outputMiB * 2 ** 20, packedBytes }).catch(
+    asUsage,
+  );
+  for (const name of packed.leftOut) printNote(`note: "${printable(name)}" answers no test and is left out\n`);
+  printNote(
+    `answers to ${packed.answered.length} of ${counted(tests.length, "test")}: ${packed.answered.join(", ")}\n`,
+  );
+  return { language: "text", files: [packed] };
 }
 
 /** `submit` reports bad arguments with its own released error codes and exit codes. */

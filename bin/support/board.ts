@@ -1,5 +1,5 @@
 /** The scoreboard as text. On a narrow terminal, the least important details are dropped first. */
-import { formatPoints } from "../../src/model/format.ts";
+import { formatMeasured, formatPoints } from "../../src/model/format.ts";
 import { type Board, type BoardCell, type BoardRow, rankText } from "../../src/contest/index.ts";
 import { columns, fitted, printable, styled, table, widthOf } from "./output.ts";
 
@@ -34,32 +34,39 @@ function fittedTable(board: Board, width: number): string {
 function widthOfOthers(board: Board, detail: Detail, gap: number): number {
   const rows = cellsOf(board, detail).map(([rank, _name, ...others]) => [rank ?? "", ...others]);
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => widthOf(row[column] ?? ""))));
-  const ends = board.rules === "icpc" ? 3 : 2;
+  const ends = 1 + headingsOf(board).length;
   // Problem columns are closer together than the columns before them.
   return widths.reduce((sum, each) => sum + each, 0) + 2 * ends + gap * Math.max(0, widths.length - ends);
 }
 
 function tableOf(board: Board, detail: Detail, gap: number, namesMax: number): string {
-  const ends = board.rules === "icpc" ? 4 : 3;
+  const ends = 2 + headingsOf(board).length;
   const rows = cellsOf(board, detail).map(([rank = "", name = "", ...others]) => [
     rank,
     fitted(name, namesMax),
     ...others,
   ]);
-  const right = board.rules === "icpc" ? [0, 2, 3] : [0, 2];
+  const right = [0, ...headingsOf(board).map((_, index) => 2 + index)];
   return table(rows, right, (column) => (column < ends ? 2 : gap));
 }
 
 function cellsOf(board: Board, detail: Detail): readonly (readonly string[])[] {
-  const totals = board.rules === "icpc" ? ["=", "time"] : ["points"];
-  const header = ["#", "team", ...totals, ...board.problems.map(({ label }) => label)];
+  const header = ["#", "team", ...headingsOf(board), ...board.problems.map(({ label }) => label)];
   const rows = board.rows.map((row) => [
     rankText(row),
     printable(row.displayName),
     ...totalsOf(row, board.rules),
+    ...(board.measure === undefined
+      ? []
+      : [row.measured === undefined ? "" : formatMeasured(row.measured, board.measure.of)]),
     ...row.cells.map((cell) => cellText(cell, board.rules, detail)),
   ]);
   return [header.map((text) => styled("bold", text)), ...rows];
+}
+
+function headingsOf({ rules, measure }: Board): readonly string[] {
+  const measured = measure === undefined ? [] : [measure.of === "time" ? "run time" : "memory"];
+  return [...(rules === "icpc" ? ["=", "time"] : ["points"]), ...measured];
 }
 
 function totalsOf(row: BoardRow, rules: Board["rules"]): readonly string[] {

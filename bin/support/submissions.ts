@@ -35,6 +35,8 @@ export function timeText({ verdict, costMax }: SubmissionView, { judge }: NodeIn
 export function pointsText({ problem, verdict, scoreMicros }: SubmissionView, { points }: NodeInfo): string {
   const worth = points?.find(({ id }) => id === problem);
   if (worth === undefined || verdict === null || verdict === "CE" || scoreMicros === null) return "";
+  if (worth.optimization !== undefined)
+    return scoreMicros === 0 && verdict !== "AC" ? "" : `value ${formatPoints(scoreMicros)}`;
   const { fullScoreMicros, pointsMicros, worstScoreMicros } = worth;
   const best = worstScoreMicros === undefined ? scoreMicros : verdict === "AC" ? worstScoreMicros - scoreMicros : 0;
   return formatPoints(fullScoreMicros === null ? best : (pointsMicros / fullScoreMicros) * Math.max(0, best));
@@ -82,10 +84,16 @@ export function verdictLines(view: SubmissionView, info: NodeInfo, status: Statu
   const lines = [`${verdictText(view.verdict ?? "JE")}  ${source}`];
   if (view.verdict === "AC" && status.secrecy?.pretests.includes(view.problem) === true)
     lines.push("these were only the pretests; the final tests decide after the end");
-  const failed = namedTests(view, status).find(({ verdict }) => verdict !== "AC");
+  const isAnswers = view.language === "text";
+  const failed = isAnswers ? undefined : namedTests(view, status).find(({ verdict }) => verdict !== "AC");
   if (failed !== undefined) lines.push(`first failed test: ${printable(failed.id)} (${failed.verdict})`);
   const points = pointsText(view, info);
-  if (points !== "") lines.push(`points: ${points}`);
+  const isRelative = info.points?.some(({ id, optimization }) => id === view.problem && optimization) === true;
+  if (points !== "") lines.push(isRelative ? `average ${points}; the scoreboard has the points` : `points: ${points}`);
+  if (view.testValues !== undefined && (isAnswers || view.testValues.length > 1))
+    lines.push(`by test: ${view.testValues.map((value) => (value === null ? "-" : formatPoints(value))).join(" ")}`);
+  if (isAnswers && view.verdict === "WA" && info.points !== null)
+    lines.push("some answers are wrong or missing; the best answer to each test counts across your submissions");
   const time = timeText(view, info);
   const bound = boundMark(status);
   if (time !== "") lines.push(`time ${bound}${time}, memory ${bound}${formatBytes(view.memoryBytesMax ?? 0)}`);

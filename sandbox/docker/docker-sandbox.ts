@@ -20,7 +20,7 @@ import {
   type SourceFile,
 } from "../sandbox.ts";
 import { connectEngine, findImage, type Image, reapOrphans } from "./engine-client.ts";
-import { NATIVE_LANGUAGES } from "./languages.ts";
+import { nativeLanguage } from "./languages.ts";
 import { Pool } from "./pool.ts";
 import { COST_PER_VIRTUAL_MS, Session } from "./session.ts";
 
@@ -63,7 +63,7 @@ function profileOf(image: Image): JudgeProfile {
 function commandsOf(languages: readonly Language[]): string {
   return JSON.stringify(
     [...languages].sort().map((language) => {
-      const { compile, run } = NATIVE_LANGUAGES[language];
+      const { compile, run } = nativeLanguage(language);
       return [language, compile(["main.x"]), run("main.x", 1)];
     }),
   );

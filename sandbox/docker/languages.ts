@@ -20,7 +20,7 @@ const cFiles = ofKind(/\.c$/);
 const cppFiles = ofKind(/\.(?:cc|cpp|cxx|c\+\+|C)$/);
 const isProgram = (name: string): boolean => name === PROGRAM;
 
-export const NATIVE_LANGUAGES: Readonly<Record<Language, NativeLanguage>> = {
+export const NATIVE_LANGUAGES: Readonly<Record<Exclude<Language, "text">, NativeLanguage>> = {
   c: {
     // Static: the program then also runs beside an interactor of another language.
     compile: (files) => ["gcc", "-std=gnu17", "-O2", "-static", "-o", PROGRAM, ...cFiles(files), "-lm"],
@@ -104,4 +104,10 @@ export const NATIVE_LANGUAGES: Readonly<Record<Language, NativeLanguage>> = {
 /** Compilers of these need more memory than programs: the format's `compilation_memory` is taken as it is. */
 export function isNativeLanguage(name: string): name is Language {
   return Object.hasOwn(NATIVE_LANGUAGES, name);
+}
+
+/** @throws TypeError for answer files, which are never compiled or run. */
+export function nativeLanguage(language: Language): NativeLanguage {
+  if (language === "text") throw new TypeError("answer files are not a program");
+  return NATIVE_LANGUAGES[language];
 }

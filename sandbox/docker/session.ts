@@ -24,7 +24,7 @@ import {
   tarOf,
 } from "./commands.ts";
 import type { Container } from "./container.ts";
-import { NATIVE_LANGUAGES } from "./languages.ts";
+import { nativeLanguage } from "./languages.ts";
 import type { Part } from "./messages.ts";
 import type { Pool } from "./pool.ts";
 
@@ -53,7 +53,7 @@ export class Session implements Runner {
 
   /** @throws SandboxError when the container fails: the judge abstains. */
   async compile(language: Language, sources: readonly SourceFile[], limits: CompileLimits): Promise<CompileOutcome> {
-    const { compile, isArtifact } = NATIVE_LANGUAGES[language];
+    const { compile, isArtifact } = nativeLanguage(language);
     const library = sources.filter(isLibraryFile);
     const own = sources.filter((source) => !isLibraryFile(source));
     const names = own.map((source) => source.name);
@@ -220,7 +220,7 @@ function specification({ uid, limits, command, files, filesMax, stdin }: Specifi
  */
 function programSpecification(program: NativeProgram, input: RunInput, limits: RunLimits): readonly Part[] {
   const validator = input.files !== undefined || input.writableDirectory !== undefined;
-  let command = NATIVE_LANGUAGES[program.language].run(program.main, Math.ceil(limits.memoryBytesMax / MIB));
+  let command = nativeLanguage(program.language).run(program.main, Math.ceil(limits.memoryBytesMax / MIB));
   if (program.files.some(({ name }) => name === LIBRARY_ZIP)) command = runningWithLibrary(command);
   // The runner empties /build after each run.
   if (input.fileIo !== undefined) command = runningWithFileIo(command, input.fileIo, "/build");

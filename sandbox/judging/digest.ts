@@ -16,18 +16,20 @@ export type DigestFields = "exact" | "verdicts";
 
 /**
  * SHA-256 over ASCII lines: `dikast/result/1 <fields>`, `<verdict> <scoreMicros>` (followed by the points of the groups
- * where there are such), then for each test in judging order `<id> <verdict> <cost> <memoryBytes> <scoreMicros or ->`
+ * where there are such), the test values as JSON if there are any, then for each test in judging order
+ * `<id> <verdict> <cost> <memoryBytes> <scoreMicros or ->`
  * (`exact`) or `<id> <verdict> <scoreMicros or ->`. Every line ends with \n; ids hold neither spaces nor line ends
  * (`JSON.stringify` makes sure of it), numbers are decimal.
  */
 export function resultDigest(
-  result: Pick<JudgeResult, "verdict" | "scoreMicros" | "groupScoresMicros" | "tests">,
+  result: Pick<JudgeResult, "verdict" | "scoreMicros" | "groupScoresMicros" | "testValues" | "tests">,
   fields: DigestFields,
 ): string {
   const hash = createSha256();
   hash.update(
     `dikast/result/1 ${fields}\n${[result.verdict, result.scoreMicros, ...(result.groupScoresMicros ?? [])].join(" ")}\n`,
   );
+  if (result.testValues !== undefined) hash.update(`${JSON.stringify(result.testValues)}\n`);
   for (const test of result.tests) {
     const id = /^[A-Za-z0-9_./-]+$/.test(test.id) ? test.id : JSON.stringify(test.id);
     const measured = fields === "exact" ? ` ${test.cost} ${test.memoryBytes}` : "";

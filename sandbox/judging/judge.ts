@@ -17,13 +17,16 @@ import { resultDigest } from "./digest.ts";
 import { earnedMicros, isCertain, StoppedEarly } from "./early-stop.ts";
 import type { JudgeEngine } from "./engine.ts";
 import { explainOutcome } from "./explanation.ts";
-import { addedGroups, firstError, scoresUnaccepted } from "./grading.ts";
+import { addedGroups, firstError, type GradedNode, scoresUnaccepted } from "./grading.ts";
 import { GroupWalk } from "./group-walk.ts";
 import { explainMissingLibrary, missedFileHint } from "./hints.ts";
 import { withIncludes } from "./includes.ts";
 import { withLibrary } from "./libraries.ts";
 import { TestRecorder, type TestOutcome } from "./report.ts";
 import { prepareValidator, runTest } from "./validation.ts";
+import { hiddenTestsOf } from "../../src/model/answers.ts";
+import { answerPoints, checkAnswer, readAnswers, SKIPPED_SAMPLE } from "./answers.ts";
+import { gradeValues } from "./optimization.ts";
 
 /**
  * Judges `task` with the programs and runner of `engine`. Verdict JE stands for "this judge could not decide"; the
@@ -62,6 +65,7 @@ export async function prepare(
 
 async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: JudgeOptions): Promise<JudgeResult> {
   const { problem } = task;
+  if (task.language === "text") return await judgeAnswers(task, engine, options);
   const compiled = await compileSubmission(task, engine, options.signal);
   options.signal?.throwIfAborted();
   if (compiled.type === "rejected")
@@ -76,44 +80,48 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
   const limits = runLimits(task, engine);
   const explain = (outcome: RunOutcome): Explanation | undefined =>
     explainOutcome(outcome, { ...task, lineMaps: compiled.lineMaps }, engine.costMaxFor(task.language, 1));
-  const walk: GroupWalk = new GroupWalk(
-    problem,
-    async (test) => {
-      options.signal?.throwIfAborted();
-      if (task.earlyStop !== undefined && isCertain(task.earlyStop, results, walk.points)) throw new StoppedEarly();
-      const recorder =
-        options.onTest === undefined || (isJudged(task) && task.verifies !== true)
-          ? undefined
-          : new TestRecorder(explain);
-      const outcome = await runTest(
-        {
-          submission: compiled.program,
-          limits,
-          test,
-          packageDirectory: task.packageDirectory,
-          passesMax: problem.passesMax ?? 1,
-          fileWriting: problem.fileWriting === true,
-          fileIo: problem.fileIo,
-          recorder,
-          ownInput: task.ownInput,
-          makesAnswer: task.makesAnswer === true,
-        },
-        validator,
-        engine,
-      );
-      // Only the first test counts, so that the hint reveals as little as possible about the secret ones.
-      if (outcome.missedFile === true && results.length === 0) log = `${missedFileHint(problem.fileIo)}\n${log}`;
-      if (recorder !== undefined) {
-        const report = recorder.reportOf(test, outcome, validator.type === "interactive");
-        options.onTest?.(task.verifies === true ? { ...report, judgeMessage: outcome.message } : report);
-      }
-      results.push(testResult(test, outcome, problem));
-      options.onProgress?.({ done: results.length, total });
-      return outcome;
-    },
-    customGrader(problem, task.packageDirectory, engine, options.signal),
-    task.verifies === true,
-  );
+  const runOne = async (test: TestCase): Promise<TestOutcome> => {
+    options.signal?.throwIfAborted();
+    if (
+      task.earlyStop !== undefined &&
+      problem.optimization === undefined &&
+      isCertain(task.earlyStop, results, walk.points)
+    )
+      throw new StoppedEarly();
+    const recorder =
+      options.onTest === undefined || (isJudged(task) && task.verifies !== true)
+        ? undefined
+        : new TestRecorder(explain);
+    const outcome = await runTest(
+      {
+        submission: compiled.program,
+        limits,
+        test,
+        packageDirectory: task.packageDirectory,
+        passesMax: problem.passesMax ?? 1,
+        fileWriting: problem.fileWriting === true,
+        fileIo: problem.fileIo,
+        recorder,
+        ownInput: task.ownInput,
+        makesAnswer: task.makesAnswer === true,
+      },
+      validator,
+      engine,
+    );
+    // Only the first test counts, so that the hint reveals as little as possible about the secret ones.
+    if (outcome.missedFile === true && results.length === 0) log = `${missedFileHint(problem.fileIo)}\n${log}`;
+    if (recorder !== undefined) {
+      const report = recorder.reportOf(test, outcome, validator.type === "interactive");
+      options.onTest?.(task.verifies === true ? { ...report, judgeMessage: outcome.message } : report);
+    }
+    results.push(testResult(test, outcome, problem));
+    options.onProgress?.({ done: results.length, total });
+    return outcome;
+  };
+  const grader = customGrader(problem, task.packageDirectory, engine, options.signal);
+  const walk: GroupWalk = new GroupWalk(problem, runOne, grader, task.verifies === true);
+  if (problem.optimization !== undefined && isJudged(task))
+    return finished(engine, await gradeValues(problem.optimization, testsOf(root), runOne), results, log);
   const graded = await walk.grade(root).catch((error: unknown) => {
     if (!(error instanceof StoppedEarly)) throw error;
   });
@@ -122,15 +130,46 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
     const verdict = firstError(results.map((test) => test.verdict));
     return { ...finished(engine, { verdict, scoreMicros: earnedMicros(walk.points) }, results, log), isStopped: true };
   }
-  const scoring = problem.type === "scoring" && isJudged(task);
-  if (!scoring) {
-    const scoreMicros = graded.verdict === "AC" ? 1_000_000 : 0;
-    return finished(engine, { verdict: graded.verdict, scoreMicros }, results, log);
-  }
+  return finished(engine, scoreOf(problem.type === "scoring" && isJudged(task), root, walk, graded), results, log);
+}
+
+type Graded = Pick<JudgeResult, "verdict" | "scoreMicros" | "groupScoresMicros" | "testValues">;
+
+function scoreOf(isScored: boolean, root: TestGroup, walk: GroupWalk, graded: GradedNode): Graded {
   const { verdict } = graded;
+  if (!isScored) return { verdict, scoreMicros: verdict === "AC" ? 1_000_000 : 0 };
   const scoreMicros = verdict === "AC" || scoresUnaccepted(root) ? graded.scoreMicros : 0;
-  const groupScoresMicros = addedGroups(root, walk.points, scoreMicros);
-  return finished(engine, { verdict, scoreMicros, groupScoresMicros }, results, log);
+  return { verdict, scoreMicros, groupScoresMicros: addedGroups(root, walk.points, scoreMicros) };
+}
+
+/** Every answer is checked, whatever the others are worth, because it may count together with later ones. */
+async function judgeAnswers(task: JudgeTask, engine: JudgeEngine, options: JudgeOptions): Promise<JudgeResult> {
+  const { problem, packageDirectory } = task;
+  const answers = isJudged(task) ? readAnswers(task) : "answer files cannot be run";
+  if (typeof answers === "string") return finished(engine, { verdict: "CE", scoreMicros: 0 }, [], answers);
+  const validator = await prepareValidator(problem, packageDirectory, engine, options.signal);
+  const tests = hiddenTestsOf(problem.root);
+  const outcomes = new Map<string, TestOutcome>();
+  const results: TestResult[] = [];
+  for (const test of tests) {
+    options.signal?.throwIfAborted();
+    const outcome = await checkAnswer(answers, test, packageDirectory, validator, engine);
+    outcomes.set(test.id, outcome);
+    results.push(testResult(test, outcome, problem));
+    if (task.verifies === true)
+      options.onTest?.({
+        ...new TestRecorder(() => undefined).reportOf(test, outcome, false),
+        judgeMessage: outcome.message,
+      });
+    options.onProgress?.({ done: results.length, total: tests.length });
+  }
+  const known = (test: TestCase): Promise<TestOutcome> => Promise.resolve(outcomes.get(test.id) ?? SKIPPED_SAMPLE);
+  if (problem.optimization !== undefined)
+    return finished(engine, await gradeValues(problem.optimization, tests, known), results, answers.log);
+  const walk = new GroupWalk(problem, known, customGrader(problem, packageDirectory, engine, options.signal), true);
+  const graded = scoreOf(problem.type === "scoring", problem.root, walk, await walk.grade(problem.root));
+  const testValues = answerPoints(problem, outcomes);
+  return finished(engine, { ...graded, ...(testValues && { testValues }) }, results, answers.log);
 }
 
 export function runLimits({ problem, language }: JudgeTask, engine: JudgeEngine): RunLimits {
@@ -193,14 +232,15 @@ function testResult(test: TestCase, outcome: TestOutcome, problem: Problem): Tes
   return { id: test.id, verdict, cost, memoryBytes, ...(given ? { scoreMicros: score.micros } : {}) };
 }
 
-function finished(
-  engine: JudgeEngine,
-  graded: Pick<JudgeResult, "verdict" | "scoreMicros" | "groupScoresMicros">,
-  tests: readonly TestResult[],
-  compileLog: string,
-): JudgeResult {
-  const { verdict, scoreMicros, groupScoresMicros = [] } = graded;
-  const result = { verdict, scoreMicros, ...(groupScoresMicros.length > 0 ? { groupScoresMicros } : {}), tests };
+function finished(engine: JudgeEngine, graded: Graded, tests: readonly TestResult[], compileLog: string): JudgeResult {
+  const { verdict, scoreMicros, groupScoresMicros = [], testValues } = graded;
+  const result = {
+    verdict,
+    scoreMicros,
+    ...(groupScoresMicros.length > 0 ? { groupScoresMicros } : {}),
+    ...(testValues && { testValues }),
+    tests,
+  };
   return { ...result, compileLog: cutLog(compileLog), digest: resultDigest(result, engine.digestFields) };
 }
 

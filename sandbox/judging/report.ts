@@ -45,7 +45,7 @@ export class TestRecorder {
 
   reportOf(
     test: TestCase,
-    { verdict, cost, memoryBytes, remark, mismatch, answer }: TestOutcome,
+    { verdict, cost, memoryBytes, remark, mismatch, answer, score }: TestOutcome,
     isInteractive: boolean,
   ): TestReport {
     const { status, stdout = NOTHING, stderr = NOTHING } = this.#outcome ?? {};
@@ -63,6 +63,7 @@ export class TestRecorder {
         ? this.#turns.map(({ parts, ...turn }) => ({ ...turn, bytes: new Uint8Array(Buffer.concat(parts)) }))
         : null,
       remark,
+      ...(score.type === "score" && { scoreMicros: score.micros }),
       ...(mismatch && { mismatch }),
       ...(explanation && { explanation }),
       ...(answer && { answer }),

@@ -9,7 +9,7 @@ import type {
   TestCase,
 } from "../../src/model/problem.ts";
 import { markedToUtf8 } from "../../src/model/text.ts";
-import type { Verdict } from "../../src/model/verdict.ts";
+import { VALUE_MICROS_MAX, type Verdict } from "../../src/model/verdict.ts";
 import type {
   InteractionOutcome,
   Program,
@@ -68,6 +68,8 @@ export interface PreparedValidator {
     readonly problem: Problem;
     readonly checker?: PreparedValidator;
   };
+  /** The largest number that `score.txt` may hold, if that is not the usual one. */
+  readonly scoreMax?: number;
 }
 
 /** @throws JudgeError if the package's validator is missing or does not compile. */
@@ -96,6 +98,7 @@ export async function prepareValidator(
     program: await compilePackageProgram("validator", validator.program, problem, packageDirectory, engine, signal),
     call: validator.program.call,
     limits: validatorLimits(problem, validator.program, engine),
+    ...(problem.optimization && { scoreMax: VALUE_MICROS_MAX / 1_000_000 }),
   };
 }
 
@@ -179,7 +182,7 @@ async function runPass(
     recorder?.ran(outcome.submission);
     const { writtenFiles } = outcome.interactor;
     const made = run.makesAnswer === true ? { answer: writtenFiles[ANSWER_MADE] ?? NOTHING } : {};
-    return { ...judgeInteraction(outcome), ...made, feedback: writtenFiles };
+    return { ...judgeInteraction(outcome, validator.scoreMax), ...made, feedback: writtenFiles };
   }
   const files = run.fileIo === undefined ? {} : { fileIo: run.fileIo };
   const outcome = await engine.runner.run(run.submission, { ...submissionInput, ...files }, run.limits);
@@ -199,7 +202,7 @@ async function runPass(
     writtenFiles: feedbackBefore,
   };
   const validated = await engine.runner.run(program, callInput, limits);
-  const judged = judgeValidator(validated);
+  const judged = judgeValidator(validated, validator.scoreMax);
   return { ...measured(outcome, judged), ...made, feedback: validated.writtenFiles };
 }
 
@@ -224,6 +227,23 @@ async function runManaged(
   const { program, limits } = required(checker);
   const checked = await engine.runner.run(program, validatorInput(run, checker, input.stdin, answer, output), limits);
   return measured(outcome, judgeValidator(checked));
+}
+
+/** Judges an output that no program has produced. @throws as {@link runTest} */
+export async function checkOutput(
+  stdout: Uint8Array,
+  test: TestCase,
+  packageDirectory: string,
+  validator: PreparedValidator,
+  engine: JudgeEngine,
+): Promise<TestOutcome> {
+  const read = async (file: string): Promise<Uint8Array> => markedToUtf8(await readPackageFile(packageDirectory, file));
+  const outcome: RunOutcome = { status: { type: "exited", code: 0 }, stdout, stderr: NOTHING, cost: 0, memoryBytes: 0 };
+  const answer = await read(test.answerFile);
+  if (validator.type === "default") return judgeByComparison(outcome, answer, test);
+  const { program, limits } = required(validator);
+  const input = validatorInput({ test }, validator, await read(test.inputFile), answer, stdout);
+  return measured(outcome, judgeValidator(await engine.runner.run(program, input, limits), validator.scoreMax));
 }
 
 /** Files of the test by their paths in the submission's working directory. */
@@ -280,7 +300,7 @@ function judgeByComparison(outcome: RunOutcome, answer: Uint8Array, test: TestCa
 }
 
 function validatorInput(
-  { test, makesAnswer }: TestRun,
+  { test, makesAnswer }: Pick<TestRun, "test" | "makesAnswer">,
   { call }: PreparedValidator,
   input: Uint8Array,
   answer: Uint8Array,
@@ -331,7 +351,7 @@ function statusMessage(status: RunStatus): string {
   return status.type === "trapped" ? status.reason : status.type.replace("cost", "time").replace("-", " limit ");
 }
 
-function judgeValidator(outcome: ValidatorOutcome): Judged {
+function judgeValidator(outcome: ValidatorOutcome, scoreMax?: number): Judged {
   const { status } = outcome;
   if (status.type === "abstained") throw new JudgeError(status.reason);
   if (status.type !== "exited" || (status.code !== ACCEPTED && status.code !== REJECTED)) {
@@ -340,7 +360,7 @@ function judgeValidator(outcome: ValidatorOutcome): Judged {
   }
   return {
     verdict: status.code === ACCEPTED ? "AC" : "WA",
-    score: readScore(outcome),
+    score: readScore(outcome, scoreMax),
     message: text(feedback(outcome, "judgemessage.txt")),
     remark: text(feedback(outcome, "teammessage.txt")),
   };
@@ -351,7 +371,7 @@ function judgeValidator(outcome: ValidatorOutcome): Judged {
  * failure comes first, and then the interactor's verdict. If the interactor crashed because the submission had exited,
  * that is the submission's fault.
  */
-function judgeInteraction(outcome: InteractionOutcome): TestOutcome {
+function judgeInteraction(outcome: InteractionOutcome, scoreMax?: number): TestOutcome {
   const { submission, interactor, endedFirst } = outcome;
   const failed = statusVerdict(submission.status);
   const interactorFirst = endedFirst === "interactor";
@@ -359,7 +379,7 @@ function judgeInteraction(outcome: InteractionOutcome): TestOutcome {
   if (failed !== undefined && !(interactorFirst && (rejected || isBroken(interactor.status)))) {
     return stopped(submission, failed);
   }
-  return measured(submission, judgeValidator(interactor));
+  return measured(submission, judgeValidator(interactor, scoreMax));
 }
 
 function isBroken(status: RunStatus): boolean {
@@ -371,13 +391,13 @@ function feedback(outcome: ValidatorOutcome, name: string): Uint8Array {
 }
 
 /** @throws JudgeError if the file does not contain a valid score. */
-function readScore(outcome: ValidatorOutcome): TestScore {
+function readScore(outcome: ValidatorOutcome, scoreMax = SCORE_POINTS_MAX): TestScore {
   const score = outcome.writtenFiles[`${FEEDBACK_DIRECTORY}score.txt`];
   const multiplier = outcome.writtenFiles[`${FEEDBACK_DIRECTORY}score_multiplier.txt`];
   if (score !== undefined && multiplier !== undefined)
     throw new JudgeError("the validator wrote both score.txt and score_multiplier.txt");
   if (score !== undefined)
-    return { type: "score", micros: Math.round(numberIn(score, "score.txt", SCORE_POINTS_MAX) * 1_000_000) };
+    return { type: "score", micros: Math.round(numberIn(score, "score.txt", scoreMax) * 1_000_000) };
   if (multiplier === undefined) return NO_SCORE;
   const value = numberIn(multiplier, "score_multiplier.txt", 1);
   if (value < 0) throw new JudgeError(`the validator's score_multiplier.txt is negative: ${value}`);

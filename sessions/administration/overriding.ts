@@ -1,5 +1,5 @@
 /** Turns the jury's command into an override: fills in what it left out, and encrypts the ruling during a freeze. */
-import { pointsOf } from "../../src/contest/index.ts";
+import { hasMaximum, pointsOf } from "../../src/contest/index.ts";
 import { type OverrideError, validateRuling } from "../../src/ledger/administration/overrides.ts";
 import { problemOf } from "../../src/ledger/secrecy/tests.ts";
 import { isSealed, judged, type LedgerSubmission } from "../../src/ledger/submission.ts";
@@ -21,6 +21,9 @@ export function overrideActionOf(
   if (command.reason.trim() === "") return "no-reason";
   const readable = readableSubmission(m, logged);
   if (isSealed(readable)) return "wrong-key";
+  // Relative points change with the other teams' values, so there are none that an accepted submission could keep.
+  const isRelative = problemOf(live.ledger, logged.problem)?.optimization !== undefined;
+  if (isRelative && command.verdict === "AC" && command.pointsMicros == null) return "bad-points";
   const ruling = rulingOf(live, readable, command);
   const fault = validateRuling(live.ledger, readable, ruling);
   if (fault !== undefined) return fault;
@@ -37,9 +40,9 @@ function rulingOf({ ledger }: Live, submission: LedgerSubmission, command: Overr
   if (problem === undefined || ledger.basis.manifest.rules.type === "icpc")
     return { type: "open", verdict: verdict ?? "WA", pointsMicros, reason };
   // Without a maximum, an accepted submission keeps its points.
-  const full = problem.fullScoreMicros === null ? pointsOf(problem, now) : problem.pointsMicros;
+  const full = hasMaximum(problem) ? problem.pointsMicros : pointsOf(problem, now);
   const kept = now.verdict === undefined || now.verdict === "JE" ? "WA" : now.verdict;
-  const isFull = problem.fullScoreMicros !== null && pointsMicros === full;
+  const isFull = hasMaximum(problem) && pointsMicros === full;
   return {
     type: "open",
     verdict: verdict ?? (isFull ? "AC" : kept),

@@ -25,6 +25,7 @@ import { reservedClusterFor } from "../../src/ledger/secrecy/route.ts";
 import { clusterFor, mayFallBack } from "../evaluation/fallback.ts";
 import { deadLetterFor, proofOfDecline } from "../evaluation/no-verdict-reason.ts";
 import { attestedEntry } from "../submissions/attesting.ts";
+import { RESULT_BYTES_MAX } from "../../src/model/messages/evaluation.ts";
 
 /** The maximum size of the bodies that are sent with one block. */
 const BODIES_BYTES_MAX = 1024 * 1024;
@@ -111,6 +112,7 @@ function add(m: Machine, live: Live, draft: Draft, proposal: Proposal): void {
       }
       draft.entries.push({ type: "verdict", certificate: proposal.certificate });
       draft.bytes += ENTRY_BYTES_GUESS * (1 + proposal.certificate.votes.length);
+      if (hasManyFigures(proposal.certificate.statement)) draft.bytes += RESULT_BYTES_MAX;
       return;
     case "entry":
       draft.entries.push(proposal.entry);
@@ -120,6 +122,10 @@ function add(m: Machine, live: Live, draft: Draft, proposal: Proposal): void {
         supports(live.basis.manifest, "councilByLot");
       draft.bytes += bytesOf(proposal.entry);
   }
+}
+
+function hasManyFigures({ testValues, sealed }: Statement): boolean {
+  return testValues !== undefined || (sealed?.length ?? 0) > 1024;
 }
 
 function bytesOf(entry: LogEntry): number {

@@ -4,7 +4,6 @@
  */
 import {
   type Assignment,
-  ASSIGNMENT_BYTES_MAX,
   ASSIGNMENTS_MAX,
   type Hash,
   DISPUTE_PANEL,
@@ -29,6 +28,9 @@ import { isSealedAsRequired } from "../../src/ledger/secrecy/freeze.ts";
 import { isReservedCluster, validateReservedVerdict } from "../../src/ledger/secrecy/route.ts";
 import { clusterFor, isShort, mayFallBack } from "./fallback.ts";
 import { namesItsBlock } from "../../src/ledger/forks.ts";
+import { ASSIGNMENTS_FULL_BYTES } from "../../src/model/messages/evaluation.ts";
+import { fitsProblem } from "../../src/ledger/disputes/finding.ts";
+import { problemOf } from "../../src/ledger/secrecy/tests.ts";
 
 export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
 /** The most bytes that an assignment adds to its submission. */
@@ -143,7 +145,7 @@ export function flushAssignments(m: Machine): void {
     let batch: Assignment[] = [];
     let bytes = 0;
     for (const { given } of assigned) {
-      if (batch.length >= ASSIGNMENTS_MAX || bytes + given.message.body.length > ASSIGNMENT_BYTES_MAX) {
+      if (batch.length >= ASSIGNMENTS_MAX || bytes + given.message.body.length > ASSIGNMENTS_FULL_BYTES) {
         if (batch.length > 0) send(m, leader, "assign", { assignments: batch });
         batch = [];
         bytes = 0;
@@ -274,6 +276,7 @@ export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Val
   if (!namesItsBlock(live.ledger, body.statement, assigned, live.chain.committed.head)) return ignore("other-branch");
   if (attempt <= submission.validFrom) return ignore("judged-before");
   if (!isSealedAsRequired(submission, body.statement)) return reject("wrongly-sealed");
+  if (!fitsProblem(problemOf(live.ledger, submission.problem), body.statement)) return reject("wrong-figures");
   if (isReservedCluster(cluster)) {
     const error = validateReservedVerdict(live.ledger, live.rules, body, submission, assigned);
     if (error !== undefined) return ignore(error);

@@ -22,6 +22,7 @@ export function statementOf(task: Task, result: JudgeResult, digest: Hash, deter
     testsDone: result.tests.length,
     digest,
     witness: task.cluster === DISPUTE_PANEL ? witnessOf(task, result) : null,
+    ...(result.testValues === undefined ? {} : { testValues: result.testValues }),
   };
 }
 
@@ -32,9 +33,11 @@ function witnessOf({ submission, attempt }: Task, { tests }: JudgeResult): Hash 
 }
 
 /** Clamps the score, because packages can give negative or unbounded points. */
-function scoreOf({ scoreMicros, groupScoresMicros = [] }: JudgeResult): Pick<Statement, ScoreField> {
+function scoreOf({ scoreMicros, groupScoresMicros = [], testValues }: JudgeResult): Pick<Statement, ScoreField> {
   const groups = groupScoresMicros.map(bounded);
-  return { scoreMicros: bounded(scoreMicros), groupScoresMicros: groups.length > SCORED_GROUPS_MAX ? [] : groups };
+  // An average of values is within bounds already.
+  const score = testValues === undefined ? bounded(scoreMicros) : scoreMicros;
+  return { scoreMicros: score, groupScoresMicros: groups.length > SCORED_GROUPS_MAX ? [] : groups };
 }
 
 function bounded(micros: number): number {

@@ -1,6 +1,7 @@
 /** A task's id and member order, which every member of the cluster computes alike. */
 import { type Hash, hashOfText, memo, type NodeId, type Task } from "../../src/model/index.ts";
 import type { Live, SessionView } from "../state.ts";
+import { canJudgeIn } from "../../src/model/language-table.ts";
 
 /** Session and cluster follow from the attempt: the log assigns each attempt once. */
 export function taskId(task: Task): string {
@@ -39,5 +40,5 @@ function drawOrder(view: SessionView, id: string): readonly NodeId[] {
 
 export function canJudge(live: Live, member: NodeId, language: string): boolean {
   const languages: readonly string[] = live.ledger.maps.members.get(member)?.capabilities.languages ?? [];
-  return languages.includes(language);
+  return canJudgeIn(languages, language);
 }

@@ -28,6 +28,8 @@ import { ignore, type Validity } from "../routing.ts";
 import type { EvaluationJob, Live, Machine } from "../state.ts";
 import { channelFor, entryOf, sourceKeyFor, testsKeyFor } from "./keyring.ts";
 import { awaitsMerge } from "../log/merging.ts";
+import { isFull } from "../../src/contest/index.ts";
+import { hasTestValues } from "../../src/model/messages/manifest.ts";
 
 /** This node's own submission as it travels: encrypted for the problem's judges, if it has any. */
 export function sealOwnSubmission(m: Machine, plain: Submission): Submission {
@@ -107,10 +109,13 @@ export function protectStatement(
   const logged = ledger.submissions.get(statement.submission);
   const sourceKey = logged && sourceKeyFor(m, logged.problem, logged.keyIndex ?? 0);
   if (logged === undefined || sourceKey === undefined) return undefined;
-  const blurred = blurStatement(statement, sourceKey, limits);
+  const { rules } = basis.manifest;
+  const problem = entryOf(m, logged.problem);
+  const isRanked = problem !== undefined && problem.optimization === undefined && isFull(rules, problem, statement);
+  const blurred = blurStatement(statement, sourceKey, limits, isRanked ? logged.measure : undefined);
   const channel = logged.sealed === true ? channelFor(m, logged) : undefined;
   if (channel === undefined) return blurred;
-  return sealStatement(blurred, resultKeyOf(channel, logged.id), basis.manifest.rules.type);
+  return sealStatement(blurred, resultKeyOf(channel, logged.id), rules.type, hasTestValues(problem));
 }
 
 /** At a secret level the submitter gets the results of the samples only. */

@@ -4,6 +4,7 @@ import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import type { JudgeReport } from "./state.ts";
+import { canJudgeIn } from "../../src/model/language-table.ts";
 
 /** A judge is offline after this many `deadMs` without a report. Its machine is busy, so it gets more time. */
 const OFFLINE_AFTER = 2;
@@ -19,7 +20,7 @@ export function onlineJudges(m: Machine, { ledger }: Live): readonly Judge[] {
 type Judged = Pick<LedgerSubmission, "submitter" | "language" | "problem">;
 
 export function canJudge([node, { languages, locked }]: Judge, { submitter, language, problem }: Judged): boolean {
-  return node !== submitter && languages.includes(language) && !locked.includes(problem);
+  return node !== submitter && canJudgeIn(languages, language) && !locked.includes(problem);
 }
 
 /** At the leader: whether a trusted judge that could take this submission is online. */

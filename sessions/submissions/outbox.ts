@@ -131,7 +131,9 @@ export function validateNewSubmission(
     const who = problem.languages === undefined ? "the contest" : `problem ${problem.label}`;
     return fail(
       "language-not-allowed",
-      `${LANGUAGE_NAMES[command.language]} is not offered; ${who} allows ${languages.join(", ")}`,
+      problem.outputOnly !== undefined
+        ? `${who} is output-only: submit the answer files, not a program`
+        : `${LANGUAGE_NAMES[command.language]} is not offered; ${who} allows ${languages.join(", ")}`,
       { languages },
     );
   }

@@ -33,7 +33,7 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
       ...waits,
       ...(claimedAt === undefined ? {} : { claimedAt }),
     };
-    const { groupScoresMicros: _hidden, ...withoutGroups } = view;
+    const { groupScoresMicros: _groups, testValues: _values, ...withoutGroups } = view;
     if (isHidden(m, logged)) return { ...withoutGroups, ...HIDDEN };
     const problem = m.manifest?.problems.find(({ id: name }) => name === logged.problem);
     return { ...withOverride(view, problem, readable.override), ...sealedParts(m, logged, detail) };
@@ -125,6 +125,7 @@ function viewOfLogged(
     verdict: statement?.verdict ?? (logged.phase === "dead-letter" ? "JE" : null),
     scoreMicros: statement?.scoreMicros ?? null,
     ...(statement?.groupScoresMicros.length ? { groupScoresMicros: statement.groupScoresMicros } : {}),
+    ...(statement?.testValues && { testValues: statement.testValues }),
     costMax: statement?.costMax ?? null,
     memoryBytesMax: statement?.memoryBytesMax ?? null,
     testsDone: statement?.testsDone ?? null,

@@ -6,6 +6,7 @@ import type { JudgeRecord } from "../model/judge-profile.ts";
 import type { ProblemKeys } from "../node/packing/index.ts";
 import type { AuditFault } from "./fault.ts";
 import type { StoredMaterial } from "./materials.ts";
+import type { Measure } from "../model/messages/manifest.ts";
 
 export interface AuditedArchive {
   readonly contest: Hash;
@@ -41,6 +42,10 @@ export interface StoredSubmission {
   readonly directory: string;
   /** At a secret level, certified digests are keyed with it. */
   readonly sourceKey?: Uint8Array | undefined;
+  /** The figure of its verdict that ranks the team, if any. */
+  readonly measure?: Measure | undefined;
+  /** Whether the scoreboard uses its verdict's `testValues`. */
+  readonly hasTestValues?: boolean;
 }
 
 export type AuditResult =

@@ -59,6 +59,8 @@ import { isConcealed } from "../model/sealed-verdict.ts";
 import { isSecretLevel } from "../model/secrecy.ts";
 import { ContestSecrets } from "./secrets.ts";
 import type { AuditedArchive, AuditOptions, AuditResult, StoredSubmission } from "./audit-types.ts";
+import { isFull } from "../contest/index.ts";
+import { hasTestValues, measureOf } from "../model/messages/manifest.ts";
 
 export type { AuditedArchive, AuditOptions, AuditResult, StoredSubmission };
 
@@ -359,6 +361,7 @@ class ArchiveAudit {
       files,
       directory: problemDirectory(this.#options.directory, submission.problem, submission.revision),
       sourceKey: this.#secrets?.sourceKey(submission.problem, submission.keyIndex),
+      ...(this.#manifest && rankedFigures(this.#manifest, submission)),
     });
   }
 
@@ -395,6 +398,20 @@ class ArchiveAudit {
       kept: this.#kept,
     };
   }
+}
+
+/** Which of a verdict's figures the scoreboard uses besides its score. */
+function rankedFigures(
+  { rules, problems }: Manifest,
+  { problem, statement }: AuditedSubmission,
+): Pick<StoredSubmission, "measure" | "hasTestValues"> {
+  const entry = problems.find(({ id }) => id === problem);
+  const isRanked =
+    entry !== undefined && entry.optimization === undefined && statement !== null && isFull(rules, entry, statement);
+  return {
+    measure: isRanked ? measureOf(rules) : undefined,
+    hasTestValues: rules.type === "ioi" && hasTestValues(entry),
+  };
 }
 
 /** A uniform sample, by Floyd's algorithm. */

@@ -69,13 +69,32 @@ export async function* reexecute(
       `${verdict} ${scoreMicros}${isExact ? ` ${digest}` : ""}`;
     const result = await judge(task);
     const digest = each.sourceKey ? keyedDigest(each.sourceKey, statement.submission, result.digest) : result.digest;
-    const [certified, found] = [describe(statement), describe({ ...result, digest })];
+    const [stated, measured] = differingFigures(each, statement, result, isExact);
+    const [certified, found] = [describe(statement) + stated, describe({ ...result, digest }) + measured];
     let outcome: ReexecutionOutcome = "different";
     if (certified === found) outcome = "equal";
     else if (result.verdict === "JE") outcome = "not-judged";
     else if (comparison === "verdicts" && (await isNearLimit(statement, result, task, judge))) outcome = "near-limit";
     yield { kept: each, certified, found, holds: outcome === "equal", outcome, comparison };
   }
+}
+
+/** The scoreboard takes these from the statement, and a true digest does not prove that they are true too. */
+function differingFigures(
+  { measure, hasTestValues }: StoredSubmission,
+  statement: Statement,
+  result: JudgeResult,
+  isExact: boolean,
+): readonly [certified: string, found: string] {
+  const [stated, values] = [statement, result].map(({ testValues = [] }) => ` values ${JSON.stringify(testValues)}`);
+  if (hasTestValues === true && stated !== values) return [stated ?? "", values ?? ""];
+  if (measure === undefined || !isExact) return ["", ""];
+  const certified = measure === "time" ? statement.costMax : statement.memoryBytesMax;
+  const found = result.tests.reduce(
+    (most, test) => Math.max(most, measure === "time" ? test.cost : test.memoryBytes),
+    0,
+  );
+  return certified === found ? ["", ""] : [` ${measure} ${certified}`, ` ${measure} ${found}`];
 }
 
 async function taskOf({ submission, files, directory }: StoredSubmission): Promise<JudgeTask> {

@@ -71,7 +71,8 @@ export function judgementTypesOf({ ledger }: ContestView): readonly ApiObject[] 
 export function languagesOf({ ledger }: ContestView): readonly ApiObject[] {
   // DOMjudge's client compares extensions in lower case and takes the first match, so C has to precede C++'s ".C".
   const languages = ledger.basis.manifest.languages.toSorted((a, b) => Number(b === "c") - Number(a === "c"));
-  return languages.map((id) => {
+  const takesAnswers = ledger.basis.manifest.problems.some(({ outputOnly }) => outputOnly !== undefined);
+  return [...languages, ...(takesAnswers ? ["text" as const] : [])].map((id) => {
     const { name, extensions } = LANGUAGE_TABLE[id];
     return { id, name, extensions, entry_point_required: false };
   });

@@ -192,6 +192,7 @@ export function runsOf(view: ContestView): readonly Dated[] {
 /** The points that this submission alone would earn. */
 function scoreOf({ standings: { rules } }: ContestView["ledger"], submission: LedgerSubmission): number {
   const problem = rules.problems.find(({ id }) => id === submission.problem);
+  // Relative points change with every other team's result, so such a judgement has the average value instead.
   return problem === undefined ? 0 : pointsOf(cellOf(rules, problem, [judged(submission)], null).pointsMicros);
 }
 

@@ -1,6 +1,7 @@
 /** The scoreboard, as plain data that can be written as JSON. */
 import type { NodeId } from "../model/index.ts";
 import type { TeamDetails } from "./team-details.ts";
+import type { Measure } from "../model/messages/manifest.ts";
 
 export interface BoardCell {
   readonly problem: string;
@@ -20,6 +21,10 @@ export interface BoardCell {
   readonly penaltyMinutes: number;
   /** IOI: best points so far, in millionths; ICPC: 0. */
   readonly pointsMicros: number;
+  /** The least cost or bytes of a full solution, in the unit of `Board.measure`. Absent without such a solution. */
+  readonly measured?: number;
+  /** Optimization problems: the average of the values that count, in millionths. */
+  readonly valueMicros?: number;
 }
 
 export interface BoardRow extends TeamDetails {
@@ -30,13 +35,23 @@ export interface BoardRow extends TeamDetails {
   readonly solved: number;
   readonly penaltyMinutes: number;
   readonly pointsMicros: number;
+  /** The sum over the cells. Absent if no cell has one. */
+  readonly measured?: number;
   /** In the order of `Board.problems`. */
   readonly cells: readonly BoardCell[];
 }
 
 export interface Board {
   readonly rules: "icpc" | "ioi";
-  readonly problems: readonly { readonly id: string; readonly label: string; readonly name: string }[];
+  /** Present if exact time or memory counts: before the penalty if it `ranks`, and otherwise to break ties. */
+  readonly measure?: { readonly of: Measure; readonly ranks: boolean };
+  readonly problems: readonly {
+    readonly id: string;
+    readonly label: string;
+    readonly name: string;
+    /** Its points depend on the other teams' values. */
+    readonly isRelative?: true;
+  }[];
   readonly frozen: boolean;
   readonly rows: readonly BoardRow[];
 }

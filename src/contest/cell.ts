@@ -2,6 +2,8 @@
 import type { BoardCell } from "./board.ts";
 import type { JudgedSubmission, ScoredProblem, ScoringRules } from "./rules.ts";
 import { isScored, ownElapsedMs } from "./windows.ts";
+import type { Statement } from "../model/index.ts";
+import type { Measure } from "../model/messages/manifest.ts";
 
 type Scale = Pick<ScoredProblem, "pointsMicros" | "fullScoreMicros" | "worstScoreMicros">;
 type Score = Pick<JudgedSubmission, "verdict" | "scoreMicros" | "awardedMicros">;
@@ -18,16 +20,43 @@ export function cellOf(
   submissions: readonly JudgedSubmission[],
   hiddenFrom: number | null,
 ): Omit<BoardCell, "first"> {
+  const counted = countedOf(rules, submissions);
+  const isHidden = (each: JudgedSubmission): boolean => hiddenFrom !== null && each.at >= hiddenFrom;
+  const cell =
+    rules.type === "icpc" ? icpcCell(rules, problem.id, counted, isHidden) : ioiCell(rules, problem, counted, isHidden);
+  if ((rules.rankBy ?? rules.tieBreak) === undefined || !cell.solved) return cell;
+  // No program runs, so every solution is as fast as any other.
+  if (problem.outputOnly !== undefined) return { ...cell, measured: 0 };
+  // A solved problem can still be improved, so later submissions are worth waiting for.
+  const pending = counted.filter((each) => isPending(each) || isHidden(each)).length;
+  const figures = counted.flatMap((each) =>
+    !isHidden(each) && isFull(rules, problem, each) ? (each.measured ?? []) : [],
+  );
+  return { ...cell, pending, ...(figures.length === 0 ? {} : { measured: Math.min(...figures) }) };
+}
+
+/** The submissions from a team's own time, oldest first. */
+export function countedOf(rules: ScoringRules, submissions: readonly JudgedSubmission[]): readonly JudgedSubmission[] {
   const counted = submissions.filter((each) => isScored(rules, each));
   if (counted.length > 1) counted.sort((a, b) => a.at - b.at || a.index - b.index);
-  const isHidden = (each: JudgedSubmission): boolean => hiddenFrom !== null && each.at >= hiddenFrom;
-  return rules.type === "icpc"
-    ? icpcCell(rules, problem.id, counted, isHidden)
-    : ioiCell(rules, problem, counted, isHidden);
+  return counted;
+}
+
+/** The figure of a result that a contest ranks by. */
+export function measuredIn(
+  { verdict, costMax, memoryBytesMax }: Pick<Statement, "verdict" | "costMax" | "memoryBytesMax">,
+  measure: Measure | undefined,
+): Pick<JudgedSubmission, "measured"> {
+  return measure === undefined || verdict !== "AC" ? {} : { measured: measure === "time" ? costMax : memoryBytesMax };
+}
+
+/** Whether `pointsMicros` is the most that a team can get. */
+export function hasMaximum(problem: Pick<ScoredProblem, "fullScoreMicros" | "optimization">): boolean {
+  return problem.fullScoreMicros !== null || problem.optimization !== undefined;
 }
 
 /** A compile error does not count as an attempt, unless the contest's rules say so. */
-function isTry(rules: ScoringRules, { verdict }: JudgedSubmission): boolean {
+export function isTry(rules: ScoringRules, { verdict }: JudgedSubmission): boolean {
   return verdict !== "CE" || rules.compileErrorPenalty;
 }
 
@@ -60,6 +89,7 @@ function icpcCell(
 /**
  * The best score counts, at the time it was first reached: of one submission (`max`), or put together from the best of
  * each group (`max_subtask`, the rule of the IOI since 2017). Submissions without groups count as a whole in both.
+ * In an output-only problem, the best answer to each test counts in both.
  */
 function ioiCell(
   rules: ScoringRules,
@@ -75,6 +105,7 @@ function ioiCell(
   let solved = false;
   let minutes: number | null = null;
   const groups: number[] = [];
+  const answers: number[] = [];
   for (const each of counted) {
     if (isPending(each) || isHidden(each)) {
       pending += 1;
@@ -92,7 +123,8 @@ function ioiCell(
       rules.scoreMode === "max_subtask" && worstScoreMicros === undefined ? (each.groupScoresMicros ?? []) : [];
     for (const [index, part] of parts.entries()) groups[index] = Math.max(groups[index] ?? 0, part);
     const together = groups.reduce((sum, part) => sum + part, 0);
-    const score = Math.min(Math.max(whole, together), fullScoreMicros ?? Number.MAX_SAFE_INTEGER);
+    const answered = withAnswers(answers, problem, each);
+    const score = Math.min(Math.max(whole, together, answered), fullScoreMicros ?? Number.MAX_SAFE_INTEGER);
     if (score > best) {
       best = score;
       if (awarded === 0 || scaled(problem, best) > awarded) minutes = minutesOf(rules, each);
@@ -101,6 +133,16 @@ function ioiCell(
   }
   const pointsMicros = Math.max(awarded, scaled(problem, best));
   return { problem: id, attempts, pending, solved, minutes, penaltyMinutes: 0, pointsMicros };
+}
+
+/** Adds a submission to the best points of each test, and returns what they are worth together. */
+function withAnswers(best: number[], { outputOnly }: ScoredProblem, { testValues }: JudgedSubmission): number {
+  if (outputOnly === undefined || testValues?.length !== outputOnly.groups.reduce((sum, size) => sum + size, 0))
+    return 0;
+  for (const [index, points] of testValues.entries()) best[index] = Math.max(best[index] ?? 0, points ?? 0);
+  let [from, total] = [0, 0];
+  for (const size of outputOnly.groups) total += Math.min(...best.slice(from, (from += size)));
+  return total;
 }
 
 /** Higher is better, whichever way the package's points run. A submission that is not accepted gets the worst score. */
@@ -140,6 +182,6 @@ export function isPending(each: JudgedSubmission): boolean {
   return each.verdict === undefined || each.verdict === "JE";
 }
 
-function minutesOf(rules: ScoringRules, each: JudgedSubmission): number {
+export function minutesOf(rules: ScoringRules, each: JudgedSubmission): number {
   return Math.max(0, Math.floor(ownElapsedMs(rules, each.submitter, each.at) / MINUTE_MS));
 }

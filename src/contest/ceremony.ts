@@ -66,12 +66,31 @@ export function ceremonyOf(frozen: Board, whole: Board, awards: ReadonlyMap<Node
     steps += revealed.length + (awards.has(team) ? 1 : 0);
   }
   const ranks = new Map(whole.rows.map(({ team, rank }) => [team, rank]));
-  return { type: whole.rules, frozen, ranks, awards, hidden, steps };
+  return { type: whole.rules, frozen: withFinalBests(frozen, whole, hidden), ranks, awards, hidden, steps };
 }
 
-export function firstStage({ type, frozen }: Ceremony): Stage {
+/**
+ * Rows may only move up, but hidden values can lower everyone's relative points. So these start as they will end, or at
+ * 0 where something is still to be revealed.
+ */
+function withFinalBests(frozen: Board, whole: Board, hidden: Ceremony["hidden"]): Board {
+  if (!whole.problems.some(({ isRelative }) => isRelative)) return frozen;
+  const final = new Map(whole.rows.map(({ team, cells }) => [team, cells]));
+  const rows = frozen.rows.map((row) => ({
+    ...row,
+    cells: row.cells.map((cell, problem) => {
+      if (whole.problems[problem]?.isRelative !== true) return cell;
+      return hidden.get(row.team)?.has(problem)
+        ? { ...cell, pointsMicros: 0 }
+        : (final.get(row.team)?.[problem] ?? cell);
+    }),
+  }));
+  return { ...frozen, rows };
+}
+
+export function firstStage({ frozen }: Ceremony): Stage {
   const places = placesOf(
-    type,
+    frozen,
     frozen.rows.map((row) => summed({ ...row, id: row.team }, row.cells)),
   );
   const { rows } = places.board;
@@ -97,7 +116,7 @@ function revealed(ceremony: Ceremony, stage: Stage, row: BoardRow, problem: numb
   const changed = summed({ ...row, id: team }, cells.with(problem, cell));
   const before = stage.places;
   const places = placesOf(
-    ceremony.type,
+    ceremony.frozen,
     before.rows.map((each) => (each.team === team ? changed : each)),
     before,
   );

@@ -17,7 +17,8 @@ export {
 export { type Award, awardsOf, type Medal, type Medals } from "./awards.ts";
 export { type Balloon, balloonsOf } from "./balloons.ts";
 export type { Board, BoardCell, BoardRow } from "./board.ts";
-export { cellOf, isFull, isPending, pointsOf, scoreFor } from "./cell.ts";
+export { cellOf, hasMaximum, isFull, isPending, measuredIn, pointsOf, scoreFor } from "./cell.ts";
+export { lastCounted } from "./relative.ts";
 export { type Ceremony, ceremonyOf, firstStage, type Happened, nextStage, type Stage } from "./ceremony.ts";
 export { decodePrintRequest, PRINTED_CHARACTERS_MAX, encodePrintRequest, type PrintRequest } from "./print-requests.ts";
 export { type OverrideView, withOverride } from "./overrides.ts";

@@ -15,7 +15,8 @@ export type PackedSubmission = readonly [
   verdict?: Verdict | null,
   scoreMicros?: number | null,
   groupScoresMicros?: readonly number[],
-  awardedMicros?: number,
+  awardedMicros?: number | null,
+  figures?: Pick<JudgedSubmission, "testValues" | "measured">,
 ];
 
 interface Lists {
@@ -36,11 +37,27 @@ export function packed<Whole extends Lists & { readonly submissions: readonly Ju
 }
 
 export function packedOne(
-  { id, submitter, problem, at, index, verdict, scoreMicros, groupScoresMicros, awardedMicros }: JudgedSubmission,
+  {
+    id,
+    submitter,
+    problem,
+    at,
+    index,
+    verdict,
+    scoreMicros,
+    groupScoresMicros,
+    awardedMicros,
+    testValues,
+    measured,
+  }: JudgedSubmission,
   teams: ReadonlyMap<NodeId, number> = new Map(),
   problems: ReadonlyMap<string, number> = new Map(),
 ): PackedSubmission {
   const row = [id, teams.get(submitter) ?? submitter, problems.get(problem) ?? problem, at, index] as const;
+  if (testValues !== undefined || measured !== undefined) {
+    const figures = { ...(testValues && { testValues }), ...(measured === undefined ? {} : { measured }) };
+    return [...row, verdict ?? null, scoreMicros ?? null, groupScoresMicros ?? [], awardedMicros ?? null, figures];
+  }
   if (awardedMicros !== undefined) return [...row, verdict ?? null, scoreMicros ?? null, [], awardedMicros];
   if (groupScoresMicros !== undefined) return [...row, verdict ?? null, scoreMicros ?? null, groupScoresMicros];
   if (scoreMicros !== undefined) return [...row, verdict ?? null, scoreMicros];
@@ -48,18 +65,20 @@ export function packedOne(
 }
 
 export function unpacked({ rules, teams, submissions }: Packed<Lists>): JudgedSubmission[] {
-  return submissions.map(([id, team, problem, at, index, verdict, scoreMicros, groupScoresMicros, awarded]) => {
-    const submission: { -readonly [Key in keyof JudgedSubmission]: JudgedSubmission[Key] } = {
-      id,
-      submitter: typeof team === "number" ? (teams[team] as Team).id : team,
-      problem: typeof problem === "number" ? (rules.problems[problem]?.id ?? "") : problem,
-      at,
-      index,
-    };
-    if (verdict != null) submission.verdict = verdict;
-    if (scoreMicros != null) submission.scoreMicros = scoreMicros;
-    if (groupScoresMicros !== undefined) submission.groupScoresMicros = groupScoresMicros;
-    if (awarded !== undefined) submission.awardedMicros = awarded;
-    return submission;
-  });
+  return submissions.map(
+    ([id, team, problem, at, index, verdict, scoreMicros, groupScoresMicros, awarded, figures]) => {
+      const submission: { -readonly [Key in keyof JudgedSubmission]: JudgedSubmission[Key] } = {
+        id,
+        submitter: typeof team === "number" ? (teams[team] as Team).id : team,
+        problem: typeof problem === "number" ? (rules.problems[problem]?.id ?? "") : problem,
+        at,
+        index,
+      };
+      if (verdict != null) submission.verdict = verdict;
+      if (scoreMicros != null) submission.scoreMicros = scoreMicros;
+      if (groupScoresMicros !== undefined) submission.groupScoresMicros = groupScoresMicros;
+      if (awarded != null) submission.awardedMicros = awarded;
+      return Object.assign(submission, figures);
+    },
+  );
 }

@@ -8,9 +8,16 @@ import { cellOf, isFull, isPending } from "./cell.ts";
 import type { JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
 import { teamDetailsOf } from "./team-details.ts";
 import { isScored, ownElapsedMs } from "./windows.ts";
+import { relativeCells } from "./relative.ts";
 
 /** By team. */
 export type Submissions = ReadonlyMap<NodeId, readonly JudgedSubmission[]>;
+
+/** The cells of optimization problems, by problem and team. One team's verdict can change all of them. */
+type RelativeCells = ReadonlyMap<string, ReadonlyMap<NodeId, Omit<BoardCell, "first">>>;
+
+/** What decides the order of the rows. */
+export type Order = Pick<Board, "rules" | "measure">;
 
 export interface Ranking {
   readonly hiddenFrom: number | null;
@@ -18,6 +25,7 @@ export interface Ranking {
   /** In the board's order. */
   readonly rows: readonly UnrankedRow[];
   readonly first: ReadonlyMap<string, NodeId>;
+  readonly relative: RelativeCells;
   /** The teams that changed since then. */
   readonly changedTeams: Set<NodeId>;
   readonly changedProblems: Set<string>;
@@ -53,33 +61,47 @@ export function rank(ranked: Ranked, hiddenFrom: number | null, before?: Ranking
     if (is === undefined) first.delete(problem);
     else first.set(problem, is);
   }
+  const relative = new Map(before?.relative);
+  for (const problem of problems.filter(({ optimization }) => optimization !== undefined)) {
+    const cells = relativeCells(rules, problem, teams, ranked.submissions, hiddenFrom);
+    const old = relative.get(problem.id);
+    for (const [team, cell] of cells) if (old?.get(team)?.pointsMicros !== cell.pointsMicros) changed.add(team);
+    relative.set(problem.id, cells);
+  }
   const rows =
     before === undefined
-      ? Array.from(teams.values(), (team) => rowOf(ranked, team, first, hiddenFrom))
+      ? Array.from(teams.values(), (team) => rowOf(ranked, team, first, relative, hiddenFrom))
       : before.rows.map((row) => {
           const team = changed.has(row.team) ? teams.get(row.team) : undefined;
-          return team === undefined ? row : rowOf(ranked, team, first, hiddenFrom);
+          return team === undefined ? row : rowOf(ranked, team, first, relative, hiddenFrom);
         });
-  const places = placesOf(rules.type, rows, before);
+  const of = rules.rankBy ?? rules.tieBreak;
+  const order = { rules: rules.type, ...(of && { measure: { of, ranks: rules.rankBy !== undefined } }) };
+  const places = placesOf(order, rows, before);
   const board: Board = {
-    rules: rules.type,
-    problems: rules.problems.map(({ id, label, name }) => ({ id, label, name })),
+    ...order,
+    problems: rules.problems.map(({ id, label, name, optimization }) => ({
+      id,
+      label,
+      name,
+      ...(optimization && { isRelative: true as const }),
+    })),
     frozen: hiddenFrom !== null,
     rows: places.board.rows,
   };
-  return { hiddenFrom, board, rows: places.rows, first, changedTeams: new Set(), changedProblems: new Set() };
+  return { hiddenFrom, board, rows: places.rows, first, relative, changedTeams: new Set(), changedProblems: new Set() };
 }
 
 /** Sorts the rows as the rules require. */
-export function placesOf(type: ScoringRules["type"], rows: readonly UnrankedRow[], before?: Places): Places {
+export function placesOf(order: Order, rows: readonly UnrankedRow[], before?: Places): Places {
   const sorted = rows.toSorted(
-    (a, b) => compareRows(type, a, b) || compareText(a.displayName, b.displayName) || compareText(a.team, b.team),
+    (a, b) => compareRows(order, a, b) || compareText(a.displayName, b.displayName) || compareText(a.team, b.team),
   );
-  return { rows: sorted, board: { rows: withRanks(type, sorted, before) } };
+  return { rows: sorted, board: { rows: withRanks(order, sorted, before) } };
 }
 
 /** Unchanged rows keep their identity, so that views can skip them. */
-function withRanks(type: ScoringRules["type"], rows: readonly UnrankedRow[], before?: Places): BoardRow[] {
+function withRanks(order: Order, rows: readonly UnrankedRow[], before?: Places): BoardRow[] {
   const known = new Map(before?.rows.map((row, index) => [row, before.board.rows[index]]));
   const result: BoardRow[] = [];
   let above: UnrankedRow | undefined;
@@ -88,7 +110,7 @@ function withRanks(type: ScoringRules["type"], rows: readonly UnrankedRow[], bef
   for (const unranked of rows) {
     if (!unranked.unofficial) {
       officials += 1;
-      if (above === undefined || compareRows(type, above, unranked) !== 0) shared = officials;
+      if (above === undefined || compareRows(order, above, unranked) !== 0) shared = officials;
       above = unranked;
     }
     const place = unranked.unofficial ? 0 : shared;
@@ -106,15 +128,16 @@ function rowOf(
   { rules, submissions }: Ranked,
   team: Team,
   first: ReadonlyMap<string, NodeId>,
+  relative: RelativeCells,
   hiddenFrom: number | null,
 ): UnrankedRow {
   const { id } = team;
   const mine = submissions.get(id) ?? [];
   const cells = rules.problems.map((problem) => {
     const made = mine.length === 0 ? mine : mine.filter((each) => each.problem === problem.id);
-    return made.length === 0
-      ? untried(problem)
-      : { ...cellOf(rules, problem, made, hiddenFrom), first: first.get(problem.id) === id };
+    if (made.length === 0) return untried(problem);
+    const cell = relative.get(problem.id)?.get(id) ?? cellOf(rules, problem, made, hiddenFrom);
+    return { ...cell, first: first.get(problem.id) === id };
   });
   return summed(team, cells);
 }
@@ -123,14 +146,16 @@ function rowOf(
 export function summed(team: Team, cells: readonly BoardCell[]): UnrankedRow {
   const { id, displayName } = team;
   const row = { team: id, displayName, solved: 0, penaltyMinutes: 0, pointsMicros: 0, lastMinutes: 0 };
+  let measured: number | undefined;
   for (const cell of cells) {
+    if (cell.measured !== undefined) measured = (measured ?? 0) + cell.measured;
     row.penaltyMinutes += cell.penaltyMinutes;
     row.pointsMicros += cell.pointsMicros;
     if (!cell.solved) continue;
     row.solved += 1;
     row.lastMinutes = Math.max(row.lastMinutes, cell.minutes ?? 0);
   }
-  return { ...row, ...teamDetailsOf(team), cells };
+  return { ...row, ...(measured === undefined ? {} : { measured }), ...teamDetailsOf(team), cells };
 }
 
 /** Most cells are empty, so all empty cells of a problem share one object. */
@@ -159,9 +184,24 @@ function untried(problem: ScoredProblem): BoardCell {
  * ICPC ranks by problems solved, then penalty, then the time of the last solve. IOI ranks by points alone. Equal rows
  * share a rank; names only decide the display order.
  */
-function compareRows(type: ScoringRules["type"], a: UnrankedRow, b: UnrankedRow): number {
-  if (type === "ioi") return b.pointsMicros - a.pointsMicros;
-  return b.solved - a.solved || a.penaltyMinutes - b.penaltyMinutes || a.lastMinutes - b.lastMinutes;
+function compareRows({ rules, measure }: Order, a: UnrankedRow, b: UnrankedRow): number {
+  if (rules === "ioi") return b.pointsMicros - a.pointsMicros || (measure === undefined ? 0 : compareMeasured(a, b));
+  return (
+    b.solved - a.solved ||
+    (measure?.ranks === true ? compareMeasured(a, b) : 0) ||
+    a.penaltyMinutes - b.penaltyMinutes ||
+    (measure?.ranks === false ? compareMeasured(a, b) : 0) ||
+    a.lastMinutes - b.lastMinutes
+  );
+}
+
+/** A sum over fewer problems would be smaller, so the number of measured solutions comes first. */
+function compareMeasured(a: UnrankedRow, b: UnrankedRow): number {
+  return measuredCount(b) - measuredCount(a) || (a.measured ?? 0) - (b.measured ?? 0);
+}
+
+function measuredCount({ cells }: UnrankedRow): number {
+  return cells.reduce((count, { measured }) => count + (measured === undefined ? 0 : 1), 0);
 }
 
 /**
@@ -175,7 +215,8 @@ function firstSolvers(
 ): readonly (readonly [problem: string, NodeId | undefined])[] {
   const best: (JudgedSubmission | undefined)[] = [];
   const waiting: (JudgedSubmission | undefined)[] = [];
-  const places = new Map(wanted.map(({ id }, index) => [id, index]));
+  // Any valid answer is accepted in an optimization problem, so being first there means nothing.
+  const places = new Map(wanted.flatMap(({ id, optimization }, index) => (optimization ? [] : [[id, index] as const])));
   for (const [team, made] of submissions) {
     if (!teams.has(team) || teams.get(team)?.unofficial) continue;
     for (const logged of made) {

@@ -2,6 +2,8 @@
 import type { Hash, NodeId, Instant, Verdict } from "../model/index.ts";
 import type { Timeline } from "./timeline.ts";
 import type { TeamDetails } from "./team-details.ts";
+import type { Measure } from "../model/messages/manifest.ts";
+import type { TestValues } from "../model/verdict.ts";
 
 export interface ScoringRules extends Timeline {
   readonly type: "icpc" | "ioi";
@@ -14,6 +16,10 @@ export interface ScoringRules extends Timeline {
   readonly signed?: true;
   /** IOI: `max` counts the best submission, `max_subtask` the best of each group over all submissions. */
   readonly scoreMode: "max" | "max_subtask";
+  /** ICPC: among teams that solved as many problems, this decides before the penalty. */
+  readonly rankBy?: Measure | undefined;
+  /** Decides between teams with equal points, or with equal problems and penalty. */
+  readonly tieBreak?: Measure | undefined;
   readonly problems: readonly ScoredProblem[];
 }
 
@@ -27,6 +33,10 @@ export interface ScoredProblem {
   readonly fullScoreMicros: number | null;
   /** Set if lower scores are better. A verdict then earns the difference between this and its score. */
   readonly worstScoreMicros?: number;
+  /** Each test's best answer counts. `groups` has the number of tests in each group, whose worst test counts. */
+  readonly outputOnly?: { readonly groups: readonly number[] } | undefined;
+  /** Each test's value is scored relative to the best team's. A submission's score is then its average value. */
+  readonly optimization?: "max" | "min" | undefined;
 }
 
 export interface Team extends TeamDetails {
@@ -51,6 +61,10 @@ export interface JudgedSubmission {
   readonly scoreMicros?: number;
   /** The points of each test group, which sum to the score. Empty if the problem does not sum them. */
   readonly groupScoresMicros?: readonly number[];
+  /** See `JudgeResult.testValues`. */
+  readonly testValues?: TestValues;
+  /** The cost or the bytes of an accepted submission, if the contest ranks by them. */
+  readonly measured?: number;
   /** Points that the jury awarded by an override. They count instead of the score. */
   readonly awardedMicros?: number;
 }

@@ -116,6 +116,11 @@ export class GuestMemory {
     }
   }
 
+  /** Whether this entry is only in this tab's memory, because the storage is full or unavailable. */
+  isUnsaved(name: string): boolean {
+    return this.#unsaved.has(name);
+  }
+
   /** Up to 0.3.0 there was room for one contest. An old entry is removed only once its copy is in the storage. */
   #migrate(): void {
     const [old, list] = ["dikast/guest-", "dikast/guest-unlogged"];

@@ -67,7 +67,8 @@ export class GuestOutbox {
     try {
       await this.#hosts.ask(async (host) => await present(host, message));
     } catch (error) {
-      if (!isUnreachable(error)) {
+      // Answers may not fit into the browser's storage. The guest still has the files, and must know to try again.
+      if (!isUnreachable(error) || (body.language === "text" && !this.#store.isSaved(submission))) {
         this.#store.logged(submission);
         throw error;
       }

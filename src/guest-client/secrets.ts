@@ -10,6 +10,7 @@ import { NodeError, type ReplyOf } from "./transport.ts";
 import type { GuestKey } from "./key.ts";
 import { type JudgedSubmission, withOverride } from "../contest/index.ts";
 import { openRuling } from "../model/sealed-ruling.ts";
+import { previewOfAnswers } from "../model/answers.ts";
 
 export interface SecretContext {
   readonly key: GuestKey;
@@ -92,10 +93,16 @@ export function withOwnVerdicts(
   frozen: ReadonlyMap<string, SubmissionView>,
 ): readonly JudgedSubmission[] {
   return submissions.map((each) => {
-    const { verdict = null, scoreMicros = null, override } = frozen.get(each.id) ?? {};
+    const { verdict = null, scoreMicros = null, override, testValues } = frozen.get(each.id) ?? {};
     if (each.verdict !== undefined || verdict === null) return each;
     const awarded = override?.pointsMicros == null ? {} : { awardedMicros: override.pointsMicros };
-    return { ...each, verdict, scoreMicros: scoreMicros ?? 0, ...awarded };
+    return {
+      ...each,
+      verdict,
+      scoreMicros: scoreMicros ?? 0,
+      ...(testValues && !override && { testValues }),
+      ...awarded,
+    };
   });
 }
 
@@ -108,9 +115,8 @@ export function openedFiles(context: SecretContext, sealed: NonNullable<Source["
     openProgram(channel, body, Number.POSITIVE_INFINITY),
   );
   if (program === undefined) throw new NodeError("DIKAST_NO_SOURCE", "the source from the host could not be decrypted");
-  return sourceFilesOf(program).map(({ filename, source }) => ({
-    filename,
-    text: new TextDecoder().decode(source),
-    bytes: source.length,
-  }));
+  return sourceFilesOf(program).flatMap(
+    ({ filename, source }) =>
+      previewOfAnswers(source) ?? { filename, text: new TextDecoder().decode(source), bytes: source.length },
+  );
 }

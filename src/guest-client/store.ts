@@ -92,6 +92,10 @@ export class GuestStore {
     this.revision.value = this.revision.peek() + 1;
   }
 
+  isSaved(id: string): boolean {
+    return !this.memory.isUnsaved(this.#name(`unlogged/${id}`));
+  }
+
   logged(id: string): void {
     const ids = this.memory.list(this.#name("unlogged"));
     if (!ids.includes(id)) return;

@@ -48,6 +48,8 @@ import { costOf, firstGuess, type Ledger, type LedgerChange, voided } from "./st
 import { isSealedAsRequired } from "./secrecy/freeze.ts";
 import { delegationOf, isReservedCluster, signersOf, validateReservedVerdict } from "./secrecy/route.ts";
 import { recordSolves } from "./secrecy/solvers.ts";
+import { problemOf } from "./secrecy/tests.ts";
+import { fitsProblem } from "./disputes/finding.ts";
 
 /**
  * Folds one committed block. `verifier` checks its signatures; blocks from this node's own store were checked before.
@@ -229,6 +231,7 @@ function applyVerdict(ledger: Ledger, entry: EntryOf<"verdict">, block: Block, v
   if (!namesItsBlock(ledger, statement, assignment)) return voided("verdict", "other-branch");
   if (statement.attempt <= submission.validFrom) return voided("verdict", "judged-before");
   if (!isSealedAsRequired(submission, statement)) return voided("verdict", "wrongly-sealed");
+  if (!fitsProblem(problemOf(ledger, submission.problem), statement)) return voided("verdict", "wrong-figures");
   const isReserved = isReservedCluster(statement.cluster);
   const cluster = isReserved ? signersOf(ledger, assignment) : judgesOf(ledger.maps, assignment);
   if (cluster === undefined) return voided("verdict", "unknown-cluster");

@@ -9,6 +9,7 @@ import { countReceipt, limitFault } from "./scheduling/limits.ts";
 import { protectReceipt } from "./secrecy/freeze.ts";
 import { type Ledger, type LedgerChange, voided } from "./state.ts";
 import { type LedgerSubmission, rescore } from "./submission.ts";
+import { measureOf } from "../model/messages/manifest.ts";
 
 /** How much earlier than the previous block a receipt may be, to allow for leaders' clocks (§9). */
 const BACKDATED_MAX_MS = 60_000;
@@ -24,7 +25,7 @@ export function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: B
   if (submitter === undefined) return voided("receipt", "not-in-roster");
   const problem = ledger.basis.manifest.problems.find(({ id }) => id === entry.problem);
   if (problem === undefined) return voided("receipt", "unknown-problem");
-  if (problem.languages?.includes(entry.language) === false) return voided("receipt", "language-not-allowed");
+  if (!(problem.languages ?? LANGUAGES).includes(entry.language)) return voided("receipt", "language-not-allowed");
   if (entry.at > block.at) return voided("receipt", "from-the-future");
   const { administration } = ledger;
   if (isPaused(administration.timeline, entry.at)) return voided("receipt", "paused");
@@ -50,6 +51,7 @@ export function recordReceipt(ledger: Ledger, entry: Receipt, block: Block): Led
   const { administration } = ledger;
   const { submitter, problem, practice, council } = entry;
   if (!practice) countReceipt(ledger.limits, entry);
+  const measure = measureOf(ledger.basis.manifest.rules);
   const submission: LedgerSubmission = {
     id: entry.submission,
     submitter,
@@ -59,6 +61,7 @@ export function recordReceipt(ledger: Ledger, entry: Receipt, block: Block): Led
     loggedAt: block.at as Instant,
     claimedAt: entry.claimedAt as Instant | undefined,
     ...(entry.login === undefined ? {} : { login: entry.login }),
+    ...(measure === undefined ? {} : { measure }),
     index: ledger.receipts,
     block: block.index,
     phase: "accepted",

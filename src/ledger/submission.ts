@@ -1,5 +1,5 @@
 /** One submission according to the log. */
-import { type JudgedSubmission, record, type Standings } from "../contest/index.ts";
+import { type JudgedSubmission, measuredIn, record, type Standings } from "../contest/index.ts";
 import {
   type Block,
   type Hash,
@@ -13,6 +13,7 @@ import {
   type VerdictCertificate,
 } from "../model/index.ts";
 import { isConcealed, openFinding } from "../model/sealed-verdict.ts";
+import type { Measure } from "../model/messages/manifest.ts";
 
 export interface LedgerSubmission {
   readonly id: Hash;
@@ -27,6 +28,8 @@ export interface LedgerSubmission {
   readonly claimedAt: Instant | undefined;
   /** The login key that countersigned it, if the team's login was reset before. */
   readonly login?: NodeId;
+  /** The figure of its verdict that the scoreboard needs, if the contest ranks by one. */
+  readonly measure?: Measure;
   /** Order of receipts in the log. */
   readonly index: number;
   /** The block that holds its receipt. */
@@ -156,6 +159,7 @@ function copyVerdict(
       digest: statement.digest,
       witness: statement.witness,
       ...(statement.block === undefined ? {} : { block: statement.block }),
+      ...(statement.testValues === undefined ? {} : { testValues: [...statement.testValues] }),
       ...(statement.sealed === undefined ? {} : { sealed: statement.sealed.slice() }),
     },
     voters: votes.map(({ evaluator }) => judges.find((judge) => judge === evaluator) ?? evaluator),
@@ -176,12 +180,15 @@ function boardEntryOf(submission: LedgerSubmission): JudgedSubmission {
   if (verdict === null || isSealed(submission)) return { id, submitter, problem, at, index };
   if (override !== undefined) {
     const points = override.pointsMicros === null ? {} : { awardedMicros: override.pointsMicros };
-    return { id, submitter, problem, at, index, verdict: override.verdict, ...points };
+    // A run that the judges stopped early has no figure that could be compared.
+    const measured = measuredIn(verdict.statement, submission.measure);
+    return { id, submitter, problem, at, index, verdict: override.verdict, ...points, ...measured };
   }
   const known = boardEntries.get(verdict);
   if (known?.id === id && known.at === at && known.index === index) return known;
-  const { verdict: outcome, scoreMicros, groupScoresMicros } = verdict.statement;
-  const entry = { id, submitter, problem, at, index, verdict: outcome, scoreMicros, groupScoresMicros };
+  const { verdict: outcome, scoreMicros, groupScoresMicros, testValues } = verdict.statement;
+  const figures = { ...(testValues && { testValues }), ...measuredIn(verdict.statement, submission.measure) };
+  const entry = { id, submitter, problem, at, index, verdict: outcome, scoreMicros, groupScoresMicros, ...figures };
   boardEntries.set(verdict, entry);
   return entry;
 }

@@ -32,6 +32,16 @@ export function formatMs(ms: number, locale?: string): string {
   return ms < 1000 ? `${formatNumber(ms, ms < 10 ? 1 : 0, locale)} ms` : `${formatNumber(ms / 1000, 2, locale)} s`;
 }
 
+/** The embedded sandbox's cost for one millisecond. Only its figures can rank teams. */
+export const EXACT_COST_PER_MS = 100_000_000;
+
+/** `12.345 ms`, `3,456 KiB`: a figure that ranks teams, so it has more digits than usual. */
+export function formatMeasured(measured: number, of: "time" | "memory", locale?: string): string {
+  return of === "time"
+    ? `${formatNumber(measured / EXACT_COST_PER_MS, 3, locale)} ms`
+    : `${formatNumber(measured / KIB, 0, locale)} KiB`;
+}
+
 /** `90 s`, `12 min`, `1 h 5 min`: a rough span, such as the time left. */
 export function formatDuration(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000));

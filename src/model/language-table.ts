@@ -12,8 +12,11 @@ export interface LanguageInfo {
   readonly aliases: readonly string[];
   /** Names of included files that are run in place of the submission, which they then call. */
   readonly entryPoints: readonly string[];
-  /** `wasm` if the embedded sandbox has the language, `pack` if it needs a language pack, `docker` if a container. */
-  readonly sandbox: "wasm" | "pack" | "docker";
+  /**
+   * `wasm` if the embedded sandbox has the language, `pack` if it needs a language pack, `docker` if a container, and
+   * `none` if nothing is run.
+   */
+  readonly sandbox: "wasm" | "pack" | "docker" | "none";
 }
 
 const TABLE = {
@@ -62,15 +65,24 @@ const TABLE = {
   kotlin: { name: "Kotlin", extensions: ["kt"], aliases: ["kotlin", "kt"], entryPoints: [], sandbox: "pack" },
   go: { name: "Go", extensions: ["go"], aliases: ["go", "golang"], entryPoints: [], sandbox: "pack" },
   rust: { name: "Rust", extensions: ["rs"], aliases: ["rust", "rs"], entryPoints: ["main.rs"], sandbox: "docker" },
+  text: { name: "Text", extensions: ["txt"], aliases: [], entryPoints: [], sandbox: "none" },
 } as const satisfies Readonly<Record<string, LanguageInfo>>;
 
 export type Language = keyof typeof TABLE;
 export const LANGUAGE_TABLE: Readonly<Record<Language, LanguageInfo>> = TABLE;
-export const LANGUAGES = Object.keys(TABLE) as readonly Language[];
+/** What a submission can name: a programming language, or `text` for the answers to an output-only problem. */
+export const SUBMISSION_LANGUAGES = Object.keys(TABLE) as readonly Language[];
+/** The programming languages. */
+export const LANGUAGES: readonly Language[] = SUBMISSION_LANGUAGES.filter((id) => id !== "text");
+
+/** Whether a judge with these languages can take a submission. Any judge can check answer files. */
+export function canJudgeIn(languages: readonly string[], language: string): boolean {
+  return language === "text" ? languages.length > 0 : languages.includes(language);
+}
 
 /** Names for menus and tables, without a version. */
 export const LANGUAGE_NAMES = Object.fromEntries(
-  LANGUAGES.map((id) => [id, TABLE[id].name.replace(/ \d+$/, "")]),
+  SUBMISSION_LANGUAGES.map((id) => [id, TABLE[id].name.replace(/ \d+$/, "")]),
 ) as Readonly<Record<Language, string>>;
 
 /** The languages of the embedded sandbox. */

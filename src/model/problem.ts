@@ -158,11 +158,31 @@ export const LIBRARY_BYTES_MAX = 4 * 1024 * 1024;
 export const TIME_FACTOR_MIN = 0.1;
 export const TIME_FACTOR_MAX = 100;
 
+/** A hidden test of an output-only problem, as contestants know it. */
+export interface AnswerSlot {
+  /** The test's id. */
+  readonly id: string;
+  /** The input is handed out as `NAME.in`, and the answer comes back as `NAME.out`. */
+  readonly name: string;
+  readonly inputFile: string;
+}
+
+export interface Optimization {
+  /** Which of the checker's values are better. */
+  readonly objective: "max" | "min";
+  /** During a contest at a secret level: results tell only the average, since a value can spell out its test. */
+  readonly averageOnly?: true;
+}
+
 export interface Problem {
   /** Short name: the package folder's name. */
   readonly id: string;
   readonly name: string;
   readonly type: "pass-fail" | "scoring";
+  /** Present if contestants get the inputs and submit the answers. In judging order. */
+  readonly outputOnly?: readonly AnswerSlot[];
+  /** Present if the checker gives each test a value, which is scored relative to the best team's. */
+  readonly optimization?: Optimization;
   readonly limits: ProblemLimits;
   readonly validator: OutputValidator;
   /** In the contestants' copy at a secret level: `validator` only stands in for the real checker or interactor. */

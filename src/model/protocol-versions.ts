@@ -53,6 +53,10 @@ export const CAPABILITIES = {
   restarts: 4,
   /** The manifest can turn off checked runs and profiles. */
   checkedRuns: 4,
+  /** Output-only and optimization problems, whose verdicts carry a value for each test. */
+  testValues: 4,
+  /** Exact time or memory can rank teams or break ties. */
+  measures: 4,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

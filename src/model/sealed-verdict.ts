@@ -2,9 +2,9 @@
 import { toHex } from "./bytes.ts";
 import type { Hash } from "./ids.ts";
 import type { Statement } from "./messages/evaluation.ts";
-import type { ContestRules } from "./messages/manifest.ts";
+import type { ContestRules, Measure } from "./messages/manifest.ts";
 import { decryptDeterministic, deriveKey, encryptDeterministic } from "./secrecy.ts";
-import { SCORED_GROUPS_MAX, VERDICTS } from "./verdict.ts";
+import { SCORED_GROUPS_MAX, TEST_VALUES_MAX, type TestValues, VALUE_MICROS_MAX, VERDICTS } from "./verdict.ts";
 
 /** A problem's limits in the units of a result. */
 export interface MeterLimits {
@@ -17,14 +17,20 @@ const ROUNDING_STEPS = 10;
 /**
  * A program can choose its exact cost and memory, and so spell out its input. They are rounded up to tenths of the
  * limits, or left out if the limits are unknown. The digest and the witness are keyed, because the submitter could
- * otherwise search them for the exact figures.
+ * otherwise search them for the exact figures. The figure named by `exact` stays as it is, because it ranks the team.
  */
-export function blurStatement(statement: Statement, sourceKey: Uint8Array, limits: MeterLimits | undefined): Statement {
+export function blurStatement(
+  statement: Statement,
+  sourceKey: Uint8Array,
+  limits: MeterLimits | undefined,
+  exact?: Measure,
+): Statement {
   const { submission, digest, witness } = statement;
   return {
     ...statement,
-    costMax: roundedUp(statement.costMax, limits?.cost),
-    memoryBytesMax: roundedUp(statement.memoryBytesMax, limits?.memoryBytes),
+    costMax: exact === "time" ? statement.costMax : roundedUp(statement.costMax, limits?.cost),
+    memoryBytesMax:
+      exact === "memory" ? statement.memoryBytesMax : roundedUp(statement.memoryBytesMax, limits?.memoryBytes),
     digest: keyedDigest(sourceKey, submission, digest),
     witness: witness === null ? null : keyedDigest(sourceKey, submission, witness),
   };
@@ -59,12 +65,24 @@ const CONCEALED = {
 const HEAD_BYTES = 1 + 1 + 4 + 3 * 8;
 /** Enough for `SCORE_MICROS_MAX`. */
 const GROUP_BYTES = 5;
+const VALUES_FROM = HEAD_BYTES + SCORED_GROUPS_MAX * GROUP_BYTES;
+/** Their number, then each value plus one, or 0 for null. */
+const VALUES_BYTES = 1 + 8 * TEST_VALUES_MAX;
 
-/** All encrypted statements of a contest have the same length. Group scores count under IOI rules only. */
-export function sealStatement(statement: Statement, resultKey: Uint8Array, rules: ContestRules["type"]): Statement {
+/**
+ * All encrypted statements of a problem have the same length, so `hasValues` must depend on the problem alone. Group
+ * scores and test values count under IOI rules only.
+ */
+export function sealStatement(
+  { testValues = [], ...statement }: Statement,
+  resultKey: Uint8Array,
+  rules: ContestRules["type"],
+  hasValues = false,
+): Statement {
+  const valuesBytes = rules === "ioi" && hasValues ? VALUES_BYTES : 0;
   const room = rules === "ioi" ? SCORED_GROUPS_MAX : 0;
   const groups = statement.groupScoresMicros.slice(0, room);
-  const plain = new Uint8Array(HEAD_BYTES + room * GROUP_BYTES);
+  const plain = new Uint8Array(HEAD_BYTES + room * GROUP_BYTES + valuesBytes);
   const view = new DataView(plain.buffer);
   view.setUint8(0, VERDICTS.indexOf(statement.verdict));
   view.setUint8(1, groups.length);
@@ -75,6 +93,11 @@ export function sealStatement(statement: Statement, resultKey: Uint8Array, rules
     view.setUint8(HEAD_BYTES + index * GROUP_BYTES, Math.floor(score / 2 ** 32));
     view.setUint32(HEAD_BYTES + index * GROUP_BYTES + 1, score % 2 ** 32);
   }
+  if (valuesBytes > 0) {
+    view.setUint8(VALUES_FROM, testValues.length);
+    for (const [index, value] of testValues.entries())
+      view.setBigUint64(VALUES_FROM + 1 + 8 * index, BigInt((value ?? -1) + 1));
+  }
   return { ...statement, ...CONCEALED, sealed: encryptDeterministic(resultKey, plain) };
 }
 
@@ -83,7 +106,7 @@ export function isConcealed(statement: Statement): boolean {
   return statement.sealed !== undefined && statement.verdict === CONCEALED.verdict;
 }
 
-export type Finding = Pick<Statement, keyof typeof CONCEALED>;
+export type Finding = Pick<Statement, keyof typeof CONCEALED | "testValues">;
 
 /** Undefined if the key is wrong, or the signers encrypted something other than a result. */
 export function openFinding(sealed: Uint8Array, resultKey: Uint8Array): Finding | undefined {
@@ -96,12 +119,21 @@ export function openFinding(sealed: Uint8Array, resultKey: Uint8Array): Finding 
   // The bound keeps sums of a liar's figures exact.
   const figure = (index: number): number => Number(BigInt.asUintN(48, view.getBigUint64(6 + 8 * index)));
   const group = (from: number): number => view.getUint8(from) * 2 ** 32 + view.getUint32(from + 1);
+  const testValues = plain.length === VALUES_FROM + VALUES_BYTES ? valuesIn(view) : [];
   return {
+    ...(testValues.length === 0 ? {} : { testValues }),
     verdict,
     testsDone: view.getUint32(2),
-    scoreMicros: figure(0),
+    scoreMicros: testValues.length === 0 ? figure(0) : Math.min(VALUE_MICROS_MAX, Number(view.getBigUint64(6))),
     costMax: figure(1),
     memoryBytesMax: figure(2),
     groupScoresMicros: Array.from({ length: groups }, (_, index) => group(HEAD_BYTES + index * GROUP_BYTES)),
   };
+}
+
+function valuesIn(view: DataView): TestValues {
+  return Array.from({ length: Math.min(TEST_VALUES_MAX, view.getUint8(VALUES_FROM)) }, (_, index) => {
+    const stored = Number(view.getBigUint64(VALUES_FROM + 1 + 8 * index));
+    return stored === 0 ? null : Math.min(VALUE_MICROS_MAX, stored - 1);
+  });
 }

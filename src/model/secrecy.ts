@@ -18,7 +18,7 @@ import {
   DETAIL_BYTES_MAX,
   FILENAME,
   hasDistinctNames,
-  SOURCE_BYTES_MAX,
+  SUBMITTED_BYTES_MAX,
   sourceBytesOf,
   type Submission,
 } from "./messages/evaluation.ts";
@@ -178,7 +178,7 @@ function streamed(key: Uint8Array, tag: Uint8Array, input: Uint8Array): Uint8Arr
 
 export type Program = Pick<Submission, "filename" | "source" | "companions">;
 
-const sourceFile = { filename: text(100, FILENAME), source: bytes(SOURCE_BYTES_MAX) };
+const sourceFile = { filename: text(100, FILENAME), source: bytes(SUBMITTED_BYTES_MAX) };
 const program = struct({ ...sourceFile, companions: list(struct(sourceFile), COMPANIONS_MAX) });
 
 /** The file name of an encrypted submission names its source key. The real names are inside the ciphertext. */
@@ -222,7 +222,7 @@ export function openProgram(
   bytesMax: number,
 ): Program | undefined {
   const plain = decryptOnce(programKeyOf(channel, sealed.nonce), sealed.source);
-  const opened = plain && decode(program, plain, SOURCE_BYTES_MAX);
+  const opened = plain && decode(program, plain, SUBMITTED_BYTES_MAX);
   return opened !== undefined && sourceBytesOf(opened) <= bytesMax && hasDistinctNames(opened) ? opened : undefined;
 }
 

@@ -30,6 +30,11 @@ export interface JudgeResult {
    * points do not come about so. At most {@link SCORED_GROUPS_MAX}.
    */
   readonly groupScoresMicros?: readonly number[];
+  /**
+   * One figure for each hidden test, in millionths: the checker's value in an optimization problem, or else the points
+   * of an answer in an output-only problem. Null if the test has no accepted answer. At most {@link TEST_VALUES_MAX}.
+   */
+  readonly testValues?: TestValues;
   /** In judging order; ends at the test that decided, where the rules stop there. */
   readonly tests: readonly TestResult[];
   /** Compiler output for the contestant, cut to `COMPILE_LOG_BYTES_MAX`. Not part of the digest. */
@@ -39,6 +44,22 @@ export interface JudgeResult {
   /** A package's own submission was stopped once its outcome was certain, so it may have earned more points. */
   readonly isStopped?: true;
 }
+
+export type TestValues = readonly (number | null)[];
+
+/**
+ * One figure for all tests, by which teams can still be compared. A failed test counts as 0 if higher is better.
+ * If lower is better it would lower the average, so there is none.
+ */
+export function averageOf(values: TestValues, objective: "max" | "min"): number | null {
+  if (values.every((value) => value === null) || (objective === "min" && values.includes(null))) return null;
+  return Number(values.reduce((sum: bigint, value) => sum + BigInt(value ?? 0), 0n) / BigInt(values.length));
+}
+
+/** Every verdict carries its values in the log. */
+export const TEST_VALUES_MAX = 250;
+/** Nine billion, which is still a safe integer in millionths. */
+export const VALUE_MICROS_MAX = 9e15;
 
 /** A problem with more groups has the best submission counted as a whole. */
 export const SCORED_GROUPS_MAX = 100;

@@ -228,7 +228,8 @@ function labelled(read: ProblemPackage, label: string, entry: ProblemEntry | und
   const limited = withLimits(read, entry);
   // DOMjudge files often repeat the short name as "name".
   const name = entry?.name === undefined || entry.name === entry.id ? problem.name : entry.name;
-  if (entry?.pointsMicros !== undefined && problem.type === "scoring" && read.scoreRangeMicros.max === undefined)
+  const isUnbounded = problem.type === "scoring" && read.scoreRangeMicros.max === undefined;
+  if (entry?.pointsMicros !== undefined && isUnbounded && problem.optimization === undefined)
     badValue(`"points" cannot scale "${problem.id}": its package gives points without a maximum`, entry.position);
   return {
     label,

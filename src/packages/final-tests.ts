@@ -63,6 +63,11 @@ export function withFinalTests(
   return problems.map((problem, index) => {
     const own = ofProblem(index);
     const names = own === undefined ? common : namesIn(own);
+    if (problem.package.problem.outputOnly !== undefined) {
+      if (own !== undefined && names.length > 0)
+        own.fail(`${problem.id} is output-only, so contestants get all its tests and none can be final`);
+      return problem;
+    }
     const ids = names.length === 0 ? [] : idsIn(problem.package.problem);
     const finalTests = names.flatMap((named) => {
       const found = find(ids, named);

@@ -18,6 +18,7 @@ import { readSubmissions } from "./submissions.ts";
 import { hasLegacyGrading, readLegacyTestData, readModernTestData, readSamples } from "./test-data.ts";
 import { type PackageTree, scanPackage } from "./tree.ts";
 import { findGrader, findValidator } from "./validators.ts";
+import { kindOf } from "./kinds.ts";
 
 const SAMPLE_HEAD_BYTES = 4096;
 
@@ -83,14 +84,18 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
       message: `"${key}" names a program on the DOMjudge server; here, outputs are compared word by word`,
     });
   const includes = readIncludes(tree, yaml.submissionNames, warn);
-  const submissions = await readSubmissions(tree, yaml.format === "legacy", badValue, warn);
+  const submissions = await readSubmissions(tree, yaml.format === "legacy", badValue, warn, {
+    outputOnly: yaml.outputOnly,
+    hasTimeLimit: stated !== undefined,
+  });
   const root = yaml.scoring && yaml.format === "legacy" ? rootWithPoints(data.root, submissions, warn) : data.root;
   const grader = hasCustomGrading(data.root) ? await findGrader(tree, warn) : undefined;
-  const languages = allowedLanguages(yaml);
+  const languages = yaml.outputOnly ? undefined : allowedLanguages(yaml);
   const problem: Problem = {
     id,
     name: yaml.legacyName ?? mainName(statements, yaml.names) ?? ini.get("name") ?? id,
     type: yaml.scoring ? "scoring" : "pass-fail",
+    ...kindOf(yaml, { root, validator }, badValue),
     limits: { timeMs: stated ?? TIME_LIMIT_DEFAULT_MS, ...yaml.read.limits },
     validator,
     ...(communication && { communication }),
@@ -116,14 +121,14 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
     keywords: yaml.keywords,
     languages: yaml.languages,
     objective: yaml.objective,
-    scoreRangeMicros: data.rangeMicros,
+    scoreRangeMicros: yaml.optimization === undefined ? data.rangeMicros : { min: undefined, max: undefined },
     statements,
     samples: readSamples(tree),
     attachments: tree.below("attachments").map((entry) => entry.path),
     submissions,
     inputValidators: programsIn(tree, "input_validators").map((program) => program.path),
     timeMultipliers: yaml.read.multipliers,
-    timeLimitSource: stated === undefined ? "default" : "package",
+    timeLimitSource: stated === undefined && !yaml.outputOnly ? "default" : "package",
     warnings,
   };
 }

@@ -15,8 +15,8 @@ export interface ProblemYaml {
   readonly scoring: boolean;
   readonly interactive: boolean;
   readonly multiPass: boolean;
-  /** Types that dikast cannot judge: `submit-answer`. */
-  readonly unsupportedType: string | undefined;
+  /** `submit-answer`: contestants submit the answers, not a program. */
+  readonly outputOnly: boolean;
   /** By language; empty in the legacy format, where statements carry the name. */
   readonly names: ReadonlyMap<string, string>;
   readonly legacyName: string | undefined;
@@ -43,6 +43,7 @@ export interface ProblemYaml {
 interface Extensions {
   readonly judging: JudgingSettings;
   readonly communication: Communication | undefined;
+  readonly optimization: "max" | "min" | undefined;
   /** The file name that a submission gets, so that the grader of its language can import or include it. */
   readonly submissionNames: ReadonlyMap<string, string>;
 }
@@ -96,7 +97,13 @@ export function readProblemYaml(text: string, fail: Fail, warn: Warn): ProblemYa
     warn({ file: "problem.yaml", message: "is empty, so every setting has its default; was it saved?" });
   const format = formatOf(map);
   const legacy = format === "legacy";
-  for (const unknown of map.unknown([...KEYS[format], ...JUDGING_KEYS, "submission_names", "communication"])) {
+  for (const unknown of map.unknown([
+    ...KEYS[format],
+    ...JUDGING_KEYS,
+    "submission_names",
+    "communication",
+    "optimization",
+  ])) {
     warn({ ...unknown.position, message: unknown.message });
   }
   const limitsMap = map.get("limits")?.map();
@@ -107,9 +114,18 @@ export function readProblemYaml(text: string, fail: Fail, warn: Warn): ProblemYa
     warn({ ...unknown.position, message: unknown.message });
   }
   const read = readLimits(limitsMap, format, warn);
+  const yaml = (legacy ? readLegacy : readModern)(map, format, read);
+  if (yaml.outputOnly && (yaml.interactive || yaml.multiPass))
+    map.get("type")?.fail('"submit-answer" excludes "interactive" and "multi-pass"');
+  const goal = map.get("optimization")?.oneOf(["maximize", "minimize"]);
+  const communication = readCommunication(map, legacy ? [] : typesOf(map), warn);
+  if (communication !== undefined && (yaml.outputOnly || goal !== undefined))
+    map.get("type")?.fail('"communication" excludes "submit-answer" and "optimization"');
   return {
-    ...(legacy ? readLegacy : readModern)(map, format, read),
-    communication: readCommunication(map, legacy ? [] : typesOf(map), warn),
+    ...yaml,
+    communication,
+    ...(goal && ({ scoring: true, validatorScore: "required", objective: "max" } as const)),
+    optimization: goal && (goal === "maximize" ? "max" : "min"),
     judging: readJudgingSettings(map, warn),
     submissionNames: readSubmissionNames(map.get("submission_names")),
   };
@@ -153,7 +169,7 @@ function readLegacy(map: YamlMap, format: PackageFormat, read: ReadLimits): Prob
     scoring,
     interactive: extras.includes("interactive"),
     multiPass: extras.includes("multi-pass"),
-    unsupportedType: undefined,
+    outputOnly: false,
     names: names?.isMap === true ? namesOf(names) : new Map(),
     legacyName: names === undefined || names.isMap ? undefined : names.name(),
     uuid: map.get("uuid")?.string(),
@@ -189,7 +205,7 @@ function readModern(map: YamlMap, format: PackageFormat, read: ReadLimits): Prob
     scoring: types.includes("scoring"),
     interactive: types.includes("interactive") || draft.interactive,
     multiPass: types.includes("multi-pass") || draft.multiPass,
-    unsupportedType: types.find((each) => each === "submit-answer"),
+    outputOnly: types.includes("submit-answer"),
     names: name === undefined ? new Map() : namesOf(name),
     legacyName: undefined,
     uuid: map.get("uuid")?.string(),

@@ -15,6 +15,7 @@ import {
 } from "./submissions-yaml.ts";
 import type { PackageTree } from "./tree.ts";
 import { parseYaml } from "./yaml.ts";
+import { answersIn } from "./kinds.ts";
 
 const ROOT = "submissions";
 
@@ -23,18 +24,26 @@ export async function readSubmissions(
   isLegacy: boolean,
   fail: Fail,
   warn: (warning: Warning) => void,
+  { outputOnly, hasTimeLimit } = { outputOnly: false, hasTimeLimit: false },
 ): Promise<PackageSubmission[]> {
   const rules = [...(await readEntryPoints(tree, warn)), ...(await readRules(tree, fail, warn))];
   const submissions: PackageSubmission[] = [];
   for (const folder of tree.list(ROOT)) {
     if (folder.type !== "directory") continue;
-    for (const program of programsIn(tree, folder.path)) {
+    for (const program of (outputOnly ? answersIn : programsIn)(tree, folder.path)) {
       if (submissions.length >= SUBMISSIONS_MAX) {
         throw new PackageError("DIKAST_PACKAGE_TOO_LARGE", `contains more than ${SUBMISSIONS_MAX} submissions`, {
           file: ROOT,
         });
       }
-      submissions.push(await readSubmission(tree, folder.name, program, rules, isLegacy, warn));
+      const read = await readSubmission(tree, folder.name, program, rules, isLegacy, warn);
+      const untimed = { ...read, boundsTimeLimit: false, timeBounds: [] };
+      const skipped = {
+        ...untimed,
+        language: undefined,
+        skipped: "a program needs a time limit to produce its answers",
+      };
+      submissions.push(outputOnly ? (read.language === "text" || hasTimeLimit ? untimed : skipped) : read);
     }
   }
   return submissions;

@@ -17,10 +17,6 @@ export async function findValidator(
   yaml: ProblemYaml,
   warn: (warning: Warning) => void,
 ): Promise<OutputValidator> {
-  if (yaml.unsupportedType !== undefined) {
-    warn({ file: "problem.yaml", message: `problems of type "${yaml.unsupportedType}" cannot be judged` });
-    return { type: "missing", reason: `problems of type "${yaml.unsupportedType}" cannot be judged` };
-  }
   const found = yaml.customValidation === false ? undefined : findProgram(tree, warn);
   if (found === undefined) return withoutProgram(tree, yaml, warn);
   const scripted = await readScripted(tree, found);

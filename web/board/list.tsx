@@ -33,7 +33,7 @@ export function List({ board, rows, rowHeight, onOpen }: ListProps) {
   const marked = favourites.value;
   const ownAt = own === null ? -1 : rows.findIndex(({ team }) => team === own);
   const shown = rows.slice(first, last);
-  const common = { type: board.rules, problems: board.problems, onOpen };
+  const common = { type: board.rules, problems: board.problems, measure: board.measure?.of, onOpen };
   const isOwnAway = ownAt >= 0 && (ownAt < first + SPARE || ownAt >= last - SPARE) && rows.length > last - first;
   const ownRow = rows[ownAt];
   const isAbove = ownAt < first + SPARE;

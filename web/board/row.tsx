@@ -2,21 +2,24 @@
 import { memo } from "../parts/memo.ts";
 import { type Board, type BoardCell, type BoardRow, rankText } from "../../src/contest/index.ts";
 import { Icon } from "../parts/icon.tsx";
-import { points } from "../parts/quantity.ts";
+import { measured, points } from "../parts/quantity.ts";
 import { t } from "../texts/index.ts";
 import { toggleFavourite } from "./state.ts";
 import { affiliationOf } from "./affiliation.ts";
+
+type Measure = NonNullable<Board["measure"]>["of"] | undefined;
 
 interface RowProps {
   readonly row: BoardRow;
   readonly type: Board["rules"];
   readonly problems: Board["problems"];
+  readonly measure: Measure;
   readonly isOwn: boolean;
   readonly isFavourite: boolean;
   readonly onOpen: (row: BoardRow) => void;
 }
 
-export const Row = memo(({ row, type, problems, isOwn, isFavourite, onOpen }: RowProps) => {
+export const Row = memo(({ row, type, problems, measure, isOwn, isFavourite, onOpen }: RowProps) => {
   const words = t().board;
   const affiliation = affiliationOf(row);
   return (
@@ -53,9 +56,14 @@ export const Row = memo(({ row, type, problems, isOwn, isFavourite, onOpen }: Ro
           {row.penaltyMinutes}
         </span>
       )}
+      {measure !== undefined && (
+        <span role="cell" class="penalty">
+          {row.measured !== undefined && measured(row.measured, measure)}
+        </span>
+      )}
       <span role="none" class="cells">
         {row.cells.map((cell, index) => (
-          <Cell key={cell.problem} cell={cell} type={type} label={problems[index]?.label ?? ""} />
+          <Cell key={cell.problem} cell={cell} type={type} measure={measure} label={problems[index]?.label ?? ""} />
         ))}
       </span>
     </>
@@ -65,11 +73,12 @@ export const Row = memo(({ row, type, problems, isOwn, isFavourite, onOpen }: Ro
 interface CellProps {
   readonly cell: BoardCell;
   readonly type: Board["rules"];
+  readonly measure: Measure;
   readonly label: string;
 }
 
 /** Colour is never the only signal: `+1` is solved after one rejection, `−2` is two rejections, and `?` is pending. */
-function Cell({ cell, type, label }: CellProps) {
+function Cell({ cell, type, measure, label }: CellProps) {
   const fate = resultOf(cell);
   if (fate === "none") return <span role="cell" class="cell none" data-label={label} />;
   const wrong = cell.attempts - (cell.solved ? 1 : 0);
@@ -81,12 +90,19 @@ function Cell({ cell, type, label }: CellProps) {
       : cell.pending > 0
         ? "?"
         : `−${wrong}`;
-  const below = cell.solved || (type === "ioi" && cell.minutes !== null) ? clockOf(cell.minutes ?? 0) : "";
+  const isImprovable = cell.solved && cell.pending > 0 && (measure !== undefined || cell.valueMicros !== undefined);
+  const figure = measure !== undefined && cell.measured ? measured(cell.measured, measure) : undefined;
+  const below = figure ?? (cell.solved || (type === "ioi" && cell.minutes !== null) ? clockOf(cell.minutes ?? 0) : "");
+  const value = cell.valueMicros === undefined ? undefined : t().submissions.value(points(cell.valueMicros));
+  const words = [wordsOf(cell, type, label), figure ?? value ?? ""].join(" ").trim();
   return (
-    <span role="cell" class={`cell ${fate}`} data-label={label} title={wordsOf(cell, type, label)}>
-      <b aria-hidden="true">{result}</b>
+    <span role="cell" class={`cell ${fate}`} data-label={label} title={words}>
+      <b aria-hidden="true">
+        {result}
+        {isImprovable && "?"}
+      </b>
       <small aria-hidden="true">{below}</small>
-      <span class="visually-hidden">{wordsOf(cell, type, label)}</span>
+      <span class="visually-hidden">{words}</span>
     </span>
   );
 }

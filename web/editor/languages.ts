@@ -13,6 +13,7 @@ const GRAMMARS: Readonly<Record<Language, () => Promise<LanguageSupport | Extens
   kotlin: async () => (await import("./kotlin.ts")).kotlin,
   go: async () => (await import("@codemirror/lang-go")).go(),
   rust: async () => (await import("@codemirror/lang-rust")).rust(),
+  text: () => Promise.resolve([]),
 };
 
 export async function grammarOf(language: Language): Promise<Extension> {

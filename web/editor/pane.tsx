@@ -23,7 +23,8 @@ interface PaneProps {
   readonly isRunning: boolean;
   readonly onRun: () => void;
   readonly onStop: () => void;
-  readonly onSubmit: () => void;
+  /** Undefined if programs can only be run. */
+  readonly onSubmit: (() => void) | undefined;
 }
 
 export function EditorPane(props: PaneProps) {
@@ -168,16 +169,18 @@ function Toolbar({
           {words.run}
         </button>
       )}
-      <button
-        type="button"
-        class="button primary compact"
-        onClick={onSubmit}
-        title="Ctrl+Shift+Enter"
-        aria-keyshortcuts="Control+Shift+Enter"
-      >
-        <Icon name="send" />
-        {words.submit}
-      </button>
+      {onSubmit !== undefined && (
+        <button
+          type="button"
+          class="button primary compact"
+          onClick={onSubmit}
+          title="Ctrl+Shift+Enter"
+          aria-keyshortcuts="Control+Shift+Enter"
+        >
+          <Icon name="send" />
+          {words.submit}
+        </button>
+      )}
       {dialog !== null && (
         <FileDialog
           bench={bench}
@@ -217,7 +220,7 @@ function Code({ bench, onRun, onSubmit }: PaneProps) {
         bench,
         onType: (text) => bench.type(text),
         onRun: () => actions.current.onRun(),
-        onSubmit: () => actions.current.onSubmit(),
+        onSubmit: () => actions.current.onSubmit?.(),
       });
       setEditor(made);
     });

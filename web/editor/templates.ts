@@ -20,4 +20,5 @@ export const TEMPLATES: Readonly<Record<Language, { readonly name: string; reado
   kotlin: { name: "main.kt", text: kotlin },
   go: { name: "main.go", text: go },
   rust: { name: "main.rs", text: rust },
+  text: { name: "answer.txt", text: "" },
 };

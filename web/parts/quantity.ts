@@ -1,5 +1,5 @@
 /** The shared formatters, in the reader's language. */
-import { formatBytes, formatMs, formatPoints } from "../../src/model/format.ts";
+import { formatBytes, formatMeasured, formatMs, formatPoints } from "../../src/model/format.ts";
 import { locale } from "../texts/index.ts";
 
 export function bytes(count: number): string {
@@ -17,4 +17,8 @@ export function points(micros: number): string {
 /** @param share from 0 to 1. */
 export function percent(share: number): string {
   return share.toLocaleString(locale(), { style: "percent", minimumFractionDigits: 1 });
+}
+
+export function measured(figure: number, of: "time" | "memory"): string {
+  return formatMeasured(figure, of, locale());
 }

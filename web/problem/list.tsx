@@ -1,5 +1,5 @@
 /** The problem list. Before the start it shows the countdown and the download progress. */
-import { boardOf, newStandings, record } from "../../src/contest/index.ts";
+import { boardOf, hasMaximum, newStandings, record } from "../../src/contest/index.ts";
 import type { ProblemView } from "../../src/api/operations/index.ts";
 import { computed } from "@preact/signals";
 import { bytes, milliseconds, points } from "../parts/quantity.ts";
@@ -26,7 +26,14 @@ const ownRow = computed(() => {
   const alone = newStandings(fold.rules, [team]);
   for (const made of fold.submissions.values())
     for (const each of made) if (each.submitter === team.id) record(alone, each);
-  return boardOf(alone, null).rows[0];
+  const { rows, problems: listed } = boardOf(alone, null);
+  if (rows[0] === undefined || !listed.some(({ isRelative }) => isRelative)) return rows[0];
+  // Alone, a team would have the best values. Relative points are known only as far as the scoreboard shows them.
+  const shown = board.value?.rows.find((row) => row.team === team.id)?.cells;
+  const cells = rows[0].cells.map((cell, index) =>
+    listed[index]?.isRelative ? { ...cell, pointsMicros: shown?.[index]?.pointsMicros ?? 0 } : cell,
+  );
+  return { ...rows[0], cells, pointsMicros: cells.reduce((sum, cell) => sum + cell.pointsMicros, 0) };
 });
 
 const isHidden = computed(() => status.value?.frozen === true && isHiddenBoard.value);
@@ -34,7 +41,7 @@ const isHidden = computed(() => status.value?.frozen === true && isHiddenBoard.v
 /** `75/100`, or only the points if a problem has no maximum. */
 function outOf(earnedMicros: number, problem?: string): string {
   const counted = (nodeInfo.value?.points ?? []).filter(({ id }) => problem === undefined || id === problem);
-  const isBounded = counted.length > 0 && counted.every(({ fullScoreMicros }) => fullScoreMicros !== null);
+  const isBounded = counted.length > 0 && counted.every(hasMaximum);
   const full = counted.reduce((sum, { pointsMicros }) => sum + pointsMicros, 0);
   return t().problems.points(points(earnedMicros) + (isBounded ? `/${points(full)}` : ""));
 }
@@ -125,7 +132,8 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
   const { id, label, name, state, balloon } = problem;
   const fate = resultOf(id);
   const result = results.value.get(id);
-  const limits = isBefore || isArchived.value ? null : rules.value?.problems.find((each) => each.id === id)?.limits;
+  const { limits, isOutputOnly } =
+    (isBefore || isArchived.value ? null : rules.value?.problems.find((each) => each.id === id)) ?? {};
   const isScored = board.value?.rules === "ioi";
   return (
     <tr>
@@ -145,7 +153,9 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
             )}
             {limits != null && (
               <small class="muted">
-                {milliseconds(limits.timeMs)}, {bytes(limits.memoryMiB * 2 ** 20)}
+                {isOutputOnly
+                  ? words.outputOnly
+                  : `${milliseconds(limits.timeMs)}, ${bytes(limits.memoryMiB * 2 ** 20)}`}
               </small>
             )}
           </span>
@@ -155,6 +165,8 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
       <td>
         {state !== "open" ? (
           <span class="muted small">{stateOf(problem)}</span>
+        ) : result?.mine?.valueMicros !== undefined && status.value?.frozen === true ? (
+          t().submissions.value(points(result.mine.valueMicros))
         ) : isScored && result?.mine !== undefined && result.mine.attempts > 0 ? (
           outOf(result.mine.pointsMicros, id)
         ) : (

@@ -33,6 +33,10 @@ export function Statement({ page, children }: StatementProps) {
       page.statements.find(({ language }) => languageOf(language) === each),
   );
   const statement = found.find((each) => each !== undefined) ?? page.statements[0];
+  // The inputs of an output-only problem are listed beside its answers.
+  const attachments = page.attachments.filter(
+    ({ name }) => !page.answers?.some((test) => name === `inputs/${test}.in`),
+  );
   const placed = placedSamples(statement?.format === "html" ? statement.html : "");
   return (
     <article class="statement" lang={statement?.language}>
@@ -61,11 +65,11 @@ export function Statement({ page, children }: StatementProps) {
       {statement?.format === "html" && <Prose page={page} html={statement.html} />}
       {statement?.format === "pdf" && <Pdf address={fileAddress(page.folder ?? page.id, statement.file)} />}
       <Samples page={page} placed={placed} />
-      {page.attachments.length > 0 && (
+      {attachments.length > 0 && (
         <section lang={humanLanguage.value}>
           <h2>{words.attachments}</h2>
           <ul class="attachments">
-            {page.attachments.map(({ file, name, bytes: size }) => (
+            {attachments.map(({ file, name, bytes: size }) => (
               <li key={file}>
                 <a
                   class="button compact"
@@ -89,6 +93,14 @@ function Limits({ page }: { readonly page: ProblemPage }) {
   const words = t().problems;
   const { timeMs, memoryMiB, codeKiB } = page.limits;
   const { input, output } = page.fileIo ?? {};
+  const goal = page.optimization && <li>{page.optimization === "max" ? words.maximize : words.minimize}</li>;
+  if (page.answers !== undefined)
+    return (
+      <ul class="limits">
+        <li>{words.outputOnly}</li>
+        {goal}
+      </ul>
+    );
   return (
     <ul class="limits">
       <li title={words.time}>
@@ -115,7 +127,7 @@ function Limits({ page }: { readonly page: ProblemPage }) {
         </li>
       )}
       {page.interactive && <li>{words.interactive}</li>}
-      {page.scoring && <li>{words.scoring}</li>}
+      {goal ?? (page.scoring && <li>{words.scoring}</li>)}
       {page.passes > 1 && <li>{words.passes(page.passes)}</li>}
     </ul>
   );
@@ -167,7 +179,7 @@ function Pdf({ address }: { readonly address: string }) {
   );
 }
 
-function fileAddress(problem: string, file: string): string {
+export function fileAddress(problem: string, file: string): string {
   return `/files/${[problem, ...file.split("/")].map(encodeURIComponent).join("/")}`;
 }
 

@@ -18,6 +18,9 @@ import { Letter } from "./letter.tsx";
 import { OpenInEditor } from "./open-in-editor.tsx";
 import { Statement } from "./statement.tsx";
 import { useSubmit } from "./submit.tsx";
+import { lazy } from "../parts/lazy.tsx";
+
+const OutputOnly = lazy(async () => (await import("./answers.tsx")).OutputOnly);
 
 /** While there is a failure or a custom test to show, the editor gives up some of its height. */
 const EDITOR_PERCENT_MAX = 45;
@@ -56,7 +59,13 @@ export function Workspace({ problem }: { readonly problem: ProblemView }) {
       ) : (
         <Split id="statement" direction="row" initial={48} label={t().problems.resize}>
           <Statement page={page}>{guest.value === null && <OpenInEditor problem={page.id} />}</Statement>
-          <Solver page={page} contest={contest} />
+          {page.answers === undefined ? (
+            <Solver page={page} contest={contest} />
+          ) : (
+            <OutputOnly key={page.id} page={page}>
+              <Solver page={page} contest={contest} />
+            </OutputOnly>
+          )}
         </Split>
       )}
     </div>
@@ -106,13 +115,14 @@ function Solver({ page, contest }: { readonly page: ProblemPage; readonly contes
     setTab(wanted);
     void runner.run(page.id, bench.language.peek(), bench.files.peek(), wanted === "own" ? tests.peek() : null);
   };
-  const [send, submitDialog] = useSubmit(bench, () => setTab("mine"));
+  const [submit, submitDialog] = useSubmit(bench, () => setTab("mine"));
+  const send = page.answers === undefined ? submit : undefined;
   // The shortcuts also work outside the editor.
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== "Enter" || event.defaultPrevented || !(event.ctrlKey || event.metaKey)) return;
     if (document.querySelector("dialog[open]") !== null) return;
     event.preventDefault();
-    if (event.shiftKey) send();
+    if (event.shiftKey) send?.();
     else run();
   };
   const newest = useRef(onKeyDown);

@@ -71,7 +71,7 @@ export function RunPanel({ page, bench, runner, tab, onTab, tests }: PanelProps)
   );
 }
 
-function Mine({ problem }: { readonly problem: string }) {
+export function Mine({ problem }: { readonly problem: string }) {
   const words = t();
   const mine = submissions.value?.filter((each) => each.problem === problem) ?? [];
   const here = waitingHere().filter((each) => each.problem === problem);

@@ -3,7 +3,7 @@ import { useEffect, useRef } from "preact/hooks";
 import type { SourceFile } from "../editor/files.ts";
 import { marks } from "../editor/marks.ts";
 import { CopyButton } from "../parts/copy-button.tsx";
-import { bytes, milliseconds } from "../parts/quantity.ts";
+import { bytes, milliseconds, points } from "../parts/quantity.ts";
 import { VerdictBadge } from "../parts/verdict.tsx";
 import { Turns } from "../problem/samples.tsx";
 import { t } from "../texts/index.ts";
@@ -109,6 +109,7 @@ export function Run({
         )}
         <span class="muted small">
           {milliseconds(run.virtualMs)} · {bytes(run.memoryBytes)}
+          {run.valueMicros !== undefined && ` · ${t().submissions.value(points(run.valueMicros))}`}
           {run.exitCode !== null && run.exitCode !== 0 && ` · ${words.exitCode(run.exitCode)}`}
         </span>
       </summary>

@@ -12,11 +12,22 @@ export interface Judged {
   readonly scoreMicros?: number | null;
   /** The points of an override, in the standings. */
   readonly awardedMicros?: number;
+  readonly override?: object;
+  readonly language?: string;
   readonly testsDone?: number | null;
   readonly tests?: readonly { readonly verdict: Verdict }[] | null;
 }
 
-export function describeResult({ problem, verdict, scoreMicros: judged, awardedMicros, tests, testsDone }: Judged): {
+export function describeResult({
+  problem,
+  verdict,
+  scoreMicros: judged,
+  awardedMicros,
+  override,
+  language,
+  tests,
+  testsDone,
+}: Judged): {
   text: string;
   tone: Tone;
 } {
@@ -31,7 +42,14 @@ export function describeResult({ problem, verdict, scoreMicros: judged, awardedM
     const listed = (tests?.findIndex((test) => test.verdict === verdict) ?? -1) + 1;
     // Hidden tests may not be listed. Judging stops at the first failure, so it is the last test that ran.
     const failed = listed === 0 && (tests != null || isSecret.value) ? (testsDone ?? 0) : listed;
-    return verdict === "AC" || failed === 0 ? plain : { ...plain, text: t().submissions.onTest(plain.text, failed) };
+    // All answer files are checked, so the last test says nothing.
+    return verdict === "AC" || failed === 0 || (language === "text" && listed === 0)
+      ? plain
+      : { ...plain, text: t().submissions.onTest(plain.text, failed) };
+  }
+  if (scored.optimization !== undefined && awardedMicros === undefined && override === undefined) {
+    const value = t().submissions.value(points(scoreMicros));
+    return verdict !== "AC" && scoreMicros === 0 ? plain : { ...plain, text: `${plain.text} · ${value}` };
   }
   const earned = pointsOf(scored, { verdict, scoreMicros });
   const score = points(earned) + (scored.fullScoreMicros === null ? "" : `/${points(scored.pointsMicros)}`);

@@ -26,6 +26,7 @@ import { Dispute } from "./dispute.tsx";
 import { OverrideNote } from "./override.tsx";
 import { Source } from "./source.tsx";
 import { TestDetail } from "./test-detail.tsx";
+import { TestValues } from "./test-values.tsx";
 
 interface SubmissionProps {
   readonly submission: SubmissionView;
@@ -59,9 +60,11 @@ export function Submission({ submission, others }: SubmissionProps) {
             {label}. {name}
           </a>
         </h1>
-        <button type="button" class="button" onClick={() => void edit()}>
-          {words.edit}
-        </button>
+        {submission.language !== "text" && (
+          <button type="button" class="button" onClick={() => void edit()}>
+            {words.edit}
+          </button>
+        )}
         {isCertified && (
           <a class="button" href={`/network/${submission.submission}`}>
             {words.proof}
@@ -92,6 +95,7 @@ export function Submission({ submission, others }: SubmissionProps) {
       <OverrideNote submission={submission} />
       <Comments submission={submission.submission} />
       <Subtasks submission={submission} />
+      <TestValues submission={submission} />
       {submission.practice && <p class="message tone-quiet">{t().editor.practice}</p>}
       {submission.rejudging && <p class="message tone-pending">{words.rejudging}</p>}
       {compileLog !== null && compileLog !== "" && <Output title={words.compiler} text={compileLog} />}
@@ -214,8 +218,8 @@ function Tests({ submission }: { readonly submission: SubmissionView }) {
         </strong>
         {(showsNames || isSample(test.id)) && <code>{test.id}</code>}
         <VerdictBadge verdict={test.verdict} />
-        <span>{milliseconds(virtualMs(test.cost))}</span>
-        <span>{bytes(test.memoryBytes)}</span>
+        {test.cost > 0 && <span>{milliseconds(virtualMs(test.cost))}</span>}
+        {test.cost > 0 && <span>{bytes(test.memoryBytes)}</span>}
       </p>
       {isReleased && <TestDetail submission={submission.submission} test={test.id} />}
       {!isReleased && isSample(tests[failed]?.id ?? "") && <FailedSample submission={submission} />}
@@ -234,6 +238,7 @@ function isSample(test: string): boolean {
 function failsHiddenTest(submission: SubmissionView): boolean {
   const { verdict, tests, local } = submission;
   if (verdict === null || verdict === "CE" || verdict === "JE" || local === true) return false;
+  if (submission.language === "text") return false;
   const failsSample = tests?.some((test) => isSample(test.id) && test.verdict !== "AC") === true;
   return !failsSample && describeResult(submission).tone !== "good";
 }

@@ -100,7 +100,7 @@ interface StandingProps {
 function Standing({ board: shown, onOpen, isOnWall }: StandingProps) {
   const words = t().board;
   const element = useRef<HTMLDivElement>(null);
-  const { isNarrow, em } = useRoom(element, shown.problems.length, isOnWall);
+  const { isNarrow, em } = useRoom(element, shown.problems.length + (shown.measure ? 2 : 0), isOnWall);
   const solvedBy = isWhole.value
     ? shown.problems.map((_, index) => shown.rows.filter(({ cells }) => cells[index]?.solved).length)
     : [];
@@ -108,7 +108,7 @@ function Standing({ board: shown, onOpen, isOnWall }: StandingProps) {
   const rowHeight = Math.round((isNarrow ? ROW_EM.narrow : ROW_EM.wide) * em);
   return (
     <div
-      class={`standing ${shown.rules} ${isNarrow ? "narrow" : ""} ${shown.problems.length <= FEW ? "few" : ""}`}
+      class={`standing ${shown.rules} ${shown.measure ? "measured" : ""} ${isNarrow ? "narrow" : ""} ${shown.problems.length <= FEW ? "few" : ""}`}
       role="table"
       aria-label={words.title}
       aria-rowcount={wanted.length + 1}
@@ -128,6 +128,11 @@ function Standing({ board: shown, onOpen, isOnWall }: StandingProps) {
         {shown.rules === "icpc" && (
           <span role="columnheader" class="penalty">
             {words.penalty}
+          </span>
+        )}
+        {shown.measure !== undefined && (
+          <span role="columnheader" class="penalty">
+            {t().submissions.columns[shown.measure.of === "time" ? "cost" : "memory"]}
           </span>
         )}
         <span role="none" class="cells">

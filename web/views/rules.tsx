@@ -7,6 +7,7 @@ import { Table } from "../parts/table.tsx";
 import { rules } from "../state/rules.ts";
 import { t } from "../texts/index.ts";
 import { rulesTexts } from "../texts/en/rules.ts";
+import { kindsTexts } from "../texts/en/kinds.ts";
 
 export function RulesView() {
   const words = rulesTexts();
@@ -17,7 +18,7 @@ export function RulesView() {
     <div class="sheet rules">
       <h1>{t().frame.rules}</h1>
       <ul>
-        {sentencesOf(reply.rules).map((sentence) => (
+        {[...sentencesOf(reply.rules), ...kindsOf(reply)].map((sentence) => (
           <li key={sentence}>{sentence}</li>
         ))}
       </ul>
@@ -56,13 +57,14 @@ export function RulesView() {
             ...(isLimited ? [words.submissions] : []),
           ].map((label) => ({ label }))}
         >
-          {reply.problems.map(({ id, label, limits, timeFactors, sourceBytesMax, submissionsMax }) => (
+          {reply.problems.map(({ id, label, limits, timeFactors, sourceBytesMax, submissionsMax, isOutputOnly }) => (
             <tr key={id}>
               <td>{label}</td>
               <td>
-                {limits === null ? "–" : milliseconds(limits.timeMs)}
+                {limits === null || isOutputOnly ? "–" : milliseconds(limits.timeMs)}
                 {reply.languages.map(
                   ({ language }) =>
+                    !isOutputOnly &&
                     (timeFactors[language] ?? 1) !== 1 && (
                       <div key={language} class="muted small">
                         {t().editor.languages[language]} ×{timeFactors[language]}
@@ -70,7 +72,7 @@ export function RulesView() {
                     ),
                 )}
               </td>
-              <td>{limits === null ? "–" : bytes(limits.memoryMiB * 2 ** 20)}</td>
+              <td>{limits === null || isOutputOnly ? "–" : bytes(limits.memoryMiB * 2 ** 20)}</td>
               <td>{bytes(sourceBytesMax)}</td>
               {isLimited && <td>{submissionsMax ?? words.unlimited}</td>}
             </tr>
@@ -81,12 +83,19 @@ export function RulesView() {
   );
 }
 
-function secrecyOf({ evaluators, problems }: ReplyOf<"rules">): readonly string[] {
+function secrecyOf({ evaluators, problems, rules: of }: ReplyOf<"rules">): readonly string[] {
   const words = rulesTexts();
   const pretested = problems.filter(({ hasFinalTests }) => hasFinalTests).map(({ label }) => label);
   return [
     ...(evaluators === "solvers" || evaluators === "organizers"
-      ? [words.levels[evaluators], words.rounded]
+      ? [
+          words.levels[evaluators],
+          words.rounded,
+          ...((of.rankBy ?? of.tieBreak) === undefined ? [] : [kindsTexts().exact]),
+          ...(problems.some(({ optimization, isOutputOnly }) => optimization && !isOutputOnly)
+            ? [kindsTexts().ruleAverage]
+            : []),
+        ]
       : [words.levels.open]),
     ...(pretested.length === 0 ? [] : [words.finalTests(pretested.join(", "))]),
   ];
@@ -94,17 +103,43 @@ function secrecyOf({ evaluators, problems }: ReplyOf<"rules">): readonly string[
 
 function sentencesOf(of: ReplyOf<"rules">["rules"]): readonly string[] {
   const words = rulesTexts();
+  const ranking = of.rankBy === undefined ? words.icpc : kindsTexts()[of.rankBy === "time" ? "rankTime" : "rankMemory"];
   const scoring =
     of.type === "icpc"
-      ? [words.icpc, words.penalty(of.penaltyMinutes), of.compileErrorPenalty ? words.compileCosts : words.compileFree]
+      ? [ranking, words.penalty(of.penaltyMinutes), of.compileErrorPenalty ? words.compileCosts : words.compileFree]
       : [words.ioi, of.scoreMode === "max" ? words.bestSubmission : words.bestGroups];
   return [
     ...scoring,
+    ...measureOf(of),
     of.freezeMs === null
       ? words.noFreeze
       : isHiddenFreeze(of.freezeMs)
         ? hiddenText()
         : words.freeze(Math.round(of.freezeMs / 60_000)),
     ...(of.submissionIntervalMs === 0 ? [] : [words.interval(Math.round(of.submissionIntervalMs / 1_000))]),
+  ];
+}
+
+function measureOf({ rankBy, tieBreak }: ReplyOf<"rules">["rules"]): readonly string[] {
+  const words = kindsTexts();
+  if ((rankBy ?? tieBreak) === undefined) return [];
+  const [tie, formula] =
+    (rankBy ?? tieBreak) === "time" ? [words.tieTime, words.formulaTime] : [words.tieMemory, words.formulaMemory];
+  return [...(tieBreak === undefined ? [] : [tie]), formula, words.improve];
+}
+
+function kindsOf({ problems, rules: of }: ReplyOf<"rules">): readonly string[] {
+  const words = kindsTexts();
+  const labelsOf = (keep: (problem: (typeof problems)[number]) => unknown): string =>
+    problems.flatMap((problem) => (keep(problem) ? [problem.label] : [])).join(", ");
+  const outputOnly = labelsOf(({ isOutputOnly }) => isOutputOnly);
+  const [max, min] = ["max", "min"].map((goal) => labelsOf(({ optimization }) => optimization === goal));
+  return [
+    ...(outputOnly === ""
+      ? []
+      : [words.ruleOutput(outputOnly), of.type === "ioi" ? words.ruleCombined : words.ruleAllAtOnce]),
+    ...(max ? [words.ruleMax(max)] : []),
+    ...(min ? [words.ruleMin(min)] : []),
+    ...(max || min ? [words.ruleLast] : []),
   ];
 }

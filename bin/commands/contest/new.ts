@@ -1,6 +1,7 @@
 /** `dikast contest new DIR` */
+import { fileURLToPath } from "node:url";
 import type { Command } from "commander";
-import { createContest } from "../../../src/packages/template/index.ts";
+import { createContest, readExample } from "../../../src/packages/template/index.ts";
 import { print, printJson } from "../../support/output.ts";
 
 export function registerNew(contest: Command): void {
@@ -11,12 +12,21 @@ export function registerNew(contest: Command): void {
       "Write a contest.yaml in which every setting is explained, and a small complete problem to copy from, into a new or empty folder.",
     )
     .argument("<dir>", "the folder of the contest")
+    .option(
+      "--example <kind>",
+      "start from an example instead: output-only, communication, generated, optimization, fastest, or all",
+    )
     .option("--json", "JSON Lines")
-    .action(async (directory: string, options: { readonly json?: true }) => {
-      const files = await createContest(directory);
+    .action(async (directory: string, options: { readonly json?: true; readonly example?: string }) => {
+      const examples = fileURLToPath(new URL("../../../examples/kinds", import.meta.url));
+      const example = options.example === undefined ? undefined : await readExample(examples, options.example);
+      const files = await createContest(directory, example);
+      const folders = new Set(files.slice(1).map((file) => `${file.split("/")[0]}/`));
       if (options.json === true) printJson({ type: "contest-created", directory, files });
       else {
-        print(`${files.length} files in ${directory}: contest.yaml, and the sample problem in sum/.`);
+        print(
+          `${files.length} files in ${directory}: contest.yaml, and the sample problem${folders.size > 1 ? "s" : ""} in ${[...folders].join(", ")}.`,
+        );
         print(`Next: edit contest.yaml, then  dikast contest check ${directory}`);
       }
     });

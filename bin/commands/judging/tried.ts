@@ -1,6 +1,6 @@
 /** Prints the result of a test run, as text or as JSON Lines. */
 import process from "node:process";
-import { formatBytes, formatMs } from "../../../src/model/format.ts";
+import { formatBytes, formatExactPoints, formatMs } from "../../../src/model/format.ts";
 import type { TestRun } from "../../../src/api/operations/index.ts";
 import type { TryResult } from "../../../src/api/views/index.ts";
 import { type Column, formatHeader, formatRow } from "../../support/figures.ts";
@@ -10,9 +10,9 @@ const LINES_SHOWN_MAX = 20;
 const TURNS_SHOWN_MAX = 40;
 
 export function printTestRunJson({ verdict, compileLog, runs }: TryResult, costPerVirtualMs: number): void {
-  for (const { sample, verdict: found, virtualMs, memoryBytes } of runs) {
+  for (const { sample, verdict: found, virtualMs, memoryBytes, valueMicros } of runs) {
     const cost = Math.round(virtualMs * costPerVirtualMs);
-    printJson({ type: "test", id: idOf(sample), verdict: found, cost, virtualMs, memoryBytes });
+    printJson({ type: "test", id: idOf(sample), verdict: found, cost, virtualMs, memoryBytes, valueMicros });
   }
   const right = runs.filter((run) => run.verdict === "AC").length;
   printJson({ type: "summary", verdict, tests: runs.length, right, compileLog });
@@ -30,6 +30,8 @@ export function printTestRun({ verdict, compileLog, runs }: TryResult): void {
   print(formatHeader(columns));
   for (const { sample, verdict: found, virtualMs, memoryBytes } of runs)
     print(formatRow(columns, [idOf(sample), found, formatMs(virtualMs), formatBytes(memoryBytes)]));
+  for (const { sample, valueMicros } of runs)
+    if (valueMicros !== undefined) print(`${idOf(sample)}: value ${formatExactPoints(valueMicros)}`);
   const failed = runs.find((run) => run.verdict !== "AC");
   if (failed !== undefined) printFailed(failed);
 }

@@ -20,6 +20,7 @@ import {
 } from "../../../src/packages/index.ts";
 import { earlyStopFor, stopAt } from "./deciding-tests.ts";
 import { type Judge, mapInParallel } from "./workers.ts";
+import { canJudgeIn } from "../../../src/model/language-table.ts";
 
 export interface SettledPackage {
   readonly package: ProblemPackage;
@@ -219,7 +220,7 @@ export async function verifySubmission(
 }
 
 function canRun(language: Language | undefined, sandbox: Judge): boolean {
-  return language !== undefined && sandbox.profile.languages.includes(language);
+  return language !== undefined && canJudgeIn(sandbox.profile.languages, language);
 }
 
 function skipReason(submission: PackageSubmission, sandbox: Judge): string | undefined {

@@ -72,8 +72,8 @@ export type ApiResponse =
   | { readonly id: number; readonly final: boolean; readonly body: unknown }
   | { readonly id: number; readonly final: true; readonly error: { readonly code: string; readonly message: string } };
 
-/** Fits a 1 MiB submission in base64 with its envelope. */
-export const LINE_BYTES_MAX = 2 * 1024 * 1024;
+/** Fits 4 MiB of answers to an output-only problem in base64 with their envelope. */
+export const LINE_BYTES_MAX = 6 * 1024 * 1024;
 /** Fits a scoreboard of more than 15,000 rows. */
 export const ANSWER_BYTES_MAX = 64 * 1024 * 1024;
 export const CONNECTIONS_MAX = 64;

@@ -63,7 +63,7 @@ async function compare(
   for (const each of submissions.slice(0, TEAMS_MAX)) {
     const files = await sourceFiles(node, each.id).catch(() => []);
     const bytes = files.reduce((sum, { source }) => sum + source.length, 0);
-    if (bytes === 0 || bytes > SOURCE_BYTES_MAX) continue;
+    if (each.language === "text" || bytes === 0 || bytes > SOURCE_BYTES_MAX) continue;
     const text = files.map(({ source }) => new TextDecoder().decode(source)).join("\n");
     solutions.push({ name: each.id, language: each.language, text, group: groupOf(each), problem: null });
   }

@@ -106,11 +106,12 @@ export function archivedBy({ archived }: ServiceNode): NonNullable<ServiceNode["
 
 export function pointsOf(manifest: Manifest | null): NodeInfo["points"] {
   if (manifest?.rules.type !== "ioi") return null;
-  return manifest.problems.map(({ id, pointsMicros, fullScoreMicros, worstScoreMicros }) => ({
+  return manifest.problems.map(({ id, pointsMicros, fullScoreMicros, worstScoreMicros, optimization }) => ({
     id,
     pointsMicros,
     fullScoreMicros,
     ...(worstScoreMicros === undefined ? {} : { worstScoreMicros }),
+    ...(optimization && { optimization }),
   }));
 }
 

@@ -37,19 +37,23 @@ export async function rulesOf(node: RulesSource): Promise<ContestRulesView> {
   if (manifest === null) throw new ApiError("DIKAST_STARTING", "this node has not received the contest yet");
   const open = new Set(node.problems().flatMap(({ id, state }) => (state === "open" ? [id] : [])));
   const problems = await Promise.all(
-    manifest.problems.map(async ({ id, label, submissionsMax, sourceBytesMax, finalTests }) => {
-      const text = open.has(id) ? await node.statement(id).catch(() => undefined) : undefined;
-      const limits = text?.limits ?? null;
-      return {
-        id,
-        label,
-        submissionsMax,
-        sourceBytesMax,
-        limits,
-        timeFactors: text?.timeFactors ?? {},
-        hasFinalTests: finalTests !== undefined,
-      };
-    }),
+    manifest.problems.map(
+      async ({ id, label, submissionsMax, sourceBytesMax, finalTests, outputOnly, optimization }) => {
+        const text = open.has(id) ? await node.statement(id).catch(() => undefined) : undefined;
+        const limits = text?.limits ?? null;
+        return {
+          id,
+          label,
+          submissionsMax,
+          sourceBytesMax,
+          limits,
+          timeFactors: text?.timeFactors ?? {},
+          hasFinalTests: finalTests !== undefined,
+          ...(outputOnly && { isOutputOnly: true as const }),
+          ...(optimization && { optimization }),
+        };
+      },
+    ),
   );
   // A node with another judge does not know the contest's compilers.
   const compilers = node.profile.hash === manifest.judgeProfile ? COMPILERS[node.profile.sandbox] : undefined;

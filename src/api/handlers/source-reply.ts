@@ -1,5 +1,6 @@
 /** The files of a submission as the page shows them. Browsers load this file too. */
 import type { SourceFile } from "../../model/index.ts";
+import { previewOfAnswers } from "../../model/answers.ts";
 
 export interface SourceReply {
   readonly type: "source";
@@ -12,7 +13,9 @@ export interface SourceReply {
 export function sourceReply(files: readonly SourceFile[]): SourceReply {
   return {
     type: "source",
-    files: files.map(({ filename, source }) => ({ filename, text: textOf(source), bytes: source.length })),
+    files: files.flatMap(
+      ({ filename, source }) => previewOfAnswers(source) ?? { filename, text: textOf(source), bytes: source.length },
+    ),
   };
 }
 

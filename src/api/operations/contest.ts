@@ -102,7 +102,10 @@ export const CONTEST_OPERATIONS = {
     allow: ["owner"],
     when: "always",
     run: ({ node }) => {
-      const problems = node.problems().map(({ id, label, name }) => ({ id, label, name }));
+      const outputOnly = new Set(node.manifest()?.problems.flatMap((each) => (each.outputOnly ? [each.id] : [])));
+      const problems = node
+        .problems()
+        .map(({ id, label, name }) => ({ id, label, name, ...(outputOnly.has(id) && { isOutputOnly: true }) }));
       return { type: "outline", contest: node.contest, name: node.manifest()?.name ?? null, problems };
     },
   }),
@@ -124,7 +127,8 @@ export const CONTEST_OPERATIONS = {
     run: async ({ node, guest }, request) => {
       const text = await node.statement(problemId(node, request.problem));
       const entry = node.manifest()?.problems.find(({ id }) => id === text.id);
-      const languages = entry?.languages ?? node.manifest()?.languages ?? node.profile.languages;
+      const languages =
+        (entry?.outputOnly ? undefined : entry?.languages) ?? node.manifest()?.languages ?? node.profile.languages;
       const page = await renderPage(text, languages, guest === null ? undefined : guestFolderOf(node, text.id));
       return { type: "problem-page", page };
     },

@@ -1,8 +1,9 @@
 /** The requests that a live node, an archive and a static website all accept. Browsers load this file too. */
 import * as v from "valibot";
 import { COMPANIONS_MAX, FILENAME, VERDICTS } from "../../model/index.ts";
-import { SOURCE_BYTES_MAX } from "../../model/messages/evaluation.ts";
+import { SOURCE_BYTES_MAX, SUBMITTED_BYTES_MAX } from "../../model/messages/evaluation.ts";
 import { base64, hash, integer, language, nodeId, problem, text } from "./schemas.ts";
+import { SUBMISSION_LANGUAGES } from "../../model/language-table.ts";
 
 /** A seed must fit into the `int` that a generator reads it into. */
 const SEED_MAX = 1_000_000_000;
@@ -12,7 +13,7 @@ const sourceFile = v.object({
   filename: text(255),
   source: v.pipe(
     base64,
-    v.check((bytes) => bytes.length <= SOURCE_BYTES_MAX, "must be at most 1 MiB"),
+    v.check((bytes) => bytes.length <= SUBMITTED_BYTES_MAX, "must be at most 1 MiB, or 4 MiB for answer files"),
   ),
 });
 
@@ -71,7 +72,7 @@ export const tryRequest = v.pipe(
 
 export const submitRequest = v.object({
   problem,
-  language,
+  language: v.picklist(SUBMISSION_LANGUAGES),
   ...sourceFile.entries,
   /** Extra files beside the main one. */
   companions: v.optional(v.pipe(v.array(sourceFile), v.maxLength(COMPANIONS_MAX)), []),

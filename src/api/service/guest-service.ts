@@ -117,6 +117,11 @@ export class GuestService {
     return this.#sessions.present.filter((key) => guestNameOf(this.#options.node.state, key) !== undefined).length;
   }
 
+  /** Whether the contest has an output-only problem, whose submissions are larger than programs. */
+  get takesAnswers(): boolean {
+    return this.#options.node.manifest()?.problems.some(({ outputOnly }) => outputOnly !== undefined) === true;
+  }
+
   others(): readonly GuestHost[] {
     return otherHosts(this.#options.node);
   }

@@ -25,6 +25,8 @@ export interface NodeInfo {
         /** The score of a full solution. Null if scores are points. */
         readonly fullScoreMicros: number | null;
         readonly worstScoreMicros?: number;
+        /** A submission's score is then its average value, and its points depend on the other teams. */
+        readonly optimization?: "max" | "min";
       }[]
     | null;
   /** A node judges only if its profile (64 hex digits) equals the contest's. */

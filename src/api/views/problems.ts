@@ -39,7 +39,11 @@ export interface ProblemPage {
   readonly timeFactors?: Problem["timeFactors"];
   /** Present if solutions read or write named files. */
   readonly fileIo?: Problem["fileIo"];
-  /** The languages allowed for this problem. */
+  /** Output-only problems: the names of the tests. Their inputs are among the attachments. */
+  readonly answers?: readonly string[];
+  /** Optimization problems: which values are better. */
+  readonly optimization?: "max" | "min";
+  /** The languages allowed for this problem. In an output-only problem, programs can be run but not submitted. */
   readonly languages: readonly Language[];
   /** One statement for each human language of the package (`en`, `sv`, …). */
   readonly statements: readonly (
@@ -78,6 +82,8 @@ export interface ContestRulesView {
     readonly submissionsMax: number | null;
     readonly sourceBytesMax: number;
     readonly hasFinalTests: boolean;
+    readonly isOutputOnly?: true;
+    readonly optimization?: "max" | "min";
     /** Null until the problem is open. */
     readonly limits: ProblemLimits | null;
     readonly timeFactors: Readonly<Partial<Record<Language, number>>>;

@@ -15,6 +15,8 @@ export interface TestRun {
   readonly errors: string;
   /** True if `output` or `errors` was truncated. */
   readonly cut: boolean;
+  /** Optimization problems: the checker's value, in millionths. */
+  readonly valueMicros?: number;
   /** Null if there is no single correct answer. */
   readonly expected: string | null;
   /** The dialogue of an interactive problem. Null for other problems. */

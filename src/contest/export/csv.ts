@@ -1,6 +1,6 @@
 /** CSV (RFC 4180) that spreadsheets open without running anything. */
 import { formatExactPoints } from "../../model/format.ts";
-import { type ExportedStandings, lastScoreMinutes, oneLine, triesOf } from "./model.ts";
+import { type ExportedStandings, lastScoreMinutes, measuredField, oneLine, triesOf } from "./model.ts";
 import { teamColumns } from "./team-columns.ts";
 
 /**
@@ -37,6 +37,7 @@ export function standingsCsv({ board }: ExportedStandings): string {
     icpc ? [`${label} tries`, `${label} minute`] : [`${label} tries`, `${label} points`],
   );
   const extra = teamColumns(board.rows);
+  const measure = board.measure === undefined ? [] : [board.measure.of === "time" ? "run time (ms)" : "memory (bytes)"];
   const rows = board.rows.map((row) => [
     row.unofficial ? "" : row.rank,
     row.displayName,
@@ -48,6 +49,7 @@ export function standingsCsv({ board }: ExportedStandings): string {
       icpc ? (cell.solved ? (cell.minutes ?? "") : "") : formatExactPoints(cell.pointsMicros),
     ]),
     ...extra.map((column) => column.of(row)),
+    ...measure.map(() => Object.values(measuredField(board, row))[0] ?? ""),
   ]);
-  return csvFile([[...head, ...problems, ...extra.map(({ heading }) => heading)], ...rows]);
+  return csvFile([[...head, ...problems, ...extra.map(({ heading }) => heading), ...measure], ...rows]);
 }

@@ -1,5 +1,5 @@
 /** The standings as one self-contained HTML page without scripts or links. */
-import { formatExactPoints } from "../../model/format.ts";
+import { formatExactPoints, formatMeasured } from "../../model/format.ts";
 import { counted } from "../../model/index.ts";
 import type { BoardCell } from "../board.ts";
 import { type ExportedStandings, oneLine, triesOf } from "./model.ts";
@@ -39,6 +39,9 @@ export function standingsHtml({ contestName, board }: ExportedStandings): string
     ({ label, name }) => `<th scope="col"><abbr title="${escapeHtml(name)}">${escapeHtml(label)}</abbr></th>`,
   );
   const score = icpc ? '<th scope="col">Solved</th><th scope="col">Penalty</th>' : '<th scope="col">Points</th>';
+  const { measure } = board;
+  const measureHead =
+    measure === undefined ? "" : `<th scope="col">${measure.of === "time" ? "Run time" : "Memory"}</th>`;
   const extra = teamColumns(board.rows);
   const headings = extra.map(
     ({ heading }) => `<th scope="col" class="name">${heading.charAt(0).toUpperCase()}${heading.slice(1)}</th>`,
@@ -48,8 +51,12 @@ export function standingsHtml({ contestName, board }: ExportedStandings): string
     const figures = icpc
       ? `<td>${row.solved}</td><td>${row.penaltyMinutes}</td>`
       : `<td>${formatExactPoints(row.pointsMicros)}</td>`;
+    const measured =
+      measure === undefined
+        ? ""
+        : `<td>${row.measured === undefined ? "" : formatMeasured(row.measured, measure.of)}</td>`;
     const cells = row.cells.map((cell) => cellHtml(cell, icpc));
-    return `<tr><td>${rankText(row)}</td><th scope="row" title="${escapeHtml(row.team)}">${escapeHtml(row.displayName)}</th>${details}${figures}${cells.join("")}</tr>`;
+    return `<tr><td>${rankText(row)}</td><th scope="row" title="${escapeHtml(row.team)}">${escapeHtml(row.displayName)}</th>${details}${figures}${measured}${cells.join("")}</tr>`;
   });
   const state = board.frozen
     ? "The scoreboard is frozen: the latest results are not shown."
@@ -68,7 +75,7 @@ export function standingsHtml({ contestName, board }: ExportedStandings): string
 <h1>${escapeHtml(contestName)}</h1>
 <table>
 <caption>${state}</caption>
-<thead><tr><th scope="col">Rank</th><th scope="col" class="name">Team</th>${headings.join("")}${score}${problems.join("")}</tr></thead>
+<thead><tr><th scope="col">Rank</th><th scope="col" class="name">Team</th>${headings.join("")}${score}${measureHead}${problems.join("")}</tr></thead>
 <tbody>
 ${rows.join("\n")}
 </tbody>

@@ -16,3 +16,4 @@ export { type ExportedSubmission, type SubmissionPlace, submissionPlaces, submis
 export { teamColumns } from "./team-columns.ts";
 export { standingsTsv } from "./tsv.ts";
 export { archiveNameOf, fileNameOf } from "./names.ts";
+export { measuredField } from "./model.ts";

@@ -1,5 +1,5 @@
 /** Standings as JSON, with the names of the CLICS Contest API's scoreboard where they mean the same. */
-import { type ExportedStandings, oneLine } from "./model.ts";
+import { type ExportedStandings, measuredField, oneLine } from "./model.ts";
 import { teamDetailsOf } from "../team-details.ts";
 
 export function standingsJson({ contestName, board }: ExportedStandings): string {
@@ -12,12 +12,14 @@ export function standingsJson({ contestName, board }: ExportedStandings): string
       board.rules === "icpc"
         ? { num_solved: row.solved, total_time: row.penaltyMinutes }
         : { score: row.pointsMicros / 1_000_000 },
+    ...measuredField(board, row),
     problems: row.cells.map((cell) => ({
       problem_id: cell.problem,
       num_judged: cell.attempts,
       num_pending: cell.pending,
       solved: cell.solved,
       ...(cell.minutes === null ? {} : { time: cell.minutes }),
+      ...measuredField(board, cell),
       ...(cell.first ? { first_to_solve: true } : {}),
       ...(board.rules === "icpc" ? {} : { score: cell.pointsMicros / 1_000_000 }),
     })),

@@ -1,5 +1,6 @@
 /** The input of the exports, and figures that several of them show. */
 import type { Board, BoardCell, BoardRow } from "../board.ts";
+import { EXACT_COST_PER_MS } from "../../model/format.ts";
 
 export interface ExportedStandings {
   readonly contestName: string;
@@ -23,4 +24,13 @@ export function oneLine(text: string): string {
     .toWellFormed()
     .replaceAll(/[\p{Cc}\p{Zl}\p{Zp}\u202a-\u202e\u2066-\u2069\u200e\u200f]+/gu, " ")
     .trim();
+}
+
+/** For exports: the exact time in milliseconds or the memory in bytes, under its name. Empty if neither counts. */
+export function measuredField(
+  { measure }: Pick<Board, "measure">,
+  { measured }: Pick<BoardRow, "measured">,
+): { readonly run_time_ms?: number; readonly memory_bytes?: number } {
+  if (measure === undefined || measured === undefined) return {};
+  return measure.of === "time" ? { run_time_ms: measured / EXACT_COST_PER_MS } : { memory_bytes: measured };
 }

@@ -3,6 +3,7 @@ import type { NodeId } from "../../model/index.ts";
 import type { BoardRow } from "../board.ts";
 import { teamColumns } from "../export/index.ts";
 import { compareNames, type ContestResults, type ListedTeam, pointsFrom, type Sheet } from "./sheet.ts";
+import { hasMaximum } from "../cell.ts";
 
 interface Graded {
   readonly name: string;
@@ -17,7 +18,7 @@ export function gradeSheet({ rules, board, submissions, disqualified, classList 
   const hasPoints = board.rules === "ioi";
   const submitted = new Map<NodeId, number>();
   for (const { submitter } of submissions) submitted.set(submitter, (submitted.get(submitter) ?? 0) + 1);
-  const isBounded = rules.problems.every(({ fullScoreMicros }) => fullScoreMicros !== null);
+  const isBounded = rules.problems.every(hasMaximum);
   const fullMicros = isBounded ? rules.problems.reduce((sum, { pointsMicros }) => sum + pointsMicros, 0) : 0;
   const percentOf = (row: BoardRow): number | "" => {
     const [got, full] = hasPoints ? [row.pointsMicros, fullMicros] : [row.solved, board.problems.length];

@@ -253,6 +253,40 @@ export const CONTEST_SETTINGS = {
     help: "Which submissions count when a problem gives points.",
     default: "max",
   },
+  rankBy: {
+    keys: ["rank_by"],
+    section: "scoring",
+    storedIn: { manifest: "rules.rankBy", optional: true },
+    kind: {
+      type: "choice",
+      choices: {
+        penalty: "the lower penalty time",
+        time: "the faster solutions",
+        memory: "the solutions that use less memory",
+      },
+    },
+    label: "Fastest solution wins",
+    help:
+      "What decides between contestants who solved as many problems. Time and memory are exact, and each problem's " +
+      "best accepted submission counts. It needs scoreboard_type: pass-fail.",
+    default: "penalty",
+  },
+  tieBreak: {
+    keys: ["tie_break"],
+    section: "scoring",
+    storedIn: { manifest: "rules.tieBreak", optional: true },
+    kind: {
+      type: "choice",
+      choices: {
+        none: "neither time nor memory",
+        time: "the faster solutions",
+        memory: "the solutions that use less memory",
+      },
+    },
+    label: "Tie-break",
+    help: "What decides between contestants with equal points, or with equal problems and penalty time.",
+    default: "none",
+  },
   penalty: {
     keys: ["penalty_time", "penalty"],
     section: "scoring",

@@ -48,6 +48,7 @@ import { rotateSourceKey } from "../secrecy/source-keys.ts";
 import { applyTeams, describedTeamsOf, validateTeams } from "./teams.ts";
 import { applyOverride, validateOverride } from "./overrides.ts";
 import { applyExtraTime, applyRestart, setTimeline, validateExtraTime, validateRestart } from "./windows.ts";
+import { hiddenFrom } from "./hidden-from.ts";
 
 /** Decodes an admin command. Neither its signature nor its signer's authority is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -226,22 +227,7 @@ export function boardHashOf(board: Board): Hash {
   return hashOf(new TextEncoder().encode(JSON.stringify(board)));
 }
 
-/** The time from which the public scoreboard hides submissions, or null if it hides none. */
-export function hiddenFrom(ledger: Ledger, at: number): Instant | null {
-  const { administration, basis } = ledger;
-  switch (administration.freeze.type) {
-    case "off":
-      return null;
-    case "on":
-      return administration.freeze.from;
-    case "auto": {
-      const { freezeMs } = basis.manifest.rules;
-      if (freezeMs === null) return null;
-      const from = instantOf(administration.timeline, Math.max(0, administration.timeline.durationMs - freezeMs));
-      return from !== null && at >= from ? from : null;
-    }
-  }
-}
+export { hiddenFrom };
 
 export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
   const { id, by, at, action } = order;

@@ -9,6 +9,7 @@ import { problemOf } from "../secrecy/tests.ts";
 import type { Ledger } from "../state.ts";
 import { isSealed, type LedgerSubmission, type Override, rescore } from "../submission.ts";
 import type { LoggedAdminCommand } from "./state.ts";
+import { hasMaximum } from "../../contest/index.ts";
 
 type OverrideAction = Extract<Action, { readonly type: "override" }>;
 
@@ -34,7 +35,7 @@ export function validateRuling(
   if (ruling.verdict === null) return submission.override === undefined ? "not-overridden" : undefined;
   if (ledger.basis.manifest.rules.type === "icpc") return ruling.pointsMicros === null ? undefined : "bad-points";
   const problem = problemOf(ledger, submission.problem);
-  const max = problem?.fullScoreMicros === null ? Number.POSITIVE_INFINITY : (problem?.pointsMicros ?? 0);
+  const max = problem !== undefined && !hasMaximum(problem) ? Number.POSITIVE_INFINITY : (problem?.pointsMicros ?? 0);
   return ruling.pointsMicros !== null && ruling.pointsMicros <= max ? undefined : "bad-points";
 }
 

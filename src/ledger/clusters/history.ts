@@ -320,7 +320,9 @@ function anchorOf(
 function languagesOf(history: MapHistory, cluster: readonly NodeId[]): ReadonlySet<string> {
   const counts = new Map<string, number>();
   for (const member of cluster) {
-    for (const language of history.members.get(member)?.capabilities.languages ?? []) {
+    const own = history.members.get(member)?.capabilities.languages ?? [];
+    // Any judge can check answer files.
+    for (const language of own.length === 0 ? own : [...own, "text"]) {
       counts.set(language, (counts.get(language) ?? 0) + 1);
     }
   }

@@ -22,7 +22,7 @@ import { CLUSTER_SIZE_MIN } from "../clusters/cluster-map.ts";
 import { wasHeldUp } from "../scheduling/placement.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { type LedgerSubmission, type LedgerVerdict, rescore, verdictOf } from "../submission.ts";
-import { sameFinding } from "./finding.ts";
+import { fitsProblem, sameFinding } from "./finding.ts";
 import { addFault, suspendVotes, clearFault } from "./quarantine.ts";
 import { drawDisputePanel } from "./panel.ts";
 import { CHECKS_MAX, type Heard, type Hearing, HEARINGS_MAX, HEARINGS_OPEN_MAX } from "./state.ts";
@@ -32,6 +32,7 @@ import { isSignedByTrustedJudge, needsConfirmation } from "../secrecy/solvers.ts
 import { isCountersigned } from "../administration/teams.ts";
 import { namesItsBlock } from "../forks.ts";
 import { decisionOn, openChallenge, type SignedChallenge, validateChallenge, validateHearing } from "./challenges.ts";
+import { problemOf } from "../secrecy/tests.ts";
 
 /** A verdict with a single signature deserves a closer look than one of a cluster. */
 const STAND_IN_CHECKS_PERCENT = 20;
@@ -220,6 +221,7 @@ export function validateDisputeVerdict(
     return "other-branch";
   if (statement.witness === null) return "no-witness";
   if (!isSealedAsRequired(hearing.submission, statement)) return "wrongly-sealed";
+  if (!fitsProblem(problemOf(ledger, hearing.submission.problem), statement)) return "wrong-figures";
   const isRemoved =
     keepsSecrets(ledger) && certificate.votes.some(({ evaluator }) => !isTrustedJudge(ledger, evaluator));
   if (isRemoved) return "foreign-evaluator";

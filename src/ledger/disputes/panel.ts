@@ -9,6 +9,7 @@ import { hasLostSeat } from "../clusters/team-seats.ts";
 import type { Ledger } from "../state.ts";
 import type { Hearing } from "./state.ts";
 import { keepsSecrets, trustedJudges } from "../secrecy/judges.ts";
+import { canJudgeIn } from "../../model/language-table.ts";
 
 /** With fewer, it would be one evaluator's word against another's. */
 const PANEL_SIZE_MIN = 3;
@@ -63,7 +64,7 @@ function isBarred(ledger: Ledger, node: NodeId): boolean {
 
 function canJudge(ledger: Ledger, node: NodeId, language: string): boolean {
   const languages: readonly string[] = ledger.maps.members.get(node)?.capabilities.languages ?? [];
-  return languages.includes(language);
+  return canJudgeIn(languages, language);
 }
 
 /** Undefined when too few are left to outvote the verdict's signers. */

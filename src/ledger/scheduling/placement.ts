@@ -21,6 +21,7 @@ import { electorate } from "../disputes/quarantine.ts";
 import type { Ledger, Work } from "../state.ts";
 import type { LedgerSubmission } from "../submission.ts";
 import { capacityOf } from "./work.ts";
+import { canJudgeIn } from "../../model/language-table.ts";
 
 /** A cluster keeps a task for this long, unless others than the leader have signed that it cannot judge it. */
 export const MOVE_AFTER_MS = 60_000;
@@ -71,7 +72,7 @@ export function presentJudges(ledger: Ledger, members: readonly NodeId[], task: 
 }
 
 function hasLanguage({ maps }: Ledger, member: NodeId, { language }: Placed): boolean {
-  return maps.members.get(member)?.capabilities.languages.includes(language) === true;
+  return canJudgeIn(maps.members.get(member)?.capabilities.languages ?? [], language);
 }
 
 /** Whether so many evaluators of the last attempt have abstained that the others cannot reach a verdict. */

@@ -1,12 +1,13 @@
 /** Final tests stay encrypted until the end. Then an order makes them the problem's tests and rejudges with them. */
-import { isOverForAll } from "../../contest/index.ts";
-import { type Action, hashOf } from "../../model/index.ts";
+import { isOverForAll, type JudgedSubmission, lastCounted } from "../../contest/index.ts";
+import { type Action, type Hash, hashOf, type NodeId } from "../../model/index.ts";
 import { isSecretLevel } from "../../model/secrecy.ts";
 import { requeue } from "../administration/rejudging.ts";
 import type { LoggedAdminCommand, AdminCommandError } from "../administration/state.ts";
 import type { Ledger } from "../state.ts";
 import { isSealed, type LedgerSubmission } from "../submission.ts";
 import { isPretested, problemOf, testRevisions, testsAt } from "./tests.ts";
+import { hiddenFrom } from "../administration/hidden-from.ts";
 
 type FinalTests = Extract<Action, { readonly type: "final-tests" }>;
 
@@ -17,9 +18,27 @@ function pretested(ledger: Ledger, problem: string): readonly LedgerSubmission[]
     if (isSealed(submission)) return true;
     return ledger.basis.manifest.rules.type === "icpc" ? verdict === "AC" : verdict !== "CE";
   };
-  return [...ledger.submissions.values()].filter(
-    (each) => each.problem === problem && !each.practice && isPretested(ledger, each) && mayScore(each),
-  );
+  const made = [...ledger.submissions.values()].filter((each) => each.problem === problem && !each.practice);
+  const replaced = problemOf(ledger, problem)?.optimization === undefined ? undefined : replacedAmong(ledger, made);
+  return made.filter((each) => isPretested(ledger, each) && mayScore(each) && replaced?.has(each.id) !== true);
+}
+
+/**
+ * In an optimization problem only a team's last submission counts, so the final tests skip the earlier ones. The last
+ * one before the freeze is run too: the frozen scoreboard shows it, and skipping it would tell that a later one
+ * compiled.
+ */
+function replacedAmong(ledger: Ledger, made: readonly LedgerSubmission[]): ReadonlySet<Hash> {
+  const { standings } = ledger;
+  const from = hiddenFrom(ledger, ledger.blockAt) ?? Number.POSITIVE_INFINITY;
+  const shownOf = (team: NodeId) => standings.submissions.get(team)?.filter(({ at }) => at < from) ?? [];
+  const last = new Map<NodeId, JudgedSubmission | undefined>();
+  const isReplaced = ({ submitter, problem, at, index }: LedgerSubmission): boolean => {
+    if (!last.has(submitter)) last.set(submitter, lastCounted(standings.rules, problem, shownOf(submitter)));
+    const counted = last.get(submitter);
+    return counted !== undefined && (at - counted.at || index - counted.index) < 0;
+  };
+  return new Set(made.filter(isReplaced).map(({ id }) => id));
 }
 
 /** Problems whose results are not final until their final tests have run. */

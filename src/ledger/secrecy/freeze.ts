@@ -31,7 +31,9 @@ export function sealLater(ledger: Ledger, submission: LedgerSubmission): void {
 
 /** A frozen result must be encrypted, and no other result may be. */
 export function isSealedAsRequired({ sealed }: LedgerSubmission, statement: Statement): boolean {
-  return sealed === true ? isConcealed(statement) : statement.sealed === undefined;
+  return sealed === true
+    ? isConcealed(statement) && statement.testValues === undefined
+    : statement.sealed === undefined;
 }
 
 export function openVerdicts(

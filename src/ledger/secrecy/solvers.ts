@@ -20,6 +20,8 @@ import type { Ledger, LedgerChange } from "../state.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 import { currentRevision, judgedRevision, problemOf, testsAt } from "./tests.ts";
 import { rotateSourceKey } from "./source-keys.ts";
+import { measureOf } from "../../model/messages/manifest.ts";
+import { canJudgeIn } from "../../model/language-table.ts";
 
 /** Three friends who solve first hold the majority of 2 % of the panels of five from a pool of 15. */
 const POOL_PER_SEAT = 3;
@@ -34,11 +36,12 @@ function poolMin({ basis }: Ledger): number {
 
 /**
  * Whether a full score on this problem is the end of a contestant's interest in it. It is not if final tests are
- * still to come, or if the problem has no fixed maximum.
+ * still to come, if the problem has no fixed maximum, or if a faster or smaller solution would rank higher.
  */
 function hasPanels(ledger: Ledger, id: string): boolean {
   const problem = problemOf(ledger, id);
   if (ledger.basis.manifest.evaluators !== "solvers" || problem === undefined) return false;
+  if (problem.outputOnly === undefined && measureOf(ledger.basis.manifest.rules) !== undefined) return false;
   const hasMaximum = problem.fullScoreMicros !== null && problem.worstScoreMicros === undefined;
   return hasMaximum && testsAt(ledger, id, 0).finalTests === undefined && testsAt(ledger, id).finalTests === undefined;
 }
@@ -130,7 +133,7 @@ export function needsConfirmation(ledger: Ledger, submission: LedgerSubmission):
 
 function canJudge({ maps, basis }: Ledger, node: NodeId, { language }: LedgerSubmission): boolean {
   const capabilities = maps.members.get(node)?.capabilities;
-  return capabilities?.judgeProfile === basis.manifest.judgeProfile && capabilities.languages.includes(language);
+  return capabilities?.judgeProfile === basis.manifest.judgeProfile && canJudgeIn(capabilities.languages, language);
 }
 
 /**

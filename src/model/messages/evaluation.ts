@@ -16,18 +16,19 @@ import {
 import { concat } from "../bytes.ts";
 import { hashOf } from "../hashing.ts";
 import type { Hash } from "../ids.ts";
-import { LANGUAGES } from "../language.ts";
+import { SUBMISSION_LANGUAGES } from "../language-table.ts";
 import { type Memo, memo } from "../memo.ts";
 import { SIGNATURE_BYTES, type SignedMessage, signedMessage } from "../signing.ts";
-import { SCORED_GROUPS_MAX, VERDICTS } from "../verdict.ts";
-import { INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
+import { SCORED_GROUPS_MAX, TEST_VALUES_MAX, VALUE_MICROS_MAX, VERDICTS } from "../verdict.ts";
+import { INSTANT_MAX, SHORT_NAME, SUBMITTED_BYTES_MAX } from "./manifest.ts";
 import { CLUSTERS_MAX, SESSIONS_MAX } from "./member-list.ts";
 import { countersignature } from "./countersignature.ts";
 
 export const SUBMISSION_KIND = "submission";
 export const RESULT_KIND = "result";
 export const SOURCE_BYTES_MAX = 1024 * 1024;
-export const SUBMISSION_BYTES_MAX = SOURCE_BYTES_MAX + 8192;
+export { SUBMITTED_BYTES_MAX };
+export const SUBMISSION_BYTES_MAX = SUBMITTED_BYTES_MAX + 8192;
 export const FILENAME = /^[A-Za-z0-9_][A-Za-z0-9._+-]*$/;
 export const ATTEMPTS_MAX = 1000;
 /** The maximum number of times that a problem's tests can be replaced. */
@@ -43,13 +44,13 @@ export const PANEL = CLUSTERS_MAX + 2;
 /** The maximum number of files besides the main one. */
 export const COMPANIONS_MAX = 31;
 
-const sourceFile = { filename: text(100, FILENAME), source: bytes(SOURCE_BYTES_MAX) };
+const sourceFile = { filename: text(100, FILENAME), source: bytes(SUBMITTED_BYTES_MAX) };
 export type SourceFile = { readonly filename: string; readonly source: Uint8Array };
 
 /** Signed by the submitter; its id is {@link submissionIdOf}. */
 export const submission = struct({
   problem: text(60, SHORT_NAME),
-  language: oneOf(LANGUAGES),
+  language: oneOf(SUBMISSION_LANGUAGES),
   /** The main file, which is the entry point in languages that have one. */
   ...sourceFile,
   companions: list(struct(sourceFile), COMPANIONS_MAX),
@@ -114,7 +115,8 @@ export type Task = ShapeOf<typeof taskName>;
 export const statement = struct({
   ...task,
   verdict: oneOf(VERDICTS),
-  scoreMicros: integer(0, SCORE_MICROS_MAX),
+  /** Only the average value of an optimization problem may exceed `SCORE_MICROS_MAX`. */
+  scoreMicros: integer(0, VALUE_MICROS_MAX),
   /** The points of each test group, which sum to `scoreMicros`. Empty if the problem does not sum them. */
   groupScoresMicros: list(integer(0, SCORE_MICROS_MAX), SCORED_GROUPS_MAX),
   costMax: integer(0, Number.MAX_SAFE_INTEGER),
@@ -127,12 +129,14 @@ export const statement = struct({
    */
   witness: nullable(hash),
   /** During a freeze at a secret level: the encrypted result. The fields above are then constants. */
-  sealed: optional(bytes(600)),
+  sealed: optional(bytes(3072)),
   /** Since protocol 4: the hash of the block that assigned the task. After a fork, one name can mean two tasks. */
   block: optional(hash),
+  /** Since protocol 4: see `JudgeResult.testValues`. */
+  testValues: optional(list(nullable(integer(0, VALUE_MICROS_MAX)), TEST_VALUES_MAX, 1)),
 });
-/** A statement with the most groups, and a little room. */
-export const RESULT_BYTES_MAX = 1536;
+/** A statement with the most groups and test values, and a little room. */
+export const RESULT_BYTES_MAX = 4096;
 export type Statement = ShapeOf<typeof statement>;
 
 export const verdictCertificate = struct({
@@ -154,8 +158,9 @@ export const ASSIGNMENT_BYTES_MAX = SUBMISSION_BYTES_MAX + 1024;
 export const ASSIGNMENTS_MAX = 64;
 /** central leader → cluster leader: what one block gives to its cluster, under one signature. */
 export const assignments = struct({ assignments: list(assignment, ASSIGNMENTS_MAX, 1) });
-/** A message counts as full once it reaches half of this size. */
-export const ASSIGNMENTS_BYTES_MAX = 2 * ASSIGNMENT_BYTES_MAX;
+/** A message counts as full at this size, which nodes of every version accept. A larger submission travels alone. */
+export const ASSIGNMENTS_FULL_BYTES = SOURCE_BYTES_MAX + 9 * 1024;
+export const ASSIGNMENTS_BYTES_MAX = ASSIGNMENT_BYTES_MAX + ASSIGNMENTS_FULL_BYTES;
 
 /**
  * evaluator → cluster leader, before any result is known (§6.5): `H(evaluator ‖ task ‖ statement ‖ signature)`, see

@@ -14,11 +14,11 @@ import {
   text,
   union,
 } from "../codec.ts";
-import { LANGUAGES } from "../language.ts";
+import { SUBMISSION_LANGUAGES } from "../language-table.ts";
 import { SIGNATURE_BYTES, signedMessage } from "../signing.ts";
 import { ATTESTATIONS_MAX } from "./attendance.ts";
 import { BLOCKS_MAX, leaderCertificate, logHead, TERM_MAX } from "./election.ts";
-import { ATTEMPTS_MAX, SOURCE_BYTES_MAX, TRUSTED, verdictCertificate } from "./evaluation.ts";
+import { ATTEMPTS_MAX, SUBMITTED_BYTES_MAX, TRUSTED, verdictCertificate } from "./evaluation.ts";
 import { OFFENCES } from "./evidence.ts";
 import { INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
 import { recovery } from "./recovery.ts";
@@ -58,9 +58,9 @@ const receiptEntry = struct({
   submission: hash,
   submitter: nodeId,
   problem: text(60, SHORT_NAME),
-  language: oneOf(LANGUAGES),
+  language: oneOf(SUBMISSION_LANGUAGES),
   at: integer(0, INSTANT_MAX),
-  sourceBytes: integer(0, SOURCE_BYTES_MAX),
+  sourceBytes: integer(0, SUBMITTED_BYTES_MAX),
   /** Since protocol 3: the submitter's own time, if that is much earlier. It counts only if an organizer accepts it. */
   claimedAt: optional(integer(0, INSTANT_MAX)),
   /** Since protocol 3: the login key that countersigned the submission. */

@@ -17,9 +17,10 @@ import {
 } from "../codec.ts";
 import { hashOf } from "../hashing.ts";
 import type { ContestId } from "../ids.ts";
-import { LANGUAGES } from "../language.ts";
+import { LANGUAGES, SUBMISSION_LANGUAGES } from "../language-table.ts";
 import { PROTOCOL, supports } from "../protocol-versions.ts";
 import { type SignedMessage, type Signer, signMessage, type Verifier, verifyMessage } from "../signing.ts";
+import { TEST_VALUES_MAX } from "../verdict.ts";
 
 export { PROTOCOL, versionOf } from "../protocol-versions.ts";
 
@@ -37,6 +38,14 @@ export const MULTIADDR_CHARACTERS_MAX = 256;
 
 /** The highest possible limit on one participant's submissions to one problem. */
 export const SUBMISSIONS_MAX = 10_000;
+
+/** The compressed answers to an output-only problem. With a full block they still fit into one message. */
+export const SUBMITTED_BYTES_MAX = 4 * 1024 * 1024;
+const PROGRAM_BYTES_MAX = 1024 * 1024;
+
+/** The figures of a solution's slowest and largest test, by which a contest can rank. */
+export const MEASURES = ["time", "memory"] as const;
+export type Measure = (typeof MEASURES)[number];
 
 /** An encrypted bundle that the statement key does not open, with the hashes of its content and of its key. */
 export const lockedBundle = struct({ bundle: hash, content: hash, keyHash: hash });
@@ -76,10 +85,17 @@ export const problemEntry = struct({
    */
   worstScoreMicros: optional(integer(1, 1_000_000_000_000)),
   /** The languages that this problem accepts. The default is all of the contest's. */
-  languages: optional(list(oneOf(LANGUAGES), LANGUAGES.length, 1)),
+  languages: optional(list(oneOf(SUBMISSION_LANGUAGES), LANGUAGES.length, 1)),
+  /**
+   * Present if contestants submit answer files. `groups` has the number of tests in each group, whose worst test
+   * counts. It is empty if the points do not add up like this; the best submission then counts.
+   */
+  outputOnly: optional(struct({ groups: list(integer(1, TEST_VALUES_MAX), TEST_VALUES_MAX) })),
+  /** Present if each test's value is scored relative to the best team's. Says which values are better. */
+  optimization: optional(oneOf(["max", "min"])),
   /** How many submissions one participant may make during the contest. Null means no limit. */
   submissionsMax: nullable(integer(1, SUBMISSIONS_MAX)),
-  sourceBytesMax: integer(1, 1024 * 1024),
+  sourceBytesMax: integer(1, SUBMITTED_BYTES_MAX),
   /** Expected cost of judging one submission, the scheduler's first guess. */
   expectedCostMs: integer(1, 3_600_000),
   /** Present if the problem has secrets (docs/guides/secrecy.md). All its keys derive from the key with this hash. */
@@ -119,6 +135,10 @@ export const contestRules = struct({
   scoreMode: oneOf(["max", "max_subtask"]),
   /** The minimum time between one participant's receipts, or 0. */
   submissionIntervalMs: integer(0, 24 * 3_600_000),
+  /** ICPC: among teams that solved as many problems, this decides before the penalty. */
+  rankBy: optional(oneOf(MEASURES)),
+  /** Decides between teams with equal points, or with equal problems and penalty. */
+  tieBreak: optional(oneOf(MEASURES)),
 });
 
 export const manifest = struct({
@@ -227,7 +247,48 @@ export function validateManifest(value: Manifest): string | undefined {
   if (value.beacon.some((entry) => !sages.has(entry.sage))) return "a beacon commitment names no sage";
   if (new Set(value.beacon.map((entry) => entry.sage)).size !== value.beacon.length) return "a sage has two beacons";
   if (value.registration.policy === "token" && value.registration.tokenHash === null) return "the token is missing";
-  return validateSecrets(value);
+  return validateKinds(value) ?? validateMeasure(value) ?? validateSecrets(value);
+}
+
+function validateKinds(value: Manifest): string | undefined {
+  for (const { label, outputOnly, optimization, languages = [], sourceBytesMax } of value.problems) {
+    if ((outputOnly ?? optimization) !== undefined && !supports(value, "testValues"))
+      return "output-only and optimization problems need version 4 of the protocol";
+    const isProgram = !languages.includes("text") && sourceBytesMax <= PROGRAM_BYTES_MAX;
+    if (outputOnly === undefined ? !isProgram : languages.join() !== "text")
+      return `problem ${label} must take either programs or answer files`;
+    if (optimization !== undefined && value.rules.type !== "ioi")
+      return `problem ${label} is an optimization problem, which needs "scoreboard_type: score"`;
+  }
+  return undefined;
+}
+
+function validateMeasure(value: Manifest): string | undefined {
+  const { type, rankBy, tieBreak } = value.rules;
+  if ((rankBy ?? tieBreak) === undefined) return undefined;
+  if (!supports(value, "measures")) return "rank_by and tie_break need version 4 of the protocol";
+  if (!value.deterministic) return "rank_by and tie_break need exact figures, which the Docker sandbox does not give";
+  return measureConflict(type, rankBy, tieBreak);
+}
+
+/** Why these rules cannot be combined. */
+export function measureConflict(type: ContestRules["type"], rankBy?: Measure, tieBreak?: Measure): string | undefined {
+  if (rankBy === undefined) return undefined;
+  if (tieBreak !== undefined) return "rank_by and tie_break exclude each other";
+  return type === "icpc" ? undefined : `rank_by counts solved problems; with points, use "tie_break: ${rankBy}"`;
+}
+
+/** The figure that a contest ranks by or breaks ties with, if any. */
+export function measureOf({
+  rankBy,
+  tieBreak,
+}: Partial<Record<"rankBy" | "tieBreak", Measure | undefined>>): Measure | undefined {
+  return rankBy ?? tieBreak;
+}
+
+/** Whether a problem's verdicts may carry `testValues`. */
+export function hasTestValues(problem: Pick<ProblemEntry, "outputOnly" | "optimization"> | undefined): boolean {
+  return (problem?.outputOnly ?? problem?.optimization) !== undefined;
 }
 
 function validateSecrets(value: Manifest): string | undefined {

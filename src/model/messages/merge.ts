@@ -13,7 +13,7 @@ import {
   text,
   union,
 } from "../codec.ts";
-import { LANGUAGES } from "../language.ts";
+import { SUBMISSION_LANGUAGES } from "../language-table.ts";
 import { signedMessage } from "../signing.ts";
 import { BLOCKS_MAX } from "./election.ts";
 import { REVISIONS_MAX } from "./evaluation.ts";
@@ -33,7 +33,7 @@ const receiptFact = struct({
   submission: hash,
   submitter: nodeId,
   problem: text(60, SHORT_NAME),
-  language: oneOf(LANGUAGES),
+  language: oneOf(SUBMISSION_LANGUAGES),
   at: instant,
   claimedAt: optional(instant),
   login: optional(nodeId),

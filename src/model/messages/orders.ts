@@ -20,7 +20,7 @@ import {
 import { concat } from "../bytes.ts";
 import { hashOf } from "../hashing.ts";
 import type { Hash } from "../ids.ts";
-import { LANGUAGES } from "../language.ts";
+import { SUBMISSION_LANGUAGES } from "../language-table.ts";
 import type { SignedMessage } from "../signing.ts";
 import { VERDICTS } from "../verdict.ts";
 import { DURATION_MS_MAX, INSTANT_MAX, lockedBundle, SHORT_NAME } from "./manifest.ts";
@@ -53,7 +53,7 @@ const problem = nullable(text(60, SHORT_NAME));
 export const selection = struct({
   submission: nullable(hash),
   problem,
-  language: nullable(oneOf(LANGUAGES)),
+  language: nullable(oneOf(SUBMISSION_LANGUAGES)),
   verdict: nullable(oneOf(VERDICTS)),
 });
 export type Selection = ShapeOf<typeof selection>;

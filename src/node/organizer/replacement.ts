@@ -10,6 +10,7 @@ import { OrganizerError } from "./errors.ts";
 import type { LockedBundle } from "../../model/messages/manifest.ts";
 import { loadOrganized } from "./organizer.ts";
 import { revisedKeyOf, statementKeyOf } from "../../model/secrecy.ts";
+import type { ProblemEntry } from "../../model/messages/manifest.ts";
 
 export interface Replacement {
   readonly label: string;
@@ -54,6 +55,12 @@ export async function replacementOf(
   const options = { evaluators: running?.evaluators, statementKey };
   const packed = await packContestProblem(problem, root ?? fromHex(key), files, options);
   const { id, sealedBundle, package: content, secretTests, finalTests } = packed;
+  const before = running?.problems.find((each) => each.id === id);
+  if (before !== undefined && kindOf(before) !== kindOf(packed))
+    throw new OrganizerError(
+      "DIKAST_CONTEST_INVALID",
+      `${problem.label} must keep its kind: whether it is output-only, with how many tests in each group, and its "optimization"`,
+    );
   if (sealedBundle === null) throw new OrganizerError("DIKAST_FAILURE", "the package could not be sealed");
   const wish = {
     type: "replace",
@@ -66,6 +73,11 @@ export async function replacementOf(
     ...(finalTests && { finalTests }),
   } as const;
   return { label: problem.label, wish };
+}
+
+/** The manifest says how the scoreboard reads a problem's verdicts, and it cannot change. */
+function kindOf({ outputOnly, optimization }: ProblemEntry): string {
+  return JSON.stringify([outputOnly?.groups, optimization]);
 }
 
 async function problemIn(directory: string, named: string): Promise<ContestProblem> {

@@ -15,7 +15,8 @@ import {
   wholeProblem,
   withoutInteractiveSamples,
 } from "./secret-parts.ts";
-import { SOURCE_BYTES_MAX } from "../../model/messages/evaluation.ts";
+import { SOURCE_BYTES_MAX, SUBMITTED_BYTES_MAX } from "../../model/messages/evaluation.ts";
+import { answerGroupSizes } from "../../model/answers.ts";
 
 /**
  * The organizer's parsed form of a package. It is in every sealed bundle, so that all nodes judge by the same
@@ -42,7 +43,7 @@ export async function packContestProblem(
   { evaluators, statementKey, ...options }: ContestPackOptions = {},
 ): Promise<ProblemEntry> {
   const { id, label, package: read, finalTests = [] } = problem;
-  const { limits, languages } = read.problem;
+  const { limits, languages, optimization, outputOnly } = read.problem;
   const name = problem.name.slice(0, 200);
   const packing = (part: ProblemPart): PackOptions => ({
     ...options,
@@ -55,16 +56,24 @@ export async function packContestProblem(
     keeps: part.keeps,
   });
   const isSecret = isSecretLevel({ evaluators });
+  // A program can spell out a secret test in its value, so each test's own value waits for a final run after the end.
+  const hidesValues = isSecret && optimization !== undefined && outputOnly === undefined;
+  const during = hidesValues
+    ? { ...read.problem, optimization: { ...optimization, averageOnly: true as const } }
+    : read.problem;
   const judged = pretestsOf(
-    problem.interactiveSamples === false ? withoutInteractiveSamples(read.problem) : read.problem,
+    problem.interactiveSamples === false ? withoutInteractiveSamples(during) : during,
     finalTests,
   );
   const secrets = {
     ...(isSecret || finalTests.length > 0 ? { rootKeyHash: hashOf(key) } : {}),
     ...(isSecret ? namedSourceKeys(key) : {}),
     ...(isSecret ? { secretTests: await packLocked(packing(judged), sink) } : {}),
-    ...(finalTests.length > 0 ? { finalTests: await packLocked(packing(wholeProblem(read.problem)), sink) } : {}),
+    ...(finalTests.length > 0 || hidesValues
+      ? { finalTests: await packLocked(packing(wholeProblem(read.problem)), sink) }
+      : {}),
   };
+  const overhead = isSecret ? SEALING_OVERHEAD_BYTES : 0;
   const shown = packing(isSecret ? statementPartOf(read.problem, problem.interactiveSamples) : judged);
   const packed = await packProblem({ ...shown, key: statementKey ?? statementKeyOf(key, secrets) }, sink);
   return {
@@ -78,8 +87,14 @@ export async function packContestProblem(
     ...pointsOf(problem),
     ...(languages === undefined ? {} : { languages: LANGUAGES.filter((language) => languages.includes(language)) }),
     submissionsMax: problem.submissionsMax ?? null,
-    sourceBytesMax: Math.min(limits.codeKiB * 1024, SOURCE_BYTES_MAX - (isSecret ? SEALING_OVERHEAD_BYTES : 0)),
+    sourceBytesMax: Math.min(limits.codeKiB * 1024, SOURCE_BYTES_MAX - overhead),
     expectedCostMs: Math.max(1, Math.min(EXPECTED_COST_MS_MAX, limits.timeMs)),
+    ...(optimization && { optimization: optimization.objective }),
+    ...(outputOnly && {
+      languages: ["text" as const],
+      outputOnly: { groups: optimization === undefined ? answerGroupSizes(read.problem) : [] },
+      sourceBytesMax: SUBMITTED_BYTES_MAX - overhead,
+    }),
     ...secrets,
   };
 }
@@ -95,6 +110,8 @@ function pointsOf({
   package: { problem, scoreRangeMicros, objective },
   pointsMicros,
 }: ContestProblem): Pick<ProblemEntry, "pointsMicros" | "fullScoreMicros" | "worstScoreMicros"> {
+  if (problem.optimization !== undefined)
+    return { pointsMicros: pointsMicros ?? PASS_POINTS_MICROS, fullScoreMicros: null };
   if (problem.type === "pass-fail")
     return { pointsMicros: pointsMicros ?? PASS_POINTS_MICROS, fullScoreMicros: PASS_SCORE_MICROS };
   const { min, max } = scoreRangeMicros;
@@ -110,12 +127,13 @@ function pointsOf({
 }
 
 /** Every file that judging reads. A test may refer to a file elsewhere in the package. */
-function filesOf({ root, validator, includes, communication }: Problem): string[] {
+function filesOf({ root, validator, includes, communication, outputOnly = [] }: Problem): string[] {
   const program = validator.type === "custom" || validator.type === "interactive" ? validator.program.files : [];
   const tests = testsOf(root).flatMap((test) => [test.inputFile, test.answerFile, ...(test.extraFiles ?? [])]);
   return [
     ...new Set([
       ...tests,
+      ...outputOnly.map(({ inputFile }) => inputFile),
       ...program,
       ...(communication?.checker?.files ?? []),
       ...(includes ?? []).flatMap((include) => include.files),

@@ -27,7 +27,8 @@ export function judgeWith(
   canJudge: (language: Language) => boolean = () => true,
 ): Judge {
   return async (request, { signal, onProgress }) => {
-    if (!isLanguage(request.language)) return { type: "abstained", reason: `unknown language ${request.language}` };
+    if (request.language !== "text" && !isLanguage(request.language))
+      return { type: "abstained", reason: `unknown language ${request.language}` };
     const waiting = AbortSignal.any([signal, AbortSignal.timeout(PROBLEM_WAIT_MS)]);
     const name = request.bundle ? lockedName(request.bundle) : revisionName(request.problem, request.revision);
     const { problem, directory, release } = await library.use(name, waiting);

@@ -20,6 +20,10 @@ export interface ProblemText {
   readonly limits: ProblemLimits;
   readonly timeFactors?: Problem["timeFactors"];
   readonly fileIo?: Problem["fileIo"];
+  /** Output-only problems: the names of the tests. Their inputs are among the attachments. */
+  readonly answers?: readonly string[];
+  /** Optimization problems: which values are better. */
+  readonly optimization?: "max" | "min";
   /** By path inside the package: `statement/problem.en.md`, `data/sample/1.in`, `attachments/kit.zip`. */
   readonly files: readonly { readonly path: string; readonly bytes: Uint8Array }[];
 }
@@ -55,6 +59,8 @@ export async function problemTextOf(
     limits: problem.limits,
     ...(problem.timeFactors === undefined ? {} : { timeFactors: problem.timeFactors }),
     ...(problem.fileIo === undefined ? {} : { fileIo: problem.fileIo }),
+    ...(problem.outputOnly && { answers: problem.outputOnly.map((test) => test.name) }),
+    ...(problem.optimization && { optimization: problem.optimization.objective }),
     files: await shownFiles(directory, problem),
   };
 }

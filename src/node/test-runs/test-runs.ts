@@ -148,7 +148,9 @@ async function runOn(
     isTrial: true,
     onProgress: ({ done, total }) => onNews({ type: "try-progress", phase: "running", done, total }),
     onTest: (report) => {
-      const run = withCheckerNote(testRunOf(report, sandbox, isSample, expected), opened.problem);
+      const valueMicros = opened.problem.optimization && report.scoreMicros;
+      const value = valueMicros === undefined ? {} : { valueMicros };
+      const run = withCheckerNote({ ...testRunOf(report, sandbox, isSample, expected), ...value }, opened.problem);
       runs.push(run);
       onNews({ type: "try-run", run });
     },

@@ -63,8 +63,8 @@ export const CMS_FILES: FileRules = {
 export async function readCms(draft: Draft, tree: PackageTree): Promise<void> {
   const map = await draft.readSettings(tree, FILE);
   const outputs = ["output_only_testcases", "output_optional_testcases"].map((key) => map.get(key)?.string() ?? "");
-  if (map.get("output_only")?.boolean() === true || outputs.join("") !== "")
-    unsupported("output-only tasks are not supported", FILE);
+  draft.isOutputOnly = map.get("output_only")?.boolean() === true;
+  if (outputs.join("") !== "") unsupported("tasks that take both a program and answer files are not supported", FILE);
   await readChecker(draft, tree);
   checkKeys(draft, map, KEYS);
   draft.name = map.get("title", "nome")?.name();

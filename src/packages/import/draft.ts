@@ -61,6 +61,8 @@ export class Draft {
   fileIo: FileIo = {};
   /** The languages that have a grader. If there are any, submissions in other languages are refused. */
   readonly graderLanguages = new Set<Language>();
+  /** Contestants get the inputs and submit the answers. */
+  isOutputOnly = false;
   /** Tests are copied without converting their line ends. */
   hasBinaryTests = false;
   /** Where to get the version of testlib.h that the source's judge provides. */

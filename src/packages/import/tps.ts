@@ -69,14 +69,18 @@ export const TPS_FILES: FileRules = {
 export async function readTps(draft: Draft, tree: PackageTree, work: string): Promise<void> {
   const map = await draft.readSettings(tree, FILE);
   const type = map.get("type", "task_type")?.string() ?? "Batch";
-  if (type.toLowerCase() !== "batch") unsupported(`${type} tasks are not supported, only Batch tasks`, FILE);
+  draft.isOutputOnly = /^output[_-]?only$/i.test(type);
+  if (type.toLowerCase() !== "batch" && !draft.isOutputOnly) unsupported(`${type} tasks are not supported`, FILE);
   if (map.get("has_manager")?.boolean() === true) unsupported("tasks with a manager are not supported", FILE);
   checkKeys(draft, map, KEYS);
   const isExport = !tree.has("subtasks.json");
   draft.name = map.get("title", "name")?.name();
-  const seconds = map.get("time_limit")?.amount("seconds", { above: 0 });
+  // An output-only task may state limits of 0.
+  const limit = (key: string) =>
+    draft.isOutputOnly && !(Number(map.get(key)?.string()) > 0) ? undefined : map.get(key);
+  const seconds = limit("time_limit")?.amount("seconds", { above: 0 });
   draft.timeMs = seconds && secondsToMs(seconds);
-  readMemory(draft, map.get("memory_limit")?.number({ above: 0 }), isExport);
+  readMemory(draft, limit("memory_limit")?.number({ above: 0 }), isExport);
   draft.subtasks = isExport ? await exportedSubtasks(draft, tree) : await mappedSubtasks(draft, tree);
   await readPrograms(draft, tree, map, map.get(isExport ? "code" : "name")?.string() ?? draft.id);
   const scoreType = map.get("score_type");
@@ -128,6 +132,13 @@ function batchParameters(
   const written = map.get("task_type_parameters", "task_type_params", "type_params");
   const value = written?.isString === true ? parseYamlValue(written.string(), FILE, badValue) : written;
   if (value === undefined || value.isNull) return {};
+  if (draft.isOutputOnly)
+    return {
+      evaluation: (value.isList
+        ? value.list()[0]
+        : value.map().get("task_type_parameters_OutputOnly_output_eval")
+      )?.string(),
+    };
   if (value.isList) {
     const [compilation, files, evaluation] = value.list();
     const [input, output] = files?.strings() ?? [];

@@ -71,6 +71,7 @@ class Writer {
 
   async write(): Promise<void> {
     const draft = this.#draft;
+    if (draft.isOutputOnly) prepareOutputOnly(draft);
     const { checker, samples, examples, tests, subtasks } = draft;
     const count = subtasks.reduce((sum, subtask) => sum + subtask.tests.length, tests.length);
     if (count === 0 || count > TESTS_MAX)
@@ -103,7 +104,12 @@ class Writer {
     return {
       problem_format_version: "2025-09",
       uuid: randomUUID(),
-      type: checker?.isInteractor === true ? [type, "interactive"] : type,
+      type:
+        checker?.isInteractor === true
+          ? [type, "interactive"]
+          : this.#draft.isOutputOnly
+            ? [type, "submit-answer"]
+            : type,
       name: name ?? id,
       source,
       keywords: keywords.length === 0 ? undefined : keywords,
@@ -195,7 +201,9 @@ class Writer {
   /** Tests are numbered, because a package runs them in the order of their names. */
   async #tests(folder: string, tests: readonly DraftTest[], suffix: string): Promise<void> {
     for (const [index, { name, input, answer }] of tests.entries()) {
-      const stem = `${folder}/${folder === "data/sample" ? index + 1 + (suffix === "" ? 0 : this.#draft.samples.length) : numbered(index, tests.length, name)}`;
+      // Contestants name their answers after the tests of an output-only task, so those keep their names.
+      const hidden = this.#draft.isOutputOnly ? name : numbered(index, tests.length, name);
+      const stem = `${folder}/${folder === "data/sample" ? index + 1 + (suffix === "" ? 0 : this.#draft.samples.length) : hidden}`;
       const expected = await this.#testData(answer);
       this.#largestAnswer = Math.max(this.#largestAnswer, expected.length);
       await this.#put(`${stem}.in${suffix}`, await this.#testData(input));
@@ -221,6 +229,18 @@ class Writer {
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, data);
   }
+}
+
+/** Samples are not answered, and no program reads or writes files. */
+function prepareOutputOnly(draft: Draft): void {
+  draft.fileIo = {};
+  draft.subtasks = draft.subtasks.filter(
+    ({ points, tests }) => points > 0 || !tests.every((test) => draft.samples.includes(test)),
+  );
+  const names = draft.allTests.map(({ name }) => name);
+  const twice = names.find((name, index) => names.indexOf(name) < index);
+  if (twice !== undefined)
+    badValue(`test "${twice}" is in several subtasks, which an output-only problem cannot have`, { file: draft.id });
 }
 
 /**

@@ -8,12 +8,15 @@ import { type Constants, constantsInFile } from "../../model/constants.ts";
 import type { Problem } from "../../model/problem.ts";
 import { ROOT_STATEMENTS } from "../../model/statement-files.ts";
 import { markedToUtf8, toUtf8 } from "../../model/text.ts";
+import { INPUTS_FOLDER } from "../../model/answers.ts";
 
 /** A larger statement, sample or image is omitted. */
 export const SHOWN_LIMITS = "8 MiB per file, and 500 files or 32 MiB in total";
 const FILE_BYTES_MAX = 8 * 1024 * 1024;
 const FILES_MAX = 500;
 const TOTAL_BYTES_MAX = 32 * 1024 * 1024;
+/** With the inputs of an output-only problem. All files must fit into one reply of the node, in base64. */
+export const WITH_INPUTS_BYTES_MAX = 44 * 1024 * 1024;
 /** Everything that contestants may see; the rest of a package is for judges. */
 const SHOWN_FILES = ["problem.yaml", ...ROOT_STATEMENTS];
 const SHOWN = ["statement", "problem_statement", "attachments", "data/sample"];
@@ -34,10 +37,20 @@ export interface ShownFile {
 /** `onTooLarge` gets each file that is left out because of the limits. */
 export async function shownFiles(
   directory: string,
-  { constants, validator }: Pick<Problem, "constants" | "validator">,
+  { constants, validator, outputOnly = [] }: Pick<Problem, "constants" | "validator" | "outputOnly">,
   onTooLarge: (path: string) => void = () => {},
 ): Promise<readonly ShownFile[]> {
   const files = await filesIn(directory, constants, onTooLarge);
+  let total = files.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  for (const { name, inputFile } of outputOnly) {
+    const file = path.join(directory, inputFile);
+    const { size } = await stat(file);
+    if (total + size > WITH_INPUTS_BYTES_MAX) onTooLarge(inputFile);
+    else {
+      total += size;
+      files.push({ path: `${INPUTS_FOLDER}${name}.in`, bytes: markedToUtf8(new Uint8Array(await readFile(file))) });
+    }
+  }
   return validator.type === "interactive" ? files.filter((file) => !INTERACTOR_INPUT.test(file.path)) : files;
 }
 

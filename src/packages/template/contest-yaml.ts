@@ -23,11 +23,19 @@ const SAMPLE_PROBLEM = [
   ...PROBLEM_SETTINGS.flatMap(({ keys, example }) => (example === undefined ? [] : `    # ${keys[0]}: ${example}`)),
 ].join("\n");
 
-/** With `problems: "later"`, the list of problems is empty and the sample is a comment. */
-export function contestYaml(id: string, problems: "sample" | "later" = "sample"): string {
+/**
+ * With `problems: "later"`, the list of problems is empty and the sample is a comment. `given` has lines of YAML that
+ * replace the usual ones, by key.
+ */
+export function contestYaml(
+  id: string,
+  problems: "sample" | "later" = "sample",
+  given: Readonly<Record<string, string>> = {},
+): string {
   const values: Readonly<Record<string, string>> = {
     id: `id: ${id}`,
     problems: problems === "sample" ? SAMPLE_PROBLEM : `${commented(SAMPLE_PROBLEM)}\nproblems: []`,
+    ...given,
   };
   const sections = Object.entries(SECTIONS).flatMap(([section, title]) => [
     `${`# --- ${title} `.padEnd(WIDTH, "-")}\n`,

@@ -11,14 +11,16 @@ import { basename, dirname, join, resolve } from "node:path";
 import { ContestError } from "../errors.ts";
 import { contestYaml } from "./contest-yaml.ts";
 import { sampleProblem } from "./sample-problem.ts";
+import type { Example } from "./examples.ts";
 
 export { contestYaml } from "./contest-yaml.ts";
+export { readExample } from "./examples.ts";
 
 /**
  * Writes a commented contest.yaml and a sample problem into a new or empty folder, and returns the files. @throws
  * ContestError if the folder is not empty.
  */
-export async function createContest(directory: string): Promise<readonly string[]> {
+export async function createContest(directory: string, example?: Example): Promise<readonly string[]> {
   const present = await readdir(directory).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return [];
     throw new ContestError(
@@ -38,7 +40,10 @@ export async function createContest(directory: string): Promise<readonly string[
     .replace(/^[^A-Za-z0-9]+/, "")
     .slice(0, 64);
   const problem = Object.entries(sampleProblem(randomUUID())).map(([path, text]) => [`sum/${path}`, text] as const);
-  const files = [["contest.yaml", contestYaml(id || "contest")] as const, ...problem];
+  const files = [
+    ["contest.yaml", contestYaml(id || "contest", "sample", example?.settings)] as const,
+    ...(example?.files ?? problem),
+  ];
   for (const [path, text] of files) {
     const file = join(directory, ...path.split("/"));
     await mkdir(dirname(file), { recursive: true });

@@ -19,7 +19,7 @@ import { checkRead, foreignOrigin, isKnownHost, OWN_HEADER } from "../http/guard
 import { pageHeaders } from "../http/headers.ts";
 import { answerOperation } from "../http/operation-requests.ts";
 import { clientOf, Counts, RateLimiter } from "../http/rate-limiter.ts";
-import { REQUEST_BYTES_MAX } from "../http/request-body.ts";
+import { ANSWERS_REQUEST_BYTES_MAX, REQUEST_BYTES_MAX } from "../http/request-body.ts";
 import { httpError, methodNotAllowed, notFound, send, sendJson, tooManyRequests } from "../http/responses.ts";
 import { HttpServer, type HttpServerOptions } from "../http/server.ts";
 import { openStream, serverSentEvent, type Write } from "../http/stream.ts";
@@ -179,7 +179,9 @@ export class GuestServer {
       this.#limit("messagesOfAddress", address);
       this.#limit("messagesOfGuest", session ?? address);
     }
-    const bytesMax = isLargeOperation(operation) ? REQUEST_BYTES_MAX : SMALL_BYTES_MAX;
+    const largeMax =
+      operation === "present" && desk.takesAnswers === true ? ANSWERS_REQUEST_BYTES_MAX : REQUEST_BYTES_MAX;
+    const bytesMax = isLargeOperation(operation) ? largeMax : SMALL_BYTES_MAX;
     this.#reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax) || 0, bytesMax), response);
     await answerOperation(
       async (body, hooks) =>

@@ -2,8 +2,10 @@
 import type { IncomingMessage } from "node:http";
 import { httpError } from "./responses.ts";
 
-/** Fits a 1 MiB submission in base64 with its envelope, as on the socket. */
+/** Fits a 1 MiB submission in base64 with its envelope. */
 export const REQUEST_BYTES_MAX = 2 * 1024 * 1024;
+/** The same for 4 MiB of answers to an output-only problem, as on the socket. */
+export const ANSWERS_REQUEST_BYTES_MAX = 6 * 1024 * 1024;
 
 /**
  * Returns undefined if the body is too large. The rest is then read and discarded until the request times out, because

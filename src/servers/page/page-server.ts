@@ -28,6 +28,7 @@ import { sendErrorOrPage, sendErrorPage } from "./error-page.ts";
 import { EventStreams } from "./event-streams.ts";
 import { sendFile } from "./files.ts";
 import { HTML_TYPE, pageHtml } from "./page-html.ts";
+import { ANSWERS_REQUEST_BYTES_MAX } from "../http/request-body.ts";
 
 /** The owner's pages in a process with many contests. */
 export interface Site {
@@ -160,7 +161,12 @@ export class PageServer {
       return sendJson(response, 200, { type: "stopping" });
     }
     const backend = await this.#backendOf(visitor, base);
-    await answerOperation(async (body, hooks) => await backend.call(operation, body, hooks), request, response);
+    await answerOperation(
+      async (body, hooks) => await backend.call(operation, body, hooks),
+      request,
+      response,
+      operation === "submit" ? ANSWERS_REQUEST_BYTES_MAX : undefined,
+    );
   }
 
   async #read(target: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {

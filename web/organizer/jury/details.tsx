@@ -29,6 +29,7 @@ import { juryPath, problemPath, teamPath } from "./paths.ts";
 import { useReply } from "./reply.ts";
 import { Similar } from "./similar.tsx";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
+import { TestValues } from "../../submissions/test-values.tsx";
 
 type Submission = ReplyOf<"jury-submission">["submission"];
 
@@ -77,9 +78,10 @@ export function Details({ id }: { readonly id: string }) {
         ]}
       />
       <OverrideNote submission={submission} />
+      <TestValues submission={submission} />
       <Comments submission={id} />
       {files.length > 0 ? <Tests submission={submission}>{source}</Tests> : source}
-      {files.length > 0 && <Similar to={{ submission: id }} />}
+      {files.length > 0 && language !== "text" && <Similar to={{ submission: id }} />}
     </JuryPage>
   );
 }

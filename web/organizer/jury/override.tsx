@@ -1,7 +1,7 @@
 /** The button and the dialog that override a submission's verdict or points. */
 import { useState } from "preact/hooks";
 import type { SubmissionView } from "../../../sessions/index.ts";
-import { pointsOf } from "../../../src/contest/index.ts";
+import { hasMaximum, pointsOf } from "../../../src/contest/index.ts";
 import { type Verdict, VERDICTS } from "../../../src/model/verdict.ts";
 import { status } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";
@@ -37,11 +37,14 @@ function OverrideDialog({
 }) {
   const rules = standings.value?.fold.rules;
   const problem = rules?.type === "ioi" ? rules.problems.find(({ id }) => id === submission.problem) : undefined;
-  const max = problem?.fullScoreMicros == null ? undefined : problem.pointsMicros / MICROS;
+  const max = problem !== undefined && hasMaximum(problem) ? problem.pointsMicros / MICROS : undefined;
   const current = submission.verdict === null || submission.verdict === "JE" ? "WA" : submission.verdict;
-  const earned = problem && pointsOf(problem, { verdict: current, scoreMicros: submission.scoreMicros ?? 0 });
+  const earned =
+    problem === undefined || problem.optimization !== undefined
+      ? 0
+      : pointsOf(problem, { verdict: current, scoreMicros: submission.scoreMicros ?? 0 });
   const [verdict, setVerdict] = useState<Chosen>(current);
-  const [points, setPoints] = useState(String((submission.override?.pointsMicros ?? earned ?? 0) / MICROS));
+  const [points, setPoints] = useState(String((submission.override?.pointsMicros ?? earned) / MICROS));
   const choose = (chosen: Chosen): void => {
     setVerdict(chosen);
     if (max !== undefined) setPoints(String(chosen === "AC" ? max : 0));

@@ -169,6 +169,9 @@ export const main: Translation<typeof t> = {
     statementLanguage: "Sprache der Aufgabenstellung",
     time: "Zeitlimit",
     memory: "Speicherlimit",
+    outputOnly: "Nur Ausgabe",
+    maximize: "Optimierung: höher ist besser",
+    minimize: "Optimierung: niedriger ist besser",
     interactive: "Interaktiv",
     passes: (count) => `Läuft bis zu ${count}-mal pro Testfall`,
     scoring: "Teilpunkte",
@@ -366,6 +369,7 @@ export const main: Translation<typeof t> = {
     testsFailed: (passed, failed) =>
       `${passed} bestanden, ${failed} fehlgeschlagen. Nach einem Fehler übersprungene Tests werden nicht gezeigt.`,
     onTest: (verdict, test) => `${verdict} in Test ${test}`,
+    value: (value) => `Wert ${value}`,
     partial: "Teilweise korrekt",
   },
   alerts: {

@@ -165,6 +165,9 @@ export const t = translated("main", {
     statementLanguage: "Statement language",
     time: "Time limit",
     memory: "Memory limit",
+    outputOnly: "Output only",
+    maximize: "Optimization: higher is better",
+    minimize: "Optimization: lower is better",
     interactive: "Interactive",
     passes: (count: number) => `Runs up to ${count} times per test`,
     scoring: "Partial scoring",
@@ -359,6 +362,7 @@ export const t = translated("main", {
     testsFailed: (passed: number, failed: number) =>
       `${passed} passed, ${failed} failed. Tests that were skipped after a failure are not shown.`,
     onTest: (verdict: string, test: number) => `${verdict} on test ${test}`,
+    value: (value: string) => `Value ${value}`,
     partial: "Partially correct",
   },
   alerts: {

@@ -2,6 +2,7 @@ export { connections } from "./connections.ts";
 export { home } from "./home.ts";
 export { homework } from "./homework.ts";
 export { install } from "./install.ts";
+export { kinds } from "./kinds.ts";
 export { login } from "./login.ts";
 export { main } from "./main.ts";
 export { network } from "./network.ts";

@@ -176,6 +176,9 @@ export const main: Translation<typeof t> = {
     statementLanguage: "Idioma del enunciado",
     time: "Límite de tiempo",
     memory: "Límite de memoria",
+    outputOnly: "Solo salida",
+    maximize: "Optimización: más alto es mejor",
+    minimize: "Optimización: más bajo es mejor",
     interactive: "Interactivo",
     passes: (count) => `Se ejecuta hasta ${count} veces por caso`,
     scoring: "Puntuación parcial",
@@ -353,6 +356,7 @@ export const main: Translation<typeof t> = {
     testsFailed: (passed, failed) =>
       `Superados: ${passed}. Fallados: ${failed}. No se muestran los casos omitidos tras un fallo.`,
     onTest: (verdict, test) => `${verdict} en el caso ${test}`,
+    value: (value) => `Valor ${value}`,
     partial: "Parcialmente correcto",
   },
   alerts: {

@@ -169,6 +169,9 @@ export const main: Translation<typeof t> = {
     statementLanguage: "Langue de l’énoncé",
     time: "Limite de temps",
     memory: "Limite de mémoire",
+    outputOnly: "Sortie seule",
+    maximize: "Optimisation : plus haut est meilleur",
+    minimize: "Optimisation : plus bas est meilleur",
     interactive: "Interactif",
     passes: (count) => `Jusqu’à ${count} exécutions par test`,
     scoring: "Score partiel",
@@ -364,6 +367,7 @@ export const main: Translation<typeof t> = {
     testsFailed: (passed, failed) =>
       `Réussis : ${passed} ; échoués : ${failed}. Les tests ignorés après un échec ne sont pas affichés.`,
     onTest: (verdict, test) => `${verdict} au test ${test}`,
+    value: (value) => `Valeur ${value}`,
     partial: "Partiellement correct",
   },
   alerts: {

@@ -157,6 +157,9 @@ export const main: Translation<typeof t> = {
     statementLanguage: "問題文の言語",
     time: "実行時間制限",
     memory: "メモリ制限",
+    outputOnly: "出力のみ",
+    maximize: "最適化：大きいほど良い",
+    minimize: "最適化：小さいほど良い",
     interactive: "インタラクティブ",
     passes: (count) => `1 ケースにつき最大 ${count} 回実行`,
     scoring: "部分点あり",
@@ -347,6 +350,7 @@ export const main: Translation<typeof t> = {
     testsFailed: (passed, failed) =>
       `正解 ${passed} 件、不正解 ${failed} 件。失敗後に省略されたテストは表示されません。`,
     onTest: (verdict, test) => `テスト ${test} で${verdict}`,
+    value: (value) => `評価値 ${value}`,
     partial: "部分点",
   },
   alerts: {

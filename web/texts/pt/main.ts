@@ -165,6 +165,9 @@ export const main: Translation<typeof t> = {
     statementLanguage: "Idioma do enunciado",
     time: "Tempo limite",
     memory: "Limite de memória",
+    outputOnly: "Somente saída",
+    maximize: "Otimização: maior é melhor",
+    minimize: "Otimização: menor é melhor",
     interactive: "Interativo",
     passes: (count) => `Até ${count} execuções por teste`,
     scoring: "Pontuação parcial",
@@ -361,6 +364,7 @@ export const main: Translation<typeof t> = {
     testsFailed: (passed, failed) =>
       `Passaram: ${passed}; falharam: ${failed}. Os testes pulados após uma falha não aparecem.`,
     onTest: (verdict, test) => `${verdict} no teste ${test}`,
+    value: (value) => `Valor ${value}`,
     partial: "Parcialmente correto",
   },
   alerts: {

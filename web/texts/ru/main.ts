@@ -164,6 +164,9 @@ export const main: Translation<typeof t> = {
     statementLanguage: "Язык условия",
     time: "Ограничение по времени",
     memory: "Ограничение по памяти",
+    outputOnly: "Открытые тесты",
+    maximize: "Оптимизация: чем больше, тем лучше",
+    minimize: "Оптимизация: чем меньше, тем лучше",
     interactive: "Интерактивная",
     passes: (count) => `Запусков на тест: до ${count}`,
     scoring: "Частичные баллы",
@@ -355,6 +358,7 @@ export const main: Translation<typeof t> = {
     testsFailed: (passed, failed) =>
       `Пройдено: ${passed}, не пройдено: ${failed}. Тесты, пропущенные после ошибки, не показаны.`,
     onTest: (verdict, test) => `${verdict} на тесте ${test}`,
+    value: (value) => `Значение ${value}`,
     partial: "Частичное решение",
   },
   alerts: {

@@ -5,6 +5,7 @@ export { explanations } from "./explanations.ts";
 export { home } from "./home.ts";
 export { homework } from "./homework.ts";
 export { install } from "./install.ts";
+export { kinds } from "./kinds.ts";
 export { login } from "./login.ts";
 export { main } from "./main.ts";
 export { network } from "./network.ts";

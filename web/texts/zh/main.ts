@@ -156,6 +156,9 @@ export const main: Translation<typeof t> = {
     statementLanguage: "题面语言",
     time: "时间限制",
     memory: "内存限制",
+    outputOnly: "提交答案题",
+    maximize: "优化题：越大越好",
+    minimize: "优化题：越小越好",
     interactive: "交互题",
     passes: (count) => `每个测试点最多运行 ${count} 次`,
     scoring: "有部分分",
@@ -342,6 +345,7 @@ export const main: Translation<typeof t> = {
     verdictOf: (problem, verdict) => `题目 ${problem}：${verdict}`,
     testsFailed: (passed, failed) => `通过 ${passed} 个，未通过 ${failed} 个。出错后跳过的测试点不显示。`,
     onTest: (verdict, test) => `测试点 ${test} ${verdict}`,
+    value: (value) => `目标值 ${value}`,
     partial: "部分正确",
   },
   alerts: {

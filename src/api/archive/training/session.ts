@@ -14,6 +14,8 @@ import { type LocalJudge, SubmissionQueue, type TextStore } from "../../../node/
 import { ApiError } from "../../client/errors.ts";
 import type { VirtualParticipation } from "../../views/index.ts";
 import type { ContestRecord, PublishedContest, PublishedProblem } from "./published-contest.ts";
+import { measuredIn } from "../../../contest/index.ts";
+import { measureOf } from "../../../model/messages/manifest.ts";
 
 /** The user's row on the scoreboard. Requests carry it as a node id, so it must be one; it never signs anything. */
 export const TRAINEE: NodeId = nobleSigner(new Uint8Array(32).fill(1)).id;
@@ -143,14 +145,20 @@ export class TrainingSession {
 
   #own(): readonly JudgedSubmission[] {
     const first = this.record.received;
+    const measure = measureOf(this.#virtual?.replay.rules ?? {});
     return this.submissions
       .all()
       .filter(({ at }) => this.#counts(at))
       .map(({ id, problem, at, result }, place) => {
         const pending = { id, submitter: TRAINEE, problem, at, index: first + place };
         if (result === null) return pending;
-        const { verdict, scoreMicros, groupScoresMicros = [] } = result;
-        return { ...pending, verdict, scoreMicros, groupScoresMicros };
+        const { verdict, scoreMicros, groupScoresMicros = [], testValues, tests } = result;
+        const highest = (field: "cost" | "memoryBytes") => Math.max(0, ...tests.map((test) => test[field]));
+        const measured = measuredIn(
+          { verdict, costMax: highest("cost"), memoryBytesMax: highest("memoryBytes") },
+          measure,
+        );
+        return { ...pending, verdict, scoreMicros, groupScoresMicros, ...(testValues && { testValues }), ...measured };
       });
   }
 

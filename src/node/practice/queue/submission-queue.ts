@@ -242,6 +242,7 @@ function viewOf(
     progress,
     verdict: result?.verdict ?? null,
     scoreMicros: result?.scoreMicros ?? null,
+    ...(result?.testValues && { testValues: result.testValues }),
     costMax: highest("cost"),
     memoryBytesMax: highest("memoryBytes"),
     testsDone: result?.tests.length ?? null,

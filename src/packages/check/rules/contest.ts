@@ -2,6 +2,7 @@
 import type { Contest } from "../../contest-model.ts";
 import type { Report } from "../finding.ts";
 import type { CheckOptions } from "../subject.ts";
+import { measureConflict } from "../../../model/messages/manifest.ts";
 
 /** `lineOf`: of a top-level key of contest.yaml, by any of its spellings. */
 export function checkContestRules(
@@ -47,6 +48,21 @@ export function checkContestRules(
       at("scoreboard_type", "scoreboard-type", "rules"),
       `points do not count under ICPC rules, but ${scoring.map(({ id }) => `"${id}"`).join(", ")} give points`,
     );
+  const { rules, rankBy, tieBreak } = contest.settings;
+  const conflict = measureConflict(
+    rules === "score" ? "ioi" : "icpc",
+    rankBy === "penalty" ? undefined : rankBy,
+    tieBreak === "none" ? undefined : tieBreak,
+  );
+  if (conflict !== undefined) report("error", "rank-by-conflict", at("rank_by", "rank-by"), conflict);
+  const optimization = scoring.find((problem) => problem.package.problem.optimization !== undefined);
+  if (rules === "pass-fail" && optimization !== undefined)
+    report(
+      "error",
+      "optimization-without-points",
+      at("scoreboard_type", "scoreboard-type", "rules"),
+      `"${optimization.id}" is an optimization problem, which needs "scoreboard_type: score"`,
+    );
   checkPairs(contest, report);
 }
 
@@ -85,7 +101,7 @@ function checkPairs(contest: Contest, report: Report): void {
         { file: "contest.yaml" },
         `"${problem.id}" has the same colour as "${sameColor}"`,
       );
-    if (contest.languages === undefined) continue;
+    if (contest.languages === undefined || problem.package.problem.outputOnly !== undefined) continue;
     const { languages } = contest;
     const solved = problem.package.submissions.some(
       (each) =>

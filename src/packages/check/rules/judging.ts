@@ -6,6 +6,8 @@ import { NO_WORST_SCORE } from "../../errors.ts";
 import type { PackageSubmission } from "../../model.ts";
 import type { Report } from "../finding.ts";
 import type { PackageSubject } from "../subject.ts";
+import { answerGroupsOf } from "../../../model/answers.ts";
+import { TEST_VALUES_MAX } from "../../../model/verdict.ts";
 
 const TIME_MS_LONG = 20_000;
 /** The most that a WebAssembly program can address. */
@@ -29,7 +31,15 @@ export function checkLimits({ package: read, tests, lineOf }: PackageSubject, re
   const { min, max } = read.scoreRangeMicros;
   if (read.problem.type === "scoring" && read.objective === "min" && (min === undefined || max === undefined))
     report("error", "worst-score-missing", { file: "data/testdata.yaml" }, NO_WORST_SCORE);
-  const worstMs = limits.timeMs * tests.length;
+  const { outputOnly, optimization } = read.problem;
+  if (outputOnly !== undefined && optimization === undefined && answerGroupsOf(read.problem).length === 0)
+    report(
+      "warning",
+      "answers-not-combined",
+      { file: "data/secret" },
+      `the best answer to each test counts only with up to ${TEST_VALUES_MAX} tests, in groups that are summed and do not require each other; here, whole submissions count`,
+    );
+  const worstMs = outputOnly === undefined ? limits.timeMs * tests.length : 0;
   if (worstMs > WORST_CASE_MS) {
     report(
       "warning",
@@ -130,7 +140,11 @@ export function checkSubmissions({ package: read, tree }: PackageSubject, report
         "is not in a language that dikast supports; it cannot be judged",
       );
     const bytes = submission.files.reduce((sum, each) => sum + (sizes.get(each) ?? 0), 0);
-    if (bytes > read.problem.limits.codeKiB * 1024 && expects("AC")(submission))
+    if (
+      bytes > read.problem.limits.codeKiB * 1024 &&
+      read.problem.outputOnly === undefined &&
+      expects("AC")(submission)
+    )
       report(
         "error",
         "code-limit-small",

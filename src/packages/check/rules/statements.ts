@@ -1,7 +1,7 @@
 /** Renders the statements as the page does, and reports whatever contestants would not see. */
 import { statementFiles } from "../../../model/statement-files.ts";
 import { decodeText } from "../../../model/text.ts";
-import { SHOWN_LIMITS, type ShownFile, shownFiles } from "../../shown/index.ts";
+import { SHOWN_LIMITS, type ShownFile, shownFiles, WITH_INPUTS_BYTES_MAX } from "../../shown/index.ts";
 import { strayStatement } from "../../strays.ts";
 import type { Report } from "../finding.ts";
 import type { PackageSubject } from "../subject.ts";
@@ -14,11 +14,12 @@ export async function checkStatements(subject: PackageSubject, report: Report): 
   if (read.statements.length === 0) reportMissing(subject, report);
   const files = await shownFiles(read.directory, read.problem, (file) => {
     const isStatement = read.statements.some((statement) => statement.file === file);
+    const isInput = read.problem.outputOnly?.some(({ inputFile }) => inputFile === file) === true;
     report(
-      isStatement ? "error" : "warning",
+      isStatement || isInput ? "error" : "warning",
       "shown-too-large",
       { file },
-      `is not shown: the limit is ${SHOWN_LIMITS}`,
+      `is not shown: the limit is ${isInput ? `${WITH_INPUTS_BYTES_MAX / 2 ** 20} MiB for all inputs` : SHOWN_LIMITS}`,
     );
   });
   // Links are followed when the package is distributed, so contestants get those files too.

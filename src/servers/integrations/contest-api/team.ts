@@ -21,8 +21,9 @@ import { httpError, send } from "../../http/responses.ts";
 import type { ToolsBackend } from "../backend.ts";
 import { type Call, requireScope } from "../client.ts";
 import { baseOf, sendData } from "../responses.ts";
-import { bodyOf } from "../rest/body.ts";
+import { bodyBytesMaxOf, bodyOf } from "../rest/body.ts";
 import { submit } from "../rest/submissions.ts";
+import { ANSWERS_FILENAME } from "../../../model/answers.ts";
 
 /** The specification names `problem_id` and sends one zip as `data`. DOMjudge names `problem` and sends a form. */
 const submissionRequest = v.object({
@@ -47,13 +48,14 @@ const POLL_INTERVAL_MS = 20;
 /** `POST contests/ID/submissions`. It answers 202 if the contest has not received the submission yet. */
 export async function postSubmission(backend: ToolsBackend, view: ContestView, call: Call): Promise<void> {
   requireScope(call.client, "submit");
-  const request = parseRequest(submissionRequest, await bodyOf(call.request));
+  const request = parseRequest(submissionRequest, await bodyOf(call.request, bodyBytesMaxOf(backend)));
   const name = request.problem_id ?? request.problem;
   if (name === undefined) throw httpError(400, "`problem_id` is missing");
   const team = teamIdOf((await backend.service.ask("status", {})).status.node);
   if ((request.team_id ?? team) !== team) throw httpError(403, `this node can submit only for the team ${team}`);
   const problemId = view.ledger.basis.manifest.problems.find(({ id }) => idOf(id) === name)?.id ?? name;
-  const files = mainFirst(await filesOf(request.files), request.entry_point ?? "");
+  const takesAnswers = view.ledger.basis.manifest.problems.some(({ id, outputOnly }) => id === problemId && outputOnly);
+  const files = mainFirst(await filesOf(request.files, takesAnswers), request.entry_point ?? "");
   const { id } = await submit(backend, problemId, files, request.language_id ?? request.language);
   const receipt = await receiptOf(backend, id as Hash, call);
   const object: ApiObject =
@@ -72,8 +74,12 @@ export async function postSubmission(backend: ToolsBackend, view: ContestView, c
   );
 }
 
-async function filesOf(files: v.InferOutput<typeof submissionRequest>["files"]): Promise<readonly GivenFile[]> {
+async function filesOf(
+  files: v.InferOutput<typeof submissionRequest>["files"],
+  takesAnswers: boolean,
+): Promise<readonly GivenFile[]> {
   const zip = files.length === 1 ? files[0]?.data : undefined;
+  if (zip !== undefined && takesAnswers) return [{ filename: ANSWERS_FILENAME, source: zip }];
   if (zip !== undefined)
     return [...(await readZip(zip, SUBMISSION_ZIP))].map(([filename, source]) => ({ filename, source }));
   return files.map(({ filename, base64: source }) => {

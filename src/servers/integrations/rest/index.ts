@@ -7,7 +7,7 @@ import { httpError, methodNotAllowed, notFound, send, tooManyRequests } from "..
 import type { ToolsBackend } from "../backend.ts";
 import { type Call, requireScope } from "../client.ts";
 import { rethrowWithStatus, sendData } from "../responses.ts";
-import { bodyOf } from "./body.ts";
+import { bodyBytesMaxOf, bodyOf } from "./body.ts";
 import type { Route } from "./route.ts";
 import { ROUTES } from "./routes.ts";
 
@@ -52,7 +52,9 @@ export async function runRoute(
   { path, query, request, response }: Omit<Call, "client">,
 ): Promise<{ readonly status: number; readonly body: unknown } | undefined> {
   const fields =
-    route.method === "GET" || route.request === nothing ? queryFields(route, query) : await bodyOf(request);
+    route.method === "GET" || route.request === nothing
+      ? queryFields(route, query)
+      : await bodyOf(request, bodyBytesMaxOf(backend));
   const parsed = parseRequest(route.request, { ...fields, ...pathFields(route, path) });
   const closed = new AbortController();
   response.on("close", () => closed.abort(httpError(400, "the client disconnected")));

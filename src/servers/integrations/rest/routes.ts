@@ -11,6 +11,7 @@ import * as schemas from "./schemas.ts";
 import { fileOf, streamSubmission, submissionObject, submit, timeOf } from "./submissions.ts";
 import { ROSTER_ROUTES } from "./roster.ts";
 import { teamDetailsOf } from "../../../contest/index.ts";
+import { measuredField } from "../../../contest/export/index.ts";
 
 export const ROUTES: readonly Route[] = [
   route({
@@ -92,6 +93,7 @@ export const ROUTES: readonly Route[] = [
         solved,
         penalty: penaltyMinutes,
         points: pointsMicros / 1_000_000,
+        ...measuredField(board, team),
         problems: cells.map((cell, index) => ({
           label: board.problems[index]?.label ?? cell.problem,
           attempts: cell.attempts,
@@ -100,6 +102,7 @@ export const ROUTES: readonly Route[] = [
           first: cell.first,
           minutes: cell.minutes,
           points: cell.pointsMicros / 1_000_000,
+          ...measuredField(board, cell),
         })),
       }));
       return { rules: board.rules, frozen: board.frozen, rows };

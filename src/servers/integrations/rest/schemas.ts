@@ -54,6 +54,9 @@ export const Problem = object({
   samples: list(object({ name: text, input: text, answer: text })),
 });
 
+/** Present if the contest ranks by it or breaks ties with it, and a problem is solved. */
+const measured = { run_time_ms: v.optional(v.number()), memory_bytes: v.optional(count) };
+
 export const Board = object({
   rules: v.picklist(["icpc", "ioi"]),
   frozen: bool,
@@ -69,6 +72,7 @@ export const Board = object({
       solved: count,
       penalty: described(count, "In minutes."),
       points: v.number(),
+      ...measured,
       problems: list(
         object({
           label: text,
@@ -78,6 +82,7 @@ export const Board = object({
           first: bool,
           minutes: v.nullable(count),
           points: v.number(),
+          ...measured,
         }),
       ),
     }),

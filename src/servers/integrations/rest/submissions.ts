@@ -60,7 +60,13 @@ export async function submit(
   language: string | undefined,
 ): Promise<v.InferOutput<typeof Taken>> {
   if (main === undefined) throw httpError(400, "the request has no file");
-  const program = readProgram([main, ...extra], language);
+  const entry = backend
+    .contest()
+    ?.ledger.basis.manifest.problems.find(
+      ({ id, label }) => id === problem || label.toLowerCase() === problem.toLowerCase(),
+    );
+  const answers = { type: "program", language: "text", files: [main, ...extra] } as const;
+  const program = entry?.outputOnly === undefined ? readProgram([main, ...extra], language) : answers;
   if (program.type === "refused") throw httpError(400, program.reason.replace("--language", "`language`"));
   const { status } = await backend.service.ask("status", {});
   checkInterval(backend, status.node, problem);

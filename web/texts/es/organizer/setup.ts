@@ -147,6 +147,14 @@ export const setup: Translation<typeof setupTexts> = {
       languages: { name: "Lenguajes", more: "Los lenguajes en los que se puede enviar." },
       scoreboard_type: { name: "Clasificación", more: "Cómo se ordenan los equipos." },
       score_mode: { name: "Modo de puntuación", more: "Qué envíos cuentan para la puntuación de un problema." },
+      rank_by: {
+        name: "Gana la solución más rápida",
+        more: "Qué decide entre quienes resolvieron tantos problemas: la penalización, el tiempo exacto o la memoria.",
+      },
+      tie_break: {
+        name: "Desempate",
+        more: "Qué decide entre quienes tienen los mismos puntos, o los mismos problemas y penalización.",
+      },
       penalty_time: { name: "Penalización en minutos", more: "Por cada intento rechazado antes del aceptado." },
       compile_penalty: {
         name: "Penalizar errores de compilación",

@@ -1,0 +1,2 @@
+# Valid, but long.
+print(*range(1, int(input()) + 1))

@@ -1,0 +1,78 @@
+/** Judges the answer files of an output-only problem. Only the checker runs. */
+import { answerGroupsOf, describeAnswersFault, matchAnswers } from "../../src/model/answers.ts";
+import type { Problem, TestCase } from "../../src/model/problem.ts";
+import { markedToUtf8 } from "../../src/model/text.ts";
+import type { TestValues } from "../../src/model/verdict.ts";
+import type { JudgeTask } from "../sandbox.ts";
+import type { JudgeEngine } from "./engine.ts";
+import { groupPointsMicros, testPointsMicros } from "./grading.ts";
+import type { TestOutcome } from "./report.ts";
+import { checkOutput, type PreparedValidator } from "./validation.ts";
+
+export interface Answers {
+  /** By the test's id. */
+  readonly files: ReadonlyMap<string, Uint8Array>;
+  /** Names the files that belong to no test. */
+  readonly log: string;
+}
+
+/** A sentence for the contestant if the files cannot be judged. */
+export function readAnswers({ problem, sources }: JudgeTask): Answers | string {
+  const slots = problem.outputOnly;
+  if (slots === undefined) return "this problem takes a program, not answer files";
+  const names = slots.map(({ name }) => name);
+  const matched = matchAnswers(names, sources, problem.limits.outputMiB * 2 ** 20);
+  if ("type" in matched) return describeAnswersFault(matched);
+  const files = new Map<string, Uint8Array>();
+  for (const { id, name } of slots) {
+    const entry = matched.answers.get(name);
+    if (entry === undefined) continue;
+    const bytes = entry.read();
+    if (bytes === undefined) return `"${entry.name}" is damaged in the archive`;
+    files.set(id, bytes);
+  }
+  return { files, log: matched.leftOut.map((name) => `"${name}" answers no test and was left out\n`).join("") };
+}
+
+const NOT_RUN = { cost: 0, memoryBytes: 0, score: { type: "none" } } as const;
+const NO_ANSWER: TestOutcome = { ...NOT_RUN, verdict: "WA", message: "no answer", remark: "no answer" };
+/** Samples show the format. Contestants do not answer them. */
+export const SKIPPED_SAMPLE: TestOutcome = { ...NOT_RUN, verdict: "AC", message: "", remark: "" };
+
+export async function checkAnswer(
+  { files }: Answers,
+  test: TestCase,
+  packageDirectory: string,
+  validator: PreparedValidator,
+  engine: JudgeEngine,
+): Promise<TestOutcome> {
+  const answer = files.get(test.id);
+  if (answer === undefined) return NO_ANSWER;
+  return await checkOutput(withUnixLines(markedToUtf8(answer)), test, packageDirectory, validator, engine);
+}
+
+const [CR, LF] = [13, 10];
+
+/** A program in the sandbox ends its lines with LF, and checkers rely on it. Binary files stay as they are. */
+function withUnixLines(bytes: Uint8Array): Uint8Array {
+  const first = bytes.indexOf(LF);
+  if (bytes[first - 1] !== CR || bytes.includes(0)) return bytes;
+  return bytes.filter((byte, at) => byte !== CR || bytes[at + 1] !== LF);
+}
+
+/** What each answer is worth: its share of a sum, or its group's points if it were the group's worst test. */
+export function answerPoints(problem: Problem, outcomes: ReadonlyMap<string, TestOutcome>): TestValues | undefined {
+  const values = answerGroupsOf(problem).flatMap(({ scoring, tests }) =>
+    tests.map(({ id }, index) => {
+      const outcome = outcomes.get(id);
+      if (outcome?.verdict !== "AC") return null;
+      if (scoring.aggregation !== "sum") return groupPointsMicros(scoring, 1, [outcome]);
+      const { maxScoreMicros: full } = scoring;
+      const points = testPointsMicros(scoring, tests.length, outcome);
+      if (full === "unbounded" || points < Math.round(full / tests.length)) return points;
+      // Full shares are rounded so that they add up: three thirds of 100 are 100.
+      return Math.round((full * (index + 1)) / tests.length) - Math.round((full * index) / tests.length);
+    }),
+  );
+  return values.length === 0 ? undefined : values;
+}
