@@ -45,8 +45,8 @@ const NO_CLASS_LIST =
 /** Archives are handed out to contestants, so a list's private columns stay in the host's data directory. */
 async function classListOf({ contest }: AuditedArchive, home: string): Promise<ReadonlyMap<string, ListedTeam>> {
   const directory = hostedDirectory(contest, home);
-  const { readFolderRoster: readFolderMemberList } = await import("../node/roster/index.ts");
-  const rows = directory === undefined ? [] : ((await readFolderMemberList(directory))?.rows ?? []);
+  const { readFolderRoster } = await import("../node/roster/index.ts");
+  const rows = directory === undefined ? [] : ((await readFolderRoster(directory))?.rows ?? []);
   return new Map(rows.map(({ name, listed }, position) => [name, { headings: [], rows: [], ...listed, position }]));
 }
 

@@ -266,8 +266,6 @@ function withOwnQuestions(
   });
 }
 
-export type NodeCommand = ParticipantCommand | { readonly type: "open-contest"; readonly inMs: number | null };
-
 function manifestOf(state: ParticipantState): Manifest | null {
   return (state as { readonly manifest?: Manifest | null }).manifest ?? null;
 }

@@ -3,7 +3,7 @@ import type { CompileLimits, CompileOutcome } from "../../engine.ts";
 import { isLibraryFile } from "../../judging/libraries.ts";
 import { SandboxError, type SourceFile } from "../../sandbox.ts";
 import { errorCount, readableLog } from "./compile-log.ts";
-import { fileAt } from "./filesystem.ts";
+import { fileAt } from "./trees.ts";
 import { compileC, compileCpp, CPP_STANDARD, type CppMode, link, type LinkInput, withoutObject } from "./flags.ts";
 import { withUsualWords } from "./lp64.ts";
 import { BUILD, inputPath, KIT, objectPath, type Prepared, Session, Stopped } from "./session.ts";

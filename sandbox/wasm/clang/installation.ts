@@ -3,7 +3,8 @@ import type { DiskCache } from "../interpreter/disk-cache.ts";
 import { COMPILER_PATCH_PARTS, patchCompiler } from "./compiler-patch.ts";
 import { FORWARDING_HEADERS } from "./gnu-headers.ts";
 import { HEADER_PATCHES, patched } from "./header-patches.ts";
-import { addSharedFile, type DirectoryNode, sharedDirectory } from "./filesystem.ts";
+import type { DirectoryNode } from "../wasi/index.ts";
+import { sharedTree } from "./trees.ts";
 import { tarFiles } from "./tar.ts";
 import { sha256 } from "../sha256.ts";
 import { compilerFile, createSha256, installedFolder } from "../host/index.ts";
@@ -71,8 +72,8 @@ function hashOfFiles(prefix: string, files: readonly OwnFile[]): string {
 }
 
 function treeOf(resources: Uint8Array, headers: readonly OwnFile[]): DirectoryNode {
-  const usr = sharedDirectory();
-  for (const file of tarFiles(resources)) addSharedFile(usr, file.path, patched(file.path, file.bytes));
-  for (const header of headers) addSharedFile(usr, `include/dikast/${header.name}`, header.bytes);
-  return usr;
+  const usr = sharedTree();
+  for (const file of tarFiles(resources)) usr.addFile(file.path, patched(file.path, file.bytes));
+  for (const header of headers) usr.addFile(`include/dikast/${header.name}`, header.bytes);
+  return usr.root;
 }

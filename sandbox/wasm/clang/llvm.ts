@@ -3,7 +3,6 @@
  * blocks its thread until it ends or its step budget does.
  */
 import { SandboxError } from "../../sandbox.ts";
-import type { FileNode, RunFiles } from "./filesystem.ts";
 import type { Installation } from "./installation.ts";
 import { packedSites, unpackedSites } from "./counting-sites.ts";
 import { instrument, INSTRUMENT_VERSION } from "./instrument.ts";
@@ -15,7 +14,7 @@ import { LearningModule } from "../interpreter/native-code.ts";
 import { dropMemory } from "../interpreter/reclaim.ts";
 import { type SystemInterface, systemInterface, ToolExit } from "./system-interface.ts";
 import { ToolInstance, type ToolState } from "./tool-instance.ts";
-import { PAGE_BYTES } from "../wasi/index.ts";
+import { type FileNode, type FileTree, PAGE_BYTES } from "../wasi/index.ts";
 import { createSha256 } from "../host/index.ts";
 
 /**
@@ -64,7 +63,7 @@ export function countedVersion(llvmHash: string): string {
 /** A run that opens `input` at some point, and has `output` open by then. */
 export interface Opening {
   readonly args: readonly string[];
-  readonly files: RunFiles;
+  readonly files: FileTree;
   readonly input: FileNode;
   readonly output: FileNode;
 }
@@ -151,14 +150,9 @@ export class Llvm {
   }
 
   /** @param args the tool's name first, as the LLVM multi-call binary expects. */
-  run(args: readonly string[], files: RunFiles, limits: ToolLimits): ToolOutcome {
+  run(args: readonly string[], files: FileTree, limits: ToolLimits): ToolOutcome {
     const instance = this.#ready(undefined);
-    return this.#finish(
-      instance,
-      systemInterface(args, files, () => instance.buffer, limits.logBytesMax),
-      files,
-      limits,
-    );
+    return this.#finish(instance, systemInterface(args, files, instance.memory, limits.logBytesMax), files, limits);
   }
 
   /**
@@ -167,13 +161,13 @@ export class Llvm {
    */
   resume(
     { state, outputDescriptor }: CompilerSnapshot,
-    files: RunFiles,
+    files: FileTree,
     output: FileNode,
     limits: ToolLimits,
   ): ToolOutcome {
     const instance = this.#ready(state);
     const opened = new Map([[outputDescriptor, output]]);
-    const system = systemInterface([], files, () => instance.buffer, limits.logBytesMax, opened);
+    const system = systemInterface([], files, instance.memory, limits.logBytesMax, opened);
     return this.#finish(instance, system, files, limits);
   }
 
@@ -203,7 +197,7 @@ export class Llvm {
     { args, files, input }: Opening,
     onOpened: () => void,
   ): { readonly system: SystemInterface; readonly outcome: ToolOutcome } {
-    const system = systemInterface(args, files, () => instance.buffer, NO_LIMITS.logBytesMax);
+    const system = systemInterface(args, files, instance.memory, NO_LIMITS.logBytesMax);
     const open = (...operands: never[]): number => {
       const error = system.imports["path_open"]?.(...operands) ?? 0;
       if (system.descriptorOf(input) !== undefined) onOpened();
@@ -213,7 +207,7 @@ export class Llvm {
     return { system, outcome: this.#finish(instance, watched, files, NO_LIMITS) };
   }
 
-  #finish(instance: ToolInstance, system: SystemInterface, files: RunFiles, limits: ToolLimits): ToolOutcome {
+  #finish(instance: ToolInstance, system: SystemInterface, files: FileTree, limits: ToolLimits): ToolOutcome {
     const writtenBefore = files.writtenBytes;
     let end: ToolEnd = { type: "exited", code: 0 };
     try {

@@ -2,7 +2,8 @@
 import type { CompileLimits } from "../../engine.ts";
 import type { Build, SourceFile } from "../../sandbox.ts";
 import { readableLog } from "./compile-log.ts";
-import { type DirectoryNode, type FileNode, RunFiles } from "./filesystem.ts";
+import type { DirectoryNode, FileNode, FileTree } from "../wasi/index.ts";
+import { runTree } from "./trees.ts";
 import { checking, explaining } from "./flags.ts";
 import type { Llvm, ToolLimits, ToolOutcome } from "./llvm.ts";
 import type { CompilerSnapshot } from "./snapshot-format.ts";
@@ -53,8 +54,7 @@ export class Stopped extends Error {
 
 /** Runs tools over the same tree until the budget is used up. */
 export class Session {
-  readonly files: RunFiles;
-  readonly build: DirectoryNode;
+  readonly files: FileTree;
   readonly memoryMiB: number;
   readonly explains: Build | undefined;
   readonly #prepared: Prepared;
@@ -65,20 +65,13 @@ export class Session {
     this.#prepared = prepared;
     this.memoryMiB = limits.memoryMiB;
     this.#stepsLeft = BigInt(limits.timeMs) * BigInt(STEPS_PER_MS);
-    this.files = new RunFiles({ usr: prepared.usr, kit: prepared.kit }, WRITTEN_BYTES_MAX);
-    this.build = this.files.directory(BUILD, true);
+    this.files = runTree({ usr: prepared.usr, kit: prepared.kit }, WRITTEN_BYTES_MAX);
     for (const source of sources) this.setSource(source);
   }
 
   /** Adds a source or replaces its text. The names of library files are paths. */
   setSource({ name, bytes }: SourceFile): void {
-    const folders = name.split("/");
-    const file = folders.pop() ?? name;
-    const parent = folders.reduce((above, folder) => {
-      const found = above.entries.get(folder);
-      return found?.type === "directory" ? found : this.files.directory(folder, false, above);
-    }, this.files.root);
-    this.files.addFile(parent, file, bytes);
+    this.files.addFile(name, bytes);
   }
 
   get onlyChecks(): boolean {

@@ -6,7 +6,7 @@ import { installedPath } from "../host/node/installation.ts";
 import { DiskCache } from "../interpreter/disk-cache.ts";
 import type { FixedPrice } from "../meter/index.ts";
 import { packedSites } from "./counting-sites.ts";
-import { fileAt } from "./filesystem.ts";
+import { fileAt } from "./trees.ts";
 import { PRICES_FILE } from "./fixed-prices.ts";
 import { openInstallation } from "./installation.ts";
 import { countedVersion, Llvm } from "./llvm.ts";

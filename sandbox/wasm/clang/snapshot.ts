@@ -7,7 +7,8 @@
  */
 import type { SourceFile } from "../../sandbox.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
-import { type DirectoryNode, fileAt, RunFiles } from "./filesystem.ts";
+import type { DirectoryNode, FileNode, FileTree } from "../wasi/index.ts";
+import { fileAt, runTree } from "./trees.ts";
 import { compileAhead } from "./flags.ts";
 import { SNAPSHOT_SOURCE, MAIN, UNIT } from "./snapshot-source.ts";
 import type { Llvm, Opening } from "./llvm.ts";
@@ -48,11 +49,12 @@ export interface Trees {
   readonly kit: DirectoryNode;
 }
 
+const create = (files: FileTree, name: string): FileNode => files.place(`/${BUILD}/${name}`, () => files.newFile(true));
+
 /** The run up to the source. */
 export function openingOf({ usr, kit }: Trees): Opening {
-  const files = new RunFiles({ usr, kit }, OBJECT_BYTES_MAX);
-  const build = files.directory(BUILD, true);
-  return { args: ARGS, files, input: files.createFile(build, UNIT), output: files.createFile(build, "ahead.o") };
+  const files = runTree({ usr, kit }, OBJECT_BYTES_MAX);
+  return { args: ARGS, files, input: create(files, UNIT), output: create(files, "ahead.o") };
 }
 
 /**
@@ -91,11 +93,11 @@ export function compileFromSnapshot(
 ): Uint8Array | undefined {
   const source = latin1(bytes).replace(BYTE_ORDER_MARK, "");
   if (session.memoryMiB < MEMORY_MIB_MIN || !PLAIN_NAME.test(name) || UNFIT.test(source)) return undefined;
-  const { files, build } = session;
+  const { files } = session;
   const before = `${prologue === "" ? "" : `#include "${PROLOGUE}"\n`}#line 1 "${name}"\n`;
-  files.addFile(build, PROLOGUE, Buffer.from(prologue));
-  files.addFile(build, UNIT, Buffer.concat([Buffer.from(before), Buffer.from(source, "latin1")]));
-  const { ok, log } = session.resume(files.createFile(build, `${name}.o`), withoutInclusion);
+  files.addFile(`/${BUILD}/${PROLOGUE}`, Buffer.from(prologue));
+  files.addFile(`/${BUILD}/${UNIT}`, Buffer.concat([Buffer.from(before), Buffer.from(source, "latin1")]));
+  const { ok, log } = session.resume(create(files, `${name}.o`), withoutInclusion);
   return ok && !OWN_FILES.test(latin1(log)) ? log : undefined;
 }
 

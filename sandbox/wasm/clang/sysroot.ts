@@ -1,7 +1,8 @@
 /** The precompiled header and the runtime's objects, which the toolchain builds once for all compilations. */
 import { SandboxError } from "../../sandbox.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
-import { addSharedFile, type DirectoryNode, fileAt, RunFiles, sharedDirectory } from "./filesystem.ts";
+import type { DirectoryNode } from "../wasi/index.ts";
+import { fileAt, runTree, sharedTree } from "./trees.ts";
 import { compileCpp, CPP_STANDARD, type CppMode, EVALUATION_STEPS_MANY, precompileHeader } from "./flags.ts";
 import { SNAPSHOT_SOURCE, MAIN } from "./snapshot-source.ts";
 import type { Installation } from "./installation.ts";
@@ -66,25 +67,25 @@ export interface SysrootSources {
 
 /** @throws SandboxError when the toolchain cannot compile its own parts: a damaged installation. */
 export function sysroot({ runtime, usr, llvm, cache, profile, prebuilt }: SysrootSources): DirectoryNode {
-  const directory = sharedDirectory();
+  const kit = sharedTree();
   const add = (name: string, madeOf: readonly (string | Uint8Array)[]): void => {
     const hash = createSha256().update(`${profile}\n${name}`);
     for (const part of madeOf) hash.update(part);
     // Each file is a kind of its own, because the cache keeps only a few entries of a kind.
     const key = `clang-${name}-${hash.digest("hex").slice(0, 32)}`;
-    const bytes = prebuilt.get(name) ?? cache.readOrMake(key, () => make({ runtime, usr }, llvm(), directory, name));
-    addSharedFile(directory, name, bytes);
+    const bytes = prebuilt.get(name) ?? cache.readOrMake(key, () => make({ runtime, usr }, llvm(), kit.root, name));
+    kit.addFile(name, bytes);
   };
   // These two come first, so that their inodes and the snapshot stay the same when the runtime changes.
   add(HEADER_FILE, []);
-  addSharedFile(directory, MAIN, Buffer.from(SNAPSHOT_SOURCE));
+  kit.addFile(MAIN, Buffer.from(SNAPSHOT_SOURCE));
   for (const part of RUNTIME) {
     const source = runtime.get(`${part.name}.cc`) ?? new Uint8Array(0);
     const headers = [...runtime].filter(([name]) => name.endsWith(".h")).map(([, bytes]) => bytes);
     const included = latin1(source).includes('#include "') ? headers : [];
     add(`${part.name}.o`, [JSON.stringify([part, X87_FUNCTIONS]), source, ...included]);
   }
-  return directory;
+  return kit.root;
 }
 
 function make(
@@ -93,10 +94,8 @@ function make(
   made: DirectoryNode,
   name: string,
 ): Uint8Array {
-  const files = new RunFiles({ usr, kit: made }, 256 * 1024 * 1024);
-  files.directory("build", true);
-  const sources = files.directory("runtime", false);
-  for (const [source, bytes] of runtime) files.addFile(sources, source, bytes);
+  const files = runTree({ usr, kit: made }, 256 * 1024 * 1024);
+  for (const [source, bytes] of runtime) files.addFile(`/runtime/${source}`, bytes);
   const output = `/build/${name}`;
   const part = RUNTIME.find((each) => `${each.name}.o` === name);
   const args =

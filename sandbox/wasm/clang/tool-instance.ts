@@ -23,7 +23,7 @@ export interface ToolState {
 
 export class ToolInstance {
   readonly instance: WebAssembly.Instance;
-  readonly #memory: WebAssembly.Memory;
+  readonly memory: WebAssembly.Memory;
   readonly #globals: readonly WebAssembly.Global[];
   readonly #origin: ToolState;
   #system: SystemInterface | undefined;
@@ -32,12 +32,12 @@ export class ToolInstance {
   /** @param paused the snapshot that each run continues from. Without it, each run starts from the beginning. */
   constructor(module: WebAssembly.Module, memoryPagesMin: number, paused?: ToolState) {
     const initial = Math.max(memoryPagesMin, ORDINARY_PAGES, (paused?.memory.memoryBytes ?? 0) / PAGE_BYTES);
-    this.#memory = new WebAssembly.Memory({ initial, maximum: 65_536 });
+    this.memory = new WebAssembly.Memory({ initial, maximum: 65_536 });
     const functions = WebAssembly.Module.imports(module).filter(({ kind }) => kind === "function");
     const imports = functions.map(({ name }) => [name, (...args: never[]) => this.#call(name, args)] as const);
     this.instance = new WebAssembly.Instance(module, {
       wasi_snapshot_preview1: Object.fromEntries(imports),
-      [MEMORY_IMPORT.module]: { [MEMORY_IMPORT.name]: this.#memory },
+      [MEMORY_IMPORT.module]: { [MEMORY_IMPORT.name]: this.memory },
     });
     this.#globals = Object.values(this.instance.exports).filter((each) => each instanceof WebAssembly.Global);
     this.#origin = paused ?? this.state();
@@ -45,7 +45,7 @@ export class ToolInstance {
   }
 
   get buffer(): ArrayBuffer {
-    return this.#memory.buffer;
+    return this.memory.buffer;
   }
 
   get pages(): number {

@@ -2,7 +2,7 @@
 import { isLibraryFile } from "../../judging/libraries.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { clashingNames, errorCount, maybeClash, maybeOlder, neededMoreSteps, withOwnPlaces } from "./compile-log.ts";
-import { fileAt } from "./filesystem.ts";
+import { fileAt } from "./trees.ts";
 import {
   compileC,
   compileCpp,
@@ -119,7 +119,7 @@ function compileFitted(session: Session, unit: SourceFile, needs: Needs, prologu
 function compileWording(session: Session, unit: SourceFile, needs: Needs, prologue: string): UnitOutcome {
   const withPrologue = (mode: CppMode, more: string): CppMode => {
     if (prologue + more === "") return mode;
-    session.files.addFile(session.build, "prologue.h", new TextEncoder().encode(prologue + more));
+    session.files.addFile("/build/prologue.h", new TextEncoder().encode(prologue + more));
     return { ...mode, prologue: `/${BUILD}/prologue.h` };
   };
   const plain: CppMode = { standard: CPP_STANDARD, catches: needs.catches, jumps: needs.jumps, vectors: needs.vectors };

@@ -8,8 +8,8 @@
 import { absentCalls, type Imports } from "./absent-calls.ts";
 import { readCalendar, writeCalendar } from "./calendar.ts";
 import { ERRNO, type Errno, SystemCallError } from "./errno.ts";
-import type { Node, OpenFile } from "./file-system.ts";
-import { normalize } from "./file-system.ts";
+import { normalize, type TreeNode } from "../wasi/index.ts";
+import type { OpenFile } from "./file-system.ts";
 import type { Host } from "./host.ts";
 
 /** Cost of a system call, and of each byte it moves, in fuel. */
@@ -70,7 +70,7 @@ export function systemCalls(host: Host): { readonly env: Imports; readonly wasi:
       case "directory":
         throw new SystemCallError(ERRNO.ISDIR);
       case "file": {
-        const part = file.node.data.subarray(position, Math.min(file.node.size, position + target.length));
+        const part = file.node.bytes.subarray(position, Math.min(file.node.size, position + target.length));
         target.set(part);
         return part.length;
       }
@@ -122,7 +122,7 @@ export function systemCalls(host: Host): { readonly env: Imports; readonly wasi:
     return done;
   };
 
-  const status = (node: Node, address: number): number => {
+  const status = (node: TreeNode, address: number): number => {
     const bytes = memory.bytes(address, 96);
     bytes.fill(0);
     const size = node.type === "file" ? node.size : 0;
@@ -357,7 +357,7 @@ function nothing(): number {
   return 0;
 }
 
-function modeOf(node: Node): number {
+function modeOf(node: TreeNode): number {
   switch (node.type) {
     case "file":
       return node.writable ? MODE.writableFile : MODE.file;

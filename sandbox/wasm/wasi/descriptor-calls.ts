@@ -11,9 +11,10 @@ import {
   writeFilestat,
 } from "./descriptors.ts";
 import { ERRNO, type Errno } from "./errno.ts";
+import { normalize } from "./file-tree.ts";
 import { type OpenFile, PATH_BYTES_MAX, type RunFiles } from "./files.ts";
 import { COST_PER_ITEM, type GuestHost } from "./host.ts";
-import { absolutePath, FILETYPE, writeEntries } from "./paths.ts";
+import { FILETYPE, writeEntries } from "./paths.ts";
 import type { StandardStreams } from "./streams.ts";
 
 /** What host functions charge per byte moved and per item examined, in addition to the fixed price of a call. */
@@ -25,9 +26,10 @@ const COST_PER_PATH = 100_000;
 /** Real input and output is moved in pieces of at most this, as Linux pipes would. */
 const IOVECS_MAX = 1024;
 
-const OFLAGS = { creat: 1, directory: 2, excl: 4, trunc: 8 } as const;
-const RIGHTS_WRITE = 64n;
+export const OFLAGS = { creat: 1, directory: 2, excl: 4, trunc: 8 } as const;
+export const RIGHTS_WRITE = 64n;
 const ROOT_FD = 3;
+const UTF8 = new TextDecoder();
 /** Limit for all kinds together. */
 const DESCRIPTORS_MAX = 256;
 
@@ -51,16 +53,16 @@ export class DescriptorCalls {
   readonly #host: GuestHost;
   readonly #streams: StandardStreams;
   readonly #files: RunFiles;
-  readonly #descriptors = new Map<number, Descriptor>();
+  readonly descriptors = new Map<number, Descriptor>();
 
   constructor(host: GuestHost, streams: StandardStreams, files: RunFiles) {
     this.#host = host;
     this.#streams = streams;
     this.#files = files;
-    for (const fd of [0, 1, 2] as const) this.#descriptors.set(fd, this.#standard(fd));
-    this.#descriptors.set(ROOT_FD, { type: "directory", path: "/" });
+    for (const fd of [0, 1, 2] as const) this.descriptors.set(fd, this.#standard(fd));
+    this.descriptors.set(ROOT_FD, { type: "directory", path: "/" });
     for (const pipe of streams.pipes.values())
-      if (pipe.fd !== undefined) this.#descriptors.set(pipe.fd, { type: "pipe", pipe });
+      if (pipe.fd !== undefined) this.descriptors.set(pipe.fd, { type: "pipe", pipe });
   }
 
   #openPipe(pipe: NamedPipe): OpenPipe {
@@ -124,17 +126,17 @@ export class DescriptorCalls {
   }
 
   #file(fd: number): OpenFile | Errno {
-    const descriptor = this.#descriptors.get(fd);
+    const descriptor = this.descriptors.get(fd);
     if (descriptor === undefined) return ERRNO.badf;
     if (descriptor.type === "directory") return ERRNO.isdir;
     return descriptor.type === "file" ? descriptor : ERRNO.spipe;
   }
 
   #close(fd: number): Errno {
-    const descriptor = this.#descriptors.get(fd);
+    const descriptor = this.descriptors.get(fd);
     if (descriptor === undefined) return ERRNO.badf;
-    this.#descriptors.delete(fd);
-    const left = [...this.#descriptors.values()];
+    this.descriptors.delete(fd);
+    const left = [...this.descriptors.values()];
     if (isOutput(descriptor) && !left.some(isOutput)) this.#streams.close();
     if (descriptor.type === "pipe" && !left.some((other) => other.type === "pipe" && other.pipe === descriptor.pipe))
       descriptor.pipe.setClosed(true);
@@ -143,24 +145,24 @@ export class DescriptorCalls {
 
   /** What `freopen` does: `to` is closed and becomes what `from` was. */
   #renumber(from: number, to: number): Errno {
-    const descriptor = this.#descriptors.get(from);
-    if (descriptor === undefined || !this.#descriptors.has(to)) return ERRNO.badf;
+    const descriptor = this.descriptors.get(from);
+    if (descriptor === undefined || !this.descriptors.has(to)) return ERRNO.badf;
     if (from === ROOT_FD || to === ROOT_FD) return ERRNO.notsup;
     if (from === to) return ERRNO.success;
     this.#close(to);
-    this.#descriptors.delete(from);
-    this.#descriptors.set(to, descriptor);
+    this.descriptors.delete(from);
+    this.descriptors.set(to, descriptor);
     return ERRNO.success;
   }
 
   #fdstat(fd: number, result: number): Errno {
-    const descriptor = this.#descriptors.get(fd);
+    const descriptor = this.descriptors.get(fd);
     if (descriptor === undefined) return ERRNO.badf;
     return writeFdstat(this.#host.memory, result, descriptor);
   }
 
   #fdFilestat(fd: number, result: number): Errno {
-    const descriptor = this.#descriptors.get(fd);
+    const descriptor = this.descriptors.get(fd);
     return descriptor === undefined ? ERRNO.badf : this.#describe(descriptor, result);
   }
 
@@ -169,7 +171,7 @@ export class DescriptorCalls {
       this.#host.memory,
       result,
       filetypeOf(descriptor),
-      descriptor.type === "file" ? descriptor.file.length : 0,
+      descriptor.type === "file" ? descriptor.file.size : 0,
     );
   }
 
@@ -179,13 +181,13 @@ export class DescriptorCalls {
     if (!open.file.writable) return ERRNO.rofs;
     if (size < 0n || size > BigInt(Number.MAX_SAFE_INTEGER)) return ERRNO.inval;
     this.#host.charge(Number(size) * COST_PER_BYTE);
-    return this.#files.resize(open.file, Number(size)) ? ERRNO.success : ERRNO.nospc;
+    return this.#files.tree.resize(open.file, Number(size)) ? ERRNO.success : ERRNO.nospc;
   }
 
   // --- reading ---
 
   #read(fd: number, iovs: number, count: number, result: number): Errno {
-    const descriptor = this.#descriptors.get(fd);
+    const descriptor = this.descriptors.get(fd);
     if (descriptor === undefined) return ERRNO.badf;
     if (descriptor.type !== "stream" && descriptor.type !== "pipe")
       return this.#readFile(fd, iovs, count, result, undefined);
@@ -218,7 +220,7 @@ export class DescriptorCalls {
     const start = offset ?? open.position;
     let at = start;
     for (const buffer of buffers) {
-      const chunk = file.bytes.subarray(Math.min(at, file.length), Math.min(at + buffer.length, file.length));
+      const chunk = file.bytes.subarray(Math.min(at, file.size), Math.min(at + buffer.length, file.size));
       buffer.set(chunk);
       at += chunk.length;
     }
@@ -241,7 +243,7 @@ export class DescriptorCalls {
   // --- writing ---
 
   #write(fd: number, iovs: number, count: number, result: number): Errno {
-    const descriptor = this.#descriptors.get(fd);
+    const descriptor = this.descriptors.get(fd);
     if (descriptor === undefined) return ERRNO.badf;
     if (descriptor.type === "directory") return ERRNO.isdir;
     this.#host.charge(COST_PER_TRANSFER);
@@ -278,12 +280,12 @@ export class DescriptorCalls {
   // --- files ---
 
   #prestat(fd: number, result: number): Errno {
-    if (fd !== ROOT_FD || !this.#descriptors.has(ROOT_FD)) return ERRNO.badf;
+    if (fd !== ROOT_FD || !this.descriptors.has(ROOT_FD)) return ERRNO.badf;
     return this.#host.pair(result, 0, result + 4, 1);
   }
 
   #prestatName(fd: number, path: number, length: number): Errno {
-    if (fd !== ROOT_FD || !this.#descriptors.has(ROOT_FD)) return ERRNO.badf;
+    if (fd !== ROOT_FD || !this.descriptors.has(ROOT_FD)) return ERRNO.badf;
     if (length >>> 0 < 1) return ERRNO.nametoolong;
     this.#host.memory.setU8(path, 0x2f);
     return ERRNO.success;
@@ -291,12 +293,12 @@ export class DescriptorCalls {
 
   /** The absolute path that a directory and a relative path stand for; never above the root. */
   #path(fd: number, pointer: number, length: number): string | Errno {
-    const directory = this.#descriptors.get(fd);
+    const directory = this.descriptors.get(fd);
     if (directory === undefined) return ERRNO.badf;
     if (directory.type !== "directory") return ERRNO.notdir;
     if (length >>> 0 > PATH_BYTES_MAX) return ERRNO.nametoolong;
     this.#host.charge(COST_PER_PATH);
-    return absolutePath(directory.path, this.#host.memory.bytes(pointer, length));
+    return normalize(`${directory.path}/${UTF8.decode(this.#host.memory.bytes(pointer, length))}`, "/");
   }
 
   #open(
@@ -308,7 +310,7 @@ export class DescriptorCalls {
     if (typeof path === "number") return path;
     this.#host.memory.setU32(result, 0);
     // Checked before searching for a free number, so that a program cannot make the host search for ever.
-    if (this.#descriptors.size >= DESCRIPTORS_MAX + this.#streams.pipes.size) return ERRNO.mfile;
+    if (this.descriptors.size >= DESCRIPTORS_MAX + this.#streams.pipes.size) return ERRNO.mfile;
     const stream = STREAM_PATHS.get(path);
     const pipe = this.#streams.pipes.get(path);
     const opened: Descriptor | Errno =
@@ -328,8 +330,8 @@ export class DescriptorCalls {
     if (opened === ERRNO.noent || opened === ERRNO.rofs) this.missed.add(path);
     if (typeof opened === "number") return opened;
     let next = ROOT_FD + 1;
-    while (this.#descriptors.has(next)) next++;
-    this.#descriptors.set(next, opened);
+    while (this.descriptors.has(next)) next++;
+    this.descriptors.set(next, opened);
     this.#host.memory.setU32(result, next);
     return ERRNO.success;
   }
@@ -343,9 +345,9 @@ export class DescriptorCalls {
   #removeDirectory(fd: number, pointer: number, length: number): Errno {
     const path = this.#path(fd, pointer, length);
     if (typeof path === "number") return path;
-    const found = this.#files.lookup(path);
+    const found = this.#files.tree.find(path);
     if (found === undefined) return ERRNO.noent;
-    return found === "directory" ? ERRNO.rofs : ERRNO.notdir;
+    return found.type === "directory" ? ERRNO.rofs : ERRNO.notdir;
   }
 
   #pathFilestat(fd: number, pointer: number, length: number, result: number): Errno {
@@ -354,16 +356,16 @@ export class DescriptorCalls {
     const stream = STREAM_PATHS.get(path);
     if (stream !== undefined) return this.#describe(this.#standard(stream), result);
     if (this.#streams.pipes.has(path)) return writeFilestat(this.#host.memory, result, FILETYPE.unknown, 0);
-    const found = this.#files.lookup(path);
+    const found = this.#files.tree.find(path);
     if (found === undefined) return ERRNO.noent;
-    if (found === "directory") return writeFilestat(this.#host.memory, result, FILETYPE.directory, 0);
-    return writeFilestat(this.#host.memory, result, FILETYPE.regularFile, found.length);
+    if (found.type !== "file") return writeFilestat(this.#host.memory, result, FILETYPE.directory, 0);
+    return writeFilestat(this.#host.memory, result, FILETYPE.regularFile, found.size);
   }
 
   #seek(fd: number, offset: bigint, whence: number, result: number): Errno {
     const open = this.#file(fd);
     if (typeof open === "number") return open;
-    const bases = [0n, BigInt(open.position), BigInt(open.file.length)];
+    const bases = [0n, BigInt(open.position), BigInt(open.file.size)];
     const base = bases[whence];
     if (base === undefined) return ERRNO.inval;
     const target = base + offset;
@@ -374,7 +376,7 @@ export class DescriptorCalls {
   }
 
   #readDirectory(fd: number, buffer: number, length: number, cookie: bigint, result: number): Errno {
-    const descriptor = this.#descriptors.get(fd);
+    const descriptor = this.descriptors.get(fd);
     if (descriptor === undefined) return ERRNO.badf;
     if (descriptor.type !== "directory") return ERRNO.notdir;
     const target = this.#host.memory.bytes(buffer, length);

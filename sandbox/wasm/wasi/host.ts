@@ -12,7 +12,7 @@ export class GuestHost {
   #memory: GuestMemory | undefined;
   #meter: RunMeter | undefined;
 
-  attach(memory: GuestMemory, meter: RunMeter): void {
+  attach(memory: GuestMemory, meter?: RunMeter): void {
     this.#memory = memory;
     this.#meter = meter;
   }

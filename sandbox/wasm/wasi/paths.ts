@@ -1,24 +1,13 @@
-/** Paths and directory entries as programs pass and read them. */
+/** Directory entries as programs read them. */
 
 /**
  * Streams are of unknown type, as pipes are: a character device would be taken for a terminal, and written line by
  * line.
  */
-export const FILETYPE = { unknown: 0, directory: 3, regularFile: 4 } as const;
+export const FILETYPE = { unknown: 0, characterDevice: 2, directory: 3, regularFile: 4 } as const;
 
 const ENTRY_BYTES = 24;
 const UTF8 = new TextEncoder();
-const UTF8_DECODER = new TextDecoder();
-
-/** The absolute path that a directory and a relative path stand for; never above the root. */
-export function absolutePath(directory: string, relative: Uint8Array): string {
-  const segments: string[] = [];
-  for (const segment of `${directory}/${UTF8_DECODER.decode(relative)}`.split("/")) {
-    if (segment === "..") segments.pop();
-    else if (segment !== "" && segment !== ".") segments.push(segment);
-  }
-  return `/${segments.join("/")}`;
-}
 
 /**
  * Fills `target` with the entries from number `cookie` on; the last one may be cut.

@@ -1,7 +1,7 @@
 /** The standard streams: input from a file or from another program, and output up to its limit. */
 import type { RunInput, RunLimits } from "../../engine.ts";
 import { BoundedOutput, type NamedPipe, type ProgramIo } from "../interpreter/program-io.ts";
-import type { GuestFile } from "./files.ts";
+import type { FileNode } from "./file-tree.ts";
 
 export interface SystemOptions {
   readonly input: RunInput;
@@ -10,16 +10,24 @@ export interface SystemOptions {
   readonly io: ProgramIo | undefined;
 }
 
+interface StreamOptions extends Pick<SystemOptions, "io"> {
+  readonly input: Pick<RunInput, "stdin">;
+  readonly limits: Pick<RunLimits, "stdoutBytesMax" | "stderrBytesMax">;
+}
+
 export class StandardStreams {
   /** Standard input as a file. Undefined if the program talks to another one, through a pipe. */
-  readonly inputFile: GuestFile | undefined;
+  readonly inputFile: FileNode | undefined;
   readonly pipes: ReadonlyMap<string, NamedPipe>;
   readonly #io: ProgramIo | undefined;
   readonly #stdout: BoundedOutput;
   readonly #stderr: BoundedOutput;
 
-  constructor({ input, limits, io }: SystemOptions) {
-    this.inputFile = io === undefined ? { bytes: input.stdin, length: input.stdin.length, writable: false } : undefined;
+  constructor({ input, limits, io }: StreamOptions) {
+    this.inputFile =
+      io === undefined
+        ? { type: "file", inode: 0, writable: false, bytes: input.stdin, size: input.stdin.length }
+        : undefined;
     this.pipes = io?.pipes ?? new Map();
     this.#io = io;
     this.#stdout = new BoundedOutput(limits.stdoutBytesMax);

@@ -6,9 +6,10 @@
  */
 import type { MissedFiles } from "../interpreter/missed-files.ts";
 import { DeadlockError } from "../interpreter/program-io.ts";
+import { argumentCalls } from "./arguments.ts";
 import { DescriptorCalls } from "./descriptor-calls.ts";
 import { ERRNO, type Errno } from "./errno.ts";
-import { RunFiles } from "./files.ts";
+import { filesOfRun, type RunFiles } from "./files.ts";
 import { BadPointer, type GuestMemory } from "./guest-memory.ts";
 import { COST_PER_ITEM, GuestHost } from "./host.ts";
 import { SeededRandom } from "./random.ts";
@@ -28,16 +29,15 @@ export class WasiSystem {
   readonly #streams: StandardStreams;
   readonly #files: RunFiles;
   readonly #random = new SeededRandom();
-  readonly #arguments: readonly Uint8Array[];
+  readonly #arguments: readonly string[];
   readonly #host = new GuestHost();
   readonly #calls: DescriptorCalls;
 
   constructor(options: SystemOptions) {
     const { input, limits } = options;
     this.#streams = new StandardStreams(options);
-    this.#files = new RunFiles(input.files ?? {}, input.writableDirectory, limits.stdoutBytesMax);
-    this.#files.restore(input.writtenFiles ?? {});
-    this.#arguments = ["program", ...input.args].map((argument) => UTF8.encode(`${argument}\0`));
+    this.#files = filesOfRun(input, limits.stdoutBytesMax);
+    this.#arguments = ["program", ...input.args];
     this.#calls = new DescriptorCalls(this.#host, this.#streams, this.#files);
   }
 
@@ -92,10 +92,7 @@ export class WasiSystem {
   #functions(): Record<string, (...args: never[]) => Errno> {
     return {
       ...this.#calls.functions(),
-      args_get: (argv: number, buffer: number) => this.#argsGet(argv, buffer),
-      args_sizes_get: (count: number, bytes: number) => this.#argsSizes(count, bytes),
-      environ_get: ignored,
-      environ_sizes_get: (count: number, bytes: number) => this.#host.pair(count, 0, bytes, 0),
+      ...argumentCalls(this.#host, this.#arguments, ARGUMENT_BYTES_MAX),
       clock_res_get: (_clock: number, result: number) => this.#host.store64(result, 1_000n),
       clock_time_get: (clock: number, _precision: bigint, result: number) => this.#clockTime(clock, result),
       poll_oneoff: (subscriptions: number, events: number, count: number, result: number) =>
@@ -117,23 +114,7 @@ export class WasiSystem {
     };
   }
 
-  // --- arguments, time, random ---
-
-  #argsSizes(count: number, bytes: number): Errno {
-    const total = this.#arguments.reduce((sum, argument) => sum + argument.length, 0);
-    if (total > ARGUMENT_BYTES_MAX) return ERRNO.inval;
-    return this.#host.pair(count, this.#arguments.length, bytes, total);
-  }
-
-  #argsGet(argv: number, buffer: number): Errno {
-    let at = buffer >>> 0;
-    this.#arguments.forEach((argument, index) => {
-      this.#host.memory.setU32(argv + index * 4, at);
-      this.#host.memory.write(at, argument);
-      at += argument.length;
-    });
-    return ERRNO.success;
-  }
+  // --- time, random ---
 
   #clockTime(clock: number, result: number): Errno {
     if (clock < 0 || clock > 3) return ERRNO.inval;
