@@ -7,6 +7,8 @@ import { nodesFrom } from "../contest/scenario.ts";
 import { keysIn, secretsOfProblem } from "../contest/secrets.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
+import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import { kindOf, objectiveOf } from "../contest/kinds.ts";
 
 const NAME = "11-final-tests";
 /** The end is logged by the leader's clock, and the node's own may be behind. */
@@ -49,7 +51,11 @@ export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
         const ledger = host.status === "up" && isHonest(host.index) ? contest.stateOf(host)?.live?.ledger : undefined;
         // Final tests wait for open disputes, whose next session does not begin in a run with only one.
         if (scenario.sessionMs >= scenario.livenessMs && (ledger?.disputes.open.size ?? 0) > 0) continue;
-        for (const { verdict, assignments, practice } of ledger?.submissions.values() ?? []) {
+        const all = [...(ledger?.submissions.values() ?? [])];
+        for (const each of all) {
+          const { verdict, assignments, practice } = each;
+          if (objectiveOf(kindOf(scenario, each.problem)) !== undefined && all.some((later) => replaces(later, each)))
+            continue;
           const isPretested = verdict !== null && assignments[verdict.statement.attempt - 1]?.revision === 0;
           if (isPretested && !practice && verdict.statement.verdict === "AC")
             throw new Violation(NAME, `node ${host.index} counts a submission that passed only the pretests`);
@@ -58,3 +64,11 @@ export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
     },
   };
 };
+
+/** In an optimization problem, only a team's last program that compiled counts. */
+function replaces(later: LedgerSubmission, { submitter, problem, at, index }: LedgerSubmission): boolean {
+  const counts = !later.practice && (later.verdict?.statement.verdict ?? "CE") !== "CE";
+  return (
+    counts && later.submitter === submitter && later.problem === problem && (later.at - at || later.index - index) > 0
+  );
+}

@@ -29,6 +29,7 @@ import { staysCommitted } from "./stays-committed.ts";
 import { steadyLeader } from "./steady-leader.ts";
 import { secrecyAcrossForks } from "./secrecy-across-forks.ts";
 import { secrecy } from "./secrecy.ts";
+import { scores } from "./scores.ts";
 
 export const CHECKERS: readonly CheckerMaker[] = [
   oneLeader,
@@ -59,5 +60,6 @@ export const CHECKERS: readonly CheckerMaker[] = [
   oneSeat,
   staysCommitted,
   oneLog,
+  scores,
   liveness,
 ];

@@ -22,6 +22,7 @@ import { nodesFrom } from "../contest/scenario.ts";
 import { keysIn, openedStatement, rootKeysOf, secretsOfProblem } from "../contest/secrets.ts";
 import type { Host } from "../world/host.ts";
 import { type Checker, type CheckerMaker, Violation } from "./checker.ts";
+import { kindOf, objectiveOf } from "../contest/kinds.ts";
 
 const NAME = "11-secrecy";
 
@@ -86,7 +87,10 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     if (frozen.has(known.id) && (statement.sealed === undefined || statement.verdict !== "JE" || statement.costMax > 0))
       fail(`block ${index} shows a frozen verdict`);
     const { verdict, costMax, digest } = openedStatement(contest, known, statement);
-    if (costMax % (METER_LIMITS.cost / 10) !== 0 || unkeyedDigests.has(digest))
+    const { rankBy, tieBreak } = scenario.scoring?.rules ?? {};
+    const isRanked =
+      (rankBy ?? tieBreak) === "time" && verdict === "AC" && objectiveOf(kindOf(scenario, known.problem)) === undefined;
+    if ((costMax % (METER_LIMITS.cost / 10) !== 0 && !isRanked) || unkeyedDigests.has(digest))
       fail(`block ${index} reveals the exact cost of a submission`);
     if (statement.cluster === PANEL) {
       const stranger = signers.find((node) => !((entitled.get(`${node}/${known.problem}`) ?? index) < index));

@@ -23,6 +23,7 @@ import {
 } from "./scenario.ts";
 import { SecretsScript } from "./secrets.ts";
 import { signInTeamNodes } from "./team-nodes.ts";
+import { languageOf } from "./kinds.ts";
 
 /** A submission that its own node has accepted, and that must not be lost from now on. */
 export interface TakenSubmission {
@@ -123,6 +124,7 @@ export class ContestWorld {
             node,
             scenario.machines?.[node]?.speed ?? 1 + 0.5 * (traits.stream(node, "speed").fraction() - 0.5),
             scenario.machines?.[node]?.slots,
+            scenario,
           ),
       },
     );
@@ -245,7 +247,7 @@ export class ContestWorld {
     const command = {
       type: "submit",
       problem: problemId(planned.problem),
-      language: "cpp",
+      language: languageOf(this.scenario, problemId(planned.problem)),
       filename: "main.cpp",
       companions: [],
       source: sourceOf(planned.verdict, planned.costMs, serial),

@@ -36,6 +36,7 @@ import {
 } from "./scenario.ts";
 import { sealProgram } from "../../src/model/secrecy.ts";
 import { channelIn } from "./secrets.ts";
+import { languageOf } from "./kinds.ts";
 
 /** What guests need of a contest. */
 interface GuestLocation {
@@ -205,7 +206,7 @@ class Browser {
     const channel = channelIn(scenario, contest, problemId(0), this.#signer.id, keyIndex);
     const plain = {
       problem: problemId(0),
-      language: "cpp" as const,
+      language: languageOf(scenario, problemId(0)),
       ...(channel === undefined ? program : sealProgram(channel, nonce, program, keyIndex)),
       nonce,
       at: state.now,

@@ -8,7 +8,8 @@ import {
   type Verdict,
 } from "../../src/model/index.ts";
 import type { EvaluatorModel } from "../world/evaluator.ts";
-import type { EvaluatorRole } from "./scenario.ts";
+import type { EvaluatorRole, Scenario } from "./scenario.ts";
+import { kindOf, withValues } from "./kinds.ts";
 
 /** The source of a planned submission; `serial` makes sources differ. */
 export function sourceOf(verdict: Verdict, costMs: number, serial: number): Uint8Array {
@@ -73,7 +74,13 @@ export function wrongVerdict(verdict: Verdict): Verdict {
  * @param node makes an independent liar's digests its own
  * @param speed 1 is an ordinary machine, 2 takes half the time
  */
-export function evaluatorOf(role: EvaluatorRole, node: number, speed: number, slots = 1): EvaluatorModel {
+export function evaluatorOf(
+  role: EvaluatorRole,
+  node: number,
+  speed: number,
+  slots = 1,
+  scenario: Pick<Scenario, "scoring"> = {},
+): EvaluatorModel {
   const outcome = (request: EvaluationRequest): EvaluationOutcome => {
     const { verdict, serial } = planOf(sourceIn(request));
     if (verdict === "JE") return { type: "abstained", reason: "modelled" };
@@ -108,7 +115,8 @@ export function evaluatorOf(role: EvaluatorRole, node: number, speed: number, sl
     },
     outcome(request) {
       const found = outcome(request);
-      return found.type === "judged" ? { ...found, limits: METER_LIMITS } : found;
+      if (found.type !== "judged") return found;
+      return { ...found, result: withValues(kindOf(scenario, request.problem), found.result), limits: METER_LIMITS };
     },
     concurrency: slots,
     progressSteps: 2,

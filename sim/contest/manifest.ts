@@ -17,6 +17,7 @@ import { EPOCH_MS } from "../world/clock.ts";
 import { plainManifest, plainProblem } from "./plain-manifest.ts";
 import { GUEST_KEYS_FROM, nodeCount, nodesFrom, regionOf, type Scenario } from "./scenario.ts";
 import { problemId, secretsOfProblem } from "./secrets.ts";
+import { entryOfKind, kindOf } from "./kinds.ts";
 
 export const JUDGE_PROFILE = hashOf(new TextEncoder().encode("simulated judge"));
 export const CAPABILITIES: Capabilities = { languages: ["cpp"], judgeProfile: JUDGE_PROFILE, slots: 1 };
@@ -49,6 +50,7 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
     problems: nodesFrom(0, scenario.problems).map((index) =>
       plainProblem(problemId(index), {
         ...secretsOfProblem(scenario, index),
+        ...entryOfKind(kindOf(scenario, problemId(index))),
         label: String.fromCharCode(65 + (index % 26)) + (index < 26 ? "" : `${Math.floor(index / 26)}`),
       }),
     ),
@@ -76,7 +78,7 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
     nonce: new Randomness(scenario.seed).stream(-1, "manifest").bytes(32),
     ...scenario.manifest,
   });
-  return signManifest(signerOf(0), value);
+  return signManifest(signerOf(0), { ...value, rules: { ...value.rules, ...scenario.scoring?.rules } });
 }
 
 /** The start of a contest with a given member list, in virtual time. */

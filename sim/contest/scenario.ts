@@ -97,6 +97,16 @@ export interface PlannedAdminCommand {
     | { readonly type: "judge"; readonly node: number; readonly trusted: boolean };
 }
 
+/** An ordinary problem, an optimization problem with that objective, and each with uploaded answers. */
+export type ProblemKind = "program" | "max" | "min" | "answers" | "answers-max";
+
+/** How a contest of protocol 4 scores, if not by the plain rules of the ICPC. */
+export interface Scoring {
+  readonly rules: Pick<Manifest["rules"], "type" | "rankBy" | "tieBreak">;
+  /** By the problem's index. */
+  readonly kinds: readonly ProblemKind[];
+}
+
 export interface Scenario {
   readonly seed: number;
   /** The protocol version of the contest; absent: the newest. */
@@ -121,6 +131,7 @@ export interface Scenario {
   readonly evaluators: Manifest["evaluators"];
   /** Whether every problem has final tests. */
   readonly finalTests?: boolean;
+  readonly scoring?: Scoring;
   /** Given by the first sage, in this order. */
   readonly orders?: readonly PlannedAdminCommand[];
   /** Present in organized contests, where `orders` is not used. */

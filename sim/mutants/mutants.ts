@@ -5,6 +5,7 @@
  */
 
 import { ORGANIZED_MUTANTS } from "./organized.ts";
+import { SCORE_MUTANTS } from "./scores.ts";
 import { SECRECY_MUTANTS } from "./secrecy.ts";
 
 export interface Edit {
@@ -152,6 +153,7 @@ export const MUTANTS: readonly Mutant[] = [
     "",
   ),
   ...SECRECY_MUTANTS.map((mutant) => one(...mutant)),
+  ...SCORE_MUTANTS.map((mutant) => one(...mutant)),
   one(
     "reserve-never-stands",
     "where none of the clusters that stand first has a leader, no one stands",

@@ -97,8 +97,8 @@ export const SECRECY_MUTANTS: readonly (readonly [string, string, string, string
     "final-tests-skip-some",
     "the final tests leave out the first accepted submission",
     "src/ledger/secrecy/final-tests.ts",
-    "(each) => each.problem === problem && !each.practice && isPretested",
-    "(each) => each.index > 0 && each.problem === problem && !each.practice && isPretested",
+    "(each) => isPretested(ledger, each) && mayScore",
+    "(each) => each.index > 0 && isPretested(ledger, each) && mayScore",
   ],
   [
     "final-tests-unapplied",

@@ -3,6 +3,7 @@ import type { Scenario } from "../contest/scenario.ts";
 import { Randomness } from "../engine/random.ts";
 import { drawOrganizedScenario } from "./generate-organized.ts";
 import { drawScenario } from "./generate.ts";
+import { withDrawnScoring } from "./generate-scoring.ts";
 
 /**
  * - faults: short contests with many faults and liars.
@@ -17,6 +18,10 @@ const ORGANIZED_SHARE = 0.4;
 const PROTOCOL_3_SHARE = 0.1;
 
 export function campaignScenario(seed: number, worlds: WorldKind): Scenario {
+  return withDrawnScoring(drawWorld(seed, worlds));
+}
+
+function drawWorld(seed: number, worlds: WorldKind): Scenario {
   if (worlds === "faults") return drawScenario(seed);
   const random = new Randomness(seed).stream(-1, "draw/kind");
   if (worlds === "organized" || random.chance(ORGANIZED_SHARE)) return drawOrganizedScenario(seed);

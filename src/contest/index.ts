@@ -43,6 +43,7 @@ export {
   extraTimeFromNow,
   isOverFor,
   isOverForAll,
+  isScored,
   ownElapsedMs,
   ownTimeline,
   ownTimelineAt,

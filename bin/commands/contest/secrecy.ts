@@ -21,13 +21,13 @@ export function secrecyReport({ settings, problems }: Contest, teams: number): S
   const { evaluators: level, duration: durationMs, sessionLength: sessionMs, clusterSize } = settings;
   const loads = problems.map((each) => {
     const { root, limits } = each.package.problem;
-    return { tests: testsOf(root).length, timeMs: limits.timeMs, hasPanels: hasPanels(each) };
+    return { tests: testsOf(root).length, timeMs: limits.timeMs, hasPanels: hasPanels(each, settings) };
   });
   const cores = coresNeeded({ level, teams, durationMs, sessionMs, clusterSize, problems: loads });
   const labels = (keep: (problem: ContestProblem) => boolean): string =>
     problems.flatMap((problem) => (keep(problem) ? [problem.label] : [])).join(", ");
   const final = labels(({ finalTests }) => finalTests !== undefined);
-  const trustedOnly = level === "solvers" ? labels((problem) => !hasPanels(problem)) : "";
+  const trustedOnly = level === "solvers" ? labels((problem) => !hasPanels(problem, settings)) : "";
   const notes = [
     describeLevel(level),
     final === "" ? "" : `The final tests of ${final} stay encrypted until the end. A sage must be online then.`,
@@ -37,7 +37,11 @@ export function secrecyReport({ settings, problems }: Contest, teams: number): S
   return { level, teams, cores, notes: notes.filter((note) => note !== "") };
 }
 
-function hasPanels({ finalTests, package: { problem, scoreRangeMicros, objective } }: ContestProblem): boolean {
+function hasPanels(
+  { finalTests, package: { problem, scoreRangeMicros, objective } }: ContestProblem,
+  { rankBy, tieBreak }: Contest["settings"],
+): boolean {
+  if ((rankBy !== "penalty" || tieBreak !== "none") && problem.outputOnly === undefined) return false;
   const hasMaximum = problem.type === "pass-fail" || (objective !== "min" && (scoreRangeMicros.max ?? 0) > 0);
   return finalTests === undefined && hasMaximum;
 }

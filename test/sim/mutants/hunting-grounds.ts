@@ -28,6 +28,16 @@ const ledBy = (role, rest) => (seed) => {
   return { ...rest, liars: { [leader().index]: role } };
 };
 const lying = (role, rest) => (seed) => ({ ...ONE_CLUSTER, liars: { [1 + (seed % 5)]: role }, ...rest });
+/** Each submission is faster than the one before. */
+const scored = (rules, kind, rest) => () => ({
+  ...ONE_CLUSTER,
+  ...ONE_SESSION,
+  problems: 1,
+  scoring: { rules, kinds: [kind] },
+  workload: work(4, 12).map((each, index) => ({ ...each, costMs: 40 - index })),
+  safetyMs: 12_000,
+  ...rest,
+});
 const sageCutOff = () => ({
   participants: 7,
   ...ONE_SESSION,
@@ -166,6 +176,12 @@ const FAMILIES = {
     workload: work(5, 24),
     safetyMs: 18_000,
   }),
+  "frozen-sets-best": scored({ type: "ioi" }, "max", { orders: [{ atMs: 7000, order: { type: "freeze" } }] }),
+  "others-not-rescored": scored({ type: "ioi" }, "min", { workload: work(4, 12, 4000, 3000), safetyMs: 42_000 }),
+  "answers-not-combined": scored({ type: "ioi" }, "answers", {
+    workload: work(3, 12).map((each) => ({ ...each, verdict: "WA" })),
+  }),
+  "first-time-counts": scored({ type: "icpc", rankBy: "time" }, "program"),
   "refusals-obeyed": lying("stirring", { workload: work(3, 3) }),
 };
 

@@ -123,7 +123,9 @@ export function checkSubmissions({ package: read, tree }: PackageSubject, report
       { file: "submissions/wrong_answer" },
       "no wrong submission shows that the tests catch one",
     );
-  if (!submissions.some(expects("TLE")))
+  // Answer files take no time, and in an optimization problem every program uses all that it may.
+  const isTimed = read.problem.outputOnly === undefined && read.problem.optimization === undefined;
+  if (isTimed && !submissions.some(expects("TLE")))
     report(
       "warning",
       "too-slow-missing",

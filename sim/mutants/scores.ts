@@ -1,0 +1,33 @@
+/** Mutants that break the scores of output-only and optimization problems, or rankings by time. */
+
+/** Name, what is wrong, file, the text to find, and its replacement. */
+export const SCORE_MUTANTS: readonly (readonly [string, string, string, string, string])[] = [
+  [
+    "frozen-sets-best",
+    "a submission that the freeze hides changes the other teams' relative points",
+    "src/contest/relative.ts",
+    "(hiddenFrom === null || each.at < hiddenFrom)",
+    "hiddenFrom !== -1",
+  ],
+  [
+    "others-not-rescored",
+    "a new best value does not lower the other teams' points",
+    "src/contest/ranking.ts",
+    "if (old?.get(team)?.pointsMicros !== cell.pointsMicros) changed.add(team);",
+    "if (old?.has(team) !== true && cell) changed.add(team);",
+  ],
+  [
+    "answers-not-combined",
+    "an answer is forgotten when a later submission leaves it out",
+    "src/contest/cell.ts",
+    "Math.max(best[index] ?? 0, points ?? 0)",
+    "points ?? 0",
+  ],
+  [
+    "first-time-counts",
+    "a faster solution does not replace the first one",
+    "src/contest/cell.ts",
+    "Math.min(...figures)",
+    "figures[0]",
+  ],
+];
