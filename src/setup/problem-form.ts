@@ -39,7 +39,7 @@ export function isEditable(read: ProblemPackage): boolean {
     format === "2025-09" &&
     (problem.type === "pass-fail" || subtasksOf(read).length > 0) &&
     problem.validator.type === "default" &&
-    (problem.fileIo ?? problem.includes ?? problem.constants) === undefined &&
+    (problem.fileIo ?? problem.includes ?? problem.outputOnly ?? problem.constants) === undefined &&
     (statements.length === 0 || statementOf(read) !== undefined) &&
     tests.length <= FORM_TESTS_MAX &&
     tests.every(isPlain)

@@ -154,7 +154,7 @@ export async function moveSage(
 /** The problem's languages that the contest also allows. Omitted if it accepts all of the contest's. */
 function narrowed(problem: ProblemEntry, languages: readonly Language[]): ProblemEntry {
   const { languages: own, ...rest } = problem;
-  if (own === undefined) return problem;
+  if (own === undefined || problem.outputOnly !== undefined) return problem;
   const common = languages.filter((language) => own.includes(language));
   if (common.length === 0)
     throw new OrganizerError(

@@ -8,9 +8,10 @@ import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import * as fc from "fast-check";
 import { within } from "../../support/eventually.ts";
-import { command, contestFolder, Machine, programOf, until, WAIT_MS } from "../machine.ts";
+import { command, contestFolder, Machine, until, WAIT_MS } from "../machine.ts";
 import { check, checkCommands } from "./checks.ts";
 import { CONTESTS_MAX, counted, judge, maySubmit, newContest, PASSWORDS } from "./model.ts";
+import { KINDS } from "./kinds.ts";
 
 export const LEVELS = ["all", "solvers", "organizers"];
 const ROSTER = [
@@ -45,12 +46,12 @@ async function folderOf(contest, { teacher }) {
   return (await teacher.ask(contest.id, "contest-folder")).folder;
 }
 
-async function submit(contest, world, user, program) {
+async function submit(contest, world, user, { program, pick }) {
   const notBefore = Date.now() - CLOCK_ERROR_MS;
   const client = await world.client(contest, user);
-  const { submission: id } = await client.call("submit", programOf(program, contest.submissions.length));
-  const isPractice = !isRunning(contest);
-  contest.submissions.push({ id, user, program, judged: judge(contest, program), isPractice, notBefore });
+  const made = { user, program, variant: pick % 3, isPractice: !isRunning(contest), notBefore };
+  const { submission: id } = await client.call("submit", KINDS[contest.kind].request(made, contest.submissions.length));
+  contest.submissions.push(Object.assign(made, { id, judged: judge(contest, made) }));
 }
 
 async function joinOnNode(contest, world, user) {
@@ -70,17 +71,17 @@ async function restartNode(world) {
 const OF_WORLD = {
   create: {
     when: ({ contests }) => contests.length < CONTESTS_MAX,
-    run: async (model, world, { level, flag, isHidden, pick }) => {
+    run: async (model, world, { kind, level, flag, isHidden, pick }) => {
       // Individual windows need secret problems.
       const hasWindows = flag && level !== "all";
       const name = `Contest ${model.contests.length + 1}`;
       const window = hasWindows ? "individual_window: 1:00:00\n" : "";
-      const settings = `evaluators: ${level}\nhide_scoreboard: ${isHidden}\n${window}`;
+      const settings = `evaluators: ${level}\nhide_scoreboard: ${isHidden}\n${window}${KINDS[kind].settings ?? ""}`;
       const hasRoster = pick % 2 === 0;
-      const files = hasRoster ? { "roster.csv": ROSTER.join("\n") } : {};
+      const files = { ...KINDS[kind].files, ...(hasRoster && { "roster.csv": ROSTER.join("\n") }) };
       const folder = await contestFolder(world.place("contest"), name, settings, files);
       await world.teacher.ask(null, "make", { folder });
-      await openRegistration(model, world, { name, level, hasWindows, hasRoster, hasRightTests: true });
+      await openRegistration(model, world, { name, kind, level, hasWindows, hasRoster, hasRightTests: true });
     },
   },
   "kill the teacher's process": {
@@ -195,13 +196,13 @@ const OF_CONTEST = {
   submit: {
     weight: 8,
     when: hasSubmitter,
-    run: async (contest, world, drawn) => await submit(contest, world, submitterIn(contest, drawn), drawn.program),
+    run: async (contest, world, drawn) => await submit(contest, world, submitterIn(contest, drawn), drawn),
   },
   "submit while the teacher's laptop is off": {
     when: hasSubmitter,
     run: async (contest, world, drawn) => {
       await world.teacher.kill();
-      await submit(contest, world, submitterIn(contest, drawn), drawn.program);
+      await submit(contest, world, submitterIn(contest, drawn), drawn);
       if (drawn.flag) world.closeTabs();
       await world.startTeacher();
     },
@@ -210,7 +211,7 @@ const OF_CONTEST = {
     when: hasSubmitter,
     run: async (contest, world, drawn) => {
       const user = submitterIn(contest, drawn);
-      await submit(contest, world, user, drawn.program);
+      await submit(contest, world, user, drawn);
       await delay(drawn.pick);
       if (contest.onNode === user && drawn.flag) return await restartNode(world);
       await world.teacher.kill();
@@ -248,6 +249,8 @@ const OF_CONTEST = {
       const other = submission.judged === "AC" ? "WA" : "AC";
       submission.override = submission.override === undefined ? other : undefined;
       const change = submission.override === undefined ? ["--remove-override"] : ["--override", other];
+      // Relative points cannot be kept, so the jury has to state them.
+      if (submission.override === "AC" && contest.kind === "optimization") change.push("--points", "100");
       await world.run(contest, "jury", submission.id, ...change, "--reason", "model");
     },
   },
@@ -265,8 +268,10 @@ const OF_CONTEST = {
     weight: 2,
     when: mayChange,
     run: async (contest, world) => {
-      await world.run(contest, "rejudge", "--problem", "A", "--apply");
-      for (const each of counted(contest)) each.judged = judge(contest, each.program);
+      const rejudge = async () => await world.run(contest, "rejudge", "--problem", "A", "--apply");
+      // At a secret level, the final run of an optimization problem may be under way.
+      await (contest.kind === "optimization" && !isRunning(contest) ? until("it is rejudged", rejudge) : rejudge());
+      for (const each of counted(contest)) each.judged = judge(contest, each);
     },
   },
   end: {
@@ -292,8 +297,7 @@ const OF_CONTEST = {
   upsolve: {
     weight: 5,
     when: ({ stage }) => stage === "ended" || stage === "final",
-    run: async (contest, world, drawn) =>
-      await submit(contest, world, oneOf(counted(contest), drawn).user, drawn.program),
+    run: async (contest, world, drawn) => await submit(contest, world, oneOf(counted(contest), drawn).user, drawn),
   },
 };
 
@@ -301,6 +305,7 @@ export const ACTION_NAMES = [...Object.keys(OF_WORLD), ...Object.keys(OF_CONTEST
 
 const DRAWN = fc.record({
   level: fc.constantFrom(...LEVELS),
+  kind: fc.constantFrom("ordinary", ...Object.keys(KINDS)),
   isHidden: fc.boolean(),
   flag: fc.boolean(),
   user: fc.constantFrom(...Object.keys(PASSWORDS)),

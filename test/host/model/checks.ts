@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { command, until } from "../machine.ts";
-import { counted, PASSWORDS, solversOf, verdictOf } from "./model.ts";
+import { cellOf, counted, PASSWORDS, verdictOf } from "./model.ts";
 
 const PHASES = { running: "running", ended: "ended", final: "ended" };
 
@@ -59,15 +59,26 @@ export async function checkCommands(contest, machine) {
   const listed = (await run("jury")).map(({ submission }) => submission);
   assert.deepEqual(shownOf(ofContest(listed)), expectedOf(counted(contest)), "jury");
   const [{ board }] = await run("board", "--full");
-  const solvers = board.rows.filter(({ solved }) => solved === 1).map(({ displayName }) => displayName);
-  assert.deepEqual(solvers.toSorted(), solversOf(contest), "board");
+  for (const user of new Set([
+    ...board.rows.map((row) => row.displayName),
+    ...counted(contest).map((each) => each.user),
+  ])) {
+    const { solved, points = 0, measured } = cellOf(contest, user);
+    const [cell] = board.rows.find(({ displayName }) => displayName === user).cells;
+    assert.deepEqual(
+      [cell.solved, cell.pointsMicros, cell.measured],
+      [solved, points * 1e6, measured],
+      `the row of ${user}`,
+    );
+  }
   const file = `${machine.root}.csv`;
   await run("grades", "--out", file);
   const [headings, ...rows] = (await readFile(file, "utf8")).split(/\r?\n/).map((line) => line.split(/[,;]/));
-  const solved = headings.indexOf("Solved");
+  const total = headings.indexOf(board.rules === "ioi" ? "Total" : "Solved");
   for (const user of new Set([...contest.signedIn, ...(contest.hasRoster ? Object.keys(PASSWORDS) : [])])) {
-    const grades = rows.filter((row) => row.includes(user)).map((row) => row[solved]);
-    assert.deepEqual(grades, [solversOf(contest).includes(user) ? "1" : "0"], `the grade of ${user}`);
+    const grades = rows.filter((row) => row.includes(user)).map((row) => row[total]);
+    const { solved, points = Number(solved) } = cellOf(contest, user);
+    assert.deepEqual(grades, [`${points}`], `the grade of ${user}`);
   }
 }
 

@@ -13,6 +13,7 @@ import { bundledCommand } from "../bundle.ts";
 import { ACTION_NAMES, ACTIONS, BEGINNING, LEVELS } from "./actions.ts";
 import { newModel } from "./model.ts";
 import { World } from "./world.ts";
+import { KINDS } from "./kinds.ts";
 
 const FIRST_SEED = Number(process.env["MODEL_SEED"] ?? 1);
 const RUNS = Number(process.env["MODEL_RUNS"] ?? 3);
@@ -43,12 +44,15 @@ async function runSequence(t, seed, main, counts) {
   } finally {
     await world.close();
   }
-  for (const name of [...world.steps.map((step) => step.name), ...model.contests.map(({ level }) => level)])
+  for (const name of [
+    ...world.steps.map((step) => step.name),
+    ...model.contests.flatMap(({ level, kind }) => [level, kind]),
+  ])
     counts[name] += 1;
 }
 
 test("every acknowledged submission is everywhere, with its verdict and time", { concurrency: AT_ONCE }, async (t) => {
-  const counts = Object.fromEntries([...ACTION_NAMES, ...LEVELS].map((name) => [name, 0]));
+  const counts = Object.fromEntries([...ACTION_NAMES, ...LEVELS, ...Object.keys(KINDS)].map((name) => [name, 0]));
   const main = await bundledCommand(t);
   // Otherwise each of the first processes would build the page.
   await pageClient().files();

@@ -1,4 +1,5 @@
 /** The simple model that the real system must agree with. */
+import { KINDS } from "./kinds.ts";
 
 /** The roster. Cleo is not on it: she joins with a node and a name of her own. */
 export const PASSWORDS = { ada: "pear-lamp-7", bo: "plum-desk-9" };
@@ -8,7 +9,7 @@ export function newModel(stepsLeft) {
   return { contests: [], stepsLeft };
 }
 
-/** `given` is `{ id, name, folder, invite, level, hasWindows, isHidden, hasRoster, hasRightTests }`. */
+/** `given` is `{ id, name, folder, invite, kind, level, hasWindows, isHidden, hasRoster, hasRightTests }`. */
 export function newContest(given) {
   return {
     ...given,
@@ -21,14 +22,14 @@ export function newContest(given) {
     /** Those who have started their individual window. */
     begun: new Set(),
     extraMs: new Map(),
-    /** `{ id, user, program, judged, override, isPractice, notBefore }`, and `at` once the time is known. */
+    /** `{ id, user, program, variant, judged, override, isPractice, notBefore }`, and `at` once the time is known. */
     submissions: [],
   };
 }
 
-/** What the contest's present tests say about a program that is meant to get that verdict. */
-export function judge({ hasRightTests }, program) {
-  return program === "AC" && !hasRightTests ? "WA" : program;
+/** What the contest's present tests say about a submission. */
+export function judge(contest, submission) {
+  return KINDS[contest.kind].judge(contest, submission);
 }
 
 export function verdictOf({ override, judged }) {
@@ -39,10 +40,13 @@ export function counted({ submissions }) {
   return submissions.filter(({ isPractice }) => !isPractice);
 }
 
-/** Those who have solved the problem, in alphabetical order. */
-export function solversOf(contest) {
-  const accepted = counted(contest).filter((each) => verdictOf(each) === "AC");
-  return [...new Set(accepted.map(({ user }) => user))].map(String).toSorted();
+/** `{ solved }`, with `points` or `measured` if the contest has them. */
+export function cellOf(contest, user) {
+  const byUser = Map.groupBy(
+    counted(contest).toSorted((a, b) => a.at - b.at),
+    (each) => each.user,
+  );
+  return KINDS[contest.kind].cell(byUser.get(user) ?? [], [...byUser.values()]);
 }
 
 export function maySubmit({ stage, isPaused, hasWindows, signedIn, begun }, user) {
