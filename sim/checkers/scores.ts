@@ -5,7 +5,7 @@
 import { type BoardCell, boardOf, isScored } from "../../src/contest/index.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
-import { isSealed, type LedgerSubmission } from "../../src/ledger/submission.ts";
+import { isSealed, judged, type LedgerSubmission } from "../../src/ledger/submission.ts";
 import { type NodeId, PANEL } from "../../src/model/index.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
 import type { ProblemKind, Scoring } from "../contest/scenario.ts";
@@ -54,7 +54,7 @@ export const scores: CheckerMaker = ({ contest, model, isHonest }) => {
 function checkBoard(ledger: Ledger, from: number | null, scoring: Scoring): void {
   const board = boardOf(ledger.standings, from);
   const visible = [...ledger.submissions.values()]
-    .filter((each) => !each.practice && !each.dismissed && isScored(ledger.standings.rules, each))
+    .filter((each) => !each.practice && !each.dismissed && isScored(ledger.standings.rules, judged(each)))
     .filter((each) => each.verdict !== null && !isSealed(each) && (from === null || each.at < from))
     .toSorted((a, b) => a.at - b.at || a.index - b.index);
   for (const [index, { id }] of board.problems.entries()) {

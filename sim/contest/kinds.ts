@@ -1,4 +1,4 @@
-/** Output-only and optimization problems in a simulated contest. A source's hash stands for the quality of its answers. */
+/** Output-only and optimization problems in a simulated contest. A result's digest gives its values. */
 import { hashBytesOf, type JudgeResult, type Language, type ProblemEntry } from "../../src/model/index.ts";
 import { averageOf } from "../../src/model/verdict.ts";
 import type { ProblemKind, Scenario } from "./scenario.ts";

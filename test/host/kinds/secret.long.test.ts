@@ -1,4 +1,4 @@
-/** The same problems at a secret level, with a freeze, a guest in a browser and the jury. `SHOTS=DIR` saves pictures. */
+/** The same at a secret level, with a freeze, a guest in a browser and the jury. `SHOTS=DIR` saves pictures. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import path from "node:path";

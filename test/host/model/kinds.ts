@@ -22,8 +22,8 @@ const rightAnswers = ({ hasRightTests }, { program, variant }) =>
   program === "AC" ? [variant !== 1 && hasRightTests, variant !== 0] : [false, false];
 
 /**
- * `request` is what a pupil sends for a program that is meant to get a verdict, in one of three variants. `judge` is its
- * verdict with the contest's present tests. `cell` is a pupil's result, from the pupil's submissions and everyone's.
+ * `request` is what a pupil sends for a program that is meant to get a verdict, in one of three variants. `judge` is
+ * its verdict with the present tests. `cell` is a pupil's result, from the pupil's submissions and everyone's.
  */
 export const KINDS = {
   ordinary: {
