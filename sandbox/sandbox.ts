@@ -114,6 +114,8 @@ export interface RunTask {
   readonly args?: readonly string[];
   /** In the program's working directory, by name; none if absent. */
   readonly files?: Readonly<Record<string, Uint8Array>>;
+  /** The program may write files in its working directory, and the result has them. */
+  readonly writesFiles?: true;
   readonly stdin: Uint8Array;
   readonly timeLimitMs: number;
   readonly memoryLimitMiB: number;
@@ -167,6 +169,8 @@ export interface RunResult {
   readonly memoryBytes: number;
   readonly stdout: Uint8Array;
   readonly stderr: Uint8Array;
+  /** By name, if the task has `writesFiles`. */
+  readonly writtenFiles?: Readonly<Record<string, Uint8Array>>;
   readonly compileLog: string;
 }
 

@@ -26,6 +26,7 @@ import {
   timeLimitComplaints,
   verifySubmission,
 } from "./judging/verification.ts";
+import { generateAll } from "./judging/generation.ts";
 import { proposeTimeFactors } from "./judging/time-factors.ts";
 import { jobsFor, jobsOption, mapInParallel, type Turn, Workers } from "./judging/workers.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
@@ -132,7 +133,8 @@ async function packagesIn(
 ): Promise<readonly ProblemPackage[]> {
   try {
     const info = await stat(folder).catch(() => undefined);
-    if (info?.isFile() === true && (await isZipFile(folder))) return [await readPackage(await unpacked(folder))];
+    if (info?.isFile() === true && (await isZipFile(folder)))
+      return [await readPackage(await generateAll(await unpacked(folder), options))];
     if (info?.isFile() === true)
       throw new CommandError(
         "DIKAST_NO_FOLDER",
@@ -140,6 +142,7 @@ async function packagesIn(
       );
     if (info?.isDirectory() !== true)
       throw new CommandError("DIKAST_NO_FOLDER", `the folder "${folder}" does not exist`);
+    await generateAll(folder, options);
     const isPackage = (await stat(join(folder, "problem.yaml")).catch(() => undefined))?.isFile() === true;
     if (isPackage) return [await readPackage(folder)];
     return (await readContest(folder)).problems.map((problem) => problem.package);

@@ -21,10 +21,18 @@ export async function runFreely(
   if (compiled.type === "rejected") return { ...empty, verdict: "CE", compileLog: explainMissingLibrary(compiled.log) };
   const directory = WORKING_DIRECTORIES[compiled.program.type] ?? "/";
   const files = Object.fromEntries(Object.entries(task.files ?? {}).map(([name, bytes]) => [directory + name, bytes]));
-  const input = { args: task.args ?? [], stdin: task.stdin, files };
+  const input = {
+    args: task.args ?? [],
+    stdin: task.stdin,
+    files,
+    ...(task.writesFiles && { writableDirectory: directory }),
+  };
   const outcome = await engine.runner.run(compiled.program, input, freeLimits(task, engine));
   const { status, cost, memoryBytes, stdout, stderr } = outcome;
   if (status.type === "abstained") return { ...empty, verdict: "JE", compileLog: status.reason };
+  const written = Object.entries(outcome.writtenFiles).map(
+    ([path, bytes]) => [path.slice(directory.length), bytes] as const,
+  );
   const explanation = explainOutcome(outcome, { ...task, lineMaps: compiled.lineMaps }, costPerVirtualMs);
   return {
     verdict: statusVerdict(status) ?? "AC",
@@ -36,6 +44,7 @@ export async function runFreely(
     memoryBytes,
     stdout,
     stderr,
+    ...(task.writesFiles && { writtenFiles: Object.fromEntries(written) }),
     compileLog: outcome.missedFile === true ? `${missedFileHint()}\n${compiled.log}` : compiled.log,
   };
 }

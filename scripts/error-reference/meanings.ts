@@ -86,6 +86,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   MEND: "The finding cannot be fixed automatically.",
   METHOD: "The address does not accept this HTTP method.",
   MIXED: "The output folder holds results of a different study.",
+  GENERATOR: "The generator in the problem editor does not compile, or fails.",
   MODEL_SOLUTION: "The model solution does not compile, or fails on a test.",
   NOBODY_REGISTERED: "The contest cannot start without participants.",
   NOTHING_MADE: "No contest is being set up.",

@@ -18,6 +18,7 @@ const NAMES = Object.keys({
   "problem-basics": true,
   "preview-form": true,
   "generate-answers": true,
+  "generate-input": true,
   "save-problem": true,
   "save-basics": true,
 } satisfies Record<keyof HostedOperations, true>) as (keyof HostedOperations)[];

@@ -62,7 +62,7 @@ export interface ProblemSummary {
   readonly inputFile: string | null;
   readonly outputFile: string | null;
   readonly checker:
-    | { readonly type: "checker" | "interactor"; readonly source: string | null }
+    | { readonly type: "checker" | "interactor" | "manager"; readonly source: string | null }
     | {
         readonly type: "words";
         readonly isCaseSensitive: boolean;
@@ -128,7 +128,9 @@ function groupLine({ name, tests, points, scoring, requires }: GroupSummary): st
 
 function checkerOf({ checker }: ProblemSummary): string {
   if (checker.type !== "words")
-    return checker.type === "interactor" ? `interactor ${checker.source ?? ""}`.trim() : (checker.source ?? "its own");
+    return checker.type === "checker"
+      ? (checker.source ?? "its own")
+      : `${checker.type} ${checker.source ?? ""}`.trim();
   const ignored = [!checker.isSpaceSensitive && "spaces and line breaks", !checker.isCaseSensitive && "letter case"];
   const parts = [
     "compares words",

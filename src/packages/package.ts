@@ -1,7 +1,7 @@
 /** Reads one problem package: see `readPackage`. */
 import { basename } from "node:path";
 import { isLanguage, type Language, languageNamed } from "../model/language.ts";
-import type { Problem, TestGroup } from "../model/problem.ts";
+import { PASS_FAIL_SCORING, type Problem, type TestGroup } from "../model/problem.ts";
 import { YAML_BYTES_MAX } from "./bounds.ts";
 import { withManager } from "./communication.ts";
 import { type Fail, PackageError, type Warning } from "./errors.ts";
@@ -21,6 +21,12 @@ import { findGrader, findValidator } from "./validators.ts";
 import { kindOf } from "./kinds.ts";
 
 const SAMPLE_HEAD_BYTES = 4096;
+const GRADER = /^grader\.(?:py|js|ts|java|kt)$/;
+const STUB = /^(?:grader|stub)\.(?:py|js|ts|java|kt)$/;
+const NO_TESTS = {
+  root: { id: "", scoring: PASS_FAIL_SCORING, children: [] },
+  rangeMicros: { min: undefined, max: undefined },
+};
 
 const badValue: Fail = (message, position) => {
   throw new PackageError("DIKAST_PACKAGE_BAD_VALUE", message, position);
@@ -29,9 +35,10 @@ const badValue: Fail = (message, position) => {
 /**
  * Reads a problem package in the Kattis/ICPC format (legacy, 2023-07-draft, 2025-09) from a folder. A flaw that does
  * not prevent judging is a warning.
+ * `withoutTests` is for a package whose tests are still being generated.
  * @throws PackageError with a stable `DIKAST_PACKAGE_*` code. Its message begins with the file and line.
  */
-export async function readPackage(directory: string): Promise<ProblemPackage> {
+export async function readPackage(directory: string, { withoutTests = false } = {}): Promise<ProblemPackage> {
   const tree = await scanPackage(directory);
   const misnamed = misnamedSettings(tree.list("").map(({ name }) => name));
   if (misnamed !== undefined) badValue('is not read under this name: rename it to "problem.yaml"', { file: misnamed });
@@ -63,7 +70,7 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
   const statements = await readStatements(tree, statementFolders, yaml.names, yaml.legacyName ?? ini.get("name") ?? id);
   if (statements.length === 0)
     warn({ file: statementFolders[0] ?? "", message: "the package has no problem statement" });
-  const data = await readTestData(tree, yaml, warn);
+  const data = withoutTests ? NO_TESTS : await readTestData(tree, yaml, warn);
   await warnOfLineEnds(tree, warn);
   const stated = yaml.read.timeMs ?? (await readTimeLimitFile(tree, ini, warn));
   const { resolutionMs } = yaml.read.multipliers;
@@ -83,7 +90,7 @@ export async function readPackage(directory: string): Promise<ProblemPackage> {
       file: INI,
       message: `"${key}" names a program on the DOMjudge server; here, outputs are compared word by word`,
     });
-  const includes = readIncludes(tree, yaml.submissionNames, warn);
+  const includes = readIncludes(tree, yaml.submissionNames, communication !== undefined, warn);
   const submissions = await readSubmissions(tree, yaml.format === "legacy", badValue, warn, {
     outputOnly: yaml.outputOnly,
     hasTimeLimit: stated !== undefined,
@@ -194,6 +201,7 @@ async function readTimeLimitFile(
 function readIncludes(
   tree: PackageTree,
   submissionNames: ReadonlyMap<string, string>,
+  hasManager: boolean,
   warn: (warning: Warning) => void,
 ): NonNullable<Problem["includes"]> {
   return tree.list("include").flatMap((entry) => {
@@ -207,7 +215,7 @@ function readIncludes(
     if (files.length === 0) return [];
     const submissionName = submissionNames.get(language);
     // A grader that imports the submission is the program to run. Linked languages find their `main` themselves.
-    const entryPoint = submissionName && files.find(({ name }) => /^grader\.(?:py|js|ts|java|kt)$/.test(name))?.name;
+    const entryPoint = submissionName && files.find(({ name }) => (hasManager ? STUB : GRADER).test(name))?.name;
     const names = { ...(submissionName ? { submissionName } : {}), ...(entryPoint ? { entryPoint } : {}) };
     return [{ language, files: files.map((file) => file.path), ...names }];
   });

@@ -201,7 +201,7 @@ function readInputArgs(value: YamlValue): readonly InputValidatorArgs[] {
  * Split at white space; quotes and backslashes keep it, as in a shell (DOMjudge's packages use that). An open quote
  * ends with the text.
  */
-function shellWords(text: string): string[] {
+export function shellWords(text: string): string[] {
   const pieces = text.match(/(?:[^\s"'\\]+|"(?:[^"\\]|\\.)*(?:"|$)|'[^']*(?:'|$)|\\.?)+/gs) ?? [];
   return pieces.map((piece) =>
     piece.replaceAll(/"((?:[^"\\]|\\.)*)(?:"|$)|'([^']*)(?:'|$)|\\(.?)/gs, (_all, double, single, escaped) => {

@@ -314,7 +314,7 @@ function checked(context: TestDataContext, root: TestGroup): TestGroup {
 
 /** BAPCtools packages are usually stored without their generated tests. */
 export function howToGenerate(tree: PackageTree): string {
-  return tree.has("generators/generators.yaml") ? ': run "bt generate" first' : "";
+  return tree.has("generators/generators.yaml") ? ': "dikast contest check" generates them' : "";
 }
 
 /** `require_pass` names `sample` or an earlier group (format 2025-09, "Group dependencies"). */

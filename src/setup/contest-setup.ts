@@ -118,7 +118,9 @@ export class ContestSetup implements UploadTarget, EditorTarget {
     const upload = this.uploads.finished(id);
     return await this.#change(async ({ folder, reading }) => {
       try {
-        const found = this.#converted.get(upload) ?? (await findPackages(upload.directory));
+        const found =
+          this.#converted.get(upload) ??
+          (await findPackages(upload.directory, async () => await this.#verifier.sandbox()));
         this.#converted.set(upload, found);
         const names = [...found.packages.keys()];
         const here = reading.packages.map(({ directory }) => path.basename(directory));

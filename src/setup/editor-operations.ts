@@ -95,6 +95,12 @@ export const EDITOR_OPERATIONS = {
     allow,
     run: async ({ editor }, request) => ({ type: "answers", answers: await editor.answers(request) }),
   }),
+  /** Runs the generator once. `line` has its arguments, separated by spaces. */
+  "generate-input": operation({
+    request: v.object({ generator: solution, line: text(1_000) }),
+    allow,
+    run: async ({ editor }, request) => ({ type: "input", text: await editor.input(request.generator, request.line) }),
+  }),
   /** Writes a package and adds it to the contest. The model solution generates the answers that are null. */
   "save-problem": operation({
     request: v.object({
@@ -107,6 +113,7 @@ export const EDITOR_OPERATIONS = {
       memoryMiB: v.nullish(integer(1, MEMORY_MIB_MAX), null),
       subtasks: v.optional(v.pipe(v.array(integer(1, 1_000_000)), v.maxLength(SUBTASKS_MAX)), []),
       starter: v.nullish(v.object({ language, source: text(STARTER_BYTES_MAX / 4) }), null),
+      generator: v.nullish(solution, null),
       /** New images. Those that the package has are kept. */
       images: v.optional(v.pipe(v.array(v.object({ name: imageName, file: testFile })), v.maxLength(IMAGES_MAX)), []),
       isCaseSensitive: flag,

@@ -1,6 +1,7 @@
 /** Turns uploaded files into packages of the contest. */
 import { copyFile, mkdtemp, rm, stat } from "node:fs/promises";
 import path from "node:path";
+import type { Sandbox } from "../../sandbox/index.ts";
 import type { ImportPreview } from "../api/operations/setup.ts";
 import { move, replaceFile } from "../files/index.ts";
 import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
@@ -24,13 +25,13 @@ export interface Found {
 }
 
 /** @throws SetupError if there is no usable problem. */
-export async function findPackages(directory: string): Promise<Found> {
+export async function findPackages(directory: string, sandbox: () => Promise<Sandbox>): Promise<Found> {
   const work = await mkdtemp(path.join(directory, ".work-"));
-  const { problems, contest, leftOut, unused } = await findProblems(directory, work, "problem").catch(
-    (error: unknown) => {
-      throw error instanceof ImportError ? new SetupError(error.code, error.message, { cause: error }) : error;
-    },
-  );
+  const { problems, contest, leftOut, unused } = await findProblems(directory, work, "problem", {
+    generation: { sandbox },
+  }).catch((error: unknown) => {
+    throw error instanceof ImportError ? new SetupError(error.code, error.message, { cause: error }) : error;
+  });
   if (problems.length > CONTEST_PROBLEMS_MAX) {
     const advice = 'convert them with "dikast contest import FILE FOLDER" and choose some';
     const reason = `there are ${problems.length} problems, but a contest has at most ${CONTEST_PROBLEMS_MAX}; ${advice}`;
@@ -39,7 +40,7 @@ export async function findPackages(directory: string): Promise<Found> {
   const remarks = [
     // The list of problems shows the findings about a package that was not converted.
     ...problems.flatMap(({ id, format, warnings }) =>
-      (format === "package" ? warnings.filter(isRenaming) : warnings).map((warning) => `${id}: ${warning}`),
+      (format === "package" ? warnings.filter(isAboutImport) : warnings).map((warning) => `${id}: ${warning}`),
     ),
     ...leftOut.map(({ message }) => `left out: ${message}`),
   ];
@@ -53,8 +54,8 @@ export async function findPackages(directory: string): Promise<Found> {
   return { packages, contest, remarks, preview: isPlain ? null : preview };
 }
 
-function isRenaming(warning: string): boolean {
-  return warning.includes(" was renamed");
+function isAboutImport(warning: string): boolean {
+  return warning.includes(" was renamed") || warning.startsWith("the tests could not be generated");
 }
 
 /** Moves the packages into the contest, replacing those of the same name. No package is left half moved. */

@@ -1,13 +1,18 @@
-/** Generates the answers to tests by running the model solution in the sandbox. */
+/** Generates tests in the sandbox: inputs by running a generator, and answers by running the model solution. */
+import { isUtf8 } from "node:buffer";
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { ModelSolution } from "../api/operations/types.ts";
 import { LANGUAGE_TABLE } from "../model/language-table.ts";
 import type { Problem } from "../model/problem.ts";
+import { Generation, shellWords } from "../packages/generate/index.ts";
 import { plainTestData } from "../packages/import/index.ts";
+import { PackageError } from "../packages/index.ts";
 import { SetupError } from "./errors.ts";
 
 /** Generous, because the time limit is usually derived from this solution later. */
 const LIMITS = { timeLimitMs: 20_000, memoryLimitMiB: 2048, outputLimitMiB: 64 };
+/** A generated input travels to the page and back. */
+const INPUT_MIB_MAX = 32;
 const LOG_CHARACTERS_MAX = 2_000;
 const FAILURES: Readonly<Record<string, string>> = {
   TLE: `ran for more than ${LIMITS.timeLimitMs / 1000} seconds`,
@@ -40,6 +45,32 @@ export function answererOf(
     const log = new TextDecoder().decode(run.stderr.subarray(-LOG_CHARACTERS_MAX));
     throw failed(`${FAILURES[run.verdict] ?? "could not be run"} on test ${number}`, log || (run.trap ?? ""));
   };
+}
+
+export function generatorFileName({ language }: ModelSolution): string {
+  return `${language === "java" ? "Main" : "generator"}.${LANGUAGE_TABLE[language].extensions[0]}`;
+}
+
+/** What the generator prints for the arguments in `line`. @throws SetupError */
+export async function generatedInput(
+  generator: ModelSolution,
+  line: string,
+  sandbox: () => Promise<Sandbox>,
+): Promise<string> {
+  const path = "the generator";
+  const refuse = (reason: string): SetupError => new SetupError("DIKAST_GENERATOR", reason);
+  const sources = [{ name: generatorFileName(generator), bytes: Buffer.from(generator.source) }];
+  const program = { path, language: generator.language, sources };
+  try {
+    const { stdout } = await new Generation({ sandbox }).generate({ program, args: shellWords(line) });
+    if (stdout.length === 0) throw refuse(`the generator printed nothing for "${line}"`);
+    if (stdout.length > INPUT_MIB_MAX * 2 ** 20)
+      throw refuse(`the generator printed more than ${INPUT_MIB_MAX} MiB for "${line}"`);
+    if (!isUtf8(stdout)) throw refuse(`what the generator printed for "${line}" is not text`);
+    return new TextDecoder().decode(stdout);
+  } catch (error) {
+    throw error instanceof PackageError ? refuse(error.message.replace(`${path}: `, `${path} `)) : error;
+  }
 }
 
 function failed(what: string, log: string): SetupError {

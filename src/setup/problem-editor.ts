@@ -20,7 +20,7 @@ import {
 import { shownFiles } from "../packages/shown/index.ts";
 import { renderProblem } from "../statements/index.ts";
 import { SetupError } from "./errors.ts";
-import { type Answerer, answererOf } from "./model-solution.ts";
+import { type Answerer, answererOf, generatedInput } from "./model-solution.ts";
 import { basicsOf } from "./problem-basics.ts";
 import { formOf, shownText, statementOf } from "./problem-form.ts";
 import type { Uploads } from "./uploads.ts";
@@ -122,6 +122,10 @@ export class ProblemEditor {
     for (const { number, input } of tests)
       answers.push(shownText(await answerer(await readFile(locate(input)), number)));
     return answers;
+  }
+
+  async input(generator: ModelSolution, line: string): Promise<string> {
+    return await generatedInput(generator, line, this.#parts.sandbox);
   }
 
   /** Writes the package below `work` and returns its folder. */

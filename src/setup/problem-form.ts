@@ -1,8 +1,10 @@
 /** Reads a package into the form of the page's problem editor. */
 import type { ProblemForm, StoredTestFile } from "../api/operations/types.ts";
+import { languageOfFile } from "../model/language.ts";
 import { type TestCase, type TestGroup, testsOf } from "../model/problem.ts";
 import { starterLanguageOf } from "../model/starter-code.ts";
 import { toUtf8 } from "../model/text.ts";
+import { GENERATION_RECORD } from "../packages/generate/index.ts";
 import { DEFAULT_LIMITS, type ProblemPackage, scanPackage } from "../packages/index.ts";
 import { SetupError } from "./errors.ts";
 
@@ -77,6 +79,13 @@ export async function starterOf({ directory }: ProblemPackage) {
   return file === undefined || language === undefined ? undefined : { file, language };
 }
 
+export async function generatorOf({ directory }: ProblemPackage) {
+  const files = (await scanPackage(directory)).list("generators");
+  const file = files.find(({ name }) => /^(?:generator\.\w+|Main\.java)$/.test(name))?.path;
+  const language = languageOfFile(file ?? "");
+  return file === undefined || language === undefined ? undefined : { file, language };
+}
+
 export function statementOf({ statements }: ProblemPackage): string | undefined {
   return statements.length === 1 ? statements.find(({ file }) => file.endsWith(".md"))?.file : undefined;
 }
@@ -94,7 +103,10 @@ export async function formOf(read: ProblemPackage): Promise<Omit<ProblemForm, "n
   const tree = await scanPackage(read.directory);
   const tests = testsOf(read.problem.root);
   const used = new Set(tests.flatMap(({ inputFile, answerFile }) => [inputFile, answerFile]));
-  const extra = tree.below("data").find((entry) => !used.has(entry.path) && entry.name !== "test_group.yaml");
+  const extra = [
+    ...tree.below("data"),
+    ...tree.list("generators").filter(({ path }) => path === GENERATION_RECORD),
+  ].find((entry) => !used.has(entry.path) && entry.name !== "test_group.yaml");
   const comparison = tests[0] && comparisonOf(tests[0]);
   if (!isEditable(read) || comparison === undefined || extra !== undefined)
     throw new SetupError(
@@ -119,12 +131,14 @@ export async function formOf(read: ProblemPackage): Promise<Omit<ProblemForm, "n
     rows.push({ isSample: id.startsWith("sample/"), subtask, ...files });
   }
   const [statement, solution, starter] = [statementOf(read), solutionOf(read), await starterOf(read)];
+  const generator = await generatorOf(read);
   const { memoryMiB } = read.problem.limits;
   return {
     ...comparison,
     memoryMiB: memoryMiB === DEFAULT_LIMITS.memoryMiB ? null : memoryMiB,
     subtasks: subtasks.map(({ points }) => points),
     starter: starter === undefined ? null : { language: starter.language, source: await textOf(starter.file) },
+    generator: generator === undefined ? null : { language: generator.language, source: await textOf(generator.file) },
     statement: statement === undefined ? "" : await textOf(statement),
     solution: solution === undefined ? null : { language: solution.language, source: await textOf(solution.file) },
     tests: rows,

@@ -5,8 +5,8 @@ import type { ProblemForm } from "../api/operations/types.ts";
 import { Draft, type DraftTest, shortName, writeDraft } from "../packages/import/index.ts";
 import { type ProblemPackage, readPackage } from "../packages/index.ts";
 import { SetupError } from "./errors.ts";
-import { type Answerer, solutionFileName } from "./model-solution.ts";
-import { solutionOf, starterOf, statementOf, validatorArgsOf } from "./problem-form.ts";
+import { type Answerer, generatorFileName, solutionFileName } from "./model-solution.ts";
+import { generatorOf, solutionOf, starterOf, statementOf, validatorArgsOf } from "./problem-form.ts";
 import { editedYaml, entryIn, withValue } from "./yaml-edit.ts";
 
 export const NEW_STATEMENT = "statement/problem.en.md";
@@ -67,6 +67,8 @@ export async function writeProblem(
   for (const { name, file } of form.images) draft.files.set(`statement/${name}`, await readFile(file));
   if (form.starter !== null)
     draft.files.set(`attachments/starter${path.extname(solutionFileName(form.starter))}`, form.starter.source);
+  if (form.generator !== null)
+    draft.files.set(`generators/${generatorFileName(form.generator)}`, form.generator.source);
   draft.files.set((old && statementOf(old)) ?? NEW_STATEMENT, form.statement);
   const oldSolution = old && solutionOf(old);
   if (form.solution !== null) {
@@ -94,7 +96,7 @@ async function keepRest(old: ProblemPackage, directory: string, { name, subtasks
     if ((limits["output"] ?? 0) > old.problem.limits.outputMiB) entry.setIn([key, "output"], limits["output"]);
   });
   await writeFile(settings, text);
-  const replaced = ["data", solutionOf(old)?.file, (await starterOf(old))?.file];
+  const replaced = ["data", solutionOf(old)?.file, (await starterOf(old))?.file, (await generatorOf(old))?.file];
   const rewritten = new Set(replaced.map((file) => path.join(old.directory, file ?? "data")));
   const filter = (file: string): boolean => !rewritten.has(file);
   await cp(old.directory, directory, { recursive: true, force: false, verbatimSymlinks: true, filter });

@@ -198,7 +198,7 @@ test("packages: BAPCtools' packages without their tests: the message says how to
     "generators/generators.yaml": "",
     "data/secret/.gitkeep": "",
   };
-  await assert.rejects(read(files), /contains no test .*: run "bt generate" first/);
+  await assert.rejects(read(files), /contains no test .*: "dikast contest check" generates them/);
 });
 
 test("packages: an early draft: legacy's names beside the new ones", async () => {

@@ -196,3 +196,10 @@ test("editor: subtasks, an image and starter code are saved, and survive the nex
   assert.match(page.statements[0].html, /<img [^>]*statement\/map\.svg/);
   assert.deepEqual([page.scoring, page.attachments], [false, []]);
 });
+
+test("editor: a generator prints inputs, and is saved with the problem", async (t) => {
+  const generator = { language: "python3", source: "# @FAKE@ print 5 6\n" };
+  const { ask, problem } = await saved(t, { generator });
+  assert.equal((await ask("generate-input", { generator, line: "5 6" })).text, "5 6\n");
+  assert.deepEqual((await ask("problem-form", { problem })).form.generator, generator);
+});

@@ -6,6 +6,7 @@ import { checkContest, type Finding, formatFinding } from "../../../src/packages
 import type { ProblemPackage } from "../../../src/packages/index.ts";
 import { counted, EXIT_FAILURE, print, printJson, printable, styled } from "../../support/output.ts";
 import { withPackageFolder } from "../../support/package-source.ts";
+import { withGeneration } from "../judging/generation.ts";
 import { type SandboxKind, sandboxOption, withSandbox } from "../judging/sandbox-choice.ts";
 import { rosterFindings } from "./roster-findings.ts";
 import { jobsFor, jobsOption, Workers } from "../judging/workers.ts";
@@ -28,6 +29,7 @@ export function registerCheck(contest: Command): void {
     .description(
       `Check contest.yaml and every problem package: settings and unknown keys, statements, licenses, tests, limits, validators,
 submissions. Every finding names file, line and rule. Exit code 1 if there are errors; warnings alone are 0.
+Tests that a package lists in generators/generators.yaml are generated first, if they are missing or out of date.
 
 With --verify every example submission is judged, too, and must get what its folder says, and every input must pass the input
 validators.`,
@@ -49,7 +51,14 @@ validators.`,
 }
 
 async function check(directory: string, options: Options): Promise<void> {
-  const { findings: ofContest, contest, packages } = await checkContest(directory, checkRules());
+  const {
+    findings: ofContest,
+    contest,
+    packages,
+  } = await withGeneration(
+    options,
+    async (generation) => await checkContest(directory, { ...checkRules(), generation }),
+  );
   const findings = [...ofContest, ...(await rosterFindings(directory))];
   for (const finding of findings) show(finding, options);
   const verified =

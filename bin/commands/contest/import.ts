@@ -2,11 +2,14 @@
 import process from "node:process";
 import type { Command } from "commander";
 import { summaryRows } from "../../../src/model/problem-summary.ts";
+import { withGeneration } from "../judging/generation.ts";
+import { jobsOption } from "../judging/workers.ts";
 import { counted, print, printJson, printable, styled } from "../../support/output.ts";
 
 interface Options {
   readonly json?: true;
   readonly dryRun?: true;
+  readonly jobs?: number;
   readonly ignore?: readonly string[];
 }
 
@@ -18,7 +21,8 @@ export function registerImport(contest: Command): void {
       `Convert problems into packages in the contest's folder. The source can be a plain folder of tests (1.in and 1.out,
 with an optional statement and solution), a package from Polygon, CMS, TPS, DMOJ or Hydro, an FPS file, or a folder or
 zip with several of these. A summary shows each problem's tests, points, limits and checker, and whatever was not carried
-over. A problem with a setting or program that could change verdicts is left out, and the exit code is then 1.`,
+over. A problem with a setting or program that could change verdicts is left out, and the exit code is then 1.
+Tests that the source lacks are made by its generators and its model solution, which run in the sandbox.`,
     )
     .argument("<source>", "a folder, a .zip or an FPS .xml file")
     .argument("<dir>", "the contest's folder")
@@ -27,15 +31,17 @@ over. A problem with a setting or program that could change verdicts is left out
       "import despite an unknown key or file of this name; can be repeated",
       (name: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), name],
     )
+    .addOption(jobsOption())
     .option("--dry-run", "show the summary without saving anything")
     .option("--json", "print JSON Lines")
     .action(async (source: string, directory: string, options: Options) => {
       const { importProblems, listed } = await import("../../../src/packages/import/index.ts");
       const isDryRun = options.dryRun === true;
-      const { imported, leftOut, unused } = await importProblems(source, directory, {
-        isDryRun,
-        ignore: options.ignore ?? [],
-      });
+      const { imported, leftOut, unused } = await withGeneration(
+        options,
+        async (generation) =>
+          await importProblems(source, directory, { isDryRun, ignore: options.ignore ?? [], generation }),
+      );
       if (leftOut.length > 0) process.exitCode = 1;
       if (options.json === true) {
         for (const problem of imported) printJson({ type: "problem-imported", ...problem });

@@ -13,10 +13,24 @@ export interface ProgramIo {
 export interface NamedPipe {
   /** The descriptor under which it is open from the start, if any. */
   readonly fd?: number | undefined;
+  /** The path of the pipe between the same two programs that leads the other way. */
+  readonly opposite?: string;
   readonly read?: (max: number) => Uint8Array;
   readonly write?: (bytes: Uint8Array) => void;
   /** Called when the program opens it, and when it closes its last descriptor. */
   setClosed(isClosed: boolean): void;
+}
+
+/**
+ * A named pipe on Linux has no direction of its own, and older tasks use each of a pair the other way round. So a
+ * program that opens one for the other direction gets the opposite one.
+ */
+export function pipePathFor(
+  path: string,
+  pipe: NamedPipe,
+  access: { readonly reads: boolean; readonly writes: boolean },
+): string {
+  return (pipe.read === undefined ? access.writes : access.reads) ? path : (pipe.opposite ?? path);
 }
 
 /**

@@ -3,7 +3,7 @@
  * `/dev`; for validators also the files they were given and one writable directory in memory. Nothing of the host.
  */
 import { MissedFiles } from "../interpreter/missed-files.ts";
-import type { NamedPipe } from "../interpreter/program-io.ts";
+import { type NamedPipe, pipePathFor } from "../interpreter/program-io.ts";
 import {
   type DirectoryNode,
   type Entry,
@@ -143,7 +143,9 @@ export class FileSystem {
     const absolute = normalize(path, this.cwd);
     const access = flags & OPEN.ACCESS;
     const writes = access === OPEN.WRITE || access === OPEN.READ_WRITE;
-    const node = this.#findOrCreate(absolute, flags);
+    const named = this.#findOrCreate(absolute, flags);
+    const pipe = named.type === "device" ? named.pipe : undefined;
+    const node = pipe ? this.find(pipePathFor(absolute, pipe, { reads: access !== OPEN.WRITE, writes })) : named;
     if (node.type === "directory" && writes) throw new SystemCallError(ERRNO.ISDIR);
     if (node.type !== "directory" && (flags & OPEN.DIRECTORY) !== 0) throw new SystemCallError(ERRNO.NOTDIR);
     if (node.type === "file" && writes && !node.writable) throw new SystemCallError(ERRNO.ROFS);

@@ -88,8 +88,8 @@ function instanceSide({ rules, submission }: CommunicationRun, party: number, en
   const numbered = rules.instances > 1 && rules.io !== "controller" ? [String(index)] : [];
   if (rules.io === "pipes" && submission.program.type !== "javascript") {
     const pipes = new Map([
-      [pathTo(index), reading],
-      [pathFrom(index), writing],
+      [pathTo(index), { ...reading, opposite: pathFrom(index) }],
+      [pathFrom(index), { ...writing, opposite: pathTo(index) }],
     ]);
     return { args: [...pipes.keys(), ...numbered], io: { read: () => NOTHING, write: () => undefined, pipes } };
   }
@@ -115,8 +115,12 @@ function managerSide(
   for (let index = 0; index < rules.instances; index++) {
     const [from, to] = [pipeFrom(index + 1), pipeTo(index + 1)];
     const fdOf = (pipe: number): number | undefined => (isController ? FIRST_FD + pipe : undefined);
-    pipes.set(pathFrom(index), { ...transcript.heard(end(from, "read"), index), fd: fdOf(from) });
-    pipes.set(pathTo(index), { ...transcript.heard(end(to, "write"), index), fd: fdOf(to) });
+    pipes.set(pathFrom(index), {
+      ...transcript.heard(end(from, "read"), index),
+      fd: fdOf(from),
+      opposite: pathTo(index),
+    });
+    pipes.set(pathTo(index), { ...transcript.heard(end(to, "write"), index), fd: fdOf(to), opposite: pathFrom(index) });
     if (!isController) network.request();
   }
   let unread = isController ? NOTHING : manager.input.stdin;

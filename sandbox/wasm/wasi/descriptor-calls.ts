@@ -1,6 +1,6 @@
 /** Host functions of descriptors and paths: standard streams, files and directories in memory. */
 import { MissedFiles } from "../interpreter/missed-files.ts";
-import type { NamedPipe } from "../interpreter/program-io.ts";
+import { type NamedPipe, pipePathFor } from "../interpreter/program-io.ts";
 import {
   type Descriptor,
   FDFLAGS_APPEND,
@@ -27,6 +27,7 @@ const COST_PER_PATH = 100_000;
 const IOVECS_MAX = 1024;
 
 export const OFLAGS = { creat: 1, directory: 2, excl: 4, trunc: 8 } as const;
+const RIGHTS_READ = 2n;
 export const RIGHTS_WRITE = 64n;
 const ROOT_FD = 3;
 const UTF8 = new TextDecoder();
@@ -65,7 +66,9 @@ export class DescriptorCalls {
       if (pipe.fd !== undefined) this.descriptors.set(pipe.fd, { type: "pipe", pipe });
   }
 
-  #openPipe(pipe: NamedPipe): OpenPipe {
+  #openPipe(path: string, named: NamedPipe, rights: bigint): OpenPipe {
+    const access = { reads: (rights & RIGHTS_READ) !== 0n, writes: (rights & RIGHTS_WRITE) !== 0n };
+    const pipe = this.#streams.pipes.get(pipePathFor(path, named, access)) ?? named;
     pipe.setClosed(false);
     return { type: "pipe", pipe };
   }
@@ -317,7 +320,7 @@ export class DescriptorCalls {
       stream !== undefined
         ? this.#standard(stream)
         : pipe !== undefined
-          ? this.#openPipe(pipe)
+          ? this.#openPipe(path, pipe, request.rights)
           : this.#files.open({
               path,
               create: (request.oflags & OFLAGS.creat) !== 0,

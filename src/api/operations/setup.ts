@@ -186,6 +186,8 @@ export interface ProblemForm {
   readonly solution: ModelSolution | null;
   /** The code that contestants begin with. */
   readonly starter: ModelSolution | null;
+  /** A program that prints a test's input for its arguments. */
+  readonly generator: ModelSolution | null;
   /** The points of each subtask, which a program gets if it passes all of its tests. Empty if there are none. */
   readonly subtasks: readonly number[];
   readonly tests: readonly {

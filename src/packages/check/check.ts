@@ -6,6 +6,7 @@ import { readContest, unconvertedProblems } from "../contest.ts";
 import type { Contest } from "../contest-model.ts";
 import { ContestError, PackageError, type Position, type Warning } from "../errors.ts";
 import type { ProblemPackage } from "../model.ts";
+import { generateTests, type GenerationOptions } from "../generate/index.ts";
 import { readPackage } from "../package.ts";
 import { compareNames, scanPackage } from "../tree.ts";
 import { type Finding, Findings, type Report, sortedFindings } from "./finding.ts";
@@ -29,6 +30,8 @@ export interface CheckedContest {
 export interface ContestCheckOptions extends CheckOptions {
   /** Replaces {@link checkPackage}, so that a caller that checks repeatedly can cache unchanged packages. */
   readonly checkPackage?: typeof checkPackage;
+  /** With it, the packages' generated tests are brought up to date first. */
+  readonly generation?: GenerationOptions;
 }
 
 export interface CheckedPackage {
@@ -46,15 +49,24 @@ const DUPLICATE_WARNINGS = /^(?:the package has no problem statement$|has Window
  */
 export async function checkContest(
   directory: string,
-  { checkPackage: check = checkPackage, ...options }: ContestCheckOptions = {},
+  { checkPackage: check = checkPackage, generation, ...options }: ContestCheckOptions = {},
 ): Promise<CheckedContest> {
   const whole = new Findings();
+  const root = await realpath(directory).catch(() => directory);
+  const findings: Finding[] = [];
+  for (const folder of generation === undefined ? [] : await packageFolders(directory)) {
+    const found = new Findings(folder === root ? "" : basename(folder));
+    await attempt(
+      async () =>
+        generation && (await generateTests(folder, generation, (warning) => reportWarnings([warning], found.report))),
+      found.report,
+    );
+    findings.push(...found.list());
+  }
   const read = await attempt(async () => await readContest(directory), whole.report);
   const folders =
     read === undefined ? await packageFolders(directory) : read.problems.map((problem) => problem.package.directory);
   const packages: ProblemPackage[] = [];
-  const findings: Finding[] = [];
-  const root = await realpath(directory).catch(() => directory);
   for (const folder of folders) {
     const checked = await check(folder, options, folder === root ? "" : basename(folder));
     // A limit in contest.yaml wins over the package's.
@@ -165,7 +177,7 @@ async function checkForgotten(contest: Contest, report: Report): Promise<void> {
 }
 
 /** Folders with a problem.yaml, where `readContest` looks for them. */
-async function packageFolders(directory: string): Promise<string[]> {
+export async function packageFolders(directory: string): Promise<string[]> {
   const root = await realpath(directory).catch(() => undefined);
   if (root === undefined) return [];
   if (await isPackage(root)) return [root];

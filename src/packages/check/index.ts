@@ -10,6 +10,7 @@
  */
 export {
   checkContest,
+  packageFolders,
   type CheckedContest,
   type CheckedPackage,
   checkPackage,

@@ -2,7 +2,7 @@
  * Runs another judge's checker or interactor as an output validator. As for Polygon (`testlib-adapter.ts`), the program
  * is included unchanged. Judges differ in the order of its arguments and in how it reports the result.
  */
-import { adapterPrelude } from "../polygon/index.ts";
+import { adapterPrelude } from "../polygon/testlib-adapter.ts";
 
 interface Convention {
   readonly arguments: readonly CheckerArgument[];

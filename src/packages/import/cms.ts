@@ -2,7 +2,10 @@
  * Tasks of CMS in the format of its `italy_yaml` loader, which task-maker also writes: task.yaml, input/, output/,
  * gen/GEN, sol/ and check/.
  */
+import { posix } from "node:path";
+import { INSTANCES_MAX } from "../../model/problem.ts";
 import { TESTS_MAX } from "../bounds.ts";
+import { generatorNamed } from "../generate/programs.ts";
 import { secondsToMs } from "../limits.ts";
 import { words } from "../scoring.ts";
 import type { PackageTree } from "../tree.ts";
@@ -13,19 +16,26 @@ import {
   badValue,
   type Draft,
   type DraftTest,
+  type Content,
   existing,
+  findFile,
   HEADER,
   SOURCE,
   type Subtask,
   testsBelow,
   unsupported,
 } from "./draft.ts";
+import type { PlannedTests } from "./generated.ts";
+import { setManager } from "./manager.ts";
 import { matchEach } from "./patterns.ts";
 import { addStatements } from "./statements.ts";
 
 const FILE = "task.yaml";
+/** task-maker writes task.yaml from this file. */
+const ORIGINAL = "task.yaml.orig";
 const GEN = "gen/GEN";
 const GENERATE = "; generate the tests first (task-maker or cmsMake)";
+const MANAGER = /^(?:manager|controller)(?:\.|$)/;
 const CHECKER = /^(?:check|cor)\/(?:checker|correttore)(?:\.|$)/;
 
 /** TPS passes these settings to CMS too. */
@@ -60,12 +70,13 @@ export const CMS_FILES: FileRules = {
     path.startsWith("sol/stub.") ? "is a stub for a manager, which the task does not have" : undefined,
 };
 
-export async function readCms(draft: Draft, tree: PackageTree): Promise<void> {
-  const map = await draft.readSettings(tree, FILE);
+export async function readCms(draft: Draft, tree: PackageTree, _work: string, planned: PlannedTests): Promise<void> {
+  const map = await draft.readSettings(tree, tree.has(FILE) ? FILE : ORIGINAL);
   const outputs = ["output_only_testcases", "output_optional_testcases"].map((key) => map.get(key)?.string() ?? "");
   draft.isOutputOnly = map.get("output_only")?.boolean() === true;
   if (outputs.join("") !== "") unsupported("tasks that take both a program and answer files are not supported", FILE);
-  await readChecker(draft, tree);
+  const manager = managerOf(tree);
+  if (manager === undefined) await readChecker(draft, tree);
   checkKeys(draft, map, KEYS);
   draft.name = map.get("title", "nome")?.name();
   const seconds = map.get("time_limit", "timeout")?.amount("seconds", { above: 0 });
@@ -73,8 +84,17 @@ export async function readCms(draft: Draft, tree: PackageTree): Promise<void> {
   draft.memoryMiB = map.get("memory_limit", "memlimit")?.amount("MiB", { above: 0 });
   const [input, output] = [fileName(map, "infile", "input.txt"), fileName(map, "outfile", "output.txt")];
   draft.fileIo = { ...(input === "" ? {} : { input }), ...(output === "" ? {} : { output }) };
-  draft.subtasks = await readSubtasks(draft, tree, map);
-  draft.addGraders(tree, ["sol"], map.get("name", "nome_breve")?.string() ?? draft.id);
+  if (manager !== undefined) await readManager(draft, tree, map, manager);
+  draft.addGraders(
+    tree,
+    ["sol"],
+    map.get("name", "nome_breve")?.string() ?? draft.id,
+    manager === undefined ? "grader" : "stub",
+  );
+  planned.solution = generatorNamed(tree, "sol", "solution", "soluzione") ?? generatorNamed(tree, "sol", "sol");
+  draft.subtasks = await readSubtasks(draft, tree, map, planned);
+  // The examples cannot be run with a manager, but the subtask without points usually has them as its tests.
+  if (manager !== undefined && draft.subtasks[0]?.points === 0) draft.samples.push(...draft.subtasks[0].tests);
   for (const { name, path } of tree.list("sol")) {
     if (!SOURCE.test(name) || /^(?:grader\.|stub\.|template)/.test(name)) continue;
     // CMS does not record what the other solutions should get.
@@ -89,13 +109,35 @@ export async function readCms(draft: Draft, tree: PackageTree): Promise<void> {
   if (!/^(?:disabled)?$/.test(map.get("token_mode")?.string() ?? "")) draft.warn("tokens are not supported");
 }
 
+/** Its source, or else the compiled program. */
+function managerOf(tree: PackageTree): string | undefined {
+  const found = ["check", "cor"]
+    .flatMap((folder) => tree.list(folder))
+    .filter(({ name }) => MANAGER.test(name) && !HEADER.test(name));
+  return (found.find(({ name }) => SOURCE.test(name)) ?? found[0])?.path;
+}
+
+async function readManager(draft: Draft, tree: PackageTree, map: YamlMap, path: string): Promise<void> {
+  const count = (key: string): number | undefined => map.get(key)?.integer({ min: 1, max: INSTANCES_MAX });
+  const compiled = findFile(tree, path.replace(/\.\w+$/, ""));
+  if (compiled !== undefined) draft.read.push(compiled);
+  if (path.includes("/controller")) {
+    if (!/^(?:input\.txt)?$/.test(draft.fileIo.input ?? ""))
+      unsupported('a controller can read the test only from "input.txt"', FILE);
+    const isSequential = map.get("interactive_concurrent")?.boolean() === false;
+    const instances = count("controller_process_limit") ?? INSTANCES_MAX;
+    return await setManager(draft, tree, path, { instances, io: "controller", ...(isSequential && { isSequential }) });
+  }
+  const hasStub = tree.list("sol").some(({ name }) => name.startsWith("stub."));
+  const io = map.get("user_io")?.oneOf(["std_io", "fifo_io"]) ?? (hasStub ? "fifo_io" : "std_io");
+  await setManager(draft, tree, path, {
+    instances: count("num_processes") ?? 1,
+    io: io === "fifo_io" ? "pipes" : "standard",
+  });
+}
+
 async function readChecker(draft: Draft, tree: PackageTree): Promise<void> {
   const programs = ["check", "cor"].flatMap((folder) => tree.list(folder));
-  for (const { name, path } of programs) {
-    if (/^manager(?:\.|$)/.test(name))
-      unsupported("Communication tasks of CMS (with a manager) are not supported", path);
-    if (/^controller(?:\.|$)/.test(name)) unsupported("interactive tasks with a controller are not supported", path);
-  }
   const checkers = programs.filter(({ path }) => CHECKER.test(path) && !HEADER.test(path));
   const checker =
     checkers.find(({ name }) => /\.c(?:c|pp)?$/.test(name)) ??
@@ -118,29 +160,59 @@ function fileName(map: YamlMap, key: string, byDefault: string): string {
   return map.get(key)?.string() ?? (map.entries().some(({ name }) => name === key) ? "" : byDefault);
 }
 
-async function readSubtasks(draft: Draft, tree: PackageTree, map: YamlMap): Promise<Subtask[]> {
+async function readSubtasks(draft: Draft, tree: PackageTree, map: YamlMap, planned: PlannedTests): Promise<Subtask[]> {
   const [type, parameters, stated] = ["score_type", "score_type_parameters", "n_input"].map((key) => map.get(key));
   const overrides = type !== undefined && parameters !== undefined && (stated !== undefined || !tree.has(GEN));
-  const generated = tree.has(GEN) && !overrides ? parseGen(await draft.readText(tree, GEN)) : undefined;
+  const isRead = tree.has(GEN) && (!overrides || !tree.has("input/input0.txt"));
+  const generated = isRead ? parseGen(await draft.readText(tree, GEN)) : undefined;
   const present = tree.list("input").filter(({ name }) => /^input\d+\.txt$/.test(name)).length;
-  const count = stated?.integer({ min: 0, max: TESTS_MAX }) ?? generated?.count ?? present;
-  const tests = Array.from({ length: Math.max(1, Math.min(count, TESTS_MAX + 1)) }, (_, index) => ({
-    name: String(index).padStart(3, "0"),
-    input: existing(tree, `input/input${index}.txt`, GENERATE),
-    answer: existing(tree, `output/output${index}.txt`, GENERATE),
-  }));
+  const count = stated?.integer({ min: 0, max: TESTS_MAX }) ?? generated?.lines.length ?? present;
+  const tests = Array.from({ length: Math.max(1, Math.min(count, TESTS_MAX + 1)) }, (_, index) =>
+    testAt(draft, tree, planned, index, generated?.lines[index]),
+  );
   if (overrides) return statedSubtasks(draft, type, parameters, tests);
   if (type !== undefined || parameters !== undefined)
     draft.warn('"score_type" is not used, as in CMS, unless "score_type_parameters" and "n_input" are stated too');
   const plan = ["gen/cases.gen", "gen/gen.toml"].find((path) => tree.has(path));
   if (generated === undefined && plan !== undefined)
     unsupported("has the subtasks; run task-maker first, which writes them for CMS", plan);
-  if (generated !== undefined && generated.count !== count)
-    badValue(`lists ${generated.count} tests, but n_input is ${count}`, { file: GEN });
+  if (generated !== undefined && generated.lines.length !== count)
+    badValue(`lists ${generated.lines.length} tests, but n_input is ${count}`, { file: GEN });
   if (generated === undefined || generated.subtasks.length === 0)
     return [{ name: "tests", points: map.get("total_value")?.number({ min: 0 }) ?? 100, scoring: "sum", tests }];
   return generatedSubtasks(draft, generated.subtasks, tests);
 }
+
+/** What is missing of a test is generated, if its line of gen/GEN or the model solution can make it. */
+function testAt(
+  draft: Draft,
+  tree: PackageTree,
+  planned: PlannedTests,
+  index: number,
+  line: GenLine | undefined,
+): DraftTest {
+  const name = String(index).padStart(3, "0");
+  const [inputFile, answerFile] = [`input/input${index}.txt`, `output/output${index}.txt`];
+  const generated = (): Content => {
+    if (line === undefined || !planned.isPossible) return existing(tree, inputFile, GENERATE);
+    if ("copy" in line) return existing(tree, posix.normalize(line.copy));
+    const generator = generatorNamed(tree, "gen", "generator", "generatore");
+    if (generator === undefined)
+      return existing(tree, inputFile, ", and there is no gen/generator or gen/generatore to make it");
+    return planned.input(async () => await planned.run(generator, line.args));
+  };
+  const input = findFile(tree, inputFile) ?? generated();
+  const answered = (): Content => {
+    if (draft.communication !== undefined) return "";
+    return planned.isPossible && planned.solution !== undefined
+      ? planned.answer(name, input)
+      : existing(tree, answerFile, GENERATE);
+  };
+  return { name, input, answer: findFile(tree, answerFile) ?? answered() };
+}
+
+/** The file that a test copies, or the generator's arguments. */
+type GenLine = { readonly copy: string } | { readonly args: readonly string[] };
 
 interface GenSubtask {
   readonly points: number;
@@ -151,9 +223,9 @@ interface GenSubtask {
 }
 
 /** Every line is a test, and so is `#COPY:`. `#ST: POINTS` starts a subtask. */
-function parseGen(text: string): { count: number; subtasks: GenSubtask[] } {
+function parseGen(text: string): { lines: GenLine[]; subtasks: GenSubtask[] } {
   const subtasks: GenSubtask[] = [];
-  let count = 0;
+  const lines: GenLine[] = [];
   for (const [index, line] of text.split("\n").entries()) {
     const [, command, rest = ""] = /^\s*#\s*(ST|STNAME|STDEP|COPY):([^#]*)/.exec(line) ?? [];
     const words = rest.split(/\s+/).filter((word) => word !== "");
@@ -161,13 +233,19 @@ function parseGen(text: string): { count: number; subtasks: GenSubtask[] } {
     if (command === "ST") {
       const position = { file: GEN, line: index + 1 };
       if (!/^\d+(?:\.\d+)?$/.test(words[0] ?? "")) badValue('"#ST:" must be followed by the points', position);
-      if (last === undefined && count > 0) badValue("there are tests before the first subtask", position);
-      subtasks.push({ points: Number(words[0]), from: count, name: String(subtasks.length + 1), dependencies: [] });
+      if (last === undefined && lines.length > 0) badValue("there are tests before the first subtask", position);
+      subtasks.push({
+        points: Number(words[0]),
+        from: lines.length,
+        name: String(subtasks.length + 1),
+        dependencies: [],
+      });
     } else if (command === "STNAME" && last !== undefined) last.name = words[0] ?? last.name;
     else if (command === "STDEP") last?.dependencies.push(...words);
-    else if (command === "COPY" || /^\s*[^#\s]/.test(line)) count += 1;
+    else if (command === "COPY") lines.push({ copy: words[0] ?? "" });
+    else if (/^\s*[^#\s]/.test(line)) lines.push({ args: line.replace(/#.*/, "").trim().split(/\s+/) });
   }
-  return { count, subtasks };
+  return { lines, subtasks };
 }
 
 /** In task-maker, a subtask includes the tests of those that it depends on. */

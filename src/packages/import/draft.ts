@@ -1,6 +1,6 @@
 /** A problem that an importer has read from another judge's format, before it is written as a package. */
 import { type Language, languageOfFile } from "../../model/language.ts";
-import type { FileIo } from "../../model/problem.ts";
+import type { Communication, FileIo } from "../../model/problem.ts";
 import { type Pair, pairFiles } from "../../model/test-file-names.ts";
 import { SOURCE_BYTES_MAX, YAML_BYTES_MAX } from "../bounds.ts";
 import { type Fail, PackageError } from "../errors.ts";
@@ -72,6 +72,8 @@ export class Draft {
   /** Arguments of the default validator, which is used if there is no checker. */
   comparison: readonly string[] = EXACT;
   checker: Checker | undefined;
+  /** For a communication task. `source` is the path of its manager, whose files are among `files`. */
+  communication: (Communication & { readonly source: string }) | undefined;
   /** Samples that are judged. */
   readonly samples: DraftTest[] = [];
   /** Samples that the source shows but does not judge. `promoteExamples` turns the suitable ones into `samples`. */
@@ -135,6 +137,7 @@ export class Draft {
   addGraders(tree: PackageTree, folders: readonly string[], moduleName: string, stem = "grader"): void {
     const files = folders.flatMap((folder) => tree.list(folder)).filter(({ type }) => type === "file");
     const graders = files.filter(({ name }) => name.startsWith(`${stem}.`) && SOURCE.test(name));
+    const isStub = stem === "stub" && this.communication !== undefined;
     for (const { name, path } of graders) {
       const language = languageOfFile(name);
       if (language === undefined) {
@@ -143,13 +146,13 @@ export class Draft {
         continue;
       }
       // A Java class must keep its file's name, and only `grader.*` is started instead of the submission.
-      if (stem !== "grader" && (language === "java" || language === "kotlin")) {
+      if (stem !== "grader" && !isStub && (language === "java" || language === "kotlin")) {
         this.read.push({ tree, path });
         this.warn(`the grader "${path}" is left out: in this language, its name must be "grader"`);
         continue;
       }
       this.graderLanguages.add(language);
-      this.files.set(`include/${language}/${name.replace(stem, "grader")}`, { tree, path });
+      this.files.set(`include/${language}/${isStub ? name : name.replace(stem, "grader")}`, { tree, path });
       if (language !== "c" && language !== "cpp") this.submissionNames[language] = name.replace(stem, moduleName);
       else
         for (const header of files.filter((file) => HEADER.test(file.name)))

@@ -3,8 +3,8 @@ import { open, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { FORMAT_NAMES } from "../../model/problem-summary.ts";
 import { pairFiles } from "../../model/test-file-names.ts";
+import { exists } from "../tree.ts";
 import { testFilesIn } from "./test-folders.ts";
-import { exists } from "./write.ts";
 
 export type Format =
   | { readonly type: Exclude<keyof typeof FORMAT_NAMES, "fps"> }
@@ -49,7 +49,7 @@ async function markedFormatOf(folder: string): Promise<Format | undefined> {
   if (has("problem.xml") && !(await isFps(join(folder, "problem.xml")))) return { type: "polygon" };
   const foreign = UNSUPPORTED.find(([, ...files]) => has(...files));
   if (foreign !== undefined) return { type: "unsupported", name: foreign[0] };
-  if (has("task.yaml")) return { type: "cms" };
+  if (has("task.yaml") || (has("task.yaml.orig") && !has("task.toml"))) return { type: "cms" };
   if (["subtasks.json", "subtasks", "tests"].some((name) => has("problem.json", name))) return { type: "tps" };
   if (has("init.yml")) return { type: "dmoj" };
   return has("task.toml") ? { type: "unsupported", name: "task-maker before it has written task.yaml" } : undefined;

@@ -13,8 +13,8 @@ import { tmpdir } from "node:os";
 import { basename, join, resolve, sep } from "node:path";
 import { replaceFile } from "../../files/index.ts";
 import type { ImportedProblem } from "../polygon/index.ts";
+import { exists } from "../tree.ts";
 import { findProblems, type FoundProblem, ImportError, nothingImported, type SearchOptions } from "./search.ts";
-import { exists } from "./write.ts";
 
 export { listed } from "../leftovers.ts";
 export { Draft, type DraftTest } from "./draft.ts";

@@ -32,7 +32,7 @@ export async function checkPlausibility(draft: Draft, position: string): Promise
 
 async function checkAnswers(draft: Draft, position: string): Promise<void> {
   const tests = draft.allTests;
-  if (draft.checker !== undefined || tests.length === 0) return;
+  if (draft.checker !== undefined || draft.communication !== undefined || tests.length === 0) return;
   const blank: string[] = [];
   for (const { name, answer } of tests) if (await isBlank(answer)) blank.push(name);
   if (blank.length === tests.length)

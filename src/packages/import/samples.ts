@@ -71,7 +71,7 @@ interface Words {
 }
 
 function obstacleTo(sample: Words, tests: readonly Words[], draft: Draft): string | undefined {
-  if (draft.checker?.isInteractor === true) return "the problem is interactive";
+  if (draft.checker?.isInteractor === true || draft.communication !== undefined) return "the problem is interactive";
   const same = tests.filter(({ input }) => input === sample.input);
   if (same.some(({ answer }) => answer === sample.answer)) return undefined;
   if (draft.graderLanguages.size > 0) return "the judge's grader may expect another format";

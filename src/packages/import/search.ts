@@ -1,12 +1,13 @@
 /** Finds the problems in a folder, zip or FPS file, in any mixture, and converts those that are in another format. */
-import { mkdtemp, readdir, readFile, stat } from "node:fs/promises";
+import { cp, mkdtemp, readdir, readFile, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, parse } from "node:path";
 import type { FileAccount, ImportSummary } from "../../model/problem-summary.ts";
 import { isZipFile, unpackPackageZip, ZipError } from "../archive/index.ts";
 import { formatWarning, PackageError } from "../errors.ts";
+import { generateTests, Generation, type GenerationOptions } from "../generate/index.ts";
 import { readPackage } from "../package.ts";
 import { importPolygon, PolygonError } from "../polygon/index.ts";
-import { scanPackage } from "../tree.ts";
+import { exists, scanPackage } from "../tree.ts";
 import { accountForFiles, isIrrelevant } from "../leftovers.ts";
 import { usedBy } from "./accounting.ts";
 import { CMS_FILES, readCms } from "./cms.ts";
@@ -14,6 +15,7 @@ import { DMOJ_FILES, readDmoj } from "./dmoj.ts";
 import { Draft, pathOf } from "./draft.ts";
 import { type Format, formatOf, isFps, unsupportedFormat } from "./formats.ts";
 import { readFps } from "./fps.ts";
+import { PlannedTests } from "./generated.ts";
 import { HYDRO_FILES, readHydro } from "./hydro.ts";
 import { ATTACHMENTS, PLAIN_FILES, readPlain } from "./plain.ts";
 import { checkPlausibility } from "./plausibility.ts";
@@ -55,6 +57,8 @@ export interface Found {
 export interface SearchOptions {
   /** Names of unknown keys and files that are only reported, although they could change verdicts. */
   readonly ignore?: readonly string[];
+  /** Without it, a source that has generators instead of tests is left out. */
+  readonly generation?: GenerationOptions;
 }
 
 /** A folder or file of the source. */
@@ -83,11 +87,11 @@ export async function findProblems(
   source: string,
   work: string,
   name = basename(source),
-  { ignore = [] }: SearchOptions = {},
+  { ignore = [], generation }: SearchOptions = {},
 ): Promise<Found> {
   const info = await stat(source).catch(() => undefined);
   if (info === undefined) throw new ImportError("DIKAST_PACKAGE_MISSING", `${source} does not exist`);
-  const search = new Search(work, ignore);
+  const search = new Search(await realpath(work), ignore, generation);
   const place = { path: source, shown: info.isDirectory() ? "" : basename(source), depth: 0 };
   await (info.isDirectory() ? search.folder(place, name) : search.file(place));
   if (search.problems.length > 0) return search;
@@ -115,8 +119,10 @@ class Search implements Found {
   contest: string | undefined;
   readonly #work: string;
   readonly #ignored: readonly string[];
+  readonly #generation: GenerationOptions | undefined;
 
-  constructor(work: string, ignored: readonly string[]) {
+  constructor(work: string, ignored: readonly string[], generation: GenerationOptions | undefined) {
+    this.#generation = generation;
     this.#work = work;
     this.#ignored = ignored;
   }
@@ -200,8 +206,9 @@ class Search implements Found {
     const origin = { format: format.type, source: shown || name };
     if (format.type === "package") return await this.#package({ ...origin, directory: path, id }, name);
     const parent = await this.#newFolder();
+    const generation = this.#generation && new Generation(this.#generation);
     if (format.type === "polygon") {
-      const { checker, ...converted } = await importPolygon(path, parent);
+      const { checker, ...converted } = await importPolygon(path, parent, generation);
       return this.#add({
         ...converted,
         ...origin,
@@ -211,20 +218,34 @@ class Search implements Found {
     const { read, files: rules } = READERS[format.type];
     const tree = await scanPackage(path);
     const draft = new Draft(id, this.#ignored);
-    await read(draft, tree, parent);
+    const planned = new PlannedTests(tree, parent, generation);
+    await read(draft, tree, parent, planned);
     if (id !== name) draft.name ??= name.normalize("NFC");
     // Names in other scripts leave nothing for a short name.
     if (draft.id === "problem" && id !== name) draft.id = `problem-${this.problems.length + 1}`;
     const danger = (file: string): string | undefined =>
       this.#ignored.includes(basename(file)) ? undefined : rules.danger?.(file);
     const files = accountForFiles(tree, usedBy(draft, tree), { ...rules, danger }, (message) => draft.warn(message));
+    await planned.generate(draft);
     await this.#write(draft, parent, { ...origin, files }, name);
   }
 
   /** A package is copied whole, even if it cannot be read, because it can be repaired where it is. */
-  async #package(problem: Omit<FoundProblem, "warnings" | "summary">, name: string): Promise<void> {
+  async #package(found: Omit<FoundProblem, "warnings" | "summary">, name: string): Promise<void> {
+    let problem = found;
     const warnings =
       problem.id === name ? [] : [`"${name}" was renamed, because short names contain only letters, digits, - _ and .`];
+    if (this.#generation !== undefined && (await exists(join(found.directory, "generators", "generators.yaml")))) {
+      // The source is not changed, so the tests are generated in a copy.
+      problem = { ...found, directory: join(await this.#newFolder(), found.id) };
+      await cp(found.directory, problem.directory, { recursive: true, verbatimSymlinks: true });
+      await generateTests(problem.directory, this.#generation, (warning) =>
+        warnings.push(formatWarning(warning)),
+      ).catch((error: unknown) => {
+        if (!(error instanceof PackageError)) throw error;
+        warnings.push(`the tests could not be generated: ${error.message}`);
+      });
+    }
     const read = await readPackage(problem.directory).catch((error: unknown) => {
       if (!(error instanceof PackageError)) throw error;
       warnings.push(`the package cannot be used yet: ${error.message}`);
@@ -242,7 +263,8 @@ class Search implements Found {
     await checkPlausibility(draft, position);
     await promoteExamples(draft);
     const written = await writeDraft(draft, parent);
-    const checker = draft.checker && (draft.checker.description ?? pathOf(draft.checker.source));
+    const checker =
+      draft.communication?.source ?? (draft.checker && (draft.checker.description ?? pathOf(draft.checker.source)));
     this.#add({ ...written, ...origin, summary: summaryOf(await readPackage(written.directory), checker) });
   }
 

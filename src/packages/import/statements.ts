@@ -25,8 +25,13 @@ export async function addStatements(draft: Draft, tree: PackageTree, primary = "
     draft.files.set(to, content);
     if (to.endsWith(".pdf")) continue;
     const folder = from.split("/").slice(0, -1).join("/");
-    draft.addFolder(tree, folder, "statement", (path) => IMAGE.test(path) || (folder !== "" && isIncluded(path)));
     const bytes = await bytesOf(content);
+    const isFigure = (path: string): boolean => IMAGE.test(path) || (folder !== "" && isIncluded(path));
+    // The tasks of a repository link to shared logos, which cannot be imported and which no statement needs.
+    const unused = new Set<string>();
+    for (const { name, path } of tree.below(folder).filter((entry) => isFigure(entry.path)))
+      if (!bytes.includes(name.replace(/\.\w+$/, ""))) await tree.fileToImport(path).catch(() => unused.add(path));
+    draft.addFolder(tree, folder, "statement", (path) => isFigure(path) && !unused.has(path));
     const decoded = bytes.length > STATEMENT_BYTES_MAX ? undefined : decodeText(bytes);
     // `contest check` explains a statement that cannot be read.
     if (decoded?.type !== "text") continue;

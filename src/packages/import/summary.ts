@@ -47,6 +47,7 @@ function withoutSecret(id: string): string {
 
 function checkerOf(problem: Problem, source: string | undefined): ProblemSummary["checker"] {
   const { type } = problem.validator;
+  if (problem.communication !== undefined) return { type: "manager", source: source ?? null };
   if (type !== "default") return { type: type === "interactive" ? "interactor" : "checker", source: source ?? null };
   const args = testsOf(problem.root).at(-1)?.validatorArgs ?? [];
   const at = args.findIndex((word) => /^float_\w*tolerance$/.test(word));

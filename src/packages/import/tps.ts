@@ -1,14 +1,15 @@
 /**
- * Tasks of TPS, the IOI's preparation system: its working folder after `tps gen`, or what `tps export` wrote for CMS.
+ * Tasks of TPS, the IOI's preparation system: its working folder, or what `tps export` wrote for CMS.
  */
 import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
+import { INSTANCES_MAX } from "../../model/problem.ts";
 import { unpackZip, ZipError } from "../archive/index.ts";
 import { PACKAGE_FILES_MAX, SOURCE_BYTES_MAX } from "../bounds.ts";
 import { secondsToMs } from "../limits.ts";
 import { words } from "../scoring.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
-import { parseYamlValue, type YamlMap } from "../yaml.ts";
+import { parseYamlValue, type YamlMap, type YamlValue } from "../yaml.ts";
 import type { FileRules } from "../leftovers.ts";
 import { checkKeys, isJudgingProgram, type KeyTable } from "./accounting.ts";
 import { checkGroupType, CMS_CONTEST_KEYS } from "./cms.ts";
@@ -17,12 +18,16 @@ import {
   type Draft,
   type DraftTest,
   existing,
+  findFile,
   SOURCE,
   type Subtask,
   testsBelow,
   unsupported,
 } from "./draft.ts";
+import type { PlannedTests } from "./generated.ts";
+import { setManager, stubsOpenPipes } from "./manager.ts";
 import { addStatements } from "./statements.ts";
+import { hasGenerators, plannedSubtasks } from "./tps-generators.ts";
 
 const FILE = "problem.json";
 const GENERATE = '; run "tps gen" first';
@@ -40,6 +45,7 @@ const FOLDERS = new Map(
     time_limit_and_runtime_error: "brute_force",
     incorrect: "rejected",
     failed: "rejected",
+    protocol_violation: "rejected",
   }),
 );
 const KEYS: KeyTable = {
@@ -66,12 +72,15 @@ export const TPS_FILES: FileRules = {
 };
 
 /** `work` is a temporary folder for unpacked attachments. */
-export async function readTps(draft: Draft, tree: PackageTree, work: string): Promise<void> {
+export async function readTps(draft: Draft, tree: PackageTree, work: string, planned: PlannedTests): Promise<void> {
   const map = await draft.readSettings(tree, FILE);
   const type = map.get("type", "task_type")?.string() ?? "Batch";
   draft.isOutputOnly = /^output[_-]?only$/i.test(type);
-  if (type.toLowerCase() !== "batch" && !draft.isOutputOnly) unsupported(`${type} tasks are not supported`, FILE);
-  if (map.get("has_manager")?.boolean() === true) unsupported("tasks with a manager are not supported", FILE);
+  const isManaged = type.toLowerCase() === "communication";
+  if (type.toLowerCase() !== "batch" && !isManaged && !draft.isOutputOnly)
+    unsupported(`${type} tasks are not supported`, FILE);
+  if (!isManaged && map.get("has_manager")?.boolean() === true)
+    unsupported("only Communication tasks can have a manager", FILE);
   checkKeys(draft, map, KEYS);
   const isExport = !tree.has("subtasks.json");
   draft.name = map.get("title", "name")?.name();
@@ -81,17 +90,20 @@ export async function readTps(draft: Draft, tree: PackageTree, work: string): Pr
   const seconds = limit("time_limit")?.amount("seconds", { above: 0 });
   draft.timeMs = seconds && secondsToMs(seconds);
   readMemory(draft, limit("memory_limit")?.number({ above: 0 }), isExport);
-  draft.subtasks = isExport ? await exportedSubtasks(draft, tree) : await mappedSubtasks(draft, tree);
-  await readPrograms(draft, tree, map, map.get(isExport ? "code" : "name")?.string() ?? draft.id);
+  const moduleName = map.get(isExport ? "code" : "name")?.string() ?? draft.id;
+  await (isManaged ? readCommunication : readPrograms)(draft, tree, map, moduleName);
+  draft.subtasks = isExport ? await exportedSubtasks(draft, tree) : await listedSubtasks(draft, tree, planned);
   const scoreType = map.get("score_type");
   if (scoreType !== undefined) checkGroupType(draft, scoreType);
   for (const folder of ["public", "attachments"]) draft.addFolder(tree, folder, "attachments");
-  // With a grader, the tests may contain a secret that only the grader knows, so they are not shown.
-  if (draft.graderLanguages.size === 0)
+  // With a grader, the tests may contain a secret that only the grader knows, so they are not shown. A
+  // manager's input is never shown.
+  if (draft.graderLanguages.size === 0 || isManaged)
     draft.samples.push(...(draft.subtasks.find(({ name }) => /(?:sample|example)s?$/i.test(name))?.tests ?? []));
-  if (draft.samples.length === 0) draft.examples.push(...(await publicExamples(tree, work)));
+  if (draft.samples.length === 0 || isManaged) draft.examples.push(...(await publicExamples(tree, work)));
   await addStatements(draft, tree);
-  if (tree.has("solutions.json")) addListedSolutions(draft, tree, await draft.readSettings(tree, "solutions.json"));
+  if (tree.has("solutions.json"))
+    addListedSolutions(draft, tree, planned, await draft.readSettings(tree, "solutions.json"));
   else addExportedSolutions(draft, tree);
   if (tree.hasDirectory("validator")) draft.warn("the input validators are not imported");
 }
@@ -111,17 +123,60 @@ function readMemory(draft: Draft, memory: number | undefined, isExport: boolean)
 async function readPrograms(draft: Draft, tree: PackageTree, map: YamlMap, moduleName: string): Promise<void> {
   const { compilation, input, output, evaluation } = batchParameters(draft, map);
   draft.fileIo = { ...(input ? { input } : {}), ...(output ? { output } : {}) };
-  const wantsChecker = map.get("has_checker")?.boolean() ?? (evaluation ? evaluation === "comparator" : undefined);
+  await readChecker(draft, tree, map, evaluation ? evaluation === "comparator" : undefined);
+  const wantsGrader = map.get("has_grader")?.boolean() ?? (compilation ? compilation === "grader" : undefined);
+  if (wantsGrader !== false) draft.addGraders(tree, graderFolders(tree), moduleName, map.get("grader_name")?.string());
+  if (wantsGrader === true && draft.graderLanguages.size === 0)
+    unsupported("says that the task has a grader, but there is none", FILE);
+}
+
+function graderFolders(tree: PackageTree): string[] {
+  return ["graders", "grader", ...tree.list("grader").map(({ path }) => path)];
+}
+
+async function readChecker(
+  draft: Draft,
+  tree: PackageTree,
+  map: YamlMap,
+  isWanted: boolean | undefined,
+): Promise<void> {
+  const wantsChecker = map.get("has_checker")?.boolean() ?? isWanted;
   const sources = tree.list("checker").filter(({ name }) => SOURCE.test(name) || name === "checker");
   const checker = ["checker/checker.cpp", "checker/checker.py"].find((path) => tree.has(path)) ?? sources.at(-1)?.path;
   if ((wantsChecker ?? checker !== undefined) && map.get("ignore_checker")?.boolean() !== true)
     await draft.setChecker(tree, checker ?? "checker/checker.cpp", "cms");
   draft.testlibOrigin = "TPS (github.com/ioi-2017/tps), whose version differs from the original,";
-  const wantsGrader = map.get("has_grader")?.boolean() ?? (compilation ? compilation === "grader" : undefined);
-  const folders = ["graders", "grader", ...tree.list("grader").map(({ path }) => path)];
-  if (wantsGrader !== false) draft.addGraders(tree, folders, moduleName, map.get("grader_name")?.string());
-  if (wantsGrader === true && draft.graderLanguages.size === 0)
-    unsupported("says that the task has a grader, but there is none", FILE);
+}
+
+/** If the task also has a checker, that judges what the manager prints. */
+async function readCommunication(draft: Draft, tree: PackageTree, map: YamlMap, moduleName: string): Promise<void> {
+  const value = parametersOf(map);
+  const known = ["num_processes", "compilation", "user_io"].map((key) => `task_type_parameters_Communication_${key}`);
+  if (value?.isMap === true) checkKeys(draft, value.map(), { known });
+  const [processes, compilation, userIo] =
+    value?.isList === true ? value.list() : known.map((key) => value?.map().get(key));
+  const instances = (map.get("num_processes") ?? processes)?.integer({ min: 1, max: INSTANCES_MAX }) ?? 1;
+  const files = graderFolders(tree)
+    .flatMap((folder) => tree.list(folder))
+    .filter(({ name }) => SOURCE.test(name));
+  const manager =
+    files.find(({ name }) => name.startsWith("manager.")) ??
+    unsupported("is a Communication task, but the manager's source is missing", FILE);
+  await setManager(draft, tree, manager.path, { instances, io: "standard" });
+  const stem =
+    map.get("grader_name")?.string() ?? (files.some(({ name }) => name.startsWith("stub.")) ? "stub" : "grader");
+  if (map.get("has_grader")?.boolean() ?? compilation?.string() !== "alone")
+    draft.addGraders(tree, graderFolders(tree), moduleName, stem);
+  const stated = (map.get("user_io") ?? userIo)?.oneOf(["std_io", "fifo_io"]);
+  if (stated === undefined ? await stubsOpenPipes(draft) : stated === "fifo_io")
+    draft.communication = { instances, io: "pipes", source: manager.path };
+  await readChecker(draft, tree, map, undefined);
+}
+
+function parametersOf(map: YamlMap): YamlValue | undefined {
+  const written = map.get("task_type_parameters", "task_type_params", "type_params");
+  const value = written?.isString === true ? parseYamlValue(written.string(), FILE, badValue) : written;
+  return value?.isNull === true ? undefined : value;
 }
 
 /** The parameters of CMS's task type: a list, or a map that may be written as a JSON string. */
@@ -129,9 +184,8 @@ function batchParameters(
   draft: Draft,
   map: YamlMap,
 ): Partial<Record<"compilation" | "input" | "output" | "evaluation", string | undefined>> {
-  const written = map.get("task_type_parameters", "task_type_params", "type_params");
-  const value = written?.isString === true ? parseYamlValue(written.string(), FILE, badValue) : written;
-  if (value === undefined || value.isNull) return {};
+  const value = parametersOf(map);
+  if (value === undefined) return {};
   if (draft.isOutputOnly)
     return {
       evaluation: (value.isList
@@ -152,11 +206,18 @@ function batchParameters(
   return { compilation, input, output, evaluation };
 }
 
-function testNamed(tree: PackageTree, name: string): DraftTest {
+/** A manager without a checker needs no answers. */
+function needsAnswers({ communication, checker }: Draft): boolean {
+  return communication === undefined || checker !== undefined;
+}
+
+function testNamed(draft: Draft, tree: PackageTree, name: string): DraftTest {
   return {
     name,
     input: existing(tree, `tests/${name}.in`, GENERATE),
-    answer: existing(tree, `tests/${name}.out`, GENERATE),
+    answer: needsAnswers(draft)
+      ? existing(tree, `tests/${name}.out`, GENERATE)
+      : (findFile(tree, `tests/${name}.out`) ?? ""),
   };
 }
 
@@ -166,20 +227,30 @@ function scoreOf(draft: Draft, subtask: YamlMap): number {
 }
 
 /** `tests/mapping` has a line `SUBTASK TEST` for every test of every subtask. */
-async function mappedSubtasks(draft: Draft, tree: PackageTree): Promise<Subtask[]> {
+async function mappedTests(draft: Draft, tree: PackageTree): Promise<ReadonlyMap<string, readonly DraftTest[]>> {
   existing(tree, "tests/mapping", GENERATE);
   const lines = (await draft.readText(tree, "tests/mapping", SOURCE_BYTES_MAX)).split("\n", PACKAGE_FILES_MAX);
   const mapping = Map.groupBy(
-    lines.map((line) => line.trim().split(/\s+/)),
+    lines.filter((line) => line.trim() !== "").map((line) => line.trim().split(/\s+/)),
     ([subtask = ""]) => subtask,
   );
+  return new Map([...mapping].map(([name, rows]) => [name, rows.map(([, test = ""]) => testNamed(draft, tree, test))]));
+}
+
+async function listedSubtasks(draft: Draft, tree: PackageTree, planned: PlannedTests): Promise<Subtask[]> {
+  const generates = planned.isPossible && hasGenerators(tree) && !tree.has("tests/mapping");
+  const mapping = generates
+    ? await plannedSubtasks(draft, tree, planned, (name, input) =>
+        needsAnswers(draft) ? planned.answer(name, input) : "",
+      )
+    : await mappedTests(draft, tree);
   const map = await draft.readSettings(tree, "subtasks.json");
   checkKeys(draft, map, { known: ["subtasks", "global_validators", "subtask_sensitive_validators"] });
   const listed = map.get("subtasks")?.map().entries() ?? [];
-  const stray = [...mapping.keys()].find((name) => name !== "" && !listed.some((entry) => entry.name === name));
+  const stray = [...mapping.keys()].find((name) => !listed.some((entry) => entry.name === name));
   if (stray !== undefined)
-    badValue(`names the subtask "${stray}", which is not in subtasks.json; run "tps gen" again`, {
-      file: "tests/mapping",
+    badValue(`names the subtask "${stray}", which is not in subtasks.json${generates ? "" : '; run "tps gen" again'}`, {
+      file: generates ? "gen/data" : "tests/mapping",
     });
   const indexOf = (entry: (typeof listed)[number]): number => entry.value.map().get("index")?.number() ?? 0;
   return listed
@@ -188,7 +259,7 @@ async function mappedSubtasks(draft: Draft, tree: PackageTree): Promise<Subtask[
       name,
       points: scoreOf(draft, value.map()),
       scoring: "min",
-      tests: (mapping.get(name) ?? []).map(([, test = ""]) => testNamed(tree, test)),
+      tests: mapping.get(name) ?? [],
     }));
 }
 
@@ -197,7 +268,7 @@ async function exportedSubtasks(draft: Draft, tree: PackageTree): Promise<Subtas
   const subtasks: Subtask[] = [];
   for (const { name, path } of tree.below("subtasks")) {
     const map = await draft.readSettings(tree, path);
-    const tests = (map.get("testcases")?.strings() ?? []).map((test) => testNamed(tree, test));
+    const tests = (map.get("testcases")?.strings() ?? []).map((test) => testNamed(draft, tree, test));
     const points = scoreOf(draft, map);
     subtasks.push({ name: name.replace(/^\d+-/, "").replace(/\.json$/, ""), points, scoring: "min", tests });
   }
@@ -206,7 +277,7 @@ async function exportedSubtasks(draft: Draft, tree: PackageTree): Promise<Subtas
     unsupported("has subtasks in the format of UOJ, which is not supported", "tests/problem.conf");
   const tests = tree
     .list("tests")
-    .flatMap(({ name }) => (name.endsWith(".in") ? testNamed(tree, name.slice(0, -3)) : []));
+    .flatMap(({ name }) => (name.endsWith(".in") ? testNamed(draft, tree, name.slice(0, -3)) : []));
   return [{ name: "tests", points: 100, scoring: "sum", tests }];
 }
 
@@ -226,7 +297,7 @@ async function publicExamples(tree: PackageTree, work: string): Promise<DraftTes
   return testsBelow(await scanPackage(folder), "");
 }
 
-function addListedSolutions(draft: Draft, tree: PackageTree, solutions: YamlMap): void {
+function addListedSolutions(draft: Draft, tree: PackageTree, planned: PlannedTests, solutions: YamlMap): void {
   for (const { name, value } of solutions.entries()) {
     const path = `solution/${name}`;
     if (!tree.has(path)) {
@@ -234,6 +305,7 @@ function addListedSolutions(draft: Draft, tree: PackageTree, solutions: YamlMap)
       continue;
     }
     const verdict = value.map().get("verdict")?.string() ?? "";
+    if (verdict === "model_solution") planned.solution = path;
     const exceptions = value.map().get("except")?.map().entries() ?? [];
     // A solution that fails in different ways in different subtasks is only known to fail.
     const isUniform = exceptions.every((each) => each.value.string() === "correct");

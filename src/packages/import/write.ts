@@ -1,6 +1,6 @@
 /** Writes a draft as a package in the 2025-09 format. */
 import { randomUUID } from "node:crypto";
-import { mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { stringify } from "yaml";
 import { replaceFile } from "../../files/index.ts";
@@ -77,9 +77,11 @@ class Writer {
     if (count === 0 || count > TESTS_MAX)
       badValue(count === 0 ? "has no tests" : `has more than ${TESTS_MAX} tests`, { file: draft.id });
     for (const [path, content] of draft.files) await this.#put(path, await bytesOf(content));
-    const givesParts = checker !== undefined && (await this.#checker(checker));
+    const givesParts = checker === undefined ? draft.communication !== undefined : await this.#checker(checker);
     const comparison =
-      checker === undefined && draft.comparison.length > 0 ? { output_validator_args: draft.comparison } : {};
+      checker === undefined && draft.communication === undefined && draft.comparison.length > 0
+        ? { output_validator_args: draft.comparison }
+        : {};
     await this.#tests("data/sample", samples, "");
     await this.#tests("data/sample", examples, ".statement");
     await this.#tests("data/secret", tests, "");
@@ -100,16 +102,19 @@ class Writer {
     const type = this.#draft.subtasks.length > 0 ? "scoring" : "pass-fail";
     const needed = Math.ceil((2 * this.#largestAnswer) / MIB);
     const output = this.#draft.outputMiB ?? (needed > OUTPUT_MIB_DEFAULT ? needed : undefined);
-    const { graderLanguages } = this.#draft;
+    const { graderLanguages, communication } = this.#draft;
+    const talks =
+      communication === undefined ? (checker?.isInteractor === true ? "interactive" : undefined) : "communication";
+    const kind = this.#draft.isOutputOnly ? "submit-answer" : talks;
     return {
       problem_format_version: "2025-09",
       uuid: randomUUID(),
-      type:
-        checker?.isInteractor === true
-          ? [type, "interactive"]
-          : this.#draft.isOutputOnly
-            ? [type, "submit-answer"]
-            : type,
+      type: kind === undefined ? type : [type, kind],
+      communication: communication && {
+        instances: communication.instances,
+        io: communication.io,
+        concurrent: communication.isSequential && false,
+      },
       name: name ?? id,
       source,
       keywords: keywords.length === 0 ? undefined : keywords,
@@ -186,7 +191,7 @@ class Writer {
         max_score: points,
         score_aggregation: isAllOrNothing ? "pass-fail" : subtask.scoring,
         require_pass: required.size === 0 ? undefined : [...required],
-        output_validator_args: givesParts ? [String(perTest)] : undefined,
+        output_validator_args: givesParts && this.#draft.checker !== undefined ? [String(perTest)] : undefined,
       });
       await this.#tests(
         `data/${folder}`,
@@ -267,8 +272,4 @@ function numbered(index: number, count: number, name: string): string {
     .slice(0, 40)
     .replaceAll(/^-|-$/g, "");
   return plain === "" || Number(plain) === index + 1 ? number : `${number}-${plain}`;
-}
-
-export async function exists(path: string): Promise<boolean> {
-  return (await stat(path).catch(() => undefined)) !== undefined;
 }

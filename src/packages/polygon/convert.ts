@@ -9,11 +9,13 @@ import { languageNamed, languageOfFile } from "../../model/language.ts";
 import { SHORT_NAME } from "../../model/messages/manifest.ts";
 import type { FileAccount } from "../../model/problem-summary.ts";
 import { SOURCE_BYTES_MAX } from "../bounds.ts";
+import type { Generation } from "../generate/runs.ts";
 import { accountForFiles } from "../leftovers.ts";
 import { timeLimitKeys } from "../limits.ts";
 import { validatePath } from "../paths.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
 import { PolygonError } from "./errors.ts";
+import { generateAnswers, PolygonGenerators } from "./generators.ts";
 import { type ProgramTraits, testLayout, type TestLayout } from "./groups.ts";
 import { withExplicitReturn } from "./implicit-return.ts";
 import { filledPattern, type PolygonProblem, type PolygonSource, readProblemXml } from "./problem-xml.ts";
@@ -58,6 +60,8 @@ const ASKS_GROUP = /\b(?:checker|validator)\s*\.\s*group\b|\bgetGroup\s*\(|\b__t
 /** Sources of statements and generators, scripts, and copies. problem.xml names every file that a judge uses. */
 const IRRELEVANT =
   /^(?:statements|statement-sections|files|scripts|stresses)\/|^(?:doall|wipe|check|interactor)\.\w+$|^tags$|\.(?:desc|jar)$/;
+/** Both runs' inputs are files of the validator. */
+const BETWEEN_RUNS_MIB = 128;
 /** Enough to see how lines end. */
 const HEAD_BYTES = 64 * 1024;
 
@@ -68,6 +72,7 @@ const HEAD_BYTES = 64 * 1024;
 export async function importPolygon(
   source: string,
   parent: string,
+  generation?: Generation,
 ): Promise<ImportedProblem & { readonly checker: string | undefined }> {
   const tree = await scanPackage(source);
   if (!tree.has("problem.xml")) {
@@ -88,7 +93,7 @@ export async function importPolygon(
       { file: directory },
     );
   const partial = join(parent, `.${randomUUID()}.partial`);
-  const conversion = new Conversion(tree, problem, partial);
+  const conversion = new Conversion(tree, problem, partial, generation);
   try {
     await conversion.run();
     await replaceFile(partial, directory);
@@ -118,9 +123,13 @@ class Conversion {
   readonly #out: string;
   readonly warnings: string[] = [];
   readonly #used = new Set(["problem.xml"]);
+  readonly #generation: Generation | undefined;
+  /** The main solution's path in the new package. */
+  #model: string | undefined;
   submissions = 0;
 
-  constructor(tree: PackageTree, problem: PolygonProblem, out: string) {
+  constructor(tree: PackageTree, problem: PolygonProblem, out: string, generation: Generation | undefined) {
+    this.#generation = generation;
     this.#tree = tree;
     this.#problem = problem;
     this.#out = out;
@@ -136,11 +145,12 @@ class Conversion {
       if (typeof content === "string") await this.#write(path, content);
       else await this.#copy(content.copyOf, path);
     }
-    await this.#tests(layout);
-    await this.#shownSamples(layout);
+    const unanswered = await this.#tests(layout);
     await this.#outputValidator();
     await this.#inputValidators();
     await this.#solutions();
+    if (this.#generation !== undefined) await generateAnswers(this.#generation, this.#out, this.#model, unanswered);
+    await this.#shownSamples(layout);
   }
 
   account(): FileAccount {
@@ -154,7 +164,14 @@ class Conversion {
       const code = languageCode(language);
       return code === undefined ? [] : [[code, name] as const];
     });
-    const kind = scoring ? "scoring" : "pass-fail";
+    const runsTwice = this.#problem.secondRun !== undefined;
+    const types = [
+      scoring ? "scoring" : "pass-fail",
+      ...(interactor ? ["interactive"] : []),
+      ...(runsTwice ? ["multi-pass"] : []),
+    ];
+    if (runsTwice && interactor === undefined)
+      this.#warn("the solution runs twice without an interactor, so its first output is taken as its second input");
     const hasPyPy = this.#problem.solutions.some(({ type }) => /pypy/i.test(type));
     if (hasPyPy)
       this.#warn(
@@ -164,12 +181,16 @@ class Conversion {
       problem_format_version: "2025-09",
       // The same problem gets the same UUID in every import.
       uuid: uuidOf(url ?? shortName),
-      type: interactor === undefined ? kind : [kind, "interactive"],
+      type: types.length === 1 ? types[0] : types,
       name: named.length > 0 ? Object.fromEntries(named) : { en: shortName },
       license: "unknown",
       ...(url === undefined ? {} : { source: { name: "Polygon", url } }),
       ...(tags.length > 0 ? { keywords: tags } : {}),
-      limits: { ...timeLimitKeys(timeMs), memory: Math.max(1, Math.round(memoryBytes / 2 ** 20)) },
+      limits: {
+        ...timeLimitKeys(timeMs),
+        memory: Math.max(1, Math.round(memoryBytes / 2 ** 20)),
+        ...(runsTwice ? { validation_output: BETWEEN_RUNS_MIB } : {}),
+      },
       ...(hasPyPy ? { time_factors: { python3: PYPY_FACTOR } } : {}),
       ...(inputFile === "" ? {} : { input_file: inputFile }),
       ...(outputFile === "" ? {} : { output_file: outputFile }),
@@ -214,8 +235,12 @@ class Conversion {
     }
   }
 
-  async #tests(layout: TestLayout): Promise<void> {
+  /** Returns the tests that still need an answer, as paths without an extension. */
+  async #tests(layout: TestLayout): Promise<string[]> {
     const { inputPattern, answerPattern } = this.#problem;
+    const generation = this.#generation;
+    const missing: TestLayout["places"][number][] = [];
+    const unanswered: string[] = [];
     let converted = 0;
     for (const { test, stem } of layout.places) {
       const input = filledPattern(inputPattern, test.number);
@@ -224,25 +249,39 @@ class Conversion {
         [input, "in"],
         [answer, "ans"],
       ] as const) {
-        if (from === undefined || !this.#tree.has(from))
+        if (from !== undefined && this.#tree.has(from)) {
+          if (await this.#copyTest(from, `data/${stem}.${ending}`)) converted += 1;
+        } else if (generation !== undefined && ending === "ans") unanswered.push(`data/${stem}`);
+        else if (generation !== undefined && test.command !== undefined) missing.push({ test, stem });
+        else
           throw new PolygonError(
             "DIKAST_POLYGON_NO_TESTS",
             `test ${test.number} is not in the package: ${FULL_PACKAGE}`,
             { file: from ?? "problem.xml" },
           );
-        if (await this.#copyTest(from, `data/${stem}.${ending}`)) converted += 1;
       }
+    }
+    if (generation !== undefined) {
+      const generators = new PolygonGenerators(generation, this.#tree, this.#problem);
+      await generation.each(`the inputs of ${this.#problem.shortName}`, missing, async ({ test, stem }) => {
+        await writeFile(await this.#target(`data/${stem}.in`), await generators.inputOf(test));
+      });
     }
     if (layout.places.length === 0)
       throw new PolygonError("DIKAST_POLYGON_NO_TESTS", "has no tests", { file: "problem.xml" });
     if (converted > 0) this.#warn(`${converted} test files had Windows line endings, which were converted`);
     for (const [path, text] of layout.settings) await this.#write(`data/${path}`, text);
+    return unanswered;
   }
 
   async #outputValidator(): Promise<void> {
-    const { checker, interactor } = this.#problem;
+    const { checker, interactor, secondRun } = this.#problem;
+    if (secondRun !== undefined && checker === undefined)
+      throw new PolygonError("DIKAST_POLYGON_BAD_VALUE", "runs the solution twice, but has no checker", {
+        file: "problem.xml",
+      });
     // Compares tokens, as the default validator does: no program to run.
-    if (interactor === undefined && checker?.name === "std::wcmp.cpp") {
+    if (interactor === undefined && secondRun === undefined && checker?.name === "std::wcmp.cpp") {
       const folders = this.#problem.tests.some((test) => test.sample) ? ["sample", "secret"] : ["secret"];
       for (const folder of folders)
         await this.#write(`data/${folder}/test_group.yaml`, undefined, { output_validator_args: ["case_sensitive"] });
@@ -269,7 +308,7 @@ class Conversion {
         ? { type: "interactor", interactor: interactorFile, checker: checkerFile }
         : { type: "checker", checker: checkerFile ?? "" };
     const { testlib, sources } = await this.#headers("output_validator", [checker?.path, interactor?.path]);
-    await this.#write("output_validator/main.cpp", testlibAdapter(program, testlib, sources));
+    await this.#write("output_validator/main.cpp", testlibAdapter(program, testlib, sources, secondRun));
   }
 
   async #traits(): Promise<ProgramTraits> {
@@ -367,6 +406,7 @@ class Conversion {
       taken.add(to);
       await this.#copy(path, to);
       this.submissions += 1;
+      if (tag === "main") this.#model = to;
       if (place.tag === undefined) continue;
       const text = await readFile(join(this.#out, to), "utf8");
       const comment = languageOfFile(path) === "python3" ? "#" : "//";

@@ -11,6 +11,10 @@ export interface PolygonTest {
   readonly sample: boolean;
   readonly points: number | undefined;
   readonly group: string | undefined;
+  /** The command line that generates it. */
+  readonly command: string | undefined;
+  /** The file that has the test, if the generator writes several. */
+  readonly fromFile: string | undefined;
 }
 
 export interface PolygonGroup {
@@ -40,6 +44,10 @@ export interface PolygonProblem {
   readonly statements: readonly { readonly language: string; readonly path: string; readonly type: string }[];
   readonly checker: (PolygonSource & { readonly name: string | undefined }) | undefined;
   readonly interactor: PolygonSource | undefined;
+  /** A run-twice problem's second run gets what the first one leads to. It may talk to the interactor again. */
+  readonly secondRun: "plain" | "interactive" | undefined;
+  /** The paths of the sources of generators and other programs. */
+  readonly executables: readonly string[];
   readonly validators: readonly PolygonSource[];
   readonly solutions: readonly (PolygonSource & { readonly tag: string })[];
   readonly resources: readonly string[];
@@ -65,7 +73,6 @@ export function readProblemXml(text: string): PolygonProblem {
   const judging = child(root, "judging");
   const testset = chosenTestset(judging) ?? fail('has no "testset"', root);
   const named = (key: string): string | undefined => judging?.attributes[key];
-  if (Number(named("run-count") ?? "1") > 1) fail("runs the solution twice, which is not supported", judging ?? root);
   return {
     shortName: root.attributes["short-name"] ?? fail('has no "short-name"', root),
     url: root.attributes["url"],
@@ -88,6 +95,8 @@ export function readProblemXml(text: string): PolygonProblem {
     })),
     checker: readChecker(child(root, "assets", "checker")),
     interactor: sourceOf(child(root, "assets", "interactor")),
+    secondRun: secondRunOf(root, judging),
+    executables: children(root, "files", "executables", "executable").flatMap((each) => sourceOf(each)?.path ?? []),
     validators: children(root, "assets", "validators", "validator").flatMap((each) => sourceOf(each) ?? []),
     solutions: children(root, "assets", "solutions", "solution").flatMap((each) => {
       const source = sourceOf(each);
@@ -108,6 +117,16 @@ export function readProblemXml(text: string): PolygonProblem {
         .map(({ attributes }) => `the testset "${attributes["name"]}" is left out`),
     ],
   };
+}
+
+function secondRunOf(root: XmlElement, judging: XmlElement | undefined): PolygonProblem["secondRun"] {
+  const count = judging?.attributes["run-count"] ?? "1";
+  if (count === "1") return undefined;
+  if (count !== "2") fail(`"run-count" must be 1 or 2, not "${count.slice(0, 40)}"`, judging ?? root);
+  const runs = children(root, "assets", "interactor", "runs", "run").map(({ text }) => text.trim());
+  if (runs.length > 0 && !runs.includes("1"))
+    fail("has an interactor for the second run only, which is not supported", root);
+  return runs.includes("2") ? "interactive" : "plain";
 }
 
 /** The known attributes (with @) and children of the elements that decide verdicts. */
@@ -165,6 +184,8 @@ function readTests(testset: XmlElement): PolygonTest[] {
       sample: attributes["sample"] === "true",
       points: points === undefined ? undefined : finite(points, listed[index] ?? testset),
       group: attributes["group"],
+      command: attributes["cmd"],
+      fromFile: attributes["from-file"],
     };
   });
 }

@@ -12,6 +12,9 @@
  * | 7 (points), 50+ (partial) | 42 with `score_multiplier.txt` if the test is scored; else 42 if full, 43 if not |
  * | 3 (fail) and all else | that code: the judge's error |
  *
+ * A run-twice problem has two passes. What the interactor writes in the first one, or without an interactor the
+ * submission, is the input of the second. The checker runs once, at the end, with the test's input.
+ *
  * (testlib.h, "resultExitCode"; format 2025-09, "Output validators".)
  */
 
@@ -48,8 +51,10 @@ export function testlibAdapter(
   program: TestlibProgram,
   testlib: string | undefined,
   sources: readonly string[],
+  secondRun?: "plain" | "interactive",
 ): string {
-  return `${[adapterPrelude(program, testlib, sources), LEAVE, mainOf(program)].join("\n")}\n`;
+  const passes = `namespace dikast {\nstatic const bool runs_twice = ${secondRun !== undefined}, talks_twice = ${secondRun === "interactive"};\n}`;
+  return `${[adapterPrelude(program, testlib, sources), passes, LEAVE, mainOf(program)].join("\n")}\n`;
 }
 
 /** Includes the program and catches its `exit` and `fopen`. The caller adds `leave`, `open_file` and `main`. */
@@ -77,7 +82,7 @@ export function adapterPrelude(
  * System headers are included first, because the programs that include them are wrapped in namespaces. The C++ standard
  * headers are already there.
  */
-function systemHeaders(sources: readonly string[]): string {
+export function systemHeaders(sources: readonly string[]): string {
   const names = sources.flatMap((source) => [...source.matchAll(SYSTEM_INCLUDE)].map(([, name = ""]) => name));
   return [...new Set(names)]
     .filter((name) => /[./]/.test(name) && name !== "bits/stdc++.h")
@@ -90,7 +95,7 @@ const SYSTEM_INCLUDE = /^[ \t]*#[ \t]*include[ \t]*<([\w./+-]+)>/gm;
  * In an unnamed namespace, the unused parts of testlib.h are not compiled, which halves the time. `#import` makes the
  * program's own `#include` a no-op: the IOI's testlib.h has code after its include guard.
  */
-const UNNAMED_TESTLIB = 'namespace {\n#import "testlib.h"\n}  // namespace\n';
+export const UNNAMED_TESTLIB = 'namespace {\n#import "testlib.h"\n}  // namespace\n';
 
 /** GCC lets a checker pass a `std::string` for `%s`, which spoils only the message. Clang refuses it. */
 const QUIT_WITH_STRINGS = `namespace dikast {
@@ -163,6 +168,17 @@ static inline int run_${name}(int count, char** arguments) { ${body} }
 }  // namespace dikast`;
 }
 
+const CHECK = `if (is_first_run) {
+        std::ofstream(feedback + "nextpass.in", std::ios::binary) << std::cin.rdbuf();
+        ask_for_second_run();
+    }
+    check(output_name);`;
+const INTERACT = `if (runs_twice && !is_first_run && !talks_twice) {
+        if (!has_checker) return 3;
+        check(output_name);
+    }
+    leave(run_program(run_interactor, feedback + conversation_name, {}));`;
+
 function mainOf({ type }: TestlibProgram): string {
   const start =
     type === "validator"
@@ -170,7 +186,8 @@ function mainOf({ type }: TestlibProgram): string {
       : `if (argc < 4) return 3;
     input = argv[1], answer = argv[2], feedback = argv[3];
     read_options(argc, argv);
-    ${type === "checker" ? "leave(run_program(run_checker, output_name, options));" : "leave(run_program(run_interactor, feedback + conversation_name, {}));"}`;
+    is_first_run = runs_twice && !std::ifstream(feedback + first_input_name);
+    ${type === "checker" ? CHECK : INTERACT}`;
   return `
 int main(int argc, char** argv) {
     using namespace dikast;
@@ -271,12 +288,40 @@ static inline void read_options(int argc, char** argv) {
     std::exit(42);
 }
 
+static bool is_first_run = false;
+static const std::string first_input_name = "first-run.in";
+
+static inline void copy_file(const std::string& from, const std::string& to) {
+    std::ofstream(to, std::ios::binary) << std::ifstream(from, std::ios::binary).rdbuf();
+}
+
+[[noreturn]] static inline void ask_for_second_run() {
+    copy_file(input, feedback + first_input_name);
+    if (!talks_twice) std::ofstream(feedback + "nextpass.plain").flush();
+    std::exit(42);
+}
+
+[[noreturn]] static inline void check(const std::string& output) {
+    phase = Phase::checker;
+    if (runs_twice) input = feedback + first_input_name;
+    leave(run_program(run_checker, output, options));
+}
+
 void leave(int code) {
     if (phase == Phase::validator) std::exit(code == 0 ? 42 : 43);
-    if (phase == Phase::interactor && code == 0 && has_checker) {
-        phase = Phase::checker;
-        std::fflush(stdout);
-        leave(run_program(run_checker, feedback + conversation_name, options));
+    if (phase == Phase::interactor && code == 0) {
+        std::fflush(nullptr);
+        if (is_first_run) {
+            copy_file(feedback + conversation_name, feedback + "nextpass.in");
+            std::remove((feedback + conversation_name).c_str());
+            ask_for_second_run();
+        }
+        // The judge is making the test's answer, which is what the interactor wrote.
+        if (std::ifstream("/judge/make-answer")) {
+            copy_file(feedback + conversation_name, feedback + "answer.txt");
+            std::exit(42);
+        }
+        if (has_checker) check(feedback + conversation_name);
     }
     std::remove((feedback + conversation_name).c_str());
     double points = 0;

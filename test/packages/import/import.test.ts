@@ -194,7 +194,7 @@ test("import: Polygon: graders, file names, and the sample that the statement sh
 test("import: what is not supported is named", async (t) => {
   const refused: readonly (readonly [Tree, RegExp])[] = [
     [{ "problem.conf": "", "1.in": "", "1.out": "" }, /in the format of UOJ/],
-    [{ ...CMS, "check/manager.cpp": "" }, /Communication tasks/],
+    [{ ...CMS, "check/manager.pas": "" }, /only managers with source code/],
     [{ "task.yaml": "n_input: 1" }, /input0\.txt: is missing; generate the tests/],
     [{ "problem.json": "{}", "subtasks.json": "{}" }, /run "tps gen" first/],
     [{ ...DMOJ, "init.yml": "checker: nearest\ntest_cases: [{}]" }, /the checker "nearest" is not supported/],

@@ -72,7 +72,7 @@ const REFUSED = [
   [hydro(`subtasks: [{type: max, ${cases(1, 2)}}]`), /type "max"/],
   [hydro(`subtasks: [{${cases(1)}}, {score: 30}]`), /worth 30 points but has no tests/],
   [hydro("user_extra_files: [words.txt]"), /words\.txt: extra files/],
-  [cms("", { "check/controller.cpp": "" }), /controller\.cpp: interactive tasks/],
+  [cms("", { "check/controller.rs": "" }), /controller\.rs: only managers/],
   [cms("", { "check/compare.cpp": "" }), /compare\.cpp: may be a checker/],
   [cms("", { "sol/grader.pas": "" }), /none of the graders/],
   [cms("", { "gen/cases.gen": "" }), /run task-maker first/],

@@ -209,10 +209,10 @@ const BAD: readonly (readonly [string, (xml: string) => string, string, RegExp])
     /^problem.xml:\d+: "fast" is not a number/,
   ],
   [
-    "a problem that runs twice",
-    (xml) => xml.replace('run-count="1"', 'run-count="2"'),
+    "a problem that runs three times",
+    (xml) => xml.replace('run-count="1"', 'run-count="3"'),
     "DIKAST_POLYGON_BAD_VALUE",
-    /twice/,
+    /must be 1 or 2/,
   ],
 ];
 

@@ -28,11 +28,12 @@ export interface TestRow {
   readonly answer: Data;
 }
 
-export interface Form extends Omit<ProblemForm, "tests" | "solution" | "starter"> {
+export interface Form extends Omit<ProblemForm, "tests" | "solution" | "starter" | "generator"> {
   /** Null for a new problem. */
   readonly problem: string | null;
   readonly solution: NonNullable<ProblemForm["solution"]>;
   readonly starter: NonNullable<ProblemForm["starter"]>;
+  readonly generator: NonNullable<ProblemForm["generator"]>;
   /** Those that are not saved yet. `url` is for the preview. */
   readonly images: readonly { readonly name: string; readonly file: File; readonly url: string }[];
   /** Whether a running contest's submissions are judged again if the change can affect them. */
@@ -73,6 +74,7 @@ export function openNew(): void {
     memoryMiB: null,
     subtasks: [],
     starter: NO_SOLUTION,
+    generator: NO_SOLUTION,
     solution: NO_SOLUTION,
     tests: [newRow(true), newRow(false)],
   };
@@ -91,6 +93,7 @@ export async function openSaved(problem: string): Promise<void> {
     problem,
     solution,
     starter: saved.starter ?? { ...solution, source: "" },
+    generator: saved.generator ?? NO_SOLUTION,
     tests,
   };
 }
@@ -154,6 +157,17 @@ class Attachments {
   }
 }
 
+/** Adds the test that the generator prints for these arguments, to the last test's subtask. @throws NodeError */
+export async function generateTest(generator: Form["generator"], line: string): Promise<void> {
+  const { text } = await call("generate-input", { generator, line });
+  const file = new File([text], "generated.txt");
+  const input: Data = file.size > TYPED_BYTES_MAX ? { type: "dropped", text: null, file } : { type: "typed", text };
+  // An empty sample stays, because generated tests are hidden ones.
+  edit(({ tests }) => ({
+    tests: [...tests.filter((row) => isUsed(row) || row.isSample), newRow(false, input, EMPTY, tests.at(-1)?.subtask)],
+  }));
+}
+
 /** Fills in the answers of these rows. @throws NodeError */
 export async function generateAnswers({ problem, solution, tests }: Form, rows: readonly TestRow[]): Promise<void> {
   const files = new Attachments();
@@ -174,6 +188,7 @@ export async function save({
   tests,
   solution,
   starter,
+  generator,
   images,
   rejudges,
   isChanged: _isChanged,
@@ -193,6 +208,7 @@ export async function save({
     ...rest,
     solution: solution.source.trim() === "" ? null : solution,
     starter: starter.source.trim() === "" ? null : starter,
+    generator: generator.source.trim() === "" ? null : generator,
     images: images.map(({ name, file }) => ({ name, file: files.add({ type: "dropped", text: null, file }) })),
     tests: saved,
   };

@@ -1,4 +1,5 @@
-/** The model solution or the starter code, typed or loaded from a file. */
+/** The model solution, the starter code or the generator, typed or loaded from a file. */
+import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { LANGUAGE_NAMES, LANGUAGES } from "../../../../src/model/language-table.ts";
 import { isLanguage, languageOfFile } from "../../../../src/model/language.ts";
@@ -9,15 +10,21 @@ import { edit, type Form, textOf, withoutGenerated } from "./form.ts";
 
 const SOURCE_BYTES_MAX = 256 * 1024;
 
-export function ProgramEditor({ form, kind }: { readonly form: Form; readonly kind: "solution" | "starter" }) {
+interface ProgramEditorProps {
+  readonly form: Form;
+  readonly kind: "solution" | "starter" | "generator";
+  /** Shown below the code. */
+  readonly children?: ComponentChildren;
+}
+
+export function ProgramEditor({ form, kind, children }: ProgramEditorProps) {
   const { language, source } = form[kind];
-  const text = kind === "solution" ? editorTexts() : { ...editorTexts(), ...editorTexts().starter };
+  const text = kind === "solution" ? editorTexts() : { ...editorTexts(), ...editorTexts()[kind] };
   const change = (fields: Partial<Form["solution"]>): void =>
-    edit(({ solution, starter, tests }) =>
-      kind === "starter"
-        ? { starter: { ...starter, ...fields } }
-        : { solution: { ...solution, ...fields }, tests: tests.map(withoutGenerated) },
-    );
+    edit((old) => ({
+      [kind]: { ...old[kind], ...fields },
+      ...(kind === "solution" && { tests: old.tests.map(withoutGenerated) }),
+    }));
   const parent = useRef<HTMLDivElement>(null);
   const file = useRef<HTMLInputElement>(null);
   /** Counts loaded files, each of which replaces the editor's document. */
@@ -69,6 +76,7 @@ export function ProgramEditor({ form, kind }: { readonly form: Form; readonly ki
         />
       </div>
       <div class="setup-code" ref={parent} />
+      {children}
     </section>
   );
 }

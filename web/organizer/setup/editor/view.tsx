@@ -7,6 +7,7 @@ import { RejudgeChoice } from "../rejudge-choice.tsx";
 import { attempt } from "../state.ts";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
 import { edit, type Form, form as openForm, isRunning, save } from "./form.ts";
+import { GeneratorEditor } from "./generator.tsx";
 import { Limits } from "./limits.tsx";
 import { ProgramEditor } from "./solution.tsx";
 import { StatementEditor } from "./statement.tsx";
@@ -51,6 +52,7 @@ export function ProblemEditor({ form }: { readonly form: Form }) {
       <h1>{form.problem === null ? text.write : text.edit}</h1>
       <StatementEditor form={form} />
       <ProgramEditor form={form} kind="solution" />
+      <GeneratorEditor form={form} />
       <TestsEditor form={form} />
       <Judging form={form} />
       <details open={hasStarter} onToggle={(event) => setHasStarter(event.currentTarget.open)} class="class-folded">

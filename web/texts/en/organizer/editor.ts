@@ -22,6 +22,16 @@ export const editorTexts = translated("organizer/editor", {
     language: "Language of the starter code",
     load: "Load starter code",
   },
+  generator: {
+    solution: "Test generator",
+    solutionMore:
+      "Optional. A program that prints one test's input for its command-line arguments. Take its random seed from an argument, because the same arguments always give the same test.",
+    language: "Language of the generator",
+    load: "Load a generator",
+    lines: "Arguments, one line for each test",
+    add: "Generate tests",
+    added: (count: number) => `${counted(count, "test was", "tests were")} added below.`,
+  },
   addImage: "Add an image",
   notImage: (name: string) => `${name} is not a PNG, JPEG, GIF, SVG or WebP image, or is larger than 8 MiB.`,
   useSubtasks: "Group the tests into subtasks",

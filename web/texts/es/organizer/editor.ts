@@ -8,6 +8,16 @@ export const editor: Translation<typeof editorTexts> = {
     language: "Lenguaje del código inicial",
     load: "Cargar código inicial",
   },
+  generator: {
+    solution: "Generador de casos",
+    solutionMore:
+      "Opcional. Un programa que imprime la entrada de un caso según sus argumentos. Toma la semilla aleatoria de un argumento, porque los mismos argumentos dan siempre el mismo caso.",
+    language: "Lenguaje del generador",
+    load: "Cargar un generador",
+    lines: "Argumentos, una línea por caso",
+    add: "Generar casos",
+    added: (count: number) => `Casos añadidos abajo: ${count}.`,
+  },
   addImage: "Añadir una imagen",
   notImage: (name) => `${name} no es una imagen PNG, JPEG, GIF, SVG o WebP, o supera los 8 MiB.`,
   useSubtasks: "Agrupar los casos en subtareas",

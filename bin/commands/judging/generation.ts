@@ -1,0 +1,37 @@
+/** Generated tests, for the commands that read packages. */
+import type { Sandbox } from "../../../sandbox/index.ts";
+import type { GenerationOptions } from "../../../src/packages/generate/index.ts";
+import { Progress } from "../../support/output.ts";
+import { openSandbox } from "./sandbox-choice.ts";
+import { jobsFor } from "./workers.ts";
+
+/** Calls `use` with what generation needs. The sandbox is opened only if something must be generated. */
+export async function withGeneration<T>(
+  options: { readonly jobs?: number },
+  use: (generation: GenerationOptions) => Promise<T>,
+): Promise<T> {
+  // Only the embedded sandbox gives the same tests everywhere.
+  const jobs = jobsFor({ ...options, sandbox: "wasm" });
+  const progress = new Progress();
+  let opened: Promise<Sandbox> | undefined;
+  try {
+    const sandbox = async (): Promise<Sandbox> => await (opened ??= openSandbox("wasm", jobs));
+    return await use({ sandbox, jobs, onProgress: (text) => progress.show(text) });
+  } finally {
+    progress.clear();
+    await (await opened?.catch(() => undefined))?.close();
+  }
+}
+
+/** Brings the generated tests of a package, or of a contest's packages, up to date. Returns the folder.
+ * Warnings are left to `contest check`. */
+export async function generateAll(folder: string, options: { readonly jobs?: number }): Promise<string> {
+  const [{ packageFolders }, { generateTests }] = await Promise.all([
+    import("../../../src/packages/check/index.ts"),
+    import("../../../src/packages/generate/index.ts"),
+  ]);
+  await withGeneration(options, async (generation) => {
+    for (const each of await packageFolders(folder)) await generateTests(each, generation, () => {});
+  });
+  return folder;
+}

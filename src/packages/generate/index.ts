@@ -1,0 +1,10 @@
+/**
+ * Generated tests: generators and model solutions run in the sandbox that the caller provides.
+ *
+ * ```ts
+ * const written = await generateTests("contest/sums", { sandbox: async () => sandbox });
+ * ```
+ */
+export { GENERATION_RECORD, generateTests } from "./package-tests.ts";
+export { shellWords } from "../scoring.ts";
+export { Generation, type GenerationOptions } from "./runs.ts";

@@ -1,0 +1,75 @@
+/** The manager of a communication task from CMS, TPS or task-maker. */
+import type { Communication } from "../../model/problem.ts";
+import { SOURCE_BYTES_MAX } from "../bounds.ts";
+import { MANAGER_FOLDER } from "../communication.ts";
+import { folderOf, readGenerator } from "../generate/programs.ts";
+import { languageOfFile } from "../../model/language.ts";
+import type { PackageTree } from "../tree.ts";
+import { type Draft, unsupported } from "./draft.ts";
+
+/** What instances write to the manager counts as their output here, but CMS does not limit it. */
+const OUTPUT_MIB = 256;
+const SIGNALS_FILE = "dikast-signals.h";
+const SIGNALS = `// Made by "dikast contest import". The sandbox has no sigaction, and a broken pipe never raises a signal there.
+#include <signal.h>
+struct dikast_sigaction { void (*sa_handler)(int); int sa_mask, sa_flags; };
+static inline int dikast_sigaction(int number, const struct dikast_sigaction* action, struct dikast_sigaction* old) {
+    return (void)number, (void)action, (void)old, 0;
+}
+#define sigaction dikast_sigaction
+#define sigemptyset(set) ((void)(set), 0)
+`;
+
+/** Uses the program at `path` as the manager, with the headers or modules that it needs. */
+export async function setManager(draft: Draft, tree: PackageTree, path: string, rules: Communication): Promise<void> {
+  const language = languageOfFile(path);
+  if (language !== "c" && language !== "cpp" && language !== "python3")
+    unsupported("only managers with source code in C, C++ or Python can be imported", path);
+  // A header's functions may be in a source file of its name.
+  const main = await tree.readHead(path, SOURCE_BYTES_MAX);
+  const others = tree
+    .list(folderOf(path))
+    .filter(
+      ({ name }) =>
+        /\.c(?:c|pp)?$/.test(name) && !main.includes(`"${name}"`) && main.includes(`"${name.replace(/\.\w+$/, ".h")}"`),
+    );
+  const { sources } = await readGenerator(tree, path, { others: others.map((entry) => entry.path) });
+  const texts = sources.map(({ bytes }) => Buffer.from(bytes).toString("latin1"));
+  if (
+    texts.some(
+      (text) =>
+        /^[^/#\n]*\b(?:std::thread|pthread_create|fork|select|poll|threading\.Thread)\s*[\w ]*\(/m.test(text) &&
+        /<thread>|pthread\.h|poll\.h|select\.h|import (?:select|threading)/.test(text),
+    )
+  )
+    unsupported("uses threads, select or poll, but a manager here can wait for only one pipe at a time", path);
+  const needsSignals = language !== "python3" && texts.some((text) => /\bsigaction\b/.test(text));
+  if (needsSignals) draft.files.set(`${MANAGER_FOLDER}/${SIGNALS_FILE}`, SIGNALS);
+  for (const [index, { name, bytes }] of sources.entries()) {
+    const start = index === 0 && needsSignals ? `#include "${SIGNALS_FILE}"\n` : "";
+    const target = index === 0 && language === "python3" && sources.length > 1 ? "__main__.py" : name;
+    draft.files.set(`${MANAGER_FOLDER}/${target}`, Buffer.concat([Buffer.from(start), bytes]));
+  }
+  draft.read.push(
+    ...tree
+      .below("")
+      .filter(
+        (entry) =>
+          entry.path === path || sources.slice(1).some(({ name }) => name === entry.name || name === `${entry.name}.h`),
+      )
+      .map((entry) => ({ tree, path: entry.path })),
+  );
+  draft.communication = { ...rules, source: path };
+  draft.outputMiB = OUTPUT_MIB;
+  draft.fileIo = {};
+}
+
+/** Whether the stubs open pipes that their arguments name. TPS's settings do not say, and its versions differ. */
+export async function stubsOpenPipes(draft: Draft): Promise<boolean> {
+  for (const [path, content] of draft.files) {
+    if (!path.startsWith("include/") || typeof content !== "object" || !("tree" in content)) continue;
+    const text = await content.tree.readHead(content.path, SOURCE_BYTES_MAX);
+    if (/(?:open|stream(?:\s+\w+)?|FileReader|FileWriter)\s*\(\s*(?:sys\.)?arg[sv]\s*\[/i.test(text)) return true;
+  }
+  return false;
+}
