@@ -126,6 +126,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/api",
       "src/archive",
       "sessions",
+      "sandbox/browser",
     ],
     packages: ["node:*", "esbuild", "prom-client", "valibot"],
     pure: false,
@@ -165,7 +166,10 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/api/operations",
       "src/api",
       "src/guest-client",
+      "src/node/test-runs",
       "sessions",
+      "sandbox/browser",
+      "sandbox/judging",
     ],
     types: ["src/servers", "src/setup", "src/host"],
     packages: [

@@ -15,6 +15,7 @@ import { bundleDependencies } from "./bundle-dependencies.ts";
 import { packCompiler } from "./pack-compiler.ts";
 import { makeBundle } from "../bin/launch/checkout/make-bundle.ts";
 import { BUNDLED } from "../bin/launch/bundles.cjs";
+import { WORKER_SCRIPT, workerScript } from "../sandbox/browser/serving/worker-script.ts";
 import { buildCommit } from "../src/host/version.ts";
 import { buildClient } from "../src/servers/page/index.ts";
 import { browserProblems } from "./browser-support.ts";
@@ -52,6 +53,8 @@ for (const extra of ["README.md", "LICENSE", "CHANGELOG.md", "examples"]) {
 await buildClient(ROOT, path.join(DIST, "web"));
 const unsupported = browserProblems(path.join(DIST, "web"));
 if (unsupported.length > 0) throw new Error(`the oldest supported browsers lack: ${unsupported.join("; ")}`);
+
+writeFileSync(path.join(DIST, WORKER_SCRIPT), await workerScript());
 
 const headers = path.join(CHECKOUT_ONLY, "prebuild-header.ts");
 const precompiled = spawnSync(process.execPath, [headers, DIST], { cwd: ROOT, stdio: "inherit" });

@@ -60,6 +60,7 @@ if (files.length === 0) {
 Object.assign(process.env, {
   DIKAST_NEARBY: "off",
   DIKAST_KEEP_WARM: "off",
+  DIKAST_GUESTS_RUN: "host",
   DIKAST_KEEP_AWAKE: "off",
   DIKAST_PRIORITY: "normal",
   // Packs that the developer has installed would add languages to the tests' contests.

@@ -5,9 +5,11 @@ import type { HelperOperations } from "../src/servers/helpers/index.ts";
 import type { FirstPageOperations } from "../src/servers/page/index.ts";
 import type { HomeOperations } from "../src/host/home.ts";
 import type { HostedOperations, SetupOperations } from "../src/setup/index.ts";
+import type { GuestOperations } from "../src/api/operations/guests.ts";
 import type { Operations, PageEvent } from "../src/api/operations/index.ts";
 
 export type AllOperations = Operations &
+  Pick<GuestOperations, "run-kit"> &
   ArchiveOperations &
   FirstPageOperations &
   HomeOperations &

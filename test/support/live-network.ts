@@ -231,7 +231,8 @@ export class LiveNetwork {
   async #open(name: string, start: (parts: Parts) => Promise<RunningNode>): Promise<void> {
     const dataDirectory = path.join(this.#options.directory, name);
     await mkdir(dataDirectory, { recursive: true });
-    const flags = { dataDirectory, name, listen: "/ip4/127.0.0.1/tcp/0" };
+    const guestsRun = process.env["DIKAST_GUESTS_RUN"] ?? "host";
+    const flags = { dataDirectory, name, listen: "/ip4/127.0.0.1/tcp/0", guestsRun };
     const settings = await loadSettings({ flags, environment: {}, workingDirectory: dataDirectory });
     const store = await openStore(path.join(dataDirectory, "store"));
     const shared: Sandbox = {

@@ -1,10 +1,12 @@
 /** The panel below the editor: samples, custom input and this problem's submissions. */
-import type { Signal } from "@preact/signals";
+import { type Signal, signal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
 import type { Workbench } from "../editor/workbench.ts";
 import { lazy } from "../parts/lazy.tsx";
 import { Tabs } from "../parts/tabs.tsx";
 import { submissions } from "../state/contest.ts";
+import { guest } from "../state/guest.ts";
 import { waitingHere } from "../state/outbox.ts";
 import { Delay, SubmissionBadge } from "../submissions/badge.tsx";
 import { SubmittedAt } from "../submissions/figures.tsx";
@@ -16,6 +18,8 @@ export type RunTab = "samples" | "own" | "stress" | "mine";
 
 const Results = lazy(async () => (await import("./results.tsx")).Results);
 const Stress = lazy(async () => (await import("./stress.tsx")).Stress);
+
+const guestRuns = signal<typeof import("../sandbox/guest-runs.tsx") | null>(null);
 
 interface PanelProps {
   readonly page: ProblemPage;
@@ -32,6 +36,15 @@ export function RunPanel({ page, bench, runner, tab, onTab, tests }: PanelProps)
   const state = runner.state.value;
   const isOtherTabs = runner.isCustom !== (tab === "own");
   const hasSamples = page.interactive || page.samples.length > 0;
+  const GuestRuns = guestRuns.value?.GuestRuns;
+  useEffect(() => {
+    // Without it, the host runs the programs.
+    if (guest.peek())
+      import("../sandbox/guest-runs.tsx").then(
+        (loaded) => (guestRuns.value = loaded),
+        () => {},
+      );
+  }, []);
   return (
     <section class="run-panel" aria-label={words.panel}>
       <Tabs<RunTab>
@@ -66,6 +79,7 @@ export function RunPanel({ page, bench, runner, tab, onTab, tests }: PanelProps)
         ) : (
           state.type !== "idle" && <Results state={state} runner={runner} />
         )}
+        {GuestRuns && <GuestRuns page={page} language={bench.language.value} />}
       </div>
     </section>
   );

@@ -1,5 +1,6 @@
 /** Aligns two outputs line by line and marks those that differ. */
 import { diffArrays } from "diff";
+import { hasSameTokens } from "./tokens.ts";
 
 /** Beyond this many edits lines are paired by position, because the diff takes quadratic time. */
 const EDITS_MAX = 400;
@@ -9,15 +10,6 @@ export interface Row {
   readonly mine: string | null;
   readonly expected: string | null;
   readonly isSame: boolean;
-}
-
-/** Whitespace between tokens is ignored, as in the default checker. */
-function wordsOf(line: string): string {
-  return line.trim().replace(/\s+/g, " ");
-}
-
-export function hasSameTokens(a: string, b: string): boolean {
-  return wordsOf(a) === wordsOf(b);
 }
 
 function linesOf(text: string): readonly string[] {

@@ -1,13 +1,13 @@
 /** Runs a draft in the node's sandbox without submitting it. */
 import { signal } from "@preact/signals";
 import type { Language, Verdict } from "../../src/model/index.ts";
-import type { ProgressOf, ReplyOf } from "../node.ts";
+import type { ProgressOf, ReplyOf, RequestOf } from "../node.ts";
 import { errorText } from "../error-text.ts";
-import { call, stream } from "../node.ts";
+import { stream } from "../node.ts";
 import { base64Of, type SourceFile } from "../editor/files.ts";
 import { marks, NO_MARKS } from "../editor/marks.ts";
 import type { ExplanationProps } from "./explanation.tsx";
-import { hasSameTokens } from "./rows.ts";
+import { hasSameTokens } from "./tokens.ts";
 
 type Progress = Extract<ProgressOf<"try">, { readonly type: "try-progress" }>;
 export interface CustomTest {
@@ -39,6 +39,14 @@ export interface Draft {
 
 export function encoded(files: readonly SourceFile[]) {
   return files.map(({ name, text }) => ({ filename: name, source: base64Of(text) }));
+}
+
+/** Carries out the operation `try`. A guest's page sets another one, which uses the browser's own sandbox. */
+export let trial = (request: RequestOf<"try">, onProgress: (progress: ProgressOf<"try">) => void, stop: AbortSignal) =>
+  stream("try", request, onProgress, stop);
+
+export function setTrial(other: typeof trial): void {
+  trial = other;
 }
 
 export class Runner {
@@ -82,7 +90,7 @@ export class Runner {
             running.signal,
           );
         const request = { problem, language, files: sources, input: test?.input ?? null };
-        const reply = await stream("try", request, onProgress, running.signal);
+        const reply = await trial(request, onProgress, running.signal);
         if (running.signal.aborted) return;
         runs.push(...reply.runs.map(checked));
         if (reply.runs.length > 0 && index + 1 < (tests?.length ?? 0)) continue;
@@ -106,9 +114,9 @@ export class Runner {
     const known = { run, explanation: run.explanation };
     this.explained.value = { ...known, search: "searching" };
     const explain = { verdict: run.verdict, ...(run.sample !== null && { sample: run.sample }) };
-    const reply = await call(
-      "try",
+    const reply = await trial(
       { problem, language, files: encoded(files), input: input ?? null, explain },
+      () => {},
       stopped,
     ).catch(() => undefined);
     if (this.explained.peek()?.run !== run) return;

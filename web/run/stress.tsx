@@ -7,7 +7,6 @@ import { CodeEditor } from "../editor/code-editor.ts";
 import { TEMPLATES } from "../editor/templates.ts";
 import type { Workbench } from "../editor/workbench.ts";
 import { errorText } from "../error-text.ts";
-import { call } from "../node.ts";
 import { Icon } from "../parts/icon.tsx";
 import { stored } from "../state/settings.ts";
 import { stressTexts } from "../texts/en/stress.ts";
@@ -15,7 +14,7 @@ import { t } from "../texts/index.ts";
 import { TESTS_MAX } from "./custom-tests.tsx";
 import { Explained } from "./explained.tsx";
 import { Output, Run } from "./results.tsx";
-import { type CustomTest, encoded, Runner } from "./runner.ts";
+import { type CustomTest, encoded, Runner, trial } from "./runner.ts";
 
 export interface StressProps {
   readonly bench: Workbench;
@@ -64,7 +63,11 @@ export function Stress({ bench, tests }: StressProps) {
       while (found.nextSeed <= CASES_MAX && found.failure === undefined && found.fault === undefined) {
         setSearch({ ...found, isRunning: true });
         const stress = { ...helpers, firstSeed: found.nextSeed, casesMax: CASES_MAX + 1 - found.nextSeed };
-        const reply = await call("try", { problem: bench.problem, language, files: encoded(files), stress }, signal);
+        const reply = await trial(
+          { problem: bench.problem, language, files: encoded(files), stress },
+          () => {},
+          signal,
+        );
         if (signal.aborted) return;
         if (reply.stress === undefined) throw new Error(reply.compileLog);
         found = reply.stress;

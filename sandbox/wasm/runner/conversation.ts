@@ -1,11 +1,14 @@
 /**
- * Two programs in two threads, each one's output the other's input, taking turns: one runs until it can go no further
+ * Two programs, each one's output the other's input, taking turns: one runs until it can go no further
  * (its input is empty, or its output full), then the other. So what a read returns, and with it the cost, does not
  * depend on how the machine schedules threads, and both waiting is seen at once instead of being timed. An interactor
  * that waits for output gets its turn as soon as there is some: what a submission does after a wrong answer comes too
  * late.
+ *
+ * All state is in one buffer. A method that may wait is a generator, which yields after it has passed the turn on and
+ * must be resumed when this side has it again.
  */
-import { DeadlockError, type ProgramIo } from "../interpreter/program-io.ts";
+import { DeadlockError } from "../interpreter/program-io.ts";
 
 /** As much as a pipe of Linux holds. */
 const PIPE_BYTES = 65_536;
@@ -33,31 +36,41 @@ const WORD = {
 } as const;
 const NOBODY = -1;
 
-/** The shared state of a conversation; made by one thread, handed to the other. The interactor begins. */
-export function createConversation(): SharedArrayBuffer {
-  const shared = new SharedArrayBuffer(WORD.count * 4 + 2 * PIPE_BYTES);
+export const CONVERSATION_BYTES = WORD.count * 4 + 2 * PIPE_BYTES;
+
+/** Prepares a new buffer of `CONVERSATION_BYTES`, and returns it. The interactor begins. */
+export function startConversation<Shared extends ArrayBufferLike>(shared: Shared): Shared {
   const words = new Int32Array(shared, 0, WORD.count);
   words[WORD.turn] = SIDE.interactor;
   words[WORD.endedFirst] = NOBODY;
   return shared;
 }
 
-export class ConversationSide implements ProgramIo {
+export class ConversationSide {
   readonly #side: Side;
   readonly #other: Side;
   readonly #words: Int32Array;
   readonly #pipes: readonly Uint8Array[];
 
-  constructor(shared: SharedArrayBuffer, side: Side) {
+  constructor(shared: ArrayBufferLike, side: Side) {
     this.#side = side;
     this.#other = side === SIDE.submission ? SIDE.interactor : SIDE.submission;
     this.#words = new Int32Array(shared, 0, WORD.count);
     this.#pipes = [0, 1].map((pipe) => new Uint8Array(shared, WORD.count * 4 + pipe * PIPE_BYTES, PIPE_BYTES));
   }
 
+  get hasTurn(): boolean {
+    return Atomics.load(this.#words, WORD.turn) === this.#side;
+  }
+
+  /** Blocks the thread until this side has the turn. The buffer must be shared. */
+  awaitTurn(): void {
+    while (!this.hasTurn) Atomics.wait(this.#words, WORD.turn, this.#other);
+  }
+
   /** Waits for this side's first turn. */
-  begin(): void {
-    this.#awaitTurn();
+  *begin(): Generator<void, void> {
+    yield;
   }
 
   /**
@@ -99,18 +112,18 @@ export class ConversationSide implements ProgramIo {
     if (this.#words[WORD.settled] === 1) throw new DeadlockError();
   }
 
-  read(max: number): Uint8Array {
+  *read(max: number): Generator<void, Uint8Array> {
     this.#stopIfSettled();
-    if (this.#available(this.#side) === 0 && !this.#isSilent(this.#other)) this.#wait(STATE.reading);
+    if (this.#available(this.#side) === 0 && !this.#isSilent(this.#other)) yield* this.#wait(STATE.reading);
     return this.#take(Math.min(max, this.#available(this.#side)));
   }
 
-  write(_fd: 1 | 2, bytes: Uint8Array): void {
+  *write(bytes: Uint8Array): Generator<void, void> {
     this.#stopIfSettled();
     let rest = bytes;
     while (rest.length > 0 && !this.#ended(this.#other)) {
       const room = PIPE_BYTES - this.#available(this.#other);
-      if (room === 0) this.#wait(STATE.writing);
+      if (room === 0) yield* this.#wait(STATE.writing);
       else {
         this.#put(rest.subarray(0, room));
         rest = rest.subarray(room);
@@ -119,7 +132,7 @@ export class ConversationSide implements ProgramIo {
     const isAwaited = this.#words[WORD.state + this.#other] === STATE.reading;
     if (this.#side === SIDE.submission && isAwaited && this.#available(this.#other) > 0) {
       this.#handOver();
-      this.#awaitTurn();
+      yield;
       this.#stopIfSettled();
     }
   }
@@ -155,7 +168,7 @@ export class ConversationSide implements ProgramIo {
     return state === STATE.running;
   }
 
-  #wait(state: number): void {
+  *#wait(state: number): Generator<void, void> {
     const words = this.#words;
     words[WORD.state + this.#side] = state;
     if (!this.#canContinue(this.#other)) {
@@ -164,7 +177,7 @@ export class ConversationSide implements ProgramIo {
       if (this.#side === SIDE.submission) throw new DeadlockError();
     }
     this.#handOver();
-    this.#awaitTurn();
+    yield;
     words[WORD.state + this.#side] = STATE.running;
     this.#stopIfSettled();
     if (words[WORD.deadlock] === 1 && this.#side === SIDE.submission) throw new DeadlockError();
@@ -173,9 +186,5 @@ export class ConversationSide implements ProgramIo {
   #handOver(): void {
     Atomics.store(this.#words, WORD.turn, this.#other);
     Atomics.notify(this.#words, WORD.turn);
-  }
-
-  #awaitTurn(): void {
-    while (Atomics.load(this.#words, WORD.turn) !== this.#side) Atomics.wait(this.#words, WORD.turn, this.#other);
   }
 }

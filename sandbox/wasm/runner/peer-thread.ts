@@ -2,29 +2,20 @@
 import { parentPort, workerData } from "node:worker_threads";
 import { runParty } from "./communication.ts";
 import { ConversationSide, SIDE } from "./conversation.ts";
-import { createEngines, type EngineOptions, runWith } from "./engines.ts";
+import { createEngines, type EngineOptions } from "./engines.ts";
 import { type PartyMessage, type PartyStart, ThreadTurns } from "./party-turns.ts";
 import type { PeerJob, PeerReply } from "./peer.ts";
 import { PipeNetwork } from "./pipe-network.ts";
-
-/** The interactor's exit code for a rejection, which is final. */
-const REJECTED = 43;
+import { blocking, runInteractor } from "./interactor.ts";
 
 const engines = createEngines(workerData as EngineOptions);
 
 function carryOut(job: PeerJob): PeerReply {
   const side = new ConversationSide(job.conversation, SIDE.interactor);
-  engines.usePacks(job.packs);
-  side.begin();
-  let settles = false;
   try {
-    const outcome = runWith(engines, job.program, job.input, job.limits, side);
-    settles = outcome.status.type === "exited" && outcome.status.code === REJECTED;
-    return { type: "done", outcome };
+    return { type: "done", outcome: runInteractor(engines, job, side, blocking(side)) };
   } catch (error) {
     return { type: "failed", reason: error instanceof Error ? error.message : String(error) };
-  } finally {
-    side.end(settles);
   }
 }
 

@@ -1,14 +1,7 @@
 /** The threads of programs that talk to each other: one for interactors, and a pool for communication tasks. */
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
-import type {
-  CommunicationOutcome,
-  CommunicationRun,
-  Program,
-  RunInput,
-  RunLimits,
-  ValidatorOutcome,
-} from "../../engine.ts";
+import type { CommunicationOutcome, CommunicationRun, InteractionOutcome, ValidatorOutcome } from "../../engine.ts";
 import type { PackReference } from "../../sandbox.ts";
 import { threadStackMib } from "../../../src/platform/index.ts";
 import { ENGINE_STACK_MIB } from "../wasi/index.ts";
@@ -16,13 +9,11 @@ import { communicationOutcome, type PartyResult } from "./communication.ts";
 import type { EngineOptions } from "./engines.ts";
 import type { PartyMessage, PartyStart } from "./party-turns.ts";
 import { MANAGER, networkBytes, PipeNetwork } from "./pipe-network.ts";
+import { CONVERSATION_BYTES, ConversationSide, SIDE, startConversation } from "./conversation.ts";
+import { blocking, type InteractorJob, type SubmissionSide } from "./interactor.ts";
 
-export interface PeerJob {
+export interface PeerJob extends InteractorJob {
   readonly conversation: SharedArrayBuffer;
-  readonly program: Program;
-  readonly packs: readonly PackReference[];
-  readonly input: RunInput;
-  readonly limits: RunLimits;
 }
 
 export type PeerReply =
@@ -51,14 +42,16 @@ export class Peer {
     this.#worker.unref();
   }
 
-  /** Starts the interactor and then calls `meanwhile`, which blocks until the conversation is over. */
-  async converse<T>(
-    job: PeerJob,
-    meanwhile: () => T,
-  ): Promise<{ readonly outcome: ValidatorOutcome; readonly result: T }> {
+  /** Starts the interactor and then runs the submission, which blocks this thread until the conversation is over. */
+  async converse(job: InteractorJob, submission: SubmissionSide): Promise<InteractionOutcome> {
+    const conversation = startConversation(new SharedArrayBuffer(CONVERSATION_BYTES));
+    const side = new ConversationSide(conversation, SIDE.submission);
     this.#worker.ref();
     try {
-      return await this.#exchange(job, meanwhile);
+      const { outcome, result } = await this.#exchange({ ...job, conversation }, () =>
+        submission(side, blocking(side)),
+      );
+      return { submission: result, interactor: outcome, endedFirst: side.endedFirst };
     } finally {
       this.#worker.unref();
     }

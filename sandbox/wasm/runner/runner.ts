@@ -10,9 +10,9 @@ import type {
   ValidatorOutcome,
 } from "../../engine.ts";
 import type { ProgramIo } from "../interpreter/program-io.ts";
-import { ConversationSide, createConversation, SIDE } from "./conversation.ts";
 import { createEngines, type EngineOptions, type Engines, runWith } from "./engines.ts";
 import { runWithFileIo } from "./file-io.ts";
+import { ioOf } from "./interactor.ts";
 import { warmMeter } from "./module-cache.ts";
 import { Peer, PeerPool } from "./peer.ts";
 
@@ -73,25 +73,21 @@ export class WasmRunner implements Runner {
   ): Promise<InteractionOutcome> {
     this.#options.onRun?.(submissionLimits.costMax + interactorLimits.costMax);
     this.#peer ??= new Peer({ cacheDirectory: this.#options.cacheDirectory });
-    const conversation = createConversation();
-    const side = new ConversationSide(conversation, SIDE.submission);
     const job = {
-      conversation,
       program: interactor,
       packs: this.engines.packsInUse(),
       input: interactorInput,
       limits: interactorLimits,
     };
-    const { outcome, result } = await this.#peer.converse(job, () => {
-      side.begin();
+    return await this.#peer.converse(job, (side, finish) => {
+      finish(side.begin());
       try {
-        const io = onSaid === undefined ? side : heard(side, onSaid);
+        const io = onSaid === undefined ? ioOf(side, finish) : heard(ioOf(side, finish), onSaid);
         return runWith(this.engines, submission, submissionInput, submissionLimits, io);
       } finally {
         side.end();
       }
     });
-    return { submission: result, interactor: outcome, endedFirst: side.endedFirst };
   }
 
   async communicate(run: CommunicationRun): Promise<CommunicationOutcome> {

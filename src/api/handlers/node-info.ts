@@ -40,6 +40,7 @@ export type ServiceNode = Pick<
   readonly connectivity?: RunningNode["connectivity"];
   readonly reachability?: RunningNode["reachability"];
   readonly withTests?: RunningNode["withTests"];
+  readonly forBrowsers?: RunningNode["forBrowsers"];
   readonly practice?: RunningNode["practice"];
   readonly settings?: Pick<RunningNode["settings"], "editorPorts">;
   readonly subscribeUnfiltered?: RunningNode["subscribeUnfiltered"];

@@ -12,7 +12,7 @@ import { askMachine, type Sent } from "../handlers/machine.ts";
 import { sourceOf } from "../handlers/source.ts";
 import type { TryProgress } from "../views/index.ts";
 import { type Context, type Operation } from "./operation.ts";
-import { base64, hash, integer, nothing, ofSubmission, parseRequest } from "./schemas.ts";
+import { base64, hash, integer, nothing, ofSubmission, parseRequest, problem } from "./schemas.ts";
 import { tryRequest } from "./requests.ts";
 import { LOGIN_BYTES_MAX } from "../../model/login.ts";
 import { hasLoginsAt, unlock } from "../handlers/logins.ts";
@@ -145,6 +145,19 @@ export const GUEST_OPERATIONS = {
         throw new ApiError("DIKAST_NOT_REGISTERED", "register for the contest before you run programs");
       emit({ type: "try-progress", phase: "waiting", done: 0, total: 0 });
       return await queueRun(async () => await node.tryProgram(request, { signal, onNews: emit }));
+    },
+  }),
+  /** What the browser needs to run a problem's samples on its own. Null if that is left to the host. */
+  "run-kit": guestOperation({
+    request: v.object({ problem }),
+    allow: ["guest"],
+    when: "window-open",
+    run: async ({ node, caller, signal }, request) => {
+      if (guestNameOf(node.state, caller) === undefined)
+        throw new ApiError("DIKAST_NOT_REGISTERED", "register for the contest before you run programs");
+      const kit = await node.forBrowsers?.runKit(request.problem, signal);
+      const files = Array.from(kit?.files ?? [], ([name, bytes]) => ({ name, content: toBase64(bytes) }));
+      return { type: "run-kit", kit: kit === undefined ? null : { ...kit, files } };
     },
   }),
   /** `source`, with its reply as sealed JSON. */

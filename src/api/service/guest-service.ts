@@ -2,8 +2,9 @@
  * The operation table for guests, who take part from a browser alone. Each guest's state here is bounded, and the guest
  * loses nothing if this node fails, because the browser fails over to another host.
  */
+import type { ToolchainFiles } from "../../../sandbox/index.ts";
 import { guestNameOf, isClosed, statusOf } from "../../../sessions/index.ts";
-import type { NodeId } from "../../model/index.ts";
+import type { Language, NodeId } from "../../model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { OperationHooks } from "../client/wire.ts";
@@ -170,6 +171,11 @@ export class GuestService {
     if (node.manifest()?.windowMs === undefined) return await problemFile(node, folder, path);
     const [problem = ""] = folder.split("~");
     return folder === guestFolderOf(node, problem) ? await problemFile(node, problem, path) : undefined;
+  }
+
+  /** Undefined if browsers are not to run this language. */
+  async toolchain(language: Language): Promise<ToolchainFiles | undefined> {
+    return await this.#options.node.forBrowsers?.toolchain(language);
   }
 
   #assertOpen(): void {

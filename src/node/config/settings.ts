@@ -33,6 +33,7 @@ export interface Settings {
   readonly api: ToolsAddress | "off";
   readonly guests: GuestsAddress | "off";
   readonly guestsUrl: string;
+  readonly guestsRun: "browser" | "host";
   readonly tlsCert: string;
   readonly tlsKey: string;
   readonly keepAwake: "on" | "off";
@@ -312,6 +313,13 @@ export const SETTINGS: Table = {
     read: readGuestsUrl,
     expected: "a URL such as https://contest.example.org/round1, whose path does not start with guest, assets or files",
     fallback: "",
+  },
+  guestsRun: {
+    variable: "DIKAST_GUESTS_RUN",
+    help: "where guests' test runs happen; with host, browsers download no compiler and get no checker",
+    read: oneOf(["browser", "host"]),
+    expected: "browser or host",
+    fallback: "browser",
   },
   tlsCert: {
     variable: "DIKAST_TLS_CERT",

@@ -287,6 +287,11 @@ export class RunningNode {
     return await this.#access.tryProgram(...run);
   }
 
+  /** What guests' browsers need to run programs, unless this node is to run them all. */
+  get forBrowsers(): Pick<ProblemAccess, "runKit" | "toolchain"> | undefined {
+    return this.settings.guestsRun === "browser" ? this.#access : undefined;
+  }
+
   subscribe(listener: NoticeListener): () => void {
     return this.#notices.subscribe(listener);
   }

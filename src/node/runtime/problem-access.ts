@@ -1,8 +1,9 @@
 /** Reads a contest's open problems, and runs programs on them outside the judging queue. */
-import type { Sandbox } from "../../../sandbox/index.ts";
+import type { Sandbox, ToolchainFiles } from "../../../sandbox/index.ts";
 import type { TryResult } from "../../api/views/index.ts";
-import type { Hash } from "../../model/index.ts";
+import type { Hash, Language } from "../../model/index.ts";
 import { testsOf } from "../../model/problem.ts";
+import { type RunKit, runKitOf, toolchainFor } from "./browser-runs.ts";
 import type { ContestProblems } from "./contest-problems.ts";
 import { lockedName, revisionName } from "./judging.ts";
 import type { ProblemInUse, ProblemLibrary } from "./problem-library.ts";
@@ -16,6 +17,12 @@ export interface TestsWanted {
   readonly revision: number;
   /** Names the tests if they are secret. */
   readonly bundle: Hash | undefined;
+}
+
+export interface BrowserKit extends RunKit {
+  /** The hash of the judge profile that a browser's toolchains must have. */
+  readonly profile: string;
+  readonly checksAreOff: boolean;
 }
 
 export type TestsWork<T> = (sandbox: Sandbox, problem: ProblemInUse) => Promise<T>;
@@ -63,6 +70,20 @@ export class ProblemAccess {
     } finally {
       inUse.release();
     }
+  }
+
+  /** What a browser needs to run a problem's samples. Undefined if it cannot. @throws as `tryProgram` does */
+  async runKit(text: string, signal: AbortSignal): Promise<BrowserKit | undefined> {
+    const { id } = openProblem(this.#problems.views(), this.#problems.named(text) ?? text);
+    const { profile } = await this.#sandbox();
+    if (profile.sandbox !== "wasm") return undefined;
+    const inUse = await this.#library.use(this.#library.latest(id), signal);
+    const kit = await runKitOf(inUse).finally(inUse.release);
+    return kit && { ...kit, profile: profile.hash, checksAreOff: !this.#allowsChecks() };
+  }
+
+  async toolchain(language: Language): Promise<ToolchainFiles | undefined> {
+    return await toolchainFor((await this.#sandbox()).profile, language);
   }
 
   /** Runs a program without submitting it. @throws StatementError, SandboxError, or the signal's reason */

@@ -28,6 +28,9 @@ export interface GuestLimits extends HttpLimits {
   readonly wrongCodes: Rate;
   /** The total size of all request bodies in flight. */
   readonly bodyBytes: number;
+  /** Downloads of compilers, for all guests together. Few connections cannot crowd out the others on a slow network. */
+  readonly toolchainTransfers: number;
+  readonly toolchainBytesPerSecond: number;
 }
 
 export const GUEST_LIMITS: GuestLimits = {
@@ -46,6 +49,8 @@ export const GUEST_LIMITS: GuestLimits = {
   wrongCodesOfAddress: { burst: 60, perSecond: 0.2 },
   wrongCodes: { burst: 600, perSecond: 2 },
   bodyBytes: 64 * 1024 * 1024,
+  toolchainTransfers: 3,
+  toolchainBytesPerSecond: 6_000_000,
   headersMs: 10_000,
   requestMs: 60_000,
 };

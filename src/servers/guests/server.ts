@@ -5,7 +5,7 @@
  * - `POST /guest/OPERATION` works as on the owner's page, with the session in the header `x-dikast`.
  * - `POST /guest/entry-code` trades the short entry code for the registration token, without a session.
  * - `GET /guest/events` needs the same header, so browsers read it with `fetch` and not with EventSource.
- * - `/files/…`, `/assets/…` and the page need no session.
+ * - `/files/…`, `/assets/…`, `/toolchains/…` and the page need no session.
  * - `POST /guest/contests` lists the contests at this address, for the page at `/home`.
  *
  * A request names its contest with a path such as `/c/5f0c19a2e7b4`, or with `?contest=ID`.
@@ -33,6 +33,7 @@ import { Downloads } from "./downloads.ts";
 import { EntryCodes } from "./entry-code.ts";
 import { GUEST_LIMITS, type GuestLimits, RATE_MESSAGES } from "./limits.ts";
 import { forwardedClient, isLocalProxy, PublicUrl } from "./public-url.ts";
+import { Toolchains } from "./toolchains.ts";
 
 export interface GuestServerOptions extends Pick<HttpServerOptions, "port" | "tls"> {
   /** An IP address. Undefined listens on all of them. */
@@ -79,6 +80,7 @@ export class GuestServer {
   readonly #http: HttpServer;
   readonly #assets: Assets;
   readonly #downloads: Downloads;
+  readonly #toolchains: Toolchains;
   readonly #contests: ServedContests;
   readonly #url: PublicUrl | undefined;
   readonly #limiters = new Map<keyof typeof RATE_MESSAGES, RateLimiter>();
@@ -95,6 +97,7 @@ export class GuestServer {
     this.#limits = { ...GUEST_LIMITS, ...options.limits };
     this.#assets = new Assets(options.client);
     this.#downloads = new Downloads(options.downloads);
+    this.#toolchains = new Toolchains(this.#limits);
     this.#contests = new ServedContests(options.closed);
     if (options.desk !== undefined) this.add(options.desk, options.token ?? null);
     this.#url = options.url === undefined ? undefined : new PublicUrl(options.url);
@@ -222,6 +225,10 @@ export class GuestServer {
     if (request.method !== "GET" && request.method !== "HEAD") throw methodNotAllowed("GET, HEAD");
     if (pathname.startsWith("/install/"))
       return await this.#downloads.answer(pathname.slice(9), this.#clientOf(request), response);
+    if (pathname.startsWith("/toolchains/")) {
+      checkRead(request);
+      return await this.#toolchains.answer(served?.desk, pathname.slice(12), response);
+    }
     const isAsset = pathname.startsWith("/assets/");
     if (isAsset || pathname.startsWith("/files/")) {
       checkRead(request);

@@ -1,4 +1,5 @@
 /** Security headers. */
+import { SANDBOX_SCRIPT_SOURCES } from "../../model/sandbox-frame.ts";
 
 export type Headers = Readonly<Record<string, string>>;
 
@@ -19,7 +20,8 @@ const COMMON = {
 export function pageHeaders(nonce?: string, connect = "'self'"): Headers {
   const policy = [
     "default-src 'none'",
-    "script-src 'self'",
+    `script-src 'self' ${SANDBOX_SCRIPT_SOURCES}`,
+    "worker-src 'self' blob:",
     `style-src 'self'${nonce === undefined ? "" : ` 'nonce-${nonce}'`}`,
     // Statements in HTML embed raster images; the sanitizer admits no other data URLs.
     "img-src 'self' data:",

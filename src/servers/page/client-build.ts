@@ -9,6 +9,7 @@ import process from "node:process";
 import type { Metafile } from "esbuild";
 import { replaceFileSync } from "../../files/index.ts";
 import { copyPdfAssets } from "./pdf-assets.ts";
+import { browserHost } from "../../../sandbox/browser/bundling/index.ts";
 
 export interface ClientFiles {
   readonly directory: string;
@@ -27,6 +28,8 @@ const MANIFEST = "client.json";
 const SOURCES = [
   "web/**/*",
   "src/{model,contest,ledger}/**/*.ts",
+  "sandbox/{browser,judging}/**/*.ts",
+  "src/node/test-runs/*.ts",
   "src/servers/page/client-build.ts",
   "package-lock.json",
 ];
@@ -52,6 +55,7 @@ export async function buildClient(root: string, directory: string): Promise<void
     jsx: "automatic",
     jsxImportSource: "preact",
     loader: LOADERS,
+    plugins: [browserHost()],
     legalComments: "none",
     metafile: true,
     logLevel: "silent",

@@ -14,4 +14,5 @@ export { rules } from "./rules.ts";
 export { thanks } from "./thanks.ts";
 export { errors } from "./errors.ts";
 export { explanations } from "./explanations.ts";
+export { sandbox } from "./sandbox.ts";
 export { stress } from "./stress.ts";

@@ -14,5 +14,6 @@ export { practice } from "./practice.ts";
 export { printing } from "./printing.ts";
 export { quit } from "./quit.ts";
 export { rules } from "./rules.ts";
+export { sandbox } from "./sandbox.ts";
 export { stress } from "./stress.ts";
 export { thanks } from "./thanks.ts";

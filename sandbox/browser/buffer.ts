@@ -1,0 +1,16 @@
+/** `Buffer` for browsers. Node's methods take any `Uint8Array`, but the package's take only its own class. */
+import { Buffer } from "buffer/index.js";
+
+type Method = (this: Buffer, other: unknown, ...rest: unknown[]) => unknown;
+
+const methods = Buffer.prototype as unknown as Record<string, Method>;
+for (const name of ["compare", "copy", "equals", "includes", "indexOf", "lastIndexOf"]) {
+  const method = methods[name]!;
+  methods[name] = function (other, ...rest) {
+    const given =
+      other instanceof Uint8Array ? Buffer.from(other.buffer as ArrayBuffer, other.byteOffset, other.length) : other;
+    return method.call(this, given, ...rest);
+  };
+}
+
+export { Buffer };

@@ -1,0 +1,47 @@
+/** Keeps toolchains in IndexedDB, which plain HTTP has too. Where that fails, they last as long as the page. */
+const DATABASE = "dikast-toolchains";
+const STORE = "entries";
+
+export class ToolchainStorage {
+  readonly #unsaved = new Map<string, unknown>();
+  #database: Promise<IDBDatabase> | undefined;
+
+  async get<T>(key: string): Promise<T | undefined> {
+    return (this.#unsaved.get(key) ?? (await this.#request((store) => store.get(key)).catch(() => undefined))) as T;
+  }
+
+  async put(key: string, value: unknown): Promise<void> {
+    this.#unsaved.set(key, value);
+    await this.#request((store) => store.put(value, key), "readwrite").then(
+      () => this.#unsaved.delete(key),
+      () => undefined,
+    );
+  }
+
+  async delete(key: string): Promise<void> {
+    this.#unsaved.delete(key);
+    await this.#request((store) => store.delete(key), "readwrite").catch(() => undefined);
+  }
+
+  /** The keys that begin with `prefix`, without it. */
+  async names(prefix: string): Promise<readonly string[]> {
+    const saved = await this.#request((store) => store.getAllKeys()).catch(() => []);
+    const keys = new Set([...this.#unsaved.keys(), ...(saved as string[])]);
+    return [...keys].filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
+  }
+
+  async #request<T>(make: (store: IDBObjectStore) => IDBRequest<T>, mode: IDBTransactionMode = "readonly"): Promise<T> {
+    this.#database ??= new Promise((resolve, reject) => {
+      const opening = indexedDB.open(DATABASE);
+      opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
+      opening.onsuccess = () => resolve(opening.result);
+      opening.onerror = () => reject(opening.error as Error);
+    });
+    const transaction = (await this.#database).transaction(STORE, mode);
+    const request = make(transaction.objectStore(STORE));
+    return await new Promise((resolve, reject) => {
+      transaction.oncomplete = () => resolve(request.result);
+      transaction.onabort = () => reject(transaction.error as Error);
+    });
+  }
+}

@@ -1,0 +1,181 @@
+/** Downloads each toolchain once, checks it against its hashes, and keeps it. */
+import { sha256 } from "@noble/hashes/sha2.js";
+import { signal } from "@preact/signals";
+import { SandboxError, type ToolchainFile, type ToolchainManifest } from "../../sandbox/browser/index.ts";
+import { toHex } from "../../src/model/bytes.ts";
+import type { Language } from "../../src/model/language.ts";
+import { ToolchainStorage } from "./storage.ts";
+
+export interface Download {
+  readonly language: Language;
+  readonly doneBytes: number;
+  readonly totalBytes: number;
+}
+
+interface StoredManifest {
+  readonly manifest: ToolchainManifest;
+  readonly usedMs: number;
+}
+
+/** The prefixes of the storage's keys. */
+const [MANIFEST, FILE, KEPT] = ["manifest ", "file ", "kept "];
+/** Enough for all languages of two contests. Files that none of them names are removed. */
+const MANIFESTS_MAX = 16;
+/** How long a manifest that is already here waits for a newer one. */
+const REFRESH_MS_MAX = 3_000;
+/** A host that serves others says so, and is asked again after about this long. */
+const BUSY_RETRY_MS = 4_000;
+const STALLED_MS = 60_000;
+
+export class Toolchains {
+  readonly downloading = signal<Download | null>(null);
+  readonly #url: string;
+  readonly #storage = new ToolchainStorage();
+  readonly #manifests = new Map<Language, Promise<ToolchainManifest>>();
+  /** One download at a time leaves the browser's other connections to the contest. */
+  #downloads: Promise<unknown> = Promise.resolve();
+
+  constructor(url: string) {
+    this.#url = new URL(url, document.baseURI).href;
+  }
+
+  async has(language: Language): Promise<boolean> {
+    const manifest = await this.#manifest(language).catch(() => undefined);
+    return manifest !== undefined && (await this.#missing(manifest)).length === 0;
+  }
+
+  /** @throws SandboxError, or the signal's reason */
+  async download(language: Language, stop?: AbortSignal): Promise<ToolchainManifest> {
+    const manifest = await this.#manifest(language);
+    if ((await this.#missing(manifest)).length === 0) return manifest;
+    const done = this.#downloads.then(async () => await this.#downloadMissing(manifest, stop));
+    this.#downloads = done.catch(() => undefined);
+    await done;
+    return manifest;
+  }
+
+  /** @throws SandboxError if the browser has removed it meanwhile. */
+  async file(name: string): Promise<Blob> {
+    const file = await this.#storage.get<Blob>(FILE + name);
+    if (file === undefined) throw failure("the browser has removed it from its storage");
+    return file;
+  }
+
+  /** What a worker has prepared for later ones. Keys have the form `kind-hash`, and the newest of a kind stays. */
+  async keep(key: string, content: Blob): Promise<void> {
+    const kind = KEPT + key.slice(0, key.lastIndexOf("-") + 1);
+    for (const old of await this.#storage.names(kind)) await this.#storage.delete(kind + old);
+    await this.#storage.put(KEPT + key, content);
+  }
+
+  async kept(): Promise<ReadonlyMap<string, Blob>> {
+    const kept = new Map<string, Blob>();
+    for (const key of await this.#storage.names(KEPT)) {
+      const content = await this.#storage.get<Blob>(KEPT + key);
+      if (content !== undefined) kept.set(key, content);
+    }
+    return kept;
+  }
+
+  #manifest(language: Language): Promise<ToolchainManifest> {
+    let manifest = this.#manifests.get(language);
+    if (manifest === undefined) {
+      manifest = this.#fetchManifest(`${this.#url}${language}.json`);
+      this.#manifests.set(language, manifest);
+      manifest.catch(() => this.#manifests.delete(language));
+    }
+    return manifest;
+  }
+
+  async #fetchManifest(url: string): Promise<ToolchainManifest> {
+    const stored = await this.#storage.get<StoredManifest>(MANIFEST + url);
+    try {
+      const response = await get(url, () => stored && AbortSignal.timeout(REFRESH_MS_MAX), "no-cache");
+      const manifest = (await response.json()) as ToolchainManifest;
+      await this.#storage.put(MANIFEST + url, { manifest, usedMs: Date.now() } satisfies StoredManifest);
+      return manifest;
+    } catch (error) {
+      if (stored === undefined) throw failure(error);
+      return stored.manifest;
+    }
+  }
+
+  async #missing({ files }: ToolchainManifest): Promise<readonly ToolchainFile[]> {
+    const present = await this.#storage.names(FILE);
+    return files.filter(({ name }) => !present.includes(name));
+  }
+
+  async #downloadMissing(manifest: ToolchainManifest, stop: AbortSignal | undefined): Promise<void> {
+    await this.#prune();
+    const missing = await this.#missing(manifest);
+    const totalBytes = missing.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+    let doneBytes = 0;
+    const advance = (bytes: number): void => {
+      this.downloading.value = { language: manifest.language, doneBytes: (doneBytes += bytes), totalBytes };
+    };
+    try {
+      for (const file of missing) {
+        advance(0);
+        await this.#storage.put(FILE + file.name, await fetchChecked(this.#url + file.name, file, advance, stop));
+      }
+    } catch (error) {
+      stop?.throwIfAborted();
+      // The server may have other files by now.
+      this.#manifests.delete(manifest.language);
+      throw failure(error);
+    } finally {
+      this.downloading.value = null;
+    }
+  }
+
+  async #prune(): Promise<void> {
+    const stored: (StoredManifest & { readonly url: string })[] = [];
+    for (const url of await this.#storage.names(MANIFEST)) {
+      const entry = await this.#storage.get<StoredManifest>(MANIFEST + url);
+      if (entry !== undefined) stored.push({ ...entry, url });
+    }
+    stored.sort((one, other) => other.usedMs - one.usedMs);
+    for (const { url } of stored.splice(MANIFESTS_MAX)) await this.#storage.delete(MANIFEST + url);
+    const used = new Set(stored.flatMap(({ manifest }) => manifest.files.map(({ name }) => name)));
+    for (const name of await this.#storage.names(FILE)) if (!used.has(name)) await this.#storage.delete(FILE + name);
+  }
+}
+
+/** Waits while the server is busy. `stop` gives the signal of each attempt. */
+async function get(url: string, stop: () => AbortSignal | undefined, cache: RequestCache): Promise<Response> {
+  for (;;) {
+    const response = await fetch(url, { signal: stop() ?? null, cache, priority: "low" });
+    if (response.ok) return response;
+    await response.body?.cancel();
+    if (response.status !== 429) throw new Error(`the server answered ${response.status}`);
+    await new Promise((resolve) => setTimeout(resolve, BUSY_RETRY_MS * (0.5 + Math.random())));
+  }
+}
+
+async function fetchChecked(
+  url: string,
+  file: ToolchainFile,
+  onBytes: (count: number) => void,
+  stop: AbortSignal | undefined,
+): Promise<Blob> {
+  const reader = (await get(url, () => stop, "no-store")).body!.getReader();
+  const hash = sha256.create();
+  const parts: Uint8Array<ArrayBuffer>[] = [];
+  for (let sizeBytes = 0; sizeBytes <= file.sizeBytes; ) {
+    const stalled = setTimeout(() => void reader.cancel(), STALLED_MS);
+    const { value } = await reader.read().finally(() => clearTimeout(stalled));
+    if (value === undefined) break;
+    hash.update(value);
+    parts.push(value);
+    sizeBytes += value.length;
+    onBytes(value.length);
+  }
+  await reader.cancel();
+  if (toHex(hash.digest()) !== file.sha256) throw new Error("a file is incomplete or damaged");
+  return new Blob(parts);
+}
+
+function failure(cause: unknown): SandboxError {
+  const reason = cause instanceof Error ? cause.message : String(cause);
+  return new SandboxError("DIKAST_SANDBOX_COMPILER", `the compiler could not be downloaded: ${reason}`, { cause });
+}
