@@ -21,7 +21,7 @@ import { namedProblems, type ProblemList, withProblems } from "./problem-list.ts
 import { FolderReader, type Reading } from "./reading.ts";
 import { RehearsalRun } from "./rehearsal.ts";
 import { CONTEST_FIXES, editSettings, withSetting } from "./settings.ts";
-import { adoptSettings, findPackages, type Found, placePackages } from "./import-packages.ts";
+import { adoptRoster, adoptSettings, findPackages, type Found, placePackages } from "./import-packages.ts";
 import type { SetupTools } from "./tools.ts";
 import { ProblemEditor, type SavedProblem } from "./problem-editor.ts";
 import { applyTests, planTests } from "./replace-tests.ts";
@@ -136,6 +136,7 @@ export class ContestSetup implements UploadTarget, EditorTarget {
             isNew
               ? "the settings were taken from the uploaded contest.yaml, except the name"
               : "the uploaded contest.yaml was ignored, because this contest already has its own settings",
+            ...(await adoptRoster(found.contest, folder)),
           );
         }
         await placePackages(found, folder);
@@ -158,19 +159,20 @@ export class ContestSetup implements UploadTarget, EditorTarget {
 
   /** The problems of all other contests and drafts. */
   async library(): Promise<readonly LibraryProblem[]> {
-    const all = [...(await this.drafts()), ...(this.#tools.hostedFolders?.() ?? [])];
-    return await libraryOf(all.filter(({ folder }) => folder !== this.#open?.folder));
+    return await libraryOf(await this.drafts(), this.#tools.hostedSources?.() ?? [], this.#open?.folder);
   }
 
   /** Copies a package, so that later changes do not reach the earlier contest. */
   async takeFromLibrary(directory: string): Promise<void> {
-    if (!(await this.library()).some((each) => each.directory === directory))
+    const problem = (await this.library()).find((each) => each.directory === directory);
+    if (problem === undefined)
       throw new SetupError("DIKAST_MAKING_PROBLEM", "this problem is no longer in the library");
     await this.#change(async ({ folder, reading }) => {
       const id = freeId(path.basename(directory), [...idsOf(reading), ...(await readdir(folder))]);
       const work = await mkdtemp(path.join(folder, ".work-"));
       try {
-        await cp(directory, path.join(work, id), { recursive: true, dereference: true });
+        if (problem.unpack !== undefined) await problem.unpack(path.join(work, id));
+        else await cp(directory, path.join(work, id), { recursive: true, dereference: true });
         await placePackages({ packages: new Map([[id, path.join(work, id)]]) }, folder);
       } finally {
         await rm(work, { recursive: true, force: true });

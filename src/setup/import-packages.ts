@@ -1,9 +1,10 @@
 /** Turns uploaded files into packages of the contest. */
-import { copyFile, mkdtemp, rm, stat } from "node:fs/promises";
+import { copyFile, mkdtemp, readFile, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { ImportPreview } from "../api/operations/setup.ts";
-import { move, replaceFile } from "../files/index.ts";
+import { ROSTER_FILE } from "../contest/roster/index.ts";
+import { move, replaceFile, writeAtomic } from "../files/index.ts";
 import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
 import { findProblems, ImportError } from "../packages/import/index.ts";
 import { CONTEST_PROBLEMS_MAX } from "../packages/index.ts";
@@ -77,6 +78,16 @@ export async function placePackages(found: Pick<Found, "packages">, contest: str
 export async function placeOf(contest: string, name: string): Promise<string> {
   const below = path.join(contest, "problems", name);
   return (await stat(below).catch(() => undefined))?.isDirectory() === true ? below : path.join(contest, name);
+}
+
+/** Takes the class list of an uploaded contest, unless the draft has one. Returns what to tell the organizer. */
+export async function adoptRoster(from: string, contest: string): Promise<readonly string[]> {
+  const [uploaded, own] = [path.join(from, ROSTER_FILE), path.join(contest, ROSTER_FILE)];
+  if ((await stat(uploaded).catch(() => undefined))?.isFile() !== true) return [];
+  if ((await stat(own).catch(() => undefined)) !== undefined)
+    return [`the uploaded ${ROSTER_FILE} was ignored, because this contest already has a list`];
+  await writeAtomic(own, await readFile(uploaded), { mode: 0o600 });
+  return [`the list of teams was taken from the uploaded ${ROSTER_FILE}`];
 }
 
 /**

@@ -16,3 +16,4 @@ export { SetupError } from "./errors.ts";
 export { ContestSetup } from "./contest-setup.ts";
 export { callSetupOperation, isSetupOperation, type SetupOperations } from "./operations.ts";
 export type { LanguageTools, JudgingHooks, SetupTools, Registration, RehearsalHooks, RehearsalEvent } from "./tools.ts";
+export type { HostedSource } from "./library.ts";

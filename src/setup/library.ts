@@ -4,11 +4,21 @@ import path from "node:path";
 import { parseYamlText } from "../yaml/index.ts";
 
 export interface LibraryProblem {
-  /** The package's folder. */
+  /** The package's folder. With `unpack` it only identifies the problem, and ends with its id. */
   readonly directory: string;
   readonly name: string;
   /** The name of the contest or draft that has it. */
   readonly contest: string;
+  /** Writes the package. `to` does not exist yet, and its parent is a work folder. */
+  readonly unpack?: (to: string) => Promise<void>;
+}
+
+export interface HostedSource {
+  /** The folder or file that the contest was created from. */
+  readonly folder: string | null;
+  readonly name: string;
+  /** For a contest from a ZIP file, a packed contest, or a folder that is gone. */
+  readonly problems: () => Promise<readonly Omit<LibraryProblem, "contest">[]>;
 }
 
 export interface ContestFolder {
@@ -20,19 +30,35 @@ export interface ContestFolder {
 const PROBLEMS_MAX = 2_000;
 const YAML_BYTES_MAX = 64 * 1024;
 
-/** Folders that no longer exist are left out. */
-export async function libraryOf(contests: readonly ContestFolder[]): Promise<readonly LibraryProblem[]> {
+/** `except` is the folder of the draft that is open. */
+export async function libraryOf(
+  drafts: readonly ContestFolder[],
+  hosted: readonly HostedSource[],
+  except: string | undefined,
+): Promise<readonly LibraryProblem[]> {
   const found = new Map<string, LibraryProblem>();
-  for (const { folder, name: contest } of contests) {
-    for (const parent of [folder, path.join(folder, "problems")]) {
-      for (const entry of (await readdir(parent).catch(() => [])).toSorted((a, b) => a.localeCompare(b))) {
-        const directory = path.join(parent, entry);
-        const name = found.has(directory) || found.size >= PROBLEMS_MAX ? undefined : await problemNameIn(directory);
-        if (name !== undefined) found.set(directory, { directory, name, contest });
-      }
-    }
+  for (const contest of [...drafts, ...hosted]) {
+    const { folder, name } = contest;
+    if (folder === except || found.size >= PROBLEMS_MAX) continue;
+    const inFolder = folder === null ? [] : await problemsIn({ folder, name });
+    const problems = inFolder.length === 0 && "problems" in contest ? await contest.problems() : inFolder;
+    for (const problem of problems)
+      if (!found.has(problem.directory)) found.set(problem.directory, { ...problem, contest: name });
   }
   return [...found.values()];
+}
+
+async function problemsIn({ folder, name: contest }: ContestFolder): Promise<readonly LibraryProblem[]> {
+  const found: LibraryProblem[] = [];
+  for (const parent of [folder, path.join(folder, "problems")]) {
+    const entries = (await readdir(parent).catch(() => [])).slice(0, PROBLEMS_MAX);
+    for (const entry of entries.toSorted((a, b) => a.localeCompare(b))) {
+      const directory = path.join(parent, entry);
+      const name = await problemNameIn(directory);
+      if (name !== undefined) found.push({ directory, name, contest });
+    }
+  }
+  return found;
 }
 
 /** Reads only problem.yaml, because reading whole packages would take minutes. Undefined if there is none. */

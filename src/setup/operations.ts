@@ -48,7 +48,10 @@ const SETUP_OPERATIONS = {
   library: operation({
     request: nothing,
     allow,
-    run: async (setup) => ({ type: "library", problems: await setup.library() }),
+    run: async (setup) => ({
+      type: "library",
+      problems: (await setup.library()).map(({ directory, name, contest }) => ({ directory, name, contest })),
+    }),
   }),
   "take-from-library": operation({
     request: v.object({ directory: line }),

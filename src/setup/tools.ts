@@ -3,6 +3,7 @@ import type { Sandbox } from "../../sandbox/index.ts";
 import type { Language } from "../model/language-table.ts";
 import type { CheckOptions, Finding } from "../packages/check/index.ts";
 import type { ProblemPackage } from "../packages/index.ts";
+import type { HostedSource } from "./library.ts";
 
 export interface Registration {
   readonly folder: string;
@@ -59,8 +60,8 @@ export interface SetupTools {
   readonly rehearse: (folder: string, hooks: RehearsalHooks) => Promise<boolean>;
   /** The name of the contest that this data directory hosted from the folder, or null. */
   readonly servedFrom: (folder: string) => string | null;
-  /** The folders that this data directory has hosted contests from. */
-  readonly hostedFolders?: () => readonly { readonly folder: string; readonly name: string }[];
+  /** The contests that this data directory has hosted. */
+  readonly hostedSources?: () => readonly HostedSource[];
   /** The latest roster.csv of the contest that was hosted from the folder. Undefined if there is none. */
   readonly rosterOf: (folder: string) => Promise<string | undefined>;
   readonly openRegistration: (registration: Registration) => void;

@@ -5,6 +5,7 @@ import { contestsIn, type Settings } from "../../../src/node/config/index.ts";
 import { openSandbox } from "../../../src/node/runtime/index.ts";
 import type { SetupPage } from "../../../src/servers/page/index.ts";
 import { rosterOfFolder } from "../../../src/host/hosted-roster.ts";
+import { hostedSourcesIn } from "../../../src/host/hosted-sources.ts";
 import { checkRules } from "../contest/rules.ts";
 import { verifyPackage } from "../contest/verification.ts";
 import { settleTimeLimit } from "../judging/verification.ts";
@@ -36,8 +37,7 @@ function setupFor(
       const served = contestsIn(root).find(({ role, source }) => role === "sage" && source === folder);
       return served === undefined ? null : (served.name ?? path.basename(folder));
     },
-    hostedFolders: () =>
-      contestsIn(root).flatMap(({ source, name }) => (source == null ? [] : [{ folder: source, name: name ?? "" }])),
+    hostedSources: () => hostedSourcesIn(root),
     rosterOf: async (folder) => await rosterOfFolder(root, folder),
     openRegistration,
   });

@@ -26,3 +26,4 @@ export {
   type OrganizeOptions,
 } from "./organizer.ts";
 export { appearanceIn, keepAppearance } from "./appearance.ts";
+export { hostedProblems, unpackHostedProblem } from "./hosted-problems.ts";

@@ -1,0 +1,59 @@
+/** Turns the problems of a contest that this machine has hosted back into packages. */
+import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import path from "node:path";
+import { codec, type Hash, manifest, MANIFEST_BYTES_MAX, type Problem, type ProblemEntry } from "../../model/index.ts";
+import { statementKeyOf, testsKeyOf } from "../../model/secrecy.ts";
+import { isZipFile, unpackPackageZip } from "../../packages/archive/index.ts";
+import { readContest, readPackage } from "../../packages/index.ts";
+import { BundleFiles } from "../bundles/index.ts";
+import { openSealed, PROBLEM_FILE } from "../packing/index.ts";
+import { OrganizerError } from "./errors.ts";
+import { loadOrganized } from "./organizer.ts";
+
+/** Empty if the contest's folder `directory` lacks its manifest or its keys. */
+export async function hostedProblems(
+  directory: string,
+): Promise<readonly (ProblemEntry & { readonly key: Uint8Array })[]> {
+  const organized = await loadOrganized(directory).catch(() => undefined);
+  const signed = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
+  return (signed?.problems ?? []).flatMap((entry) => {
+    const key = organized?.problemKeys.find(({ problem }) => problem === entry.id)?.key;
+    return key === undefined ? [] : [{ ...entry, key }];
+  });
+}
+
+/**
+ * Writes the problem as it was at the start. Only `source` has its reference solutions, so a ZIP file that is still
+ * there is preferred. Work files are left beside `to`. @throws OrganizerError, BundleError
+ */
+export async function unpackHostedProblem(
+  directory: string,
+  source: string | null,
+  id: string,
+  to: string,
+): Promise<void> {
+  const work = await mkdtemp(path.join(path.dirname(to), ".hosted-"));
+  const original = source === null ? undefined : await packageInZip(source, id, work).catch(() => undefined);
+  if (original !== undefined) return await cp(original, to, { recursive: true, dereference: true });
+  const entry = (await hostedProblems(directory)).find((each) => each.id === id);
+  if (entry?.sealedBundle == null) throw new OrganizerError("DIKAST_NOT_FOUND", `this machine lacks the problem ${id}`);
+  const files = new BundleFiles(path.join(directory, "bundles"));
+  const add = async (bundle: Hash, key: Uint8Array): Promise<void> => {
+    await openSealed(files.chunks(bundle), key, path.join(work, bundle));
+    await cp(path.join(work, bundle), to, { recursive: true });
+  };
+  await add(entry.sealedBundle, statementKeyOf(entry.key, entry));
+  for (const tests of [entry.secretTests, entry.finalTests])
+    if (tests !== undefined) await add(tests.bundle, testsKeyOf(entry.key, tests.content));
+  const { limits } = JSON.parse(await readFile(path.join(to, PROBLEM_FILE), "utf8")) as Problem;
+  await rm(path.dirname(path.join(to, PROBLEM_FILE)), { recursive: true });
+  // Without the solutions, the limit cannot be measured again.
+  if ((await readPackage(to)).timeLimitSource !== "package")
+    await writeFile(path.join(to, ".timelimit"), `${limits.timeMs / 1000}\n`);
+}
+
+async function packageInZip(file: string, id: string, work: string): Promise<string | undefined> {
+  if (!(await isZipFile(file))) return undefined;
+  const { problems } = await readContest(await unpackPackageZip(file, work));
+  return problems.find((each) => each.id === id)?.package.directory;
+}
