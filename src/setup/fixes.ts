@@ -18,7 +18,8 @@ import {
 } from "../packages/index.ts";
 import { LICENSES } from "./advice.ts";
 import { cannotFix } from "./errors.ts";
-import { setTolerance, USUAL_TOLERANCE } from "./package-edits.ts";
+import { USUAL_TOLERANCE } from "../model/tolerance.ts";
+import { setTolerance } from "./package-edits.ts";
 import { editedYaml, withValue } from "./yaml-edit.ts";
 
 export interface FixInput {

@@ -11,9 +11,6 @@ import { entryIn, withValue } from "./yaml-edit.ts";
 export type Undo = () => Promise<void>;
 type Edit = readonly [file: string, change: (text: string) => string];
 
-/** What the one-click fix sets: the tolerance of most contests. */
-export const USUAL_TOLERANCE = 1e-6;
-
 const ARGS = ["output_validator_args", "output_validator_flags"] as const;
 const TOLERANCE = /^float_(?:absolute_|relative_)?tolerance$/;
 

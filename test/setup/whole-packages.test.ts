@@ -81,7 +81,8 @@ for (const [answers, isWarned] of [
     // tidy-allow: a released name.
     await rig.ask("mend", { problem: added[0], rule: "tolerance-missing" });
     assert.ok(!(await rulesOf(rig)).includes("tolerance-missing"));
-    assert.equal((await rig.ask("problem-form", { problem: added[0] })).form.tolerance, 1e-6);
+    const { tolerance } = (await rig.ask("problem-form", { problem: added[0] })).form;
+    assert.ok(Math.abs(1.33333 - 4 / 3) < tolerance, "C++ prints six digits by default");
   });
 
 test("basics: a legacy package gets a tolerance and limits, and loses the tolerance again", async (t) => {

@@ -1,4 +1,5 @@
 /** Writes a problem in the page and saves it as an ordinary package. */
+import { USUAL_TOLERANCE } from "../../../../src/model/tolerance.ts";
 import { useEffect, useState } from "preact/hooks";
 import { t } from "../../../texts/index.ts";
 import { ActionButton } from "../../action-button.tsx";
@@ -87,7 +88,7 @@ function Judging({ form }: { readonly form: Form }) {
       {tolerance === null && tests.some(({ answer }) => DECIMAL.test(answer.text ?? "")) && (
         <p class="message tone-slow">
           <span>{text.decimals}</span>
-          <button type="button" class="button compact" onClick={() => edit(() => ({ tolerance: 1e-6 }))}>
+          <button type="button" class="button compact" onClick={() => edit(() => ({ tolerance: USUAL_TOLERANCE }))}>
             {text.allowTolerance}
           </button>
         </p>

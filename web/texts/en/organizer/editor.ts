@@ -43,7 +43,7 @@ export const editorTexts = translated("organizer/editor", {
   memoryLimit: "Memory limit in MiB",
   decimals:
     "Some answers have decimals. Without a tolerance, a correct program that prints other digits gets no points.",
-  allowTolerance: "Allow a difference of 0.000001",
+  allowTolerance: "Allow a difference of 0.0001",
   running: "Edit a problem",
   runningMore: "Contestants get the change at once.",
   beforeStart: "You can edit the problems again once the contest has started.",

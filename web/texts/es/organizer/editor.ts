@@ -29,7 +29,7 @@ export const editor: Translation<typeof editorTexts> = {
   memoryLimit: "Límite de memoria en MiB",
   decimals:
     "Algunas respuestas tienen decimales. Sin tolerancia, un programa correcto que escriba otras cifras no obtiene puntos.",
-  allowTolerance: "Admitir una diferencia de 0,000001",
+  allowTolerance: "Admitir una diferencia de 0,0001",
   running: "Editar un problema",
   runningMore: "Los concursantes reciben el cambio al momento.",
   beforeStart: "Podrás volver a editar los problemas cuando empiece el concurso.",
