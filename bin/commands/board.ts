@@ -4,6 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { withApi, withReading } from "../support/api.ts";
+import { concealmentAt } from "../support/hidden-board.ts";
 import { boardText } from "../support/board.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, jsonText, print } from "../support/output.ts";
@@ -84,5 +85,6 @@ async function render(api: ApiClient, { json, full }: BoardOptions): Promise<str
       "only organizers can see results hidden by the freeze; run `dikast board` without --full",
     );
   if (json === true) return jsonText({ type: "board", board });
-  return board === null ? "the scoreboard is not available yet" : boardText(board);
+  if (board === null) return "the scoreboard is not available yet";
+  return boardText(board, undefined, await concealmentAt(api, board.frozen));
 }

@@ -16,6 +16,7 @@ import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ArchiveSource } from "../../src/archive/index.ts";
 import { rootOf } from "../../src/node/config/index.ts";
 import { checked, withApi, withReading } from "../support/api.ts";
+import { concealmentAt } from "../support/hidden-board.ts";
 import { dataDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { version } from "../../src/host/version.ts";
 import { CommandError, counted, print, printJson, styled } from "../support/output.ts";
@@ -265,7 +266,10 @@ async function standings(options: ExportOptions): Promise<ExportedStandings> {
     if (board === null) throw new CommandError("DIKAST_NO_BOARD", "the contest has no scoreboard yet");
     if (board.frozen && options.full === true)
       throw new CommandError("DIKAST_NOT_AN_ORGANIZER", "only organizers can export results hidden by the freeze");
-    if (board.frozen) process.stderr.write("these standings are frozen; organizers get all results with --full\n");
+    if (board.frozen)
+      process.stderr.write(
+        `these standings are ${await concealmentAt(api, true)}; organizers get all results with --full\n`,
+      );
     const { status } = checked(await api.request({ type: "status" }));
     return { contestName: status.name ?? "Contest", board };
   });

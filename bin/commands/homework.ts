@@ -63,7 +63,11 @@ export function registerRestartWindow(contest: Command): void {
       await withApi(options, async (api) => {
         const { team: node, displayName, extraMs } = await api.call("jury-team", { team: named });
         const wish = { type: "restart-window", node, reason: options.reason } as const;
-        const extra = extraMs === 0 ? "" : `, and keeps ${formatDuration(extraMs)} of extra time`;
+        const extra =
+          extraMs === 0
+            ? ""
+            : `, and keeps ${formatDuration(extraMs)} of extra time\nto take that back, set it to 0 with ` +
+              "`dikast contest extra-time`";
         await deliver(api, options, { type: "order", wish }, `${printable(displayName)} can start again${extra}`);
       });
     });

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ApiClient } from "../../src/api/client/index.ts";
-import type { ReplyOf, RequestOf } from "../../src/api/operations/index.ts";
+import type { NodeInfo, ReplyOf, RequestOf } from "../../src/api/operations/index.ts";
 import { formatBytes, formatMs } from "../../src/model/format.ts";
 import { OVERRIDE_VERDICTS } from "../../src/model/messages/jury.ts";
 import { withReading } from "../support/api.ts";
@@ -18,7 +18,7 @@ import {
   table,
   verdictText,
 } from "../support/output.ts";
-import { phaseText } from "../support/submissions.ts";
+import { phaseText, pointsText } from "../support/submissions.ts";
 import { showProblem, showSimilar, showTeam } from "./jury-summaries.ts";
 import { explanationText } from "./judging/explanation.ts";
 
@@ -121,7 +121,8 @@ async function list(api: ApiClient, options: Options): Promise<void> {
   if (options.follow === true) return await follow(api, options);
   const { total, submissions } = await api.call("jury-submissions", options);
   if (options.json === true) return submissions.forEach((submission) => printJson({ type: "submission", submission }));
-  print(total === 0 ? "no submissions match" : table(submissions.map(rowOf)));
+  const info = await api.call("node", {});
+  print(total === 0 ? "no submissions match" : table(submissions.map((each) => rowOf(each, info))));
   if (total > submissions.length)
     print(`${total - submissions.length} older ones are not shown; raise --limit to see them`);
 }
@@ -132,22 +133,31 @@ const FOLLOWED_MAX = 1_000;
 
 /** Prints a line, oldest first, whenever a submission appears or its result changes. */
 async function follow(api: ApiClient, options: Options): Promise<never> {
+  const info = await api.call("node", {});
   for (let known: ReadonlyMap<string, string> | undefined; ; await delay(FOLLOW_INTERVAL_MS)) {
     const { submissions } = await api.call("jury-submissions", { ...options, limit: FOLLOWED_MAX });
     const changed = submissions.filter((each) => known?.get(each.submission) !== resultOf(each));
     for (const submission of (known === undefined ? changed.slice(0, options.limit) : changed).toReversed()) {
       if (options.json === true) printJson({ type: "submission", submission });
-      else print(rowOf(submission).join("  "));
+      else print(rowOf(submission, info).join("  ").trimEnd());
     }
     known = new Map(submissions.map((each) => [each.submission, resultOf(each)]));
   }
 }
 
-function rowOf(view: Listed): readonly string[] {
+function rowOf(view: Listed, info: NodeInfo): readonly string[] {
   const time = new Date(view.receivedAt ?? 0).toLocaleTimeString("en-GB");
   const outcome = view.verdict === null ? phaseText(view) : verdictText(view.verdict);
   const note = view.override === undefined ? "" : " (overridden)";
-  return [view.submission.slice(0, 8), time, printable(view.displayName), view.problem, view.language, outcome + note];
+  return [
+    view.submission.slice(0, 8),
+    time,
+    printable(view.displayName),
+    view.problem,
+    view.language,
+    outcome + note,
+    pointsText(view, info),
+  ];
 }
 
 async function show(api: ApiClient, prefix: string, options: Options): Promise<void> {
@@ -165,7 +175,7 @@ async function show(api: ApiClient, prefix: string, options: Options): Promise<v
       ),
     );
   else {
-    print(table([rowOf(details.submission)]));
+    print(table([rowOf(details.submission, await api.call("node", {}))]));
     const { override } = details.submission;
     if (override !== undefined) print(`the judges found ${override.judged.verdict}; ${printable(override.reason)}`);
     for (const { filename, text } of details.files) section(filename, text ?? "(not a text file)");

@@ -7,6 +7,7 @@ import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { upgradedFrom } from "../../src/model/judge-profile.ts";
 import type { Connectivity } from "../../src/node/network/index.ts";
 import { withApi } from "../support/api.ts";
+import { type Concealment, concealmentAt } from "../support/hidden-board.ts";
 import { dependentsWarning } from "../support/network.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printable, printJson, shortId, styled, table, widthOf } from "../support/output.ts";
@@ -24,7 +25,8 @@ export function registerStatus(program: Command): void {
         if (options.json === true) return printJson({ type: "status", status, node: info, network });
         const reply = status.paused ? await api.request({ type: "life" }) : undefined;
         const pausedFor = reply?.type === "life" ? reply.life.pausedFor : "";
-        print(statusText(info, status, await peopleOf(api, status, pausedFor), network));
+        const concealment = await concealmentAt(api, status.frozen);
+        print(statusText(info, status, await peopleOf(api, status, pausedFor), network, concealment));
       });
     });
 }
@@ -68,14 +70,14 @@ function registeredText({ registered: nodes, guests = 0, role, phase }: Status, 
   return `${registered}: ${shown.join(", ")}${more === 0 ? "" : ` and ${more} more (dikast peers)`}`;
 }
 
-function phaseText(status: Status, { pausedFor }: People): string {
+function phaseText(status: Status, { pausedFor }: People, concealment: Concealment): string {
   const { phase, paused, frozen, final, session } = status;
   if (paused)
     return styled("yellow", `paused${pausedFor === "" ? "" : `: ${printable(pausedFor)}`}; the clock is stopped`);
   const notes = [
     session === null ? "" : `session ${session}`,
     status.window?.mayStart === true ? "`dikast begin` starts your time" : "",
-    frozen ? "scoreboard frozen" : "",
+    frozen ? `scoreboard ${concealment}` : "",
     final ? "results final" : "",
   ];
   return [phase, ...notes.filter((note) => note !== "")].join(", ");
@@ -94,11 +96,17 @@ function startText({ startsAt, phase }: Status): string {
     : time(startsAt);
 }
 
-function statusText(info: NodeInfo, status: Status, people: People, network: Connectivity | null): string {
+function statusText(
+  info: NodeInfo,
+  status: Status,
+  people: People,
+  network: Connectivity | null,
+  concealment: Concealment,
+): string {
   const { cluster, central } = status;
   const rows: string[][] = [
     ["contest", printable(status.name ?? "not known yet")],
-    ["phase", phaseText(status, people)],
+    ["phase", phaseText(status, people, concealment)],
     ["start", startText(status)],
     ["end", endText(status)],
     ["registered", registeredText(status, people)],

@@ -1,6 +1,7 @@
 /** The scoreboard as text. On a narrow terminal, the least important details are dropped first. */
 import { formatMeasured, formatPoints } from "../../src/model/format.ts";
 import { type Board, type BoardCell, type BoardRow, rankText } from "../../src/contest/index.ts";
+import type { Concealment } from "./hidden-board.ts";
 import { columns, fitted, printable, styled, table, widthOf } from "./output.ts";
 
 /** Levels of detail in a cell: `+2 143` (two wrong attempts, solved in minute 143), `+2`, or `+`. */
@@ -11,8 +12,8 @@ type Detail = (typeof DETAILS)[number];
 const NAME_COLUMNS_MIN = 14;
 const NAME_COLUMNS_LAST = 6;
 
-export function boardText(board: Board, width: number = columns()): string {
-  const frozen = board.frozen ? `\n${styled("cyan", "the scoreboard is frozen")}` : "";
+export function boardText(board: Board, width: number = columns(), concealment: Concealment = "frozen"): string {
+  const frozen = board.frozen ? `\n${styled("cyan", `the scoreboard is ${concealment}`)}` : "";
   return fittedTable(board, width) + frozen;
 }
 

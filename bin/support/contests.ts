@@ -13,9 +13,9 @@ export function contestNamed(root: string, text: string): KnownContest {
   const found = contestsNamed(root, text);
   const [only] = found;
   if (only !== undefined && found.length === 1) return only;
-  const listed = (found.length === 0 ? contestsIn(root) : found).map(described).join(", ");
+  const listed = (found.length === 0 ? contestsIn(root) : found).map(described).join("");
   const what = found.length === 0 ? `there is no contest "${text}" in ${root}` : `"${text}" matches several contests`;
-  throw new CommandError("DIKAST_NO_CONTEST", `${what}${listed === "" ? "" : `; available: ${listed}`}`, EXIT_USAGE);
+  throw new CommandError("DIKAST_NO_CONTEST", `${what}${listed === "" ? "" : `; available:${listed}`}`, EXIT_USAGE);
 }
 
 /**
@@ -29,11 +29,11 @@ export function onlyContest(root: string): KnownContest | undefined {
   const candidates = [unfinished, running, all].find((each) => each.length > 0) ?? [];
   if (candidates.length <= 1) return candidates[0];
   const what = running.length > 0 ? "several contests are running" : "this data directory has several contests";
-  const listed = candidates.map(described).join(", ");
-  throw new CommandError("DIKAST_WHICH_CONTEST", `${what}; choose one with --contest: ${listed}`, EXIT_USAGE);
+  const listed = candidates.map(described).join("");
+  throw new CommandError("DIKAST_WHICH_CONTEST", `${what}; choose one with --contest:${listed}`, EXIT_USAGE);
 }
 
 function described({ name, contest, usedAt }: KnownContest): string {
   const used = usedAt == null ? "" : `, last used ${new Date(usedAt).toLocaleDateString()}`;
-  return `${printable(name ?? "unnamed")} (${(contest as string).slice(0, 8)}${used})`;
+  return `\n  ${printable(name ?? "unnamed")} (${(contest as string).slice(0, 8)}${used})`;
 }

@@ -108,31 +108,39 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "released":
       return `${name(notice.node)} passed probation; the results count again`;
     case "recovery":
-      return styled("red", `the council has stopped working; the sages take over with ${list(notice.council)}`);
+      return styled(
+        "red",
+        `the council has stopped working; the sages take over\n  new council: ${list(notice.council)}`,
+      );
     case "fork":
       return styled(
         "red",
-        `the log forked at block ${notice.index} because ${notice.cause === "lie" ? "a machine signed two versions of it" : "the sages were cut off from the other machines"}; ${notice.switched ? "this node switches to the branch that counts, and its submissions keep their times" : "this node is on the branch that counts"}`,
+        [
+          `the log forked at block ${notice.index}`,
+          notice.cause === "lie"
+            ? "a machine signed two versions of it"
+            : "the sages were cut off from the other machines",
+          notice.switched
+            ? "this node switches to the branch that counts; submissions keep their times"
+            : "this node is on the branch that counts",
+        ].join("\n  "),
       );
     case "fork-merged": {
+      const { submissions, commands, decisions } = notice;
       const review =
-        notice.decisions === 0
-          ? ""
-          : `; ${counted(notice.decisions, "result needs", "results need")} a look: dikast contest state`;
-      return styled(
-        "cyan",
-        `the fork is repaired: ${counted(notice.submissions, "submission")} and ${counted(notice.commands, "command")} were merged${review}`,
-      );
+        decisions === 0 ? "" : `\n  ${counted(decisions, "result needs", "results need")} a look: dikast contest state`;
+      const kept = `${counted(submissions, "submission")} merged, ${counted(commands, "command")} kept`;
+      return styled("cyan", `the fork is repaired: ${kept}${review}`);
     }
     case "submission-attested":
       return `submission ${notice.submission.slice(0, 8)} has no receipt yet, but it will count at ${new Date(notice.at).toLocaleTimeString()}`;
     case "submission-delayed":
       return styled(
         "yellow",
-        `submission ${notice.submission.slice(0, 8)} of ${name(notice.submitter)} arrived ${formatDuration(notice.at - notice.claimedAt)} after the time that it claims, and no one attested that time; an organizer can accept it with \`dikast contest accept-time\``,
+        `submission ${notice.submission.slice(0, 8)} of ${name(notice.submitter)} arrived ${formatDuration(notice.at - notice.claimedAt)} late\n  no one attested the time that it claims\n  an organizer can accept it with \`dikast contest accept-time\``,
       );
     case "council-recovered":
-      return styled("cyan", `the log continues with the council that the sages appointed: ${list(notice.council)}`);
+      return styled("cyan", `the log continues with the council that the sages appointed:\n  ${list(notice.council)}`);
     case "returned":
       return `${name(notice.peer)} is back`;
     case "caught-up":

@@ -243,7 +243,7 @@ export interface MergeView extends MergeSummary {
   readonly starts: number;
   readonly questions: number;
   readonly admissions: number;
-  /** The merged commands, in order. */
+  /** The commands that either side gave during the split and that were kept, in order. */
   readonly merged: readonly { readonly command: Action["type"]; readonly at: Instant }[];
   /** Merged commands that wait for verdicts. */
   readonly waiting: number;

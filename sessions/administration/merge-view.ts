@@ -18,26 +18,38 @@ import { faulty } from "./faults.ts";
 const FINDINGS_SHOWN_MAX = 500;
 
 export function mergeSummary(m: Machine, { ledger }: Live, merge: Merge): MergeSummary {
-  return summaryOf(merge, mayOrder(ledger, m.self) ? findingsOf(ledger, merge) : []);
+  return summaryOf(ledger, merge, mayOrder(ledger, m.self) ? findingsOf(ledger, merge) : []);
 }
 
-function summaryOf({ fork, submissions, commands }: Merge, findings: readonly MergeFinding[]): MergeSummary {
-  return { fork, submissions: new Set(submissions).size, commands: commands.length, decisions: findings.length };
+function summaryOf(ledger: Ledger, merge: Merge, findings: readonly MergeFinding[]): MergeSummary {
+  const [submissions, commands] = [new Set(merge.submissions).size, commandsKept(ledger, merge).length];
+  return { fork: merge.fork, submissions, commands, decisions: findings.length };
+}
+
+/** An organizer does not know which branch won, so this has the commands of both, except the automatic ones. */
+function commandsKept({ administration }: Ledger, merge: Merge): Merge["commands"] {
+  const during = administration.orders.filter(
+    ({ at, action }) =>
+      at > merge.forkedAt && at <= merge.at && action.type !== "open-verdicts" && action.type !== "final-tests",
+  );
+  const all = new Map([...during, ...merge.commands].map((order) => [order.id, order]));
+  for (const { order } of merge.failed) all.delete(order.id);
+  return [...all.values()].sort((a, b) => a.at - b.at);
 }
 
 export function mergeViews(ledger: Ledger): readonly MergeView[] {
   const { merges, deferred } = ledger.administration;
   return merges.map((merge) => {
-    const { forkedAt, at, starts, questions, admissions, commands } = merge;
+    const { forkedAt, at, starts, questions, admissions } = merge;
     const findings = findingsOf(ledger, merge);
     return {
-      ...summaryOf(merge, findings),
+      ...summaryOf(ledger, merge, findings),
       forkedAt,
       mergedAt: at,
       starts,
       questions,
       admissions,
-      merged: commands.map((order) => ({ command: order.action.type, at: order.at })),
+      merged: commandsKept(ledger, merge).map((order) => ({ command: order.action.type, at: order.at })),
       waiting: deferred.filter(({ fork }) => fork === merge.fork).length,
       findings: findings.slice(0, FINDINGS_SHOWN_MAX),
     };

@@ -90,7 +90,7 @@ test("contest orders: pause, resume, extend, freeze, finalize: done, or one sent
   assert.equal(final.exitCode, 0);
   assert.match(
     final.stdout,
-    /^participants still see the frozen scoreboard; reveal it with: dikast contest unfreeze$/m,
+    /^participants cannot see the final scoreboard yet; reveal it with: dikast contest unfreeze$/m,
   );
   assert.notEqual(network.administration(2).finalized, null);
 });

@@ -5,6 +5,7 @@ import { NodeConsole } from "../../bin/support/console/index.ts";
 import { type ClockStatus, milestones } from "../../bin/support/console/milestones.ts";
 import { NodeNames, type ConsoleNode } from "../../bin/support/console/names.ts";
 import { personalLine } from "../../bin/support/console/people.ts";
+import { noticeLine, plainNames } from "../../bin/support/notices.ts";
 import type { Notice } from "../../sessions/index.ts";
 import { hashOf, type Instant, type NodeId } from "../../src/model/index.ts";
 
@@ -71,6 +72,7 @@ const SUBMISSION = hashOf(new Uint8Array());
 const node: ConsoleNode = {
   id: ME,
   status: () => assert.fail(),
+  manifest: () => null,
   problems: () => [{ id: "sum", label: "A", name: "Sum" }] as unknown as ReturnType<ConsoleNode["problems"]>,
   command: ({ type }, reply) => {
     if (type === "peers") reply({ type: "peers", peers: [{ peer: BOB, displayName: "Bob" }] }, true);
@@ -120,4 +122,28 @@ test("window: a peer that misses a heartbeat is not reported; one that goes offl
   await new Promise((resolve) => setImmediate(resolve));
   assert.equal(lines.length, 2, lines.join("\n"));
   assert.match(lines[0] ?? "", /is offline/);
+});
+
+test("window: a hidden scoreboard is not called frozen, and a distant end has its date", () => {
+  const status = { ...RUNNING, frozen: true, endsAt: START + 7 * 24 * 60 * MINUTE };
+  const [running, board] = milestones(undefined, { status, atMs: START, concealment: "hidden" });
+  assert.ok(running.includes(new Date(status.endsAt).toLocaleDateString([], { month: "short", day: "numeric" })));
+  assert.match(board, /^the scoreboard is hidden;/);
+});
+
+test("window: the lines about a fork fit into 80 columns", () => {
+  const notices = [
+    { type: "fork", index: 12_345, cause: "lie", switched: true },
+    { type: "fork", index: 12_345, cause: "outage", switched: false },
+    { type: "fork-merged", submissions: 1_000, commands: 100, decisions: 100 },
+    {
+      type: "submission-delayed",
+      submission: "0".repeat(64),
+      submitter: "0".repeat(53),
+      at: 99 * MINUTE,
+      claimedAt: 0,
+    },
+  ];
+  for (const line of notices.flatMap((notice) => noticeLine(notice, plainNames).split("\n")))
+    assert.ok(line.length <= 80, line);
 });

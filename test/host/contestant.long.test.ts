@@ -60,7 +60,7 @@ test("a contestant's season", { skip: NO_BROWSER }, async (t) => {
   await step("with two contests, `submit` asks which, and the page shows it in that one only", async () => {
     await writeFile(at("a.py"), SOURCES.WA);
     const submitting = ["submit", at("a.py"), "--problem", "A"];
-    await assert.rejects(command(dee, ...submitting), /choose one with --contest: S/);
+    await assert.rejects(command(dee, ...submitting), /choose one with --contest:\s+S/);
     assert.match((await dee.ok(...submitting, "--contest", "Summer")).stdout, /to Summer, problem A: Sum/);
     await page.goto(dee.pageOf(null));
     await page.getByRole("link", { name: "Your submissions" }).click();

@@ -82,7 +82,7 @@ test("a term on one laptop", async (t) => {
     await writeFile(at("a.py"), SOURCES.WA);
     const refused = await student.command(["submit", at("a.py"), "--problem", "A"]);
     assert.equal(refused.code, 2);
-    assert.match(refused.stderr, /several contests are running; choose one with --contest: .*Round/);
+    assert.match(refused.stderr, /several contests are running; choose one with --contest:.*Round/s);
     await student.ok("problems", "--download", at("work"), "--contest", "Round");
     await rename(at("a.py"), at("work/A/a.py"));
     const submitted = await student.command(["submit", at("work/A/a.py"), "--watch"]);
@@ -100,6 +100,14 @@ test("a term on one laptop", async (t) => {
     const { teams } = await teacher.call(homework.contest, "team-times");
     const { team } = teams.find(({ displayName }) => displayName === "Bo");
     assert.equal(await teamIn(student.known(homework.contest).directory, homework.contest), team);
+    assert.doesNotMatch((await student.command(["status", "--contest", "Homework"])).stdout, /trusted judge/);
+  });
+
+  await t.test("restart-window lets a team begin again", async () => {
+    const restart = async () => await teacher.command(["contest", "restart-window", "Bo", "--contest", "Homework"]);
+    assert.equal((await restart()).stdout, "Bo can start again\n");
+    assert.match((await restart()).stderr, /has not pressed Start/);
+    await student.ok("begin", "--contest", "Homework");
   });
 
   await t.test("a command takes over its contest when the process's own terminal is closed", async () => {

@@ -5,6 +5,7 @@
 import type { Command } from "commander";
 import type { AdministrationView, PeerView } from "../../../sessions/index.ts";
 import { ask, withApi } from "../../support/api.ts";
+import { type Concealment, concealmentAt } from "../../support/hidden-board.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { signedDuration } from "../../support/durations.ts";
 import { byPrefix, FORCE_HELP, sendAdminCommand, sendIrreversibleCommand } from "../../support/admin-commands.ts";
@@ -18,7 +19,13 @@ export function registerAdministration(contest: Command): void {
     .action(async (options: SharedOptions) => {
       const { life } = await ask(options, { type: "life" });
       if (options.json === true) printJson({ type: "life", life });
-      else print([stateText(life), ...(life.mayOrder && life.over ? await caveatLines(options) : [])].join("\n"));
+      else
+        print(
+          [
+            stateText(life, await withApi(options, async (api) => await concealmentAt(api, life.frozenFrom !== null))),
+            ...(life.mayOrder && life.over ? await caveatLines(options) : []),
+          ].join("\n"),
+        );
     });
   withSharedOptions(contest.command("extend"))
     .description("move the end: 10m later, -5m sooner; can reopen a contest that has just ended")
@@ -83,7 +90,7 @@ export function registerAdministration(contest: Command): void {
       if (options.json === true) return;
       const { life } = await ask(options, { type: "life" });
       if (life.frozenFrom !== null)
-        print("participants still see the frozen scoreboard; reveal it with: dikast contest unfreeze");
+        print("participants cannot see the final scoreboard yet; reveal it with: dikast contest unfreeze");
     });
 }
 
@@ -128,7 +135,7 @@ async function caveatLines(options: SharedOptions): Promise<readonly string[]> {
   });
 }
 
-function stateText(life: AdministrationView): string {
+function stateText(life: AdministrationView, concealment: Concealment): string {
   const { unfinished } = life;
   const phase =
     life.finalized !== null ? "final" : life.over ? "over" : life.paused ? styled("yellow", "paused") : "running";
@@ -136,7 +143,7 @@ function stateText(life: AdministrationView): string {
     ["contest", `${phase}${life.pausedFor === "" ? "" : `: ${printable(life.pausedFor)}`}`],
     ["start", clock(life.startsAt)],
     ["end", life.endsAt === null ? "moves along while it is paused" : clock(life.endsAt)],
-    ["board", life.frozenFrom === null ? "open" : `frozen since ${clock(life.frozenFrom)}`],
+    ["board", life.frozenFrom === null ? "open" : `${concealment} since ${clock(life.frozenFrom)}`],
     ["unjudged", `${unfinished.unjudged}`],
     ["dead letters", `${life.deadLetters.length}`],
     ["rejudgings", `${unfinished.rejudgings} open, ${counted(life.waiting, "submission waits", "submissions wait")}`],

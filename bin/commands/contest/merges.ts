@@ -31,7 +31,7 @@ export function mergeText(merge: MergeView): string {
   ].filter((part) => part !== false);
   const lines = [
     `The log was split after ${time(forkedAt)}, and merged at ${time(mergedAt)}.`,
-    `  merged: ${parts.length === 0 ? "nothing new" : parts.join(", ")}`,
+    `  kept: ${parts.length === 0 ? "nothing new" : parts.join(", ")}`,
     ...(waiting === 0 ? [] : [`  ${counted(waiting, "command waits", "commands wait")} for verdicts`]),
     ...findings.slice(0, LINES_MAX).map((finding) => styled("yellow", `  ${findingText(finding)}`)),
     ...(decisions > LINES_MAX ? [`  and ${decisions - LINES_MAX} more; see --json`] : []),

@@ -1,6 +1,7 @@
 /** The console output of a running node: event lines and, on a terminal, the time left below them. */
 import { formatDuration } from "../../../src/model/format.ts";
 import type { NetworkChanged, NodeNotice } from "../../../src/node/runtime/index.ts";
+import { concealmentOf } from "../hidden-board.ts";
 import { dependentsWarning } from "../network.ts";
 import { noticeLine } from "../notices.ts";
 import { print, printable, Progress, styled } from "../output.ts";
@@ -86,7 +87,7 @@ export class NodeConsole {
   #checkClock(): void {
     const status = this.#options.node.status();
     const now = Date.now();
-    const reading = { status, atMs: now };
+    const reading = { status, atMs: now, concealment: concealmentOf(this.#options.node.manifest()?.rules) };
     for (const line of milestones(this.#last, reading)) this.say(line);
     this.#last = reading;
     const { phase, endsAt, startsAt, paused } = status;

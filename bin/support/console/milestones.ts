@@ -1,6 +1,7 @@
 /** Contest milestones. They are found by comparing two readings of the clock, because most of them send no message. */
 import { formatDuration } from "../../../src/model/format.ts";
 import type { Status } from "../../../sessions/index.ts";
+import type { Concealment } from "../hidden-board.ts";
 import { styled } from "../output.ts";
 
 export type ClockStatus = Pick<
@@ -12,18 +13,23 @@ export type ClockStatus = Pick<
 export interface ClockReading {
   readonly status: ClockStatus;
   readonly atMs: number;
+  readonly concealment?: Concealment;
 }
 
 const MINUTE_MS = 60_000;
+const DATED_FROM_MS = 12 * 60 * MINUTE_MS;
 const LEFT_MINUTES = [60, 30, 10, 5, 1];
 
 /** Lines for what has happened since `last`, which is undefined on the first reading. */
-export function milestones(last: ClockReading | undefined, { status: now, atMs }: ClockReading): readonly string[] {
+export function milestones(
+  last: ClockReading | undefined,
+  { status: now, atMs, concealment = "frozen" }: ClockReading,
+): readonly string[] {
   const before = last?.status;
   const lines: string[] = [];
   const name = now.name ?? "the contest";
   if (now.phase === "waiting" && now.startsAt !== null && now.startsAt !== before?.startsAt && atMs < now.startsAt)
-    lines.push(`${name} starts at ${clock(now.startsAt)}, in ${formatDuration(now.startsAt - atMs)}`);
+    lines.push(`${name} starts at ${clock(now.startsAt, atMs)}, in ${formatDuration(now.startsAt - atMs)}`);
   const begins = now.phase === "running" && before?.phase !== "running";
   if (begins)
     lines.push(styled("bold", `${name} ${before === undefined ? "is running" : "has started"}${until(now, atMs)}`));
@@ -34,8 +40,9 @@ export function milestones(last: ClockReading | undefined, { status: now, atMs }
       lines.push(styled("bold", `the schedule has changed${until(now, atMs)}`));
   }
   if (now.frozen && before?.frozen !== true)
-    lines.push(styled("cyan", "the scoreboard is frozen; you still see your own verdicts here"));
-  if (!now.frozen && before?.frozen === true) lines.push(styled("cyan", "the scoreboard is unfrozen"));
+    lines.push(styled("cyan", `the scoreboard is ${concealment}; you still see your own verdicts here`));
+  if (!now.frozen && before?.frozen === true)
+    lines.push(styled("cyan", `the scoreboard is ${concealment === "frozen" ? "unfrozen" : "revealed"}`));
   if (last !== undefined) lines.push(...timeLeft(last, now, atMs));
   if (now.phase === "ended" && before?.phase !== "ended")
     lines.push(styled("bold", `${name} is over; new submissions count as practice`));
@@ -55,9 +62,11 @@ function timeLeft(last: ClockReading, now: ClockStatus, atMs: number): readonly 
 }
 
 function until({ endsAt }: ClockStatus, atMs: number): string {
-  return endsAt === null ? "" : `; it ends at ${clock(endsAt)} (${formatDuration(endsAt - atMs)} left)`;
+  return endsAt === null ? "" : `; it ends at ${clock(endsAt, atMs)} (${formatDuration(endsAt - atMs)} left)`;
 }
 
-function clock(at: number): string {
-  return new Date(at).toLocaleTimeString([], { hour: "2-digit", minute: "2-digit" });
+/** A time that is far away gets its date. */
+function clock(at: number, nowMs: number): string {
+  const date = at - nowMs < DATED_FROM_MS ? {} : ({ month: "short", day: "numeric" } as const);
+  return new Date(at).toLocaleString([], { ...date, hour: "2-digit", minute: "2-digit" });
 }

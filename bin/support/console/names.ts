@@ -4,7 +4,7 @@ import type { NodeId } from "../../../src/model/index.ts";
 import type { NodeNotice, RunningNode } from "../../../src/node/runtime/index.ts";
 import { type NoticeNames, plainNames } from "../notices.ts";
 
-export type ConsoleNode = Pick<RunningNode, "id" | "command" | "problems" | "status">;
+export type ConsoleNode = Pick<RunningNode, "id" | "command" | "manifest" | "problems" | "status">;
 
 /** Sends one request to the node's state machine. Undefined if the node is overloaded. */
 export async function askNode<T>(node: ConsoleNode, body: { readonly type: string }): Promise<T | undefined> {

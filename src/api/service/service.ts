@@ -11,7 +11,7 @@ import { allows, operationNamed } from "../operations/table.ts";
 import { ownerAudience, ownerRoles } from "./audiences.ts";
 import { EventHub } from "./events.ts";
 import { parseRequest } from "../operations/schemas.ts";
-import { callAsTeam, infoAsTeam, isForTeam, listenAsTeam } from "./team.ts";
+import { callAsTeam, infoAsTeam, isForTeam, listenAsTeam, statusAsTeam } from "./team.ts";
 
 export interface ProblemFile {
   readonly path: string;
@@ -52,7 +52,9 @@ export class NodeService {
     const team = this.#options.teamLogin?.team ?? null;
     if (team !== null && isForTeam(row, this.#options.node) && row.allow.some((role) => roles.includes(role))) {
       parseRequest(row.request, request);
-      return await callAsTeam(team, name, request, hooks);
+      const hosts = await callAsTeam(team, name, request, hooks);
+      if (name !== "status") return hosts;
+      return { type: name, status: statusAsTeam((hosts as ReplyOf<"status">).status, this.#options.node.status()) };
     }
     const reply = await runOperation(row, roles, contextOf(this.#options, null, hooks), request);
     return team !== null && name === "node" ? infoAsTeam(reply as NodeInfo, team) : reply;

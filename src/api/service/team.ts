@@ -3,7 +3,7 @@
  * more of the team's devices: whatever concerns the team goes through the guests' client, as in a browser.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import type { SubmissionView } from "../../../sessions/index.ts";
+import type { Status, SubmissionView } from "../../../sessions/index.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import type { ServiceNode, TeamClient, TeamLogin } from "../handlers/node-info.ts";
 import type { PageEvent } from "../operations/types.ts";
@@ -40,6 +40,13 @@ export async function callAsTeam(
 /** Commands list "my submissions" by this id. */
 export function infoAsTeam(info: NodeInfo, { id, name }: TeamClient): NodeInfo {
   return { ...info, node: id, displayName: name };
+}
+
+/** A host reports its own duties to its guests. */
+export function statusAsTeam(hosts: Status, own: Status): Status {
+  return hosts.secrecy === undefined
+    ? hosts
+    : { ...hosts, secrecy: { ...hosts.secrecy, judge: own.secrecy?.judge ?? "no" } };
 }
 
 type Listener = (event: PageEvent) => void;

@@ -33,7 +33,7 @@ test("real processes: the link between two rooms fails: a pause, an override and
     assert.ok(network.lines(name).some(({ type }) => type === "fork-merged"));
   }
   const { stdout } = await order("contest", "state");
-  assert.match(stdout, /merged: 1 submission, 3 commands \(override, pause, resume\)/);
+  assert.match(stdout, /kept: 1 submission, 3 commands \(override, pause, resume\)/);
   assert.match(stdout, /Far: submitted during a pause; it counts/);
 
   await near.sees("Accepted");

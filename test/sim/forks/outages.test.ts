@@ -198,3 +198,18 @@ test("forks: the losing branch needs several parts: every command arrives, in or
     texts,
   );
 });
+
+test("forks: the report counts a pause that both branches have", () => {
+  const s = begin();
+  s.cutUntil(260);
+  s.until(200);
+  s.submit(s.near[0]);
+  s.submit(s.far[0]);
+  s.until(259);
+  s.order({ type: "pause", reason: "" });
+  s.until(340);
+  assert.deepEqual(
+    s.merges().map(({ commands, merged }) => [commands, merged[0]?.command]),
+    [[1, "pause"]],
+  );
+});

@@ -1,0 +1,14 @@
+/** A scoreboard that is hidden for the whole contest works like a freeze, but people do not call it one. */
+import type { ApiClient } from "../../src/api/client/index.ts";
+import { isHiddenFreeze } from "../../src/model/hidden-scoreboard.ts";
+
+export type Concealment = "hidden" | "frozen";
+
+export function concealmentOf(rules: { readonly freezeMs: number | null } | undefined): Concealment {
+  return isHiddenFreeze(rules?.freezeMs ?? null) ? "hidden" : "frozen";
+}
+
+/** Asks the node only if `isFrozen`, because the word is not needed otherwise. */
+export async function concealmentAt(api: ApiClient, isFrozen: boolean): Promise<Concealment> {
+  return concealmentOf(isFrozen ? (await api.call("rules", {})).rules : undefined);
+}
