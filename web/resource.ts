@@ -18,6 +18,8 @@ export interface Resource<T> {
   update(change: (value: T) => T): void;
   /** Applies an event only to a reply in flight, which may predate it. Returns false if there is none. */
   amend(change: (value: T) => T): boolean;
+  /** Cancels a request in flight, and stops following the node's changes. */
+  close(): void;
 }
 
 /** `const peers = resource("peers", {})`, then `peers.value?.peers` in a component. */
@@ -30,13 +32,14 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
   let isNeeded = false;
   let isStale = false;
   let isEarly = false;
+  const closed = new AbortController();
 
   const read = async (): Promise<void> => {
     do {
       isStale = false;
       missed = [];
       try {
-        const reply = await call(name, typeof request === "function" ? request() : request);
+        const reply = await call(name, typeof request === "function" ? request() : request, closed.signal);
         answer.value = missed.reduce((value, change) => change(value), reply);
         fault.value = null;
       } catch (error) {
@@ -56,7 +59,7 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
     return reading !== undefined;
   };
 
-  onEvent((event) => {
+  const stop = onEvent((event) => {
     if (!isNeeded) return;
     if (isEarly && event.type === "hello") {
       isEarly = false;
@@ -94,5 +97,9 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
       if (current !== null) answer.value = change(current);
     },
     amend,
+    close: () => {
+      stop();
+      closed.abort();
+    },
   };
 }

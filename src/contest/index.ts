@@ -52,3 +52,4 @@ export {
 } from "./windows.ts";
 export * from "../compat/contest.ts";
 export { coresNeeded, describeCores, describeLevel, type JudgingLoad } from "./secrecy-advice.ts";
+export { type PastSubmission, pastSubmissionOf } from "./history.ts";

@@ -2,8 +2,8 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { NodeService } from "../api/service/index.ts";
+import { type PastSubmission, pastSubmissionOf } from "../contest/index.ts";
 import { writeAtomic } from "../files/index.ts";
-import type { Language, Verdict } from "../model/index.ts";
 import { type Schedule, SCHEDULE_FILE } from "../node/config/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 
@@ -11,17 +11,6 @@ const HISTORY_FILE = "history.json";
 const SUBMISSIONS_MAX = 10_000;
 /** Changes come in bursts. Both files are derived from the store, so a crash in between loses nothing. */
 const GATHER_MS = 1_000;
-
-export interface PastSubmission {
-  readonly submission: string;
-  readonly problem: string;
-  readonly label: string;
-  readonly problemName: string;
-  readonly language: Language;
-  readonly at: number;
-  readonly verdict: Verdict | null;
-  readonly isPractice: boolean;
-}
 
 /** Newest first. Empty if the contest has not been opened since 0.3.0. */
 export async function historyIn(directory: string): Promise<readonly PastSubmission[]> {
@@ -72,16 +61,12 @@ export class SummaryKeeper {
     await this.#write(SCHEDULE_FILE, schedule);
     if (node.state.config.role === "sage") return;
     // After a login, the submissions are the team's.
-    const { node: of } = await this.#service.ask("node", {});
+    const { node: of, points } = await this.#service.ask("node", {});
     const signal = AbortSignal.timeout(GATHER_MS);
     const reply = this.#service.ask("submissions", { of, countMax: SUBMISSIONS_MAX }, { signal });
     const timeout = new Promise<undefined>((resolve) => signal.addEventListener("abort", () => resolve(undefined)));
-    const history = (await Promise.race([reply, timeout]))?.submissions.map(
-      ({ submission, problem, language, sentAt, receivedAt, verdict, practice }): PastSubmission => {
-        const { label = "", name = problem } = manifest.problems.find(({ id }) => id === problem) ?? {};
-        const at = receivedAt ?? sentAt ?? 0;
-        return { submission, problem, label, problemName: name, language, at, verdict, isPractice: practice };
-      },
+    const history = (await Promise.race([reply, timeout]))?.submissions.map((each) =>
+      pastSubmissionOf(each, manifest.problems, points),
     );
     if (history !== undefined) await this.#write(HISTORY_FILE, history);
   }

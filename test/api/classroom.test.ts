@@ -10,7 +10,14 @@ import { writeFolder } from "../support/folders.ts";
 import { LiveNetwork } from "../support/live-network.ts";
 
 describe("a running contest", () => {
-  let folder, network, sage, hosted, submission;
+  let folder, network, sage, hosted, submission, hold;
+  const sandbox = new FakeSandbox();
+  const judge = sandbox.judge.bind(sandbox);
+  // Stands for slow judges. The jury's own runs are trials.
+  sandbox.judge = async (task, options) => {
+    if (options?.isTrial !== true) await hold;
+    return await judge(task, options);
+  };
   const serviceOf = (name: string) =>
     new NodeService({ node: network.node(name), dataDirectory: path.join(folder.directory, name), version: "1" });
   const caveats = async () => (await sage.ask("caveats", {})).caveats.filter(({ type }) => type !== "running");
@@ -32,7 +39,7 @@ describe("a running contest", () => {
       contest,
       participants: 3,
       clusterSize: 3,
-      sandbox: new FakeSandbox(),
+      sandbox,
     });
     sage = serviceOf("sage");
     hosted = new HostedContest({
@@ -103,5 +110,25 @@ describe("a running contest", () => {
     await sage.ask("rejudge-and-apply", { problem: "A" });
     await eventually("the new verdict counts", async () => (await verdict()) === "AC");
     assert.deepEqual(await caveats(), []);
+  });
+
+  test("the grades can include a submission that no judge has finished", async () => {
+    const source = btoa("# @FAKE@ print 4\n");
+    const held = Promise.withResolvers();
+    hold = held.promise;
+    await serviceOf("p2").ask("submit", { problem: "A", language: "python3", filename: "a.py", source });
+    await eventually("it waits", async () => (await caveats())[0]?.type === "unjudged");
+    const waiting = await sage.ask("grades", {});
+    let judged;
+    await eventually(
+      "its source is here",
+      async () => (judged = await sage.ask("grades", { judgeHere: true })).csv !== waiting.csv,
+    );
+    assert.match(waiting.csv, /p2,0,0,0,1,1 not judged yet/);
+    assert.match(judged.csv, /p2,1,1,100,1,\r/);
+    assert.equal(judged.warnings.length, waiting.warnings.length - 1);
+    held.resolve();
+    await eventually("the judges finish", async () => (await caveats()).length === 0);
+    assert.equal((await sage.ask("grades", {})).csv, judged.csv);
   });
 });

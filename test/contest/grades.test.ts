@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { pastSubmissionOf } from "../../src/contest/history.ts";
+import { planImport } from "../../src/node/roster/index.ts";
+import { readRoster } from "../../src/packages/roster/index.ts";
 import { spreadsheetOf } from "../../src/archive/spreadsheet.ts";
 import { combinedSheet, gradeSheet } from "../../src/contest/grades/index.ts";
 import { boardOf, newStandings, record } from "../../src/contest/index.ts";
@@ -121,5 +124,36 @@ test("grades: a class list keeps its order and columns, and someone who is not o
       ["", "Gamma", "", "a@example.org", "Ann Gamma", 0],
       ["", "", "", "", "Aaron", 0],
     ],
+  );
+});
+
+test("grades: a list's usernames come back, so that namesakes differ, but its passwords do not", async () => {
+  const text = "Name,Username,Password\nAda,ada.b,pear-lamp-7\nAda B,ada.a,plum-desk-9\n";
+  const { rows } = await readRoster([{ name: "9b.csv", bytes: Buffer.from(text) }], {});
+  const classList = new Map(rows.map(({ name, listed }, position) => [name, { ...listed, position }]));
+  const sheet = gradeSheet({ ...contest("9b", "ioi", { Ada: [["A", 50]], "Ada B": [] }), classList });
+  assert.deepEqual(
+    sheet.map((row) => row.slice(0, 3)),
+    [
+      ["Name", "Username", "A. Task A"],
+      ["Ada", "ada.b", 50],
+      ["Ada B", "ada.a", 0],
+    ],
+  );
+});
+
+test("usernames: a long name is shortened between its words", async () => {
+  const text = "Last name,First name\nHeinrichsdorffer-Langenscheidt,Maximiliane\n";
+  const { rows } = await readRoster([{ name: "9b.csv", bytes: Buffer.from(text) }], {});
+  assert.match(JSON.stringify(planImport([], rows)), /"username":"m\.langenscheidt"/);
+});
+
+test("history: a partial solution has its points, whatever its verdict", () => {
+  const points = [{ id: "a", pointsMicros: 100e6, fullScoreMicros: 4e6 }];
+  const partial = (verdict, scoreMicros) =>
+    pastSubmissionOf({ problem: "a", verdict, scoreMicros }, [], points).partial;
+  assert.deepEqual(
+    [partial("WA", 3e6), partial("AC", 1e6), partial("AC", 4e6), partial("WA", 0)],
+    [{ pointsMicros: 75e6, ofMicros: 100e6 }, { pointsMicros: 25e6, ofMicros: 100e6 }, undefined, undefined],
   );
 });

@@ -1,4 +1,4 @@
-/** Finds serious and critical accessibility violations with axe. */
+/** Finds accessibility violations with axe, however minor. */
 import axe from "axe-core";
 import type { Page } from "playwright-core";
 
@@ -11,9 +11,8 @@ interface Finding {
 /** Reporting passed checks and selectors would take most of the time. */
 const OPTIONS = JSON.stringify({ resultTypes: ["violations"], selectors: false, iframes: false });
 
-export async function seriousViolations(page: Page): Promise<readonly Finding[]> {
+export async function violations(page: Page): Promise<readonly Finding[]> {
   await page.evaluate(axe.source);
   return await page.evaluate<readonly Finding[]>(`axe.run(${OPTIONS}).then(({ violations }) => violations
-    .filter(({ impact }) => impact === "serious" || impact === "critical")
     .map(({ id, impact, nodes }) => ({ id, impact, where: nodes.slice(0, 3).map(({ html }) => html.slice(0, 160)).join(" ") })))`);
 }

@@ -9,7 +9,7 @@ import { tryProgram } from "../../src/node/test-runs/index.ts";
 import { readPackage } from "../../src/packages/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
-import { seriousViolations } from "./accessibility.ts";
+import { violations } from "./accessibility.ts";
 import { NO_BROWSER } from "./browser.ts";
 import { write } from "./guests/actions.ts";
 import { openProblem } from "./views/problem-stage.ts";
@@ -53,7 +53,7 @@ test("page: explanations", { skip: NO_BROWSER }, async (t) => {
     await page.getByRole("button", { name: "Run", exact: true }).click();
   };
   const picture = async (name) => {
-    assert.deepEqual(await seriousViolations(page), []);
+    assert.deepEqual(await violations(page), []);
     if (process.env.SCREENSHOTS) await page.screenshot({ path: path.join(process.env.SCREENSHOTS, `${name}.png`) });
   };
   const activeLine = () => page.locator(".editor-pane .cm-activeLine").textContent();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BrowserContext, Page, Request } from "playwright-core";
 import { NO_BROWSER, startBrowser } from "./browser.ts";
-import { seriousViolations } from "./accessibility.ts";
+import { violations } from "./accessibility.ts";
 import { PageContest, READER, RIGHT, WRONG } from "../support/page-contest.ts";
 import { eventually } from "../support/eventually.ts";
 
@@ -168,7 +168,7 @@ async function accessible(page: Page): Promise<void> {
     for (const view of VIEWS) {
       await page.goto(new URL(`/${view}`, page.url()).href);
       await page.locator("h1").first().waitFor();
-      assert.deepEqual(await seriousViolations(page), [], `${view}, ${colorScheme}`);
+      assert.deepEqual(await violations(page), [], `${view}, ${colorScheme}`);
     }
   }
 }

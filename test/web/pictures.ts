@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import process from "node:process";
 import type { Page } from "playwright-core";
-import { seriousViolations } from "./accessibility.ts";
+import { violations } from "./accessibility.ts";
 
 export const SETTLED = `(async () => {
   do await new Promise(requestAnimationFrame);
@@ -25,5 +25,5 @@ export async function checkView(page: Page, name: string): Promise<void> {
     if (folder !== undefined) await page.screenshot({ path: `${folder}/${name}-${width}-${colorScheme}.png` });
     assert.equal(await page.evaluate("document.documentElement.scrollWidth"), width, `${name} fits ${width} px`);
   }
-  assert.deepEqual(await seriousViolations(page), [], name);
+  assert.deepEqual(await violations(page), [], name);
 }

@@ -13,7 +13,7 @@ import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
 import { PageContest, READER, RIGHT, WRONG } from "../support/page-contest.ts";
 import { writeTree } from "../support/trees.ts";
-import { seriousViolations } from "./accessibility.ts";
+import { violations } from "./accessibility.ts";
 import { NO_BROWSER, startBrowser } from "./browser.ts";
 import { write } from "./guests/actions.ts";
 
@@ -79,7 +79,7 @@ test("practice: after the contest", { skip: NO_BROWSER }, async (t) => {
   await t.test("the archive: the editorial, the reference solution and a team's solution", async () => {
     await page.goto(String((await lineOf(served, "page"))["address"]));
     await page.getByRole("link", { name: "Solutions" }).waitFor();
-    assert.deepEqual(await seriousViolations(page), []);
+    assert.deepEqual(await violations(page), []);
     await picture(page, "start");
     await page.getByRole("link", { name: "Solutions" }).click();
     await page.locator(".prose strong").getByText("two").waitFor();

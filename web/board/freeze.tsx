@@ -3,6 +3,7 @@ import { useEffect } from "preact/hooks";
 import { duration } from "../parts/time.tsx";
 import { contestTimeOf } from "../state/time.ts";
 import { hello } from "../state/contest.ts";
+import { isHiddenBoard } from "../state/rules.ts";
 import { standings } from "../state/standings.ts";
 import { t } from "../texts/index.ts";
 import { showsUnfrozen } from "./state.ts";
@@ -20,9 +21,11 @@ export function Freeze({ isFrozen, isOnWall }: { readonly isFrozen: boolean; rea
     <p class={showsUnfrozen.value ? "message tone-slow frozen" : "message tone-pending frozen"}>
       {showsUnfrozen.value
         ? words.behindMore
-        : since === null
-          ? words.frozen
-          : words.frozenSince(duration(since, true))}
+        : isHiddenBoard.value
+          ? words.hiddenBoard
+          : since === null
+            ? words.frozen
+            : words.frozenSince(duration(since, true))}
       {hello.value?.organizes === true && !isOnWall && (
         <button
           type="button"

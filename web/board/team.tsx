@@ -38,7 +38,12 @@ export function Team({ row, board, onClose }: TeamProps) {
       ) : (
         <Table
           caption={words.board.attempts}
-          columns={[{ label: columns.time }, { label: columns.problem }, { label: columns.verdict }, { label: "" }]}
+          columns={[
+            { label: columns.time },
+            { label: columns.problem },
+            { label: columns.verdict },
+            { label: words.board.proof, isQuiet: true },
+          ]}
         >
           {attempts.map(({ id, at, problem, verdict, scoreMicros }) => (
             <tr key={id}>

@@ -81,7 +81,7 @@ export function Contests() {
                 <small class="muted">{detailsOf(each).join(" · ")}</small>
               </span>
               {each.isOnline === true && stage !== "finished" && button("", words.stop, async () => await stop(each))}
-              {button(each.contest, words.continue, async () => await open(each.contest))}
+              {button(each.contest, words.continue, async () => await openContest(each.contest))}
             </li>
           ));
   return (
@@ -106,7 +106,7 @@ export function Contests() {
   );
 }
 
-async function open(contest: string): Promise<void> {
+export async function openContest(contest: string): Promise<void> {
   const { path } = await call("continue", { contest });
   if (path !== undefined) location.assign(urlAt(path));
 }

@@ -5,6 +5,7 @@ import { contestPath } from "../../src/model/contest-path.ts";
 import { LANGUAGE_NAMES } from "../../src/model/language-table.ts";
 import { urlAt } from "../base.ts";
 import { call, type ReplyOf } from "../node.ts";
+import { points } from "../parts/quantity.ts";
 import { wallTime } from "../parts/time.tsx";
 import { VerdictBadge } from "../parts/verdict.tsx";
 import { homeTexts } from "../texts/en/home.ts";
@@ -34,12 +35,12 @@ export function History({ all, fault }: { readonly all: readonly Past[] | null; 
   const search = useSignal("");
   const isSolvedOnly = useSignal(false);
   // Newest first, so each problem ends up with its first accepted submission.
-  const accepted = (all ?? []).filter(({ verdict }) => verdict === "AC");
+  const accepted = (all ?? []).filter(({ verdict, partial }) => verdict === "AC" && partial === undefined);
   const solved = [...new Map(accepted.map((each) => [`${each.contest}/${each.problem}`, each])).values()];
   const terms = search.value.toLowerCase().split(/\s+/);
   const found = (isSolvedOnly.value ? solved : (all ?? [])).filter((each) => {
     const text = [each.contestName, each.problemName, each.problem, LANGUAGE_NAMES[each.language], each.verdict];
-    text.push(t().verdicts[each.verdict ?? "pending"]);
+    text.push(each.partial === undefined ? t().verdicts[each.verdict ?? "pending"] : t().submissions.partial);
     return terms.every((term) => text.join(" ").toLowerCase().includes(term));
   });
   return (
@@ -72,7 +73,7 @@ export function History({ all, fault }: { readonly all: readonly Past[] | null; 
                 {each.isPractice && ` · ${words.practice}`}
               </small>
             </span>
-            <VerdictBadge verdict={each.verdict} />
+            <Result of={each} />
           </li>
         ))}
       </ul>
@@ -83,4 +84,10 @@ export function History({ all, fault }: { readonly all: readonly Past[] | null; 
       </p>
     </div>
   );
+}
+
+function Result({ of: { verdict, partial } }: { readonly of: Past }) {
+  if (partial === undefined) return <VerdictBadge verdict={verdict} />;
+  const score = [partial.pointsMicros, partial.ofMicros].flatMap((micros) => (micros === null ? [] : points(micros)));
+  return <span class="verdict tone-slow">{`${t().submissions.partial} · ${score.join("/")}`}</span>;
 }

@@ -1,5 +1,6 @@
 /** A guest's submissions in all contests of this address. The browser keeps them for contests that are offline. */
 import { signal } from "@preact/signals";
+import { pastSubmissionOf } from "../../src/contest/index.ts";
 import type { Guest } from "../../src/guest-client/index.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
 import type { Past } from "../first-page/history.tsx";
@@ -33,9 +34,6 @@ async function pastIn(guest: Guest, contest: string, contestName: string): Promi
   const { submissions } = await guest.ask("submissions", {}, () => {});
   if (submissions.length === 0) return [];
   const { problems } = await guest.ask("problems", {}, () => {});
-  return submissions.map(({ submission, problem, language, sentAt, receivedAt, verdict, practice: isPractice }) => {
-    const { label = "", name: problemName = problem } = problems.find(({ id }) => id === problem) ?? {};
-    const at = receivedAt ?? sentAt ?? 0;
-    return { contest, contestName, submission, problem, label, problemName, language, at, verdict, isPractice };
-  });
+  const { points } = await guest.ask("node", {}, () => {});
+  return submissions.map((each) => ({ ...pastSubmissionOf(each, problems, points), contest, contestName }));
 }

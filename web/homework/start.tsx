@@ -37,7 +37,7 @@ export function StartView() {
             <span class="muted">{words.time}</span>
             <strong>{duration(Math.min(window.durationMs, leftMs))}</strong>
           </p>
-          <p>{words.more(problems.value?.length ?? 0)}</p>
+          {problems.value !== null && <p>{words.more(problems.value.length)}</p>}
           {leftMs < window.durationMs && <p class="message tone-slow">{words.shortened}</p>}
           {fault !== null && (
             <p class="message tone-bad" role="alert">

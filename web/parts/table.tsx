@@ -4,7 +4,12 @@ import type { ComponentChildren } from "preact";
 interface TableProps {
   /** Describes the table for screen readers. */
   readonly caption: string;
-  readonly columns: readonly { readonly label: ComponentChildren; readonly isNumber?: boolean }[];
+  readonly columns: readonly {
+    readonly label: ComponentChildren;
+    readonly isNumber?: boolean;
+    /** Only screen readers get the label. */
+    readonly isQuiet?: boolean;
+  }[];
   /** The rows. Numeric cells need the class `number`. */
   readonly children: ComponentChildren;
 }
@@ -16,9 +21,9 @@ export function Table({ caption, columns, children }: TableProps) {
         <caption class="visually-hidden">{caption}</caption>
         <thead>
           <tr>
-            {columns.map(({ label, isNumber = false }, index) => (
+            {columns.map(({ label, isNumber = false, isQuiet = false }, index) => (
               <th key={index} scope="col" class={isNumber ? "number" : ""}>
-                {label}
+                {isQuiet ? <span class="visually-hidden">{label}</span> : label}
               </th>
             ))}
           </tr>

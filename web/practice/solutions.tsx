@@ -1,11 +1,10 @@
 /** A problem's editorial and its published solutions, fastest first. */
-import { useMemo } from "preact/hooks";
 import type { ReplyOf } from "../node.ts";
 import { Icon } from "../parts/icon.tsx";
 import { bytes, milliseconds } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
 import { Statement } from "../problem/statement.tsx";
-import { resource } from "../resource.ts";
+import { useResource } from "../use-resource.ts";
 import { virtualMs } from "../state/contest.ts";
 import { FileView } from "../submissions/source.tsx";
 import { t } from "../texts/index.ts";
@@ -20,7 +19,7 @@ interface SolutionsProps {
 }
 
 export function Solutions({ problem, chosen }: SolutionsProps) {
-  const reply = useMemo(() => resource("solutions", { problem }), [problem]);
+  const reply = useResource("solutions", { problem });
   if (reply.fault !== null) return <p class="message tone-slow">{reply.fault}</p>;
   if (reply.value === null) return <div class="empty" aria-busy="true" />;
   const { editorial, solutions } = reply.value;
@@ -84,7 +83,7 @@ function titleOf({ author, isReference }: Solution): string {
 }
 
 function SolutionSource({ problem, solution }: SolutionProps) {
-  const source = useMemo(() => resource("solution", { problem, id: solution.id }), [problem, solution.id]);
+  const source = useResource("solution", { problem, id: solution.id });
   return (
     <section class="source">
       <a class="button plain compact back" href={`/practice/${encodeURIComponent(problem)}`}>

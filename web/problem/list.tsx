@@ -83,7 +83,7 @@ export function ProblemList() {
             columns={[
               { label: words.columns.problem },
               ...(isBefore || isHidden.value ? [] : [{ label: words.columns.solvedBy, isNumber: true }]),
-              { label: isBefore ? "" : words.columns.mine },
+              { label: words.columns.mine, isQuiet: isBefore },
             ]}
           >
             {all.map((problem) => (

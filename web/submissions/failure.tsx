@@ -3,7 +3,7 @@ import { useEffect, useMemo } from "preact/hooks";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { call } from "../node.ts";
 import { practice } from "../practice/state.ts";
-import { resource } from "../resource.ts";
+import { useResource } from "../use-resource.ts";
 import { Explained } from "../run/explained.tsx";
 import { Results } from "../run/results.tsx";
 import { Runner } from "../run/runner.ts";
@@ -60,7 +60,7 @@ export function FailedHiddenTest({ submission }: { readonly submission: Submissi
 }
 
 function FailedTest({ submission }: { readonly submission: SubmissionView["submission"] }) {
-  const reply = useMemo(() => resource("failed-test", { submission }), [submission]);
+  const reply = useResource("failed-test", { submission });
   const failed = reply.value?.failed;
   if (reply.fault !== null) return <p class="muted">{reply.fault}</p>;
   if (failed === undefined) return <p class="muted">{practiceTexts().loadingTest}</p>;

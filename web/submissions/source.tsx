@@ -1,11 +1,11 @@
 /** A submission's source code, optionally as a diff against another submission. */
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { SubmissionView } from "../../sessions/index.ts";
 import type { ReplyOf } from "../node.ts";
 import { CopyButton } from "../parts/copy-button.tsx";
 import { bytes } from "../parts/quantity.ts";
 import { duration } from "../parts/time.tsx";
-import { resource } from "../resource.ts";
+import { useResource } from "../use-resource.ts";
 import { isOwn, timeOf } from "../state/contest.ts";
 import { contestTimeOf } from "../state/time.ts";
 import { t } from "../texts/index.ts";
@@ -21,10 +21,11 @@ interface SourceProps {
 export function Source({ submission, others }: SourceProps) {
   const words = t().submissions;
   const id = submission.submission;
-  const source = useMemo(() => resource("source", { submission: id }), [id]);
+  const source = useResource("source", { submission: id });
   const comparable = others.filter((each) => each.problem === submission.problem && each.submission !== id);
   const [other, setOther] = useState<string>("");
-  const before = useMemo(() => (other === "" ? null : resource("source", { submission: other })), [other]);
+  const compared = useResource("source", { submission: other });
+  const before = other === "" ? null : compared;
   const files = source.value?.files;
   const beforeFiles = before?.value?.files;
   return (

@@ -1,11 +1,10 @@
 /** One test of a submission: its input, and the program's output beside the expected answer. */
-import { useMemo } from "preact/hooks";
 import type { SubmissionView } from "../../sessions/index.ts";
 import type { ReplyOf } from "../node.ts";
 import { checkerText } from "../run/checker-text.ts";
 import { practiceTexts } from "../texts/en/practice.ts";
 import { Turns } from "../problem/samples.tsx";
-import { resource } from "../resource.ts";
+import { useResource } from "../use-resource.ts";
 import { Difference } from "../run/difference.tsx";
 import { ExplainedTest } from "../run/explained.tsx";
 import { Output } from "../run/results.tsx";
@@ -17,7 +16,7 @@ interface TestDetailProps {
 }
 
 export function TestDetail({ submission, test }: TestDetailProps) {
-  const reply = useMemo(() => resource("test-detail", { submission, test }), [submission, test]);
+  const reply = useResource("test-detail", { submission, test });
   const detail = reply.value?.detail;
   if (reply.fault !== null) return <p class="muted">{reply.fault}</p>;
   if (detail === undefined) return <p class="muted">{practiceTexts().loadingTest}</p>;

@@ -1,5 +1,5 @@
 /** `/network` shows the current clusters, and `/network/SUBMISSION` the proof of a verdict. */
-import { useEffect, useMemo } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import type { Hash } from "../../src/model/index.ts";
 import { lazy } from "../parts/lazy.tsx";
 import { Connections } from "../network/connections.tsx";
@@ -10,7 +10,7 @@ import { Icon } from "../parts/icon.tsx";
 import { duration } from "../parts/time.tsx";
 import { ResultBadge } from "../submissions/badge.tsx";
 import { onEvent } from "../events.ts";
-import { resource } from "../resource.ts";
+import { useResource } from "../use-resource.ts";
 import { route } from "../router.ts";
 import { isJudge, isSecret, labelOf, life, status, submissions } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
@@ -97,7 +97,7 @@ function Overview() {
 
 function OneProof({ submission }: { readonly submission: Hash }) {
   const words = networkTexts();
-  const reply = useMemo(() => resource("proof", { submission }), [submission]);
+  const reply = useResource("proof", { submission });
   useEffect(
     () =>
       onEvent((event) => {

@@ -150,6 +150,20 @@ export async function rerun(node: ServiceNode, id: Hash, signal: AbortSignal): P
   });
 }
 
+/** The result that the judges would report. @throws ApiError, SandboxError */
+export async function judgeHere(node: ServiceNode, id: Hash, signal: AbortSignal): Promise<JudgeResult> {
+  return await withProgram(
+    node,
+    id,
+    signal,
+    async (sandbox, { problem, directory }, program) =>
+      await sandbox.judge(
+        { ...program, problem, packageDirectory: directory, tests: "all" },
+        { signal, isTrial: true },
+      ),
+  );
+}
+
 /** @throws ApiError, SandboxError */
 export async function testOf(
   node: ServiceNode,
@@ -171,6 +185,7 @@ export async function testOf(
 }
 
 type Inspection = Parameters<typeof inspectTest>;
+type JudgeResult = Awaited<ReturnType<Inspection[0]["judge"]>>;
 
 /** Uses the tests that produced the verdict, even if they have been replaced since. */
 async function withProgram<T>(

@@ -2,9 +2,10 @@
 import * as v from "valibot";
 import { boardOf, finalTestsOrder, logOf, membersOf, standingsView } from "../../../sessions/index.ts";
 import { isOver } from "../../contest/index.ts";
-import { caveatsOf } from "../../ledger/administration/caveats.ts";
+import { type Caveat, caveatsOf } from "../../ledger/administration/caveats.ts";
 import { hasFallback } from "../../ledger/clusters/attendance.ts";
 import { ApiError } from "../client/errors.ts";
+import { boardWith, judgeWaiting } from "../handlers/grades.ts";
 import { problemId, sendToLog } from "../handlers/machine.ts";
 import { rejudgeAndApply } from "../handlers/rejudging.ts";
 import { rosterOf } from "../handlers/roster.ts";
@@ -55,14 +56,27 @@ export const GRADES_OPERATIONS = {
       return await sendToLog(node, { type: "order", wish }).then(() => DONE);
     },
   }),
-  /** A spreadsheet with a row for each contestant. It includes what a freeze hides. */
+  /**
+   * A spreadsheet with a row for each contestant. It includes what a freeze hides. With `judgeHere`, this machine first
+   * judges the submissions that have no verdict yet.
+   */
   grades: operation({
-    request: nothing,
+    request: v.object({ judgeHere: v.optional(v.boolean(), false) }),
     allow: ["organizer"],
     when: "always",
-    run: async ({ node, state }) => {
-      const [standings, board] = [standingsView(state), boardOf(state, true)];
-      if (standings === null || board === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has not started");
+    run: async ({ node, signal }, { judgeHere }) => {
+      const local = judgeHere ? await judgeWaiting(node, signal) : undefined;
+      const { state } = node;
+      const [standings, logged, log] = [standingsView(state), boardOf(state, true), logOf(state)];
+      if (standings === null || logged === null || log === null)
+        throw new ApiError("DIKAST_NO_BOARD", "the contest has not started");
+      const open = caveatsOf(log.ledger, state.now);
+      const here = local && boardWith(log.ledger, local);
+      const board = here?.board ?? logged;
+      const caveats = open.flatMap((each): readonly Caveat[] => {
+        if (each.type !== "unjudged" || here === undefined) return [each];
+        return here.left === 0 ? [] : [{ type: "unjudged", count: here.left }];
+      });
       const { rules, submissions } = standings;
       const disqualified = (membersOf(state) ?? []).flatMap((each) =>
         each.disqualified === null ? [] : each.displayName,
@@ -71,8 +85,7 @@ export const GRADES_OPERATIONS = {
       const classList = new Map(teams.flatMap(({ name, listed }) => (listed == null ? [] : [[name, listed] as const])));
       const results = { name: node.manifest()?.name ?? "Contest", rules, board, submissions, disqualified, classList };
       const { gradesOf } = await import("../../archive/index.ts");
-      const log = logOf(state);
-      return await gradesOf(results, !isOver(rules, state.now), log ? caveatsOf(log.ledger, state.now) : []);
+      return await gradesOf(results, !isOver(rules, state.now), caveats);
     },
   }),
 };

@@ -66,7 +66,7 @@ export const CONTEST_SETTINGS = {
     label: "Individual window",
     help:
       "For homework: each contestant gets this much time, from pressing Start at any point in the contest. " +
-      "Statements stay closed until then. It needs evaluators: organizers or solvers. 0 means no window.",
+      "Statements stay closed until then. It does not work if every machine may see the tests. 0 means no window.",
     ifOmitted: "everyone starts together",
     example: "1:30:00",
   },

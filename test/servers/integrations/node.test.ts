@@ -66,6 +66,11 @@ test("integrations on real nodes: a script submits, and the feed reports it and 
     assert.equal(response.status, 201);
     return ((await response.json()) as { readonly id: string }).id;
   };
+  await eventually("the tests are counted before anything is judged", async () => {
+    const read = async (address: string) => await (await fetch(`${one.server.url}api/${address}`, { headers })).json();
+    const [{ id: contestId }] = await read("contests");
+    return (await read(`contests/${contestId}/problems`))[0]?.test_data_count === 1;
+  });
   const collector = await startCollector(t);
   const sage = await serve("sage");
   t.after(exportTraces({ ...TELLING, node: network.node("sage"), service: sage.service, collector }));

@@ -5,7 +5,7 @@ import type { BrowserContext } from "playwright-core";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { User } from "../organizer/user.ts";
 import { openContest } from "../organizer/dashboard/steps.ts";
-import { seriousViolations } from "../accessibility.ts";
+import { violations } from "../accessibility.ts";
 import { codeIn, enter, PHONE, write } from "./actions.ts";
 import { NAME_IS_HERE, RIGHT, Room, WRONG } from "./room.ts";
 
@@ -65,7 +65,7 @@ test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, asy
     await grace.getByRole("alert").waitFor();
     await enter(grace, "Grace");
     await grace.getByText("The problems will appear here when the contest starts.").waitFor();
-    assert.deepEqual(await seriousViolations(grace), []);
+    assert.deepEqual(await violations(grace), []);
   });
 
   await step(

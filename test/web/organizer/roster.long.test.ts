@@ -7,7 +7,7 @@ import { lineOf, start } from "../../support/command.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { packageFiles } from "../../support/folders.ts";
 import { zipOf } from "../../support/zips.ts";
-import { seriousViolations } from "../accessibility.ts";
+import { violations } from "../accessibility.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { codeIn, PHONE, write } from "../guests/actions.ts";
 import { openContest } from "./dashboard/steps.ts";
@@ -82,7 +82,7 @@ test("rosters: import, print, sign in, edit, filter and reset", { skip: NO_BROWS
   );
   await dialog.getByRole("cell", { name: "zoe.muller" }).waitFor();
   assert.equal(await dialog.getByLabel("Name", { exact: true }).inputValue(), "last-name");
-  assert.deepEqual(await seriousViolations(page), []);
+  assert.deepEqual(await violations(page), []);
   await teacher.press("Add 3 teams", dialog);
   await page.getByText("3 teams will get logins.").waitFor();
   await steps.allJudged(teacher, 1);
@@ -99,7 +99,7 @@ test("rosters: import, print, sign in, edit, filter and reset", { skip: NO_BROWS
   await teacher.click(dialog.getByLabel(/^Unofficial/));
   await teacher.press("Save", dialog);
   await page.getByRole("row", { name: /Bit Flippers Unofficial team001 Guests/ }).waitFor();
-  assert.deepEqual(await seriousViolations(page), []);
+  assert.deepEqual(await violations(page), []);
 
   await teacher.press("Print login cards");
   const card = page.locator(".login-cards > article", { hasText: "Zoë Müller" });
@@ -122,7 +122,7 @@ test("rosters: import, print, sign in, edit, filter and reset", { skip: NO_BROWS
   const guests = await open(address);
   await signIn(guests, "team001", "wrong");
   await guests.getByText("The username or the password is wrong.").waitFor();
-  assert.deepEqual(await seriousViolations(guests), []);
+  assert.deepEqual(await violations(guests), []);
   await signIn(guests, "team001", "pear-lamp-7");
 
   await teacher.click(page.getByRole("link", { name: "Overview" }));

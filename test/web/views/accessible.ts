@@ -1,10 +1,10 @@
-/** No view has serious accessibility violations, wide or narrow, light or dark. */
+/** No view has accessibility violations, wide or narrow, light or dark. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { NO_BROWSER } from "../browser.ts";
 import { leave, newContext } from "./browser.ts";
 import { hashOf, fakeContest, nodeOf } from "../contest.ts";
-import { seriousViolations } from "../accessibility.ts";
+import { violations } from "../accessibility.ts";
 import { openStage } from "../stage.ts";
 
 const SCREENS = [
@@ -74,7 +74,7 @@ test("page: accessible: the contest's views", { skip: NO_BROWSER }, async () => 
       for (const [place, drawn] of VIEWS) {
         await page.goto(`${stage.server.address}${place}`);
         await page.waitForSelector(drawn);
-        assert.deepEqual(await seriousViolations(page), [], `${place}, ${screen.colorScheme}`);
+        assert.deepEqual(await violations(page), [], `${place}, ${screen.colorScheme}`);
       }
     }
   } finally {
@@ -93,7 +93,7 @@ test("page: accessible: the first page", { skip: NO_BROWSER }, async () => {
       const page = await (await newContext({ ...screen, reducedMotion: "reduce" })).newPage();
       await page.goto(stage.address);
       await page.getByText("Autumn").waitFor();
-      assert.deepEqual(await seriousViolations(page), [], screen.colorScheme);
+      assert.deepEqual(await violations(page), [], screen.colorScheme);
     }
   } finally {
     await leave(stage);

@@ -52,16 +52,18 @@ test("page: dashboard: announcements render Markdown, and an error toast goes aw
   await page.locator(".toast").waitFor({ state: "detached", timeout: 2_000 });
 });
 
-test("page: grades: disputed submissions can be reviewed, and the download can wait for the last verdict", {
+test("page: grades: unjudged and disputed submissions have a button that settles them", {
   skip: NO_BROWSER,
 }, async (t) => {
-  let caveats = [
+  let submissions = [];
+  const caveats = [
     { type: "unjudged", count: 2 },
     { type: "disputes", count: 1 },
   ];
   const stage = await openDashboard({
     caveats: () => ({ type: "caveats", caveats }),
-    "jury-submissions": { type: "jury-submissions", total: 0, submissions: [] },
+    "jury-submissions": () => ({ type: "jury-submissions", total: 0, submissions }),
+    order: { type: "ordered", id: hashOf(1) },
     grades: async () => await spreadsheetOf("grades", [["Name"]], []),
   });
   t.after(async () => await leave(stage));
@@ -73,13 +75,21 @@ test("page: grades: disputed submissions can be reviewed, and the download can w
   await eventually("the list is filtered", () => asked("jury-submissions").at(-1)?.request.verdict === "disputed");
 
   await page.goBack();
-  await page.getByRole("button", { name: "Wait, then download" }).first().click();
   await checkView(page, "caveats");
   const isCut = await page.locator(".brand > span").evaluate((name) => name.scrollWidth > name.clientWidth);
   assert.ok(!isCut, "the contest's name fits beside the organizer's links");
-  assert.equal(asked("grades").length, 0);
-  caveats = [];
   const download = page.waitForEvent("download");
-  stage.emit({ type: "changed", what: ["caveats"] });
+  await page.getByRole("button", { name: "Judge here and download" }).click();
   assert.equal((await download).suggestedFilename(), "grades.xlsx");
+  assert.deepEqual(asked("grades")[0].request, { judgeHere: true });
+
+  submissions = [{ submission: hashOf(7), problem: "p0", verdict: "WA", scoreMicros: 0 }];
+  await page.getByRole("button", { name: "Keep the verdict" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Keep the verdict" }).click();
+  await eventually("it is overridden with itself", () => asked("order").length === 1);
+  assert.partialDeepStrictEqual(asked("order")[0].request.wish, {
+    type: "override",
+    submission: hashOf(7),
+    verdict: "WA",
+  });
 });

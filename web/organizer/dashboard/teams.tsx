@@ -58,7 +58,7 @@ export function TeamsTab() {
             { label: words.group },
             { label: outageTexts().given, isNumber: true },
             { label: outageTexts().used, isNumber: true },
-            { label: "" },
+            { label: words.actions, isQuiet: true },
           ]}
         >
           {shown.slice(0, SHOWN_MAX).map((machine) => (

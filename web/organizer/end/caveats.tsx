@@ -1,5 +1,5 @@
 /** Names everything that may still change the results, each with the button that settles it. */
-import { computed, effect } from "@preact/signals";
+import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import type { Caveat } from "../../../src/ledger/administration/caveats.ts";
 import { call } from "../../node.ts";
@@ -14,6 +14,7 @@ import { order } from "../commands.ts";
 import { EndNow } from "../dashboard/clock-controls.tsx";
 import { juryPath, mainFilter } from "../jury/paths.ts";
 import { saveSpreadsheet } from "../setup/spreadsheet.ts";
+import { AcceptTimes, KeepVerdicts } from "./decisions.tsx";
 
 const reply = resource("caveats", {});
 
@@ -78,19 +79,8 @@ export function CaveatList({ shown }: { readonly shown: readonly Caveat[] }) {
   );
 }
 
-/** Resolves when no verdict is awaited any more. */
-async function judged(): Promise<void> {
-  let stop: (() => void) | undefined;
-  await new Promise<void>((resolve) => {
-    stop = effect(() => {
-      if (caveats.value?.some(({ type }) => type === "unjudged" || type === "disputes") === false) resolve();
-    });
-  });
-  stop?.();
-}
-
-export async function saveGrades(format: "xlsx" | "csv"): Promise<void> {
-  const sheet = await call("grades", {});
+export async function saveGrades(format: "xlsx" | "csv", judgeHere = false): Promise<void> {
+  const sheet = await call("grades", { judgeHere });
   saveSpreadsheet(sheet, format);
   if (sheet.warnings.length > 0) toast(gradeTexts().downloaded, { tone: "slow" });
 }
@@ -108,19 +98,25 @@ function describe(caveat: Caveat): readonly [text: string, action?: ComponentChi
       {words.review}
     </a>
   );
-  const reviewOrWait = (verdict: string) => (
+  const reviewOr = (verdict: string, action: ComponentChildren) => (
     <>
       <a class="button compact" href={juryPath()} onClick={() => (mainFilter.value = { verdict })}>
         {words.review}
       </a>
-      {button(words.downloadWhenDone, async () => await judged().then(async () => await saveGrades("xlsx")))}
+      {action}
     </>
   );
   switch (caveat.type) {
     case "running":
       return [words.running, status.value?.phase === "running" ? <EndNow class="compact" /> : review("/dashboard")];
     case "unjudged":
-      return [words.unjudged(caveat.count), reviewOrWait("pending")];
+      return [
+        words.unjudged(caveat.count),
+        reviewOr(
+          "pending",
+          button(words.judgeHere, async () => await saveGrades("xlsx", true)),
+        ),
+      ];
     case "judge-errors":
       return [
         words.judgeErrors(caveat.count),
@@ -130,9 +126,15 @@ function describe(caveat: Caveat): readonly [text: string, action?: ComponentChi
         </>,
       ];
     case "delayed":
-      return [words.delayed(caveat.count), review("/dashboard/judging")];
+      return [
+        words.delayed(caveat.count),
+        <>
+          {review("/dashboard/judging")}
+          <AcceptTimes />
+        </>,
+      ];
     case "disputes":
-      return [words.disputes(caveat.count), reviewOrWait("disputed")];
+      return [words.disputes(caveat.count), reviewOr("disputed", <KeepVerdicts count={caveat.count} />)];
     case "rejudging": {
       const { rejudging, judged: done, count } = caveat;
       if (done < count) return [words.rejudging(done, count), review(`/rejudging/${rejudging}`)];

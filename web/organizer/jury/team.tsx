@@ -69,7 +69,7 @@ function Results({ team: { row, rules } }: { readonly team: Team }) {
         caption={juryTexts().results}
         columns={[
           { label: t().submissions.columns.problem },
-          { label: "" },
+          { label: t().submissions.columns.verdict, isQuiet: true },
           ...numbers.map((label) => ({ label, isNumber: true })),
         ]}
       >

@@ -1,5 +1,5 @@
 /** Previews the effect of a rejudging on verdicts and ranks. */
-import { useMemo, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import type { RejudgingPreview } from "../../../sessions/index.ts";
 import type { Hash, Verdict } from "../../../src/model/index.ts";
 import { lazy } from "../../parts/lazy.tsx";
@@ -7,7 +7,7 @@ import { Icon } from "../../parts/icon.tsx";
 import { points } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";
 import { VerdictBadge } from "../../parts/verdict.tsx";
-import { resource } from "../../resource.ts";
+import { useResource } from "../../use-resource.ts";
 import { labelOf } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";
 import { t } from "../../texts/index.ts";
@@ -24,7 +24,7 @@ const SHOWN = 100;
 
 export function Difference({ id }: { readonly id: Hash }) {
   const words = rejudgingTexts();
-  const reply = useMemo(() => resource("rejudging", { rejudging: id }), [id]);
+  const reply = useResource("rejudging", { rejudging: id });
   const preview = reply.value?.rejudging;
   return (
     <div class="sheet rejudging">

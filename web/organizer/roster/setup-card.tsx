@@ -24,9 +24,10 @@ export function takeRosterFiles(dropped: readonly Dropped[]): readonly Dropped[]
   return dropped.filter((each) => !taken.includes(each));
 }
 
-export function RosterCard({ folder }: { readonly folder: string }) {
+/** An upload that changes the number of `problems` may have brought a list. */
+export function RosterCard({ folder, problems }: { readonly folder: string; readonly problems: number }) {
   const text = rosterTexts();
-  useEffect(() => void saved.reload(), [folder]);
+  useEffect(() => void saved.reload(), [folder, problems]);
   const count = saved.value?.count ?? 0;
   const notes = saved.value?.notes ?? [];
   const hasFile = count > 0 || saved.fault !== null;

@@ -8,6 +8,7 @@ import { Rehearsal } from "./rehearsal.tsx";
 import { SecrecyChoice } from "./secrecy.tsx";
 import { Settings } from "./settings.tsx";
 import { countFixable, isChoosing, applyFix, reloadFromDisk } from "./state.ts";
+import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { RosterCard } from "../roster/setup-card.tsx";
 
@@ -28,6 +29,11 @@ export function Draft({ making }: { readonly making: Setup }) {
         </button>
       </div>
       <p class="muted small">{text.saved(making.folder)}</p>
+      {making.served !== null && (
+        <p class="message tone-slow">
+          {text.opening.again(making.served)} {editorTexts().notApplied}
+        </p>
+      )}
       <Problems making={making} />
       {making.findings.length > 0 && (
         <section class="card padded">
@@ -43,7 +49,7 @@ export function Draft({ making }: { readonly making: Setup }) {
           <span>{text.findings.fixAllMore}</span>
         </p>
       )}
-      <RosterCard folder={making.folder} />
+      <RosterCard folder={making.folder} problems={making.problems.length} />
       <SecrecyChoice making={making} />
       <Settings making={making} />
       <Rehearsal making={making} />

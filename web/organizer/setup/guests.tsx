@@ -15,7 +15,10 @@ import { GuestAccess } from "./guest-access.tsx";
 import { AddressWarning, guests, useGuests } from "./guest-address.tsx";
 import { handOut } from "./handed-out.ts";
 import { WANTS_GUESTS } from "./state.ts";
+import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
+
+const LOOPBACK = /^https?:\/\/(?:127\.[\d.]+|\[::1\]|localhost)(?:[:/]|$)/;
 
 /** An empty `address` removes the public one, and undefined keeps it. */
 async function turn(isOn: boolean, address?: string): Promise<void> {
@@ -50,6 +53,7 @@ export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: stri
         {address !== undefined && (
           <>
             <AddressWarning />
+            {LOOPBACK.test(address) && <p class="message tone-slow">{classTexts().onlyHere}</p>}
             <WayIn address={address} />
             <div class="setup-buttons">
               <CopyButton text={address} label={text.address} />

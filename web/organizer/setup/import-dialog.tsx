@@ -5,6 +5,7 @@ import { type ImportSummary, summaryRows } from "../../../src/model/problem-summ
 import { Dialog } from "../../parts/dialog.tsx";
 import { importTexts } from "../../texts/en/organizer/importing.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
+import { making } from "./state.ts";
 
 const UNUSED_SHOWN_MAX = 20;
 
@@ -50,6 +51,7 @@ export function ImportDialog({ preview: { problems, leftOut, unused }, replaced,
 }
 
 function Problem({ problem }: { readonly problem: ImportSummary }) {
+  const isPerTest = problem.summary?.isScored === false && making.value?.settings["points_per_test"] === "true";
   return (
     <section class="import-summary" aria-label={problem.id} lang="en">
       <h3>{problem.id}</h3>
@@ -57,7 +59,7 @@ function Problem({ problem }: { readonly problem: ImportSummary }) {
         {summaryRows(problem).map(([label, value]) => (
           <Fragment key={label + value}>
             {label !== "" && <dt>{label}</dt>}
-            <dd>{value}</dd>
+            <dd>{isPerTest && label === "points" ? "an equal share for each hidden test" : value}</dd>
           </Fragment>
         ))}
       </dl>

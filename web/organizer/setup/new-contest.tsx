@@ -1,12 +1,14 @@
 /** Creates a contest, or opens an earlier draft. */
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
+import { openContest } from "../../first-page/contests.tsx";
 import { call, type ReplyOf, type RequestOf } from "../../node.ts";
 import { Ago } from "../../parts/time.tsx";
 import { Choice } from "./choice.tsx";
 import { CombineStandings } from "./combine.tsx";
 import { CopyDialog } from "./copy.tsx";
 import { attempt, messageOf, isChoosing } from "./state.ts";
+import { homeTexts } from "../../texts/en/home.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { nextTexts } from "../../texts/en/organizer/next.ts";
 
@@ -21,11 +23,12 @@ export function NewContest() {
   const fault = useSignal("");
   const isBusy = useSignal(false);
   const drafts = useSignal<ReplyOf<"drafts">["drafts"]>([]);
+  const hosted = useSignal<ReplyOf<"contests">["earlier"]>([]);
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     field.current?.focus();
-    call("drafts", {}).then(
-      (reply) => (drafts.value = reply.drafts),
+    Promise.all([call("drafts", {}), call("contests", { look: false })]).then(
+      ([made, { earlier }]) => ([drafts.value, hosted.value] = [made.drafts, earlier]),
       (error: unknown) => (fault.value = messageOf(error)),
     );
   }, []);
@@ -35,6 +38,14 @@ export function NewContest() {
     isBusy.value = false;
     if (fault.value === "") isChoosing.value = false;
   };
+  // Once registration has opened, changes to the folder no longer reach the contest.
+  const contestOf = (folder: string) => hosted.value.find(({ source }) => source === folder)?.contest;
+  const resume = async (folder: string): Promise<void> => {
+    const contest = contestOf(folder);
+    if (contest === undefined) return await make({ folder });
+    fault.value = (await attempt(async () => await openContest(contest))) ?? "";
+  };
+  const labelOf = (folder: string): string => (contestOf(folder) === undefined ? text.resume : homeTexts().continue);
   const original = copied.value;
   return (
     <div class="sheet setup">
@@ -110,10 +121,10 @@ export function NewContest() {
                     type="button"
                     class="button"
                     disabled={isBusy.value}
-                    aria-label={`${text.resume}: ${draft.name}`}
-                    onClick={() => void make({ folder: draft.folder })}
+                    aria-label={`${labelOf(draft.folder)}: ${draft.name}`}
+                    onClick={() => void resume(draft.folder)}
                   >
-                    {text.resume}
+                    {labelOf(draft.folder)}
                   </button>
                 </div>
               </li>

@@ -9,6 +9,8 @@ export function SecrecyChoice({ making }: { readonly making: Setup }) {
   const text = secrecyTexts();
   const [error, setError] = useState<string | null>(null);
   const chosen = making.settings["evaluators"] ?? "all";
+  // Pupils take part from browsers, which judge nothing.
+  const recommended = making.settings["points_per_test"] === "true" ? "organizers" : "solvers";
   const choose = async (value: string): Promise<void> =>
     setError(await attempt(async () => await call("set-setting", { key: "evaluators", value })));
   return (
@@ -17,7 +19,7 @@ export function SecrecyChoice({ making }: { readonly making: Setup }) {
       {Object.entries(text.levels).map(([level, { name, more }]) => (
         <label key={level} class="setup-level">
           <input type="radio" name="evaluators" checked={level === chosen} onChange={() => void choose(level)} />
-          <strong>{name}</strong>
+          <strong>{level === recommended ? text.recommended(name) : name}</strong>
           <small class="muted">{more}</small>
         </label>
       ))}

@@ -101,7 +101,7 @@ export const main: Translation<typeof t> = {
     moved: (host) => `${host} antwortet nicht mehr. Du wurdest mit deiner ganzen Arbeit hierher umgeleitet.`,
     checking: "Die Signaturen dieses Ergebnisses werden geprüft…",
     checked: (signers, members) =>
-      `Von ${signers} der ${members} bewertenden Rechner signiert und in diesem Browser geprüft.`,
+      `In diesem Browser geprüft. Signaturen der bewertenden Rechner: ${signers} von ${members}.`,
     wrong: (reason) => `Die Prüfung dieses Ergebnisses ist fehlgeschlagen: ${reason}. Bitte sag der Jury Bescheid.`,
     hostHolds: "Dein Host hat alle Signaturen geprüft.",
     continueUnencrypted: (host) => `Weiter bei ${host} (unverschlüsselt)`,

@@ -118,7 +118,7 @@ test("dashboard: every action, with its clicks counted", { skip: NO_BROWSER }, a
     await laura.click(page.getByRole("link", { name: "Scoreboard" }));
     const cell = page.getByRole("row").filter({ hasText: "p3" }).getByRole("cell").filter({ hasText: "+" });
     await page.getByRole("row").filter({ hasText: "p3" }).getByText("?").waitFor();
-    await laura.press("Show unfrozen results");
+    await laura.press("Show hidden results");
     await cell.waitFor();
     // A new question is announced in every view.
     await contestant("p1").ask("ask", { problem: null, text: "Where is the exit?" });

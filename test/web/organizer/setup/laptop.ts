@@ -7,7 +7,7 @@ import type { BrowserContextOptions, Page } from "playwright-core";
 import { readZip, SUBMISSION_ZIP } from "../../../../src/packages/archive/index.ts";
 import { lineOf, type Running, start } from "../../../support/command.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
-import { seriousViolations } from "../../accessibility.ts";
+import { violations } from "../../accessibility.ts";
 import { startBrowser } from "../../browser.ts";
 import { write } from "../../guests/actions.ts";
 import { SETTLED } from "../../pictures.ts";
@@ -89,7 +89,7 @@ export async function downloadedRows(page: Page, press: () => Promise<void>) {
 
 /** Checks a view's accessibility and that it fits a phone. `SCREENSHOTS=FOLDER` also saves pictures of it. */
 export async function inspect(page: Page, name: string): Promise<void> {
-  assert.deepEqual(await seriousViolations(page), [], name);
+  assert.deepEqual(await violations(page), [], name);
   const folder = process.env["SCREENSHOTS"];
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 800 });

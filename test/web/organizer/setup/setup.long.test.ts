@@ -10,7 +10,7 @@ import { temporaryDirectory } from "../../../support/directories.ts";
 import { packageFiles } from "../../../support/folders.ts";
 import { zipOf } from "../../../support/zips.ts";
 import { NO_BROWSER, startBrowser } from "../../browser.ts";
-import { seriousViolations } from "../../accessibility.ts";
+import { violations } from "../../accessibility.ts";
 import { openContest } from "../dashboard/steps.ts";
 import { User } from "../user.ts";
 import * as steps from "./steps.ts";
@@ -75,7 +75,7 @@ test("setup: from the first page to the start in a few clicks", { skip: NO_BROWS
   await page.keyboard.press("Escape");
   await steps.allJudged(user, zips.length);
   await steps.fixAll(user);
-  const serious = await seriousViolations(page);
+  const found = await violations(page);
   await steps.setDuration(user, 0, 45);
   await user.click(page.getByRole("radio", { name: /who have solved the problem/ }));
   await page.getByText(/Keep this machine, or another trusted judge, online/).waitFor();
@@ -93,5 +93,5 @@ test("setup: from the first page to the start in a few clicks", { skip: NO_BROWS
   t.diagnostic(`${user.clicks} clicks`);
   assert.ok(user.clicks <= CLICKS_MAX, `${user.clicks} clicks`);
   assert.deepEqual(faults, []);
-  assert.deepEqual(serious, []);
+  assert.deepEqual(found, []);
 });

@@ -134,6 +134,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
   },
   teams: {
     caption: "Registered teams and machines",
+    actions: "Actions",
     place: "Seat",
     placeOf: (team: string) => `Seat of ${team}`,
     team: "Team",

@@ -24,7 +24,7 @@ export const endTexts = translated("organizer/end", {
     done: "The results are final.",
   },
   reveal: {
-    more: "The ceremony reveals the results hidden by the freeze, team by team, from last place to first.",
+    more: "The ceremony reveals the hidden results, team by team, from last place to first.",
     open: "Open the ceremony",
     moreHidden: "The ceremony reveals the results one contestant at a time, from last place to first.",
     hidden: "The scoreboard is still hidden.",
@@ -45,7 +45,7 @@ export const endTexts = translated("organizer/end", {
       feed: { name: "Event feed", about: "NDJSON, for the ICPC resolver" },
     },
     save: (name: string) => `Download: ${name}`,
-    frozen: "This file shows the frozen scoreboard. Download it again after you unfreeze.",
+    frozen: "This file lacks the results that are still hidden. Download it again after you reveal them.",
     missing: (count: number) =>
       count === 1
         ? "The source code of 1 submission is missing: no organizer's machine has it."

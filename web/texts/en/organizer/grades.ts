@@ -11,9 +11,14 @@ export const gradeTexts = translated("organizer/grades", {
   retry: "Judge again",
   delayed: (count: number) => `${counted(count, "submission")} arrived late because of a connection problem.`,
   review: "Review",
-  downloadWhenDone: "Wait, then download",
-  disputes: (count: number) =>
-    `${counted(count, "dispute is", "disputes are")} still being decided. You can override the verdict instead of waiting.`,
+  acceptTimes: (count: number): string => (count === 1 ? "Accept the claimed time" : "Accept the claimed times"),
+  judgeHere: "Judge here and download",
+  disputes: (count: number) => `${counted(count, "dispute is", "disputes are")} still being decided.`,
+  keepVerdicts: (count: number): string => (count === 1 ? "Keep the verdict" : "Keep the verdicts"),
+  keepMore:
+    "The disputed verdicts will count as they are, whatever the dispute panel finds. This is logged as an override, which you can remove.",
+  keepByHand: "This verdict has no fixed points. Press Review, and override it.",
+  keptReason: "The organizers confirmed this verdict.",
   rejudging: (judged: number, count: number) => `A rejudging is running: ${judged} of ${count} submissions are done.`,
   unapplied: (count: number) => `The rejudging of ${counted(count, "submission")} is finished, but does not count yet.`,
   apply: "Apply",

@@ -17,7 +17,7 @@ export const juryTexts = translated("organizer/jury", {
   overrideRemoved: "Override removed",
   notRun: "Not run; click to run it",
   guests: "Contestants in browsers",
-  exportUnfrozen: "Include frozen results in the scoreboard files",
+  exportUnfrozen: "Include hidden results in the scoreboard files",
   final: "The results are final.",
   notJudged: "The submission has no verdict yet.",
   reason: "Reason",

@@ -19,7 +19,7 @@ const findings: Readonly<Record<MergeFinding["type"], string>> = {
 export const mergeTexts = translated("organizer/merges", {
   title: "Merged after a network outage",
   summary: (from: string, until: string, submissions: number, commands: number) =>
-    `The contest ran in two parts between ${from} and ${until}. ${counted(submissions, "submission")} and ${counted(commands, "command")} of the other part were merged.`,
+    `The contest ran in two parts between ${from} and ${until}. The merge added ${counted(submissions, "submission")} and kept ${counted(commands, "command")} from that time.`,
   waiting: (count: number) => `${counted(count, "command is", "commands are")} still waiting for verdicts.`,
   noAction: "No action needed.",
   count: (count: number): string => (count === 1 ? "result of an outage to review" : "results of an outage to review"),

@@ -5,7 +5,7 @@ export const secrecyTexts = translated("organizer/secrecy", {
   title: "Who can see tests and solutions",
   levels: {
     solvers: {
-      name: "Those who have solved the problem (recommended)",
+      name: "Those who have solved the problem",
       more: "Your machine judges the first solves. After that, contestants' machines judge problems they have solved.",
     },
     organizers: {
@@ -17,6 +17,7 @@ export const secrecyTexts = translated("organizer/secrecy", {
       more: "Needs no judge of yours, but anyone who looks can find the tests and other contestants' solutions.",
     },
   },
+  recommended: (level: string) => `${level} (recommended)`,
   stayOnline: "Keep this machine, or another trusted judge, online during the contest.",
   judges: {
     title: "Trusted judges",

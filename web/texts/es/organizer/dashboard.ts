@@ -131,6 +131,7 @@ export const dashboard: Translation<typeof dashboardTexts> = {
   },
   teams: {
     caption: "Equipos y máquinas inscritos",
+    actions: "Acciones",
     place: "Puesto",
     placeOf: (team) => `Puesto de ${team}`,
     team: "Equipo",

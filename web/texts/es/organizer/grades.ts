@@ -15,7 +15,13 @@ export const grades: Translation<typeof gradeTexts> = {
   retry: "Evaluar de nuevo",
   delayed: (count) =>
     `${plural(count, { one: "# envío llegó", other: "# envíos llegaron" })} tarde por un problema de conexión.`,
-  downloadWhenDone: "Esperar y descargar",
+  acceptTimes: (count) => (count === 1 ? "Aceptar la hora declarada" : "Aceptar las horas declaradas"),
+  judgeHere: "Evaluar aquí y descargar",
+  keepVerdicts: (count) => (count === 1 ? "Mantener el veredicto" : "Mantener los veredictos"),
+  keepMore:
+    "Los veredictos impugnados contarán tal como están, decida lo que decida el panel. Queda registrado como una corrección, que puedes quitar.",
+  keepByHand: "Este veredicto no tiene puntos fijos. Pulsa Revisar y corrígelo.",
+  keptReason: "La organización confirmó este veredicto.",
   review: "Revisar",
   disputes: (count) =>
     `${plural(count, { one: "Queda # impugnación", other: "Quedan # impugnaciones" })} por resolver.`,

@@ -25,7 +25,7 @@ export const jury: Translation<typeof juryTexts> = {
   overrideRemoved: "Modificación retirada",
   notRun: "Sin ejecutar; haz clic para ejecutarla",
   guests: "Concursantes en navegador",
-  exportUnfrozen: "Incluir los resultados congelados en los archivos de la clasificación",
+  exportUnfrozen: "Incluir los resultados ocultos en los archivos de la clasificación",
   final: "Los resultados son definitivos.",
   notJudged: "El envío aún no tiene veredicto.",
   reason: "Motivo",

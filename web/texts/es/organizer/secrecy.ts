@@ -5,7 +5,7 @@ export const secrecy: Translation<typeof secrecyTexts> = {
   title: "Quién puede ver las pruebas y las soluciones",
   levels: {
     solvers: {
-      name: "Quienes ya resolvieron el problema (recomendado)",
+      name: "Quienes ya resolvieron el problema",
       more: "Tu máquina evalúa las primeras soluciones. Después, cada concursante evalúa problemas que ya resolvió.",
     },
     organizers: {
@@ -17,6 +17,7 @@ export const secrecy: Translation<typeof secrecyTexts> = {
       more: "No necesita jueces propios, pero quien busque encontrará las pruebas y las soluciones de los demás.",
     },
   },
+  recommended: (level) => `${level} (recomendado)`,
   stayOnline: "Mantén conectada esta máquina, u otro juez de confianza, durante el concurso.",
   judges: {
     title: "Jueces de confianza",
