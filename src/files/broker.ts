@@ -2,8 +2,8 @@
  * Reads files for a process that cannot see them. The confined process asks over a socket and blocks until its parent
  * has answered, and the parent decides which files it may have.
  *
- *     request   u32 length | JSON [file, at, length]
- *     reply     f64 size of the file, or -1 | u32 length | the bytes, or an error code
+ *     request   u32 length | JSON [[file, at, length], …]
+ *     reply     for each: f64 size of the file, or -1 | u32 length | the bytes, or an error code
  */
 import { closeSync, constants, fstatSync, openSync, read, readSync, writeSync } from "node:fs";
 import process from "node:process";
@@ -19,6 +19,9 @@ const REPLY_BYTES_MAX = 4 * 1024 * 1024;
 /** Up to this size, the overhead of an asynchronous read exceeds the read itself. */
 const SMALL_BYTES = 256 * 1024;
 const HEAD_BYTES = 12;
+/** Expected files are requested together, because a round trip takes a tenth as long as a small test. */
+const BATCH_FILES = 32;
+const BATCH_FILE_BYTES = 32 * 1024;
 /** Opening a named pipe must not wait for a writer. */
 const READ_FLAGS = constants.O_RDONLY | (constants.O_NONBLOCK ?? 0);
 
@@ -27,6 +30,8 @@ export interface FilePart {
   readonly sizeBytes: number;
   readonly bytes: Uint8Array;
 }
+
+type Request = readonly [file: string, at: number, length: number];
 
 const broker = Number(process.env[BROKER_VARIABLE]);
 let lock: Int32Array | undefined;
@@ -38,12 +43,23 @@ if (broker > 0) {
   threads.setEnvironmentData(BROKER_VARIABLE, lock);
 }
 
+let expected: readonly string[] = [];
+/** Undefined for a file that was too large for its batch, or could not be read. */
+const readAhead = new Map<string, FilePart | undefined>();
+
+/** Says which files this thread is about to read, in order. It replaces the earlier list. */
+export function expectFiles(files: readonly string[]): void {
+  expected = files;
+  readAhead.clear();
+}
+
 /** Reads up to `length` bytes of a regular file, in any process. @throws an error with a `code`, as `node:fs` does. */
 export function readPart(file: string, at: number, length: number): FilePart {
   if (lock === undefined) return readDirectly(file, at, length);
   while (Atomics.compareExchange(lock, 0, 0, 1) !== 0) Atomics.wait(lock, 0, 1);
   try {
-    return readThroughBroker(file, at, length);
+    const ahead = at === 0 && length >= BATCH_FILE_BYTES ? takeFromBatch(file) : undefined;
+    return ahead ?? readThroughBroker(file, at, length);
   } finally {
     Atomics.store(lock, 0, 0);
     Atomics.notify(lock, 0);
@@ -88,15 +104,43 @@ function receive<Bytes extends Uint8Array>(bytes: Bytes): Bytes {
   return bytes;
 }
 
+function encode(requests: readonly Request[]): Buffer {
+  const encoded = Buffer.from(`    ${JSON.stringify(requests)}`);
+  encoded.writeUInt32LE(encoded.length - 4);
+  return encoded;
+}
+
+function receiveHead(): readonly [sizeBytes: number, length: number] {
+  const head = receive(Buffer.alloc(HEAD_BYTES));
+  return [head.readDoubleLE(0), head.readUInt32LE(8)];
+}
+
+function takeFromBatch(file: string): FilePart | undefined {
+  const first = readAhead.has(file) ? -1 : expected.indexOf(file);
+  if (first >= 0) {
+    const files = expected.slice(first, first + BATCH_FILES);
+    const request = encode(files.map((each) => [each, 0, BATCH_FILE_BYTES]));
+    if (request.length > REQUEST_BYTES_MAX) return undefined;
+    writeSync(broker, request);
+    readAhead.clear();
+    for (const each of files) {
+      const [sizeBytes, length] = receiveHead();
+      const bytes = receive(new Uint8Array(length));
+      readAhead.set(each, sizeBytes === length ? { sizeBytes, bytes } : undefined);
+    }
+  }
+  // The caller owns the bytes, so they are handed out only once.
+  const part = readAhead.get(file);
+  if (part !== undefined) readAhead.set(file, undefined);
+  return part;
+}
+
 function readThroughBroker(file: string, at: number, length: number): FilePart {
   let whole: FilePart | undefined;
   for (let done = 0; ; ) {
     const left = (whole?.bytes.length ?? length) - done;
-    const request = Buffer.from(`    ${JSON.stringify([file, at + done, Math.min(left, REPLY_BYTES_MAX)])}`);
-    request.writeUInt32LE(request.length - 4);
-    writeSync(broker, request);
-    const head = receive(Buffer.alloc(HEAD_BYTES));
-    const [sizeBytes, got] = [head.readDoubleLE(0), head.readUInt32LE(8)];
+    writeSync(broker, encode([[file, at + done, Math.min(left, REPLY_BYTES_MAX)]]));
+    const [sizeBytes, got] = receiveHead();
     if (sizeBytes < 0) throw failure(receive(Buffer.alloc(got)).toString(), file);
     whole ??= { sizeBytes, bytes: new Uint8Array(lengthWithin(sizeBytes, at, length)) };
     receive(whole.bytes.subarray(done, done + got));
@@ -116,30 +160,38 @@ export function serveFiles(socket: Duplex, mayRead: (file: string) => boolean): 
     if (isAnswering || socket.writableLength > 2 * REPLY_BYTES_MAX || pending.length > REQUEST_BYTES_MAX)
       return void socket.destroy();
     if (pending.length < 4 || pending.length < 4 + pending.readUInt32LE(0)) return;
-    const request = parseRequest(pending.subarray(4));
+    const requests = parseRequests(pending.subarray(4));
     pending = Buffer.alloc(0);
-    if (request === undefined) return void socket.destroy();
+    if (requests === undefined) return void socket.destroy();
     isAnswering = true;
-    void answer(mayRead, ...request)
-      .catch((error: NodeJS.ErrnoException) => ({ sizeBytes: -1, bytes: Buffer.from(error.code ?? "EIO") }))
-      .then(({ sizeBytes, bytes }) => {
+    const refusal = (error: NodeJS.ErrnoException): FilePart => ({
+      sizeBytes: -1,
+      bytes: Buffer.from(error.code ?? "EIO"),
+    });
+    void Promise.all(requests.map((request) => answer(mayRead, ...request).catch(refusal))).then((parts) => {
+      isAnswering = false;
+      socket.cork();
+      for (const { sizeBytes, bytes } of parts) {
         const head = Buffer.alloc(HEAD_BYTES);
         head.writeDoubleLE(sizeBytes);
         head.writeUInt32LE(bytes.length, 8);
-        isAnswering = false;
-        socket.cork();
         socket.write(head);
         socket.write(bytes);
-        socket.uncork();
-      });
+      }
+      socket.uncork();
+    });
   });
 }
 
-function parseRequest(bytes: Buffer): readonly [file: string, at: number, length: number] | undefined {
+function parseRequests(bytes: Buffer): readonly Request[] | undefined {
   try {
-    const [file, at, length] = JSON.parse(bytes.toString()) as [string, number, number];
-    const isValid = typeof file === "string" && [at, length].every((each) => Number.isSafeInteger(each) && each >= 0);
-    return isValid && length <= REPLY_BYTES_MAX ? [file, at, length] : undefined;
+    const requests = (JSON.parse(bytes.toString()) as Request[]).map(
+      ([file, at, length]): Request => [file, at, length],
+    );
+    const isCount = (value: number): boolean => Number.isSafeInteger(value) && value >= 0;
+    const isValid = requests.every(([file, at, length]) => typeof file === "string" && isCount(at) && isCount(length));
+    const total = requests.reduce((sum, [, , length]) => sum + length, 0);
+    return isValid && requests.length <= BATCH_FILES && total <= REPLY_BYTES_MAX ? requests : undefined;
   } catch {
     return undefined;
   }

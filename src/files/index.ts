@@ -8,5 +8,5 @@
  */
 export * from "../compat/files.ts";
 export { move, replaceFile, type WriteOptions, writeAll, writeAtomic } from "./atomic.ts";
-export { BROKER_VARIABLE, type FilePart, readPart, serveFiles } from "./broker.ts";
+export { BROKER_VARIABLE, expectFiles, type FilePart, readPart, serveFiles } from "./broker.ts";
 export { replaceFileSync } from "./sync.ts";

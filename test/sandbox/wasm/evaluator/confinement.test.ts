@@ -18,7 +18,7 @@ const skip = confinement().type === "none" && confinement().reason;
 /** Returns what the body of an async function returns. The child is confined only if it has a cache directory. */
 async function evaluate(body, { cacheDirectory, mayRead = () => false }) {
   const script = `(async () => {
-    const fs = require("node:fs"), net = require("node:net"), { readPart } = await import(${JSON.stringify(FILES)});
+    const fs = require("node:fs"), net = require("node:net"), { readPart, expectFiles } = await import(${JSON.stringify(FILES)});
     const attempt = async (act) => { try { await act(); return "allowed"; } catch { return "denied"; } };
     const connect = (...to) => require("node:events").once(net.connect(...to), "connect");
     process.send({ type: "result", result: await (async () => { ${body} })() });
@@ -67,7 +67,7 @@ test("confinement: a job: it can read the files that its problem names, and no o
   const packageDirectory = path.join(home, "problem");
   mkdirSync(packageDirectory);
   const large = randomBytes(9 * 2 ** 20 + 5);
-  for (const [name, bytes] of Object.entries({ "1.in": large, "1.ans": "", key: "secret", "../key": "secret" }))
+  for (const [name, bytes] of Object.entries({ "1.in": large, "1.ans": "42", key: "secret", "../key": "secret" }))
     writeFileSync(path.join(packageDirectory, name), bytes);
   const problem = {
     tests: [
@@ -76,13 +76,20 @@ test("confinement: a job: it can read the files that its problem names, and no o
     ],
   };
   const result = await evaluate(
-    `return ["1.in", "1.ans", "2.ans", "key", "../key"].map((name) => {
-      try { return Buffer.from(readPart(${JSON.stringify(packageDirectory)} + "/" + name, 3, 2 ** 30).bytes); } catch ({ code }) { return code; }
-    });`,
+    `const files = ["1.in", "1.ans", "2.ans", "key", "../key"].map((name) => ${JSON.stringify(packageDirectory)} + "/" + name);
+    const read = (at) => files.map((file) => {
+      try { return Buffer.from(readPart(file, at, 2 ** 30).bytes); } catch ({ code }) { return code; }
+    });
+    const alone = read(3);
+    expectFiles(files);
+    return [alone, read(0), read(0)];`,
     { cacheDirectory: path.join(home, "cache"), mayRead: filesOf({ type: "prepare", problem, packageDirectory }, []) },
   );
-  assert.ok(large.subarray(3).equals(result[0]));
-  assert.deepEqual(result.slice(1), [Buffer.alloc(0), "ENOENT", "EACCES", "EACCES"]);
+  for (const [index, [first, ...others]] of result.entries()) {
+    const at = index === 0 ? 3 : 0;
+    assert.ok(large.subarray(at).equals(first));
+    assert.deepEqual(others, [Buffer.from("42").subarray(at), "ENOENT", "EACCES", "EACCES"]);
+  }
 });
 
 test("confinement: the system refuses namespaces: programs still run, and doctor says why", { skip }, async (t) => {
