@@ -42,7 +42,9 @@ export class StartupFiles {
   /** Removes the folders created for the node, after the lock is released. Folders that are not empty are kept. */
   async removeFolders(): Promise<void> {
     if (this.#made === undefined) return;
-    for (let folder = this.#directory; folder.startsWith(this.#made); folder = path.dirname(folder)) {
+    // On Windows, `mkdir` returns the path with the prefix for long names.
+    const made = path.toNamespacedPath(this.#made);
+    for (let folder = path.toNamespacedPath(this.#directory); folder.startsWith(made); folder = path.dirname(folder)) {
       const isEmpty = await rmdir(folder).then(
         () => true,
         () => false,

@@ -1,10 +1,11 @@
 /** The background evaluator and `test --watch`, with the real sandbox. JavaScript is its quickest language to load. */
 import assert from "node:assert/strict";
-import { chmodSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { test, type TestContext } from "node:test";
 import { keepWarmMs } from "../../bin/evaluator/registry.ts";
+import { replaceFile } from "../../src/files/index.ts";
 import { start } from "../support/command.ts";
 import { dikast } from "../support/dikast.ts";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -102,7 +103,7 @@ test("test --watch: runs again on every save, also when an editor replaces the f
   writeFileSync(source, "");
   await endsWith(/"type":"error"/);
   writeFileSync(`${source}~`, "console.log(42);");
-  renameSync(`${source}~`, source);
+  await replaceFile(`${source}~`, source);
   await endsWith(/"summary","verdict":"AC"/);
   watching.process.kill("SIGINT");
   assert.equal((await watching.ended).code, 130);

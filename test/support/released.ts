@@ -2,10 +2,11 @@
  * What released versions stored, unpacked for a test: `test/fixtures/released/COMMIT.tar.gz`, made by that version's
  * own commands.
  */
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { gunzipSync } from "node:zlib";
+import { tarEntries } from "../../sandbox/wasm/clang/tar.ts";
 
 export const RELEASES = path.resolve(import.meta.dirname, "..", "fixtures", "released");
 
@@ -23,6 +24,10 @@ export interface ReleasedSample extends Disposable {
 
 export function releasedSample(commit: string): ReleasedSample {
   const directory = mkdtempSync(path.join(tmpdir(), "dikast-released-"));
-  execFileSync("tar", ["-xzf", path.join(RELEASES, `${commit}.tar.gz`), "-C", directory]);
+  for (const entry of tarEntries(gunzipSync(readFileSync(path.join(RELEASES, `${commit}.tar.gz`))))) {
+    const file = path.join(directory, entry.path);
+    mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
+    writeFileSync(file, entry.bytes, { mode: entry.mode });
+  }
   return { directory, [Symbol.dispose]: () => rmSync(directory, { recursive: true, force: true }) };
 }

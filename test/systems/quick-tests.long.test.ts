@@ -5,14 +5,15 @@ import path from "node:path";
 import { test } from "node:test";
 import { lockedPackage, nodePackage, SYSTEMS } from "../../scripts/release/system-folder.ts";
 import { ROOT } from "../../scripts/release/tools.ts";
-import { lacking } from "./machines.ts";
+import { lacking, workFolder } from "./machines.ts";
 import { openWindows } from "./wine.ts";
 
 /** Failures whose only cause is that Wine is not Windows. */
 const WINE_GAPS = [
   // It comes without these programs.
   /spawn(Sync)? (git|tar|openssl) ENOENT/,
-  // Creating a symbolic link reports success, and creates nothing.
+  // Creating a symbolic link fails, or reports success and creates nothing.
+  /ENOTSUP: .*, symlink /,
   /- bundle: .* a link that leads out/,
   /- contest files: links:/,
   /- contest: a library cannot distribute files from outside/,
@@ -25,7 +26,16 @@ const SHARE_A_PROCESS = /^test\/(clics|contest|ledger|model|sage|sessions|statem
 test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) => {
   const mounts = [
     ["--ro-bind", path.join(await nodePackage(SYSTEMS.windows), "bin"), "/node"],
-    ["--ro-bind", ROOT, "/project/dikast", "--tmpfs", "/project/dikast/.tools", "--chdir", "/project/dikast"],
+    [
+      "--ro-bind",
+      ROOT,
+      "/project/dikast",
+      "--bind",
+      workFolder(),
+      "/project/dikast/.tools",
+      "--chdir",
+      "/project/dikast",
+    ],
     ["--ro-bind-try", path.join(ROOT, "..", "shared"), "/project/shared"],
   ];
   // Node also looks for packages in the folder above the checkout.

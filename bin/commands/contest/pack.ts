@@ -1,6 +1,6 @@
 /** `dikast contest pack DIR --out DIR|FILE` */
 import { chmod, mkdtemp, readdir, rm, stat, writeFile } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import type { Command } from "commander";
 import {
   completedKeys,
@@ -92,7 +92,7 @@ async function pack(contest: Contest, options: Options, signal: AbortSignal): Pr
       "DIKAST_CONTEST_OUTPUT_EXISTS",
       `"${options.out}" already exists; choose another name, or remove it`,
     );
-  if (`${keyFile}/`.startsWith(`${out}/`))
+  if ((keyFile + sep).startsWith(out + sep))
     throw new CommandError(
       "DIKAST_CONTEST_KEYS_INSIDE",
       "the key file must not be inside the folder that you distribute",
@@ -187,7 +187,7 @@ async function deliver(partial: string, out: string): Promise<void> {
   const entries = await readdir(partial, { recursive: true, withFileTypes: true });
   const files = entries
     .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name).slice(partial.length + 1));
+    .map((entry) => relative(partial, join(entry.parentPath, entry.name)).replaceAll(sep, "/"));
   await writeFile(`${out}.partial`, packBundle(await planBundle(partial, files)), { flush: true });
   await replaceFile(`${out}.partial`, out);
   await rm(partial, { recursive: true, force: true });
