@@ -51,7 +51,8 @@ for (const extra of ["README.md", "LICENSE", "CHANGELOG.md", "examples"]) {
 }
 
 await buildClient(ROOT, path.join(DIST, "web"));
-const unsupported = browserProblems(path.join(DIST, "web"));
+await buildClient(ROOT, path.join(DIST, "web", "static"), "site");
+const unsupported = [path.join(DIST, "web"), path.join(DIST, "web", "static")].flatMap(browserProblems);
 if (unsupported.length > 0) throw new Error(`the oldest supported browsers lack: ${unsupported.join("; ")}`);
 
 writeFileSync(path.join(DIST, WORKER_SCRIPT), await workerScript());

@@ -15,3 +15,7 @@ declare module "*.svg" {
 declare module "pdfjs-dist/legacy/build/pdf.worker.min.mjs" {
   export const WorkerMessageHandler: unknown;
 }
+interface ImportMeta {
+  /** True in the build for static websites, and false in the usual one, from which esbuild drops the site's code. */
+  readonly site?: boolean;
+}

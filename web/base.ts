@@ -3,6 +3,7 @@
  * uses paths without that prefix.
  */
 import { HOME_PATH } from "../src/model/contest-path.ts";
+import { addressOf, siteUrl } from "./site/addresses.ts";
 
 /** The prefix, such as `/c/5f0c19a2e7b4` or `/round1`. Empty at the root. */
 export const BASE = document.documentElement.dataset["base"] ?? "";
@@ -13,12 +14,13 @@ export const GUEST_CONTEST = document.documentElement.dataset["contest"];
 
 /** The full URL of another contest's page, or of the home page. */
 export function urlAt(base = HOME_PATH, path = "/"): string {
+  if (import.meta.site) return siteUrl();
   return location.origin + PROXY_BASE + base + path;
 }
 
 /** Adds the prefix to a root-relative path, and leaves other URLs unchanged. */
 export function withBase(url: string): string {
-  return url.startsWith("/") && !url.startsWith("//") ? BASE + url : url;
+  return url.startsWith("/") && !url.startsWith("//") ? (import.meta.site ? addressOf(url) : BASE + url) : url;
 }
 
 export function withoutBase(path: string): string {

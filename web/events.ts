@@ -44,6 +44,12 @@ export function onEvent(listener: Listener): () => void {
 
 /** Call once at startup. */
 export function startEvents(): void {
+  if (import.meta.site) {
+    // Each tab of a static website has a service of its own.
+    isListening = true;
+    listen(() => {});
+    return;
+  }
   channel = new BroadcastChannel(scoped("dikast-events"));
   channel.addEventListener("message", ({ data }: MessageEvent<Message>) => {
     if (data.type === "event") receive(data.event);

@@ -10,6 +10,8 @@ import { Icon, type IconName, Mark } from "./parts/icon.tsx";
 import { lazy } from "./parts/lazy.tsx";
 import { duration } from "./parts/time.tsx";
 import { route } from "./router.ts";
+import { siteKind } from "./site/addresses.ts";
+import { siteParts } from "./site/parts.ts";
 import { unseen } from "./state/alerts.ts";
 import { isClass } from "./state/classroom.ts";
 import {
@@ -43,6 +45,7 @@ const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] 
 
 /** A sage does not submit. A contestant who took over the contest gets both sets of links. */
 const navigation = computed(() => {
+  if (import.meta.site && siteKind() === "problems") return ["practice", "problems", "submissions"] as const;
   if (isArchived.value) return ["practice", ...NAVIGATION.filter((each) => each !== "network")] as const;
   if (hello.value?.organizes !== true)
     return NAVIGATION.filter((each) => each !== "network" || !isClass.value || isJudge.value);
@@ -67,7 +70,9 @@ export function Frame({ view }: { readonly view?: ComponentChildren }) {
   const hasContest = hello.value?.state === "contest";
   const name = status.value?.name ?? "dikast";
   const base = hello.value?.base;
-  const hasHome = GUEST_CONTEST !== undefined || (base !== undefined && hello.value?.state !== "first-page");
+  const hasHome = import.meta.site
+    ? siteKind() !== "list"
+    : GUEST_CONTEST !== undefined || (base !== undefined && hello.value?.state !== "first-page");
   const main = useRef<HTMLElement>(null);
   const current = route.value[0] ?? home.value;
   const title = current in t().frame ? nameOf(current as "problems") : undefined;
@@ -124,12 +129,12 @@ export function Frame({ view }: { readonly view?: ComponentChildren }) {
               </a>
             ))}
           </nav>
-          {hasContest && <ContestClock />}
+          {(import.meta.site ? hasContest && siteKind() === "archive" : hasContest) && <ContestClock />}
           {hasContest && !isArchived.value && <AccountButton />}
           <SettingsButton />
-          <QuitButton hasLabel={!hasContest} />
+          {!import.meta.site && <QuitButton hasLabel={!hasContest} />}
         </div>
-        <Connection />
+        {import.meta.site ? <siteParts.Banner /> : <Connection />}
       </header>
       <main id="content" class="content" tabIndex={-1} ref={main}>
         {view ?? <Views />}

@@ -5,6 +5,7 @@
 import { computed, signal } from "@preact/signals";
 import { options } from "preact";
 import { BASE, withBase, withoutBase } from "./base.ts";
+import { pathAt } from "./site/addresses.ts";
 
 const location_ = signal(pathOf(location.href));
 
@@ -31,13 +32,14 @@ export function go(path: string, how: "push" | "replace" = "push"): void {
 
 /** Call once at startup. */
 export function startRouter(): void {
-  if (BASE !== "") prefixLinks();
+  if (import.meta.site || BASE !== "") prefixLinks();
   addEventListener("popstate", () => (location_.value = pathOf(location.href)));
   document.addEventListener("click", (event) => {
     if (event.defaultPrevented || event.button !== 0 || event.metaKey || event.ctrlKey || event.shiftKey) return;
     const link = event.target instanceof Element ? event.target.closest("a") : null;
     if (link === null || link.target !== "" || link.hasAttribute("download")) return;
-    const path = withoutBase(link.pathname);
+    if (import.meta.site && link.pathname !== location.pathname) return;
+    const path = import.meta.site ? pathOf(link.href) : withoutBase(link.pathname);
     if (link.origin !== location.origin || /^\/(files|node|assets)\//.test(path)) return;
     if (link.hasAttribute("data-leaves")) return;
     if (link.hash !== "" && link.pathname === location.pathname) return;
@@ -58,7 +60,7 @@ function prefixLinks(): void {
 }
 
 function pathOf(address: string): string {
-  return withoutBase(new URL(address).pathname);
+  return import.meta.site ? pathAt(new URL(address)) : withoutBase(new URL(address).pathname);
 }
 
 function decoded(part: string): string {

@@ -4,6 +4,7 @@ import type { GuestServingOperations } from "../src/servers/guests/index.ts";
 import type { HelperOperations } from "../src/servers/helpers/index.ts";
 import type { FirstPageOperations } from "../src/servers/page/index.ts";
 import type { HomeOperations } from "../src/host/home.ts";
+import type { WebsiteOperations } from "../src/host/website.ts";
 import type { HostedOperations, SetupOperations } from "../src/setup/index.ts";
 import type { GuestOperations } from "../src/api/operations/guests.ts";
 import type { Operations, PageEvent } from "../src/api/operations/index.ts";
@@ -15,6 +16,7 @@ export type AllOperations = Operations &
   HomeOperations &
   GuestServingOperations &
   HelperOperations &
+  WebsiteOperations &
   Pick<HostedOperations, "copy-hosted"> &
   SetupOperations & {
     /** Stops the program with all of its contests. */

@@ -3,6 +3,8 @@ import type { ComponentType } from "preact";
 import { ORGANIZER_VIEWS } from "./organizer/index.tsx";
 import { lazy } from "./parts/lazy.tsx";
 import { route } from "./router.ts";
+import { siteKind } from "./site/addresses.ts";
+import { siteParts } from "./site/parts.ts";
 import { ended, hello, home, isClosed, refusal, starting } from "./state/contest.ts";
 import { guest } from "./state/guest.ts";
 import { t } from "./texts/index.ts";
@@ -49,6 +51,7 @@ export function prepareView(): void {
 
 /** Views read the rest of their path from `route`. */
 export function Views() {
+  if (import.meta.site && siteKind() === "list") return <siteParts.List />;
   if (guest.value !== null && guest.value.name.value === null) return <SignIn guest={guest.value} />;
   if (hello.value === null) return <div class="empty" aria-busy="true" />;
   if (hello.value.state === "starting") return <Starting />;

@@ -26,6 +26,7 @@ export function registerDemo(program: Command): void {
     )
     .option("--contest <directory>", "a contest folder, or a folder of problem packages (default: the demo contest)")
     .option("--once", "submit every jury solution, check the verdicts, and exit")
+    .option("--archive <file>", "with --once: save the contest's archive, with its reference solutions")
     .option("--concurrency <k>", "with --once: how many submissions to judge at a time", number(1, 1_000), 1)
     .option("--session-length <seconds>", "time between leader elections", number(10, 86_400), 60)
     .option("--cluster-size <n>", "judges per cluster (default: the contest's setting, or 3)", number(1, 99))
@@ -66,6 +67,8 @@ async function begin(options: DemoOptions): Promise<void> {
     const message = `--nodes is ${options.nodes}; a contest needs ${range} participants to judge each other's submissions`;
     throw new CommandError("DIKAST_TOO_FEW_NODES", message, EXIT_USAGE);
   }
+  if (options.archive !== undefined && options.once !== true)
+    throw new CommandError("DIKAST_USAGE", "--archive needs --once", EXIT_USAGE);
   if (options.clusterSize !== undefined) checkClusterSize(options.clusterSize, options.nodes);
   const interrupted = Promise.withResolvers<NodeJS.Signals>();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, interrupted.resolve);

@@ -49,6 +49,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     rejudge: ["rejudge submissions", async () => (await import("./rejudge.ts")).registerRejudge],
     "dead-letters": ["manage submissions that could not be judged", async () => (await import("./dead-letters.ts")).registerDeadLetters],
     export: ["export results, submissions or an archive", async () => (await import("./export.ts")).registerExport],
+    site: ["publish contests as a static website", async () => (await import("./site.ts")).registerSite],
     grades: ["list or export each contestant's points", async () => (await import("./grades.ts")).registerGrades],
     combine: ["add up the standings of several contests", async () => (await import("./grades.ts")).registerCombine],
     audit: ["verify a contest archive offline", async () => (await import("./audit.ts")).registerAudit],

@@ -8,6 +8,7 @@ import type { ReplyOf } from "../../src/api/operations/index.ts";
 import type { Board } from "../../src/contest/index.ts";
 import { type Contest, formatWarning, readContest } from "../../src/packages/index.ts";
 import { commandLine } from "../../src/platform/index.ts";
+import { checked } from "../support/api.ts";
 import { boardText } from "../support/board.ts";
 import { CommandError, EXIT_NOT_ACCEPTED, print, printJson, styled } from "../support/output.ts";
 import { checkClusterSize } from "./cluster-size.ts";
@@ -25,6 +26,7 @@ export interface DemoOptions {
   readonly nodes: number;
   readonly contest?: string;
   readonly once?: true;
+  readonly archive?: string;
   readonly json?: true;
   readonly concurrency: number;
   readonly sessionLength: number;
@@ -220,6 +222,7 @@ async function once(network: DemoNetwork, narrator: Narrator, contest: Contest, 
   });
   const { equal, board, different } = await compareBoards(network.nodes.filter(({ isUp }) => isUp));
   narrator.event("boards", { equal, different });
+  if (options.archive !== undefined) await saveArchive(network, contest, path.resolve(options.archive));
   const summary = summaryOf(results, equal, narrator.counts());
   narrator.plain(`\n${resultTable(results)}\n`);
   if (board !== null) narrator.plain(`${boardText(board)}\n`);
@@ -236,6 +239,15 @@ async function once(network: DemoNetwork, narrator: Narrator, contest: Contest, 
     );
   }
   if (summary.unexpected > 0 || !equal || summary.submissions === 0) process.exitCode = EXIT_NOT_ACCEPTED;
+}
+
+/** The sage collects the sources in the background, so the last ones may be missing for a moment. */
+async function saveArchive({ sage }: DemoNetwork, contest: Contest, file: string): Promise<void> {
+  const endMs = performance.now() + READY_MS_MAX;
+  const request = { type: "export", file, archive: { sources: true, bundles: true } } as const;
+  while (checked(await sage.request(request)).missing.length > 0 && performance.now() < endMs)
+    await new Promise((resolve) => setTimeout(resolve, 500));
+  await (await import("../support/published-solutions.ts")).publishSolutions(file, contest.directory);
 }
 
 function seconds(ms: number | null): string {

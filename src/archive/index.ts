@@ -32,6 +32,7 @@ export { type ExportedFeed, exportFeed } from "./feed.ts";
 export { exportArchive, exportSubmissions } from "./files.ts";
 export { ARCHIVE_LINE, ArchiveError, type ArchiveRecord, readArchive, RECORD, writeArchive } from "./format.ts";
 export { MATERIAL_FILE_BYTES_MAX, setMaterials, type StoredMaterial } from "./materials.ts";
+export { packageMaterials, storePackageMaterials } from "./package-materials.ts";
 export { pastIn, type PastContest } from "./past.ts";
 export { type Comparison, reexecute, type Reexecuted, type ReexecutionOutcome, reproduces } from "./reexecution.ts";
 export { combineArchives, gradesInArchive, gradesOf } from "./results.ts";

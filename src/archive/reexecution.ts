@@ -1,53 +1,17 @@
-/**
- * Runs an archive's submissions again (protocol.md §10). With the contest's own judge profile the results must be equal
- * bit for bit. With another profile only verdicts and scores can be compared.
- */
+/** Runs an archive's submissions again. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import type { JudgeProfile, JudgeTask, Sandbox } from "../../sandbox/index.ts";
-import { packProfileOf, programLanguagesOf } from "../../sandbox/packs/using/index.ts";
-import type { JudgeResult, Language, Problem, Statement } from "../model/index.ts";
-import { languageProfileHash, profileOfRecord } from "../model/judge-profile.ts";
+import type { JudgeTask, Sandbox } from "../../sandbox/index.ts";
+import type { Language, Problem } from "../model/index.ts";
 import { PROBLEM_FILE } from "../node/packing/index.ts";
-import type { AuditedArchive, StoredSubmission } from "./audit.ts";
-import { keyedDigest } from "../model/sealed-verdict.ts";
+import type { StoredSubmission } from "./audit.ts";
+import { type Comparison, type Rerun, rerun } from "./rerun/index.ts";
 
-export type Comparison = "bits" | "verdicts";
+export { type Comparison, type ReexecutionOutcome, reproduces } from "./rerun/index.ts";
 
-/**
- * - `near-limit`: the result differs, but slightly different limits give the certified one.
- * - `not-judged`: this sandbox could not judge the submission, for example because it lacks the language.
- */
-export type ReexecutionOutcome = "equal" | "near-limit" | "different" | "not-judged";
-
-export interface Reexecuted {
+export interface Reexecuted extends Omit<Rerun, "result"> {
   readonly kept: StoredSubmission;
-  /** `verdict score digest` as certified and as found now, without the digest if verdicts are compared. */
-  readonly certified: string;
-  readonly found: string;
-  /** True if `outcome` is `equal`. */
-  readonly holds: boolean;
-  readonly outcome: ReexecutionOutcome;
-  readonly comparison: Comparison;
 }
-
-/** Whether a sandbox has the contest's judge profile for one language, whatever has changed in the others. */
-export function reproduces(
-  own: JudgeProfile,
-  { manifest, judge }: Pick<AuditedArchive, "manifest" | "judge">,
-  language: Language,
-): boolean {
-  const entry = manifest.packs?.find((pack) => pack.language === language);
-  const pack = own.packs?.find((each) => each.language === language);
-  if (entry !== undefined || pack !== undefined)
-    return pack !== undefined && packProfileOf(own, pack) === entry?.profile;
-  if (own.hash === manifest.judgeProfile) return true;
-  if (own.sandbox !== "wasm" || judge === null) return false;
-  return languageProfileHash(own, language) === languageProfileHash(profileOfRecord(judge), language);
-}
-
-/** Profiles aim to stay within a factor of two of native time, and their memory use differs much less. */
-const NEAR = { time: 2, memory: 1.25 };
 
 /** @throws SandboxError, or the signal's reason. */
 export async function* reexecute(
@@ -56,45 +20,14 @@ export async function* reexecute(
   signal?: AbortSignal,
   wanted: Comparison | ((language: Language) => Comparison) = "bits",
 ): AsyncGenerator<Reexecuted> {
-  const judge = async (task: JudgeTask): Promise<JudgeResult> =>
-    await sandbox.judge(task, signal === undefined ? {} : { signal });
+  const comparisonOf = typeof wanted === "string" ? (): Comparison => wanted : wanted;
   for (const each of kept) {
     const { statement } = each.submission;
     if (statement === null) continue;
-    const task = await taskOf(each);
-    const languages = [task.language, ...programLanguagesOf(task.problem)];
-    const isExact = typeof wanted === "string" ? wanted === "bits" : languages.every((id) => wanted(id) === "bits");
-    const comparison = isExact ? "bits" : "verdicts";
-    const describe = ({ verdict, scoreMicros, digest }: Statement | JudgeResult): string =>
-      `${verdict} ${scoreMicros}${isExact ? ` ${digest}` : ""}`;
-    const result = await judge(task);
-    const digest = each.sourceKey ? keyedDigest(each.sourceKey, statement.submission, result.digest) : result.digest;
-    const [stated, measured] = differingFigures(each, statement, result, isExact);
-    const [certified, found] = [describe(statement) + stated, describe({ ...result, digest }) + measured];
-    let outcome: ReexecutionOutcome = "different";
-    if (certified === found) outcome = "equal";
-    else if (result.verdict === "JE") outcome = "not-judged";
-    else if (comparison === "verdicts" && (await isNearLimit(statement, result, task, judge))) outcome = "near-limit";
-    yield { kept: each, certified, found, holds: outcome === "equal", outcome, comparison };
+    const certified = { ...each, statement, task: await taskOf(each) };
+    const { result: _, ...compared } = await rerun(sandbox, certified, comparisonOf, signal && { signal });
+    yield { kept: each, ...compared };
   }
-}
-
-/** The scoreboard takes these from the statement, and a true digest does not prove that they are true too. */
-function differingFigures(
-  { measure, hasTestValues }: StoredSubmission,
-  statement: Statement,
-  result: JudgeResult,
-  isExact: boolean,
-): readonly [certified: string, found: string] {
-  const [stated, values] = [statement, result].map(({ testValues = [] }) => ` values ${JSON.stringify(testValues)}`);
-  if (hasTestValues === true && stated !== values) return [stated ?? "", values ?? ""];
-  if (measure === undefined || !isExact) return ["", ""];
-  const certified = measure === "time" ? statement.costMax : statement.memoryBytesMax;
-  const found = result.tests.reduce(
-    (most, test) => Math.max(most, measure === "time" ? test.cost : test.memoryBytes),
-    0,
-  );
-  return certified === found ? ["", ""] : [` ${measure} ${certified}`, ` ${measure} ${found}`];
 }
 
 async function taskOf({ submission, files, directory }: StoredSubmission): Promise<JudgeTask> {
@@ -104,27 +37,4 @@ async function taskOf({ submission, files, directory }: StoredSubmission): Promi
   );
   const problem = JSON.parse(text) as Problem;
   return { language: submission.language, sources, problem, packageDirectory: directory, tests: "all" };
-}
-
-/** Judges with looser and with stricter limits. The costs in the certificate are not used: they might be forged too. */
-async function isNearLimit(
-  certified: Statement,
-  found: JudgeResult,
-  task: JudgeTask,
-  judge: (task: JudgeTask) => Promise<JudgeResult>,
-): Promise<boolean> {
-  const { timeMs, memoryMiB } = task.problem.limits;
-  for (const power of [1, -1]) {
-    const limits = {
-      ...task.problem.limits,
-      timeMs: Math.ceil(timeMs * NEAR.time ** power),
-      memoryMiB: Math.ceil(memoryMiB * NEAR.memory ** power),
-    };
-    const other = await judge({ ...task, problem: { ...task.problem, limits } });
-    if (other.verdict === certified.verdict && other.scoreMicros === certified.scoreMicros) return true;
-    // In a scoring problem, only some of the tests near the limit may have passed.
-    const isBetween = (certified.scoreMicros - found.scoreMicros) * (other.scoreMicros - certified.scoreMicros) > 0;
-    if (other.verdict !== "JE" && isBetween) return true;
-  }
-  return false;
 }

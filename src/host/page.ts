@@ -27,6 +27,13 @@ export function pageClient(): Client {
   return (client ??= new Client(fileURLToPath(new URL("../..", import.meta.url))));
 }
 
+let forSites: Client | undefined;
+
+/** The same page, built for static websites. */
+export function siteClient(): Client {
+  return (forSites ??= new Client(fileURLToPath(new URL("../..", import.meta.url)), "site"));
+}
+
 /** @throws ApiError when the port that was asked for is taken. */
 export async function startPage({ dataDirectory, ...options }: PageOptions): Promise<PageServer> {
   const { port } = options;

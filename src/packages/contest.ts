@@ -257,7 +257,7 @@ function withLimits(read: ProblemPackage, entry: ProblemEntry | undefined): Prob
 }
 
 /** A, B, …, Z, AA, AB, … */
-function labelAt(index: number): string {
+export function labelAt(index: number): string {
   const last = String.fromCharCode(65 + (index % 26));
   return index < 26 ? last : labelAt(Math.floor(index / 26) - 1) + last;
 }

@@ -51,14 +51,22 @@ export class PageContest {
   }
 
   /** Everybody is there; it has not begun. */
-  static async open(t: TestContext): Promise<PageContest> {
+  static async open(t: TestContext, { hasOrganizerPage = false } = {}): Promise<PageContest> {
     const root = await temporaryDirectory(t);
     const contest = new PageContest(t, root);
     const files = Object.fromEntries(Object.entries(DOUBLE).map(([name, text]) => [`double/${name}`, text]));
     const yaml =
       "name: Page Cup\nproblems: [double]\nsession_length: 1:00:00\ncluster_size: 3\nlanguages: [javascript, python3]\n";
     const directory = await writeTree(path.join(root, "contest"), { ...files, "contest.yaml": yaml });
-    contest.#start("sage", "sage", "--contest", directory, "--lead", "1", "--web", "off");
+    contest.#start(
+      "sage",
+      "sage",
+      "--contest",
+      directory,
+      "--lead",
+      "1",
+      ...(hasOrganizerPage ? [] : ["--web", "off"]),
+    );
     contest.#invite = String((await contest.#said("sage", "ready"))["invite"]);
     for (const name of NAMES) contest.join(name);
     // The sage reports it, because a node may be registered before it prints anything.
@@ -85,8 +93,8 @@ export class PageContest {
   }
 
   /** With the token. */
-  async page(): Promise<string> {
-    return String((await this.#said(READER, "ready"))["page"]);
+  async page(name = READER): Promise<string> {
+    return String((await this.#said(name, "ready"))["page"]);
   }
 
   /** Runs an organizer's command. */
@@ -99,7 +107,10 @@ export class PageContest {
   async end(): Promise<void> {
     const at = ["--json", "--data-dir", this.directoryOf("sage")];
     const endsAt = Number(/"endsAt":(\d+)/.exec((await run("contest", "state", ...at)).stdout)?.[1]);
-    await this.command("contest", "extend", `-${Math.floor((endsAt - Date.now()) / 1000) - 8}s`);
+    const endIn = async (seconds: number): Promise<void> =>
+      await this.command("contest", "extend", `-${Math.floor((endsAt - Date.now()) / 1000) - seconds}s`);
+    // On a busy machine, the command may arrive after the end that it names.
+    await endIn(8).catch(async () => await endIn(40));
     await eventually("the contest is final", async () => (await run("contest", "finalize", ...at)).code === 0, LONG_MS);
   }
 

@@ -6,7 +6,8 @@ import { Table } from "../parts/table.tsx";
 import { ContestTime } from "../parts/time.tsx";
 import { ResultBadge } from "../submissions/badge.tsx";
 import { standings } from "../state/standings.ts";
-import { isArchived } from "../state/contest.ts";
+import { publishedIds } from "../site/addresses.ts";
+import { isArchived, status } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
 import { attemptsOf } from "./state.ts";
 import { affiliationOf } from "./affiliation.ts";
@@ -59,6 +60,11 @@ export function Team({ row, board, onClose }: TeamProps) {
                 )}
               </td>
               <td class="number">
+                {import.meta.site && publishedIds.has(id) && status.value?.phase !== "running" && (
+                  <a href={`/practice/${encodeURIComponent(problem)}/${id}`} onClick={onClose}>
+                    {words.submissions.source}
+                  </a>
+                )}
                 {!isArchived.value && (
                   <a href={`/network/${id}`} onClick={onClose}>
                     {words.board.proof}

@@ -5,6 +5,8 @@ import { bytes, milliseconds } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
 import { Statement } from "../problem/statement.tsx";
 import { useResource } from "../use-resource.ts";
+import { publishedIds } from "../site/addresses.ts";
+import { siteParts } from "../site/parts.ts";
 import { virtualMs } from "../state/contest.ts";
 import { FileView } from "../submissions/source.tsx";
 import { t } from "../texts/index.ts";
@@ -22,6 +24,8 @@ export function Solutions({ problem, chosen }: SolutionsProps) {
   const reply = useResource("solutions", { problem });
   if (reply.fault !== null) return <p class="message tone-slow">{reply.fault}</p>;
   if (reply.value === null) return <div class="empty" aria-busy="true" />;
+  if (import.meta.site && chosen !== undefined && publishedIds.has(chosen))
+    return <siteParts.Submission key={chosen} id={chosen} />;
   const { editorial, solutions } = reply.value;
   const solution = solutions.find(({ id }) => id === chosen);
   if (solution !== undefined) return <SolutionSource problem={problem} solution={solution} />;

@@ -58,7 +58,9 @@ export function Workspace({ problem }: { readonly problem: ProblemView }) {
         </div>
       ) : (
         <Split id="statement" direction="row" initial={48} label={t().problems.resize}>
-          <Statement page={page}>{guest.value === null && <OpenInEditor problem={page.id} />}</Statement>
+          <Statement page={page}>
+            {!import.meta.site && guest.value === null && <OpenInEditor problem={page.id} />}
+          </Statement>
           {page.answers === undefined ? (
             <Solver page={page} contest={contest} />
           ) : (

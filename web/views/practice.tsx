@@ -4,6 +4,8 @@ import { practice } from "../practice/state.ts";
 import { practiceTexts } from "../texts/en/practice.ts";
 import { VirtualParticipation } from "../practice/virtual.tsx";
 import { route } from "../router.ts";
+import { siteKind } from "../site/addresses.ts";
+import { siteParts } from "../site/parts.ts";
 import { problems } from "../state/contest.ts";
 
 export function PracticeView() {
@@ -18,9 +20,10 @@ export function PracticeView() {
   return (
     <div class="sheet practice">
       <h1>{practiceTexts().title}</h1>
-      <p class="muted">{practiceTexts().intro}</p>
-      <VirtualParticipation />
+      {import.meta.site ? <siteParts.Intro /> : <p class="muted">{practiceTexts().intro}</p>}
+      {!(import.meta.site && siteKind() === "problems") && <VirtualParticipation />}
       {practice.value?.testsReleased === true && <Upsolving />}
+      {import.meta.site && <siteParts.Cards />}
     </div>
   );
 }

@@ -43,7 +43,7 @@ anyone who has it can read the contest. Packing again with the same keys gives t
     .addOption(sandboxOption())
     .option("--json", "JSON Lines")
     .action(async (directory: string, options: Options) => {
-      const contest = await settled(await checked(directory, options), options);
+      const contest = await withTimeLimits(await checked(directory, options), options.sandbox);
       const controller = new AbortController();
       const cancel = (): void =>
         controller.abort(new CommandError("DIKAST_CANCELLED", "cancelled; nothing was packed"));
@@ -72,10 +72,10 @@ async function checked(directory: string, options: Options): Promise<Contest> {
 }
 
 /** Measures a time limit for each package that has none, as the sage would. */
-async function settled(contest: Contest, options: Options): Promise<Contest> {
+export async function withTimeLimits(contest: Contest, kind: SandboxKind): Promise<Contest> {
   if (contest.problems.every((problem) => problem.package.timeLimitSource === "package")) return contest;
   let measured = contest;
-  await withSandbox(options.sandbox, async (sandbox) => {
+  await withSandbox(kind, async (sandbox) => {
     measured = await settleContest(contest, sandbox, ({ id }) =>
       process.stderr.write(`measuring the time limit of ${id}: its package states none\n`),
     );

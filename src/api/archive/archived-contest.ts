@@ -38,15 +38,17 @@ export async function openArchivedContest(file: string, directory: string): Prom
       continue;
     }
     // The organizer withheld the keys. The revision that starts the final tests has no statement of its own.
-    for (let revision = last; revision >= 0; revision -= 1)
-      opened ??= await problemIn(`${problemDirectory(directory, id, revision)}.statement`);
+    for (let revision = last; revision >= 0; revision -= 1) {
+      const earlier = problemDirectory(directory, id, revision);
+      opened ??= (await problemIn(`${earlier}.statement`)) ?? (await problemIn(earlier));
+    }
     if (opened !== undefined) statements.set(id, opened);
   }
   const counted = [...audited.ledger.submissions.values()].filter(({ practice, dismissed }) => !practice && !dismissed);
   return { ...audited, problems, statements, counted: counted.map((each) => judged(each)) };
 }
 
-async function problemIn(directory: string): Promise<OpenProblem | undefined> {
+export async function problemIn(directory: string): Promise<OpenProblem | undefined> {
   const text = await readFile(path.join(directory, ...PROBLEM_FILE.split("/")), "utf8").catch(() => undefined);
   return text === undefined ? undefined : { problem: JSON.parse(text) as Problem, directory };
 }

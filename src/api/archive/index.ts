@@ -1,5 +1,8 @@
 /** Training on a contest's archive, offline: upsolving, published solutions and virtual participation. */
-export { openArchivedContest } from "./archived-contest.ts";
-export type { TrainingOperations as ArchiveOperations } from "./training/index.ts";
+export { type ArchivedContest, openArchivedContest, problemIn, type UnpackedProblems } from "./archived-contest.ts";
+export { editorialOf, openedIn, pageOf, textOf } from "./problem-pages.ts";
+export { recordOf, recordOfProblems } from "./record.ts";
+export { byScoreAndTime, editorialFiles, filesOf, referenceSolutionsOf, solutionOf } from "./solutions.ts";
+export type { ContestRecord, Solution, TrainingOperations as ArchiveOperations } from "./training/index.ts";
 export { ArchiveService } from "./service.ts";
 export { Training } from "./training.ts";

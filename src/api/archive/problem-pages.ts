@@ -23,7 +23,9 @@ export async function textOf(contest: UnpackedProblems, id: string): Promise<Pro
 }
 
 export async function pageOf(contest: UnpackedProblems, id: string): Promise<ProblemPage> {
-  const languages = openedIn(contest, id).problem.languages ?? contest.manifest.languages;
+  const { problem } = openedIn(contest, id);
+  // The editor beside an output-only problem runs any language.
+  const languages = (problem.outputOnly ? undefined : problem.languages) ?? contest.manifest.languages;
   return await renderPage(await textOf(contest, id), languages);
 }
 

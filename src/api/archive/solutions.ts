@@ -3,6 +3,7 @@
  */
 import { readFile } from "node:fs/promises";
 import path from "node:path/posix";
+import type { AuditedSubmission } from "../../../sessions/index.ts";
 import { languageOfFile, type SourceFile } from "../../model/index.ts";
 import type { ShownFile } from "../../packages/shown/index.ts";
 import type { ArchivedContest, UnpackedProblems } from "./archived-contest.ts";
@@ -28,14 +29,27 @@ export function referenceSolutionsOf(contest: UnpackedProblems, problem: string)
 /** Reference solutions first, then the contestants' by score and running time. */
 export function solutionsOf(contest: ArchivedContest, problem: string): readonly StoredSolution[] {
   const accepted = contest.kept
-    .flatMap(({ submission: { id, submitter, problem: solved, language, statement, override }, files }) => {
-      if (solved !== problem || statement?.verdict !== "AC" || (override?.verdict ?? "AC") !== "AC") return [];
-      const { costMax, memoryBytesMax, scoreMicros } = statement;
-      const author = contest.log.names.get(submitter) ?? submitter;
-      return [{ solution: { id, author, isReference: false, language, costMax, memoryBytesMax, scoreMicros }, files }];
+    .flatMap(({ submission, files }) => {
+      const author = contest.log.names.get(submission.submitter) ?? submission.submitter;
+      const solution = submission.problem === problem ? solutionOf(submission, author) : undefined;
+      return solution === undefined ? [] : [{ solution, files }];
     })
-    .toSorted(({ solution: a }, { solution: b }) => b.scoreMicros - a.scoreMicros || a.costMax - b.costMax);
+    .toSorted((a, b) => byScoreAndTime(a.solution, b.solution));
   return [...referenceSolutionsOf(contest, problem), ...accepted];
+}
+
+/** Undefined unless it was accepted. */
+export function solutionOf(
+  { id, language, statement, override }: AuditedSubmission,
+  author: string,
+): Solution | undefined {
+  if (statement?.verdict !== "AC" || (override?.verdict ?? "AC") !== "AC") return undefined;
+  const { costMax, memoryBytesMax, scoreMicros } = statement;
+  return { id, author, isReference: false, language, costMax, memoryBytesMax, scoreMicros };
+}
+
+export function byScoreAndTime(a: Solution, b: Solution): number {
+  return (b.scoreMicros ?? 0) - (a.scoreMicros ?? 0) || (a.costMax ?? 0) - (b.costMax ?? 0);
 }
 
 export async function filesOf({ files }: Pick<StoredSolution, "files">): Promise<readonly SourceFile[]> {

@@ -27,3 +27,4 @@ export {
 } from "./organizer.ts";
 export { appearanceIn, keepAppearance } from "./appearance.ts";
 export { hostedProblems, unpackHostedProblem } from "./hosted-problems.ts";
+export { manifestSettings } from "./manifest-settings.ts";

@@ -1,8 +1,6 @@
 /** Runs a program again on one test, to show its input, the expected answer and the program's output. */
-import { open } from "node:fs/promises";
-import path from "node:path";
 import type { JudgeTask, Sandbox, TestReport } from "../../../sandbox/index.ts";
-import { explainRun, questionOf, taskOfTest } from "../../../sandbox/judging/index.ts";
+import { explainRun, questionOf, readPackageFile, taskOfTest } from "../../../sandbox/judging/index.ts";
 import type { CheckerMessage } from "../../model/checker-messages.ts";
 import type { Explanation } from "../../model/explanation.ts";
 import type { Problem, Verdict } from "../../model/index.ts";
@@ -12,6 +10,8 @@ import { testsOf } from "../../model/problem.ts";
 export interface OpenProblem {
   readonly problem: Problem;
   readonly directory: string;
+  /** Reads a file of the package, where `directory` is not on a disk. */
+  readonly read?: (file: string) => Promise<Uint8Array>;
 }
 
 export interface TestDetail {
@@ -45,13 +45,14 @@ const SHOWN_BYTES_MAX = 64 * 1024;
 /** Returns undefined if the problem has no such test or the program does not compile. @throws as `Sandbox.judge` */
 export async function inspectTest(
   sandbox: Sandbox,
-  { problem, directory }: OpenProblem,
+  opened: OpenProblem,
   program: Pick<JudgeTask, "language" | "sources">,
   testId: string,
   signal: AbortSignal,
   explains = false,
   checksAreOff = false,
 ): Promise<TestDetail | undefined> {
+  const { problem, directory } = opened;
   const test = testsOf(problem.root).find(({ id }) => id === testId);
   if (test === undefined) return undefined;
   const task = taskOfTest({ ...program, problem, packageDirectory: directory }, test);
@@ -61,8 +62,8 @@ export async function inspectTest(
   const question = questionOf(program.language, report, checksAreOff);
   const found = explains ? await explainRun(sandbox, task, question, { signal, isTrial: true }) : undefined;
   const explanation = found ?? report.explanation;
-  const input = await beginningOf(directory, test.inputFile);
-  const expected = await beginningOf(directory, test.answerFile);
+  const input = await beginningOf(opened, test.inputFile);
+  const expected = await beginningOf(opened, test.answerFile);
   return {
     test: testId,
     verdict: report.verdict,
@@ -81,11 +82,12 @@ export async function inspectTest(
   };
 }
 
-async function beginningOf(directory: string, file: string): Promise<{ text: string; truncated: boolean }> {
-  await using handle = await open(path.join(directory, ...file.split("/")));
-  const { buffer, bytesRead } = await handle.read(new Uint8Array(SHOWN_BYTES_MAX + 1), 0, SHOWN_BYTES_MAX + 1, 0);
-  const text = textOf(buffer.subarray(0, Math.min(bytesRead, SHOWN_BYTES_MAX)));
-  return { text, truncated: bytesRead > SHOWN_BYTES_MAX };
+async function beginningOf(
+  { directory, read }: OpenProblem,
+  file: string,
+): Promise<{ text: string; truncated: boolean }> {
+  const bytes = await (read?.(file) ?? readPackageFile(directory, file));
+  return { text: textOf(bytes.subarray(0, SHOWN_BYTES_MAX)), truncated: bytes.length > SHOWN_BYTES_MAX };
 }
 
 function textOf(bytes: Uint8Array): string {

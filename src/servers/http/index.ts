@@ -2,3 +2,4 @@
 export { isOwnHost } from "./guard.ts";
 export { createServer } from "./node-http.ts";
 export { bodyBytes } from "./request-body.ts";
+export { pageHeaders } from "./headers.ts";

@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { existsSync, globSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
-import type { Metafile } from "esbuild";
+import type { Metafile, Plugin } from "esbuild";
 import { replaceFileSync } from "../../files/index.ts";
 import { copyPdfAssets } from "./pdf-assets.ts";
 import { browserHost } from "../../../sandbox/browser/bundling/index.ts";
@@ -22,7 +22,27 @@ export interface ClientFiles {
   readonly views?: Readonly<Record<string, readonly string[]>>;
   /** Every file that may be served. */
   readonly files: readonly string[];
+  /** Only for a static website: the files that a visitor's browser keeps from the first visit on. */
+  readonly offline?: readonly string[];
 }
+
+/** A static website is the same page with another entry. A separate build keeps it out of a node's page. */
+export type ClientKind = "node" | "site";
+
+const ENTRIES = { node: "web/main.tsx", site: "web/site/main.ts" } as const;
+/** Visitors never see these parts of the page, or need them only sometimes. */
+const NOT_OFFLINE = /^web\/(?:organizer\/|views\/(?:guest|first-page|network)|problem\/pdf|texts\/)/;
+
+/** Nothing uses these modules in a node's page, but esbuild would still give them an empty chunk. */
+const WITHOUT_SITE: Plugin = {
+  name: "without-site",
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^\.\.?\/site\// }, ({ path: file }) => ({
+      path: file,
+      external: true,
+      sideEffects: false,
+    })),
+};
 
 const MANIFEST = "client.json";
 const SOURCES = [
@@ -30,18 +50,20 @@ const SOURCES = [
   "src/{model,contest,ledger}/**/*.ts",
   "sandbox/{browser,judging}/**/*.ts",
   "src/node/test-runs/*.ts",
+  "src/{api,archive/rerun,node/practice}/**/*.ts",
   "src/servers/page/client-build.ts",
   "package-lock.json",
 ];
 const LOADERS = { ".svg": "file", ".png": "file", ".woff2": "file", ".ico": "file", ".webmanifest": "file" } as const;
 
-/** Builds `ROOT/web/main.tsx` into `directory`. @throws esbuild's failure, which names file and line. */
-export async function buildClient(root: string, directory: string): Promise<void> {
+/** Builds the page in `ROOT/web` into `directory`. @throws esbuild's failure, which names file and line. */
+export async function buildClient(root: string, directory: string, kind: ClientKind = "node"): Promise<void> {
   // The published package does not have esbuild, and never gets here.
   const { build } = await import("esbuild");
   const { metafile } = await build({
     absWorkingDir: root,
-    entryPoints: ["web/main.tsx"],
+    entryPoints: [ENTRIES[kind]],
+    define: { "import.meta.site": String(kind === "site") },
     outdir: directory,
     entryNames: "[name]-[hash]",
     chunkNames: "[name]-[hash]",
@@ -55,14 +77,14 @@ export async function buildClient(root: string, directory: string): Promise<void
     jsx: "automatic",
     jsxImportSource: "preact",
     loader: LOADERS,
-    plugins: [browserHost()],
+    plugins: [browserHost(), ...(kind === "node" ? [WITHOUT_SITE] : [])],
     legalComments: "none",
     metafile: true,
     logLevel: "silent",
   });
   const files = Object.keys(metafile.outputs).map((file) => path.relative(directory, path.resolve(root, file)));
   files.push(...copyPdfAssets(root, directory));
-  const [entry] = Object.entries(metafile.outputs).filter(([, { entryPoint }]) => entryPoint === "web/main.tsx");
+  const [entry] = Object.entries(metafile.outputs).filter(([, { entryPoint }]) => entryPoint === ENTRIES[kind]);
   const name = (file: string): string => path.relative(directory, path.resolve(root, file));
   const script = name(entry?.[0] ?? "");
   const imports = [...importsOf(metafile.outputs, entry?.[0] ?? "")].map(name);
@@ -75,7 +97,27 @@ export async function buildClient(root: string, directory: string): Promise<void
       return [[view, wanted.filter((each) => each !== script && !imports.includes(each))]];
     }),
   );
-  writeFileSync(path.join(directory, MANIFEST), JSON.stringify({ script, imports, styles, views, files }));
+  const offline =
+    kind === "site" ? [...styles, ...[...offlineFiles(metafile.outputs, entry?.[0] ?? "")].map(name)] : undefined;
+  // A service worker keeps its name, and cannot be a module in every browser.
+  if (kind === "site")
+    await build({
+      absWorkingDir: root,
+      entryPoints: ["web/site/service-worker.ts"],
+      outdir: directory,
+      bundle: true,
+      minify: true,
+      logLevel: "silent",
+    });
+  writeFileSync(path.join(directory, MANIFEST), JSON.stringify({ script, imports, styles, views, files, offline }));
+}
+
+function offlineFiles(outputs: Metafile["outputs"], file: string, known = new Set<string>()): ReadonlySet<string> {
+  const output = outputs[file];
+  if (output === undefined || known.has(file) || NOT_OFFLINE.test(output.entryPoint ?? "")) return known;
+  known.add(file);
+  for (const { path: imported } of output.imports) offlineFiles(outputs, imported, known);
+  return known;
 }
 
 /** The transitive static imports of a file. */
@@ -91,10 +133,12 @@ function importsOf(outputs: Metafile["outputs"], file: string, known = new Set<s
 /** Builds the page of the checkout or package at `root`. @throws when the sources cannot be built. */
 export class Client {
   readonly #root: string;
+  readonly #kind: ClientKind;
   readonly #isCheckout: boolean;
   #built: { readonly stamp: string; readonly files: Promise<ClientFiles> } | undefined;
 
-  constructor(root: string) {
+  constructor(root: string, kind: ClientKind = "node") {
+    this.#kind = kind;
     this.#root = root;
     this.#isCheckout = existsSync(path.join(root, "web", "main.tsx"));
   }
@@ -103,7 +147,8 @@ export class Client {
   async files(): Promise<ClientFiles> {
     const stamp = this.#isCheckout ? stampOf(this.#root) : "built";
     if (this.#built?.stamp !== stamp) {
-      const files = this.#isCheckout ? buildInto(this.#root, stamp) : readClient(path.join(this.#root, "web"));
+      const built = path.join(this.#root, "web", this.#kind === "site" ? "static" : "");
+      const files = this.#isCheckout ? buildInto(this.#root, stamp, this.#kind) : readClient(built);
       this.#built = { stamp, files };
       // The next request retries.
       files.catch(() => (this.#built = undefined));
@@ -114,13 +159,13 @@ export class Client {
 
 const BUILDS_MAX = 3;
 
-async function buildInto(root: string, stamp: string): Promise<ClientFiles> {
-  const folder = path.join(root, ".tools", "page");
+async function buildInto(root: string, stamp: string, kind: ClientKind): Promise<ClientFiles> {
+  const folder = path.join(root, ".tools", kind === "site" ? "site" : "page");
   const directory = path.join(folder, stamp);
   if (!existsSync(path.join(directory, MANIFEST))) {
     const made = `${directory}.${process.pid}`;
     try {
-      await buildClient(root, made);
+      await buildClient(root, made, kind);
       replaceFileSync(made, directory);
     } catch (error) {
       rmSync(made, { recursive: true, force: true });

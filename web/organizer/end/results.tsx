@@ -21,6 +21,8 @@ import { mergeTexts } from "../../texts/en/organizer/merges.ts";
 import { call } from "../../node.ts";
 import type { AdministrationView } from "../../../sessions/index.ts";
 import { finalizingPublishes } from "./publishing.ts";
+import { Website } from "./website.tsx";
+import { websiteTexts } from "../../texts/en/organizer/website.ts";
 
 export function ResultsView() {
   return (
@@ -56,6 +58,9 @@ function Steps() {
       </Step>
       <Step title={words.steps.files}>
         <Files />
+      </Step>
+      <Step title={websiteTexts().step}>
+        <Website />
       </Step>
       <Step title={words.steps.thanks}>
         <p>{thanksTexts().more}</p>

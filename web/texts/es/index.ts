@@ -15,4 +15,5 @@ export { thanks } from "./thanks.ts";
 export { errors } from "./errors.ts";
 export { explanations } from "./explanations.ts";
 export { sandbox } from "./sandbox.ts";
+export { site } from "./site.ts";
 export { stress } from "./stress.ts";

@@ -15,5 +15,6 @@ export { printing } from "./printing.ts";
 export { quit } from "./quit.ts";
 export { rules } from "./rules.ts";
 export { sandbox } from "./sandbox.ts";
+export { site } from "./site.ts";
 export { stress } from "./stress.ts";
 export { thanks } from "./thanks.ts";

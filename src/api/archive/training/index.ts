@@ -3,3 +3,5 @@ export { problemPageOf, type TrainingOperations, type TrainingOptions } from "./
 export type { ContestRecord, PublishedContest, PublishedProblem, Solution } from "./published-contest.ts";
 export { TrainingService } from "./service.ts";
 export { TRAINEE, TrainingSession } from "./session.ts";
+export type { TextStore } from "../../../node/practice/queue/index.ts";
+export { sourceReply } from "../../handlers/source-reply.ts";

@@ -12,3 +12,4 @@ export { start } from "./start.ts";
 export { classroom } from "./classroom.ts";
 export { grades } from "./grades.ts";
 export { merges } from "./merges.ts";
+export { website } from "./website.ts";

@@ -1,0 +1,36 @@
+/** Reads the editorials and reference solutions of problem packages. */
+import { mkdir, writeFile } from "node:fs/promises";
+import path from "node:path";
+import type { Contest } from "../packages/index.ts";
+import { MATERIAL_FILE_BYTES_MAX, type Material, type StoredMaterial } from "./materials.ts";
+
+/** The folders of a package that become public. The legacy format has its editorial beside the statement. */
+const PUBLISHED = ["submissions/accepted", "solution"];
+const LEGACY_EDITORIAL = /^problem_statement\/solution(\.[\w-]+)?\.(tex|md|pdf)$/;
+
+/** @throws PackageError */
+export async function* packageMaterials(directory: string): AsyncGenerator<Omit<Material, "problem">> {
+  // An audit does not need the package readers.
+  const { scanPackage } = await import("../packages/index.ts");
+  const tree = await scanPackage(directory);
+  const editorials = tree.below("problem_statement").filter((each) => LEGACY_EDITORIAL.test(each.path));
+  for (const { path: file } of [...PUBLISHED.flatMap((each) => tree.below(each)), ...editorials])
+    yield {
+      path: file.replace(/^problem_statement\//, "solution/"),
+      bytes: await tree.read(file, MATERIAL_FILE_BYTES_MAX),
+    };
+}
+
+/** Copies them below `directory`, as an audit does with those of an archive. @throws PackageError */
+export async function storePackageMaterials(contest: Contest, directory: string): Promise<readonly StoredMaterial[]> {
+  const folder = path.join(directory, "package-materials");
+  await mkdir(folder, { recursive: true });
+  const stored: StoredMaterial[] = [];
+  for (const problem of contest.problems)
+    for await (const { path: inPackage, bytes } of packageMaterials(problem.package.directory)) {
+      const file = path.join(folder, String(stored.length));
+      await writeFile(file, bytes);
+      stored.push({ problem: problem.id, path: inPackage, file });
+    }
+  return stored;
+}

@@ -1,0 +1,142 @@
+/** Decides what a site publishes. Nothing is written before the organizer has seen this. */
+import { stat } from "node:fs/promises";
+import path from "node:path";
+import type { PackReference } from "../../sandbox/index.ts";
+import { programLanguagesOf } from "../../sandbox/packs/using/index.ts";
+import { type ContestRecord, editorialOf, referenceSolutionsOf, type UnpackedProblems } from "../api/archive/index.ts";
+import type { StoredSubmission } from "../archive/index.ts";
+import { fileNameOf } from "../contest/export/index.ts";
+import type { JudgeRecord } from "../model/judge-profile.ts";
+import { type Language, LANGUAGE_TABLE, LANGUAGES } from "../model/language-table.ts";
+import { testsOf } from "../model/problem.ts";
+import { SiteError } from "./errors.ts";
+import type { SiteKind, SiteSubmission } from "./format.ts";
+
+/** One archive or practice set, reduced to what may be published. */
+export interface Publication {
+  readonly kind: SiteKind;
+  readonly record: ContestRecord;
+  readonly unpacked: UnpackedProblems;
+  readonly judge: JudgeRecord | null;
+  readonly packs: readonly PackReference[];
+  readonly submissions: readonly PublishedSubmission[];
+  readonly isAnonymous: boolean;
+  readonly remarks: readonly SiteRemark[];
+}
+
+export interface PublishedSubmission extends Omit<SiteSubmission, "files" | "tests"> {
+  readonly stored: StoredSubmission;
+}
+
+export type SiteRemark =
+  | { readonly type: "not-finalized" }
+  | { readonly type: "frozen" | "named-sources"; readonly count: number }
+  | { readonly type: "no-compiler"; readonly language: Language };
+
+/** What the organizer is shown. It is part of the output of `--json`. */
+export interface ContestSummary {
+  readonly name: string;
+  readonly folder: string;
+  readonly kind: SiteKind;
+  readonly problems: readonly ProblemSummary[];
+  readonly teams: number;
+  readonly isAnonymous: boolean;
+  /** Announcements and answers to everyone. */
+  readonly announcements: number;
+  /** Contestants' submissions whose sources are published. */
+  readonly sources: number;
+  readonly languages: readonly Language[];
+  readonly remarks: readonly SiteRemark[];
+}
+
+export interface ProblemSummary {
+  readonly label: string;
+  readonly name: string;
+  readonly hasStatement: boolean;
+  /** Null if only the samples are published. */
+  readonly tests: number | null;
+  readonly testBytes: number;
+  readonly hasEditorial: boolean;
+  readonly referenceSolutions: number;
+}
+
+export interface SitePlan {
+  readonly contests: readonly { readonly publication: Publication; readonly summary: ContestSummary }[];
+  /** Also those of checkers and interactors. */
+  readonly toolchains: readonly { readonly language: Language; readonly pack: PackReference | undefined }[];
+}
+
+const RESERVED_FOLDERS = ["assets", "data", "toolchains"];
+
+/** A pack that a contest brought is preferred to an installed one. @throws SiteError */
+export async function planSite(
+  publications: readonly Publication[],
+  installed: readonly PackReference[],
+): Promise<SitePlan> {
+  const packs = [...publications.flatMap((each) => each.packs), ...installed];
+  const packOf = (language: Language): PackReference | undefined => packs.find((each) => each.language === language);
+  const isAvailable = (language: Language): boolean =>
+    LANGUAGE_TABLE[language].sandbox === "wasm" || packOf(language) !== undefined;
+  const folders = new Set(RESERVED_FOLDERS);
+  const contests: SitePlan["contests"][number][] = [];
+  for (const publication of publications) {
+    const { contest, manifest } = publication.record;
+    if (contests.some((each) => each.publication.record.contest === contest))
+      throw new SiteError("DIKAST_SITE_INPUT", `"${manifest.name}" is named twice`);
+    const plain = fileNameOf(manifest.name);
+    const folder = folders.has(plain) ? `${plain}-${contest.slice(0, 8)}` : plain;
+    folders.add(folder);
+    contests.push({ publication, summary: await summaryOf(publication, folder, isAvailable) });
+  }
+  const needed = new Set(publications.flatMap(languagesOf));
+  const languages = LANGUAGES.filter((language) => needed.has(language) && isAvailable(language));
+  if (languages.length === 0)
+    throw new SiteError("DIKAST_SITE_INPUT", "none of the contest's languages can be judged in a browser");
+  return { contests, toolchains: languages.map((language) => ({ language, pack: packOf(language) })) };
+}
+
+function languagesOf({ record, unpacked }: Publication): readonly Language[] {
+  const opened = [...unpacked.problems.values(), ...unpacked.statements.values()];
+  return [
+    ...new Set([...record.manifest.languages, ...opened.flatMap(({ problem }) => programLanguagesOf(problem))]),
+  ].filter((language) => LANGUAGES.includes(language));
+}
+
+async function summaryOf(
+  publication: Publication,
+  folder: string,
+  isAvailable: (language: Language) => boolean,
+): Promise<ContestSummary> {
+  const { kind, record, unpacked, submissions, isAnonymous, remarks } = publication;
+  const problems: ProblemSummary[] = [];
+  for (const { id, label, name } of record.manifest.problems) {
+    const hasStatement = record.problems.some((each) => each.id === id);
+    const opened = unpacked.problems.get(id);
+    const tests = opened === undefined ? [] : testsOf(opened.problem.root);
+    let testBytes = 0;
+    for (const file of new Set(tests.flatMap(({ inputFile, answerFile }) => [inputFile, answerFile])))
+      testBytes += (await stat(path.join(opened?.directory ?? "", file)).catch(() => undefined))?.size ?? 0;
+    problems.push({
+      label,
+      name,
+      hasStatement,
+      tests: opened === undefined ? null : tests.length,
+      testBytes,
+      hasEditorial: hasStatement && (await editorialOf(unpacked, id)) !== null,
+      referenceSolutions: hasStatement ? referenceSolutionsOf(unpacked, id).length : 0,
+    });
+  }
+  const missing = languagesOf(publication).filter((language) => !isAvailable(language));
+  return {
+    name: record.manifest.name,
+    folder,
+    kind,
+    problems,
+    teams: record.teams.length,
+    isAnonymous,
+    announcements: record.notices.length + record.questions.length,
+    sources: submissions.length,
+    languages: record.manifest.languages.filter(isAvailable),
+    remarks: [...remarks, ...missing.map((language) => ({ type: "no-compiler", language }) as const)],
+  };
+}
