@@ -9,7 +9,7 @@ import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
 import { PageContest, READER, RIGHT, WRONG } from "../support/page-contest.ts";
 import { writeTree } from "../support/trees.ts";
-import { seriousViolations } from "../web/accessibility.ts";
+import { violations } from "../web/accessibility.ts";
 import { NO_BROWSER, startBrowser } from "../web/browser.ts";
 import { newPage, write } from "../web/guests/actions.ts";
 import { serveFolder } from "./static-server.ts";
@@ -94,7 +94,7 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
     await picture(page, "list");
     await page.getByRole("link", { name: "Page Cup" }).click();
     await page.getByRole("button", { name: "Save for offline use" }).waitFor();
-    assert.deepEqual(await seriousViolations(page), []);
+    assert.deepEqual(await violations(page), []);
     await picture(page, "practice");
     await page.getByRole("link", { name: "Solutions" }).click();
     await page.reload();
@@ -120,7 +120,7 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
     await page.getByText("The contestant signed exactly this source code.").waitFor();
     await page.getByText("2 judges signed this result.").waitFor();
     await page.getByText("the same result, bit for bit").waitFor();
-    assert.deepEqual(await seriousViolations(page), []);
+    assert.deepEqual(await violations(page), []);
     await picture(page, "check");
   });
 
@@ -196,6 +196,6 @@ async function picture(page, name) {
   ] as const) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: 800 });
-    await page.screenshot({ path: path.join(directory, `site-${name}-${colorScheme}.png`) });
+    await page.screenshot({ path: path.join(directory, `site-${name}-${colorScheme}.png`), animations: "disabled" });
   }
 }

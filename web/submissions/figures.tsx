@@ -1,13 +1,15 @@
 /** A submission's time, running time and memory, none of which claims to be more exact than it is. */
 import type { SubmissionView } from "../../sessions/index.ts";
 import { bytes, milliseconds } from "../parts/quantity.ts";
-import { ContestTime } from "../parts/time.tsx";
+import { ContestTime, wallTime } from "../parts/time.tsx";
 import { status, virtualMs } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
 
 /** The time that counts. Until someone has confirmed it, there is none. */
-export function SubmittedAt({ submission: { receivedAt, attestedAt } }: { readonly submission: SubmissionView }) {
-  const at = receivedAt ?? attestedAt;
+export function SubmittedAt({ submission }: { readonly submission: SubmissionView }) {
+  const at = submission.receivedAt ?? submission.attestedAt;
+  // Visitors practise years after a contest, and a practice set has no start at all.
+  if (import.meta.site && submission.practice && at !== undefined) return <>{wallTime(at)}</>;
   return at === undefined ? <>{t().submissions.timeOpen}</> : <ContestTime at={at} />;
 }
 

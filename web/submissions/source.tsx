@@ -4,7 +4,7 @@ import type { SubmissionView } from "../../sessions/index.ts";
 import type { ReplyOf } from "../node.ts";
 import { CopyButton } from "../parts/copy-button.tsx";
 import { bytes } from "../parts/quantity.ts";
-import { duration } from "../parts/time.tsx";
+import { duration, wallTime } from "../parts/time.tsx";
 import { useResource } from "../use-resource.ts";
 import { isOwn, timeOf } from "../state/contest.ts";
 import { contestTimeOf } from "../state/time.ts";
@@ -60,6 +60,7 @@ export function Source({ submission, others }: SourceProps) {
 }
 
 function timeWords(submission: SubmissionView): string {
+  if (import.meta.site && submission.practice) return wallTime(timeOf(submission));
   const elapsed = contestTimeOf(timeOf(submission), isOwn(submission) ? undefined : submission.submitter);
   return elapsed === null ? "" : duration(elapsed, true);
 }

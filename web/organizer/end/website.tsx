@@ -24,7 +24,7 @@ export function Website() {
         {words.open}
       </button>
       {isOpen && (
-        <Dialog title={words.title} isWide onClose={() => setOpen(false)}>
+        <Dialog title={words.title} onClose={() => setOpen(false)}>
           <Form />
         </Dialog>
       )}

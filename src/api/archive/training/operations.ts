@@ -122,6 +122,7 @@ export const SHARED_OPERATIONS: Handlers = {
       ? { type: "standings", standings: null, packed: packed(training.standings()) }
       : { type: "standings", standings: training.standings() },
   try: async ({ training, signal, emit }, request) => {
+    emit({ type: "try-progress", phase: "compiling", done: 0, total: 0 });
     const use = async (id: string) => ({
       release: () => undefined,
       ...(await training.published.open(training.problem(id).id, "samples")),
