@@ -7,6 +7,7 @@ import { COMPANIONS_MAX, type Hash, type Language, type Verdict } from "../../sr
 import type { Contest, Expectation } from "../../src/packages/index.ts";
 import { checked } from "../support/api.ts";
 import type { NodeProcess } from "./node-process.ts";
+import { canJudgeIn } from "../../src/model/language-table.ts";
 
 export interface Attempt {
   readonly label: string;
@@ -52,7 +53,7 @@ export function attemptsOf(
       const leave = (reason: string): void => void leftOut.push({ submission: `${problem.id}/${name}`, reason });
       const [file] = files;
       if (language === undefined || file === undefined) leave("its language is unknown");
-      else if (!languages.includes(language)) leave(`the sandbox does not support ${language}`);
+      else if (!canJudgeIn(languages, language)) leave(`the sandbox does not support ${language}`);
       else if (files.length > COMPANIONS_MAX + 1) leave(`more than ${COMPANIONS_MAX + 1} files`);
       else if (expectation === undefined) leave("it has no expected verdict");
       else {

@@ -3,10 +3,10 @@ import { answerGroupsOf, describeAnswersFault, matchAnswers } from "../../src/mo
 import type { Problem, TestCase } from "../../src/model/problem.ts";
 import { markedToUtf8 } from "../../src/model/text.ts";
 import type { TestValues } from "../../src/model/verdict.ts";
-import type { JudgeTask } from "../sandbox.ts";
+import type { JudgeTask, TestReport } from "../sandbox.ts";
 import type { JudgeEngine } from "./engine.ts";
 import { groupPointsMicros, testPointsMicros } from "./grading.ts";
-import type { TestOutcome } from "./report.ts";
+import { type TestOutcome, TestRecorder } from "./report.ts";
 import { checkOutput, type PreparedValidator } from "./validation.ts";
 
 export interface Answers {
@@ -49,6 +49,14 @@ export async function checkAnswer(
   const answer = files.get(test.id);
   if (answer === undefined) return NO_ANSWER;
   return await checkOutput(withUnixLines(markedToUtf8(answer)), test, packageDirectory, validator, engine);
+}
+
+/** For the jury: the answer takes the place of a program's output. */
+export function answerReport({ files }: Answers, test: TestCase, outcome: TestOutcome): TestReport {
+  const recorder = new TestRecorder(() => undefined);
+  const stdout = markedToUtf8(files.get(test.id) ?? new Uint8Array());
+  recorder.ran({ status: { type: "exited", code: 0 }, stdout, stderr: new Uint8Array(), cost: 0, memoryBytes: 0 });
+  return { ...recorder.reportOf(test, outcome, false), judgeMessage: outcome.message };
 }
 
 const [CR, LF] = [13, 10];

@@ -25,7 +25,7 @@ import { withLibrary } from "./libraries.ts";
 import { TestRecorder, type TestOutcome } from "./report.ts";
 import { prepareValidator, runTest } from "./validation.ts";
 import { hiddenTestsOf } from "../../src/model/answers.ts";
-import { answerPoints, checkAnswer, readAnswers, SKIPPED_SAMPLE } from "./answers.ts";
+import { answerPoints, answerReport, checkAnswer, readAnswers, SKIPPED_SAMPLE } from "./answers.ts";
 import { gradeValues } from "./optimization.ts";
 
 /**
@@ -156,11 +156,7 @@ async function judgeAnswers(task: JudgeTask, engine: JudgeEngine, options: Judge
     const outcome = await checkAnswer(answers, test, packageDirectory, validator, engine);
     outcomes.set(test.id, outcome);
     results.push(testResult(test, outcome, problem));
-    if (task.verifies === true)
-      options.onTest?.({
-        ...new TestRecorder(() => undefined).reportOf(test, outcome, false),
-        judgeMessage: outcome.message,
-      });
+    if (task.verifies === true) options.onTest?.(answerReport(answers, test, outcome));
     options.onProgress?.({ done: results.length, total: tests.length });
   }
   const known = (test: TestCase): Promise<TestOutcome> => Promise.resolve(outcomes.get(test.id) ?? SKIPPED_SAMPLE);

@@ -139,7 +139,11 @@ export async function rerun(node: ServiceNode, id: Hash, signal: AbortSignal): P
     return {
       verdict,
       compileLog,
-      skipped: verdict === "CE" ? [] : testsOf(problem.root).flatMap((each) => (run.has(each.id) ? [] : [each.id])),
+      // Every answer is checked, and samples have none.
+      skipped:
+        verdict === "CE" || program.language === "text"
+          ? []
+          : testsOf(problem.root).flatMap((each) => (run.has(each.id) ? [] : [each.id])),
       tests: tests.map((each) => ({
         test: each.id,
         verdict: each.verdict,

@@ -7,7 +7,7 @@ import { similarIn, similarTo } from "../handlers/jury-similar.ts";
 import { problemSummary, teamSummary } from "../handlers/jury-summaries.ts";
 import { problemId } from "../handlers/machine.ts";
 import { operation } from "./operation.ts";
-import { hash, integer, language, ofSubmission, problem, text } from "./schemas.ts";
+import { hash, integer, ofSubmission, problem, submissionLanguage, text } from "./schemas.ts";
 
 const CHANGES = ["standings-changed", "caught-up", "contest-changed"] as const;
 
@@ -16,7 +16,7 @@ export const JURY_OPERATIONS = {
     request: v.object({
       team: v.optional(v.pipe(text(100), v.description("A node id, or part of a team's name."))),
       problem: v.optional(problem),
-      language: v.optional(language),
+      language: v.optional(submissionLanguage),
       verdict: v.optional(v.picklist([...VERDICTS, "pending", "partial", "disputed"])),
       id: v.optional(v.pipe(text(64), v.description("The start of a submission's id."))),
       offset: v.optional(integer(0), 0),

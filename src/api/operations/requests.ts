@@ -2,8 +2,7 @@
 import * as v from "valibot";
 import { COMPANIONS_MAX, FILENAME, VERDICTS } from "../../model/index.ts";
 import { SOURCE_BYTES_MAX, SUBMITTED_BYTES_MAX } from "../../model/messages/evaluation.ts";
-import { base64, hash, integer, language, nodeId, problem, text } from "./schemas.ts";
-import { SUBMISSION_LANGUAGES } from "../../model/language-table.ts";
+import { base64, hash, integer, language, nodeId, problem, submissionLanguage, text } from "./schemas.ts";
 
 /** A seed must fit into the `int` that a generator reads it into. */
 const SEED_MAX = 1_000_000_000;
@@ -72,7 +71,7 @@ export const tryRequest = v.pipe(
 
 export const submitRequest = v.object({
   problem,
-  language: v.picklist(SUBMISSION_LANGUAGES),
+  language: submissionLanguage,
   ...sourceFile.entries,
   /** Extra files beside the main one. */
   companions: v.optional(v.pipe(v.array(sourceFile), v.maxLength(COMPANIONS_MAX)), []),

@@ -3,6 +3,7 @@ import * as v from "valibot";
 import { fromBase64 } from "../../model/base64.ts";
 import { type Hash, LANGUAGES, type NodeId, parseHash, parseNodeId } from "../../model/index.ts";
 import { malformed } from "../client/errors.ts";
+import { SUBMISSION_LANGUAGES } from "../../model/language-table.ts";
 
 /** @throws ApiError that names the first invalid field */
 export function parseRequest<Schema extends v.GenericSchema>(schema: Schema, request: unknown): v.InferOutput<Schema> {
@@ -71,6 +72,8 @@ export const nodeId = v.pipe(
 export const problem = v.pipe(text(100), v.description("The problem's letter or short name."));
 
 export const language = v.picklist(LANGUAGES);
+/** Also `text`, for the answers to an output-only problem. */
+export const submissionLanguage = v.picklist(SUBMISSION_LANGUAGES);
 
 export const base64 = v.pipe(
   v.string(),

@@ -8,6 +8,7 @@ import { eventually } from "../../support/eventually.ts";
 import { writeTree } from "../../support/trees.ts";
 import { bundledCommand } from "../bundle.ts";
 import { command, Machine, until, WAIT_MS } from "../machine.ts";
+import { ask } from "../../support/ask-page.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../../..");
 export const EXAMPLES = path.join(ROOT, "examples/kinds");
@@ -39,19 +40,18 @@ export async function startContest(t, { settings, names, sageOptions = [] }) {
   });
   const socket = path.join(directory, "evaluator.sock");
   const evaluator = start([socket, "2"], {}, 900_000, [], path.join(ROOT, "bin/demo/evaluator.ts"));
-  const [sage, ...nodes] = ["sage", ...names].map((name) =>
+  const [reader, sage, ...nodes] = ["reader", "sage", ...names].map((name) =>
     Object.assign(new Machine(path.join(directory, name), main), { name }),
   );
   const stop = async () => {
-    await Promise.all([sage, ...nodes].map(async (each) => await each.kill()));
+    await Promise.all([reader, sage, ...nodes].map(async (each) => await each.kill()));
     evaluator.process.stdin.end();
     await evaluator.ended;
   };
   t.after(stop);
   await eventually("the evaluator is ready", () => evaluator.stdout().includes("ready"), WAIT_MS);
   const shared = ["--sandbox", "wasm", "--evaluator", socket];
-  const ready = await sage.start(["sage", "--contest", folder, ...shared, ...sageOptions]);
-  const { invite, contest } = ready;
+  const { invite, contest } = await sage.start(["sage", "--contest", folder, ...shared, ...sageOptions]);
   await Promise.all(
     nodes.map(async (node) => await node.start(["join", invite, "--name", node.name, "--web", "off", ...shared])),
   );
@@ -94,7 +94,12 @@ export async function startContest(t, { settings, names, sageOptions = [] }) {
       audit: await start(["audit", archive, "--reexecute", "all", "--json"], { DIKAST_SANDBOX: "wasm" }, 300_000).ended,
     };
   };
-  return { directory, large, sage, nodes, ready, contest, run, open, submit, board, finish, stop };
+  /** Returns a function that calls the archive's page. */
+  const browse = async (archive) => {
+    const { address } = await reader.start(["web", archive, ...shared], "page");
+    return async (operation, request = {}) => await ask(address, operation, request);
+  };
+  return { large, sage, nodes, contest, run, open, submit, board, finish, browse };
 }
 
 /** A team's points for each problem, to two decimals. */

@@ -3,21 +3,22 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { until } from "../machine.ts";
 import { pointsOf, startContest } from "./contest.ts";
+import { boardOf, newStandings, record } from "../../../src/contest/index.ts";
 
-const NAMES = ["ada", "bo", "cy", "di", "ed", "flo", "gus", "hal", "ivy"];
+/** With clusters of one, these are enough for a dispute panel of three. */
+const NAMES = ["ada", "bo", "cy", "di", "ed"];
 
 test("every kind of problem is judged by peers, disputed, rejudged and audited bit for bit", async (t) => {
-  const { sage, nodes, contest, large, run, open, submit, board, finish } = await startContest(t, {
-    settings: "cluster_size: 3\ncouncil_size: 3\nsession_length: 30s\n",
+  const { sage, nodes, contest, large, run, open, submit, board, finish, browse } = await startContest(t, {
+    settings: "cluster_size: 1\ncouncil_size: 3\nsession_length: 60s\n",
     names: NAMES,
   });
   const [ada, bo, cy, di] = nodes;
   await open();
 
-  const talk = await submit(ada, "communication", "wrong_answer/in-order.py");
-  assert.equal(talk.verdict, "WA");
-  await run(ada, "dispute", talk.submission, "--reason", "It works on my machine.");
-  assert.equal((await submit(ada, "communication", "accepted/digits.py")).verdict, "AC");
+  const talk = await submit(ada, "communication", "accepted/digits.cpp");
+  assert.equal(talk.verdict, "AC");
+  await run(ada, "dispute", talk.submission, "--reason", "I expected it to fail.");
 
   const first = await submit(ada, "output-only", "accepted/shortest/01.out", "partially_accepted/doubling/02.out");
   assert.deepEqual(first.testValues, [25_000_000, 13_709_677, null, null]);
@@ -55,7 +56,7 @@ test("every kind of problem is judged by peers, disputed, rejudged and audited b
   assert.match(heard, /"upheld"/);
 
   await sage.end(contest);
-  const { audit } = await finish();
+  const { archive, audit } = await finish();
   const final = await board(sage);
   assert.deepEqual(pointsOf(final, "ada"), [100, 100, 0, 100, 0]);
   assert.notEqual(pointsOf(final, "bo")[1], provisional, "the final tests decide");
@@ -67,5 +68,22 @@ test("every kind of problem is judged by peers, disputed, rejudged and audited b
     await until(`${node.name} agrees`, async () => JSON.stringify(await board(node)) === JSON.stringify(final));
   assert.equal(audit.code, 0, audit.stdout + audit.stderr);
   const { executed, differing, notJudged, comparison } = audit.lines.at(-1);
-  assert.deepEqual([executed, differing, notJudged, comparison], [11, 0, 0, "bits"]);
+  assert.deepEqual([executed, differing, notJudged, comparison], [10, 0, 0, "bits"]);
+
+  // The archive still hands out the inputs, and a virtual participant's answers add up.
+  const page = await browse(archive);
+  const { answers, attachments } = (await page("problem-page", { problem: "A" })).page;
+  assert.deepEqual([answers.length, attachments[0].name], [4, "inputs/01.in"]);
+  await page("start-virtual", { name: "late" });
+  for (const [filename, text] of [
+    ["01.out", "0 1 4 6"],
+    ["02.out", "0 1 4 10 12 17"],
+  ])
+    await page("submit", { problem: "A", language: "text", filename, source: btoa(text) });
+  await until("both count", async () => {
+    const { rules, teams, submissions } = (await page("standings")).standings;
+    const standings = newStandings(rules, teams);
+    for (const each of submissions) record(standings, each);
+    return pointsOf(boardOf(standings, null), "late")[0] === 50;
+  });
 });

@@ -76,7 +76,7 @@ test("every kind of problem keeps its secrets, for a guest too", { skip: NO_BROW
   const tenth = 200 * 100_000_000;
   assert.deepEqual([quick.costMax % tenth > 0, wrong.costMax % tenth], [true, 0]);
   await submit(bo, "fastest", "accepted/division.py");
-  const talk = await submit(ada, "communication", "wrong_answer/in-order.py");
+  const talk = await submit(ada, "communication", "accepted/digits.cpp");
   await problem("The Herald's Round");
   await see(page, "lower is better");
   await page.getByLabel("Language").first().selectOption("python3");
