@@ -24,7 +24,7 @@ function largeAnswer() {
 }
 
 /** The problems are A output-only, B optimization, C fastest, D communication, and E, whose answer is `large`. */
-export async function startContest(t, { settings, names, sageOptions = [] }) {
+export async function startContest(t, { settings, names, options = {} }) {
   const [directory, main] = [await temporaryDirectory(t), await bundledCommand(t)];
   const folder = path.join(directory, "contest");
   await createContest(folder, await readExample(EXAMPLES, "all"));
@@ -39,7 +39,7 @@ export async function startContest(t, { settings, names, sageOptions = [] }) {
     "large/data/secret/1.ans": answer,
   });
   const socket = path.join(directory, "evaluator.sock");
-  const evaluator = start([socket, "2"], {}, 900_000, [], path.join(ROOT, "bin/demo/evaluator.ts"));
+  const evaluator = start([socket, "3"], {}, 900_000, [], path.join(ROOT, "bin/demo/evaluator.ts"));
   const [reader, sage, ...nodes] = ["reader", "sage", ...names].map((name) =>
     Object.assign(new Machine(path.join(directory, name), main), { name }),
   );
@@ -51,9 +51,21 @@ export async function startContest(t, { settings, names, sageOptions = [] }) {
   t.after(stop);
   await eventually("the evaluator is ready", () => evaluator.stdout().includes("ready"), WAIT_MS);
   const shared = ["--sandbox", "wasm", "--evaluator", socket];
-  const { invite, contest } = await sage.start(["sage", "--contest", folder, ...shared, ...sageOptions]);
+  const { invite, contest } = await sage.start(["sage", "--contest", folder, ...shared, ...(options.sage ?? [])]);
   await Promise.all(
-    nodes.map(async (node) => await node.start(["join", invite, "--name", node.name, "--web", "off", ...shared])),
+    nodes.map(
+      async (node) =>
+        await node.start([
+          "join",
+          invite,
+          "--name",
+          node.name,
+          "--web",
+          "off",
+          ...shared,
+          ...(options[node.name] ?? []),
+        ]),
+    ),
   );
   const run = async (machine, ...args) => await command(machine, ...args, "--contest", contest);
   await until(
@@ -80,18 +92,19 @@ export async function startContest(t, { settings, names, sageOptions = [] }) {
     });
   };
   const board = async (machine, full = false) => (await machine.call(contest, "board", { full })).board;
-  /** Returns the lines of the audit. */
+  /** `audit` is the promise of the command's end. */
   const finish = async () => {
     await until("it is finalized", async () => await run(sage, "contest", "finalize"));
     const archive = path.join(directory, "kinds.dikast-archive");
     await until(
       "the keys are public",
-      async () => (await sage.call(contest, "status")).status.secrecy.keys === "published",
+      async () =>
+        (await sage.call(contest, "status")).status.secrecy.keys === "published" || !settings.includes("evaluators"),
     );
     await run(sage, "export", "--archive", archive);
     return {
       archive,
-      audit: await start(["audit", archive, "--reexecute", "all", "--json"], { DIKAST_SANDBOX: "wasm" }, 300_000).ended,
+      audit: start(["audit", archive, "--reexecute", "all", "--json"], { DIKAST_SANDBOX: "wasm" }, 600_000).ended,
     };
   };
   /** Returns a function that calls the archive's page. */
