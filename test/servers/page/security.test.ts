@@ -166,7 +166,7 @@ test("page: a package's picture opened directly: a document that may run nothing
 
 test("page: a request that is too large: it is refused with the reason", async (t) => {
   const { send, asked } = await rig(t);
-  const large = "x".repeat(2 * 1024 * 1024 + 1);
+  const large = "x".repeat(6 * 1024 * 1024 + 1);
   // With its length, and in pieces that only the last one makes too many.
   for (const headers of [{}, { "transfer-encoding": "chunked" }])
     assert.equal((await send("POST", "/node/submit", headers, large)).status, 413);
