@@ -13,6 +13,7 @@ import {
 } from "../src/model/index.ts";
 import type { InternalEvent, Machine, Peer } from "./state.ts";
 import type { Notice } from "./notices.ts";
+import { isStillOnItsWay } from "./large-messages.ts";
 
 /** Signs a message with this node's key. */
 export function signed<Kind extends MessageKind>(m: Machine, kind: Kind, body: BodyOf<Kind>): SignedMessage {
@@ -38,6 +39,7 @@ export function sendAll<Kind extends MessageKind>(
 
 /** Messages to this node bypass the network. Messages to a guest go through the nodes that serve guests. */
 export function forward(m: Machine, to: NodeId, message: SignedMessage): void {
+  if (to !== m.self && isStillOnItsWay(m, to, message)) return;
   if (to === m.self) m.local.push(message);
   else if (m.live?.ledger.maps.guests.has(to) === true) {
     // A team's own node is its host when no other answers.

@@ -75,6 +75,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     outbox: new Map(),
     requests: new Map(),
     watches: new Map(),
+    largeMessages: new Map(),
     details: new Map(),
     detailUsage: newDetailUsage(),
     castVote: null,

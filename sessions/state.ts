@@ -87,6 +87,8 @@ export interface Machine {
   readonly requests: Map<Hash, WaitingRequest>;
   /** submissions/watches: requests by submission. */
   readonly watches: Map<Hash, Set<string>>;
+  /** See `large-messages.ts`. */
+  readonly largeMessages: Map<string, { readonly arrivesAt: number; readonly copies: number }>;
   /** Details of this node's submissions that are not in the log. */
   readonly details: Map<Hash, SubmissionDetail>;
   readonly detailUsage: DetailUsage;

@@ -42,6 +42,7 @@ import { sentBytesMax } from "../../src/model/secrecy.ts";
 import { sealOwnSubmission } from "../secrecy/judging.ts";
 import { isBeingMerged } from "../log/merging.ts";
 import { LANGUAGE_NAMES } from "../../src/model/language-table.ts";
+import { transferMs } from "../large-messages.ts";
 
 export const OUTBOX_TIMER = "outbox";
 export const OUTBOX_KEY_PREFIX = STORED.outbox;
@@ -196,8 +197,8 @@ export function deliver(m: Machine): void {
     if (item.retryAt <= m.now) {
       for (const receiver of receiversOf(m, live, id, item)) forward(m, receiver, item.message);
       item.attempts += 1;
-      item.retryAt = later(m.now, backOff(m, item.attempts));
-      const attestAt = later(item.since, ATTEST_AFTER_MS);
+      item.retryAt = later(m.now, backOff(m, item.attempts) + patienceMs(m, item.message));
+      const attestAt = later(item.since, ATTEST_AFTER_MS + patienceMs(m, item.message));
       if (m.now < attestAt && attestAt < item.retryAt) item.retryAt = attestAt;
     }
     soonest = Math.min(soonest ?? Number.POSITIVE_INFINITY, item.retryAt - m.now);
@@ -215,26 +216,27 @@ function receiversOf(m: Machine, live: Live, id: Hash, item: OutboxItem): Readon
   return receivers;
 }
 
+/** Large answers must reach the leader, and from there the council, before a receipt can come. */
+function patienceMs(m: Machine, message: SignedMessage): number {
+  return 5 * transferMs(m, message);
+}
+
 const PRESENT_ATTEMPTS = 3;
 /** Almost every receipt comes sooner. */
 const ATTEST_AFTER_MS = 1000;
 /** This close to the end every moment counts, so the submitter does not wait for the leader first. */
 const LAST_MOMENTS_MS = 3000;
 
-function needsAttestation(
-  m: Machine,
-  live: Live,
-  id: Hash,
-  { since, refusal, message: { signer } }: OutboxItem,
-): boolean {
+function needsAttestation(m: Machine, live: Live, id: Hash, { since, refusal, message }: OutboxItem): boolean {
+  const { signer } = message;
   const { submissions, administration } = live.ledger;
   if (!supports(live.basis.manifest, "attestations") || submissions.has(id) || refusal === "too-fast") return false;
   // A sage's attestation outlasts every council.
   if (administration.seats.holders().some((sage) => live.attested.get(id)?.attestations.has(sage))) return false;
   const isLastMoment =
     !isOverFor(administration.timeline, signer, m.now) &&
-    isOverFor(administration.timeline, signer, m.now + LAST_MOMENTS_MS);
-  return isLastMoment || m.now - since >= ATTEST_AFTER_MS;
+    isOverFor(administration.timeline, signer, m.now + LAST_MOMENTS_MS + patienceMs(m, message));
+  return isLastMoment || m.now - since >= ATTEST_AFTER_MS + patienceMs(m, message);
 }
 
 /** True if it has no receipt. A submission with one is also resent occasionally, in case the leader lost its body. */

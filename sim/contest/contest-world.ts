@@ -249,7 +249,8 @@ export class ContestWorld {
       problem: problemId(planned.problem),
       language: languageOf(this.scenario, problemId(planned.problem)),
       filename: "main.cpp",
-      companions: [],
+      companions:
+        planned.extraBytes === undefined ? [] : [{ filename: "more", source: new Uint8Array(planned.extraBytes) }],
       source: sourceOf(planned.verdict, planned.costMs, serial),
     } as const;
     let isAnswered = false;

@@ -3,6 +3,7 @@ import { hashBytesOf, type JudgeResult, type Language, type ProblemEntry } from 
 import { averageOf } from "../../src/model/verdict.ts";
 import type { ProblemKind, Scenario } from "./scenario.ts";
 import { problemId } from "./secrets.ts";
+import { SUBMITTED_BYTES_MAX } from "../../src/model/messages/manifest.ts";
 
 /** The first test is worth 40 % and the worse of the other two 60 %. */
 export const ANSWER_GROUPS = [1, 2] as const;
@@ -27,6 +28,7 @@ export function entryOfKind(kind: ProblemKind): Partial<ProblemEntry> {
     ...(optimization && { optimization, fullScoreMicros: null }),
     ...(kind.startsWith("answers") && {
       languages: ["text"],
+      sourceBytesMax: SUBMITTED_BYTES_MAX,
       outputOnly: { groups: optimization ? [] : ANSWER_GROUPS },
     }),
   };

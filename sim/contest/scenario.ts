@@ -33,6 +33,8 @@ export interface PlannedSubmission {
   readonly verdict: Verdict;
   /** The cost of judging it on an ordinary node. */
   readonly costMs: number;
+  /** The size of a second file, as large as the answers to an output-only problem. */
+  readonly extraBytes?: number;
 }
 
 export interface PlannedGuest {
