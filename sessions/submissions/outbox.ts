@@ -197,8 +197,8 @@ export function deliver(m: Machine): void {
     if (item.retryAt <= m.now) {
       for (const receiver of receiversOf(m, live, id, item)) forward(m, receiver, item.message);
       item.attempts += 1;
-      item.retryAt = later(m.now, backOff(m, item.attempts) + patienceMs(m, item.message));
-      const attestAt = later(item.since, ATTEST_AFTER_MS + patienceMs(m, item.message));
+      item.retryAt = later(m.now, backOff(m, item.attempts) + extraWaitMs(m, item.message));
+      const attestAt = later(item.since, ATTEST_AFTER_MS + extraWaitMs(m, item.message));
       if (m.now < attestAt && attestAt < item.retryAt) item.retryAt = attestAt;
     }
     soonest = Math.min(soonest ?? Number.POSITIVE_INFINITY, item.retryAt - m.now);
@@ -217,7 +217,7 @@ function receiversOf(m: Machine, live: Live, id: Hash, item: OutboxItem): Readon
 }
 
 /** Large answers must reach the leader, and from there the council, before a receipt can come. */
-function patienceMs(m: Machine, message: SignedMessage): number {
+function extraWaitMs(m: Machine, message: SignedMessage): number {
   return 5 * transferMs(m, message);
 }
 
@@ -235,8 +235,8 @@ function needsAttestation(m: Machine, live: Live, id: Hash, { since, refusal, me
   if (administration.seats.holders().some((sage) => live.attested.get(id)?.attestations.has(sage))) return false;
   const isLastMoment =
     !isOverFor(administration.timeline, signer, m.now) &&
-    isOverFor(administration.timeline, signer, m.now + LAST_MOMENTS_MS + patienceMs(m, message));
-  return isLastMoment || m.now - since >= ATTEST_AFTER_MS + patienceMs(m, message);
+    isOverFor(administration.timeline, signer, m.now + LAST_MOMENTS_MS + extraWaitMs(m, message));
+  return isLastMoment || m.now - since >= ATTEST_AFTER_MS + extraWaitMs(m, message);
 }
 
 /** True if it has no receipt. A submission with one is also resent occasionally, in case the leader lost its body. */

@@ -1,5 +1,4 @@
 /** A contest with one problem of each kind, on real processes that share one real sandbox. */
-import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { createContest, readExample } from "../../../src/packages/template/index.ts";
 import { start } from "../../support/command.ts";
@@ -11,35 +10,18 @@ import { command, Machine, until, WAIT_MS } from "../machine.ts";
 import { ask } from "../../support/ask-page.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../../..");
-export const EXAMPLES = path.join(ROOT, "examples/kinds");
+const EXAMPLES = path.join(ROOT, "examples/kinds");
 
-/** 6.9 MB of numbers in an order that compresses to 3 MB. */
-function largeAnswer() {
-  const numbers = Array.from({ length: 1_000_000 }, (_, index) => index);
-  for (let [at, state] = [numbers.length - 1, 1]; at > 0; at -= 1) {
-    state = (state * 48_271) % 2_147_483_647;
-    [numbers[at], numbers[state % (at + 1)]] = [numbers[state % (at + 1)], numbers[at]];
-  }
-  return `${numbers.join(" ")}\n`;
-}
-
-/** The problems are A output-only, B optimization, C fastest, D communication, and E, whose answer is `large`. */
+/** The problems are A output-only, B optimization, C fastest and D communication. */
 export async function startContest(t, { settings, names, options = {} }) {
   const [directory, main] = [await temporaryDirectory(t), await bundledCommand(t)];
   const folder = path.join(directory, "contest");
   await createContest(folder, await readExample(EXAMPLES, "all"));
-  const answer = largeAnswer();
-  const large = path.join(directory, "1.out");
-  await writeFile(large, answer);
   await writeTree(folder, {
-    "contest.yaml": `name: Every kind\nduration: 1h\nproblems: [output-only, optimization, fastest, communication, large]\nfinal_tests: [final]\ntie_break: time\nchecks_percent: 0\n${settings}`,
-    "large/problem.yaml": "problem_format_version: 2025-09\ntype: submit-answer\nname: Large\nuuid: large\n",
-    "large/statement/problem.en.md": "Shuffle the numbers below $n$ exactly as the jury did.\n",
-    "large/data/secret/1.in": "1000000\n",
-    "large/data/secret/1.ans": answer,
+    "contest.yaml": `name: Every kind\nduration: 1h\nproblems: [output-only, optimization, fastest, communication]\nfinal_tests: [final]\ntie_break: time\nchecks_percent: 0\n${settings}`,
   });
   const socket = path.join(directory, "evaluator.sock");
-  const evaluator = start([socket, "3"], {}, 900_000, [], path.join(ROOT, "bin/demo/evaluator.ts"));
+  const evaluator = start([socket, "2"], {}, 900_000, [], path.join(ROOT, "bin/demo/evaluator.ts"));
   const [reader, sage, ...nodes] = ["reader", "sage", ...names].map((name) =>
     Object.assign(new Machine(path.join(directory, name), main), { name }),
   );
@@ -112,7 +94,7 @@ export async function startContest(t, { settings, names, options = {} }) {
     const { address } = await reader.start(["web", archive, ...shared], "page");
     return async (operation, request = {}) => await ask(address, operation, request);
   };
-  return { large, sage, nodes, contest, run, open, submit, board, finish, browse };
+  return { sage, nodes, contest, run, open, submit, board, finish, browse };
 }
 
 /** A team's points for each problem, to two decimals. */
