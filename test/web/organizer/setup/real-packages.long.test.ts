@@ -13,7 +13,7 @@ import { User } from "../user.ts";
 import * as steps from "./steps.ts";
 
 const DEMO = path.resolve(import.meta.dirname, "../../../../examples/demo");
-/** `rope` states no time limit. */
+/** `rope` has its time limit in `.timelimit`. */
 const PROBLEMS = ["majority", "rope"];
 const LONG_MS = 600_000;
 const ANSWER_MS = 60_000;
@@ -54,7 +54,7 @@ test("setup: a contest of real packages, with the real sandbox", { skip: NO_BROW
   await picture("making-2-preview");
   await page.keyboard.press("Escape");
   await steps.allJudged(user, PROBLEMS.length);
-  await page.getByText(/Suggested time limit/).waitFor();
+  assert.equal(await page.getByText(/ s per test/).count(), PROBLEMS.length);
   await picture("making-3-judged");
   assert.ok(await steps.rehearse(user));
   await picture("making-4-rehearsed");
