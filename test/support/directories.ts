@@ -1,4 +1,5 @@
 /** Temporary directories that go away with their test. */
+import { rmSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -6,6 +7,9 @@ import type { TestContext } from "node:test";
 
 export async function temporaryDirectory(context: TestContext): Promise<string> {
   const directory = await mkdtemp(path.join(tmpdir(), "dikast-test-"));
-  context.after(() => rm(directory, { recursive: true, force: true, maxRetries: 3 }));
+  const options = { recursive: true, force: true };
+  // A later hook of the test may still have to close its files, and Windows cannot remove them before that.
+  const removeAtExit = () => process.once("exit", () => rmSync(directory, { ...options, maxRetries: 3 }));
+  context.after(() => rm(directory, options).catch(removeAtExit));
   return directory;
 }

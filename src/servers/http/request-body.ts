@@ -1,11 +1,13 @@
 /** Reads a request's body, up to a limit. */
 import type { IncomingMessage } from "node:http";
+import { finished } from "node:stream/promises";
 import { httpError } from "./responses.ts";
 
 /** Fits a 1 MiB submission in base64 with its envelope. */
 export const REQUEST_BYTES_MAX = 2 * 1024 * 1024;
 /** The same for 4 MiB of answers to an output-only problem, as on the socket. */
 export const ANSWERS_REQUEST_BYTES_MAX = 6 * 1024 * 1024;
+const DISCARD_MS_MAX = 2000;
 
 /**
  * Returns undefined if the body is too large. The rest is then read and discarded until the request times out, because
@@ -25,6 +27,9 @@ export async function bodyBytes(request: IncomingMessage, bytesMax: number): Pro
     }
   if (!isTooLarge && bytes <= bytesMax) return Buffer.concat(parts);
   request.resume();
+  // For such a client, the server closes the connection as soon as it has responded.
+  if (request.headers.connection?.toLowerCase() === "close")
+    await finished(request, { signal: AbortSignal.timeout(DISCARD_MS_MAX) }).catch(() => undefined);
   return undefined;
 }
 
