@@ -116,7 +116,8 @@ async function testSamples(program: Program, options: SampleOptions, signal: Abo
       }
       if (explanation?.cause != null) print(`\n${explanationText(explanation, program.sources).trimEnd()}`);
       if (more.checksAreOff === true) print(`\n${CHECKS_ARE_OFF}`);
-      if (failed.turns !== null) print("\nTo try other replies, play the interactor yourself: dikast test FILE --jury");
+      if (failed.turns?.every(({ instance }) => instance === undefined) === true)
+        print("\nTo try other replies, play the interactor yourself: dikast test FILE --jury");
     });
   } finally {
     status.clear();

@@ -10,6 +10,7 @@ export const FOLDERS = [
   "output_validator",
   "output_validators",
   "graders",
+  "manager",
   "data/sample",
   "data/secret",
 ];

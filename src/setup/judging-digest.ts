@@ -6,7 +6,14 @@ import type { TestGroup } from "../model/problem.ts";
 import type { ProblemPackage } from "../packages/index.ts";
 
 export async function judgingDigestOf({ directory, problem }: ProblemPackage): Promise<string> {
-  const hash = createHash("sha256").update(JSON.stringify([problem.type, problem.limits, problem.validator]));
+  const hash = createHash("sha256").update(
+    JSON.stringify([
+      problem.type,
+      problem.limits,
+      problem.validator,
+      ...(problem.communication ? [problem.communication] : []),
+    ]),
+  );
   const add = async ({ scoring, children }: TestGroup): Promise<void> => {
     hash.update(JSON.stringify([scoring, children.length]));
     for (const child of children) {

@@ -31,6 +31,7 @@ export async function plannedSubtasks(
       : new TextDecoder().decode(await planned.run(file, []));
   const sets = new Map<string, Set<DraftTest>>();
   const subtasks = new Map<string, Set<DraftTest>>();
+  let total = 0;
   let current: { readonly prefix: string; readonly tests: Set<DraftTest>; count: number } | undefined;
   for (const [index, line] of text.split("\n").entries()) {
     if (/^\s*(?:#|$)/.test(line)) continue;
@@ -52,7 +53,8 @@ export async function plannedSubtasks(
           current.tests.add(test);
     } else if (command.startsWith("@")) badValue(`the command "${command}" is not known`, position);
     else {
-      const name = `${current.prefix}-${String(++current.count).padStart(2, "0")}`;
+      const number = String(draft.isOutputOnly ? ++total : ++current.count).padStart(2, "0");
+      const name = draft.isOutputOnly ? number : `${current.prefix}-${number}`;
       const make = makerOf(tree, planned, command, args, position);
       const input = planned.input(async () => await framed(tree, await make()));
       current.tests.add({ name, input, answer: answerOf(name, input) });
