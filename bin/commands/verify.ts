@@ -89,7 +89,7 @@ async function verify(
   const startMs = performance.now();
   const tally: Tally = { packages: 0, submissions: 0, asExpected: 0, unexpected: 0, skipped: 0, unreadable: 0 };
   const packages: ProblemPackage[] = [];
-  for (const folder of folders) packages.push(...(await packagesIn(folder, unpacked, options, tally)));
+  for (const folder of folders) packages.push(...(await packagesIn(folder, unpacked, options, signal, tally)));
   tally.packages = packages.length;
   await new Workers(sandbox, jobsFor(options)).verifyAll(packages, false, async (found, turn) => {
     signal.throwIfAborted();
@@ -129,12 +129,13 @@ async function packagesIn(
   folder: string,
   unpacked: (file: string) => Promise<string>,
   options: VerifyOptions,
+  signal: AbortSignal,
   tally: Tally,
 ): Promise<readonly ProblemPackage[]> {
   try {
     const info = await stat(folder).catch(() => undefined);
     if (info?.isFile() === true && (await isZipFile(folder)))
-      return [await readPackage(await generateAll(await unpacked(folder), options))];
+      return [await readPackage(await generateAll(await unpacked(folder), options, signal))];
     if (info?.isFile() === true)
       throw new CommandError(
         "DIKAST_NO_FOLDER",
@@ -142,11 +143,12 @@ async function packagesIn(
       );
     if (info?.isDirectory() !== true)
       throw new CommandError("DIKAST_NO_FOLDER", `the folder "${folder}" does not exist`);
-    await generateAll(folder, options);
+    await generateAll(folder, options, signal);
     const isPackage = (await stat(join(folder, "problem.yaml")).catch(() => undefined))?.isFile() === true;
     if (isPackage) return [await readPackage(folder)];
     return (await readContest(folder)).problems.map((problem) => problem.package);
   } catch (error) {
+    signal.throwIfAborted();
     // An internal error must not be reported as an unreadable package.
     if (!(error instanceof Error && "code" in error)) throw error;
     reportError(error, options.json === true);

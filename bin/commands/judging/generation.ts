@@ -25,13 +25,17 @@ export async function withGeneration<T>(
 
 /** Brings the generated tests of a package, or of a contest's packages, up to date. Returns the folder.
  * Warnings are left to `contest check`. */
-export async function generateAll(folder: string, options: { readonly jobs?: number }): Promise<string> {
+export async function generateAll(
+  folder: string,
+  options: { readonly jobs?: number },
+  signal: AbortSignal,
+): Promise<string> {
   const [{ packageFolders }, { generateTests }] = await Promise.all([
     import("../../../src/packages/check/index.ts"),
     import("../../../src/packages/generate/index.ts"),
   ]);
   await withGeneration(options, async (generation) => {
-    for (const each of await packageFolders(folder)) await generateTests(each, generation, () => {});
+    for (const each of await packageFolders(folder)) await generateTests(each, { ...generation, signal }, () => {});
   });
   return folder;
 }

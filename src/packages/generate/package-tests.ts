@@ -95,9 +95,9 @@ class TestWriter {
   readonly #generation: Generation;
   readonly #record: Written;
   readonly #programs = new Map<string, Promise<GeneratorProgram>>();
-  /** The files that the plan has, and the tests that were written. */
+  /** The files that the plan has, and those that were written. */
   readonly #wanted = new Set<string>();
-  readonly #changed = new Set<string>();
+  readonly #written = new Set<string>();
   #bytes = 0;
   #isRecordStale = false;
 
@@ -126,6 +126,13 @@ class TestWriter {
         for (const extension of ["in", "ans", "yaml", "args"])
           await this.#repeat(`${original}.${extension}`, `${id}.${extension}`);
       for (const path of this.#record.keys()) if (!this.#wanted.has(path)) await this.#remove(path);
+    } catch (error) {
+      // An old answer must not stay beside a new input.
+      for (const path of this.#written) {
+        const answer = path.replace(/\.in$/, ".ans");
+        if (!this.#written.has(answer) && this.#record.has(answer)) await this.#remove(answer);
+      }
+      throw error;
     } finally {
       const entries = [...this.#record]
         .map(([path, hashes]) => [path, hashes.join(" ")] as const)
@@ -133,7 +140,7 @@ class TestWriter {
       const text = `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`;
       if (this.#isRecordStale) await writeAtomic(await this.#placeOf(GENERATION_RECORD), text);
     }
-    return this.#changed.size;
+    return new Set([...this.#written].flatMap((path) => /^(.*)\.(?:in|ans)$/.exec(path)?.[1] ?? [])).size;
   }
 
   /** Writes the files that the test's rule gives. Returns whether its answer is among them. */
@@ -280,7 +287,7 @@ class TestWriter {
     await writeAtomic(await this.#placeOf(`data/${path}`), bytes);
     this.#record.set(path, [recipe, hashOf(bytes)]);
     this.#isRecordStale = true;
-    if (/\.(?:in|ans)$/.test(path)) this.#changed.add(path.replace(/\.\w+$/, ""));
+    this.#written.add(path);
   }
 
   async #remove(path: string): Promise<void> {

@@ -2,10 +2,11 @@
 import type { Communication } from "../../model/problem.ts";
 import { SOURCE_BYTES_MAX } from "../bounds.ts";
 import { MANAGER_FOLDER } from "../communication.ts";
-import { folderOf, readGenerator } from "../generate/programs.ts";
+import { folderOf, nameOf, readGenerator } from "../generate/programs.ts";
 import { languageOfFile } from "../../model/language.ts";
 import type { PackageTree } from "../tree.ts";
-import { type Draft, unsupported } from "./draft.ts";
+import { type Draft, SOURCE, unsupported } from "./draft.ts";
+import { bytesOf } from "./write.ts";
 
 /** What instances write to the manager counts as their output here, but CMS does not limit it. */
 const OUTPUT_MIB = 256;
@@ -64,12 +65,22 @@ export async function setManager(draft: Draft, tree: PackageTree, path: string, 
   draft.fileIo = {};
 }
 
+/** The source code of the stubs, without their headers. */
+export async function stubsOf(draft: Draft): Promise<string> {
+  const stubs = [...draft.files].filter(([path]) => path.startsWith("include/") && SOURCE.test(path));
+  return Buffer.concat(await Promise.all(stubs.map(async ([, content]) => await bytesOf(content)))).toString("latin1");
+}
+
 /** Whether the stubs open pipes that their arguments name. TPS's settings do not say, and its versions differ. */
-export async function stubsOpenPipes(draft: Draft): Promise<boolean> {
-  for (const [path, content] of draft.files) {
-    if (!path.startsWith("include/") || typeof content !== "object" || !("tree" in content)) continue;
-    const text = await content.tree.readHead(content.path, SOURCE_BYTES_MAX);
-    if (/(?:open|stream(?:\s+\w+)?|FileReader|FileWriter)\s*\(\s*(?:sys\.)?arg[sv]\s*\[/i.test(text)) return true;
+export function opensPipes(stubs: string): boolean {
+  return /(?:open|stream(?:\s+\w+)?|FileReader|FileWriter)\s*\(\s*(?:sys\.)?arg[sv]\s*\[/i.test(stubs);
+}
+
+/** TPS keeps the manager's headers beside the stubs', but contestants get all included files. */
+export function hideManagerHeaders(draft: Draft, stubs: string, moduleName: string): void {
+  for (const path of draft.files.keys()) {
+    const name = nameOf(path);
+    const isManagers = path.startsWith("include/") && draft.files.has(`${MANAGER_FOLDER}/${name}`);
+    if (isManagers && name !== `${moduleName}.h` && !stubs.includes(`"${name}"`)) draft.files.delete(path);
   }
-  return false;
 }

@@ -25,7 +25,7 @@ import {
   unsupported,
 } from "./draft.ts";
 import type { PlannedTests } from "./generated.ts";
-import { setManager, stubsOpenPipes } from "./manager.ts";
+import { hideManagerHeaders, opensPipes, setManager, stubsOf } from "./manager.ts";
 import { addStatements } from "./statements.ts";
 import { hasGenerators, plannedSubtasks } from "./tps-generators.ts";
 
@@ -167,8 +167,10 @@ async function readCommunication(draft: Draft, tree: PackageTree, map: YamlMap, 
     map.get("grader_name")?.string() ?? (files.some(({ name }) => name.startsWith("stub.")) ? "stub" : "grader");
   if (map.get("has_grader")?.boolean() ?? compilation?.string() !== "alone")
     draft.addGraders(tree, graderFolders(tree), moduleName, stem);
+  const stubs = await stubsOf(draft);
+  hideManagerHeaders(draft, stubs, moduleName);
   const stated = (map.get("user_io") ?? userIo)?.oneOf(["std_io", "fifo_io"]);
-  if (stated === undefined ? await stubsOpenPipes(draft) : stated === "fifo_io")
+  if (stated === undefined ? opensPipes(stubs) : stated === "fifo_io")
     draft.communication = { instances, io: "pipes", source: manager.path };
   await readChecker(draft, tree, map, undefined);
 }

@@ -42,6 +42,10 @@ test("generated tests: the example's are reproduced, renewed after a change, and
   assert.equal(await generate(), 1);
   assert.equal((await readdir(at("data/secret"))).length, 10);
   assert.equal((await testsIn(directory))[1], "1|-8 = -8");
+  await change("generators/generators.yaml", "only-gains: profits.py 20", "only-gains: profits.py 21");
+  await change("submissions/accepted/scan.py", "input()", "input() / 0");
+  await assert.rejects(generate(), /scan\.py: failed on the test sample\/1/);
+  assert.ok(!(await readdir(at("data/secret"))).includes("3-only-gains.ans"), "no old answer stays beside a new input");
   await writeFile(at("data/secret/1-one-day.in"), "1\n5\n");
   await change("generators/generators.yaml", "-8", "-9");
   await assert.rejects(generate(), /1-one-day\.in: was edited after it was generated/);

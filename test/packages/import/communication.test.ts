@@ -62,3 +62,10 @@ test("import: a communication task's manager, checker and sample inputs are not 
   const paths = ["manager/manager.cpp", "data/sample/1.in", "include/cpp/stub.cpp"];
   assert.deepEqual(paths.filter(part.keeps), ["include/cpp/stub.cpp"]);
 });
+
+test("import: a header that only the manager uses is neither handed out nor taken for a stub", async (t) => {
+  const manager = { "grader/manager.cpp": `#include "secret.h"\n${MAIN}`, "grader/secret.h": "out.open(argv[2]);" };
+  const { communication, includes } = await problemOf(t, { ...TPS, ...manager, "grader/cpp/sum.h": "int sum();" });
+  assert.equal(communication.io, "standard");
+  assert.deepEqual(includes[0].files, ["include/cpp/stub.cpp", "include/cpp/sum.h"]);
+});
