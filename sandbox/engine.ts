@@ -59,6 +59,8 @@ export interface RunLimits {
   readonly memoryBytesMax: number;
   readonly stdoutBytesMax: number;
   readonly stderrBytesMax: number;
+  /** See `JudgeTask`. */
+  readonly plainPython?: boolean;
 }
 
 /** The first limit that was hit decides the status. */

@@ -43,6 +43,8 @@ export interface JudgeTask {
   readonly build?: Build;
   /** Only for a package's own submissions. */
   readonly earlyStop?: EarlyStop | undefined;
+  /** The contest is older than the compiler for Python, so a submission in Python is charged as it was then. */
+  readonly plainPython?: boolean;
 }
 
 export interface JudgeProgress {

@@ -168,13 +168,14 @@ async function judgeAnswers(task: JudgeTask, engine: JudgeEngine, options: Judge
   return finished(engine, { ...graded, ...(testValues && { testValues }) }, results, answers.log);
 }
 
-export function runLimits({ problem, language }: JudgeTask, engine: JudgeEngine): RunLimits {
+export function runLimits({ problem, language, plainPython }: JudgeTask, engine: JudgeEngine): RunLimits {
   const outputBytesMax = problem.limits.outputMiB * 1024 * 1024;
   return {
     costMax: engine.costMaxFor(language, timeLimitMsFor(problem, language)),
     memoryBytesMax: problem.limits.memoryMiB * 1024 * 1024,
     stdoutBytesMax: outputBytesMax,
     stderrBytesMax: outputBytesMax,
+    ...(plainPython && { plainPython }),
   };
 }
 

@@ -64,7 +64,7 @@ export async function explainRun(
   if (sandbox.profile.sandbox !== "wasm" || verdict === "CE" || verdict === "JE") return undefined;
   const rerun: Rerun = (build, changed = task) => explanationOf(sandbox, changed, build, options);
   const checked = checks ? await rerun("checked", verdict === "TLE" ? task : withRoom(task)) : undefined;
-  const profiled = profiles ? await rerun("profile") : undefined;
+  const profiled = profiles ? await profileOf(verdict, rerun) : undefined;
   const finding = isFinding(checked, verdict) ? checked : undefined;
   // A program survives an overflow, so something else has ended it.
   const isSurvived = finding?.cause?.code === "overflow" || finding?.cause?.code === "shift";
@@ -89,6 +89,14 @@ export async function explainRun(
 type Rerun = (build?: Build, changed?: RunTask | JudgeTask) => Promise<Explanation | undefined>;
 
 const ENDED_WELL: Explanation = { cause: null, stack: [] };
+
+/** A profile of Python is only interpreted, so it can reach the time limit although the ordinary run did not. */
+async function profileOf(verdict: Verdict, rerun: Rerun): Promise<Explanation | undefined> {
+  const profiled = await rerun("profile");
+  if (verdict === "TLE" || profiled?.cause?.code !== "time-limit") return profiled;
+  const [line] = profiled.profile ?? [];
+  return { profiledMs: line === undefined ? 0 : line.virtualMs / line.share, ...profiled };
+}
 
 /** What ended the ordinary run, and where. */
 async function explainEnd(
@@ -123,7 +131,7 @@ async function locate(rerun: Rerun): Promise<Explanation | undefined> {
 
 /** A Python program that is stopped from outside prints no traceback, but its profile knows the calls. */
 async function locatePython(rerun: Rerun): Promise<Explanation | undefined> {
-  const located = await rerun("profile");
+  const located = await profileOf("MLE", rerun);
   return located?.profiledMs === undefined ? located : undefined;
 }
 

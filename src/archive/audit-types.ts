@@ -46,6 +46,8 @@ export interface StoredSubmission {
   readonly measure?: Measure | undefined;
   /** Whether the scoreboard uses its verdict's `testValues`. */
   readonly hasTestValues?: boolean;
+  /** See `JudgeTask`. */
+  readonly plainPython?: boolean;
 }
 
 export type AuditResult =

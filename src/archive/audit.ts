@@ -61,6 +61,7 @@ import { ContestSecrets } from "./secrets.ts";
 import type { AuditedArchive, AuditOptions, AuditResult, StoredSubmission } from "./audit-types.ts";
 import { isFull } from "../contest/index.ts";
 import { hasTestValues, measureOf } from "../model/messages/manifest.ts";
+import { supports } from "../model/protocol-versions.ts";
 
 export type { AuditedArchive, AuditOptions, AuditResult, StoredSubmission };
 
@@ -362,6 +363,7 @@ class ArchiveAudit {
       directory: problemDirectory(this.#options.directory, submission.problem, submission.revision),
       sourceKey: this.#secrets?.sourceKey(submission.problem, submission.keyIndex),
       ...(this.#manifest && rankedFigures(this.#manifest, submission)),
+      ...(this.#manifest && !supports(this.#manifest, "compiledPython") && { plainPython: true }),
     });
   }
 

@@ -30,11 +30,11 @@ export async function* reexecute(
   }
 }
 
-async function taskOf({ submission, files, directory }: StoredSubmission): Promise<JudgeTask> {
+async function taskOf({ submission, files, directory, plainPython = false }: StoredSubmission): Promise<JudgeTask> {
   const text = await readFile(path.join(directory, ...PROBLEM_FILE.split("/")), "utf8");
   const sources = await Promise.all(
     files.map(async ({ name, file }) => ({ name, bytes: new Uint8Array(await readFile(file)) })),
   );
   const problem = JSON.parse(text) as Problem;
-  return { language: submission.language, sources, problem, packageDirectory: directory, tests: "all" };
+  return { language: submission.language, sources, problem, packageDirectory: directory, tests: "all", plainPython };
 }

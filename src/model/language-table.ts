@@ -100,6 +100,6 @@ export const PACK_LANGUAGES: readonly PackLanguageId[] = LANGUAGES.filter(isPack
 /** What to tell a user who names an implementation that dikast replaces with another one. */
 export function substitutionNote(typed: string): string | undefined {
   return /^\s*pypy/i.test(typed)
-    ? "PyPy is not available: Python programs run in CPython, where plain loops are several times slower"
+    ? "PyPy is not available: Python programs run in CPython, with a compiler for hot loops and functions"
     : undefined;
 }

@@ -57,6 +57,8 @@ export const CAPABILITIES = {
   testValues: 4,
   /** Exact time or memory can rank teams or break ties. */
   measures: 4,
+  /** Hot Python code is compiled, and so takes less virtual time. */
+  compiledPython: 4,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

@@ -17,9 +17,13 @@ import { createSha256 } from "../host/index.ts";
  */
 const LAYOUT_VERSION = 2;
 
+/** `python/patches.ts` marks branches and loads in the interpreter's loop, which is this function. */
+export const PYTHON_HINTS = { unlikelyBranchCost: 0, markedFunction: 3792 } as const;
+
 /** The cache model starts empty with each instance, and QuickJS's instances are reused. */
 const METERING = {
-  python: { caches: true, copies: false, costs: PYTHON_COST_TABLE },
+  python: { caches: true, copies: false, costs: PYTHON_COST_TABLE, hints: PYTHON_HINTS },
+  plainPython: { caches: true, copies: false, costs: PYTHON_COST_TABLE },
   javascript: { caches: false, copies: false, costs: INTERPRETER_COST_TABLE },
 } as const;
 

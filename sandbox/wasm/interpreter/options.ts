@@ -31,10 +31,14 @@ export interface InterpreterSettings {
   readonly costPerVirtualMs: number;
 }
 
-export function settingsOf(options: InterpreterOptions, language: keyof typeof LANGUAGE_RATES): InterpreterSettings {
+export function settingsOf(
+  options: InterpreterOptions,
+  language: keyof typeof LANGUAGE_RATES,
+  metering: Parameters<typeof meterPort>[1] = language,
+): InterpreterSettings {
   return {
     cacheDirectory: options.cacheDirectory,
-    meter: options.meter ?? meterPort(STACK_BYTES_MAX, language),
+    meter: options.meter ?? meterPort(STACK_BYTES_MAX, metering),
     rate: options.rate ?? LANGUAGE_RATES[language],
     costPerVirtualMs: COST_PER_VIRTUAL_MS,
   };

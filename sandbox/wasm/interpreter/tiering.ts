@@ -15,7 +15,8 @@ export const WARMING_RUNS = 4;
  */
 export const CODE_KEPT = { keptAfter: new Set([WARMING_RUNS, 30]), lookAgainMs: 4_000 } as const;
 
-let optimizesAtOnce = engineFlags().includes("--no-liftoff");
+const startedWithoutQuickCode = engineFlags().includes("--no-liftoff");
+let optimizesAtOnce = startedWithoutQuickCode;
 
 /**
  * Functions that are first called during `body` start with quick code. The engine optimizes each of them in the
@@ -41,5 +42,16 @@ export function withQuickCodeOnly<T>(body: () => T): T {
     return withQuickStart(body);
   } finally {
     setEngineFlag("--wasm-tier-up");
+  }
+}
+
+/** Inside `withQuickStart`: functions that are first called during `body` are optimized at once, as outside it. */
+export function withOptimizedCode<T>(body: () => T): T {
+  if (optimizesAtOnce || !startedWithoutQuickCode) return body();
+  setEngineFlag("--no-liftoff");
+  try {
+    return body();
+  } finally {
+    setEngineFlag("--liftoff");
   }
 }

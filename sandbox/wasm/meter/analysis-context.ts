@@ -1,6 +1,6 @@
 /** What the code that analyzes a function knows about the whole module. */
 import type { CostTable } from "./cost-table.ts";
-import type { ManagedOptions } from "./managed.ts";
+import type { Hints, ManagedOptions } from "./managed.ts";
 import type { ModuleShape } from "./module-shape.ts";
 import type { PlanBuffer } from "./plan.ts";
 import type { RegionAccounts } from "./profile.ts";
@@ -15,6 +15,7 @@ export interface AnalysisContext {
   readonly caches: boolean;
   readonly managed?: ManagedOptions | undefined;
   /** See `MeterOptions`. */
+  readonly hints?: Hints | undefined;
   readonly nullBytes: number;
   readonly safe: Uint8Array | undefined;
   readonly testsNull: boolean;

@@ -7,7 +7,7 @@ import { ControlFlow } from "./control-flow.ts";
 import { RecentInstructions } from "./counted-loop.ts";
 import { refuse, skipImmediate, skipNumericImmediate } from "./immediates.ts";
 import { ACCESS, LocalityAnalyzer } from "./locality.ts";
-import type { ManagedOptions } from "./managed.ts";
+import type { Hints, ManagedOptions } from "./managed.ts";
 import { isVector, type ModuleShape, readValueType } from "./module-shape.ts";
 import { type OpcodeCosts, opcodeCosts } from "./opcode-costs.ts";
 import { CLEAN_FLOAT_PRODUCERS, IMM, NUMERIC, NUMERIC_TABLE, OP, PLAIN, VECTOR, VECTOR_TABLE } from "./opcodes.ts";
@@ -33,6 +33,7 @@ export class FunctionAnalyzer {
   readonly #loopBranchCost: number;
   readonly #caches: boolean;
   readonly #managed: ManagedOptions | undefined;
+  readonly #hints: Hints | undefined;
 
   readonly #nullBytes: number;
   readonly #accounts: RegionAccounts | undefined;
@@ -73,6 +74,7 @@ export class FunctionAnalyzer {
     this.#entryCost = context.costs.instructions.entry;
     this.#loopBranchCost = context.costs.instructions.loopBranch;
     this.#managed = context.managed;
+    this.#hints = context.managed ?? context.hints;
     this.#nullBytes = context.nullBytes;
     this.#accounts = context.accounts;
   }
@@ -95,7 +97,8 @@ export class FunctionAnalyzer {
     }
 
     const codeStart = reader.offset;
-    this.#looks = this.#locality?.find(codeStart, end, type.params.length, localCount) ?? [];
+    const locality = functionIndex === this.#hints?.markedFunction ? undefined : this.#locality;
+    this.#looks = locality?.find(codeStart, end, type.params.length, localCount) ?? [];
     this.#nextLook = 0;
     const firstEdit = plans.editCount;
     const entryRegion = plans.addRegion();
@@ -162,7 +165,7 @@ export class FunctionAnalyzer {
       this.#accesses.look(opcode, offset, offset, this.#looks[this.#nextLook + 1]!);
       this.#nextLook += 2;
     }
-    if (opcode === OP.nop && this.#managed !== undefined) return this.#hint(offset, this.#managed);
+    if (opcode === OP.nop && this.#hints !== undefined) return this.#hint(offset, this.#hints);
     const shape = PLAIN.immediate[opcode]!;
     if (shape === IMM.special) return this.#special(opcode, offset);
     if (opcode === OP.prefixNumeric) return this.#numeric(offset);
@@ -209,8 +212,8 @@ export class FunctionAnalyzer {
     this.#flow.entryCheck.need(this.#flow.region, false);
   }
 
-  /** After a `nop` in managed code. */
-  #hint(offset: number, { unlikelyBranchCost }: ManagedOptions): void {
+  /** After a `nop` in code with hints. */
+  #hint(offset: number, { unlikelyBranchCost }: Hints): void {
     const reader = this.#reader;
     let access: number = ACCESS.scattered;
     for (; access < ACCESS.written && reader.bytes[reader.offset] === OP.nop; access++) reader.skip(1);

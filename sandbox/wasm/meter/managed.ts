@@ -17,8 +17,13 @@ import type { ModuleShape } from "./module-shape.ts";
 import { appendToVector } from "./sections.ts";
 import { TYPE } from "./snippets.ts";
 
-export interface ManagedOptions {
+export interface Hints {
   readonly unlikelyBranchCost: number;
+  /** In the function with this index, the model of caches sees only the loads that are marked. */
+  readonly markedFunction?: number;
+}
+
+export interface ManagedOptions extends Hints {
   /** What a handler pays for each byte of the frames that the exception has left: the engine searches every one. */
   readonly unwindingCost?: number;
   /** The code marks no loads, so the meter finds those that may wait for memory, as it does in other code. */

@@ -9,7 +9,7 @@ import { FunctionEmitter } from "./emission.ts";
 import type { EmissionContext } from "./emission-context.ts";
 import { beyondBound, malformed, unsupported } from "../binary/errors.ts";
 import { inlineRecursion } from "./inlining.ts";
-import { importsWithModel, importsWithState, type ManagedOptions } from "./managed.ts";
+import { type Hints, importsWithModel, importsWithState, type ManagedOptions } from "./managed.ts";
 import { type ModuleShape, readModuleShape } from "./module-shape.ts";
 import { Origins } from "./origins.ts";
 import { type FunctionPlan, PlanBuffer } from "./plan.ts";
@@ -89,6 +89,8 @@ export interface MeterOptions {
   /** Custom sections to keep, by name; the others (names, debug data) are dropped. */
   readonly keepCustomSections?: readonly string[];
   readonly managed?: ManagedOptions;
+  /** Reads each `nop` as in managed code, in a trusted module that is otherwise not managed. */
+  readonly hints?: Hints;
   /** An access below this address traps (`null-guard.ts`). It applies only to a module whose memory is larger. */
   readonly nullBytes?: number;
   /** Marks the offsets of accesses that need no guard, in the module as it is metered. */
@@ -152,6 +154,7 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
     addressTaken: exported ?? addressTaken,
     caches: options.caches ?? true,
     managed,
+    hints: options.hints,
   });
   let free: FunctionAnalyzer | undefined;
   const functions = analyzeFunctions(shape, (index, start, end) => {

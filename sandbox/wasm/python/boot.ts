@@ -7,6 +7,8 @@ import { slim } from "../interpreter/sections.ts";
 import { decodeSnapshot, encodeSnapshot, type Snapshot, takeSnapshot } from "../interpreter/snapshot.ts";
 import type { DirectoryNode } from "../wasi/index.ts";
 import { FileSystem, readOnlyTree } from "./file-system.ts";
+import { COMPILING_BUILD, PLAIN_BUILD, type PythonBuild } from "./builds.ts";
+import { COMPILER_VERSION, METER_OPTIONS, PRICES } from "./compiler/prices.ts";
 import { Interpreter } from "./interpreter.ts";
 import { readOwnModules } from "./own-modules.ts";
 import { LIBRARY_DIRECTORY, PRELUDE } from "./prelude.ts";
@@ -14,9 +16,6 @@ import { LIBRARY_ARCHIVE, readLibrary } from "./standard-library.ts";
 import { widenLong } from "./wide-long.ts";
 import { installedHash, sha256OfParts } from "../sha256.ts";
 import { installedFile } from "../host/index.ts";
-
-/** Raise this whenever a change here affects a snapshot's contents. */
-const SNAPSHOT_VERSION = "3";
 
 const MODULE_FILE = "npm:pyodide/pyodide.asm.wasm";
 
@@ -28,8 +27,6 @@ const EXPORTS: ReadonlySet<string> = new Set([
   "memory",
   "__indirect_function_table",
   "__stack_pointer",
-  "_PyRuntime",
-  "_PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET",
   "malloc",
   "emscripten_stack_set_limits",
   "emscripten_stack_init",
@@ -59,59 +56,65 @@ export interface PreparedPython {
   readonly key: string;
   readonly snapshot: Snapshot;
   readonly library: DirectoryNode;
+  readonly build: PythonBuild;
 }
 
 /** For the judge profile: everything that decides how a Python program runs, beside the meter. */
 export function pythonParts(): Readonly<Record<string, string>> {
   const { numerator, denominator } = LANGUAGE_RATES.python;
   return {
-    python: `cpython 3.14 (pyodide 314) ${sha256OfParts(...ingredients())}`,
+    python: `cpython 3.14 (pyodide 314) ${sha256OfParts(...ingredients(PLAIN_BUILD))}`,
+    "python-compiler": `${COMPILER_VERSION} ${sha256OfParts(COMPILING_BUILD.version, JSON.stringify([METER_OPTIONS, PRICES]))}`,
     "python-rate": `${numerator}/${denominator}`,
   };
 }
 
-function ingredients(): readonly string[] {
+function ingredients({ version }: PythonBuild): readonly string[] {
   const modules = sha256OfParts(...[...readOwnModules()].flat());
   const files = [MODULE_FILE, LIBRARY_ARCHIVE].map((name) =>
     installedHash(name, () => sha256OfParts(installedFile(name))),
   );
-  return [SNAPSHOT_VERSION, ...files, modules, PRELUDE, ENVIRONMENT.join("\0")];
+  return [version, ...files, modules, PRELUDE, ENVIRONMENT.join("\0")];
 }
 
-export function preparePython(cache: DiskCache, meter: MeterPort): PreparedPython {
-  const key = sha256OfParts(meter.version, ...ingredients());
+export function preparePython(cache: DiskCache, meter: MeterPort, build: PythonBuild): PreparedPython {
+  const key = sha256OfParts(meter.version, ...ingredients(build));
   const own = Array.from(
     readOwnModules(),
     ([path, bytes]) => [path, { size: bytes.length, unpack: () => bytes }] as const,
   );
   const library = readOnlyTree(new Map([...readLibrary(), ...own]));
+  const keepExport = (name: string): boolean => EXPORTS.has(name) || build.exports.includes(name);
   const metered = (): Uint8Array =>
-    meter.instrument(slim(installedFile(MODULE_FILE), { keepExport: isUsed, dropData: false }));
+    meter.instrument(slim(build.patch(installedFile(MODULE_FILE)), { keepExport, dropData: false }));
   let bootModule: Uint8Array | undefined;
-  const runModule = cache.readOrMake(`python-module-${key}`, () => {
+  const runModule = cache.readOrMake(`${build.name}-module-${key}`, () => {
     bootModule = metered();
     return exposeState(slim(bootModule, { keepExport: () => true, dropData: true }));
   });
-  const snapshot = cache.readOrMake(`python-snapshot-${key}`, () =>
-    encodeSnapshot(boot(new WebAssembly.Module((bootModule ?? metered()) as Uint8Array<ArrayBuffer>), library, meter)),
+  const snapshot = cache.readOrMake(`${build.name}-snapshot-${key}`, () =>
+    encodeSnapshot(
+      boot(new WebAssembly.Module((bootModule ?? metered()) as Uint8Array<ArrayBuffer>), library, meter, build),
+    ),
   );
   return {
     module: runModule,
     key,
     snapshot: decodeSnapshot(snapshot),
     library,
+    build,
   };
 }
 
 /**
  * Starts CPython, imports what programs use, and takes its memory. Everything it sees is fixed, so the result is, too.
  */
-function boot(module: WebAssembly.Module, library: DirectoryNode, meter: MeterPort): Snapshot {
+function boot(module: WebAssembly.Module, library: DirectoryNode, meter: MeterPort, build: PythonBuild): Snapshot {
   const messages: Uint8Array[] = [];
   const fail = (what: string): never => {
     throw new Error(`CPython does not start: ${what}: ${Buffer.concat(messages).toString()}`);
   };
-  const interpreter = new Interpreter(module, meter.imports);
+  const interpreter = new Interpreter(module, meter.imports, build);
   const files = new FileSystem({ writtenBytesMax: 0 }, new Uint8Array(0));
   files.mount(LIBRARY_DIRECTORY, library);
   interpreter.bind({
@@ -128,19 +131,20 @@ function boot(module: WebAssembly.Module, library: DirectoryNode, meter: MeterPo
   meter.gauge(interpreter.instance).reset(BOOT_FUEL, BOOT_MEMORY_BYTES);
   widenLong(interpreter.guest.all());
   interpreter.call("emscripten_stack_init");
-  interpreter.registerTrampoline();
-  interpreter.call("__wasm_call_ctors");
+  build.prepare(interpreter, installedFile(MODULE_FILE));
   interpreter.call("Py_InitializeEx", 0);
-  const status = interpreter.call("PyRun_SimpleString", interpreter.allocateText(PRELUDE));
-  if (status !== 0) fail(`prelude ${status}`);
-  return takeSnapshot(interpreter.guest.all(), {
+  const printed = (script: string): string => {
+    messages.length = 0;
+    const status = interpreter.call("PyRun_SimpleString", interpreter.allocateText(script));
+    return status === 0 ? Buffer.concat(messages).toString() : fail(`status ${status}`);
+  };
+  printed(PRELUDE);
+  const state = {
+    ...build.finish(interpreter, printed),
     stackPointer: interpreter.stackPointer,
     stackBase: interpreter.call("emscripten_stack_get_base"),
     stackEnd: interpreter.call("emscripten_stack_get_end"),
     command: interpreter.allocateText("_dikast_run()"),
-  });
-}
-
-function isUsed(exported: string): boolean {
-  return EXPORTS.has(exported);
+  };
+  return takeSnapshot(interpreter.guest.all(), state);
 }

@@ -13,6 +13,9 @@ import { FreshState } from "../interpreter/reuse.ts";
 import { restoreSnapshot } from "../interpreter/snapshot.ts";
 import { ENVIRONMENT, type PreparedPython, preparePython } from "./boot.ts";
 import { PAGE_BYTES } from "../wasi/index.ts";
+import { COMPILING_BUILD, PLAIN_BUILD, type PythonBuild } from "./builds.ts";
+import type { Known } from "./compiler/known.ts";
+import { type Compiling, Session } from "./compiler/session.ts";
 import { FileSystem } from "./file-system.ts";
 import { Interpreter } from "./interpreter.ts";
 import { LineProfile } from "./line-profile.ts";
@@ -25,6 +28,11 @@ import {
 } from "./prelude.ts";
 
 export type PythonProgram = Program & { readonly type: "python" };
+
+export interface PythonOptions extends InterpreterOptions {
+  /** When code is compiled to WebAssembly. Only tests and benchmarks change it. */
+  readonly compiling?: Compiling | "never";
+}
 
 export interface PythonEngine {
   /** @param io where the program talks to another one; stdin of `input` is then not used. */
@@ -77,11 +85,21 @@ function warmProgram(source: string): PythonProgram {
 }
 
 /** Loads or makes the prepared runtime; takes seconds the first time, tens of milliseconds later. */
-export function createPythonEngine(options: InterpreterOptions): PythonEngine {
-  const settings = settingsOf(options, "python");
+export function createPythonEngine(options: PythonOptions): PythonEngine {
+  const current = engineOf(COMPILING_BUILD, options);
+  let plain: PythonEngine | undefined;
+  return {
+    ...current,
+    run: (program, input, limits, io) =>
+      (limits.plainPython ? (plain ??= engineOf(PLAIN_BUILD, options)) : current).run(program, input, limits, io),
+  };
+}
+
+function engineOf(build: PythonBuild, options: PythonOptions): PythonEngine {
+  const settings = settingsOf(options, "python", build.name);
   const cache = new DiskCache(settings.cacheDirectory);
-  const prepared = withQuickStart(() => preparePython(cache, settings.meter));
-  const learning = { cache, kind: "python-code", wireHash: prepared.key, ...CODE_KEPT };
+  const prepared = withQuickStart(() => preparePython(cache, settings.meter, build));
+  const learning = { cache, kind: `${build.name}-code`, wireHash: prepared.key, ...CODE_KEPT };
   const code = new LearningModule(prepared.module, learning);
   const instances = new Instances(prepared, code, settings);
   const execute = (
@@ -92,7 +110,7 @@ export function createPythonEngine(options: InterpreterOptions): PythonEngine {
     io?: ProgramIo,
   ): ValidatorOutcome => {
     const execution = new Execution(instances, prepared, settings, limits);
-    return withQuickStart(() => execution.run(command, program, input, io));
+    return withQuickStart(() => execution.run(command, program, input, io, options.compiling ?? "when-hot"));
   };
 
   return {
@@ -133,6 +151,7 @@ class Instances {
   /** Returns an instance after its program has ended. */
   giveBack(instance: Instance): void {
     const { interpreter, fresh } = instance;
+    interpreter.machine?.reset();
     this.#code.learn(interpreter.instance);
     if (this.#spare === undefined && fresh.restore(interpreter.guest.all())) this.#spare = instance;
     else dropMemory(interpreter.guest.size);
@@ -140,7 +159,7 @@ class Instances {
 
   #make(): Instance {
     const { snapshot } = this.#prepared;
-    const interpreter = new Interpreter(this.#code.module, this.#settings.meter.imports);
+    const interpreter = new Interpreter(this.#code.module, this.#settings.meter.imports, this.#prepared.build);
     if (!interpreter.growTo(snapshot.memoryBytes)) throw new RangeError("the host has no memory left");
     restoreSnapshot(interpreter.guest.all(), snapshot);
     return { interpreter, fresh: new FreshState(interpreter.instance, interpreter.globals, snapshot) };
@@ -160,7 +179,13 @@ class Execution {
     this.#limits = limits;
   }
 
-  run(command: Command, program: PythonProgram, input: RunInput, io: ProgramIo | undefined): ValidatorOutcome {
+  run(
+    command: Command,
+    program: PythonProgram,
+    input: RunInput,
+    io: ProgramIo | undefined,
+    compiling: Compiling | "never",
+  ): ValidatorOutcome {
     const { meter, rate, costPerVirtualMs } = this.#settings;
     const { snapshot, library } = this.#prepared;
     const limits = this.#limits;
@@ -206,6 +231,17 @@ class Execution {
     account.current = new RunAccount(meter.gauge(interpreter.instance), rate, limits);
     interpreter.useStack(stackBase, stackEnd, stackPointer);
     const profile = command === "run" && program.profiles ? new LineProfile(program.sources, ledger()) : undefined;
+    // A profile needs to hear of every line, so its run is only interpreted.
+    const { machine } = interpreter;
+    if (machine !== undefined && profile === undefined && compiling !== "never")
+      machine.session = new Session(
+        machine,
+        interpreter.guest,
+        snapshot.state as Known,
+        ledger(),
+        compiling,
+        stackPointer,
+      );
     const status = ledger().settle((): RunStatus => {
       if (profile !== undefined) {
         interpreter.interceptSeeks((descriptor, offset) => profile.onSeek(descriptor, offset));

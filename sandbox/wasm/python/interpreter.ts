@@ -5,8 +5,8 @@
 import { systemCalls } from "./system-calls.ts";
 import { GuestMemory } from "../interpreter/guest-memory.ts";
 import { PAGE_BYTES } from "../wasi/index.ts";
+import type { Machine } from "./compiler/machine.ts";
 import type { Host } from "./host.ts";
-import { installTrampoline } from "./trampoline.ts";
 
 type IntegerFunction = (...args: readonly number[]) => number;
 
@@ -21,10 +21,14 @@ export class Interpreter {
   readonly guest: GuestMemory;
   /** The imported globals, which a program may change. */
   readonly globals: readonly WebAssembly.Global[];
-  readonly #trampolineIndex: number;
+  readonly machine: Machine | undefined;
   #calls: ReturnType<typeof systemCalls> | undefined;
 
-  constructor(module: WebAssembly.Module, extraImports: WebAssembly.Imports) {
+  constructor(
+    module: WebAssembly.Module,
+    extraImports: WebAssembly.Imports,
+    build: { connect(instance: WebAssembly.Instance): Machine | undefined },
+  ) {
     const globals: WebAssembly.Global[] = [];
     const imports: Record<string, Record<string, unknown>> = { ...extraImports };
     for (const { module: from, name, kind } of WebAssembly.Module.imports(module)) {
@@ -45,9 +49,7 @@ export class Interpreter {
     this.instance = new WebAssembly.Instance(module, imports as WebAssembly.Imports);
     this.memory = this.instance.exports["memory"] as WebAssembly.Memory;
     this.guest = new GuestMemory(this.memory);
-    const table = this.instance.exports["__indirect_function_table"] as WebAssembly.Table;
-    this.#trampolineIndex = table.grow(1);
-    installTrampoline(this.memory, table, this.#trampolineIndex);
+    this.machine = build.connect(this.instance);
     this.globals = globals;
   }
 
@@ -93,18 +95,14 @@ export class Interpreter {
     this.call("emscripten_stack_set_limits", base, end);
   }
 
-  /** Copies text into memory of its own and returns its address. */
-  allocateText(text: string): number {
-    const encoded = new TextEncoder().encode(text);
-    const address = this.call("malloc", encoded.length + 1);
-    this.guest.bytes(address, encoded.length).set(encoded);
-    this.guest.setU8(address + encoded.length, 0);
+  /** Copies the bytes into memory of their own and returns its address. */
+  allocate(bytes: Uint8Array): number {
+    const address = this.call("malloc", bytes.length);
+    this.guest.bytes(address, bytes.length).set(bytes);
     return address;
   }
 
-  /** Tells CPython where its trampoline is; part of booting, kept by the snapshot. */
-  registerTrampoline(): void {
-    const offset = this.guest.u32(this.address("_PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET"));
-    this.guest.setU32(this.address("_PyRuntime") + offset, this.#trampolineIndex);
+  allocateText(text: string): number {
+    return this.allocate(new TextEncoder().encode(`${text}\0`));
   }
 }

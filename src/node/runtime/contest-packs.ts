@@ -10,6 +10,7 @@ import {
 } from "../../../sandbox/packs/using/index.ts";
 import { LANGUAGE_NAMES, type Language, LANGUAGES } from "../../model/language-table.ts";
 import type { Manifest, PackEntry } from "../../model/messages/manifest.ts";
+import { supports } from "../../model/protocol-versions.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { PackProgress } from "../readiness/index.ts";
 import type { Logger } from "./logging.ts";
@@ -74,7 +75,10 @@ export class ContestPacks {
     return entry === undefined || packProfileOf(this.#options.profile, entry) === entry.profile;
   }
 
-  /** The node's sandbox with the contest's packs instead of the installed ones. A job waits for its packs. */
+  /**
+   * The node's sandbox with the contest's packs instead of the installed ones, and with the Python of its protocol
+   * version. A job waits for its packs.
+   */
   readonly sandbox = async (): Promise<Sandbox> => {
     const own = await this.#options.sandbox();
     const manifest = this.#options.manifest();
@@ -89,7 +93,10 @@ export class ContestPacks {
     return {
       profile: { ...own.profile, languages: LANGUAGES.filter(has) },
       judge: async (task, options) =>
-        await own.judge(task, await needing([task.language, ...programLanguagesOf(task.problem)], options)),
+        await own.judge(
+          supports(manifest, "compiledPython") ? task : { ...task, plainPython: true },
+          await needing([task.language, ...programLanguagesOf(task.problem)], options),
+        ),
       run: async (task, options) => await own.run(task, await needing(runLanguagesOf(task), options)),
       prepare: async (problem, directory, options) =>
         await own.prepare(problem, directory, await needing(programLanguagesOf(problem), options)),

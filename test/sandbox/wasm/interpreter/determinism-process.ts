@@ -20,6 +20,7 @@ const JOBS: readonly Job[] = [
   corpus("python/parsing.py"),
   corpus("python/big_numbers.py"),
   corpus("python/life.py"),
+  corpus("python/nbody.py"),
   python("while True: pass"),
   python("x = []\nwhile True: x.append('y' * 10**6)"),
   python("while True: print('x' * 1000)"),

@@ -12,6 +12,11 @@ import type { Job } from "./harness.ts";
 
 const { cacheDirectory } = workerData as { readonly cacheDirectory: string };
 const python = lazy(() => createPythonEngine({ cacheDirectory }));
+const pythons = {
+  "when-hot": python,
+  eagerly: lazy(() => createPythonEngine({ cacheDirectory, compiling: "eagerly" })),
+  never: lazy(() => createPythonEngine({ cacheDirectory, compiling: "never" })),
+};
 const javascript = lazy(() => createJavaScriptEngine({ cacheDirectory }));
 const { typescript } = createJavaScriptToolchains(javascript, { cacheDirectory });
 const encoder = new TextEncoder();
@@ -53,7 +58,7 @@ async function perform(job: Job): Promise<unknown> {
     outcome =
       job.command === "check"
         ? { ...python().checkSyntax(program, limits).outcome, writtenFiles: {} }
-        : python().run(program, input, limits, talk);
+        : pythons[job.compiling ?? "when-hot"]().run(program, input, limits, talk);
   } else {
     let program: JavaScriptProgram = { type: "javascript", sources };
     if (name.endsWith("ts")) {

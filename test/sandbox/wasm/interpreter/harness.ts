@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { ENGINE_STACK_MIB } from "../../../../sandbox/wasm/wasi/index.ts";
+import type { PythonOptions } from "../../../../sandbox/wasm/python/engine.ts";
 import type { RunLimits, RunOutcome } from "../../../../sandbox/engine.ts";
 
 export interface Job {
@@ -17,6 +18,7 @@ export interface Job {
   readonly more?: Readonly<Record<string, string>>;
   readonly writableDirectory?: string;
   readonly limits?: Partial<RunLimits>;
+  readonly compiling?: PythonOptions["compiling"];
   readonly command?: "run" | "check";
   /** Answers what the program writes, as an interactor would; undefined ends its input. */
   readonly script?: readonly string[];

@@ -23,9 +23,14 @@ test("python: the corpus: at least forty programs, each with a time of the refer
 });
 
 for (const name of programs) {
-  test(`python: virtual time of ${name}: within a factor of two of the reference machine`, async () => {
+  test(`python: virtual time of ${name}, interpreted: within a factor of two of the reference machine`, async () => {
     const source = readFileSync(join(CORPUS, name), "utf8");
-    const ran = await python.run({ source, stdin: stdinOf(name), limits: { memoryBytesMax: 2 ** 30 } });
+    const ran = await python.run({
+      source,
+      stdin: stdinOf(name),
+      limits: { memoryBytesMax: 2 ** 30 },
+      compiling: "never",
+    });
     assert.deepEqual(ran.status, { type: "exited", code: 0 }, ran.stderr);
     const ratio = ran.cost / COST_PER_VIRTUAL_MS / (REFERENCE.times[name] ?? Number.NaN);
     assert.ok(ratio > 0.5 && ratio < 2, `${ratio.toFixed(2)} times as long`);

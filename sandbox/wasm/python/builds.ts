@@ -1,0 +1,74 @@
+/**
+ * The two builds of CPython's module. New contests have the one with the compiler. Contests of older protocol versions
+ * keep the plain one, whose costs are those of release 0.3.0, so that their verdicts stay.
+ */
+import { Heap } from "./compiler/heap.ts";
+import { KNOWN_SCRIPT, readKnown } from "./compiler/known.ts";
+import { STATE, WORKSPACE } from "./compiler/layout.ts";
+import { CPYTHON_FUNCTIONS } from "./compiler/linkage.ts";
+import { Machine } from "./compiler/machine.ts";
+import type { Interpreter } from "./interpreter.ts";
+import { aritiesOf, patchInterpreter } from "./patches.ts";
+import { installTrampoline } from "./trampoline.ts";
+
+export interface PythonBuild {
+  /** The name of its way of metering, and of its entries in the disk cache. */
+  readonly name: "python" | "plainPython";
+  /** Raise the number in it whenever a change affects the module or the snapshot. */
+  readonly version: string;
+  /** The exports that it needs besides those of every build. */
+  readonly exports: readonly string[];
+  patch(wasm: Uint8Array): Uint8Array;
+  /** Completes a new instance. */
+  connect(instance: WebAssembly.Instance): Machine | undefined;
+  /** Runs before CPython's own initialization. */
+  prepare(interpreter: Interpreter, wasm: Uint8Array): void;
+  /**
+   * Runs before the snapshot, and returns numbers to keep with it.
+   * @param printed runs a script and returns its output.
+   */
+  finish(interpreter: Interpreter, printed: (script: string) => string): Readonly<Record<string, number>>;
+}
+
+export const COMPILING_BUILD: PythonBuild = {
+  name: "python",
+  version: `4 ${KNOWN_SCRIPT} ${CPYTHON_FUNCTIONS.join()}`,
+  exports: [...CPYTHON_FUNCTIONS, "PyFloat_FromDouble"],
+  patch: patchInterpreter,
+  connect: (instance) => new Machine(instance),
+  prepare: (interpreter, wasm) => {
+    const { guest } = interpreter;
+    // Nothing is compiled until a session lowers this.
+    guest.setU32(STATE.cStackFloor, 2 ** 32 - 1);
+    interpreter.call("__wasm_call_ctors");
+    guest.setU32(STATE.arities, interpreter.allocate(aritiesOf(wasm)));
+    guest.setU32(STATE.workspace, interpreter.allocate(new Uint8Array(WORKSPACE.bytes)));
+  },
+  finish: (interpreter, printed) => {
+    for (const [index, value] of [Infinity, -Infinity].entries())
+      interpreter.guest.setU32(STATE.infinities + 4 * index, interpreter.call("PyFloat_FromDouble", value));
+    return readKnown(new Heap(interpreter.guest), printed(KNOWN_SCRIPT));
+  },
+};
+
+const tableOf = ({ exports }: WebAssembly.Instance): WebAssembly.Table =>
+  exports["__indirect_function_table"] as WebAssembly.Table;
+
+export const PLAIN_BUILD: PythonBuild = {
+  name: "plainPython",
+  version: "3",
+  exports: ["_PyRuntime", "_PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET"],
+  patch: (wasm) => wasm,
+  connect: (instance) =>
+    void installTrampoline(
+      instance.exports["memory"] as WebAssembly.Memory,
+      tableOf(instance),
+      tableOf(instance).grow(1),
+    ),
+  prepare: (interpreter) => {
+    const offset = interpreter.guest.u32(interpreter.address("_PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET"));
+    interpreter.guest.setU32(interpreter.address("_PyRuntime") + offset, tableOf(interpreter.instance).length - 1);
+    interpreter.call("__wasm_call_ctors");
+  },
+  finish: () => ({}),
+};
