@@ -32,7 +32,7 @@ export interface PythonBuild {
 
 export const COMPILING_BUILD: PythonBuild = {
   name: "python",
-  version: `4 ${KNOWN_SCRIPT} ${CPYTHON_FUNCTIONS.join()}`,
+  version: `5 ${KNOWN_SCRIPT} ${CPYTHON_FUNCTIONS.join()}`,
   exports: [...CPYTHON_FUNCTIONS, "PyFloat_FromDouble"],
   patch: patchInterpreter,
   connect: (instance) => new Machine(instance),

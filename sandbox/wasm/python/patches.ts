@@ -30,9 +30,16 @@ import { appendToVector } from "../meter/sections.ts";
 import { sha256 } from "../sha256.ts";
 import { CODE, COUNTER, FRAME, HOOK, IMMORTAL, LIST, STATE, THREAD } from "./compiler/layout.ts";
 import { opcodeOf } from "./compiler/opcodes.ts";
+import { withQuickParsing } from "./quick-parsing.ts";
 
 const BUILD = "cc36e3cab04fdfc9a63ff13eb52eae2b911bf46c025cc7b281f394bd3de1d5e6";
-const FUNCTION = { evaluate: PYTHON_HINTS.markedFunction, pollSignals: 5208, trampoline: 5209 } as const;
+const FUNCTION = {
+  evaluate: PYTHON_HINTS.markedFunction,
+  pollSignals: 5208,
+  trampoline: 5209,
+  toInt: 932,
+  newInt: 2000,
+} as const;
 const STACK_POINTER = 280;
 /** The indices of the types that take this many `i32` and return one. */
 const TYPE_BY_ARITY = [8, 2, 0, 1] as const;
@@ -58,6 +65,7 @@ export function patchInterpreter(wasm: Uint8Array): Uint8Array {
     for (let index = shape.importedFunctionCount; index < shape.functionTypes.length; index++) {
       const body = reader.take(reader.u32());
       if (index === FUNCTION.evaluate) bodies.block(patchEvaluation(body, shape));
+      else if (index === FUNCTION.toInt) bodies.block(withQuickParsing(body, FUNCTION.newInt));
       else bodies.block(index === FUNCTION.trampoline ? trampoline() : body);
     }
     out.section(id, bodies.view());

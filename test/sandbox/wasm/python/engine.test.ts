@@ -13,6 +13,18 @@ test("python: a program that reads and prints: its output, exit code 0", async (
   assert.deepEqual([ran.stdout, ran.stderr, ran.status], ["42\n", "", EXITED_0]);
 });
 
+test("python: int() of a text agrees with int() in base 10, which has no shortcut", async () => {
+  const source = `
+def attempt(*args):
+    try: return int(*args)
+    except ValueError as error: return str(error)
+numbers = ["", "0", "007", "256", "1073741824", "9" * 18, "9" * 19, "1_0", "1 1", "1x", "/", ":", "1\\0", "\u0663", "1.0"]
+texts = [sign + n + end for sign in ("", "-", "+", " ", "--") for n in numbers for end in ("", "\\n", "\\n\\n", "-")]
+print([x for text in texts for x in (text, text.encode()) if attempt(x) != attempt(x, 10)], len(texts))`;
+  const ran = await python.run({ source });
+  assert.deepEqual([ran.stdout, ran.stderr], ["[] 300\n", ""]);
+});
+
 const READERS: Readonly<Record<string, string>> = {
   "sys.stdin": "print(sum(int(line) for line in sys.stdin))",
   "sys.stdin.readline": "print(sum(int(sys.stdin.readline()) for _ in range(3)))",
