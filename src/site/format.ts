@@ -82,7 +82,7 @@ export interface SiteSource {
   readonly source: string;
 }
 
-export interface SiteSubmission extends Pick<StoredSubmission, "measure" | "hasTestValues"> {
+export interface SiteSubmission extends Pick<StoredSubmission, "measure" | "hasTestValues" | "plainPython"> {
   readonly submitter: NodeId;
   readonly problem: string;
   readonly language: Language;

@@ -22,7 +22,7 @@ const PROFILE = {
 const OPEN = [{ state: "open", chunksDone: 1, chunksTotal: 1, label: "A", fault: null }];
 
 /** A node of a contest with a Go pack, which arrives when `arrive` is called. */
-async function nodeWith(t, { entry: change = {}, profile = PROFILE } = {}) {
+async function nodeWith(t, { entry: change = {}, profile = PROFILE, protocol = 3 } = {}) {
   const directory = await temporaryDirectory(t);
   const bytes = encodePack({ language: "go", version: "Go 1", sources: [] }, new Map());
   await writeFile(path.join(directory, "pack"), bytes);
@@ -32,10 +32,10 @@ async function nodeWith(t, { entry: change = {}, profile = PROFILE } = {}) {
   const files = new BundleFiles(path.join(directory, "bundles"));
   const arrived = Promise.withResolvers();
   const packs = new ContestPacks({
-    manifest: () => ({ packs: [entry] }),
+    manifest: () => ({ packs: [entry], protocol }),
     library: { keep: () => arrived.promise },
     files,
-    sandbox: async () => ({ profile, run: async (_task, options) => options.packs }),
+    sandbox: async () => ({ profile, run: async (_task, options) => options.packs, judge: async (task) => task }),
     profile,
     logger: pino({ level: "silent" }),
   });
@@ -71,6 +71,13 @@ test("contest packs: a node whose code for Go differs judges the other languages
   assert.match(check().text, /this node will not judge Go/);
 });
 
+test("contest packs: only a contest before protocol 4 is judged with the plain Python", async (t) => {
+  const task = { language: "python3", problem: { validator: { type: "default" } } };
+  const isPlain = async (protocol) =>
+    (await (await (await nodeWith(t, { protocol })).packs.sandbox()).judge(task)).plainPython;
+  assert.deepEqual([await isPlain(3), await isPlain(4)], [true, undefined]);
+});
+
 test("language profiles: a change in one toolchain leaves the other languages reproducible", () => {
   const pack = { language: "go", hash: "c".repeat(64), path: "" };
   const archive = {
@@ -82,6 +89,7 @@ test("language profiles: a change in one toolchain leaves the other languages re
     return ["cpp", "python3", "go"].filter((language) => reproduces(own, archive, language));
   };
   assert.deepEqual(reproduced({ python: "2" }), ["cpp", "go"]);
+  assert.deepEqual(reproduced({ "python-compiler": "1" }), ["cpp", "python3", "go"]);
   assert.deepEqual(reproduced({ "clang.flags": "2" }), ["python3", "go"]);
   assert.deepEqual(reproduced({ "meter.version": "2" }), []);
   assert.deepEqual(reproduced({}, [{ ...pack, hash: "e".repeat(64) }]), ["cpp", "python3"]);

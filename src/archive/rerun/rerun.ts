@@ -49,7 +49,10 @@ export function reproduces(
     return pack !== undefined && packProfileOf(own, pack) === entry?.profile;
   if (own.hash === manifest.judgeProfile) return true;
   if (own.sandbox !== "wasm" || judge === null) return false;
-  return languageProfileHash(own, language) === languageProfileHash(profileOfRecord(judge), language);
+  // A contest from before the compiler for Python is judged without it.
+  const isUsed = (part: string): boolean => part !== "python-compiler" || judge.parts.some(({ name }) => name === part);
+  const parts = Object.fromEntries(Object.entries(own.parts).filter(([name]) => isUsed(name)));
+  return languageProfileHash({ ...own, parts }, language) === languageProfileHash(profileOfRecord(judge), language);
 }
 
 /** Profiles aim to stay within a factor of two of native time, and their memory use differs much less. */
