@@ -59,6 +59,8 @@ const CODES_MAX = 4_000;
 const FRAMES_SEARCHED_MAX = 2_000_000;
 /** A region must run this many instructions for each one that it has to leave to the interpreter. */
 const INSTRUCTIONS_PER_EXIT = 12;
+/** These count as exits too: the interpreter calls their Python code directly, and compiled code by way of C. */
+const CALLS_THROUGH_C = /^(FOR_ITER_GEN|CALL_ALLOC_AND_ENTER_INIT|BINARY_OP_SUBSCR_GETITEM|LOAD_ATTR_PROPERTY)$/;
 /** Below this much of the C stack, everything is interpreted. */
 const C_STACK_BYTES = 96 * 1_024;
 const NO_VERSION = 2 ** 32 - 1;
@@ -239,7 +241,8 @@ export class Session implements HostCalls, Program {
     const seen = this.#seenIn(region);
     if (seen[0]?.index !== region.first) return false;
     const weight = (each: Instruction): number =>
-      this.feedback.at(each.address).count * (isSupported(each) ? 1 : -INSTRUCTIONS_PER_EXIT);
+      this.feedback.at(each.address).count *
+      (isSupported(each) && !CALLS_THROUGH_C.test(each.form) ? 1 : -INSTRUCTIONS_PER_EXIT);
     return this.#mode === "eagerly" || seen.reduce((sum, each) => sum + weight(each), 0) > 0;
   }
 
