@@ -24,6 +24,7 @@ import { borrowed, type IntValue, type ObjectValue, owned, type Value } from "./
 import { takeSlot, type Translation } from "./variables.ts";
 
 const ITEMS_MAX = 30;
+const LIST_TO_TUPLE = 6;
 const none = i32.of(ADDRESS.none);
 const thread = word(ADDRESS.currentThread);
 
@@ -248,17 +249,20 @@ function build(e: Emitter, count: number, type: number): void {
   e.push(owned(made, type));
 }
 
-const unpack: Translation = (e, count) => {
+/** @param after the number of targets after a starred one, or -1 if there is none. */
+function unpackIterable(e: Emitter, before: number, after: number): void {
+  const count = before + after + 1;
   if (count > ITEMS_MAX) throw new Unsupported("there are many targets");
+  const top = i32.add(frame, e.slotOffset(e.depth - 1 + count));
+  e.callOut(1, i32.eqz, (object) =>
+    cpython._PyEval_UnpackIterableStackRef(thread, object, i32.of(before), i32.of(after), top),
+  );
+  for (let i = 0; i < count; i++) e.push(takeSlot(e, e.depth));
+}
+
+const unpack: Translation = (e, count) => {
   const type = containerAt(e, 0);
-  if (type !== TYPE.list && type !== TYPE.tuple) {
-    const top = i32.add(frame, e.slotOffset(e.depth - 1 + count));
-    e.callOut(1, i32.eqz, (object) =>
-      cpython._PyEval_UnpackIterableStackRef(thread, object, i32.of(count), i32.of(-1), top),
-    );
-    for (let i = 0; i < count; i++) e.push(takeSlot(e, e.depth));
-    return;
-  }
+  if (count > ITEMS_MAX || (type !== TYPE.list && type !== TYPE.tuple)) return unpackIterable(e, count, -1);
   const sequence = objectAt(e, 0, type);
   e.guardNot(i32.ne(sizeOf(sequence), count));
   const first = type === TYPE.list ? i32.load(sequence, LIST.items) : i32.add(sequence, TUPLE.items);
@@ -301,6 +305,11 @@ export const CONTAINERS: Readonly<Record<string, Translation>> = {
   DELETE_SUBSCR: (e) => void e.perform(2, cpython.PyObject_DelItem),
   CONTAINS_OP: contains,
   UNPACK_SEQUENCE: unpack,
+  UNPACK_EX: (e, counts) => unpackIterable(e, counts & 0xff, counts >> 8),
+  CALL_INTRINSIC_1: (e, intrinsic) => {
+    if (intrinsic !== LIST_TO_TUPLE) throw new Unsupported("an intrinsic is rare");
+    e.computeObject(1, cpython.PyList_AsTuple);
+  },
   BUILD_TUPLE: (e, count) => build(e, count, TYPE.tuple),
   BUILD_LIST: (e, count) => build(e, count, TYPE.list),
   BUILD_SLICE: slice,

@@ -271,6 +271,7 @@ export function generateProgram(seed: number): string {
             () => `xs[i % 8], xs[j] = xs[j], xs[i % 8]`,
             () => `c, e = divmod(${int(1)}, ${one(["7", "-2", "b"])})`,
             () => `a = b = xs[j] = ${int(1)}`,
+            () => one(["a, *kept, b = xs", "c, e = map(abs, (a, b))", "*kept, c = *ts, a", "e = pick(*xs[:2])"]),
           ),
         () =>
           of(
