@@ -36,8 +36,11 @@ import { EXIT, EXITS_PER_REPORT } from "./runtime/frames.ts";
 import { type Program, type Region, Surroundings } from "./surroundings.ts";
 import { isSupported, translate } from "./unit.ts";
 
-/** `eagerly` is for tests: it compiles whatever code of the program runs again, at any price. */
-export type Compiling = "when-hot" | "eagerly";
+/**
+ * The last two are for tests. They compile whatever code of the program runs again, at any price, and `once` keeps the
+ * first assumptions however often they fail.
+ */
+export type Compiling = "when-hot" | "eagerly" | "once";
 
 export interface Account {
   readonly fuelSpent: number;
@@ -50,7 +53,8 @@ const FUEL_BEFORE_RECORDING = FUEL_PER_MS;
 const WINDOW = { hot: 1_500, failure: 300 } as const;
 /** Compiling may take this share of the run so far: little until the first unit has begun to pay for it. */
 const SHARE = { first: 1 / 10, later: 1 / 4 } as const;
-const EXITS_BEFORE_REPLACING = 2 * EXITS_PER_REPORT;
+const EXITS_BEFORE_REPLACING = { "when-hot": 2 * EXITS_PER_REPORT, eagerly: 2, once: Infinity } as const;
+const VISITS_BEFORE_COMPILING = { "when-hot": 2, eagerly: 1, once: 4 } as const;
 const VERSIONS_MAX = 12;
 const RELINKS_MAX = 100;
 const UNIT_BYTES_MAX = 96 * 1_024;
@@ -111,7 +115,7 @@ export class Session implements HostCalls, Program {
     this.#account = account;
     this.#mode = mode;
     memory.setU32(STATE.cStackFloor, cStack - C_STACK_BYTES);
-    if (mode === "eagerly") this.#record(2 ** 30);
+    if (mode !== "when-hot") this.#record(2 ** 30);
   }
 
   instructionsOf(code: number): readonly Instruction[] {
@@ -143,7 +147,7 @@ export class Session implements HostCalls, Program {
     // Charging each one would take as long as recording it.
     if (this.#toRecord % 50 === 0) this.#account.charge(50 * PRICES.record);
     if (--this.#toRecord <= 0) this.heap.memory.setU32(STATE.recording, 0);
-    if (this.#mode === "eagerly") {
+    if (this.#mode !== "when-hot") {
       if (!this.#isOfProgram(this.#codeOf(frame))) return;
       this.#hurry(frame >>> 0, instruction >>> 0);
     }
@@ -196,7 +200,7 @@ export class Session implements HostCalls, Program {
     // Until it is compiled, look again after twice as long each time.
     if (visits <= 64 && (visits & (visits - 1)) === 0) this.#record(WINDOW.hot);
     const place = instructions.find((each) => each.address === address);
-    if ((visits === 1 && this.#mode === "when-hot") || place === undefined) return;
+    if (visits < VISITS_BEFORE_COMPILING[this.#mode] || place === undefined) return;
     const [globals, builtins] = [heap.word(frame, FRAME.globals), heap.word(frame, FRAME.builtins)];
     this.#account.charge(PRICES.read * instructions.length);
     for (const bounds of this.#regionsAround(code, place)) {
@@ -243,7 +247,7 @@ export class Session implements HostCalls, Program {
     const weight = (each: Instruction): number =>
       this.feedback.at(each.address).count *
       (isSupported(each) && !CALLS_THROUGH_C.test(each.form) ? 1 : -INSTRUCTIONS_PER_EXIT);
-    return this.#mode === "eagerly" || seen.reduce((sum, each) => sum + weight(each), 0) > 0;
+    return this.#mode !== "when-hot" || seen.reduce((sum, each) => sum + weight(each), 0) > 0;
   }
 
   #estimate(region: Region): number {
@@ -252,7 +256,7 @@ export class Session implements HostCalls, Program {
 
   #canAfford(fuel: number): boolean {
     const share = this.compiled === 0 ? SHARE.first : SHARE.later;
-    return this.#mode === "eagerly" || this.#fuelOfCompiling + fuel <= share * this.#account.fuelSpent;
+    return this.#mode !== "when-hot" || this.#fuelOfCompiling + fuel <= share * this.#account.fuelSpent;
   }
 
   #pay(fuel: number): void {
@@ -342,7 +346,7 @@ export class Session implements HostCalls, Program {
     if (unit === undefined || unit.versions >= VERSIONS_MAX) return;
     const count = this.heap.word(exit >>> 0, EXIT.count);
     const added = Math.min(Math.ceil(count / 2), EXITS_PER_REPORT);
-    const isDue = unit.exits >= (this.#mode === "eagerly" ? 2 : EXITS_BEFORE_REPLACING);
+    const isDue = unit.exits >= EXITS_BEFORE_REPLACING[this.#mode];
     if (isDue && this.#canAfford(this.#estimate(unit.region))) return this.#replace(unit);
     unit.exits += added;
     unit.failures.set(site, (unit.failures.get(site) ?? 0) + added);

@@ -15,6 +15,7 @@ const python = lazy(() => createPythonEngine({ cacheDirectory }));
 const pythons = {
   "when-hot": python,
   eagerly: lazy(() => createPythonEngine({ cacheDirectory, compiling: "eagerly" })),
+  once: lazy(() => createPythonEngine({ cacheDirectory, compiling: "once" })),
   never: lazy(() => createPythonEngine({ cacheDirectory, compiling: "never" })),
 };
 const javascript = lazy(() => createJavaScriptEngine({ cacheDirectory }));

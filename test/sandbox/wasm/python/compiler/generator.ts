@@ -3,7 +3,7 @@
  * so that they are compiled for it, and then meet the edges: overflow, other types, changed lists, rebound built-ins,
  * finalizers and exceptions.
  */
-const EDGES = [0, 1, 5, 8, 15, 30, 31, 32, 53, 60, 61, 62, 63, 64].flatMap((bits) =>
+export const EDGES = [0, 1, 5, 8, 15, 30, 31, 32, 53, 60, 61, 62, 63, 64].flatMap((bits) =>
   [-1n, 0n, 1n].flatMap((near) => [2n ** BigInt(bits) + near, -(2n ** BigInt(bits)) + near].map(String)),
 );
 const ODD = [
@@ -316,7 +316,10 @@ export function generateProgram(seed: number): string {
     `xs, ts, far = [${Array.from({ length: 8 }, start).join(", ")}], (3, 1, 4, 1, 5, 2, 6, 0), [INF, 4, 900, INF] * 2`,
     "grid, raw, fs, flags = [[1000] * 8, list(range(8))], bytearray(8), [0.5, 1.5, -2.0, 1e10], [True, False] * 2",
     "d, dd, seen, q, heap, box, slots, kept = {}, defaultdict(int), set(), deque([1]), [], Box(2), Slots(), 0",
+    // The types stay the same until the loop is compiled, and no new branch announces the edges.
+    `feed = [${Array.from({ length: 90 }, (_, i) => (i < 40 ? one(["5", "-700", "3 << 31"]) : one(EDGES))).join(", ")}]`,
     "for i in range(45):",
+    ...(below(2) ? [`    ${name()}, ${name()} = feed[2 * i], feed[2 * i + 1]`] : []),
     "    try:",
     ...body.map((line) => `        ${line}`),
     "    except Exception as error: note(error)",
