@@ -58,7 +58,7 @@ for f in [${EXPRESSIONS.map((_, i) => `f${i}`).join(", ")}]:
       await python.run({ source, compiling: "never" }),
       await python.run({ source, compiling: "once" }),
     ];
-    assert.deepEqual([expected.stderr, found.stderr], ["", ""]);
+    assert.deepEqual([found.status, found.stderr], [{ type: "exited", code: 0 }, expected.stderr]);
     const lines = found.stdout.split("\n");
     assert.deepEqual(
       expected.stdout.split("\n").flatMap((line, i) => (line === lines[i] ? [] : [EXPRESSIONS[i]])),
