@@ -5,6 +5,9 @@
  * (`--enable-optimizations`), as distributions have it: others take up to twice the time. `--record` only measures
  * native times and keeps them as those of the reference machine, which a test compares virtual times with
  * (`test/sandbox/wasm/python/time.long.test.ts`).
+ *
+ * It measures the interpreter alone, unless `--compiled` is given; PyPy is then the peer (`--native pypy3`). Nothing is
+ * compiled without the meter, so the unmetered column is always the interpreter's.
  */
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
@@ -29,6 +32,7 @@ const { values } = parseArgs({
     rounds: { type: "string", default: "3" },
     only: { type: "string", default: "" },
     native: { type: "string", default: "/usr/bin/python3" },
+    compiled: { type: "boolean", default: false },
     record: { type: "boolean", default: false },
   },
 });
@@ -63,7 +67,7 @@ if (values.record) {
 }
 
 const hello = { name: "main.py", source: "print(input())", stdin: new TextEncoder().encode("hi\n") };
-const bench = new InterpreterBench({ language: "python", ...hello }, rounds);
+const bench = new InterpreterBench({ language: "python", ...hello, isInterpreted: !values.compiled }, rounds);
 
 console.log(
   `native: ${versionOf(values.native, "--version") ?? "none"}; CPU milliseconds of the program's thread, least of ${rounds} runs`,

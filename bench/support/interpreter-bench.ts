@@ -15,6 +15,8 @@ export interface BenchJob {
   readonly source: string;
   readonly stdin: Uint8Array;
   readonly times: number;
+  /** For Python: without its compiler. */
+  readonly isInterpreted?: boolean;
 }
 
 export interface BenchRun {
@@ -101,8 +103,7 @@ export class InterpreterBench {
 
   /** @param expected what a native run wrote. @throws when the output differs from it, or one run from another. */
   async measure(name: string, file: string, expected: Buffer, stdin = stdinOf(name)): Promise<Measured> {
-    const { language } = this.#hello;
-    const job = { language, name, source: readFileSync(file, "utf8"), stdin, times: this.#rounds };
+    const job = { ...this.#hello, name, source: readFileSync(file, "utf8"), stdin, times: this.#rounds };
     const { runs } = await this.#metered.run(job);
     const unmetered = await this.#plain.run(job);
     const [first] = runs;

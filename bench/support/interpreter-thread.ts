@@ -10,6 +10,7 @@ const { cacheDirectory, metered } = workerData as { readonly cacheDirectory: str
 const options = metered ? { cacheDirectory } : { cacheDirectory, meter: UNMETERED };
 const engines = {
   python: lazy(() => createPythonEngine(options)),
+  interpretedPython: lazy(() => createPythonEngine({ ...options, compiling: "never" })),
   javascript: lazy(() => createJavaScriptEngine(options)),
 };
 const limits = {
@@ -19,8 +20,8 @@ const limits = {
   stderrBytesMax: 65_536,
 };
 
-parentPort?.on("message", ({ language, name, source, stdin, times }: BenchJob) => {
-  const engine = engines[language]();
+parentPort?.on("message", ({ language, name, source, stdin, times, isInterpreted }: BenchJob) => {
+  const engine = engines[isInterpreted ? "interpretedPython" : language]();
   const runs: BenchRun[] = [];
   for (let round = 0; round < times; round += 1) {
     const sources = [{ name, bytes: new TextEncoder().encode(source) }];

@@ -25,7 +25,7 @@ const DIGITS_MAX = 18;
 const [MINUS, ZERO, NEWLINE] = [45, 48, 10];
 
 /**
- * Takes digits with an optional minus sign and an optional line break. Anything else goes on to the original code.
+ * Takes digits with an optional minus sign and an optional line break. The original code handles anything else.
  * @param newInt the index of `PyLong_FromLongLong`.
  */
 export function withQuickParsing(body: Uint8Array, newInt: number): Uint8Array {

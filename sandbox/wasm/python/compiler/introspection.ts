@@ -35,12 +35,12 @@ export function introspectionOf(
       const constant = name === "LOAD_CONST" ? heap.item(heap.word(code, CODE.constants), operand) : undefined;
       const type = constant === undefined ? undefined : heap.typeOf(constant);
       const next = instructions[index + 1]?.name;
-      const isNoNumber =
+      const isNotNumeric =
         name === "LOAD_COMMON_CONSTANT" ||
         name === "LOAD_SMALL_INT" ||
         (type === undefined ? CLASS_NAMES.test(used) : type !== TYPE.int && type !== TYPE.float);
       const isCalled = name === "LOAD_GLOBAL" ? (operand & 1) === 1 : name === "LOAD_NAME" && next === "PUSH_NULL";
-      found.keepsIdentity ||= (next === "IS_OP" && !isNoNumber) || (isCalled && used === "id");
+      found.keepsIdentity ||= (next === "IS_OP" && !isNotNumeric) || (isCalled && used === "id");
       found.seesLocals ||= LOCALS_NAMES.test(type === TYPE.str ? heap.text(constant!) : used);
       if (type === TYPE.code) codes.add(constant!);
     }
