@@ -2,6 +2,7 @@
 import { copyFile, lstat, mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { type JudgeProfile, toolchainFiles } from "../../sandbox/index.ts";
+import { supports } from "../model/protocol-versions.ts";
 import type { Language } from "../model/index.ts";
 import type { ClientFiles } from "../servers/page/index.ts";
 import { writeContest } from "./contest-files.ts";
@@ -117,9 +118,11 @@ async function writeToolchains(
 ): Promise<JudgeProfile> {
   await mkdir(directory, { recursive: true });
   const profiles: JudgeProfile[] = [];
+  // Visitors can judge the submissions of an older contest again.
+  const plainPython = plan.contests.some(({ publication }) => !supports(publication.record.manifest, "compiledPython"));
   for (const { language, pack } of plan.toolchains) {
     onToolchain?.(language);
-    const { manifest, paths } = await toolchainFiles(language, pack && { pack });
+    const { manifest, paths } = await toolchainFiles(language, { pack, plainPython });
     for (const [name, file] of paths) await writeFile(path.join(directory, name), await readFile(file));
     await writeFile(path.join(directory, `${language}.json`), JSON.stringify(manifest));
     profiles.push(manifest.profile);

@@ -100,6 +100,7 @@ async function runAgain(
     problem,
     packageDirectory: submission.tests,
     tests: "all",
+    plainPython: submission.plainPython === true,
   } as const;
   const contest = { manifest: site.record.manifest, judge: site.judge };
   const { sandbox } = await siteContest();

@@ -18,7 +18,12 @@ export interface Collected {
   readonly compile: Files;
 }
 
-export async function collect(language: Language, pack: Pack | undefined, cacheDirectory: string): Promise<Collected> {
+export async function collect(
+  language: Language,
+  pack: Pack | undefined,
+  cacheDirectory: string,
+  plainPython = false,
+): Promise<Collected> {
   if (pack !== undefined) return collectPack(pack, cacheDirectory);
   const run = startRecording();
   if (language === "c" || language === "cpp") {
@@ -28,9 +33,11 @@ export async function collect(language: Language, pack: Pack | undefined, cacheD
     await createClangToolchain({ cacheDirectory }).c.compile(SAMPLES.c.slice(0, 1), FREE_RUN_COMPILE_LIMITS);
     return { run, compile };
   }
-  const toolchain = createInterpretedToolchains(cacheDirectory, createEngines({ cacheDirectory })).get(language);
+  const engines = createEngines({ cacheDirectory });
+  const toolchain = createInterpretedToolchains(cacheDirectory, engines).get(language);
   if (toolchain === undefined) throw new SandboxError("DIKAST_SANDBOX_PACK", `there is no pack for ${language}`);
   await toolchain.warm();
+  if (plainPython) engines.python().loadPlain();
   return { run, compile: new Map() };
 }
 

@@ -15,6 +15,8 @@ export interface ToolchainOptions {
   readonly pack?: PackReference | undefined;
   /** The sandbox's cache. The files are kept beside it, where a confined process cannot change them. */
   readonly cacheDirectory?: string | undefined;
+  /** The browser will judge tasks with `plainPython`, which needs a second interpreter. */
+  readonly plainPython?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -30,6 +32,7 @@ export interface PrepareRequest {
   readonly pack: PackReference | undefined;
   readonly cacheDirectory: string;
   readonly directory: string;
+  readonly plainPython: boolean;
 }
 
 /** The first call for a language takes up to half a minute. @throws SandboxError */
@@ -37,7 +40,8 @@ export async function toolchainFiles(language: Language, options: ToolchainOptio
   const cacheDirectory = path.resolve(options.cacheDirectory ?? defaultCacheDirectory());
   const directory = `${cacheDirectory}-browser`;
   const pack = options.pack && { language, hash: options.pack.hash, path: options.pack.path };
-  const request: PrepareRequest = { language, pack, cacheDirectory, directory };
+  const plainPython = language === "python3" && options.plainPython === true;
+  const request: PrepareRequest = { language, pack, cacheDirectory, directory, plainPython };
   const entry = new URL(`./prepare-process${import.meta.url.endsWith(".ts") ? ".ts" : ".js"}`, import.meta.url);
   const args = [fileURLToPath(entry), JSON.stringify(request)];
   try {

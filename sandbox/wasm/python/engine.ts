@@ -39,6 +39,8 @@ export interface PythonEngine {
   run(program: PythonProgram, input: RunInput, limits: RunLimits, io?: ProgramIo): ValidatorOutcome;
   /** Runs a varied sample, so that the interpreter is compiled to machine code before the first program. */
   warm(): void;
+  /** Prepares the interpreter for `plainPython` now, instead of at its first run. */
+  loadPlain(): void;
   /** Compiles every source without running it. @returns the messages of the compiler; empty when all is well. */
   checkSyntax(program: PythonProgram, limits: RunLimits): { readonly outcome: RunOutcome; readonly valid: boolean };
 }
@@ -87,15 +89,18 @@ function warmProgram(source: string): PythonProgram {
 /** Loads or makes the prepared runtime; takes seconds the first time, tens of milliseconds later. */
 export function createPythonEngine(options: PythonOptions): PythonEngine {
   const current = engineOf(COMPILING_BUILD, options);
-  let plain: PythonEngine | undefined;
+  let plain: Engine | undefined;
+  const loadPlain = (): Engine => (plain ??= engineOf(PLAIN_BUILD, options));
   return {
     ...current,
-    run: (program, input, limits, io) =>
-      (limits.plainPython ? (plain ??= engineOf(PLAIN_BUILD, options)) : current).run(program, input, limits, io),
+    run: (program, input, limits, io) => (limits.plainPython ? loadPlain() : current).run(program, input, limits, io),
+    loadPlain,
   };
 }
 
-function engineOf(build: PythonBuild, options: PythonOptions): PythonEngine {
+type Engine = Omit<PythonEngine, "loadPlain">;
+
+function engineOf(build: PythonBuild, options: PythonOptions): Engine {
   const settings = settingsOf(options, "python", build.name);
   const cache = new DiskCache(settings.cacheDirectory);
   const prepared = withQuickStart(() => preparePython(cache, settings.meter, build));
