@@ -144,7 +144,7 @@ test("page: styles that a script adds need the nonce of this very answer", async
     const nonce = /'nonce-([\w-]{22})'/.exec(policy)?.[1];
     assert.ok(nonce !== undefined && body.includes(`nonce="${nonce}"`));
     assert.match(policy, /script-src 'self' 'sha256-[\w+/=]{44}' 'wasm-unsafe-eval';.*frame-ancestors 'none'/);
-    assert.ok(!policy.includes("unsafe"));
+    assert.doesNotMatch(policy, /'unsafe/);
     return nonce;
   });
   assert.notEqual(nonces[0], nonces[1]);
