@@ -142,6 +142,7 @@ function Check({ loaded }: { readonly loaded: Loaded }) {
       </button>
       <div class="site-findings" role="status">
         {signatures !== null && <SignatureFindings signatures={signatures} />}
+        {isRunning && progress === null && <p class="muted">{t().run.compiling}…</p>}
         {isRunning && progress !== null && (
           <progress class="progress" value={progress.done} max={progress.total} aria-label={t().submissions.tests} />
         )}
