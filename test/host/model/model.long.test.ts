@@ -15,7 +15,8 @@ import { newModel } from "./model.ts";
 import { World } from "./world.ts";
 import { KINDS } from "./kinds.ts";
 
-const FIRST_SEED = Number(process.env["MODEL_SEED"] ?? 1);
+/** The three sequences from this seed on have every kind of problem. */
+const FIRST_SEED = Number(process.env["MODEL_SEED"] ?? 4);
 const RUNS = Number(process.env["MODEL_RUNS"] ?? 3);
 const STEPS = 26;
 /** Most of the drawn actions do not apply, and are skipped. */
