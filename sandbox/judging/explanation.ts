@@ -12,10 +12,10 @@ const PROFILE_LINES_MAX = 500;
 /** The words of engines, and the signals of containers. */
 const TRAPS: readonly (readonly [RegExp, Cause])[] = [
   [/^deadlock$/, { code: "no-flush" }],
-  [/^null pointer$|null function/, { code: "null-pointer" }],
+  [/^null pointer$|null function|call to null/, { code: "null-pointer" }],
   [/call stack exhausted/, { code: "stack-overflow" }],
-  [/(?:divide|remainder) by zero|signal 8\b|SIGFPE/, { code: "division-by-zero" }],
-  [/out of bounds|signature mismatch|signal 11\b|SIGSEGV/, { code: "bad-address" }],
+  [/(?:divide|division|remainder) by zero|signal 8\b|SIGFPE/i, { code: "division-by-zero" }],
+  [/out of bounds|signature mismatch|signal 11\b|SIGSEGV/i, { code: "bad-address" }],
 ];
 
 /** Null if the program ended well, or if this machine failed. */

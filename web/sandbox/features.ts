@@ -19,7 +19,7 @@ const NEEDS: Readonly<Partial<Record<Language, readonly (keyof typeof PROBES)[]>
   typescript: [],
   java: ["memories"],
   kotlin: ["memories"],
-  go: [],
+  go: ["memories"],
 };
 
 export function isSupported(language: Language): boolean {

@@ -7,15 +7,21 @@ export class ToolchainStorage {
   #database: Promise<IDBDatabase> | undefined;
 
   async get<T>(key: string): Promise<T | undefined> {
-    return (this.#unsaved.get(key) ?? (await this.#request((store) => store.get(key)).catch(() => undefined))) as T;
+    const value: unknown =
+      this.#unsaved.get(key) ?? (await this.#request((store) => store.get(key)).catch(() => undefined));
+    return (value instanceof ArrayBuffer ? new Blob([value]) : value) as T | undefined;
   }
 
   async put(key: string, value: unknown): Promise<void> {
+    const save = (saved: unknown): Promise<unknown> => this.#request((store) => store.put(saved, key), "readwrite");
     this.#unsaved.set(key, value);
-    await this.#request((store) => store.put(value, key), "readwrite").then(
-      () => this.#unsaved.delete(key),
-      () => undefined,
-    );
+    try {
+      // WebKit's private windows store bytes, but no blobs.
+      await save(value).catch(async () => await save(value instanceof Blob ? await value.arrayBuffer() : value));
+      this.#unsaved.delete(key);
+    } catch {
+      // It stays in memory.
+    }
   }
 
   async delete(key: string): Promise<void> {

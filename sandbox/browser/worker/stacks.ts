@@ -20,12 +20,12 @@ const OVERFLOW = /call stack size exceeded|too much recursion/i;
 export const isOverflow = (reason: string): boolean => OVERFLOW.test(reason);
 
 /**
- * The estimate of frames is rough, and browsers differ: Chromium allows about 750 stacks of 1 MB, and Firefox 300
- * larger ones. So a run that overflows a stack is repeated with less room, and one that needs too many with more.
+ * A stack has about 1 MB. Chromium allows about 750 of them at once, and Firefox 250. The estimate of frames is rough,
+ * so a run that overflows a stack is repeated with less room, and one that needs too many stacks with more.
  */
 const FIRST_ROOM_BYTES = 800_000;
-const MANY_STACKS = 250;
-const ROOM_ATTEMPTS_MAX = 4;
+const MANY_STACKS = 150;
+const ROOM_ATTEMPTS_MAX = 5;
 /** The worker's own stack is kept for the calls that switch. */
 const OWN_ROOM_BYTES = 40_000;
 
@@ -66,6 +66,7 @@ type Tried<T> =
  */
 export async function withSwitchedStacks<T>(work: () => Promise<T>, judgement: Judgement<T>): Promise<T> {
   let [room, tooLittle, tooMuch] = [roomBytes, 0, Infinity];
+  let isRepeated = false;
   for (let left = ROOM_ATTEMPTS_MAX; left > 0; left--) {
     let tried = await tryWith(room, work, judgement);
     if (tried.type === "done" && tried.trap !== undefined && judgement.needsTrap(tried.result))
@@ -74,9 +75,12 @@ export async function withSwitchedStacks<T>(work: () => Promise<T>, judgement: J
       roomBytes = room;
       return tried.result;
     }
+    // After an attempt that has used up its stacks, Firefox fails the next one at once.
+    isRepeated = tried.stacks <= 1 && !isRepeated;
+    if (isRepeated) continue;
     if (tried.stacks >= MANY_STACKS) tooLittle = room;
     else tooMuch = room;
-    room = Math.round(tooMuch === Infinity ? 3 * room : (tooLittle + tooMuch) / 2);
+    room = Math.round(tooMuch === Infinity ? 2 * room : (tooLittle + tooMuch) / 2);
   }
   throw new RangeError("Maximum call stack size exceeded");
 }
@@ -89,6 +93,7 @@ async function tryWith<T>(
 ): Promise<Tried<T>> {
   switcher ??= createSwitcher();
   (switcher["roomBytes"] as WebAssembly.Global).value = room;
+  (switcher["state"] as WebAssembly.Global).value = 0;
   instances = instances.filter((each) => each.deref() !== undefined);
   for (const each of instances) resetRoom(each.deref()!);
   const current: Attempt = { stacks: 0, stacksMax: 0, failures: [], lastCause: -1, isUnwinding: false, knownTrap };

@@ -15,7 +15,7 @@ const escaped = (origin) => `onmessage = async ({ ports: [port] }) => {
     socket: () => opened(new WebSocket(url.replace("http", "ws"))),
     database: () => opened(indexedDB.open("dikast-toolchains")),
     localStorage: () => localStorage.length,
-    caches: () => caches.keys(),
+    caches: async () => { if (!(await caches.has("page"))) throw new Error(); },
     eval: () => eval("1"),
   };
   const possible = [];

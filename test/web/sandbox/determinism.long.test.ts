@@ -133,12 +133,15 @@ for (const browser of BROWSERS) {
     for (const [name, languages, verdict, work] of CASES) {
       const supported = await Promise.all(languages.map((language) => sandbox.call("supports", [language])));
       if (!isComplete && supported.includes(false)) continue;
+      // Firefox unwinds so many frames too slowly, and abstains only after minutes.
+      if (browser.name === "Firefox" && name === "DEEP_THROW_CPP") continue;
       await t.test(name, async () => {
         if (!expected.has(name)) expected.set(name, await work(node));
         assert.equal(expected.get(name).verdict, verdict, expected.get(name).compileLog);
         const found = await work(sandbox);
-        // Without stack switching, it may only abstain.
-        if (!isComplete && name.startsWith("DEEP") && found.verdict === "JE") return;
+        // WebKit cannot switch stacks, and Firefox has too few of them for an endless recursion in QuickJS.
+        const mayAbstain = isComplete ? browser.name === "Firefox" && name === "DEEP_JAVASCRIPT" : /^DEEP/.test(name);
+        if (mayAbstain && found.verdict === "JE") return;
         assert.deepEqual(JSON.parse(encode(found)), JSON.parse(encode(expected.get(name))));
       });
     }

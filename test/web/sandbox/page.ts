@@ -21,6 +21,7 @@ const OWN_CALLS = {
   },
   /** Runs a script where the sandbox's own would run, and returns its first message. */
   async confined(script) {
+    await globalThis.caches?.open("page");
     const packed = await new Response(new Blob([script]).stream().pipeThrough(new CompressionStream("gzip"))).blob();
     const worker = new ConfinedWorker({ file: async () => packed }, "script");
     return await new Promise((resolve) => (worker.onMessage = resolve)).finally(() => worker.close());

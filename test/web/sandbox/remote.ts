@@ -22,7 +22,10 @@ async function startChromium(t) {
   return { goto: (url) => page.goto(url.replace("127.0.0.1", "classroom.test")) };
 }
 
-export const BROWSERS = [{ name: "Chromium", skip: NO_BROWSER, start: startChromium }, ...ENGINES];
+/** `BROWSERS=Firefox,WebKit` chooses some. */
+export const BROWSERS = [{ name: "Chromium", skip: NO_BROWSER, start: startChromium }, ...ENGINES].filter(
+  ({ name }) => process.env["BROWSERS"]?.includes(name) ?? true,
+);
 
 const prepared = new Map();
 const paths = new Map();

@@ -15,6 +15,15 @@ console.log(f(15), Math.random(), Date.now(), [...m.values()].reduce((a, b) => a
 export const DEEP_JAVASCRIPT =
   "function f(n) { return 1 + f(n + 1); } try { f(0); } catch (e) { console.log(e.name); }";
 
+/** Its loops are hot enough to be compiled. */
+export const HOT_PYTHON = `def main():
+    best = [0] * 2001
+    for weight in range(1, 300):
+        for size in range(2000, weight - 1, -1):
+            best[size] = max(best[size], best[size - weight] + weight * weight % 97)
+    print(best[-1], sum(x / 7 for x in best))
+main()`;
+
 export const C = String.raw`#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -51,7 +60,7 @@ public class Main {
     for (int i = 0; i < 50000; i++) m.put(i % 2 == 0 ? new Object() : "k" + i, Math.log(i + Math.random()));
     double zero = args.length;
     System.out.printf("%s %d %x%n", m.values().iterator().next(), System.nanoTime(), Double.doubleToRawLongBits(zero / zero));
-    System.out.println(new int[1][args.length + 1]);
+    System.out.println(args[0]);
   }
 }`;
 
